@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The picture needs no Qt and is built on every machine; the rest does.
 
+lockstep_optimise(1)
+
 add_subdirectory(drawing)
 add_subdirectory(figures)
 if(LOCKSTEP_CORE_ONLY)

@@ -4,6 +4,8 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
+lockstep_optimise(1)
+
 add_subdirectory(support)
 
 # lockstep_test(NAME SOURCES... [QT] [LONG] LIBS libraries...)

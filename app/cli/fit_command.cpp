@@ -14,7 +14,7 @@ namespace lockstep::cli {
 namespace {
 
 // The facts of a world that has a load test, as the command answers them.
-constexpr std::array<const char*, 4> names{"sigma", "kappa", "lambda", "peak"};
+constexpr std::array<const char*, 4> fitted{"sigma", "kappa", "lambda", "peak"};
 using Answers = std::array<std::string, 4>;
 
 std::string factOf(const Timeline& timeline, const char* name) {
@@ -44,8 +44,8 @@ std::optional<Answers> answersOf(const std::string& file, const std::string& tex
     script::Listener quiet;
     script::Player(*timeline, quiet).play(script->commands);
     Answers answers;
-    for (std::size_t i = 0; i < names.size(); ++i)
-        answers[i] = factOf(*timeline, names[i]);
+    for (std::size_t i = 0; i < fitted.size(); ++i)
+        answers[i] = factOf(*timeline, fitted[i]);
     if (!answers.front().empty() && answers.front() != "none") return answers;
     complain(file + (answers.front().empty()
                          ? needed
@@ -55,8 +55,8 @@ std::optional<Answers> answersOf(const std::string& file, const std::string& tex
 
 std::string inLines(const Answers& answers) {
     std::string text;
-    for (std::size_t i = 0; i < names.size(); ++i) {
-        std::string name = names[i];
+    for (std::size_t i = 0; i < fitted.size(); ++i) {
+        std::string name = fitted[i];
         name.resize(8, ' ');
         text += name + answers[i] + '\n';
     }
@@ -65,9 +65,9 @@ std::string inLines(const Answers& answers) {
 
 std::string inJson(const Answers& answers) {
     std::string text;
-    for (std::size_t i = 0; i < names.size(); ++i) {
+    for (std::size_t i = 0; i < fitted.size(); ++i) {
         const std::string value = answers[i] == "none" ? "null" : answers[i];
-        text += (i == 0 ? "{\"" : ",\"") + std::string(names[i]) + "\":" + value;
+        text += (i == 0 ? "{\"" : ",\"") + std::string(fitted[i]) + "\":" + value;
     }
     return text + "}\n";
 }

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The figure as a plain value: no Qt.
+lockstep_optimise(2)
 add_library(lockstep_drawing STATIC
     bounds.cpp
     dashes.cpp

@@ -24,6 +24,9 @@ enum class Weight : std::uint8_t { regular, medium, semibold, bold };
 enum class Anchor : std::uint8_t { start, middle, end };
 enum class Dash : std::uint8_t { solid, dashed, dotted };
 
+// A pixel is a 96th of an inch, and a point a 72nd.
+inline constexpr double pointsPerPixel = 0.75;
+
 // Sizes of words at scale 1, in pixels. Nothing is smaller than `small`.
 namespace size {
 inline constexpr double small = 11;

@@ -14,6 +14,7 @@ foreach(library avcodec avformat avutil swscale)
 endforeach()
 find_path(LOCKSTEP_LIBAV_INCLUDE libavcodec/avcodec.h REQUIRED)
 
+lockstep_optimise(2)
 add_library(lockstep_exporting STATIC
     exporting.cpp
     film.cpp

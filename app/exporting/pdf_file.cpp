@@ -12,7 +12,6 @@ namespace {
 using namespace Qt::StringLiterals;
 
 constexpr int dotsPerInch = 1200;
-constexpr double pointsPerPixel = 0.75;
 
 // The time of writing would be other bytes in each file. As long as it was, so that the offsets in
 // the file's table still hold. Qt 6.8 writes it five times.
@@ -47,7 +46,7 @@ PdfFile::PdfFile(const QString& title)
 
 bool PdfFile::addPage(drawing::Size size, double scale,
                       const std::function<void(QPainter&)>& paint) {
-    const double points = scale * pointsPerPixel;
+    const double points = scale * drawing::pointsPerPixel;
     const QSizeF page(size.width * points, size.height * points);
     writer_->setPageLayout(
         QPageLayout(QPageSize(page, QPageSize::Point, QString(), QPageSize::ExactMatch),

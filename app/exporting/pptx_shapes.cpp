@@ -16,8 +16,6 @@ namespace {
 
 using namespace drawing;
 
-constexpr double pointsPerPixel = 0.75;
-
 // Of the two bundled fonts: how far a line reaches above and below its baseline, by size.
 struct LineHeight {
     double above;
@@ -244,10 +242,12 @@ std::string ShapeWriter::strokeOf(const Style& style) const {
 std::string ShapeWriter::runOf(const Part& words, const std::string& content) const {
     const Text& text = textIn(words);
     const bool isBold = text.weight == Weight::semibold || text.weight == Weight::bold;
-    std::string xml = "<a:r><a:rPr lang=\"en-US\"" +
-                      attribute("sz", hundredths(std::max(1.0, text.size * pointsPerPixel)));
+    std::string xml =
+        "<a:r><a:rPr lang=\"en-US\"" +
+        attribute("sz", hundredths(std::max(1.0, text.size * drawing::pointsPerPixel)));
     if (isBold) xml += " b=\"1\"";
-    if (text.spacing != 0) xml += attribute("spc", hundredths(text.spacing * pointsPerPixel));
+    if (text.spacing != 0)
+        xml += attribute("spc", hundredths(text.spacing * drawing::pointsPerPixel));
     xml += " dirty=\"0\"><a:solidFill>" + colorOf(words.style.fill, words.style.opacity) +
            "</a:solidFill>";
     xml += text.face == Face::words ? "<a:latin typeface=\"+mn-lt\"/>" : codeFont;
@@ -281,7 +281,8 @@ std::string ShapeWriter::textOf(const Item& item) const {
                                   : anchor == Anchor::middle ? "ctr"
                                                              : "r";
         paragraphs += "<a:p><a:pPr" + attribute("algn", align) + "><a:spcBef><a:spcPts" +
-                      attribute("val", hundredths(gap * pointsPerPixel)) + "/></a:spcBef></a:pPr>";
+                      attribute("val", hundredths(gap * drawing::pointsPerPixel)) +
+                      "/></a:spcBef></a:pPr>";
         for (const Part* part : line.words) {
             const std::string& text = textIn(*part).words;
             paragraphs += runOf(*part, part == line.words.front() ? text : " " + text);

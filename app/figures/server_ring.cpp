@@ -37,7 +37,7 @@ Point crossPlace(Point a, Point b, bool towardsB, bool towardsA) {
     return between(a, b, towardsB ? 0.68 : 0.32);
 }
 
-void addCutLine(Mark& mark, Point a, Point b, bool towardsB, bool towardsA) {
+void addCutLink(Mark& mark, Point a, Point b, bool towardsB, bool towardsA) {
     const Point middle = between(a, b, 0.5);
     const Style whole = stroked(Ink::line, 1.4);
     const Style broken = stroked(Ink::no, 1.4, Dash::dashed);
@@ -69,7 +69,7 @@ void addLink(Figure& figure, const ServerRing& ring, std::size_t a, std::size_t 
     const bool back = ring.isCut(b, a);
     const bool isQuiet = !isSameSide(ring, a, b) || !ring.servers[a].up || !ring.servers[b].up;
     if (there || back) {
-        addCutLine(mark, from, to, there, back);
+        addCutLink(mark, from, to, there, back);
     } else {
         Style style = stroked(Ink::line, 1.3, isQuiet ? Dash::dotted : Dash::solid);
         // Thirty-six links would make a web that hides what flies on it.

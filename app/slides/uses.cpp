@@ -6,10 +6,10 @@
 namespace lockstep::slides {
 namespace {
 
-constexpr double pixelsAPoint = 96.0 / 72;
-
 // The smallest words of a picture get this size, if the picture has room for them.
-constexpr double enlargedTo(double points) { return points * pixelsAPoint / drawing::size::small; }
+constexpr double enlargedTo(double points) {
+    return points / drawing::pointsPerPixel / drawing::size::small;
+}
 
 }  // namespace
 

@@ -18,19 +18,7 @@ if(NOT isMultiConfig AND NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Kind of build" FORCE)
 endif()
 
-# Headers are most of the work of compiling: read them once for several files. A
-# debug build and clang-tidy keep to one file at a time.
-set(LOCKSTEP_JUMBO ON)
-if(LOCKSTEP_TIDY OR CMAKE_BUILD_TYPE STREQUAL "Debug")
-  set(LOCKSTEP_JUMBO OFF)
-endif()
-set(CMAKE_UNITY_BUILD ${LOCKSTEP_JUMBO})
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 10)
-
-find_program(LOCKSTEP_CCACHE ccache)
-if(LOCKSTEP_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  set(CMAKE_CXX_COMPILER_LAUNCHER "${LOCKSTEP_CCACHE}")
-endif()
+include(speed)
 
 add_library(lockstep_options INTERFACE)
 target_include_directories(lockstep_options INTERFACE

@@ -7,6 +7,7 @@ find_package(yaml-cpp REQUIRED)
 find_path(LOCKSTEP_CMARK_INCLUDE cmark-gfm.h REQUIRED)
 find_library(LOCKSTEP_CMARK_LIBRARY cmark-gfm REQUIRED)
 
+lockstep_optimise(1)
 add_library(lockstep_lesson STATIC
   ahead.cpp ahead.h
   checker.cpp checker.h

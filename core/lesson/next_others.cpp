@@ -21,7 +21,7 @@ constexpr std::ptrdiff_t mostRules = 4;  // of one dial
 constexpr std::size_t mostLater = 5;
 constexpr Step farthest = 100;
 // All that is looked at has to be there at once.
-constexpr Step mostSteps = 400;
+constexpr Step mostStepsAhead = 400;
 // Two timers that end at nearly the same time look alike in the picture.
 constexpr Duration tellable = std::chrono::milliseconds(1);
 constexpr Duration longWait = std::chrono::milliseconds(100);
@@ -71,7 +71,7 @@ OthersFinder::OthersFinder(const TopicInfo& topic, const AnyWorld& eve,
       right_(right),
       taken_(std::move(passed)),
       events_{right.event},
-      left_(mostSteps) {}
+      left_(mostStepsAhead) {}
 
 void OthersFinder::lookAround(Ahead after) {
     readLater(after);

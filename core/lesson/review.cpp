@@ -26,7 +26,7 @@ namespace {
 //     ask 1 one 77ab01fe 0 12ab.1 9f00.0
 //     missed 20812 0 M6                       due, right since, misconception
 //     stands                                  the lesson has it wrong
-constexpr const char* heading = "lockstep review 1";
+constexpr const char* reviewHeading = "lockstep review 1";
 constexpr const char* fileName = "review.txt";
 constexpr std::size_t mostMissed = 500;
 
@@ -259,7 +259,8 @@ Lesson cutTo(const Lesson& lesson, PieceKey question) {
 
 std::string Review::text() const {
     std::ostringstream text;
-    text << heading << "\nasked " << lastDay_ << ' ' << askedThen_ << '\n';
+    text << reviewHeading << "\nasked " << lastDay_ << ' ' << askedThen_
+         << '\n';
     const std::size_t from =
         missed_.size() - std::min(missed_.size(), mostMissed);
     for (std::size_t at = from; at < missed_.size(); ++at) {
@@ -277,7 +278,7 @@ Review Review::read(std::string_view text) {
     Review review;
     std::istringstream lines{std::string(text)};
     std::string line;
-    if (!std::getline(lines, line) || line != heading) return review;
+    if (!std::getline(lines, line) || line != reviewHeading) return review;
     Missed missed;
     while (std::getline(lines, line)) {
         std::istringstream words(line);

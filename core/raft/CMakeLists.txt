@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Raft: state, rules, flaws and invariants.
 
+lockstep_optimise(3)
 add_library(lockstep_raft STATIC
   clients.cpp
   disk.cpp

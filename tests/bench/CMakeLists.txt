@@ -2,6 +2,7 @@
 # Measurements beside their floors, printed as a table: tests/run --bench.
 
 if(LOCKSTEP_BENCH)
+  lockstep_optimise(3)
   add_executable(bench_core balance_measures.cpp clocks_measures.cpp
     copies_measures.cpp core_measures.cpp main.cpp
     ring_measures.cpp scale_measures.cpp table.cpp)

@@ -9,6 +9,7 @@ endif()
 find_program(LOCKSTEP_GO go REQUIRED)
 set(peer "${CMAKE_CURRENT_BINARY_DIR}/etcd_peer")
 # Debian's etcd sources lie in a GOPATH; nothing is fetched.
+lockstep_optimise(3)
 add_custom_command(
   OUTPUT "${peer}"
   COMMAND "${CMAKE_COMMAND}" -E env GO111MODULE=off GOFLAGS=
