@@ -64,6 +64,12 @@ const char* tellCrash(CrashAt crash, bool isUndone) {
 // which a crash leaves unsent.
 Answer perform(World& world, CallNumber call, Answer answer,
                const Playing& playing) {
+    const bool hasKey = world.effects[call - 1].hasKey;
+    if (!hasKey && world.settings.keyRequired) {
+        say(playing, events.keyMissing,
+            "Call {call} has no key. The dependency refuses it (400).", call);
+        return Answer::permanent;
+    }
     if (knowsKey(world, call)) {
         const bool isOther = keyOf(world, call) != call;
         say(playing, isOther ? events.mismatch : events.recognized,
@@ -76,7 +82,6 @@ Answer perform(World& world, CallNumber call, Answer answer,
         return isOther ? Answer::permanent : answer;
     }
     const CrashAt crash = std::exchange(world.settings.crashAt, CrashAt::none);
-    const bool hasKey = world.effects[call - 1].hasKey;
     const bool isUndone = crash == CrashAt::between && hasKey &&
                           world.settings.keyStore == KeyStore::together;
     if (crash != CrashAt::before && !isUndone)

@@ -28,6 +28,7 @@ struct EventKinds {
                        Glyph::warning};
     EventKind cameUp{"retry.dependency_up", Weight::milestone, Glyph::up};
     EventKind hung{"retry.dependency_hangs", Weight::milestone, Glyph::warning};
+    EventKind keyMissing{"retry.key_missing"};
 };
 inline constexpr EventKinds events;
 

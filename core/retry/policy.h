@@ -56,6 +56,7 @@ struct Settings {
     KeyStore keyStore = KeyStore::together;
     std::optional<Duration> keyExpiry;
     CrashAt crashAt = CrashAt::none;  // at the next attempt
+    bool keyRequired = false;
 
     bool operator==(const Settings&) const = default;
 };

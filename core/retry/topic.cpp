@@ -128,6 +128,8 @@ const std::vector<DeclaredDial<World>> dials{
     Dial("keys", &Settings::keys, "off on",
          "Whether a call has an idempotency key, so that the dependency does "
          "it once."),
+    Dial("key-required", &Settings::keyRequired, "off on",
+         "Whether the dependency refuses a call without a key (400)."),
     Dial("key-store", &Settings::keyStore, "together apart",
          "Whether the dependency writes effect and key in one transaction, or "
          "one after the other."),
