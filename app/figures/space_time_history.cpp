@@ -42,6 +42,9 @@ public:
             if (!holds(were, message.id)) open(message, step);
         }
         addLostAtSending(step, after.now(), events, are);
+        for (const Event& event : events) {
+            if (event.kind == &network::inferred) addInferred(step, event);
+        }
     }
 
     SpaceTimeHistory history;
@@ -146,6 +149,21 @@ private:
             line.end = SpaceTimeLine::End::lost;
             history.lines.push_back(std::move(line));
         }
+    }
+
+    // Nor is a message of a log. It was sent so many events before its sender's last.
+    void addInferred(Step step, const Event& event) {
+        MessageView message;
+        message.id = static_cast<MessageId>(event.fields[1].value);
+        message.from = {static_cast<std::uint16_t>(event.fields[2].value)};
+        message.to = event.where;
+        message.kind = "event";
+        std::int64_t since = event.fields[3].value;
+        const auto sending = std::find_if(
+            history.rows.rbegin(), history.rows.rend(),
+            [&](const SpaceTimeRow& row) { return row.where == message.from && since-- == 0; });
+        open(message, sending == history.rows.rend() ? 0 : sending->step);
+        close(message.id, step, true);
     }
 
     const Setup& setup_;

@@ -6,24 +6,11 @@
 #include <optional>
 #include <unordered_map>
 
+#include "kernel/overview.h"
+
 namespace lockstep::session {
 
 namespace {
-
-// A star matches no dot, so all facts are those of one part, of two, and so on.
-const char* const allNames[] = {"*", "*.*", "*.*.*", "*.*.*.*"};
-
-using Facts = std::vector<std::pair<std::string, std::string>>;
-
-Facts factsOf(const AnyWorld& world) {
-    Facts facts;
-    for (const char* names : allNames) {
-        world.visitFacts(Glob(names), [&](std::string_view name, const Value& value) {
-            facts.emplace_back(std::string(name), value.text());
-        });
-    }
-    return facts;
-}
 
 // Servers, those that may join, and the roles that they have, by the name that facts begin with.
 using Owners = std::unordered_map<std::string, std::string>;
@@ -59,7 +46,7 @@ void split(FactRow& row, const Owners& owners) {
 // mostly the next one. Whoever has the texts keeps them meanwhile.
 class FactTable::Before {
 public:
-    explicit Before(const Facts& facts) {
+    explicit Before(const FactList& facts) {
         for (const auto& [name, value] : facts)
             facts_.push_back({name, value});
     }
@@ -83,8 +70,8 @@ public:
     }
     std::size_t size() const { return facts_.size(); }
     // Those that nobody took, by name.
-    Facts gone() const {
-        Facts gone;
+    FactList gone() const {
+        FactList gone;
         for (const Known& fact : facts_)
             if (!fact.taken) gone.emplace_back(fact.name, fact.value);
         std::sort(gone.begin(), gone.end());
@@ -103,7 +90,7 @@ private:
 };
 
 FactTable::FactTable(const Moment& moment) {
-    const Facts earlier = moment.step > 0 ? factsOf(*moment.before) : Facts{};
+    const FactList earlier = moment.step > 0 ? overviewOf(*moment.before) : FactList{};
     read(moment, Before(earlier));
 }
 
@@ -114,7 +101,7 @@ FactTable::FactTable(const Moment& moment, const FactTable& before) {
 void FactTable::read(const Moment& moment, Before before) {
     const Owners owners = ownersOf(moment.after->setup());
     rows_.reserve(before.size());
-    for (auto& [name, value] : factsOf(*moment.after)) {
+    for (auto& [name, value] : overviewOf(*moment.after)) {
         FactRow row;
         if (moment.step > 0) {
             const auto was = before.take(name);
@@ -127,6 +114,7 @@ void FactTable::read(const Moment& moment, Before before) {
         rows_.push_back(std::move(row));
     }
     for (auto& [name, value] : before.gone()) {
+        if (stillHolds(*moment.after, name, value)) continue;
         FactRow row;
         row.name = name;
         row.old = value;

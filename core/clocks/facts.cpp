@@ -8,6 +8,22 @@ namespace {
 template <class Part>
 using VisitPart = FunctionRef<void(const FactNames&, const Part&)>;
 
+// Stamps never change, so an overview has the last events only: a few dozen,
+// and all of a step that delivers many broadcasts which were held back.
+std::uint32_t firstRecent(const World& world, ServerId id) {
+    constexpr std::size_t few = 48;
+    const auto& line = world.at(id).events;
+    std::size_t count = 0;
+    for (; count < line.size(); ++count) {
+        const Occurrence& event = line[line.size() - 1 - count];
+        const std::size_t since = world.eventCount - event.place;
+        const bool isInRow =
+            world.isCausal() && since == count && event.what == What::receipt;
+        if (since >= few && !isInRow) break;
+    }
+    return static_cast<std::uint32_t>(line.size() - count + 1);
+}
+
 // One event, as lamport.A-1 asks for it, or all.
 void eachEvent(const World& world, const Glob& glob, VisitPart<EventId> visit) {
     const std::string asked(glob.exactPart(1));
@@ -19,7 +35,8 @@ void eachEvent(const World& world, const Glob& glob, VisitPart<EventId> visit) {
     for (const ServerId id : world.cluster.servers()) {
         const auto count =
             static_cast<std::uint32_t>(world.at(id).events.size());
-        for (std::uint32_t n = 1; n <= count; ++n)
+        const auto first = glob.isOverview() ? firstRecent(world, id) : 1;
+        for (std::uint32_t n = first; n <= count; ++n)
             visit({quotedPart(nameOf(world, {id, n}))}, {id, n});
     }
 }

@@ -39,6 +39,17 @@ SmallVector<EventId, 1> heardSince(const World& world, ServerId id,
 }
 // [heard]
 
+void tellArrivals(const World& world, const Occurrence& event,
+                  Outbox<Letter>& out) {
+    for (const auto& [sent, message] : event.heard) {
+        out.say(network::inferred,
+                "{process} has received message {message} from {sender}. "
+                "Events of {sender} since it was sent: {count}.",
+                out.self(), message, sent.process,
+                world.at(sent.process).events.size() - sent.number);
+    }
+}
+
 }  // namespace
 
 std::optional<Counts> readVector(const World& world, std::string_view text) {
@@ -93,6 +104,7 @@ void addLogged(World& world, ServerId id, const Counts& vector, Symbol text,
     world.at(id).stamps.vector = vector;
     const EventId added = addEvent(world, id, event);
     Outbox<Letter> out(world.cluster, id, playing);
+    tellArrivals(world, event, out);
     if (text == Symbol::none) {
         out.say(events.logged, "{process} logs its event {number}.", id,
                 added.number);

@@ -225,7 +225,7 @@ std::vector<DeclaredVerb<World>> verbs() {
                             "The next event of a process as a log has it: its "
                             "vector clock, and what happened.",
                             playLogged, cannotLog)
-            .ofFiles(),
+            .unlisted(),
     };
 }
 
@@ -286,6 +286,7 @@ Declaration<World> Topic::declare() {
          "Clocks differ, so an effect can seem older than its cause."},
     };
     about.eventKinds = eventsIn(events);
+    about.eventKinds.push_back(&network::inferred);
     about.protocol = protocol;
     about.givens = {
         {"clock=5", "What its physical clock shows, in ms."},

@@ -11,6 +11,7 @@ add_library(lockstep_kernel STATIC
   logarithm.cpp
   network_dials.cpp
   offers.cpp
+  overview.cpp
   setup.cpp
   short_text.cpp
   simulate.cpp

@@ -122,7 +122,7 @@ struct VerbSpec {
     std::vector<std::string> options = {};
     // Its first argument names a server that need not be there yet: add S6.
     bool introduces = false;
-    bool ofFiles = false;  // only imported files say it: no menu has it
+    bool unlisted = false;  // scripts can say it, but no menu has it
 };
 
 VerbSpec verbSpec(const char* name, const std::vector<VerbArgument>& arguments,

@@ -43,9 +43,9 @@ struct DeclaredVerb {
         return std::move(*this);
     }
 
-    // Only the scripts of imported files have it.
-    DeclaredVerb ofFiles() && {
-        spec.ofFiles = true;
+    // No menu has it: it is for imported files, or for the clock.
+    DeclaredVerb unlisted() && {
+        spec.unlisted = true;
         return std::move(*this);
     }
 

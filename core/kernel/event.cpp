@@ -29,6 +29,13 @@ void walk(std::string_view text, Plain plain, Place place) {
 
 }  // namespace
 
+void addEvent(Events& events, const EventKind& kind, Sentence sentence,
+              std::initializer_list<Field> fields, const ServerId* where,
+              MessageId cause) {
+    events.push_back({&kind, sentence, fields, where ? *where : ServerId{},
+                      where != nullptr, cause});
+}
+
 std::string toText(const Field& field, const Setup& setup) {
     switch (field.kind) {
         case Field::Kind::number: return std::to_string(field.value);

@@ -95,6 +95,12 @@ struct Event {
 
 using Events = std::vector<Event>;
 
+// Out of line, so that a rule that says something stays small. Null: at no
+// server.
+void addEvent(Events& events, const EventKind& kind, Sentence sentence,
+              std::initializer_list<Field> fields, const ServerId* where,
+              MessageId cause);
+
 std::string toText(const Field& field, const Setup& setup);
 
 // The sentence with its places filled.

@@ -13,6 +13,14 @@ namespace lockstep {
 class Glob {
 public:
     explicit Glob(std::string_view pattern);
+    // For whoever reads all facts after each step. A topic whose facts grow
+    // with the run may leave out those of long ago.
+    static Glob forOverview(std::string_view pattern) {
+        Glob glob(pattern);
+        glob.isOverview_ = true;
+        return glob;
+    }
+    bool isOverview() const { return isOverview_; }
 
     // True if the whole name matches.
     bool matches(std::string_view name) const;
@@ -41,6 +49,7 @@ private:
     std::vector<std::string> parts_;  // as written
     std::vector<std::string> names_;  // without quotes
     bool exact_ = true;
+    bool isOverview_ = false;
 };
 
 // A name as one part of a fact's name: in quotes if it has a dot, a colon, a

@@ -30,11 +30,16 @@ public:
 
     template <class... Fields>
     void broken(int invariant, Sentence sentence, const Fields&... fields) {
+        broken(
+            invariant,
+            Event{&kind, sentence, {Field(fields)...}, ServerId{}, false, 0});
+    }
+
+    // What another check has found, as one of these claims.
+    void broken(int invariant, const Event& explanation) {
         const std::uint32_t bit = 1U << invariant;
         if (explanations_ && (broken_ & bit) == 0) {
-            explanations_->push_back(
-                {invariant,
-                 {&kind, sentence, {Field(fields)...}, ServerId{}, false, 0}});
+            explanations_->push_back({invariant, explanation});
         }
         broken_ |= bit;
     }

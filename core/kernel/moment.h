@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
 
 #include "kernel/topic.h"
@@ -9,6 +10,13 @@
 namespace lockstep {
 
 using Step = std::uint32_t;
+
+// A gauge's value from a step on.
+struct GaugePoint {
+    Step step = 0;
+    Time time{};
+    double value = 0;
+};
 
 // The past that a picture may draw: the steps so far on this branch.
 class History {
@@ -26,6 +34,11 @@ public:
         FunctionRef<void(Step, const AnyWorld& before, const AnyWorld& after,
                          const Events&)>
             visit) const = 0;
+    // A gauge over the current branch, where it changed, in order and in as
+    // many pieces as branches have part in it. Ends at the branch's tip.
+    virtual void visitSeries(
+        std::size_t gauge, ServerId server,
+        FunctionRef<void(std::span<const GaugePoint>)> visit) const = 0;
 };
 
 // One step, to be drawn: the world before and after it, what it did, and

@@ -28,4 +28,8 @@ inline constexpr const EventKind* all[] = {
     &lost,   &dropped, &duplicated, &delayed,     &crashed,    &restarted,
     &slowed, &cut,     &healed,     &partitioned, &dialTurned, &flawSwitched};
 
+// A message of an imported log, of which only its arrival tells. Its fields:
+// the receiver, the message, the sender, and the sender's events since.
+inline constexpr EventKind inferred{"network.inferred", Weight::small};
+
 }  // namespace lockstep::network

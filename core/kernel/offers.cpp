@@ -46,7 +46,7 @@ std::vector<Offer> offersAtServer(const AnyWorld& world, const TopicInfo& topic,
                                   ServerId server) {
     std::vector<Offer> offers;
     for (std::size_t i = 0; i < topic.verbs.size(); ++i) {
-        if (startsAtServer(topic.verbs[i]) && !topic.verbs[i].ofFiles) {
+        if (startsAtServer(topic.verbs[i]) && !topic.verbs[i].unlisted) {
             offers.push_back(topicOffer(world, topic, i, &server));
         }
     }
@@ -74,7 +74,7 @@ std::vector<Offer> offersAtWorld(const AnyWorld& world,
                                  const TopicInfo& topic) {
     std::vector<Offer> offers;
     for (std::size_t i = 0; i < topic.verbs.size(); ++i) {
-        if (!startsAtServer(topic.verbs[i]) && !topic.verbs[i].ofFiles) {
+        if (!startsAtServer(topic.verbs[i]) && !topic.verbs[i].unlisted) {
             offers.push_back(topicOffer(world, topic, i, nullptr));
         }
     }

@@ -19,12 +19,8 @@ template <class... Fields>
 void say(const Playing& playing, const EventKind& kind, Sentence sentence,
          const Fields&... fields) {
     if (!playing.events) return;
-    playing.events->push_back({&kind,
-                               sentence,
-                               {Field(fields)...},
-                               ServerId{},
-                               false,
-                               playing.cause});
+    addEvent(*playing.events, kind, sentence, {Field(fields)...}, nullptr,
+             playing.cause);
 }
 
 // What a server acts through: it sends, sets its timers and says what it
@@ -71,8 +67,8 @@ public:
     void say(const EventKind& kind, Sentence sentence,
              const Fields&... fields) {
         if (!playing_.events) return;
-        playing_.events->push_back(
-            {&kind, sentence, {Field(fields)...}, self_, true, playing_.cause});
+        addEvent(*playing_.events, kind, sentence, {Field(fields)...}, &self_,
+                 playing_.cause);
     }
 
     ServerId self() const { return self_; }

@@ -33,6 +33,19 @@ void startDial(typename T::World& world, const Setting& setting) {
     }
 }
 
+// A world that has the dials of a head and nothing else, for T::prepare. What
+// is wrong with one of them is told elsewhere.
+template <class T>
+typename T::World withDialsOf(const Scenario& scenario) {
+    const Setup setup(scenario);
+    typename T::World world;
+    world.setup = {&setup};
+    for (const Setting& setting : scenario.dials)
+        startDial<T>(world, setting);
+    world.setup = {};
+    return world;
+}
+
 template <class T>
 void setDial(typename T::World& world, const Action& action,
              const Playing& playing) {

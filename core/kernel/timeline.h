@@ -45,13 +45,6 @@ struct Break {
     std::string explanation;
 };
 
-// A gauge's value from a step on.
-struct GaugePoint {
-    Step step = 0;
-    Time time{};
-    double value = 0;
-};
-
 // Words at a moment, for whoever plays the run again.
 struct Note {
     Time time{};
@@ -163,11 +156,9 @@ public:
     // All steps with an event of a kind, in order.
     std::vector<Step> stepsWith(const EventKind& kind) const;
 
-    // A gauge over the current branch, where it changed, in order and in as
-    // many pieces as branches have part in it. Ends at the branch's tip.
     void visitSeries(
         std::size_t gauge, ServerId server,
-        FunctionRef<void(std::span<const GaugePoint>)> visit) const;
+        FunctionRef<void(std::span<const GaugePoint>)> visit) const override;
 
     // Facts of this step: step, time, branch, digest, broken (the invariants
     // that were, by id), then the world's.

@@ -13,16 +13,6 @@ namespace {
 
 constexpr Slot highestSlot = 10'000;
 
-// The dials as the head sets them. What is wrong with one is told elsewhere.
-Dials dialsOf(const Scenario& scenario) {
-    const Setup setup(scenario);
-    World world;
-    world.setup = {&setup};
-    for (const Setting& setting : scenario.dials)
-        simulate::startDial<Paxos>(world, setting);
-    return world.dials;
-}
-
 template <class Roles>
 void addRoles(Roles& roles, std::uint16_t count, int firstServer) {
     roles.resize(count);
@@ -266,7 +256,7 @@ void Paxos::prepare(Scenario& scenario, std::vector<Fault>& faults) {
     }
     scenario.servers.clear();
     scenario.derivedServers = true;
-    const Dials dials = dialsOf(scenario);
+    const Dials dials = simulate::withDialsOf<Paxos>(scenario).dials;
     const auto add = [&](char letter, std::uint16_t count) {
         for (std::uint16_t i = 0; i < count; ++i) {
             if (dials.together) {

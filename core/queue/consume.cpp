@@ -242,6 +242,12 @@ void finish(World& world, ServerId id, const Playing& playing) {
     }
     say(playing, events.failed,
         "{consumer} fails at message {message}. It always fails.", id, number);
+    fail(world, id, playing);
+}
+
+void fail(World& world, ServerId id, const Playing& playing) {
+    const Consumer& consumer = consumerAt(world, id);
+    const Number number = consumer.message;
     if (consumer.acknowledged) {
         lose(world, number, playing);
     } else {

@@ -82,14 +82,8 @@ Value ofQueue(const World& world) {
     return world.queue.*Field;
 }
 
-std::optional<Duration> ageOf(const World& world) {
-    const Number oldest = oldestOf(world);
-    if (oldest == 0) return std::nullopt;
-    return world.cluster.now - messageOf(world, oldest).published;
-}
-
 Value age(const World& world) {
-    const auto time = ageOf(world);
+    const auto time = ageOfOldest(world, world.cluster.now);
     return time ? Value(*time) : Value();
 }
 
@@ -99,6 +93,7 @@ void eachMessage(const World& world, const Glob& glob,
         visit({std::to_string(*number)}, *number);
         return;
     }
+    if (glob.isOverview()) return;
     for (Number number = 1; number <= world.asked; ++number)
         visit({std::to_string(number)}, number);
 }
@@ -205,7 +200,9 @@ FactTable<World> facts() {
     facts.addOf(eachMessage,
                 {{"message-state.NUMBER", word,
                   "refused blocked waiting out taken done dead lost",
-                  "What has become of the message with this number.", stateOf},
+                  "What has become of the message with this number. This and "
+                  "the next are in no list of what changed.",
+                  stateOf},
                  {"receives.NUMBER", number, "",
                   "How often consumers have taken this message.", receivesOf}});
     facts.addOf(
@@ -243,7 +240,9 @@ std::vector<DeclaredGauge<World>> gauges() {
              return inMilliseconds(latencyOf(callers(world)));
          }},
         {"age", "Age of the oldest message", "ms",
-         [](const World& world) { return inMilliseconds(ageOf(world)); }},
+         [](const World& world) {
+             return inMilliseconds(ageOfOldest(world, world.cluster.now));
+         }},
         {"twice", "Done more than once", "messages",
          [](const World& world) -> Gauge {
              return static_cast<double>(world.queue.twice);

@@ -161,4 +161,10 @@ Number oldestOf(const World& world) {
     return 0;
 }
 
+std::optional<Duration> ageOfOldest(const World& world, Time now) {
+    const Number oldest = oldestOf(world);
+    if (oldest == 0) return std::nullopt;
+    return now - messageOf(world, oldest).published;
+}
+
 }  // namespace lockstep::queue

@@ -22,6 +22,8 @@ void share(World& world);
 // Gives what waits to consumers that are idle.
 void hand(World& world, const Playing& playing);
 void finish(World& world, ServerId consumer, const Playing& playing);
+// The consumer could not do its message, and gives it back.
+void fail(World& world, ServerId consumer, const Playing& playing);
 void acknowledge(World& world, ServerId consumer, const Playing& playing);
 // A message that was hidden can be seen again.
 void show(World& world, Number message, const Playing& playing);
@@ -46,6 +48,7 @@ std::uint32_t waitingIn(const Queue& queue);
 Number firstBlocked(const World& world);
 // The oldest that still waits or is being done; 0 if there is none.
 Number oldestOf(const World& world);
+std::optional<Duration> ageOfOldest(const World& world, Time now);
 
 // In which line a message waits.
 std::size_t lineOf(const World& world, Number message);

@@ -10,16 +10,6 @@
 namespace lockstep::queue {
 namespace {
 
-// The dials as the head sets them. What is wrong with one is told elsewhere.
-Settings settingsOf(const Scenario& scenario) {
-    const Setup setup(scenario);
-    World world;
-    world.setup = {&setup};
-    for (const Setting& setting : scenario.dials)
-        simulate::startDial<Topic>(world, setting);
-    return world.settings;
-}
-
 std::vector<FlawSpec> flaws() {
     return {
         {"acknowledges-first", "Messages are acknowledged before the work",
@@ -152,7 +142,7 @@ void Topic::prepare(Scenario& scenario, std::vector<Fault>& faults) {
                           "many servers there are; write consumers 3"});
         return;
     }
-    const Settings settings = settingsOf(scenario);
+    const Settings settings = simulate::withDialsOf<Topic>(scenario).settings;
     scenario.servers.clear();
     scenario.derivedServers = true;
     for (std::uint32_t i = 1; i <= std::max(settings.consumers, leastServers);

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "kernel/fact.h"
+#include "kernel/overview.h"
 #include "kernel/scenario.h"
 #include "script/compare.h"
 #include "script/words.h"
@@ -23,7 +24,7 @@ namespace lockstep::script {
 using FactSource = FunctionRef<void(const Glob& glob, const FactSink& sink)>;
 
 // Facts with their values, in the order in which they were visited.
-using FactList = std::vector<std::pair<std::string, std::string>>;
+using lockstep::FactList;
 
 FactList readFacts(FactSource source, const Glob& glob);
 FactList readFacts(const Timeline& timeline, const Glob& glob);

@@ -10,20 +10,6 @@
 namespace lockstep::script {
 namespace {
 
-// All facts of the world; step and time stand in each object, and branch and
-// digest say nothing of a single step. A fact's name has four parts at most.
-void readWorld(const Timeline& timeline, FactList& facts) {
-    static const Glob all[] = {Glob("*"), Glob("*.*"), Glob("*.*.*"),
-                               Glob("*.*.*.*")};
-    facts.clear();
-    for (const Glob& glob : all) {
-        timeline.world().visitFacts(
-            glob, [&](std::string_view name, const Value& value) {
-                facts.emplace_back(name, value.text());
-            });
-    }
-}
-
 void write(JsonWriter& json, const FactList& facts) {
     json.beginObject();
     for (const auto& [name, value] : facts)
@@ -45,7 +31,8 @@ bool comesSoon(const FactList& facts, std::size_t from,
 // What is new or has another value, then what is gone, which is none now. Two
 // worlds tell their facts in much the same order, so that most find their
 // partner at once.
-FactList changed(const FactList& before, const FactList& after) {
+FactList changed(const FactList& before, const FactList& after,
+                 const AnyWorld& world) {
     std::vector<std::size_t> alone;                // in `after`
     std::map<std::string_view, std::size_t> left;  // in `before`
     std::vector<bool> differs(after.size());
@@ -77,7 +64,7 @@ FactList changed(const FactList& before, const FactList& after) {
     }
     std::set<std::size_t> gone;
     for (const auto& [name, place] : left)
-        gone.insert(place);
+        if (!stillHolds(world, name, before[place].second)) gone.insert(place);
     for (const std::size_t i : gone)
         result.emplace_back(before[i].first, "none");
     return result;
@@ -137,7 +124,7 @@ void JsonLines::start(const Script&, const Timeline& timeline) {
 }
 
 void JsonLines::remember(const Timeline& timeline) {
-    readWorld(timeline, facts_);
+    facts_ = overviewOf(timeline.world());
     branch_ = timeline.branch();
 }
 
@@ -159,9 +146,9 @@ void JsonLines::acted(const Timeline& timeline) {
     json.key("action").text(toText(timeline.actionAt(step),
                                    timeline.topic().info(), timeline.setup()));
     writeEvents(json.key("events"), timeline);
-    readWorld(timeline, next_);
-    write(json.key("changed"), changed(facts_, next_));
-    facts_.swap(next_);
+    FactList next = overviewOf(timeline.world());
+    write(json.key("changed"), changed(facts_, next, timeline.world()));
+    facts_ = std::move(next);
     writeBreaks(json, timeline);
     writeExemptions(json, timeline);
     if (timeline.branch() != branch_) {

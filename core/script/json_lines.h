@@ -40,8 +40,7 @@ private:
 
     Write write_;
     std::string text_;
-    FactList facts_;  // where the timeline stands
-    FactList next_;
+    FactList facts_;                     // where the timeline stands
     std::vector<Exemption> exemptions_;  // of the step told last
     int branch_ = 0;
     bool writable_ = true;

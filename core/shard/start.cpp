@@ -83,13 +83,13 @@ void checkServers(const Scenario& scenario, std::vector<Fault>& faults) {
     }
 }
 
+}  // namespace
+
 void nameFollowers(std::vector<std::string>& names, const std::string& shard,
                    std::size_t replicas) {
     for (std::size_t i = 1; i < replicas; ++i)
         names.push_back(shard + static_cast<char>('a' + i));
 }
-
-}  // namespace
 
 // Names the router, the clients, followers and shards that may join: R, C1,
 // S1b, S4. They are not among the servers of the head, which are the shards.
@@ -162,12 +162,18 @@ void Topic::start(World& world, std::vector<Fault>& faults) {
                  " servers; write fewer of either"});
         return;
     }
+    startServers(world, 0, count, boundsOf(world, faults));
+}
+
+void startServers(World& world, std::uint16_t first, std::size_t count,
+                  const std::vector<std::string>& bounds) {
+    const std::size_t replicas = world.dials.replicas;
+    const std::size_t router = first + count;
     std::vector<Member> members;
-    for (std::uint16_t i = 0; i < count; ++i)
+    for (std::uint16_t i = first; i < router; ++i)
         members.push_back({{i}, world.setup->name({i})});
-    Directory directory =
-        firstDirectory(world.dials.scheme, members, boundsOf(world, faults));
-    const std::size_t heads = count + 1 + world.dials.clients;
+    Directory directory = firstDirectory(world.dials.scheme, members, bounds);
+    const std::size_t heads = router + 1 + world.dials.clients;
     for (std::size_t i = 0; replicas > 1 && i < count; ++i) {
         directory.learn(
             firstView(world, members[i].server, heads + i * (replicas - 1)));
@@ -175,11 +181,11 @@ void Topic::start(World& world, std::vector<Fault>& faults) {
     world.cluster.machines.resize(heads + count * (replicas - 1));
     for (const Member& member : members)
         addServers(world, member.server, directory);
-    world.router.server = {static_cast<std::uint16_t>(count)};
+    world.router.server = {static_cast<std::uint16_t>(router)};
     world.router.directory = directory;
     for (std::uint32_t i = 0; i < world.dials.clients; ++i) {
         Client client;
-        client.server = {static_cast<std::uint16_t>(count + 1 + i)};
+        client.server = {static_cast<std::uint16_t>(router + 1 + i)};
         client.cache = directory;
         world.clients.push_back(client);
     }

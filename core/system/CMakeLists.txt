@@ -1,10 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Clients with retries, a breaker and a balancer, put together.
+# Clients with retries, a breaker, a balancer, a queue and shards, put together.
 
 add_library(lockstep_system STATIC
+  claims.cpp
   facts.cpp
   flow.cpp
-  topic.cpp)
+  night.cpp
+  orders.cpp
+  topic.cpp
+  verbs.cpp)
 target_link_libraries(lockstep_system
-  PUBLIC lockstep_balance lockstep_breaker lockstep_requests lockstep_retry
+  PUBLIC lockstep_balance lockstep_breaker lockstep_queue lockstep_requests
+         lockstep_retry lockstep_shard
   PRIVATE lockstep_explorer)

@@ -15,6 +15,10 @@ struct EventKinds {
     EventKind cancelled{"system.cancelled"};
     EventKind shed{"system.shed"};
     EventKind degraded{"system.degraded"};
+    EventKind notStored{"system.not_stored"};
+    EventKind incident{"system.incident", Weight::milestone, Glyph::warning};
+    EventKind evening{"system.evening", Weight::milestone, Glyph::clock};
+    EventKind morning{"system.morning", Weight::milestone, Glyph::star};
 };
 inline constexpr EventKinds events;
 

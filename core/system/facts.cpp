@@ -7,7 +7,6 @@
 namespace lockstep::system {
 namespace {
 
-using Names = std::vector<std::string_view>;
 using Number = std::optional<double>;
 
 const Names factsOfClients{"delays",  "attempts",    "goodput",
@@ -41,6 +40,75 @@ Number ofPart(const World& world) {
     return found->ofWorld(world.*Where);
 }
 
+// --- Behind the servers -----------------------------------------------------
+
+void eachQueue(const World& world, const Glob& glob,
+               FunctionRef<void(const FactNames&, const queue::Queue&)> visit) {
+    if (world.hasShards() || !glob.exactPart(0).empty())
+        visit({}, world.orders.queue);
+}
+
+void eachShardServer(
+    const World& world, const Glob&,
+    FunctionRef<void(const FactNames&, const shard::Shard&)> visit) {
+    for (const shard::Shard& one : world.data.shards)
+        visit({world.setup->name(one.server)}, one);
+}
+
+template <auto Field>
+Value ofQueue(const World&, const queue::Queue& queue) {
+    return queue.*Field;
+}
+
+const std::vector<DeclaredFact<World, queue::Queue>> factsOfOrders{
+    {"orders.open", FactKind::number, "",
+     "Orders that wait in the queue, or that a consumer has.",
+     [](auto& world, auto&) -> Value { return openOrders(world); }},
+    {"orders.age", FactKind::time, "", "How old the oldest of these is.",
+     [](auto& world, auto&) {
+         const auto age = queue::ageOfOldest(world.orders, world.cluster.now);
+         return age ? Value(*age) : Value();
+     }},
+    {"orders.stored", FactKind::number, "", "Rows on all shards.",
+     [](auto& world, auto&) -> Value { return storedOrders(world); }},
+    {"orders.refused", FactKind::number, "",
+     "Orders that found the queue full.",
+     [](auto&, auto& queue) -> Value { return queue.answers.failed; }},
+    {"orders.dead", FactKind::number, "",
+     "Dead letters: orders that were put aside.", ofQueue<&queue::Queue::dead>},
+    {"orders.lost", FactKind::number, "",
+     "Orders that the queue forgot before they were stored.",
+     ofQueue<&queue::Queue::lost>},
+    {"night", FactKind::word, "going over", "How far the bad night is.",
+     [](auto& world, auto&) -> Value {
+         if (!world.night.began) return {};
+         return world.night.isOver() ? "over" : "going";
+     }},
+    {"night.available", FactKind::share, "",
+     "In the morning: the calls of the night that got a real answer.",
+     [](auto& world, auto&) {
+         const Night& night = world.night;
+         return night.isOver() ? requests::fraction(night.answered, night.ended)
+                               : Value();
+     }},
+    {"night.open", FactKind::number, "",
+     "In the morning: the orders that were still open.",
+     [](auto& world, auto&) {
+         return world.night.isOver() ? Value(world.night.left) : Value();
+     }},
+};
+
+const std::vector<DeclaredFact<World, shard::Shard>> factsOfShards{
+    {"role.SERVER", FactKind::word, "primary follower out down",
+     "The role of a server of a shard.",
+     [](auto& world, auto& one) -> Value {
+         return shard::roleText(world.data, one);
+     }},
+    {"rows.SERVER", FactKind::number, "",
+     "The orders that a server of a shard has.",
+     [](auto&, auto& one) -> Value { return one.store.live(); }},
+};
+
 }  // namespace
 
 std::vector<FactSpec> factsOfParts() {
@@ -59,7 +127,7 @@ std::vector<FactSpec> factsOfParts() {
 
 FactTable<World> facts() {
     using enum FactKind;
-    return FactTable<World>({
+    FactTable<World> all({
         {"calls", number, "", "All calls so far.",
          [](const World& world) -> Value { return world.calls(); }},
         {"gaveup", number, "", "Calls that were given up.",
@@ -89,7 +157,19 @@ FactTable<World> facts() {
          [](const World& world) {
              return requests::fraction(world.pool.asked, world.calls());
          }},
+        {"available", share, "",
+         "Of the calls that have ended, those with a real answer.",
+         [](const World& world) {
+             return requests::fraction(world.answered(), world.ended());
+         }},
+        {"goodput.rate", number, "", "Calls that succeeded in the last second.",
+         [](const World& world) -> Value {
+             return world.clients.rates.goodput.at(world.cluster.now);
+         }},
     });
+    all.addOf(eachQueue, factsOfOrders);
+    all.addOf(eachShardServer, factsOfShards);
+    return all;
 }
 
 std::vector<DeclaredGauge<World>> gauges() {
@@ -128,10 +208,21 @@ std::vector<DeclaredGauge<World>> gauges() {
          }},
         {"queue", "Waiting", "requests",
          [](const World& world, ServerId server) -> Number {
+             if (!world.isBehindBalancer(server)) return {};
              return world.pool.server(server).waiting;
          }},
         {"threshold", "Failure threshold", "%",
          ofPart<breaker::Topic, &World::guard, "threshold">},
+        {"orders-open", "Open orders", "orders",
+         [](const World& world) -> Number {
+             if (!world.hasShards()) return {};
+             return openOrders(world);
+         }},
+        {"stored-rate", "Orders stored", "a second",
+         [](const World& world) -> Number {
+             if (!world.hasShards()) return {};
+             return world.stored.at(world.cluster.now);
+         }},
     };
 }
 

@@ -8,6 +8,7 @@
 #include "retry/client.h"
 #include "retry/dependency.h"
 #include "system/events.h"
+#include "system/orders.h"
 
 namespace lockstep::system {
 namespace {
@@ -275,6 +276,10 @@ void bringBack(World& world, balance::Slot slot, bool done,
                const Playing& playing) {
     const Journey journey = world.journeys[slot];
     world.journeys.set(slot, {});
+    if (done && world.hasShards()) {
+        const auto number = world.clients.attempts[journey.attempt].call;
+        done = placeOrder(world, number, playing);
+    }
     answer(world, journey, done ? retry::Answer::success : retry::Answer::error,
            playing);
 }

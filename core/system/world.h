@@ -3,8 +3,10 @@
 
 #include "balance/world.h"
 #include "breaker/world.h"
+#include "queue/world.h"
 #include "requests/rate.h"
 #include "retry/world.h"
+#include "shard/world.h"
 
 namespace lockstep::system {
 
@@ -21,6 +23,9 @@ enum class Shed : std::uint8_t { none, queue, deadline, priority };
 // plain one that fits everybody.
 enum class Fallback : std::uint8_t { off, stale, plain };
 
+inline constexpr std::uint32_t mostShards = 4;
+inline constexpr std::uint32_t mostConsumers = shard::mostClients;
+
 struct Settings {
     Order order = Order::retryOutside;
     bool guarded = true;         // there is a breaker
@@ -30,6 +35,9 @@ struct Settings {
     Shed shed = Shed::none;
     std::uint32_t important = 200'000;  // parts per million of the calls
     Fallback fallback = Fallback::off;
+    // With shards each request is an order, which has to be stored on them.
+    std::optional<std::uint32_t> shards;
+    std::uint32_t consumers = 2;
 
     bool operator==(const Settings&) const = default;
 };
@@ -51,8 +59,25 @@ struct Passage {
     bool operator==(const Passage&) const = default;
 };
 
-// Clients with retries, a breaker, and a balancer before its servers: the
-// worlds of three topics, put together. They share the clock of this one.
+// A night in which one thing after the other goes wrong.
+struct Night {
+    std::optional<Time> began;
+    std::uint32_t incidents = 0;  // so far
+    Timer next;
+    std::optional<std::int64_t> usualArrivals;  // during the rush
+    // Calls that had ended when it began, and those with a real answer. From
+    // the morning on: those of the night.
+    std::uint64_t ended = 0;
+    std::uint64_t answered = 0;
+    std::uint64_t left = 0;  // orders that were still open in the morning
+
+    bool isOver() const { return began && !next.running; }
+    bool operator==(const Night&) const = default;
+};
+
+// Clients with retries, a breaker, a balancer before its servers, and behind
+// these a queue and shards: the worlds of five topics, put together. They share
+// the clock of this one, and the numbers of its servers.
 struct World {
     Cluster<NoMessage> cluster;
     Settings settings;
@@ -75,6 +100,21 @@ struct World {
     FlawSet flaws;
     SetupLink setup;
 
+    queue::World orders;
+    shard::World data;  // its clients are the consumers
+    ChunkedList<retry::CallNumber>
+        callers;  // by number of the message, less one
+    requests::Rate stored;
+    Night night;
+
+    bool hasShards() const { return settings.shards.has_value(); }
+    bool isBehindBalancer(ServerId id) const {
+        return id.index < setup->serverCount();
+    }
+    std::uint64_t answered() const { return importantDone + restDone; }
+    std::uint64_t ended() const {
+        return clients.succeeded + clients.gaveUp + turnedAway;
+    }
     bool outside() const { return settings.order == Order::retryOutside; }
     std::uint64_t calls() const { return clients.made + turnedAway; }
     bool operator==(const World&) const = default;

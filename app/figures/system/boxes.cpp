@@ -255,7 +255,12 @@ void addServer(Figure& figure, const Scene& scene, ServerId id) {
 Plan planOf(const core::World& world, const Rect& area) {
     Plan plan;
     plan.load = {area.x, area.bottom() - stripHeight, area.width, stripHeight};
-    const double height = area.height - stripHeight - 12;
+    double height = area.height - stripHeight - 12;
+    if (world.hasShards()) {
+        const double below = (height - 26) * 0.45;
+        plan.behind = {area.x, area.y + height - below, area.width, below};
+        height -= below + 26;
+    }
     const double middle = area.y + height / 2;
     const double gap = std::max(14.0, area.width * 0.024);
     const double client = std::max(86.0, area.width * 0.11);
@@ -275,7 +280,8 @@ Plan planOf(const core::World& world, const Rect& area) {
     const double room = height / static_cast<double>(rows);
     const double tall = std::min(room - 8, 150.0);
     const double step = std::min(room, tall + 16);
-    const double wide = (area.right() - left + 8) / static_cast<double>(columns);
+    const double wide =
+        (area.right() - (world.hasShards() ? 16 : 0) - left + 8) / static_cast<double>(columns);
     for (std::size_t i = 0; i < count; ++i) {
         const double y =
             middle + step * (static_cast<double>(i / columns) - static_cast<double>(rows - 1) / 2);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The system in one picture: clients, retry and breaker in their order, balancer, servers. A call
-// that is open is a token, and goes from place to place.
+// The system in one picture: clients, retry and breaker in their order, balancer, servers, and
+// below them the queue and the shards. A call that is open is a token, and goes from place to
+// place.
 #pragma once
 
 #include <map>
@@ -23,6 +24,7 @@ struct Plan {
     Rect inner;
     Rect balancer;
     std::vector<Rect> servers;
+    Rect behind;  // the queue, its consumers and the shards
     Rect load;
 };
 
@@ -57,6 +59,9 @@ void addBalancer(Figure& figure, const Scene& scene);
 void addServers(Figure& figure, const Scene& scene);
 void addTokens(Figure& figure, const Scene& scene);
 void addLoad(Figure& figure, const Scene& scene);
+// Of a system with shards.
+void addOrders(Figure& figure, const Scene& scene);
+void addDashboard(Figure& figure, const Scene& scene);
 
 // In a gate's box, what is said at its head.
 inline constexpr double gateWords = 96;

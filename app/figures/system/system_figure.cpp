@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "balance/events.h"
+#include "figures/caption.h"
 #include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/system/scene.h"
@@ -38,6 +39,9 @@ std::string descriptionOf(const core::World& world) {
     for (std::uint16_t i = 0; i < world.pool.servers.size(); ++i)
         text += world.setup->name({i}) + " has " + std::to_string(world.pool.servers[i].conns) +
                 " open. ";
+    if (world.hasShards())
+        text += std::to_string(core::openOrders(world)) + " orders are open, and " +
+                std::to_string(core::storedOrders(world)) + " are stored. ";
     return text;
 }
 
@@ -61,16 +65,25 @@ void drawScene(Figure& figure, const Scene& scene) {
     addServers(figure, scene);
     addBalancer(figure, scene);
     addTokens(figure, scene);
-    addLoad(figure, scene);
+    if (!scene.world.hasShards()) return addLoad(figure, scene);
+    addOrders(figure, scene);
+    addDashboard(figure, scene);
 }
 
 Figure systemFigure(const Moment& moment, const FigureOptions& options) {
     Scene scene = sceneOf(moment);
-    return board(moment, options, {"No client has called yet.", descriptionOf(scene.world)},
-                 [&](Figure& figure, const Rect& area) {
-                     scene.plan = planOf(scene.world, area);
-                     drawScene(figure, scene);
-                 });
+    BoardSizes sizes;
+    if (scene.world.hasShards()) {
+        const double caption = options.caption ? captionHeight : 0;
+        sizes = {{760, 490 + caption}, {860, 490 + caption}, 12};
+    }
+    return board(
+        moment, options, {"No client has called yet.", descriptionOf(scene.world)},
+        [&](Figure& figure, const Rect& area) {
+            scene.plan = planOf(scene.world, area);
+            drawScene(figure, scene);
+        },
+        sizes);
 }
 
 Figure legend(const FigureOptions& options) {
@@ -80,7 +93,10 @@ Figure legend(const FigureOptions& options) {
          {"×", Ink::down, Ink::down, "In vain", "its client has given up, but the server works"},
          {"closed", Ink::leader, Ink::leader, "The breaker is closed", "attempts pass"},
          {"open", Ink::no, Ink::no, "The breaker is open", "attempts are refused at once"},
-         {"half-open", Ink::candidate, Ink::candidate, "It is half-open", "a few probes pass"}},
+         {"half-open", Ink::candidate, Ink::candidate, "It is half-open", "a few probes pass"},
+         {" ", Ink::request, Ink::request, "An order", "in the queue, or at a consumer"},
+         {"!", Ink::no, Ink::no, "A poisoned order", "no consumer can do it"},
+         {"★ D1", Ink::leader, Ink::leader, "A primary", "it leads its shard; the others follow"}},
         options);
 }
 
@@ -104,7 +120,8 @@ std::vector<ChartSpec> charts() {
             {"latency", "Time at the servers", {"p50", "p99"}},
             {"open", "Open calls", {"open"}},
             {"amplification", "Requests per call", {"amplification"}},
-            {"wasted", "Served in vain", {"wasted"}}};
+            {"wasted", "Served in vain", {"wasted"}},
+            {"orders", "Open orders", {"orders-open"}}};
 }
 
 // What the breaker is about to do: that its wait is over, or that nothing passes.
@@ -138,45 +155,11 @@ void addTo(FigureCatalog& catalog) {
         "arrivals 6\n"
         "service 200 ms\n"
         "timeout 600 ms\n"
+        "shards 3\n"
+        "replicas 2\n"
         "\n"
         "hang b\n";
     catalog.add(std::move(figures));
-}
-
-void addLoad(Figure& figure, const Scene& scene) {
-    const Rect& area = scene.plan.load;
-    const core::World& world = scene.world;
-    const lockstep::Time now = world.cluster.now;
-    const retry::Rates& rates = world.clients.rates;
-    struct Row {
-        const char* name;
-        std::uint32_t value;
-        Ink ink;
-    };
-    const Row rows[] = {{"Calls", rates.calls.at(now), Ink::follower},
-                        {"Requests to the servers", world.load.at(now), Ink::request},
-                        {"Retries", rates.retries.at(now), Ink::candidate},
-                        {"Goodput", rates.goodput.at(now), Ink::yes}};
-    double most = 10;
-    for (const Row& row : rows)
-        most = std::max(most, static_cast<double>(row.value));
-    Mark& head = addMark(figure, "load", Role::decoration, area.corner());
-    head.add(heading("title", "IN THE LAST SECOND", {0, 12}));
-    const double left = 160;
-    const double width = area.width - left - 50;
-    double y = area.y + 20;
-    for (const Row& row : rows) {
-        const std::string number = std::to_string(row.value);
-        Mark& mark = addMark(figure, std::string("load/") + row.name, Role::note, {area.x, y},
-                             std::string(row.name) + " in the last second: " + number + '.');
-        mark.write("name", row.name, {0, 12}, size::label, Weight::medium, Ink::text);
-        mark.add("room", Box{{left, 3, width, 11}, 3}, stroked(Ink::line, 1));
-        const double length = width * row.value / most;
-        if (row.value > 0) mark.add("bar", Box{{left, 3, length, 11}, 3}, filled(row.ink));
-        mark.write("value", number, {left + width + 8, 13}, size::label, Weight::semibold,
-                   Ink::text);
-        y += 18;
-    }
 }
 
 }  // namespace lockstep::figures::system

@@ -96,7 +96,8 @@ void addAtServers(Figure& figure, const Scene& scene) {
     });
     std::vector<Tray> trays;
     for (const Rect& rect : scene.plan.servers)
-        trays.emplace_back(rect, serverHead, serverFoot);
+        trays.emplace_back(rect, serverHead,
+                           rect.height < serverHead + tokenStep + serverFoot ? 0 : serverFoot);
     for (const balance::Slot slot : slots) {
         const auto place = trays[world.pool.requests[slot].server.index].next();
         if (place) addRequest(figure, scene, slot, *place);

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "system/orders.h"
+
+#include "kernel/simulate.h"
+#include "shard/request.h"
+#include "shard/start.h"
+#include "system/events.h"
+#include "system/flow.h"
+#include "system/topic.h"
+
+namespace lockstep::system {
+namespace {
+
+// [stored]
+// Only the shard's answer tells a consumer that the order is safe. Without one
+// it gives the message back, and the order is tried again later.
+void hearShard(World& world, const shard::Client& client,
+               const Playing& playing) {
+    const ServerId id = client.server;
+    if (!isWriting(world, id) || !client.asked.empty()) return;
+    const Turn turn(world, world.orders);
+    if (client.last.error == shard::Answer::Error::none) {
+        world.stored.add(world.cluster.now);
+        queue::finish(world.orders, id, playing);
+        return;
+    }
+    say(playing, events.notStored,
+        "{consumer} cannot store {order}. Its shard does not answer.", id,
+        client.last.key);
+    queue::fail(world.orders, id, playing);
+}
+// [stored]
+
+}  // namespace
+
+std::vector<std::string> namesBehind(const World& world) {
+    std::vector<std::string> names;
+    const std::uint32_t shards = *world.settings.shards;
+    const auto shardName = [](std::uint32_t i) {
+        return "D" + std::to_string(i);
+    };
+    for (std::uint32_t i = 1; i <= shards; ++i)
+        names.push_back(shardName(i));
+    names.emplace_back("R");
+    for (std::uint32_t i = 1; i <= mostConsumers; ++i)
+        names.push_back("W" + std::to_string(i));
+    for (std::uint32_t i = 1; i <= shards; ++i)
+        shard::nameFollowers(names, shardName(i), world.data.dials.replicas);
+    return names;
+}
+
+void startOrders(World& world) {
+    world.data.dials.clients = mostConsumers;
+    shard::startServers(*Turn(world, world.data),
+                        static_cast<std::uint16_t>(world.cluster.size()),
+                        *world.settings.shards, {});
+    const std::size_t all = world.data.cluster.size();
+    world.cluster.machines.resize(all);
+    world.orders.settings.style = queue::Style::queue;
+    world.orders.settings.consumers = static_cast<std::uint32_t>(all);
+    world.orders.queue.consumers.resize(all);
+}
+
+// For the queue each server that is up is a consumer.
+void shareMachines(World& world) {
+    world.data.cluster.machines = world.cluster.machines;
+    world.orders.cluster.machines = world.cluster.machines;
+    for (const ServerId id : world.cluster.servers()) {
+        if (!isOnDuty(world, id)) world.orders.cluster.machine(id).up = false;
+    }
+}
+
+// [place-order]
+// The server answers as soon as the queue has the order. So its clients notice
+// nothing of what goes wrong behind the queue, until that is full.
+bool placeOrder(World& world, retry::CallNumber call, const Playing& playing) {
+    const Turn turn(world, world.orders);
+    queue::World& orders = world.orders;
+    const std::uint64_t accepted = orders.queue.accepted;
+    world.callers.pushBack(call);
+    orders.queue.messages.pushBack({});
+    queue::publish(orders, {++orders.asked}, playing);
+    return orders.queue.accepted > accepted;
+}
+// [place-order]
+
+// [store]
+// The row has its name from the call. An order that comes twice, by a retry or
+// from the queue, writes the same row again and does no harm.
+void store(World& world, ServerId id, const Playing& playing) {
+    queue::Consumer& consumer = world.orders.queue.consumers[id.index];
+    if (world.orders.isPoisoned(consumer.message)) {
+        queue::finish(*Turn(world, world.orders), id, playing);
+        return;
+    }
+    consumer.next.stop();
+    Symbols& symbols = world.setup->symbols;
+    const retry::CallNumber call = world.callers[consumer.message - 1];
+    const Symbol key = symbols.intern("order-" + std::to_string(call));
+    shard::ask(*Turn(world, world.data), id, shard::Kind::put, key,
+               symbols.intern("paid"), playing);
+}
+// [store]
+
+void playData(World& world, const Action& action, const Playing& playing) {
+    if (action.verb == Verb::deliver) {
+        simulate::deliver<shard::Topic>(*Turn(world, world.data), action.n,
+                                        playing);
+    } else {
+        shard::Topic::apply(*Turn(world, world.data), action, playing);
+    }
+    for (const shard::Client& client : world.data.clients)
+        hearShard(world, client, playing);
+}
+
+void crashBehind(World& world, ServerId server, const Playing& playing) {
+    shard::Topic::crash(*Turn(world, world.data), server);
+    queue::abandon(*Turn(world, world.orders), server, playing);
+}
+
+void restartBehind(World& world, ServerId server, const Playing& playing) {
+    shard::Topic::restart(*Turn(world, world.data), server, playing);
+    queue::hand(*Turn(world, world.orders), playing);
+}
+
+void visitTimersBehind(const World& world,
+                       FunctionRef<void(const Timer&, const Action&)> visit) {
+    static const Verb carry = verbNamed("carry");
+    for (const auto& packet : world.data.cluster.packets) {
+        visit({true, packet.sent, packet.due, packet.order},
+              {carry, {}, {}, packet.id, 0});
+    }
+    shard::Topic::visitTimers(world.data, asWhole<shard::Topic>(visit));
+    queue::Topic::visitTimers(world.orders, asWhole<queue::Topic>(visit));
+}
+
+bool isOnDuty(const World& world, ServerId server) {
+    const std::uint32_t first = world.data.clients.front().server.index;
+    return server.index >= first &&
+           server.index < first + world.settings.consumers;
+}
+
+bool isWriting(const World& world, ServerId id) {
+    const queue::Consumer& consumer = world.orders.queue.consumers[id.index];
+    return consumer.message != 0 && !consumer.next.running;
+}
+
+std::uint64_t openOrders(const World& world) {
+    const queue::Queue& queue = world.orders.queue;
+    return queue.accepted - queue.settled - queue.dead - queue.lost;
+}
+
+std::uint64_t storedOrders(const World& world) {
+    std::uint64_t rows = 0;
+    for (const shard::Shard* primary : shard::primariesOf(world.data))
+        rows += primary->store.live();
+    return rows;
+}
+
+}  // namespace lockstep::system
