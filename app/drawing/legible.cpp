@@ -45,15 +45,17 @@ Text resized(Text text, double size) {
     return text;
 }
 
-// What words can stand in or run into. A path is seldom a rectangle: only that of a server counts,
-// without its corners.
+// What words can stand in or run into. A path is seldom a rectangle: only that of a server or a
+// sign counts, without its corners.
 std::optional<Rect> areaOf(const Part& part, const Mark& mark) {
     const bool isSeen = part.style.fill.ink || part.style.stroke.ink;
     const bool isPath = std::holds_alternative<Path>(part.shape);
     const bool isShape = isPath || std::holds_alternative<Box>(part.shape) ||
                          std::holds_alternative<Circle>(part.shape);
-    if (!isSeen || !isShape || (isPath && mark.role != Role::node)) return {};
+    if (!isSeen || !isShape) return {};
     const Rect rect = boundsOf(part);
+    const bool isSign = std::max(rect.width, rect.height) < size::title;
+    if (isPath && mark.role != Role::node && !isSign) return {};
     return isPath ? grown(rect, -std::min(rect.width, rect.height) / 14) : rect;
 }
 

@@ -48,7 +48,15 @@ struct FigureOptions {
     // The server that somebody has picked, by its name; empty: none. Where servers are told apart
     // by colour, what belongs to it stands out.
     std::string picked = {};
+    // Words must keep their size though the room is small, as on a wall or in a paper's column: the
+    // picture leaves out what matters least instead of shrinking.
+    bool brief = false;
 };
+
+// The room of a picture on the wall, where `size::small` is 18 points of a slide.
+inline constexpr drawing::Size wallRoom{386, 330};
+// Where words must keep their size, a picture that is narrower than this is brief.
+inline constexpr double briefBelow = 560;
 
 using FigureFunction = std::function<drawing::Figure(const Moment&, const FigureOptions&)>;
 using LegendFunction = std::function<drawing::Figure(const FigureOptions&)>;

@@ -72,6 +72,7 @@ drawing::Figure Artist::drawWhole(const Scene& scene) const {
     options.size = layout_.size;
     options.caption = layout_.caption;
     options.tables = layout_.tables;
+    options.brief = layout_.keepsWords && layout_.size.width < figures::briefBelow;
     options.said = scene.title;
     if (const auto room = room_.find(scene.run.get()); room != room_.end())
         options.room = room->second;

@@ -15,6 +15,7 @@ struct Layout {
     bool caption = true;           // the words of the scene below it
     bool tables = true;            // logs and the like
     bool crop = false;             // without empty room around it
+    bool keepsWords = false;       // at their size, even if it has to be brief for that
 };
 
 // Without the empty room around all that it paints, wherever that flies.

@@ -216,23 +216,29 @@ void StageView::applyLook() {
     rebuild(false);
 }
 
+void StageView::setWallScale(double scale) {
+    wallScale_ = scale;
+    rebuild(false);
+}
+
 drawing::Size StageView::roomForFigure() const {
-    const double scale = look_.textSize() * look_.theme().textScale();
+    const double scale = wallScale_.value_or(look_.textSize() * look_.theme().textScale());
+    const double narrow = wallScale_ ? figures::wallRoom.width : narrowest;
     const double wide = stage_->viewport()->width() / scale;
     const double high = stage_->viewport()->height() / scale;
     // The same shape as the room, so that the picture fills it.
-    const double grow =
-        std::max({1.0, narrowest / std::max(1.0, wide), lowest / std::max(1.0, high)});
+    const double grow = std::max({1.0, narrow / std::max(1.0, wide), lowest / std::max(1.0, high)});
     return {wide * grow, high * grow};
 }
 
-std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool caption,
-                                                    bool tables) const {
+std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool caption, bool tables,
+                                                    bool keepsWords) const {
     if (!session_.hasRun()) return std::nullopt;
     const figures::TopicFigures* topic = figures_.find(session_.topic().id);
     if (!topic) return std::nullopt;
     figures::FigureOptions options{size,     caption, tableFirst_, roomOfPage(*topic),
                                    pointed_, tables};
+    options.brief = (keepsWords || wallScale_) && size.width < figures::briefBelow;
     options.picked = session_.focusServer().toStdString();
     drawing::Figure figure = topic->figure(session_.timeline().moment(), options);
     if (session_.isAsking() && topic->hush) topic->hush(figure);

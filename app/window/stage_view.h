@@ -43,9 +43,11 @@ public:
     void scrollTable(int columns);
 
     // The picture as it is now, for files and slides: with its caption, with logs and other tables.
-    std::optional<drawing::Figure> figureFor(drawing::Size size, bool caption,
-                                             bool tables = true) const;
+    std::optional<drawing::Figure> figureFor(drawing::Size size, bool caption, bool tables = true,
+                                             bool keepsWords = false) const;
     drawing::Size roomForFigure() const;
+    // On a wall all is so many times as large, and the picture is brief where that needs it.
+    void setWallScale(double scale);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -73,6 +75,7 @@ private:
     std::function<bool(const QString&)> clickTaker_;
     std::function<bool(const QString&)> picker_;
     bool stale_ = true;
+    std::optional<double> wallScale_;
     std::uint32_t tableFirst_ = 0;  // as FigureOptions has it
     std::string pointed_;           // the same
     // The room that a lesson's page needs, and the page that it was measured on.

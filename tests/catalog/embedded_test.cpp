@@ -13,10 +13,7 @@
 namespace lockstep {
 namespace {
 
-std::string readFile(const std::filesystem::path& path) {
-    std::ifstream in(path, std::ios::binary);
-    return {std::istreambuf_iterator<char>(in), {}};
-}
+using testing::readFile;
 
 bool isOrdered(std::span<const EmbeddedFile> files) {
     return std::is_sorted(files.begin(), files.end(),

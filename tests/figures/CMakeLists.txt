@@ -18,5 +18,6 @@ lockstep_test(test_figures
   ring_figure_test.cpp
   space_time_test.cpp
   topic_goldens_test.cpp
+  wall_test.cpp
   LIBS lockstep_figures lockstep_figures_ring lockstep_catalog
-    lockstep_lab)
+    lockstep_lab lockstep_lesson)

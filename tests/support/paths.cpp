@@ -2,6 +2,7 @@
 #include "support/paths.h"
 
 #include <cstdlib>
+#include <fstream>
 
 namespace lockstep::testing {
 
@@ -10,6 +11,11 @@ std::filesystem::path sourceFolder() { return LOCKSTEP_SOURCE_DIR; }
 std::filesystem::path buildFolder() { return LOCKSTEP_BINARY_DIR; }
 
 std::filesystem::path program() { return buildFolder() / "app" / "lockstep"; }
+
+std::string readFile(const std::filesystem::path& path) {
+    std::ifstream file(path, std::ios::binary);
+    return {std::istreambuf_iterator<char>(file), {}};
+}
 
 bool updatesGoldens() {
     const char* value = std::getenv("LOCKSTEP_UPDATE_GOLDENS");

@@ -12,6 +12,8 @@ std::filesystem::path sourceFolder();
 std::filesystem::path buildFolder();
 std::filesystem::path program();
 
+std::string readFile(const std::filesystem::path& path);
+
 // Whether goldens are to be written instead of compared
 // (tests/run --update-goldens).
 bool updatesGoldens();

@@ -42,6 +42,7 @@ protected:
     void enter() {
         window->startTopic(*catalog.find("raft"));
         session().playback().pause();
+        QApplication::processEvents();
     }
 
     session::Session& session() { return window->session(); }

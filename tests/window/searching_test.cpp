@@ -63,6 +63,18 @@ TEST_F(Searching, BreakARuleFindTheFailureMendItIsThreeClicks) {
     EXPECT_FALSE(workspace().failure().isVisible());
 }
 
+TEST_F(Searching, ASwitchAtTheEdgeOfTheListStaysUnderTheMouseThatPressesIt) {
+    window->activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(window.get()));
+    QAbstractButton* last = nullptr;
+    for (QAbstractButton* one : workspace().flaws().findChildren<window::ToggleSwitch*>())
+        if (!one->visibleRegion().isEmpty()) last = one;
+    ASSERT_NE(last, nullptr);
+    const QPoint at = last->mapTo(window.get(), last->visibleRegion().boundingRect().center());
+    QTest::mouseClick(window->windowHandle(), Qt::LeftButton, {}, at);
+    EXPECT_TRUE(last->isChecked());
+}
+
 TEST_F(Searching, WithEveryRuleInForceItSaysHowMuchItSaw) {
     type('e');
     ASSERT_NE(page(), nullptr);

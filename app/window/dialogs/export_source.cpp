@@ -24,7 +24,8 @@ std::vector<slides::Scene> scenesOf(const std::vector<lesson::Stop>& stops) {
 }  // namespace
 
 std::optional<drawing::Figure> ExportSource::now(const slides::Layout& layout) const {
-    auto figure = window_.workspace().stage().figureFor(layout.size, layout.caption, layout.tables);
+    auto figure = window_.workspace().stage().figureFor(layout.size, layout.caption, layout.tables,
+                                                        layout.keepsWords);
     return figure && layout.crop ? slides::cropped(std::move(*figure)) : figure;
 }
 

@@ -76,9 +76,7 @@ QWidget* LearnPage::buildHead() {
 QScrollArea* LearnPage::addView(QWidget* view) {
     QScrollArea* area = makeScrollArea(view, stack_);
     area->setFocusPolicy(Qt::NoFocus);
-    connect(qApp, &QApplication::focusChanged, area, [area](QWidget*, QWidget* now) {
-        if (now && area->widget()->isAncestorOf(now)) area->ensureWidgetVisible(now, 0, 24);
-    });
+    keepFocusInSight(area, 24);
     // The bar takes its room from the margin, so that nothing moves when it comes.
     QScrollBar* bar = area->verticalScrollBar();
     connect(bar, &QScrollBar::rangeChanged, view, [view, bar](int, int most) {

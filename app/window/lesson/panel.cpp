@@ -110,10 +110,7 @@ void LessonPanel::build() {
     newsTimer_.setSingleShot(true);
     newsTimer_.setInterval(40);
     connect(&newsTimer_, &QTimer::timeout, this, &LessonPanel::scrollToNews);
-    // Tab that comes from outside does not scroll by itself.
-    connect(qApp, &QApplication::focusChanged, this, [this](QWidget*, QWidget* now) {
-        if (now && pageView_->isAncestorOf(now)) scroll_->ensureWidgetVisible(now, 0, 12);
-    });
+    keepFocusInSight(scroll_, 12);
     // A scroll bar takes its room from the margin, so that no word moves when it comes.
     connect(scroll_->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this](int, int most) {
         const int bar = most > 0 ? scroll_->verticalScrollBar()->sizeHint().width() : 0;

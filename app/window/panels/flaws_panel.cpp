@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/panels/flaws_panel.h"
 
-#include <QApplication>
 #include <QTimer>
 #include <algorithm>
 
@@ -33,10 +32,7 @@ FlawsPanel::FlawsPanel(session::Session& session, const Look& look, QWidget* par
     auto* layout = columnIn(this);
     layout->addLayout(head);
     layout->addWidget(area_, 1);
-    // Tab that comes from outside does not scroll the area by itself.
-    connect(qApp, &QApplication::focusChanged, this, [this](QWidget*, QWidget* now) {
-        if (now && list_->isAncestorOf(now)) area_->ensureWidgetVisible(now);
-    });
+    keepFocusInSight(area_, 50);
 }
 
 void FlawsPanel::rebuild() {

@@ -58,7 +58,6 @@ Wall::Wall(session::Session& session, const Look& windowLook, const figures::Fig
     connect(player_, &StopPlayer::stopChanged, cover_, &WallCover::wipe);
     connect(player_, &StopPlayer::stopChanged, told_, &QWidget::hide);
     connect(&session_, &session::Session::told, this, &Wall::say);
-    connect(&session_, &session::Session::runChanged, this, &Wall::choosePictureSize);
     toldTimer_.setSingleShot(true);
     toldTimer_.setInterval(toldMilliseconds);
     connect(&toldTimer_, &QTimer::timeout, told_, &QWidget::hide);
@@ -113,32 +112,11 @@ void Wall::fill(const QScreen& screen) {
 void Wall::applySize() {
     point_ = std::min(width() / slide::width, height() / slide::height) * zoom_;
     words_->setPoint(point_);
-    choosePictureSize();
+    const double scale = slide::smallest * point_ / drawing::size::small;
+    look_.setTextSize(std::floor(scale / look_.theme().textScale() * 10) / 10);
+    view_->setWallScale(scale);
     constexpr double ofStyle = 13;  // the usual size of words in a window
     setStyleSheet(theme::styleSheet(look_.theme(), slide::smallest * point_ / ofStyle));
-}
-
-// How many things the picture shows if all in it is so much larger.
-std::size_t Wall::thingsAt(double scale) const {
-    const QSizeF room(width() * partOfPictures / 100.0, height());
-    const auto figure = view_->figureFor({room.width() / scale, room.height() / scale}, false);
-    if (!figure) return 0;
-    return static_cast<std::size_t>(
-        std::count_if(figure->marks.begin(), figure->marks.end(), [](const drawing::Mark& mark) {
-            using drawing::Role;
-            return mark.role == Role::node || mark.role == Role::link || mark.role == Role::entry;
-        }));
-}
-
-// A picture is laid out with words as large as those beside it, unless it had to leave out things
-// for that: then its words grow later, where they have room.
-void Wall::choosePictureSize() {
-    constexpr double roomy = 0.55;
-    if (!session_.hasRun() || !isVisible()) return;
-    const double large = slide::smallest * point_ / drawing::size::small;
-    const bool isWhole = thingsAt(large) >= thingsAt(large * roomy);
-    const double scale = isWhole ? large : large * roomy;
-    look_.setTextSize(std::ceil(scale / look_.theme().textScale() * 10 - 0.01) / 10);
 }
 
 void Wall::changeZoom(double by) {
@@ -161,7 +139,9 @@ void Wall::refresh() {
 std::optional<drawing::Figure> Wall::figureOf(const lesson::Stop& stop) const {
     const figures::TopicFigures* topic = figures_.find(stop.run->topic().info().id);
     if (!topic) return {};
-    drawing::Figure figure = topic->figure(lesson::momentOf(stop), {view_->roomForFigure(), false});
+    figures::FigureOptions options{view_->roomForFigure(), false};
+    options.brief = options.size.width < figures::briefBelow;
+    drawing::Figure figure = topic->figure(lesson::momentOf(stop), options);
     if (stop.kind == lesson::Stop::Kind::question && topic->hush) topic->hush(figure);
     return figure;
 }

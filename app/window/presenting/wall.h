@@ -73,8 +73,6 @@ protected:
 private:
     void build();
     void applySize();
-    void choosePictureSize();
-    std::size_t thingsAt(double scale) const;
     void refresh();
     void showBeside(QWidget& part);
     void say(const QString& sentence);

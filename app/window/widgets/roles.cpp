@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/widgets/roles.h"
 
+#include <QApplication>
 #include <QStyle>
 #include <QVariant>
 
@@ -36,6 +37,14 @@ QScrollArea* makeScrollArea(QWidget* content, QWidget* parent) {
     area->viewport()->setAutoFillBackground(false);
     content->setAutoFillBackground(false);
     return area;
+}
+
+void keepFocusInSight(QScrollArea* area, int margin) {
+    QObject::connect(qApp, &QApplication::focusChanged, area, [=](QWidget*, QWidget* now) {
+        // A press gives the focus too. What moves from under the mouse then loses its click.
+        if (QApplication::mouseButtons() != Qt::NoButton) return;
+        if (now && area->widget()->isAncestorOf(now)) area->ensureWidgetVisible(now, 0, margin);
+    });
 }
 
 QVBoxLayout* columnIn(QWidget* widget, const QMargins& margins, int gap) {

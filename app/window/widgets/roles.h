@@ -18,6 +18,9 @@ QLabel* makeLabel(const QString& text, const char* role, QWidget* parent);
 // Scrolls its content up and down, on the ground of what it stands on.
 QScrollArea* makeScrollArea(QWidget* content, QWidget* parent);
 
+// Scrolls to what gets the keyboard in it, which Qt does not where Tab comes from outside.
+void keepFocusInSight(QScrollArea* area, int margin);
+
 // The layout of a widget, or of its own if there is none. Below 0 the gap is the style's.
 QVBoxLayout* columnIn(QWidget* widget, const QMargins& margins = {}, int gap = 0);
 QHBoxLayout* rowIn(QWidget* widget, const QMargins& margins = {}, int gap = 0);
