@@ -174,8 +174,15 @@ int exportText(const Arguments& arguments, const std::vector<Writer>& writers,
 int exportFigure(const Words& words) {
     const auto arguments = Arguments::read(words, "export");
     if (!arguments) return unreadable;
+    const std::string target = arguments->value("-o").value_or("");
+    for (const std::string& source : arguments->rest()) {
+        std::error_code none;
+        if (!std::filesystem::equivalent(source, target, none)) continue;
+        complainOf("export", target + " is the file to export; name another one after -o");
+        return unreadable;
+    }
     const Catalog catalog = allTopics();
-    const auto writers = writersFor(arguments->value("-o").value_or(""), catalog);
+    const auto writers = writersFor(target, catalog);
     if (!writers.empty()) return exportText(*arguments, writers, catalog);
     auto order = readOrder(*arguments);
     if (!order) return unreadable;

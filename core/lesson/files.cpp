@@ -27,7 +27,8 @@ bool isCourse(const fs::path& path) { return path.filename() == "course.md"; }
 
 bool isLesson(const fs::path& path) {
     return hasLessonEnding(path.string()) && path.stem() != "README" &&
-           path.filename() != "misconceptions.md" && !isGlossary(path) &&
+           path.filename() != "misconceptions.md" &&
+           path.filename() != "syllabus.md" && !isGlossary(path) &&
            !isCourse(path);
 }
 

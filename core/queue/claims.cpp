@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "queue/topic.h"
+#include "requests/growth.h"
 
 namespace lockstep::queue {
 namespace {
@@ -48,13 +49,15 @@ void outOfSight(const World&, const World& world, Broken broken) {
         message);
 }
 
-void callsEndOnce(const World&, const World& world, Broken broken) {
+void callsEndOnce(const World& before, const World& world, Broken broken) {
+    const Chain& was = before.chain;
     const Chain& chain = world.chain;
-    std::uint64_t open = 0;
-    for (Slot slot = 0; slot < chain.calls.size(); ++slot) {
-        const Call& call = chain.calls[slot];
-        open += call.number != 0 && !call.heard ? 1 : 0;
-    }
+    const auto isOpen = [](const Call& call) {
+        return call.number != 0 && !call.heard;
+    };
+    const std::uint64_t open =
+        was.asked - was.answers.served - was.answers.failed +
+        requests::growthOf(was.calls, chain.calls, isOpen);
     const std::uint64_t ended = chain.answers.served + chain.answers.failed;
     if (chain.asked == ended + open) return;
     broken("Of {asked} calls {ended} have ended and {open} are open.",

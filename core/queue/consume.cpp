@@ -41,11 +41,16 @@ void end(World& world, Number message, State state) {
     moveOldestOn(world);
 }
 
-// The message has left its line, or its line has passed it by.
-Number takeFrom(World& world, Line& line) {
+// Those before it were acknowledged while they waited. Requires that one waits.
+Number firstIn(const World& world, const Line& line) {
     Number message = line.first;
     while (messageOf(world, message).state != State::waiting)
         message = messageOf(world, message).next;
+    return message;
+}
+
+Number takeFrom(World& world, Line& line) {
+    const Number message = firstIn(world, line);
     line.first = messageOf(world, message).next;
     --line.waiting;
     return message;
@@ -69,21 +74,20 @@ bool owns(const World& world, ServerId consumer, std::size_t partition) {
 bool isOut(const World& world, std::size_t partition) {
     const auto& hidden = world.queue.hidden;
     return std::any_of(hidden.begin(), hidden.end(), [&](const Hidden& one) {
-        return lineOf(world, one.message) == partition;
+        return keepsItsTurn(world, one.message) &&
+               lineOf(world, one.message) == partition;
     });
 }
 
-// Where a consumer finds its next message: without partitions in the one line
-// for all; else in one of its own, where nothing is still being done.
+// Where a consumer finds its next message: one that need not keep its turn, or
+// in a partition of its own where nothing is still being done.
 Line* lineFor(World& world, ServerId consumer) {
     auto& lines = world.queue.lines;
-    if (!world.settings.partitions) {
-        return lines[0].waiting > 0 ? &lines[0] : nullptr;
-    }
     Line* best = nullptr;
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        if (lines[i].waiting == 0 || !owns(world, consumer, i)) continue;
-        if (isOut(world, i)) continue;
+        if (lines[i].waiting == 0) continue;
+        if (!keepsItsTurn(world, firstIn(world, lines[i]))) return &lines[i];
+        if (!owns(world, consumer, i) || isOut(world, i)) continue;
         if (!best || lines[i].first < best->first) best = &lines[i];
     }
     return best;
@@ -200,7 +204,7 @@ void giveBack(World& world, Number number, const Playing& playing) {
     }
     Line& line = queue.lines[lineOf(world, number)];
     change(world, number, [](Message& one) { one.state = State::waiting; });
-    if (!world.settings.partitions || line.waiting == 0) {
+    if (!keepsItsTurn(world, number) || line.waiting == 0) {
         append(world, line, number);
         return;
     }

@@ -11,7 +11,7 @@ using State = Message::State;
 // [limit]
 // There is room while fewer wait than may. Without a limit the queue grows for
 // as long as more comes than is done.
-bool hasRoom(const World& world) {
+bool hasRoom(const World& world, Number message) {
     const auto& limit = world.settings.limit;
     if (!limit || waitingIn(world.queue) < *limit) return true;
     // What is taken at once does not wait.
@@ -19,7 +19,8 @@ bool hasRoom(const World& world) {
         return world.cluster.up(id) &&
                world.queue.consumers[id.index].message == 0;
     };
-    if (waitingIn(world.queue) > 0 || world.settings.partitions) return false;
+    if (waitingIn(world.queue) > 0 || keepsItsTurn(world, message))
+        return false;
     for (std::uint16_t i = 0; i < world.settings.consumers; ++i) {
         if (isIdle({i})) return true;
     }
@@ -47,7 +48,7 @@ void publish(World& world, const Work& work, const Playing& playing) {
     message.hangs = work.hangs;
     message.published = world.cluster.now;
     world.queue.messages.set(work.number - 1, message);
-    if (hasRoom(world) && world.queue.blocked.waiting == 0) {
+    if (hasRoom(world, work.number) && world.queue.blocked.waiting == 0) {
         say(playing, events.published,
             "Message {message} is in the queue. Its sender goes on and does "
             "not wait for the work.",
@@ -74,8 +75,8 @@ void publish(World& world, const Work& work, const Playing& playing) {
 // [publish]
 
 void admit(World& world, const Playing& playing) {
-    for (Number first = firstBlocked(world); first != 0 && hasRoom(world);
-         first = firstBlocked(world)) {
+    for (Number first = firstBlocked(world);
+         first != 0 && hasRoom(world, first); first = firstBlocked(world)) {
         world.queue.blocked.first = messageOf(world, first).next;
         --world.queue.blocked.waiting;
         say(playing, events.published,
@@ -105,6 +106,13 @@ std::size_t lineOf(const World& world, Number message) {
     return world.setup->symbols.hash(key) % count;
 }
 // [partition]
+
+// In a queue that is not divided, only a key asks for an order.
+bool keepsItsTurn(const World& world, Number message) {
+    const auto& partitions = world.settings.partitions;
+    return partitions &&
+           (*partitions > 1 || messageOf(world, message).key != Symbol::none);
+}
 
 void append(World& world, Line& line, Number message) {
     change(world, message, [](Message& one) { one.next = 0; });
@@ -141,6 +149,10 @@ std::uint32_t waitingIn(const Queue& queue) {
     return count;
 }
 
+std::uint64_t openIn(const Queue& queue) {
+    return queue.accepted - queue.settled - queue.dead - queue.lost;
+}
+
 Number firstBlocked(const World& world) {
     const Line& line = world.queue.blocked;
     if (line.waiting == 0) return 0;
@@ -152,6 +164,7 @@ Number firstBlocked(const World& world) {
 
 Number oldestOf(const World& world) {
     const Queue& queue = world.queue;
+    if (openIn(queue) == 0) return 0;
     for (Number at = queue.oldest; at <= queue.messages.size(); ++at) {
         const State state = messageOf(world, at).state;
         const bool isOpen = state == State::waiting || state == State::out ||

@@ -44,6 +44,8 @@ void change(World& world, Number number, Change how) {
 }
 
 std::uint32_t waitingIn(const Queue& queue);
+// Those that wait, and those that a consumer has.
+std::uint64_t openIn(const Queue& queue);
 // Whose sender has waited longest for room; 0 if nobody's.
 Number firstBlocked(const World& world);
 // The oldest that still waits or is being done; 0 if there is none.
@@ -52,6 +54,8 @@ std::optional<Duration> ageOfOldest(const World& world, Time now);
 
 // In which line a message waits.
 std::size_t lineOf(const World& world, Number message);
+// Only the consumer of its partition takes it, after those before it.
+bool keepsItsTurn(const World& world, Number message);
 void append(World& world, Line& line, Number message);
 
 }  // namespace lockstep::queue

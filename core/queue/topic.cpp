@@ -98,7 +98,8 @@ std::vector<DeclaredDial<World>> dials() {
              "letters."),
         Dial("partitions", &Settings::partitions, {1, 1000},
              "Into how many partitions messages are put by their keys, each "
-             "for one consumer. With none all consumers take from one queue.")
+             "for one consumer. With 1 any consumer takes a message without a "
+             "key, and with none any message.")
             .then(share),
     };
 }

@@ -49,7 +49,7 @@ struct Settings {
     Acknowledge acknowledge = Acknowledge::after;
     Duration visibility = std::chrono::seconds(30);
     std::optional<std::uint32_t> receives;
-    std::optional<std::uint32_t> partitions;
+    std::optional<std::uint32_t> partitions = 1;
 
     bool operator==(const Settings&) const = default;
 };

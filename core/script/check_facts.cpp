@@ -152,6 +152,7 @@ std::string whatThereIs(const Timeline& timeline, const Glob& glob) {
         for (const std::string& name : names) {
             const auto parts = Glob(name).written();
             if (parts.size() == 2 && parts[0] == first) list += ' ' + parts[1];
+            if (parts.size() == 2 && parts[1] == first) list += ' ' + name;
         }
         return list;
     }

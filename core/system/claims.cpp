@@ -1,22 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "requests/growth.h"
 #include "system/topic.h"
 
 namespace lockstep::system {
 namespace {
 
 // Each request that is open answers one attempt that is under way.
-void nothingLost(const World&, const World& world, const Breach& broken) {
-    std::uint32_t journeys = 0;
-    std::uint32_t attempts = 0;
-    for (std::size_t i = 0; i < world.journeys.size(); ++i) {
-        if (world.journeys[i].request != 0) ++journeys;
-    }
-    for (std::size_t i = 0; i < world.clients.attempts.size(); ++i) {
-        if (world.clients.attempts[i].atDependency) ++attempts;
-    }
-    if (journeys == world.pool.open && attempts == world.pool.open) return;
+void nothingLost(const World& before, const World& world,
+                 const Breach& broken) {
+    const auto open = std::int64_t{world.pool.open} - before.pool.open;
+    const auto journeys =
+        requests::growthOf(before.journeys, world.journeys,
+                           [](const Journey& one) { return one.request != 0; });
+    const auto attempts = requests::growthOf(
+        before.clients.attempts, world.clients.attempts,
+        [](const retry::Attempt& one) { return one.atDependency; });
+    if (journeys == open && attempts == open) return;
     broken("{requests} requests are open, for {attempts} attempts under way.",
-           world.pool.open, attempts);
+           world.pool.open,
+           static_cast<std::uint64_t>(before.pool.open + attempts));
 }
 
 const Names claimsOfClients{"few-attempts", "before-deadline", "within-budget",
@@ -43,7 +45,7 @@ void eachClaimOfParts(const World& before, const World& after, Visit visit) {
 }
 
 const Names claimsOfQueue{"never-gone"};
-const Names claimsOfShards{"no-row-lost"};
+const Names claimsOfShards{"no-row-lost", "every-copy"};
 
 // The shards check all their claims at once. Those that are shown here have
 // their numbers from `first` on.

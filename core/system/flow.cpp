@@ -146,35 +146,47 @@ void tellRefusal(World& world, const retry::Attempt& attempt,
         attempt.number, attempt.call);
 }
 
-// How many requests wait for each worker that there is.
+// How many requests wait for each worker of the servers that answer.
 double queueLength(const World& world) {
     std::uint32_t waiting = 0;
     std::uint32_t workers = 0;
     for (std::uint16_t i = 0; i < world.pool.servers.size(); ++i) {
-        if (!world.pool.cluster.up({i})) continue;
+        if (!world.pool.cluster.up({i}) || world.pool.servers[i].hangs)
+            continue;
         waiting += world.pool.servers[i].waiting;
         workers += world.pool.settings.workers;
     }
     return static_cast<double>(waiting) / std::max(workers, 1U);
 }
 
+// How long its client waits for an attempt; nothing: for ever.
+std::optional<Duration> patienceFor(const World& world,
+                                    const retry::Attempt& attempt) {
+    const retry::Settings& settings = world.clients.settings;
+    if (!settings.deadline) return settings.timeout;
+    const Duration left = world.clients.calls[attempt.slot].started +
+                          *settings.deadline - world.cluster.now;
+    return std::min(left, settings.timeout.value_or(left));
+}
+
 // [shed]
 // A request that is turned away costs next to nothing. One that waits until its
 // client has given up costs as much as any other, and helps nobody.
-bool isShed(const World& world, retry::CallNumber call) {
+bool isShed(const World& world, const retry::Attempt& attempt) {
     constexpr double longest = 5;  // for each worker
     const double queue = queueLength(world);
     switch (world.settings.shed) {
         case Shed::none: return false;
         case Shed::queue: return queue >= longest;
         case Shed::priority:
-            return queue >= (isImportant(world, call) ? longest : longest / 2);
+            return queue >=
+                   (isImportant(world, attempt.call) ? longest : longest / 2);
         case Shed::deadline: break;
     }
     // It waits for those before it and for the one that is served, and is
     // served.
     const auto& service = world.pool.settings.service;
-    const auto& timeout = world.clients.settings.timeout;
+    const auto timeout = patienceFor(world, attempt);
     if (!service || !timeout) return false;
     const auto each =
         static_cast<double>((service->low + service->high).count());
@@ -236,6 +248,16 @@ void sendOn(World& world, const Playing& playing) {
     if (journey.attempt == retry::noSlot) return;
     world.clients.handedOn = retry::noSlot;
     const retry::Attempt attempt = world.clients.attempts[journey.attempt];
+    // To turn one away is no failure, so the breaker does not hear of it.
+    if (isShed(world, attempt)) {
+        ++world.shed;
+        say(playing, events.shed,
+            "Attempt {attempt} of call {call} is turned away. Too many wait "
+            "already.",
+            attempt.number, attempt.call);
+        turnBack(world, journey.attempt, playing);
+        return;
+    }
     if (world.settings.guarded && world.outside()) {
         journey.passed = ask(world, playing);
         if (journey.passed == 0) {
@@ -245,16 +267,6 @@ void sendOn(World& world, const Playing& playing) {
             return;
         }
     }
-    if (isShed(world, attempt.call)) {
-        ++world.shed;
-        say(playing, events.shed,
-            "Attempt {attempt} of call {call} is turned away. Too many wait "
-            "already.",
-            attempt.number, attempt.call);
-        tellBreaker(world, journey.passed, true, false, playing);
-        turnBack(world, journey.attempt, playing);
-        return;
-    }
     journey.request = world.pool.asked + 1;
     world.load.add(world.cluster.now);
     say(playing, events.sentOn,
@@ -263,10 +275,13 @@ void sendOn(World& world, const Playing& playing) {
         attempt.number, attempt.call, journey.request);
     const balance::Slot slot = balance::arriveRequest(*Turn(world, world.pool),
                                                       Symbol::none, 0, playing);
-    if (slot == balance::noSlot) {
+    if (slot != balance::noSlot) {
+        put(world.journeys, slot, journey);
+    } else if (world.settings.fallback == Fallback::off) {
         answer(world, journey, retry::Answer::error, playing);
     } else {
-        put(world.journeys, slot, journey);
+        tellBreaker(world, journey.passed, true, false, playing);
+        fallBack(world, journey.attempt, playing);
     }
 }
 // [send-on]
@@ -288,14 +303,18 @@ void bringBack(World& world, balance::Slot slot, bool done,
 // [give-up]
 void giveUp(World& world, retry::Slot call, std::uint64_t succeeded,
             const Playing& playing) {
-    for (balance::Slot slot = 0; slot < world.journeys.size(); ++slot) {
+    const bool propagates = world.settings.propagation;
+    const bool isHeard = propagates || !world.guard.calls.empty();
+    for (balance::Slot slot = 0; isHeard && slot < world.journeys.size();
+         ++slot) {
         Journey journey = world.journeys[slot];
         if (journey.request == 0) continue;
+        if (journey.passed == 0 && !propagates) continue;
         if (!world.clients.attempts[journey.attempt].abandoned) continue;
         tellBreaker(world, journey.passed, true, true, playing);
         journey.passed = 0;
         world.journeys.set(slot, journey);
-        if (world.settings.propagation) cancel(world, slot, playing);
+        if (propagates) cancel(world, slot, playing);
     }
     noteEnd(world, call, succeeded, playing);
 }

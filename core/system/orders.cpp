@@ -146,8 +146,7 @@ bool isWriting(const World& world, ServerId id) {
 }
 
 std::uint64_t openOrders(const World& world) {
-    const queue::Queue& queue = world.orders.queue;
-    return queue.accepted - queue.settled - queue.dead - queue.lost;
+    return queue::openIn(world.orders.queue);
 }
 
 std::uint64_t storedOrders(const World& world) {

@@ -25,6 +25,13 @@ TEST(CliExport, WritesEachFormat) {
     }
 }
 
+TEST(CliExport, NeverWritesOverItsScript) {
+    const Folder folder;
+    const std::string script = folder.write("a.txt", "topic observe\n");
+    EXPECT_EQ(lockstep({"export", script, "-o", script}).status, 2);
+    EXPECT_EQ(contentOf(script), "topic observe\n");
+}
+
 TEST(CliExport, TheSameScriptGivesTheSameBytes) {
     const Folder folder;
     const std::string script = folder.write("a.lockstep", shortElection);

@@ -5,6 +5,7 @@
 
 #include "figures/raft_run.h"
 #include "figures/space_time_history.h"
+#include "support/lab.h"
 
 namespace lockstep::figures {
 namespace {
@@ -42,6 +43,14 @@ TEST(SpaceTime, AMessageRunsFromItsSendingToItsEnd) {
     ASSERT_TRUE(answer);
     EXPECT_EQ(answer->sentAt, 2u);
     EXPECT_EQ(answer->end, End::flying);
+}
+
+TEST(SpaceTime, ALogHasTheMessagesThatItsVectorsTellOf) {
+    testing::Lab lab("topic clocks\nlogged A 1,0,0\nlogged A 2,0,0\nlogged B 1,1,0");
+    const auto history = spaceTimeHistory(lab.timeline().moment(), 1, 3);
+    ASSERT_EQ(history.lines.size(), 1u);
+    EXPECT_EQ(history.lines[0].words, "event A->B");
+    EXPECT_EQ(causesOf(history, 2), (std::vector{true, false, true}));
 }
 
 TEST(SpaceTime, AStepStandsOnTheLineOfItsServer) {

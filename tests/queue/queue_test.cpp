@@ -68,9 +68,11 @@ TEST(Queue, ConsumersWithoutAPartitionAreIdle) {
 }
 
 TEST(Queue, OrderIsLostWhereAllTakeFromOneQueue) {
-    Lab lab(byQueue("slow W1 x5\npublish a\npublish a\nrun 1 s"));
+    Lab usual(byQueue("slow W1 x5\npublish a\npublish a\nrun 2 s"));
+    EXPECT_EQ(usual.fact("order"), "yes") << "there is one partition unless it is set";
+    Lab lab(byQueue("partitions none\nslow W1 x5\npublish a\npublish a\nrun 1 s"));
     EXPECT_EQ(lab.fact("order"), "no");
-    Lab other(byQueue("slow W1 x5\npublish a\npublish b\nrun 1 s"));
+    Lab other(byQueue("partitions none\nslow W1 x5\npublish a\npublish b\nrun 1 s"));
     EXPECT_EQ(other.fact("order"), "yes") << "different keys have no order";
 }
 

@@ -59,6 +59,15 @@ TEST(RetryKeys, WhileItIsAtItTheDependencyRefusesTheSameKey) {
     EXPECT_FALSE(without.happened("retry.conflict"));
 }
 
+// 400: no key where one is needed.
+TEST(RetryKeys, ACallWithoutARequiredKeyIsRefusedForGood) {
+    Lab lab("topic retry\nkey-required on\nup\ncall\nrun 5 s");
+    EXPECT_EQ(lab.count("retry.key_missing"), 1u);
+    EXPECT_EQ(lab.fact("effects"), "0");
+    lab.plays("keys on\ncall");
+    EXPECT_EQ(lab.fact("effects"), "1");
+}
+
 // 422: the same key with another payload.
 TEST(RetryKeys, AKeyIsForOneRequestOnly) {
     Lab lab("topic retry\nkeys on\nup\ncall\nreuse 1");

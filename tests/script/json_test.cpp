@@ -39,6 +39,15 @@ TEST(Json, EscapesWhatItMust) {
               "{\"a\\\"b\":\"x\\\\y\\u000a\\u0001ä\xEF\xBF\xBD\",\"n\":-3,\"list\":[true,1.5]}");
 }
 
+TEST(JsonLines, StampsOfLongAgoAreNeitherChangedNorGone) {
+    std::string text = "topic clocks\n";
+    for (int i = 0; i < 100; ++i)
+        text += "event A\n";
+    const std::string last = linesFor(text).back();
+    EXPECT_NE(last.find(R"("lamport.A-100":"100")"), std::string::npos);
+    EXPECT_EQ(last.find("none"), std::string::npos);
+}
+
 TEST(JsonLines, ToldOneObjectALine) {
     const auto lines = linesFor(
         "topic raft\nservers 3\ntimeout S3\nprint S1.role S2.role\nexpect S3.term = 2\n"

@@ -4,6 +4,7 @@
 
 lockstep_test(test_system
   figure_test.cpp
+  orders_test.cpp
   random_walk_test.cpp
   shedding_test.cpp
   system_test.cpp

@@ -55,6 +55,19 @@ TEST(SystemFigure, IsTidyWithOneToTwentyServers) {
     }
 }
 
+TEST(SystemFigure, IsTidyWithShardsThroughANight) {
+    for (const std::string sizes :
+         {"shards 1\nconsumers 1", "shards 4\nreplicas 3\nconsumers 4\nservers 7"}) {
+        Lab lab("topic system\narrivals 10\nservice 100 ms\ntimeout 1 s\n" + sizes + "\nnight");
+        for (int hour = 0; hour < 8; ++hour) {
+            lab.plays("run 5 s");
+            expectTidy(figureOf(lab, {626, 460}), sizes);
+            expectTidy(figureOf(lab, {1920, 1080}), sizes);
+        }
+        EXPECT_THAT(wordsOf(figureOf(lab, {960, 640}), "clock"), ::testing::StartsWith("06:00"));
+    }
+}
+
 TEST(SystemFigure, AServersStateIsWholeInASmallRoom) {
     Lab lab("topic system\narrivals 20\nservice 100 ms\n");
     lab.plays("run 1 s\ncrash S2");

@@ -44,6 +44,25 @@ TEST(SystemShedding, AnOlderAnswerIsBetterThanNone) {
     EXPECT_THAT(lab.broken(), IsEmpty());
 }
 
+TEST(SystemShedding, DoesNotOpenTheBreaker) {
+    Lab lab("topic system\nshed priority\narrivals 60\nservice 100 ms\ntimeout 1 s\nrun 20 s");
+    EXPECT_EQ(lab.number("openings"), 0);
+    EXPECT_GT(lab.number("goodput"), 550);
+}
+
+TEST(SystemShedding, GoesByTheDeadlineWhereThereIsNoTimeout) {
+    Lab lab(
+        "topic system\nshed deadline\narrivals 60\nservice 100 ms\ndeadline 1 s\nbreaker off\nrun "
+        "20 s");
+    EXPECT_GT(lab.number("goodput"), 450);
+}
+
+TEST(SystemShedding, WhomNoServerTakesFallsBack) {
+    Lab lab("topic system\nservers 1\nfallback stale\ncrash S1\ncall");
+    EXPECT_EQ(lab.fact("degraded"), "1");
+    EXPECT_THAT(lab.broken(), IsEmpty());
+}
+
 TEST(SystemShedding, AnOpenBreakerFallsBackToo) {
     Lab lab("topic system\nfallback default\nopen\ncall");
     EXPECT_EQ(lab.fact("degraded"), "1");

@@ -42,7 +42,12 @@ protected:
     void enter() {
         window->startTopic(*catalog.find("raft"));
         session().playback().pause();
-        QApplication::processEvents();
+        settle();
+    }
+    // Nested layouts take a turn of the event loop each. In between a button may have no height.
+    static void settle() {
+        for (int turn = 0; turn < 4; ++turn)
+            QApplication::processEvents();
     }
 
     session::Session& session() { return window->session(); }

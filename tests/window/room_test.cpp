@@ -87,11 +87,6 @@ protected:
         ASSERT_EQ(window->size(), GetParam().window);
     }
 
-    static void settle() {
-        for (int turn = 0; turn < 4; ++turn)
-            QApplication::processEvents();
-    }
-
     void expectWhole(const char* where) {
         settle();
         const QStringList cut = cutIn(*window, static_cast<int>(4 * window->look().textSize()));

@@ -250,7 +250,36 @@ void addServer(Figure& figure, const Scene& scene, ServerId id) {
         addQuiet(mark, "no request", {0, serverHead, rect.width, rect.height - serverHead});
 }
 
+void placeServers(Plan& plan, std::size_t count, const Rect& area) {
+    const std::size_t columns = count > mostInColumn ? 2 : 1;
+    const std::size_t rows = (count + columns - 1) / columns;
+    const double room = area.height / static_cast<double>(rows);
+    const double tall = std::min(room - 8, 150.0);
+    const double step = std::min(room, tall + 16);
+    const double wide = (area.width + 8) / static_cast<double>(columns);
+    for (std::size_t i = 0; i < count; ++i) {
+        const double y = area.center().y + step * (static_cast<double>(i / columns) -
+                                                   static_cast<double>(rows - 1) / 2);
+        plan.servers.push_back(
+            {area.x + wide * static_cast<double>(i % columns), y - tall / 2, wide - 8, tall});
+    }
+}
+
 }  // namespace
+
+Plan briefPlanOf(const core::World& world, const Rect& area) {
+    constexpr double gap = 14;
+    constexpr double high = 180;
+    Plan plan;
+    plan.clients = {area.x, area.y + 20, 86, high - 40};
+    const double gate = (area.width - plan.clients.width) / 2 - gap;
+    plan.outer = {plan.clients.right() + gap, area.y, gate, high};
+    plan.inner = moved(plan.outer, {gate + gap, 0});
+    const Rect below{area.x + 120, area.y + high + 20, area.width - 120, area.height - high - 20};
+    plan.balancer = around({area.x + 46, below.center().y + 2}, {92, 86});
+    placeServers(plan, world.pool.servers.size(), below);
+    return plan;
+}
 
 Plan planOf(const core::World& world, const Rect& area) {
     Plan plan;
@@ -274,20 +303,8 @@ Plan planOf(const core::World& world, const Rect& area) {
                            {balancer, std::min(high * 0.5, 130.0)});
     // The links fan out to the servers.
     const double left = plan.balancer.right() + gap * 1.6;
-    const std::size_t count = world.pool.servers.size();
-    const std::size_t columns = count > mostInColumn ? 2 : 1;
-    const std::size_t rows = (count + columns - 1) / columns;
-    const double room = height / static_cast<double>(rows);
-    const double tall = std::min(room - 8, 150.0);
-    const double step = std::min(room, tall + 16);
-    const double wide =
-        (area.right() - (world.hasShards() ? 16 : 0) - left + 8) / static_cast<double>(columns);
-    for (std::size_t i = 0; i < count; ++i) {
-        const double y =
-            middle + step * (static_cast<double>(i / columns) - static_cast<double>(rows - 1) / 2);
-        plan.servers.push_back(
-            {left + wide * static_cast<double>(i % columns), y - tall / 2, wide - 8, tall});
-    }
+    const double right = area.right() - (world.hasShards() ? 16 : 0);
+    placeServers(plan, world.pool.servers.size(), {left, area.y, right - left, height});
     return plan;
 }
 

@@ -89,7 +89,7 @@ std::vector<Tile> tilesOf(const core::World& world) {
     const std::uint32_t stored = world.stored.at(now);
     const auto age = lockstep::queue::ageOfOldest(world.orders, now);
     const bool isOld = age && *age > std::chrono::seconds(3);
-    return {{"goodput-rate", "Answers", good, "a second, " + std::to_string(calls) + " call",
+    return {{"goodput-rate", "Answers", good, "for " + std::to_string(calls) + " calls a second",
              Ink::yes, 2 * good + 4 < calls, "calls-rate"},
             {"retries-rate", "Retries", retries, "a second", Ink::candidate, retries > calls + 4},
             {"orders-open", "Open orders", core::openOrders(world),

@@ -43,6 +43,8 @@ struct Scene {
 };
 
 Plan planOf(const core::World& world, const Rect& area);
+// For a wall: balancer and servers in a second row, and no bars.
+Plan briefPlanOf(const core::World& world, const Rect& area);
 
 // A box with words: the clients, the gates.
 Mark boxMark(const std::string& id, const Rect& rect, const std::string& title, Ink ink,

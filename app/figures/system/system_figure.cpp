@@ -47,7 +47,7 @@ std::string descriptionOf(const core::World& world) {
 
 void drawScene(Figure& figure, const Scene& scene) {
     const Plan& plan = scene.plan;
-    const double middle = plan.balancer.center().y;
+    const double middle = plan.outer.center().y;
     const auto& picked = scene.picked;
     const bool any = std::find(picked.begin(), picked.end(), true) != picked.end();
     const bool shutFirst = scene.refused && !scene.retryFirst();
@@ -58,13 +58,22 @@ void drawScene(Figure& figure, const Scene& scene) {
         addWay(figure, "way/second", {plan.outer.right(), middle}, {plan.inner.x, middle},
                any || shutSecond, shutSecond);
     const Rect& last = scene.world.settings.guarded ? plan.inner : plan.outer;
-    addWay(figure, "way/third", {last.right(), middle}, {plan.balancer.x, middle}, any, false);
+    if (plan.balancer.x > last.x) {
+        addWay(figure, "way/third", {last.right(), middle}, {plan.balancer.x, middle}, any, false);
+    } else {
+        const Point turn{plan.balancer.center().x, last.bottom() + 11};
+        addWay(figure, "way/third", turn, {turn.x, plan.balancer.y}, any, false);
+        Mark& way = figure.marks.back();
+        const Point start{last.center().x, last.bottom()};
+        way.add("bend", segment(start, {start.x, turn.y}).lineTo(turn), way.parts.front().style);
+    }
     addClients(figure, scene);
     addRetry(figure, scene);
     addBreaker(figure, scene);
     addServers(figure, scene);
     addBalancer(figure, scene);
     addTokens(figure, scene);
+    if (plan.load.isEmpty()) return;
     if (!scene.world.hasShards()) return addLoad(figure, scene);
     addOrders(figure, scene);
     addDashboard(figure, scene);
@@ -73,14 +82,14 @@ void drawScene(Figure& figure, const Scene& scene) {
 Figure systemFigure(const Moment& moment, const FigureOptions& options) {
     Scene scene = sceneOf(moment);
     BoardSizes sizes;
-    if (scene.world.hasShards()) {
-        const double caption = options.caption ? captionHeight : 0;
-        sizes = {{760, 490 + caption}, {860, 490 + caption}, 12};
-    }
+    const double caption = options.caption ? captionHeight : 0;
+    const bool isBrief = options.brief && scene.world.cluster.size() <= 3;
+    if (isBrief) sizes = {{wallRoom.width, wallRoom.height + caption}, sizes.usual, 10};
+    if (scene.world.hasShards()) sizes = {{760, 490 + caption}, {860, 490 + caption}, 12};
     return board(
         moment, options, {"No client has called yet.", descriptionOf(scene.world)},
         [&](Figure& figure, const Rect& area) {
-            scene.plan = planOf(scene.world, area);
+            scene.plan = (isBrief ? briefPlanOf : planOf)(scene.world, area);
             drawScene(figure, scene);
         },
         sizes);

@@ -13,11 +13,9 @@ Mark tokenAt(const std::string& id, Point at, const std::string& number, Ink ink
              const std::string& description) {
     Mark mark = markAt(id, Role::entry, Layer::packets, at, description);
     mark.add("disc", Circle{{0, 0}, tokenRadius}, outlined(ink.soft(), ink, 1.5));
-    // Four digits do not fit; the last three tell neighbours apart.
-    const std::string shown = number.size() > 3 ? number.substr(number.size() - 3) : number;
-    if (shown.size() < 3)
-        mark.write("number", shown, {0, 4}, size::small, Weight::semibold, Ink::text,
-                   Anchor::middle);
+    // Three digits do not fit; the last two tell neighbours apart.
+    const std::string shown = number.size() > 2 ? number.substr(number.size() - 2) : number;
+    mark.write("number", shown, {0, 4}, size::small, Weight::semibold, Ink::text, Anchor::middle);
     return mark;
 }
 
