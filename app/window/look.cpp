@@ -60,7 +60,7 @@ void Look::setRoom(const QSize& window) {
 
 Look::Height Look::height() const {
     constexpr int low = 560;
-    constexpr int lowest = 360;
+    constexpr int lowest = 420;
     if (room_.isEmpty() || room_.height() >= pixels(low)) return Height::usual;
     return room_.height() >= pixels(lowest) ? Height::low : Height::lowest;
 }

@@ -226,6 +226,9 @@ drawing::Size StageView::roomForFigure() const {
     const double narrow = wallScale_ ? figures::wallRoom.width : narrowest;
     const double wide = stage_->viewport()->width() / scale;
     const double high = stage_->viewport()->height() / scale;
+    // With larger text a low room scrolls. The picture keeps its width, to go up and down only.
+    if (!wallScale_ && look_.textSize() > 1 && high < lowest)
+        return {std::max(wide, narrow), std::clamp(0.7 * wide, lowest, 1.5 * lowest)};
     // The same shape as the room, so that the picture fills it.
     const double grow = std::max({1.0, narrow / std::max(1.0, wide), lowest / std::max(1.0, high)});
     return {wide * grow, high * grow};

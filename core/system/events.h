@@ -15,6 +15,8 @@ struct EventKinds {
     EventKind cancelled{"system.cancelled"};
     EventKind shed{"system.shed"};
     EventKind degraded{"system.degraded"};
+    EventKind kept{"system.shards_in_touch", Weight::small};
+    EventKind stored{"system.stored"};
     EventKind notStored{"system.not_stored"};
     EventKind incident{"system.incident", Weight::milestone, Glyph::warning};
     EventKind evening{"system.evening", Weight::milestone, Glyph::clock};

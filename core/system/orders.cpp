@@ -2,6 +2,7 @@
 #include "system/orders.h"
 
 #include "kernel/simulate.h"
+#include "shard/events.h"
 #include "shard/request.h"
 #include "shard/start.h"
 #include "system/events.h"
@@ -21,7 +22,9 @@ void hearShard(World& world, const shard::Client& client,
     const Turn turn(world, world.orders);
     if (client.last.error == shard::Answer::Error::none) {
         world.stored.add(world.cluster.now);
-        queue::finish(world.orders, id, playing);
+        say(playing, events.stored, "{consumer} has stored {order}.", id,
+            client.last.key);
+        queue::finish(world.orders, id, {});
         return;
     }
     say(playing, events.notStored,
@@ -90,7 +93,10 @@ bool placeOrder(World& world, retry::CallNumber call, const Playing& playing) {
 void store(World& world, ServerId id, const Playing& playing) {
     queue::Consumer& consumer = world.orders.queue.consumers[id.index];
     if (world.orders.isPoisoned(consumer.message)) {
-        queue::finish(*Turn(world, world.orders), id, playing);
+        say(playing, events.notStored,
+            "{consumer} cannot read message {message}. It is poisoned.", id,
+            consumer.message);
+        queue::fail(*Turn(world, world.orders), id, playing);
         return;
     }
     consumer.next.stop();
@@ -111,6 +117,13 @@ void playData(World& world, const Action& action, const Playing& playing) {
     }
     for (const shard::Client& client : world.data.clients)
         hearShard(world, client, playing);
+    if (!playing.events) return;
+    // One order is no milestone here, and its consumer has told of it.
+    std::erase_if(*playing.events, [](const Event& event) {
+        return event.kind == &shard::events.answered;
+    });
+    if (!playing.events->empty()) return;
+    say(playing, events.kept, "The shards keep in touch with their followers.");
 }
 
 void crashBehind(World& world, ServerId server, const Playing& playing) {

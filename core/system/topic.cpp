@@ -64,7 +64,7 @@ const std::vector<ProtocolRule> protocol{
      "Hohpe and Woolf 2003", "system/orders#store", "shard.requested"},
     {"Only then is it acknowledged",
      "What the shard has not confirmed goes back into the queue.", "Amazon SQS",
-     "system/orders#stored", "queue.done"},
+     "system/orders#stored", "system.stored"},
 };
 
 // --- Dials ------------------------------------------------------------------

@@ -114,7 +114,7 @@ TEST_P(InARoom, ARunIsWholeAndCanBeStepped) {
     expectWhole("picture");
     EXPECT_TRUE(isInSight(*workspace().transport().stepButton()));
     EXPECT_TRUE(isInSight(*workspace().transport().playButton()));
-    EXPECT_GE(workspace().stage().height(), window->height() / 6);
+    EXPECT_GE(workspace().stage().height(), window->height() / 4);
     for (const auto tab : {window::Workspace::Tab::code, window::Workspace::Tab::state,
                            window::Workspace::Tab::log}) {
         workspace().showTab(tab);

@@ -179,10 +179,10 @@ void addBreaker(Figure& figure, const Scene& scene) {
     addGauge(mark, guard, scene.world.cluster.now, {10, 72, rect.width - 20, 8});
     addLines(mark, {std::to_string(scene.world.refused) + " refused"}, rect, 98);
     // The same switch as in the breaker's own picture.
-    figures::breaker::addSwitch(mark, state, {rect.width / 2, rect.height * 0.72},
-                                rect.width * 0.55);
+    figures::breaker::addSwitch(mark, state, {rect.width / 2, rect.height * 0.76},
+                                std::min(rect.width * 0.55, 1.5 * (rect.height * 0.76 - 106)));
     addQuiet(mark, switchWords(state),
-             {0, rect.height * 0.72 + 8, rect.width, rect.height * 0.28 - 8});
+             {0, rect.height * 0.76 + 8, rect.width, rect.height * 0.24 - 8});
     mark.description = std::string("The breaker is ") + breaker::stateText(state) +
                        "; it refused " + std::to_string(scene.world.refused) + '.';
     figure.marks.push_back(std::move(mark));

@@ -55,9 +55,10 @@ void ActionBar::applyLook() {
 
 QSize ActionBar::minimumSizeHint() const { return {0, sizeHint().height()}; }
 
-void ActionBar::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    fit();
+// Buttons know their new size only some time after the look has changed.
+bool ActionBar::event(QEvent* event) {
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest) fit();
+    return QWidget::event(event);
 }
 
 // One row, so that the picture keeps its room; what does not fit is a press away.
