@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The store and its clients above, to the right what the run keeps, below what was asked and heard.
 #include <algorithm>
+#include <cmath>
 
 #include "figures/board.h"
+#include "figures/brief_sizes.h"
 #include "figures/cap/scene.h"
 #include "figures/hush.h"
 #include "figures/legend.h"
@@ -12,6 +14,7 @@ namespace {
 
 constexpr double gap = 18;
 constexpr double leastMap = 200;
+constexpr double briefLane = 24;
 
 // Of a history that happened elsewhere there is no network to see.
 bool isElsewhere(const core::World& world) {
@@ -39,7 +42,7 @@ void draw(Figure& figure, const Moment& moment, const Rect& area) {
     }
     const double below = std::clamp(20 + 38 * lanes, 80.0, area.height * 0.4);
     const double above = area.height - below - gap;
-    addNetwork(figure, moment, {area.x, area.y, area.width - models - gap, above});
+    addNetwork(figure, moment, {area.x, area.y, area.width - models - gap, above}, false);
     const Rect right{area.right() - models, area.y, models, above};
     const double map = right.height - priceHeight - gap;
     const bool hasRoom = map >= leastMap;
@@ -50,14 +53,39 @@ void draw(Figure& figure, const Moment& moment, const Rect& area) {
     addLanes(figure, step, {area.x, area.bottom() - below, area.width, below});
 }
 
+// Without the price, and of the models only the strongest once it is broken.
+void drawBrief(Figure& figure, const Moment& moment, const Rect& area) {
+    const Step step(moment);
+    const double below = 18 + briefLane * static_cast<double>(step.after.clients.size());
+    const double top = area.bottom() - below;
+    addNetwork(figure, moment, {area.x, area.y, area.width, area.height - below - 10}, true);
+    addLanes(figure, step, {area.x, top, area.width, below});
+    if (!step.after.history.isLinearizable())
+        addLinearizable(figure, step.after, {area.right() - 112, top - 5, 112, 19});
+}
+
+// A column for each server or client, and a lane for each client.
+Size briefRoom(const core::World& world) {
+    const auto servers = static_cast<double>(world.servers.size());
+    const auto clients = static_cast<double>(world.clients.size());
+    return {std::max(wallRoom.width, 32 + 70 * servers * std::ceil(clients / servers)),
+            wallRoom.height + briefLane * std::max(0.0, clients - 3)};
+}
+
 Figure capFigure(const Moment& moment, const FigureOptions& options) {
-    return board(moment, options,
-                 {"Nobody has asked for anything yet. Click on a client to let it write or read.",
-                  describe(moment.after->as<core::World>())},
-                 [&](Figure& figure, const Rect& area) { draw(figure, moment, area); });
+    const auto& world = moment.after->as<core::World>();
+    const bool brief = options.brief && !isElsewhere(world);
+    return board(
+        moment, options,
+        {"Nobody has asked for anything yet. Click on a client to let it write or read.",
+         describe(world)},
+        [&](Figure& figure, const Rect& area) { (brief ? drawBrief : draw)(figure, moment, area); },
+        brief ? sizesToFill(options, briefRoom(world)) : BoardSizes{});
 }
 
 void hush(Figure& figure) {
+    // A brief picture has no map, and its one chip would answer by being there.
+    if (!findMark(figure, "models")) dropParts(figure, "model/", {"body", "title"});
     dropParts(figure, "model/", {"kept", "sign"});
     for (Mark& mark : figure.marks)
         if (mark.id.starts_with("model/")) mark.description = mark.tip;

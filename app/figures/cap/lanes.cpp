@@ -12,7 +12,7 @@ using core::Operation;
 using core::Outcome;
 
 constexpr double nameWidth = 40;
-constexpr double column = 108;
+constexpr double column = 104;
 constexpr double headHeight = 18;
 
 bool isOffending(const core::History& history, std::uint32_t place) {
@@ -51,9 +51,9 @@ public:
 
     void draw() {
         Mark& head = addMark(figure_, "lanes", Role::decoration, area_.corner());
-        head.add(heading("title",
-                         showsAll_ ? "WHAT EACH CLIENT ASKED AND HEARD" : "CANNOT BE PUT IN ORDER",
-                         {0, 9}));
+        const char* const title =
+            area_.width < 400 ? "ASKED AND HEARD" : "WHAT EACH CLIENT ASKED AND HEARD";
+        head.add(heading("title", showsAll_ ? title : "CANNOT BE PUT IN ORDER", {0, 9}));
         for (std::size_t i = 0; i < clients_.size(); ++i)
             addLane(i);
         for (std::size_t i = 0; i < places_.size(); ++i)

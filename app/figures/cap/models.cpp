@@ -39,6 +39,25 @@ constexpr std::array<Entry, core::modelCount> entries{{
      "No client read anything older than what it had written.", 0.75, 4},
 }};
 
+// Nothing is judged before the first answer.
+core::Kept judged(const core::World& world) {
+    const core::History& history = world.history;
+    for (std::uint32_t i = 1; i <= history.size(); ++i)
+        if (history.at(i).outcome == core::Outcome::ok)
+            return modelsKept(history, world.setup->symbols);
+    return {};
+}
+
+void addModel(Figure& figure, const Entry& entry, const core::Kept& kept, const Rect& chip) {
+    const auto is = kept[static_cast<std::size_t>(entry.model)];
+    const char* const said = !is ? "" : *is ? " This run keeps it." : " This run does not.";
+    Mark& mark =
+        addMark(figure, std::string("model/") + nameOf(entry.model), Role::note, Layer::nodes,
+                chip.center(), std::string(entry.title) + ": " + entry.meaning + said);
+    mark.tip = entry.meaning;
+    addChipShape(mark, is, around({}, {chip.width, chip.height}), entry.title);
+}
+
 }  // namespace
 
 // What it says can be left out, and the rest keeps its place.
@@ -57,11 +76,7 @@ void addChipShape(Mark& mark, std::optional<bool> kept, const Rect& rect, const 
 void addModels(Figure& figure, const core::World& world, const Rect& area) {
     Mark& head = addMark(figure, "models", Role::decoration, area.corner());
     head.add(heading("title", "WHAT THIS RUN KEEPS", {0, 9}));
-    const core::History& history = world.history;
-    bool isJudged = false;
-    for (std::uint32_t i = 1; i <= history.size(); ++i)
-        isJudged = isJudged || history.at(i).outcome == core::Outcome::ok;
-    const core::Kept kept = modelsKept(history, world.setup->symbols);
+    const core::Kept kept = judged(world);
     // Where two have no room side by side, all stand below each other.
     const bool isNarrow = area.width < 2 * (chipWidth + 8);
     const double pitch = std::min((area.height - titleHeight) / (isNarrow ? 7 : 5), 46.0);
@@ -85,15 +100,12 @@ void addModels(Figure& figure, const core::World& world, const Rect& area) {
                  segment({area.x + area.width * 0.25, y}, {area.x + area.width * 0.75, y}),
                  stroked(Ink::line, 1.4));
     }
-    for (const Entry& entry : entries) {
-        const auto is = isJudged ? kept[static_cast<std::size_t>(entry.model)] : std::nullopt;
-        const char* const said = !is ? "" : *is ? " This run keeps it." : " This run does not.";
-        Mark& mark =
-            addMark(figure, std::string("model/") + nameOf(entry.model), Role::note, Layer::nodes,
-                    placeOf(entry), std::string(entry.title) + ": " + entry.meaning + said);
-        mark.tip = entry.meaning;
-        addChipShape(mark, is, around({}, {width, height}), entry.title);
-    }
+    for (const Entry& entry : entries)
+        addModel(figure, entry, kept, around(placeOf(entry), {width, height}));
+}
+
+void addLinearizable(Figure& figure, const core::World& world, const Rect& chip) {
+    addModel(figure, entries.front(), judged(world), chip);
 }
 
 void addPrice(Figure& figure, const core::World& world, const Rect& area) {

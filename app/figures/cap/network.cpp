@@ -9,17 +9,21 @@ namespace lockstep::figures::cap {
 namespace {
 
 constexpr double rowHeight = 15;
-constexpr double sideMargin = 38;  // so that a side holds the words below its clients
-constexpr std::size_t mostLines = 3;
+constexpr double sideMargin = 14;
 
 class Network {
 public:
-    Network(Figure& figure, const Moment& moment, const Rect& area)
-        : figure_(figure), moment_(moment), step_(moment), world_(step_.after), area_(area) {
+    Network(Figure& figure, const Moment& moment, const Rect& area, bool brief)
+        : figure_(figure),
+          moment_(moment),
+          step_(moment),
+          world_(step_.after),
+          area_(area),
+          brief_(brief) {
         // Many servers are smaller, and still apart.
         const double room = area.width / static_cast<double>(world_.servers.size());
-        radius_ = std::min(25.0, room / 2 - 5);
-        plateWidth_ = std::min(76.0, room - 6);
+        radius_ = std::min(brief ? 18.0 : 25.0, room / 2 - 5);
+        plateWidth_ = std::min(80.0, room - 6);
         ring_.area = area;
         ring_.rim = radius_ + 7;
         ring_.partitioned = world_.cluster.partitioned;
@@ -69,8 +73,8 @@ private:
         const auto count = static_cast<double>(world_.servers.size());
         if (world_.isServer(id)) {
             const double turn = count > 1 ? id.index / (count - 1) : 0.5;
-            const double lift = count > 2 ? 62 * std::sin(turn * 3.14159265) : 0;
-            return {columnOf(id), area_.y + radius_ + 78 - lift};
+            const double lift = count > 2 ? (brief_ ? 28 : 62) * std::sin(turn * 3.14159265) : 0;
+            return {columnOf(id), area_.y + radius_ + (brief_ ? 66 : 78) - lift};
         }
         const core::Client& client = world_.client(id);
         double before = 0;
@@ -87,6 +91,7 @@ private:
 
     std::vector<std::string> linesOf(ServerId id) const {
         std::vector<std::string> lines;
+        const std::size_t mostLines = brief_ ? 2 : 3;
         const core::Rows& rows = world_.at(id).copy.rows;
         for (const core::Row& row : rows) {
             if (lines.size() + 1 == mostLines && rows.size() > mostLines) {
@@ -101,8 +106,19 @@ private:
     Rect plateOf(ServerId id, Point place) const {
         if (!world_.isServer(id)) return around(place + Point{0, 26}, {plateWidth_, 16});
         const auto lines = static_cast<double>(std::max<std::size_t>(1, linesOf(id).size()));
-        return {place.x - plateWidth_ / 2, place.y + radius_ + 6, plateWidth_,
-                rowHeight * lines + 5};
+        const double height = rowHeight * lines + 5;
+        const double down = brief_ ? -radius_ - 4 - height : radius_ + 6;
+        return {place.x - plateWidth_ / 2, place.y + down, plateWidth_, height};
+    }
+
+    // So that a side holds a server or a client together with its words.
+    void enclose(std::vector<Point>& hull, ServerId id) const {
+        const auto& one = ring_.servers[id.index];
+        const Rect body = around(one.place, {2 * radius_, 2 * radius_});
+        const Rect all = grown(united(body, one.plate), 5 - sideMargin);
+        for (const double x : {all.x, all.right()})
+            for (const double y : {all.y, all.bottom()})
+                hull.push_back({x, y});
     }
 
     // A side is drawn around each server with its clients; neighbours on one side share it.
@@ -114,15 +130,15 @@ private:
             const int side = ring_.servers[id.index].side;
             auto& hulls = sides[side];
             if (side != last) hulls.emplace_back();
-            hulls.back().push_back(ring_.servers[id.index].place);
+            enclose(hulls.back(), id);
             last = side;
             for (const core::Client& client : world_.clients) {
                 if (client.home != id) continue;
                 const auto& place = ring_.servers[client.self.index];
                 if (place.side == side) {
-                    hulls.back().push_back(place.place);
+                    enclose(hulls.back(), client.self);
                 } else {
-                    sides[place.side].push_back({place.place});
+                    enclose(sides[place.side].emplace_back(), client.self);
                 }
             }
         }
@@ -176,8 +192,8 @@ private:
         const Duration wrong(core::clockOf(world_, id) - world_.cluster.now.count());
         if (wrong.count() == 0) return;
         const std::string text = (wrong.count() > 0 ? "+" : "") + shortTime(wrong);
-        mark.label("clock", "clock " + text, {0, plate.bottom() + 9}, size::small, Weight::medium,
-                   Ink::candidate);
+        mark.label("clock", "clock " + text, {0, std::max(plate.bottom(), radius_) + 9},
+                   size::small, Weight::medium, Ink::candidate);
         mark.description += " Its clock is wrong by " + toText(wrong) + '.';
     }
 
@@ -248,6 +264,7 @@ private:
     Step step_;
     const core::World& world_;
     Rect area_;
+    bool brief_;  // copies stand above their servers, out of the short ways of messages
     ServerRing ring_;
     double radius_ = 0;
     double plateWidth_ = 0;
@@ -262,8 +279,8 @@ void addClientShape(Mark& mark, bool up, const std::string& name, bool waits, do
     mark.label("name", name, {}, size::body, Weight::bold, up ? Ink::text : Ink::down);
 }
 
-void addNetwork(Figure& figure, const Moment& moment, const Rect& area) {
-    Network(figure, moment, area).draw();
+void addNetwork(Figure& figure, const Moment& moment, const Rect& area, bool brief) {
+    Network(figure, moment, area, brief).draw();
 }
 
 }  // namespace lockstep::figures::cap

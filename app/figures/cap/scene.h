@@ -14,7 +14,7 @@ namespace lockstep::figures::cap {
 namespace core = lockstep::cap;
 using Step = StepOf<core::World>;
 
-void addNetwork(Figure& figure, const Moment& moment, const Rect& area);
+void addNetwork(Figure& figure, const Moment& moment, const Rect& area, bool brief);
 
 // A lane for each client, with a bar for each operation from the question to the answer.
 void addLanes(Figure& figure, const Step& step, const Rect& area);
@@ -22,6 +22,8 @@ void addLanes(Figure& figure, const Step& step, const Rect& area);
 std::size_t laneCount(const core::World& world);
 
 void addModels(Figure& figure, const core::World& world, const Rect& area);
+// The strongest model alone.
+void addLinearizable(Figure& figure, const core::World& world, const Rect& chip);
 // What it cost: time, and answers that were old, or never came.
 void addPrice(Figure& figure, const core::World& world, const Rect& area);
 inline constexpr double priceHeight = 112;

@@ -7,8 +7,9 @@
 
 #include "clocks/cut.h"
 #include "figures/board.h"
+#include "figures/brief_sizes.h"
 #include "figures/clocks/gestures.h"
-#include "figures/legend.h"
+#include "figures/clocks/icons.h"
 #include "figures/light.h"
 
 namespace lockstep::figures::clocks {
@@ -24,13 +25,14 @@ using Step = StepOf<World>;
 constexpr double usualRadius = 15;
 constexpr double leastPitch = 40;
 constexpr double mostPitch = 104;
+constexpr double stampsPitch = 78;   // lines that are closer have no stamps between them
 constexpr double widestVector = 92;  // longer ones stand in the tip only
 constexpr double clockRoom = 74;     // at the right: what the physical clocks show
 
 class Diagram {
 public:
     Diagram(Figure& figure, const Step& step, const FigureOptions& options, const Rect& area)
-        : figure_(figure), step_(step), world_(step.after), area_(area) {
+        : figure_(figure), step_(step), world_(step.after), area_(area), brief_(options.brief) {
         placeLines();
         placeColumns(options.tableFirst);
         const std::string prefix = "event/";
@@ -72,7 +74,7 @@ private:
         rowPitch_ = std::min(area_.height / count, 170.0);
         top_ = area_.y + (area_.height - rowPitch_ * count) / 2 + rowPitch_ / 2;
         radius_ = std::clamp(rowPitch_ * 0.3, 4.0, usualRadius);
-        hasStamps_ = rowPitch_ >= 84;
+        hasStamps_ = rowPitch_ >= stampsPitch;
         hasVectors_ = hasStamps_ && vector <= widestVector;
         const double least = hasVectors_ ? vector + 12 : 2 * radius_ + 8;
         pitch_ = std::max(hasStamps_ ? leastPitch : 2 * radius_ + 6, least);
@@ -80,7 +82,7 @@ private:
 
     // A long run shows its end, or what follows the column asked for.
     void placeColumns(std::uint32_t wanted) {
-        const double room = area_.right() - clockRoom - left_;
+        const double room = end() - 6 - left_;
         const double all = std::max<double>(world_.eventCount + 1, 6);
         pitch_ = std::clamp(room / all, pitch_, std::max(pitch_, mostPitch));
         const auto shown = static_cast<std::uint32_t>(std::max(1.0, room / pitch_ - 0.6));
@@ -103,7 +105,7 @@ private:
         return {columnOf(std::min(place, last_ + 1)), rowOf(id.process)};
     }
     double now() const { return columnOf(std::max(world_.eventCount + 1, first_)); }
-    double end() const { return area_.right() - clockRoom + 6; }
+    double end() const { return area_.right() - (brief_ ? 0 : clockRoom) + 6; }
 
     // The number of the first event of a process for which something holds, which from there on
     // holds of all; one more than there are if it never does.
@@ -150,8 +152,13 @@ private:
         mark.label("name", step_.names.shortened(name, room, size::heading, Weight::bold), {0, 0},
                    size::heading, Weight::bold, up ? Ink::text : Ink::down, Anchor::end);
         const Duration clock = world_.at(id).clockAt(world_.cluster.now);
-        mark.label("clock", shortTime(clock), {end() - left_ + 22, 0}, size::label, Weight::medium,
-                   Ink::muted, Anchor::start);
+        if (!brief_) {
+            mark.label("clock", shortTime(clock), {end() - left_ + 22, 0}, size::label,
+                       Weight::medium, Ink::muted, Anchor::start);
+        } else if (clock.count() != 0 && hasStamps_) {
+            mark.label("clock", shortTime(clock), {0, 17}, size::small, Weight::medium, Ink::muted,
+                       Anchor::end);
+        }
         mark.tip = name + stampsIn(world_.at(id).stamps) + "\nphysical clock " +
                    toMilliseconds(clock) + " ms";
     }
@@ -223,10 +230,28 @@ private:
                arrival.sent.number > (*world_.cut)[arrival.sent.process.index];
     }
 
+    // How far an arrow swerves, so that it does not seem to end in an event on its way.
+    Point swerveOf(EventId sent, EventId received) const {
+        const Point from = placeOf(sent);
+        const Point to = placeOf(received);
+        Point swerve;
+        for (const ServerId id : world_.cluster.servers()) {
+            if ((rowOf(id) - from.y) * (rowOf(id) - to.y) >= 0) continue;
+            const Point crossing = between(from, to, (rowOf(id) - from.y) / (to.y - from.y));
+            eachShown(id, [&](EventId event) {
+                if (distance(placeOf(event), crossing) < radius_) swerve.x = 3.6 * radius_;
+            });
+        }
+        return swerve;
+    }
+
     void addArrow(EventId id, const time::Arrival& arrival) {
         const Point from = placeOf(arrival.sent);
         const Point to = placeOf(id);
-        const Point along = unit(to - from);
+        const Point swerve = swerveOf(arrival.sent, id);
+        const Point first = between(from, to, 0.35) + swerve;
+        const Point second = between(from, to, 0.65) + swerve;
+        const Point along = unit(to - second);
         const bool isWrong = spoils(id, arrival);
         // Lit if both its ends are: then it is a part of the way.
         const bool isOnTheWay =
@@ -241,8 +266,10 @@ private:
         const Ink ink = isWrong ? Ink::no : inkIn(light, Ink::request);
         const double width = isWrong ? 3.4 : light != Light::none ? 2.8 : 1.8;
         const double gap = shows(world_.event(arrival.sent)) ? radius_ + 2 : 0;
-        mark.add("way", segment(from + along * gap, to - along * (radius_ + 8)),
-                 stroked(ink, width));
+        Path way = segment(from + unit(first - from) * gap, to - along * (radius_ + 8));
+        if (swerve.x > 0)
+            way.steps.back() = {drawing::Verb::curve, way.steps.back().to, first, second};
+        mark.add("way", way, stroked(ink, width));
         mark.add("tip", arrowHead(to - along * (radius_ + 6), along, 10, 9), filled(ink));
     }
 
@@ -317,6 +344,7 @@ private:
     // Arrived, and waiting for its cause.
     void addHeld(ServerId id) {
         double x = now() + 6;
+        int piled = world_.at(id).held.size() > 1 ? 1 : 0;
         for (const time::Held& held : world_.at(id).held) {
             const std::string sent = nameOf(world_, held.letter.sent);
             Mark& mark =
@@ -325,6 +353,9 @@ private:
                         step_.name(id) + " holds back " + sent + " until what caused it is here.");
             const std::string waits = "waits: " + sent;
             const double width = textWidth(waits, size::small, Weight::semibold) + 16;
+            // Without room on the line they pile up above its end.
+            if (x + width / 2 > area_.right() + 12)
+                mark.place = {area_.right() + 12 - width / 2, rowOf(id) - 26 * piled++};
             mark.add("plate", Box{around({}, {width, 24}), 6},
                      outlined(Ink::candidate.soft(), Ink::candidate, 1.6, Dash::dashed));
             mark.label("words", waits, {}, size::small, Weight::semibold, Ink::text);
@@ -354,6 +385,7 @@ private:
     const Step& step_;
     const World& world_;
     Rect area_;
+    bool brief_;
     double left_ = 0;
     double pitch_ = mostPitch;
     double rowPitch_ = 0;
@@ -380,6 +412,14 @@ std::string describe(const World& world) {
     return text;
 }
 
+// Up to five lines keep room for their vectors; more keep their Lamport numbers.
+BoardSizes sizesFor(const World& world, const FigureOptions& options) {
+    const auto count = static_cast<double>(world.processes.size());
+    if (!options.brief || count > 12) return {};
+    const double height = 12 + count * (count <= 5 ? stampsPitch + 1 : 38);
+    return sizesToFill(options, {wallRoom.width, std::max(wallRoom.height, height)});
+}
+
 Figure clocksFigure(const Moment& moment, const FigureOptions& options) {
     const Step step(moment);
     return board(
@@ -387,62 +427,8 @@ Figure clocksFigure(const Moment& moment, const FigureOptions& options) {
         {"Nothing has happened yet. Click on a line to make an event; pull from one line "
          "to another to send a message.",
          describe(step.after)},
-        [&](Figure& figure, const Rect& area) { Diagram(figure, step, options, area).draw(); });
-}
-
-std::function<void(Mark&)> dot(Ink ink) {
-    return [=](Mark& mark) {
-        mark.add("dot", Circle{{}, 13}, outlined(ink.soft(), ink, 2));
-        mark.label("lamport", "4", {}, size::body, Weight::bold, Ink::text);
-    };
-}
-
-std::function<void(Mark&)> light(Light which) {
-    return [=](Mark& mark) {
-        const Ink ink = inkIn(which, Ink::none);
-        mark.add("ground", segment({-34, 0}, {34, 0}), stroked(ink.soft(), 9));
-        mark.add("light", segment({-34, 0}, {34, 0}),
-                 stroked(ink, 3, which == Light::past ? Dash::solid : Dash::dashed));
-    };
-}
-
-Figure clocksLegend(const FigureOptions& options) {
-    const auto cut = [](Mark& mark) {
-        mark.add("line", segment({0, -16}, {0, 16}), stroked(Ink::yes, 2.6));
-    };
-    const auto number = [](const char* text) {
-        return [=](Mark& mark) {
-            mark.add(code("number", text, {0, 4}, size::small, Ink::text, Anchor::middle));
-        };
-    };
-    return legendOf("Clocks",
-                    {{"EVENTS",
-                      {{"Event", "in the circle its Lamport number", dot(Ink::follower)},
-                       {"Numbers beside it", "its vector, one for each process", number("2 5 1")},
-                       {"With a point", "its hybrid clock: ms, and a counter", number("10.6")},
-                       {"Cut", "whole if no effect is without its cause", cut}}},
-                     {"POINT AT AN EVENT",
-                      {{"Its past", "all that can have caused it", light(Light::past)},
-                       {"Its future", "all that it can have caused", light(Light::future)},
-                       {"Plain", "concurrent: neither before nor after", dot(Ink::follower)}}}},
-                    options);
-}
-
-// Messages between the lines of three processes.
-void emblem(Mark& mark) {
-    for (int i = -1; i <= 1; ++i)
-        mark.add("line" + std::to_string(i + 1), segment({40.0 * i, -34}, {40.0 * i, 34}),
-                 stroked(Ink::muted, 2.2));
-    const std::pair<Point, Point> messages[] = {{{-40, -24}, {0, -6}}, {{0, 6}, {40, 24}}};
-    for (const auto& [from, to] : messages) {
-        const std::string key = std::to_string(mark.parts.size());
-        mark.add("way" + key, segment(from, to), stroked(Ink::request, 2.4));
-        mark.add("head" + key, arrowHead(between(from, to, 0.8), to - from, 12, 11),
-                 filled(Ink::request));
-        mark.add("sent" + key, Circle{from, 6}, filled(Ink::text));
-        mark.add("taken" + key, Circle{to, 6}, filled(Ink::text));
-    }
-    mark.add("apart", Circle{{40, -18}, 6}, filled(Ink::accent));
+        [&](Figure& figure, const Rect& area) { Diagram(figure, step, options, area).draw(); },
+        sizesFor(step.after, options));
 }
 
 }  // namespace

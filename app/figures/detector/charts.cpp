@@ -21,6 +21,7 @@ WorldChart phiChart(const AnyWorld& any) {
     chart.across = "s";
     if (world.isSwim()) return chart;
     const double threshold = core::thresholdOf(world.settings);
+    chart.unit += ", cut off at " + shortNumber(1.2 * threshold, 1);
     const lockstep::Time from = curveStart(world);
     const double until = seconds(from + curveSpan(world));
     // Its points are the numbers on the axis.
@@ -58,11 +59,11 @@ std::vector<Duration> harmlessSilences(const World& world) {
 WorldChart priceChart(const AnyWorld& any) {
     const World& world = any.as<World>();
     WorldChart chart;
-    chart.unit = "% of heartbeats that come too late";
+    chart.unit = "% of heartbeats too late";
     chart.across = "timeout in s";
     const auto silences = harmlessSilences(world);
     if (silences.empty()) return chart;
-    const Duration longest = std::max(silences.back(), world.settings.timeout);
+    const Duration longest = std::max(silences.back(), timeoutInForce(world));
     const double step = axisTop(seconds(longest) / 40);
     ChartLine alarms = line("false alarms", 0);
     for (double at = 0; at <= seconds(longest) + step; at += step) {
@@ -72,7 +73,7 @@ WorldChart priceChart(const AnyWorld& any) {
                                          static_cast<double>(silences.size())});
     }
     chart.lines.push_back(std::move(alarms));
-    chart.here = seconds(world.settings.timeout);
+    chart.here = seconds(timeoutInForce(world));
     return chart;
 }
 

@@ -10,6 +10,11 @@ constexpr int gapsShown = 8;
 
 }  // namespace
 
+lockstep::Duration timeoutInForce(const World& world) {
+    return world.flaws.has(core::Flaw::hastyTimeout) ? world.settings.interval
+                                                     : world.settings.timeout;
+}
+
 lockstep::Duration curveSpan(const World& world) {
     return gapsShown * std::max(world.settings.interval, world.settings.timeout / 3);
 }
@@ -32,7 +37,7 @@ std::vector<PhiPoint> phiCurve(const World& world, ServerId server, lockstep::Ti
         const auto steps = 2 + pointsOfACurve * (ends - begins) / curveSpan(world);
         for (int at = 0; at <= steps; ++at) {
             const lockstep::Time time = begins + (ends - begins) * at / steps;
-            points.push_back({time, core::phi(time - heard[i].at, gaps)});
+            points.push_back({time, core::phi(time - heard[i].at, gaps), time - heard[i].at});
         }
     }
     return points;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/board.h"
+#include "figures/brief_sizes.h"
 #include "figures/detector/scene.h"
 #include "figures/legend.h"
 
@@ -26,20 +27,22 @@ std::string descriptionOf(const World& world) {
 
 Figure detectorFigure(const Moment& moment, const FigureOptions& options) {
     const World& world = moment.after->as<World>();
+    const bool brief = options.brief && world.cluster.size() <= 6;
     const auto draw = [&](Figure& figure, const Rect& area) {
-        const double score = scoreHeight(world);
+        const double score = scoreHeight(world, brief);
         const Rect upper{area.x, area.y, area.width, area.height - score - 8};
         if (world.isSwim()) {
-            addSwimRing(figure, moment, upper);
+            addSwimRing(figure, moment, upper, brief);
         } else {
-            addLanes(figure, moment, upper);
+            addLanes(figure, moment, upper, brief);
         }
-        addScore(figure, world, {area.x, area.bottom() - score, area.width, score});
+        addScore(figure, world, {area.x, area.bottom() - score, area.width, score}, brief);
     };
     const char* const quiet = world.isSwim() ? "Nobody is suspected. The servers begin to ping "
                                                "each other."
                                              : "The first heartbeats are on their way.";
-    return board(moment, options, {quiet, descriptionOf(world)}, draw);
+    return board(moment, options, {quiet, descriptionOf(world)}, draw,
+                 brief ? sizesToFill(options) : BoardSizes{});
 }
 
 std::function<void(Mark&)> opinion(bool dead) {

@@ -20,31 +20,37 @@ struct Layout {
     double watcherX = 0;
     double serverX = 0;
     Rect curves;  // all lanes together
+    bool brief = false;
+
+    std::vector<Detector> detectors() const {
+        if (brief) return {Detector::timeout};
+        return {Detector::timeout, Detector::phi};
+    }
 
     double middleOf(ServerId id) const {
         return curves.y + pitch * (static_cast<double>(id.index) - 0.5);
     }
     Rect laneOf(ServerId id) const {
-        const double height = std::min(pitch - 10, 90.0);
+        const double height = std::min(pitch - 10, pitch * 0.82);
         return {curves.x, middleOf(id) - height / 2, curves.width, height};
     }
     // Of the timeout's verdict, or phi's.
     Point verdictOf(ServerId id, Detector by) const {
         const double column = by == Detector::timeout ? 0.5 : 1.5;
-        return {curves.right() + 14 + verdictWidth * column, middleOf(id)};
+        return {curves.right() + (brief ? 8 : 14) + verdictWidth * column, middleOf(id)};
     }
 };
 
-Layout layoutIn(const Rect& area, std::size_t servers) {
+Layout layoutIn(const Rect& area, std::size_t servers, bool brief) {
     Layout layout;
     layout.area = area;
     layout.pitch = (area.height - headHeight) / static_cast<double>(servers - 1);
-    layout.pitch = std::min(layout.pitch, 150.0);
-    layout.radius = std::clamp(layout.pitch * 0.3, 10.0, 26.0);
-    layout.watcherX = area.x + 38;
-    layout.serverX = area.x + 0.3 * area.width;
-    const double x = layout.serverX + layout.radius + 20;
-    const double right = area.right() - 2 * verdictWidth - 16;
+    layout.brief = brief;
+    layout.radius = std::clamp(layout.pitch * 0.3, brief ? 16.0 : 10.0, brief ? 17.0 : 30.0);
+    layout.watcherX = area.x + (brief ? 14 : 38);
+    layout.serverX = area.x + 0.25 * area.width;
+    const double x = layout.serverX + layout.radius + (brief ? 12 : 20);
+    const double right = area.right() - (brief ? verdictWidth + 4 : 2 * verdictWidth + 16);
     layout.curves = {x, area.y + headHeight, right - x,
                      layout.pitch * static_cast<double>(servers - 1)};
     return layout;
@@ -73,7 +79,8 @@ void addWays(Figure& figure, const ServerRing& ring) {
 // One that climbs on after a crash stays at the top.
 constexpr double highest = 1.12;  // thresholds
 
-void addCurve(Mark& mark, const World& world, ServerId id, const Rect& lane) {
+void addCurve(Mark& mark, const World& world, ServerId id, const Rect& lane, bool ofSilence) {
+    const auto timeout = static_cast<double>(timeoutInForce(world).count());
     const lockstep::Time from = curveStart(world);
     const double span = static_cast<double>(curveSpan(world).count());
     const double threshold = core::thresholdOf(world.settings);
@@ -90,7 +97,9 @@ void addCurve(Mark& mark, const World& world, ServerId id, const Rect& lane) {
         Path body;
         body.moveTo({x(curve.front().time), ground});
         for (std::size_t i = 0; i < curve.size(); ++i) {
-            const double height = tall * std::min(curve[i].phi / threshold, highest);
+            const double share = ofSilence ? static_cast<double>(curve[i].silence.count()) / timeout
+                                           : curve[i].phi / threshold;
+            const double height = tall * std::min(share, highest);
             const Point at{x(curve[i].time), ground - height};
             i == 0 ? line.moveTo(at) : line.lineTo(at);
             body.lineTo(at);
@@ -101,6 +110,9 @@ void addCurve(Mark& mark, const World& world, ServerId id, const Rect& lane) {
     }
     mark.add("threshold", segment({0, top}, {lane.width, top}),
              stroked(Ink::no, 1.4, Dash::dashed));
+    if (ofSilence && lane.height > 60)
+        mark.write("limit", shortTime(timeoutInForce(world)), {-4, top + 4}, size::small,
+                   Weight::semibold, Ink::no, Anchor::end);
     const auto& heard = world.watch(id).heard;
     if (mark.lit && !heard.empty())
         mark.add("halo", Circle{{x(heard.back().at), ground}, 10}, filled(Ink::lit));
@@ -127,7 +139,7 @@ void addLane(Figure& figure, const Step& step, const Layout& layout, ServerId id
                     shortNumber(gaps.deviation / 1000, 0) + " ms";
     }
     mark.lit = watch.heard != step.before.watch(id).heard;
-    addCurve(mark, world, id, lane);
+    addCurve(mark, world, id, lane, layout.brief);
 }
 
 // --- The verdicts -----------------------------------------------------------
@@ -163,29 +175,36 @@ void addVerdict(Figure& figure, const Step& step, const Layout& layout, ServerId
 void addHead(Figure& figure, const World& world, const Layout& layout) {
     Mark& head = addMark(figure, "head", Role::decoration, {0, layout.area.y});
     const std::string threshold = shortNumber(core::thresholdOf(world.settings), 1);
-    head.add(heading("curves", "PHI, AND ITS THRESHOLD OF " + threshold, {layout.curves.x, 12}));
-    const double y = 12;
-    for (const Detector by : {Detector::timeout, Detector::phi}) {
-        const std::string title = by == Detector::timeout ? "TIMEOUT" : "PHI";
+    head.add(heading("curves", layout.brief ? "SILENCE" : "PHI, AND ITS THRESHOLD OF " + threshold,
+                     {layout.curves.x, 12}));
+    // Close above the first verdicts, however high a lane is.
+    const double y = std::max(12.0, layout.middleOf(ServerId{1}) - layout.area.y - 24);
+    for (const Detector by : layout.detectors()) {
+        const std::string title = layout.brief              ? "VERDICT"
+                                  : by == Detector::timeout ? "TIMEOUT"
+                                                            : "PHI";
         head.add(heading(title, title, {layout.verdictOf(ServerId{1}, by).x, y}, Anchor::middle));
     }
 }
 
 }  // namespace
 
-void addLanes(Figure& figure, const Moment& moment, const Rect& area) {
+void addLanes(Figure& figure, const Moment& moment, const Rect& area, bool brief) {
     const Step step(moment);
     const std::size_t servers = step.after.cluster.size();
-    const Layout layout = layoutIn(area, servers);
+    const Layout layout = layoutIn(area, servers, brief);
     const ServerRing ring = ringAt(step.after, placesOf(layout, servers), area, layout.radius);
     addHead(figure, step.after, layout);
-    addSides(figure, ring);
+    // In brief the sides lie close around their servers.
+    ServerRing sides = ring;
+    if (brief) sides.rim = 10;
+    addSides(figure, sides);
     addWays(figure, ring);
     for (const ServerId id : step.after.cluster.servers()) {
         addServer(figure, step, ring, id, layout.radius);
         if (id == core::watcher) continue;
         addLane(figure, step, layout, id);
-        for (const Detector by : {Detector::timeout, Detector::phi})
+        for (const Detector by : layout.detectors())
             addVerdict(figure, step, layout, id, by);
     }
     addTraffic(figure, moment, ring);

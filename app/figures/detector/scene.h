@@ -17,12 +17,13 @@ namespace core = lockstep::detector;
 using core::World;
 using Step = StepOf<World>;
 
-void addLanes(Figure& figure, const Moment& moment, const Rect& area);
-void addSwimRing(Figure& figure, const Moment& moment, const Rect& area);
+// In brief there is the timeout alone, and what climbs in a lane is the silence.
+void addLanes(Figure& figure, const Moment& moment, const Rect& area, bool brief);
+void addSwimRing(Figure& figure, const Moment& moment, const Rect& area, bool brief);
 
 // How the detectors have done so far.
-double scoreHeight(const World& world);
-void addScore(Figure& figure, const World& world, const Rect& area);
+double scoreHeight(const World& world, bool brief);
+void addScore(Figure& figure, const World& world, const Rect& area, bool brief);
 
 // The servers at these places, of this radius.
 ServerRing ringAt(const World& world, const std::vector<Point>& places, const Rect& area,
@@ -38,11 +39,15 @@ void addPauseSign(Mark& mark, Point at);
 struct PhiPoint {
     lockstep::Time time{};
     double phi = 0;
+    lockstep::Duration silence{};
 };
 std::vector<PhiPoint> phiCurve(const World& world, ServerId server, lockstep::Time from);
 // So far back the curves go.
 lockstep::Duration curveSpan(const World& world);
 lockstep::Time curveStart(const World& world);
+
+// The one that is set, or the shorter one of the flaw.
+lockstep::Duration timeoutInForce(const World& world);
 
 std::vector<ChartSpec> charts();
 

@@ -56,11 +56,12 @@ void addOpinions(Figure& figure, const Step& step, const ServerRing& ring, Serve
 
 }  // namespace
 
-void addSwimRing(Figure& figure, const Moment& moment, const Rect& area) {
+void addSwimRing(Figure& figure, const Moment& moment, const Rect& area, bool brief) {
     const Step step(moment);
     const std::size_t servers = step.after.cluster.size();
-    const double radius = servers > 9 ? 18 : 26;
-    const Rect inner = around(area.center(), {area.width - 190, area.height - 110});
+    const double radius = servers > 9 || brief ? 18 : 26;
+    const Rect inner = brief ? Rect{area.x + 36, area.y + 30, area.width - 72, area.height - 76}
+                             : around(area.center(), {area.width - 190, area.height - 110});
     ServerRing ring = ringAt(step.after, ringPlaces(servers, inner), area, radius);
     // Messages begin and end outside the signs.
     ring.rim = radius + 2 * signRadius + 12;

@@ -67,9 +67,10 @@ public:
     Copies(Figure& figure, const Moment& moment, const Step& step, const Rect& area)
         : figure_(figure), moment_(moment), step_(step), world_(step.after) {
         const std::size_t count = world_.cluster.size();
-        const double rows = count <= 4 ? 2 : 3;
+        const double rows = count == 3 || count == 4 ? 2 : 3;
         const double high = hasItems(world_) ? 10 + rows * (chipHeight + chipGap) : 48;
         plate_ = {count <= 4 ? 184.0 : count <= 6 ? 150.0 : 118.0, high};
+        plate_.width = std::min(plate_.width, area.width * (count > 2 ? 0.36 : 0.44));
         ring_.area = area;
         ring_.rim = rim;
         ring_.partitioned = world_.cluster.partitioned;
@@ -131,9 +132,9 @@ private:
         if (rows > 0)
             plate_.height = std::min(plate_.height, (area.height - 4) / rows - radius - rim - 6);
         const double below = rim + plate_.height + 4;
-        const double above = rows > 0 ? radius + 6 : below;
-        return {area.x + plate_.width / 2 + 14, area.y + above, area.width - plate_.width - 28,
-                area.height - above - below};
+        const double above = rows > 0 || world_.cluster.size() <= 2 ? radius + 6 : below;
+        const double side = plate_.width / 2 + (area.width < 400 ? 0 : 14);
+        return {area.x + side, area.y + above, area.width - 2 * side, area.height - above - below};
     }
 
     // As the links say, so that neighbours stand beside each other.

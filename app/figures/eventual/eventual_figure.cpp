@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "eventual/spread.h"
+#include "figures/brief_sizes.h"
 #include "figures/eventual/scene.h"
 #include "figures/hush.h"
 #include "figures/legend.h"
@@ -26,7 +27,8 @@ void addStatus(Figure& figure, const core::World& world, const Rect& area) {
     std::string cost = std::to_string(world.sent) + (world.sent == 1 ? " message" : " messages");
     if (world.rounds > 0)
         cost += " · " + std::to_string(world.rounds) + (world.rounds == 1 ? " round" : " rounds");
-    if (world.sent > 0)
+    const double room = area.width - 34 - textWidth(said, size::label, Weight::semibold);
+    if (world.sent > 0 && textWidth(cost, size::label) <= room)
         mark.label("cost", cost, {area.width, 11}, size::label, Weight::regular, Ink::muted,
                    Anchor::end);
 }
@@ -43,6 +45,15 @@ std::string descriptionOf(const core::World& world) {
     return text;
 }
 
+// Two copies need little room, and are shown larger.
+BoardSizes sizesFor(std::size_t servers, const FigureOptions& options) {
+    if (servers > 7 && servers <= mostCopies) return {{780, 540}};
+    if (!options.brief) return servers <= 2 ? BoardSizes{{480, 340}, {600, 420}} : BoardSizes{};
+    if (servers <= 2) return sizesToFill(options, {300, 220});
+    if (servers == 3 || servers > mostCopies) return sizesToFill(options);
+    return servers == 4 ? sizesToFill(options, {480, 380}) : BoardSizes{};
+}
+
 Figure eventualFigure(const Moment& moment, const FigureOptions& options) {
     const Step step(moment);
     const auto draw = [&](Figure& figure, const Rect& area) {
@@ -56,7 +67,7 @@ Figure eventualFigure(const Moment& moment, const FigureOptions& options) {
     return board(
         moment, options,
         {"Everybody has a copy, and nobody has changed anything yet.", descriptionOf(step.after)},
-        draw);
+        draw, sizesFor(step.after.cluster.size(), options));
 }
 
 Figure eventualLegend(const FigureOptions& options) {

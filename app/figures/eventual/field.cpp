@@ -21,7 +21,7 @@ public:
     Field(Figure& figure, const Step& step, const Rect& area)
         : figure_(figure), step_(step), world_(step.after), area_(area) {
         const std::size_t count = world_.cluster.size();
-        const double waves = area.height > 330 ? 118 : 0;
+        const double waves = area.height > 330 ? 118 : 84;
         room_ = {area.x, area.y + headHeight, area.width, area.height - headHeight - waves};
         across_ = world_.settings.links == core::Links::grid ? core::gridWidth(count)
                                                              : acrossFor(count, room_);
@@ -45,7 +45,7 @@ public:
         for (std::size_t i = 0; i < world_.cluster.size(); ++i)
             addServer(serverAt(i));
         addFlying();
-        if (waves_.height > 0) addWaves();
+        addWaves();
     }
 
 private:
@@ -79,7 +79,7 @@ private:
                                      : " · FULL: HAS THE NEWEST UPDATE · DARKER: EARLIER";
         Part title = heading("title", count + more, {});
         if (textWidth(std::get<Text>(title.shape)) > area_.width)
-            title = heading("title", count, {});
+            title = heading("title", count + " · FULL: HAS THE UPDATE", {});
         mark.add(std::move(title));
     }
 
@@ -117,6 +117,7 @@ private:
         const auto& packets = world_.cluster.packets;
         const std::size_t first = packets.size() > mostFlying ? packets.size() - mostFlying : 0;
         const double size = std::clamp(cell_ / 8, 1.6, 4.0);
+        const Point aside{cell_ * 0.42, -cell_ * 0.42};  // clear of the cell's number
         for (std::size_t i = first; i < packets.size(); ++i) {
             const auto& packet = packets[i];
             Mark mark = markAt("packet/" + std::to_string(packet.id), Role::packet, Layer::packets,
@@ -125,7 +126,7 @@ private:
             mark.lit = !step_.before.cluster.find(packet.id);
             mark.flight = Flight{middleOf(packet.from), middleOf(packet.to), packet.sent.count(),
                                  packet.due.count()};
-            mark.add("head", Circle{{}, size}, outlined(Ink::text, Ink::ground, 0.8));
+            mark.add("head", Circle{aside, size}, outlined(Ink::text, Ink::ground, 0.8));
             figure_.marks.push_back(std::move(mark));
         }
     }
@@ -137,8 +138,8 @@ private:
         head.add(heading("title", "SERVERS REACHED IN EACH WAVE", {0, 16}));
         const double base = waves_.height - 18;
         head.add("base", segment({0, base}, {waves_.width, base}), stroked(Ink::line, 1));
-        const double wide = std::clamp(waves_.width / (last_ + 1.0), 22.0, 54.0);
-        const auto shown = static_cast<std::uint32_t>(waves_.width / wide);
+        const double wide = std::clamp(waves_.width / (last_ + 1.0), 16.0, 54.0);
+        const auto shown = static_cast<std::uint32_t>(waves_.width / wide + 0.01);
         const std::uint32_t first = last_ + 1 > shown ? last_ + 1 - shown : 0;
         std::size_t most = 1;
         for (const auto& [wave, count] : reached_)
@@ -151,8 +152,9 @@ private:
                 {waves_.x + wide * (wave - first), waves_.y + base},
                 "Wave " + std::to_string(wave) + " came to " + std::to_string(count) + " servers.");
             mark.add("bar", Box{{2, -high, wide - 4, high}, 2}, filled(Ink::request));
-            mark.write("count", std::to_string(count), {wide / 2, -high - 4}, size::small,
-                       Weight::semibold, Ink::text, Anchor::middle);
+            if (wide >= 22 || count == most)
+                mark.write("count", std::to_string(count), {wide / 2, -high - 4}, size::small,
+                           Weight::semibold, Ink::text, Anchor::middle);
             mark.write("number", std::to_string(wave), {wide / 2, 14}, size::small, Weight::regular,
                        Ink::muted, Anchor::middle);
         }

@@ -14,12 +14,12 @@ public:
     Calls(Figure& figure, const Step& step, const Rect& lane)
         : figure_(figure), step_(step), world_(step.after), lane_(lane) {
         const double stages = world_.settings.stages;
-        const double room = lane.width - peopleWidth;
-        width_ = (room - arrowRoom * stages) / stages;
+        const double room = lane.width - peopleWidth(lane_);
+        width_ = (room - arrowRoom(lane_) * stages) / stages;
     }
 
     void draw() {
-        addHead(figure_, "calls", lane_, "A CHAIN OF CALLS", said());
+        addHead(figure_, "calls", lane_, isNarrow(lane_) ? "CALLS" : "A CHAIN OF CALLS", said());
         addPeopleAt(figure_, "callers", lane_, open(), "callers wait for an answer");
         for (std::size_t stage = 0; stage < world_.settings.stages; ++stage)
             addStage(stage);
@@ -27,7 +27,8 @@ public:
 
 private:
     Rect boxOf(std::size_t stage) const {
-        const double x = lane_.x + peopleWidth + (width_ + arrowRoom) * double(stage) + arrowRoom;
+        const double x = lane_.x + peopleWidth(lane_) +
+                         (width_ + arrowRoom(lane_)) * double(stage) + arrowRoom(lane_);
         return {x, lane_.y + laneHead, width_, lane_.height - laneHead};
     }
 
@@ -41,7 +42,7 @@ private:
         std::string text = std::to_string(answers.served) + " answered";
         if (answers.failed > 0) text += " · " + std::to_string(answers.failed) + " failed";
         const std::size_t count = answers.latest.size();
-        if (count > 0) text += " · callers wait " + shortTime(answers.waited / std::int64_t(count));
+        if (count > 0) text += " · answers took " + shortTime(answers.waited / std::int64_t(count));
         return text;
     }
 
@@ -76,11 +77,13 @@ private:
         const ServerId id = serverAt(stage);
         const core::Stage& now = world_.chain.stages[stage];
         const Rect box = boxOf(stage);
-        const std::string state = stateWord(world_, id);
+        std::string state = stateWord(world_, id);
+        if (box.width < 105) state.erase(0, state.find(' ') + 1);
         const bool up = world_.cluster.up(id);
         const std::string busy =
             std::to_string(now.busy) + " of " + std::to_string(world_.settings.threads) + " busy";
-        addArrow(stage, box);
+        addArrow(figure_, "way/" + std::to_string(stage), lane_,
+                 {box.x - arrowRoom(lane_), box.center().y});
         Mark& mark =
             addMark(figure_, "server/" + step_.name(id), Role::node, Layer::nodes, box.corner(),
                     step_.name(id) + (up ? " has " + busy + " threads" : " is down") + ", and " +
@@ -97,19 +100,14 @@ private:
         if (up)
             mark.write(
                 "busy",
-                now.waiting > 0 ? busy + " · " + std::to_string(now.waiting) + " wait" : busy,
+                clausesWithin(
+                    now.waiting > 0 ? busy + " · " + std::to_string(now.waiting) + " wait" : busy,
+                    box.width - 14, size::small),
                 {9, box.height - 7}, size::small, Weight::regular, isFull ? Ink::no : Ink::muted);
         addTokens(
             figure_, step_, tokensOf(stage),
             {box.x + 8, box.y + titleHeight, box.width - 16, box.height - titleHeight - footHeight},
             "stage/" + step_.name(id));
-    }
-
-    void addArrow(std::size_t stage, const Rect& box) {
-        Mark& mark = addMark(figure_, "way/" + std::to_string(stage), Role::decoration,
-                             Layer::links, {box.x - arrowRoom, box.center().y});
-        mark.add("line", segment({4, 0}, {arrowRoom - 10, 0}), stroked(Ink::muted, 1.8));
-        mark.add("tip", arrowHead({arrowRoom - 8, 0}, {1, 0}, 9, 9), filled(Ink::muted));
     }
 
     Figure& figure_;

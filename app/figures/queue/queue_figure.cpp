@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/brief_sizes.h"
 #include "figures/legend.h"
 #include "figures/queue/scene.h"
 
 namespace lockstep::figures::queue {
 namespace {
 
-constexpr double laneGap = 20;
+constexpr double laneGap = 12;
 constexpr double mostHeight = 330;  // of a lane alone
 
 Rect alone(const Rect& area) {
@@ -26,6 +27,22 @@ std::string descriptionOf(const core::World& world) {
     return text;
 }
 
+// A brief picture has a column for each stage, and a row for each consumer and partition.
+BoardSizes sizesFor(const core::World& world, const FigureOptions& options) {
+    if (!options.brief) return {};
+    const core::Settings& settings = world.settings;
+    Size room = wallRoom;
+    if (world.runsCalls()) room.width = std::max(room.width, 72 + 104.0 * settings.stages);
+    if (world.runsQueue()) {
+        const auto lines = static_cast<double>(world.queue.lines.size());
+        if (lines > 5 || settings.consumers > 6) return {};
+        const double store = 25 + 25 * lines + (settings.receives ? 84 : 0);
+        const double lane = laneHead + std::max(42.0 * settings.consumers, store);
+        room.height = std::max(room.height, 12 + (world.runsCalls() ? 2 * lane + laneGap : lane));
+    }
+    return sizesToFill(options, room);
+}
+
 Figure queueFigure(const Moment& moment, const FigureOptions& options) {
     const Step step(moment);
     const auto draw = [&](Figure& figure, const Rect& area) {
@@ -37,7 +54,7 @@ Figure queueFigure(const Moment& moment, const FigureOptions& options) {
         addQueue(figure, step, {area.x, area.y + high + laneGap, area.width, high});
     };
     return board(moment, options, {"Nobody has asked for anything yet.", descriptionOf(step.after)},
-                 draw);
+                 draw, sizesFor(step.after, options));
 }
 
 Figure queueLegend(const FigureOptions& options) {

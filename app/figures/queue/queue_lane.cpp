@@ -11,26 +11,27 @@ using State = core::Message::State;
 
 constexpr double labelHeight = 17;
 constexpr std::size_t mostPartitions = 5;
+constexpr std::uint32_t mostListed = 400;
 
 class Lane {
 public:
     Lane(Figure& figure, const Step& step, const Rect& lane)
         : figure_(figure), step_(step), world_(step.after), queue_(world_.queue), lane_(lane) {
-        const double x = lane.x + peopleWidth + arrowRoom;
-        const double width = lane.width - peopleWidth - 2 * arrowRoom;
+        const double x = lane.x + peopleWidth(lane_) + arrowRoom(lane_);
+        const double width = lane.width - peopleWidth(lane_) - 2 * arrowRoom(lane_);
         const Rect room{x, lane.y + laneHead, width, lane.height - laneHead};
         const bool hasDead = world_.settings.receives || queue_.dead > 0;
         const double dead = hasDead ? std::min(58.0, room.height * 0.34) : 0;
         store_ = {room.x, room.y, width * 0.56, room.height - dead - (hasDead ? 8 : 0)};
         dead_ = {room.x, room.bottom() - dead, store_.width, dead};
-        consumers_ = {store_.right() + arrowRoom, room.y, width - store_.width, room.height};
+        consumers_ = {store_.right() + arrowRoom(lane_), room.y, width - store_.width, room.height};
     }
 
     void draw() {
-        addHead(figure_, "queue", lane_, "A QUEUE", said());
+        addHead(figure_, "queue", lane_, isNarrow(lane_) ? "QUEUE" : "A QUEUE", said());
         addPeopleAt(figure_, "senders", lane_, queue_.blocked.waiting, "senders wait for room");
-        addArrow("way/in", {store_.x - arrowRoom, store_.center().y});
-        addArrow("way/out", {store_.right(), store_.center().y});
+        addArrow(figure_, "way/in", lane_, {store_.x - arrowRoom(lane_), store_.center().y});
+        addArrow(figure_, "way/out", lane_, {store_.right(), store_.center().y});
         addStore();
         if (dead_.height > 0) addDead();
         addConsumers();
@@ -42,7 +43,7 @@ private:
         const auto add = [&](std::uint64_t count, const char* what) {
             if (count > 0) text += " · " + std::to_string(count) + what;
         };
-        add(queue_.twice, " twice");
+        add(queue_.twice, " done twice");
         add(queue_.lost, " lost");
         add(queue_.answers.failed, " refused");
         if (const core::Number oldest = core::oldestOf(world_))
@@ -50,12 +51,6 @@ private:
                     shortTime(world_.cluster.now - core::messageOf(world_, oldest).published) +
                     " old";
         return text;
-    }
-
-    void addArrow(const std::string& id, Point at) {
-        Mark& mark = addMark(figure_, id, Role::decoration, Layer::links, at);
-        mark.add("line", segment({4, 0}, {arrowRoom - 10, 0}), stroked(Ink::muted, 1.8));
-        mark.add("tip", arrowHead({arrowRoom - 8, 0}, {1, 0}, 9, 9), filled(Ink::muted));
     }
 
     // Taken by a consumer that is no longer at it.
@@ -74,7 +69,7 @@ private:
                 add(hidden.message, Look::hidden, " is hidden until its time is over.");
         const core::Line& line = queue_.lines[partition];
         core::Number at = line.first;
-        for (std::uint32_t left = line.waiting; left > 0 && tokens.size() < 400;
+        for (std::uint32_t left = std::min(line.waiting, mostListed); left > 0;
              at = core::messageOf(world_, at).next) {
             if (core::messageOf(world_, at).state != State::waiting) continue;
             add(at, Look::waits, " waits.");
@@ -86,8 +81,13 @@ private:
     void addStore() {
         const std::uint32_t waiting = core::waitingIn(queue_);
         const auto& limit = world_.settings.limit;
-        std::string title = std::to_string(waiting) + (waiting == 1 ? " WAITS" : " WAIT");
-        if (limit) title += ", " + std::to_string(*limit) + " MAY";
+        std::string title =
+            waiting == 0 && !limit ? "NOTHING WAITS" : "WAITING: " + std::to_string(waiting);
+        if (limit) title += " OF " + std::to_string(*limit);
+        const auto hidden =
+            std::count_if(queue_.hidden.begin(), queue_.hidden.end(),
+                          [this](const core::Hidden& one) { return isForsaken(one); });
+        if (waiting == 0 && hidden > 0) title = "HIDDEN: " + std::to_string(hidden);
         const bool isFull = limit && waiting >= *limit;
         Mark& mark = addMark(figure_, "store", Role::note, Layer::nodes, store_.corner(),
                              std::to_string(waiting) + " messages wait.");
@@ -102,7 +102,8 @@ private:
             Rect area{store_.x + 8, store_.y + labelHeight + 4 + high * static_cast<double>(i),
                       store_.width - 16, high - 3};
             if (world_.settings.partitions) area = addPartition(i, area);
-            addTokens(figure_, step_, tokensOf(i), area, "partition/" + std::to_string(i + 1));
+            addTokens(figure_, step_, tokensOf(i), area, "partition/" + std::to_string(i + 1),
+                      std::max(queue_.lines[i].waiting, mostListed) - mostListed);
         }
         if (all > shown)
             addMark(figure_, "partitions", Role::note, Layer::labels,
@@ -152,9 +153,13 @@ private:
         const std::size_t rows = (count + columns - 1) / columns;
         const double wide = consumers_.width / static_cast<double>(columns);
         const double high = std::min(consumers_.height / static_cast<double>(rows), 74.0);
+        // Around the arrow that leads to them.
+        const double top =
+            std::max(consumers_.y, store_.center().y - high * static_cast<double>(rows) / 2 + 3);
         for (std::size_t i = 0; i < count; ++i) {
             const Rect box{consumers_.x + wide * static_cast<double>(i / rows),
-                           consumers_.y + high * static_cast<double>(i % rows), wide - 6, high - 6};
+                           top + high * static_cast<double>(i % rows), wide - (columns > 1 ? 6 : 0),
+                           high - 6};
             addConsumer(serverAt(i), box);
         }
     }
@@ -171,9 +176,9 @@ private:
         const std::string& name = step_.name(id);
         const std::string state = stateWord(world_, id);
         const bool isOnly = world_.settings.style == core::Style::queue;
-        Mark& mark = addMark(figure_, (isOnly ? "server/" : "consumer/") + name, Role::node,
-                             Layer::nodes, box.corner(),
-                             name + (up ? ": " + doing(consumer) : std::string(" is down")) + '.');
+        Mark mark = markAt((isOnly ? "server/" : "consumer/") + name, Role::node, Layer::nodes,
+                           box.corner(),
+                           name + (up ? ": " + doing(consumer) : std::string(" is down")) + '.');
         if (!isOnly) mark.of = "server/" + name;
         const core::Consumer& before = step_.before.queue.consumers[std::min<std::size_t>(
             id.index, step_.before.queue.consumers.size() - 1)];
@@ -182,16 +187,21 @@ private:
         mark.add("box", Box{{0, 0, box.width, box.height}, 8},
                  up ? outlined(Ink::panel, mark.lit ? Ink::accent : Ink::line, mark.lit ? 2 : 1.2)
                     : outlined(Ink::down.soft(), Ink::down, 1.5, Dash::dashed));
-        const double middle = box.height / 2;
+        // In a narrow box what it does stands below its name.
+        const bool isStacked = box.width < 190 && box.height >= 36;
+        const double middle = box.height / 2 - (isStacked ? 6 : 0);
         mark.label("name", name, {9, middle}, size::heading, Weight::bold,
                    up ? Ink::text : Ink::down, Anchor::start);
         const double left = 9 + textWidth(name, size::heading, Weight::bold) + 10;
-        const double after = consumer.message == 0 ? left : addWork(consumer, box, left);
+        const double after = consumer.message == 0
+                                 ? left
+                                 : addWork(consumer, {box.x, box.y, box.width, 2 * middle}, left);
         const std::string said = up && state.empty() ? doing(consumer) : up ? state : "down";
-        if (box.width - after > 34)
-            mark.label("doing", elided(said, box.width - after - 8, size::small), {after, middle},
-                       size::small, Weight::regular, state.empty() ? Ink::muted : Ink::candidate,
-                       Anchor::start);
+        const Point at = isStacked ? Point{9, middle + 17} : Point{after, middle};
+        if (box.width - at.x > 34)
+            mark.label("doing", elided(said, box.width - at.x - 8, size::small), at, size::small,
+                       Weight::regular, state.empty() ? Ink::muted : Ink::candidate, Anchor::start);
+        figure_.marks.push_back(std::move(mark));
     }
 
     // What it has, and how far it is with that; returns where there is room again.
@@ -206,7 +216,8 @@ private:
         Mark& mark = addMark(figure_, "message/" + name + (isSecond ? "/again" : ""), Role::entry,
                              Layer::packets, place, "Message " + name + " is being done.");
         addToken(mark, text, consumer.acknowledged ? Look::settled : Look::works);
-        if (!consumer.next.running || consumer.acknowledges) return left + width + 10;
+        if (!consumer.next.running || consumer.acknowledges || left + width + 26 > box.width)
+            return left + width + 10;
         Part& arc = mark.add("time", Arc{{width / 2 + 15, 0}, 7, 0, 360}, stroked(Ink::request, 3));
         arc.countdown = Countdown{consumer.next.started.count(), consumer.next.due.count()};
         return left + width + 32;

@@ -15,8 +15,16 @@ namespace core = lockstep::queue;
 using Step = StepOf<core::World>;
 
 inline constexpr double laneHead = 26;
-inline constexpr double peopleWidth = 62;
-inline constexpr double arrowRoom = 26;
+
+// In a narrow lane people and arrows stand closer, and fewer words are said.
+inline bool isNarrow(const Rect& lane) { return lane.width < 610; }
+inline double peopleWidth(const Rect& lane) { return isNarrow(lane) ? 40 : 62; }
+inline double arrowRoom(const Rect& lane) { return isNarrow(lane) ? 17 : 26; }
+
+// From a point to the right, across `arrowRoom`.
+void addArrow(Figure& figure, const std::string& id, const Rect& lane, Point at);
+// Without as many of its last clauses, each behind " · ", as find no room.
+std::string clausesWithin(std::string text, double width, double size);
 
 void addCalls(Figure& figure, const Step& step, const Rect& lane);
 void addQueue(Figure& figure, const Step& step, const Rect& lane);
@@ -65,7 +73,7 @@ struct Token {
     std::string description;  // a sentence
 };
 void addTokens(Figure& figure, const Step& step, const std::vector<Token>& tokens, const Rect& area,
-               const std::string& id);
+               const std::string& id, std::size_t unlisted = 0);
 
 // "down", "slow ×10", or nothing.
 std::string stateWord(const core::World& world, ServerId id);

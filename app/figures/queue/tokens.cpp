@@ -65,7 +65,7 @@ void addMore(Figure& figure, const std::string& id, Places places, std::size_t c
 }  // namespace
 
 void addTokens(Figure& figure, const Step& step, const std::vector<Token>& tokens, const Rect& area,
-               const std::string& id) {
+               const std::string& id, std::size_t unlisted) {
     Places places(area);
     for (std::size_t i = 0; i < tokens.size(); ++i) {
         const Token& token = tokens[i];
@@ -75,15 +75,16 @@ void addTokens(Figure& figure, const Step& step, const std::vector<Token>& token
         const auto place = places.next(width);
         // Behind it there has to be room for how many more there are.
         Places behind = places;
-        const bool isLast = i + 1 == tokens.size();
+        const bool isLast = i + 1 == tokens.size() && unlisted == 0;
         if (!place || (!isLast && !behind.next(moreWidth))) {
-            addMore(figure, id, before, tokens.size() - i);
+            addMore(figure, id, before, tokens.size() - i + unlisted);
             return;
         }
         Mark& mark =
             addMark(figure, token.id, Role::entry, Layer::packets, *place, token.description);
         addToken(mark, text, token.look);
     }
+    if (unlisted > 0) addMore(figure, id, places, unlisted);
 }
 
 std::string stateWord(const core::World& world, ServerId id) {
@@ -92,17 +93,35 @@ std::string stateWord(const core::World& world, ServerId id) {
     return slow > 1 ? "slow ×" + std::to_string(slow) : "";
 }
 
+void addArrow(Figure& figure, const std::string& id, const Rect& lane, Point at) {
+    Mark& mark = addMark(figure, id, Role::decoration, Layer::links, at);
+    const double tip = arrowRoom(lane) - 7;
+    mark.add("line", segment({3, 0}, {tip - 2, 0}), stroked(Ink::muted, 1.8));
+    mark.add("tip", arrowHead({tip, 0}, {1, 0}, 9, 9), filled(Ink::muted));
+}
+
+std::string clausesWithin(std::string text, double width, double size) {
+    while (textWidth(text, size, Weight::medium) > width) {
+        const std::size_t last = text.rfind(" · ");
+        if (last == std::string::npos) break;
+        text.erase(last);
+    }
+    return text;
+}
+
 void addHead(Figure& figure, const std::string& id, const Rect& lane, const std::string& title,
              const std::string& said) {
     Mark& mark = addMark(figure, id, Role::note, Layer::labels, lane.corner(), said + '.');
     mark.add(heading("title", title, {0, 13}));
-    mark.write("said", said, {lane.width, 13}, size::label, Weight::medium, Ink::text, Anchor::end);
+    const double room = lane.width - textWidth(std::get<Text>(mark.parts.back().shape)) - 10;
+    mark.write("said", clausesWithin(said, room, size::label), {lane.width, 13}, size::label,
+               Weight::medium, Ink::text, Anchor::end);
 }
 
 void addPeopleAt(Figure& figure, const std::string& id, const Rect& lane, std::uint64_t waiting,
                  const std::string& what) {
     Mark& mark = addMark(figure, id, Role::note, Layer::nodes,
-                         {lane.x + peopleWidth / 2 - 8, lane.center().y + laneHead / 2},
+                         {lane.x + (isNarrow(lane) ? 16 : 23), lane.center().y + laneHead / 2},
                          std::to_string(waiting) + ' ' + what + '.');
     addPeople(mark, {0, -14});
     mark.label("waiting", std::to_string(waiting), {0, 14}, size::heading, Weight::bold,

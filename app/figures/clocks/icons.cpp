@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/clocks/icons.h"
+
+#include "figures/legend.h"
+#include "figures/light.h"
+
+namespace lockstep::figures::clocks {
+namespace {
+
+std::function<void(Mark&)> dot(Ink ink) {
+    return [=](Mark& mark) {
+        mark.add("dot", Circle{{}, 13}, outlined(ink.soft(), ink, 2));
+        mark.label("lamport", "4", {}, size::body, Weight::bold, Ink::text);
+    };
+}
+
+std::function<void(Mark&)> light(Light which) {
+    return [=](Mark& mark) {
+        const Ink ink = inkIn(which, Ink::none);
+        mark.add("ground", segment({-34, 0}, {34, 0}), stroked(ink.soft(), 9));
+        mark.add("light", segment({-34, 0}, {34, 0}),
+                 stroked(ink, 3, which == Light::past ? Dash::solid : Dash::dashed));
+    };
+}
+
+}  // namespace
+
+Figure clocksLegend(const FigureOptions& options) {
+    const auto cut = [](Mark& mark) {
+        mark.add("line", segment({0, -16}, {0, 16}), stroked(Ink::yes, 2.6));
+    };
+    const auto number = [](const char* text) {
+        return [=](Mark& mark) {
+            mark.add(code("number", text, {0, 4}, size::small, Ink::text, Anchor::middle));
+        };
+    };
+    return legendOf("Clocks",
+                    {{"EVENTS",
+                      {{"Event", "in the circle its Lamport number", dot(Ink::follower)},
+                       {"Numbers beside it", "its vector, one for each process", number("2 5 1")},
+                       {"With a point", "its hybrid clock: ms, and a counter", number("10.6")},
+                       {"Cut", "whole if no effect is without its cause", cut}}},
+                     {"POINT AT AN EVENT",
+                      {{"Its past", "all that can have caused it", light(Light::past)},
+                       {"Its future", "all that it can have caused", light(Light::future)},
+                       {"Plain", "concurrent: neither before nor after", dot(Ink::follower)}}}},
+                    options);
+}
+
+// Messages between the lines of three processes.
+void emblem(Mark& mark) {
+    for (int i = -1; i <= 1; ++i)
+        mark.add("line" + std::to_string(i + 1), segment({40.0 * i, -34}, {40.0 * i, 34}),
+                 stroked(Ink::muted, 2.2));
+    const std::pair<Point, Point> messages[] = {{{-40, -24}, {0, -6}}, {{0, 6}, {40, 24}}};
+    for (const auto& [from, to] : messages) {
+        const std::string key = std::to_string(mark.parts.size());
+        mark.add("way" + key, segment(from, to), stroked(Ink::request, 2.4));
+        mark.add("head" + key, arrowHead(between(from, to, 0.8), to - from, 12, 11),
+                 filled(Ink::request));
+        mark.add("sent" + key, Circle{from, 6}, filled(Ink::text));
+        mark.add("taken" + key, Circle{to, 6}, filled(Ink::text));
+    }
+    mark.add("apart", Circle{{40, -18}, 6}, filled(Ink::accent));
+}
+
+}  // namespace lockstep::figures::clocks

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The legend and the emblem of the diagram.
+#pragma once
+
+#include "figures/catalog.h"
+
+namespace lockstep::figures::clocks {
+
+drawing::Figure clocksLegend(const FigureOptions& options);
+void emblem(drawing::Mark& mark);
+
+}  // namespace lockstep::figures::clocks
