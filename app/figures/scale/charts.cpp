@@ -45,7 +45,7 @@ WorldChart waitChart(const AnyWorld& any) {
     WorldChart chart;
     chart.unit = "s";
     chart.across = "% busy";
-    ChartLine wait = line("mean wait by Erlang C", 0);
+    ChartLine wait = line(isErlang(world) ? "mean wait by Erlang C" : "if service times varied", 0);
     for (int percent = 0; percent <= 95; percent += 5)
         wait.points.push_back({double(percent), waitWhenBusy(world, percent / 100.0)});
     const auto busy = core::averagesOf(world).busy;
@@ -89,7 +89,7 @@ std::vector<ChartSpec> charts() {
     return {ofWorld("law", "What more workers bring", lawChart),
             ofWorld("waits", "How long jobs wait", waitChart),
             ofWorld("percentiles", "How long jobs take", percentileChart),
-            {"queue", "Jobs that wait, and workers at work", {"waiting", "working"}}};
+            {"queue", "Jobs that wait, and workers at work", {"working", "waiting"}}};
 }
 
 }  // namespace lockstep::figures::scale

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What more workers bring, with the measurements; or how waits grow with how busy the workers are.
+#include <cmath>
 #include <limits>
 
 #include "figures/scale/plot.h"
@@ -30,11 +31,15 @@ void addLaw(Figure& figure, const World& world, const Rect& area) {
     const auto& fitted = world.fitted.value;
     // The peak is in sight if it is not far off. Without one it lies at no end of the load.
     constexpr double none = std::numeric_limits<double>::infinity();
-    const double peak = fitted ? core::peakOf(*fitted).value_or(none) : none;
+    double peak = fitted ? core::peakOf(*fitted).value_or(none) : none;
+    // A sweep finds its peak by going past it.
+    const bool elsewhere = !world.points.empty();
+    if (!elsewhere && peak > most.x - 0.5) peak = none;
     if (peak < 2 * most.x) most.x = std::max(most.x, 1.1 * peak);
     if (peak <= most.x) most.y = std::max(most.y, core::throughputOf(*fitted, peak));
-    const bool elsewhere = !world.points.empty();
-    Plot plot(figure, area, {elsewhere ? "LOAD" : "WORKERS", most.x * 1.02},
+
+    Plot plot(figure, area,
+              {elsewhere ? "LOAD" : "WORKERS", most.x * 1.02, "", elsewhere ? 0.0 : 1.0},
               {"JOBS A SECOND", most.y * 1.08});
     if (fitted) {
         const core::Law linear{0, 0, fitted->one};
@@ -48,6 +53,10 @@ void addLaw(Figure& figure, const World& world, const Rect& area) {
     }
     plot.dots("measured", measured, Ink::candidate,
               std::to_string(measured.size()) + " measurements.");
+    const Point last = measured.back();
+    if (!elsewhere)
+        plot.note("last", last,
+                  shortNumber(last.y, last.y < 10 ? 1 : 0) + " with " + shortNumber(last.x, 0));
 }
 
 void addWaits(Figure& figure, const World& world, const Rect& area) {
@@ -55,12 +64,17 @@ void addWaits(Figure& figure, const World& world, const Rect& area) {
     const double here = now.busy.value_or(0);
     const double wait = now.wait ? static_cast<double>(now.wait->count()) / 1e6 : 0;
     const double service = static_cast<double>(world.settings.service.count()) / 1e6;
-    const double most = std::max({12 * service, 1.25 * wait, 1.1 * waitWhenBusy(world, here)});
+    const double most =
+        std::max({12 * service, 1.25 * wait, 1.1 * waitWhenBusy(world, std::min(here, 0.95))});
     Plot plot(figure, area, {"HOW BUSY THE WORKERS ARE", 100, " %"}, {"MEAN WAIT", most, " s"});
     std::vector<Point> values;
     for (int percent = 0; percent < 1000; ++percent)
         values.push_back({percent / 10.0, waitWhenBusy(world, percent / 1000.0)});
-    plot.curve("erlang", values, Ink::accent, Dash::solid,
+    // As far as the run has come, it stays while a question is open.
+    const auto reached = std::clamp<std::ptrdiff_t>(std::lround(here * 1000), 0, 999);
+    plot.curve("erlang/behind", {values.begin(), values.begin() + reached + 1}, Ink::accent,
+               Dash::solid, "What a job waits in theory, up to how busy the workers are now.");
+    plot.curve("erlang", {values.begin() + reached, values.end()}, Ink::accent, Dash::solid,
                "How long a job waits on average by Erlang C.");
     if (now.wait)
         plot.dots("here", {{100 * here, wait}}, Ink::candidate,
@@ -90,6 +104,10 @@ void addPercentiles(Figure& figure, const World& world, const Rect& area) {
 
 }  // namespace
 
+bool isErlang(const World& world) {
+    return world.settings.distribution == core::Distribution::exponential;
+}
+
 double waitWhenBusy(const World& world, double busy) {
     const core::Settings& settings = world.settings;
     const core::Law law = core::lawOf(settings);
@@ -107,7 +125,7 @@ bool onlyCurve(const World& world) { return !world.points.empty() && world.arriv
 void addCurve(Figure& figure, const World& world, const Rect& area) {
     if (!core::pointsOf(world).empty()) {
         addLaw(figure, world, area);
-    } else if (!world.settings.arrivals) {
+    } else if (!world.settings.arrivals || !isErlang(world)) {
         addPercentiles(figure, world, area);
     } else {
         addWaits(figure, world, area);

@@ -9,8 +9,8 @@ namespace lockstep::figures::scale {
 namespace {
 
 constexpr std::size_t mostWorkersDrawn = 120;
-constexpr Size jobSize{34, 22};
-constexpr double jobPitch = 38;
+constexpr Size jobSize{38, 22};
+constexpr double jobPitch = 42;
 constexpr double rowPitch = 28;
 
 // The workers in rows of equal length, on the right.
@@ -54,8 +54,9 @@ void addJob(Figure& figure, const Step& step, core::Slot slot, Point at, double 
     const Ink ink = old ? Ink::no : Ink::request;
     const Rect box = around({}, {jobSize.width * scale, jobSize.height * scale});
     mark.add("box", Box{box, 4 * scale}, outlined(ink.soft(), ink, mark.lit ? 2.4 : 1.4));
-    if (scale >= 0.95 && textWidth(number, size::small, Weight::semibold) <= jobSize.width - 6)
-        mark.label("number", number, {}, size::small, Weight::semibold, Ink::text);
+    // The last digits tell neighbours apart.
+    const std::string shown = number.size() > 4 ? "…" + number.substr(number.size() - 3) : number;
+    if (scale >= 0.95) mark.label("number", shown, {}, size::small, Weight::semibold, Ink::text);
 }
 
 void addWorker(Figure& figure, const Step& step, const Grid& grid, std::size_t number) {
@@ -79,7 +80,7 @@ void addWorker(Figure& figure, const Step& step, const Grid& grid, std::size_t n
         ring.countdown = Countdown{end->started.count(), end->due.count()};
         mark.add(std::move(ring));
     }
-    const double scale = std::min(1.0, 1.5 * radius / jobSize.width);
+    const double scale = std::min(1.0, 1.68 * radius / jobSize.width);
     addJob(figure, step, worker.job, grid.placeOf(number), scale);
 }
 
@@ -145,6 +146,11 @@ void addJobs(Figure& figure, const Step& step, const Rect& area) {
         if (line.waiting > 0)
             addLine(figure, step, line, {left, y - rowPitch / 2, right - left, rowPitch},
                     "/" + std::to_string(i + 1));
+    }
+    if (!own && world.line.waiting == 0) {
+        Mark& way = addMark(figure, "way", Role::decoration, Layer::backdrop, {0, room.center().y});
+        way.add("line", segment({left, 0}, {right, 0}), stroked(Ink::muted, 1.6, Dash::dotted));
+        way.add("tip", arrowHead({right + 4, 0}, {1, 0}, 10, 10), filled(Ink::muted));
     }
     addLine(figure, step, world.line, {left, area.y + 40, right - left, area.height - 58}, "");
 }

@@ -35,7 +35,8 @@ void Plot::addAxes() {
         mark.label(key + "-words", shortNumber(y, 3) + up_.unit, from - Point{8, 0}, size::small,
                    Weight::regular, Ink::muted, Anchor::end);
     }
-    const double acrossStep = axisTop(across_.most / 9);
+    const double acrossStep =
+        std::max(across_.leastStep, axisTop(across_.most / std::min(9.0, plot_.width / 44)));
     for (double x = 0; x <= across_.most * 1.001; x += acrossStep) {
         const Point from = at(x, 0);
         const std::string key = "across-" + shortNumber(x, 3);
@@ -69,6 +70,13 @@ void Plot::dots(const std::string& id, const std::vector<Point>& values, Ink ink
     for (std::size_t i = 0; i < values.size(); ++i)
         mark.add("dot-" + std::to_string(i), Circle{at(values[i].x, values[i].y), 4.2},
                  outlined(ink.soft(), ink, 1.8));
+}
+
+void Plot::note(const std::string& id, Point value, const std::string& words) {
+    const Point place = at(value.x, value.y);
+    const double down = place.y + 50 > plot_.bottom() || value.y > 0.88 * up_.most ? -16 : 22;
+    addMark(figure_, id, Role::note, Layer::labels, place, words + '.')
+        .label("words", words, {12, down}, size::body, Weight::bold, Ink::text, Anchor::end);
 }
 
 void Plot::upright(const std::string& id, double x, Ink ink, const std::string& words) {

@@ -15,6 +15,7 @@ public:
         std::string title;
         double most = 1;
         std::string unit = {};
+        double leastStep = 0;  // between two ticks
     };
 
     // Both axes begin at 0.
@@ -27,6 +28,8 @@ public:
                const std::string& description);
     void dots(const std::string& id, const std::vector<Point>& values, Ink ink,
               const std::string& description);
+    // Words that end at a point: below it, or above it at the top and at the foot.
+    void note(const std::string& id, Point value, const std::string& words);
     // An upright line with words at its top.
     void upright(const std::string& id, double x, Ink ink, const std::string& words);
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/board.h"
+#include "figures/brief_sizes.h"
+#include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/scale/scene.h"
 
@@ -12,21 +14,48 @@ std::string descriptionOf(const World& world) {
            std::to_string(world.totals.finished) + " are done.";
 }
 
+bool isSwept(const World& world) { return world.points.empty() && !core::pointsOf(world).empty(); }
+
+bool fitsBriefly(const World& world) {
+    return isSwept(world) ||
+           world.settings.workers <= (world.has(core::Flaw::ownQueues) ? 1U : 10U);
+}
+
 Figure scaleFigure(const Moment& moment, const FigureOptions& options) {
     const Step step(moment);
     const World& world = step.after;
+    const bool brief = options.brief && fitsBriefly(world);
     const auto draw = [&](Figure& figure, const Rect& area) {
-        const bool curve = hasCurve(world);
+        if (brief && isSwept(world)) return addCurve(figure, world, area);
+        // Without a pace, clients measure the truth: their curve has little to say.
+        const bool matters =
+            world.settings.arrivals || world.settings.pace || !world.points.empty();
+        const bool curve = hasCurve(world) && (!brief || matters);
         const double rest = area.height - tileHeight;
         const bool only = onlyCurve(world);
-        const double jobs = only ? -12 : curve ? 0.44 * rest : rest - 12;
+        const double jobs = only ? -12 : curve ? (brief ? 0.32 : 0.44) * rest : rest - 12;
         if (!only) addJobs(figure, step, {area.x, area.y, area.width, jobs});
-        addTiles(figure, world, {area.x, area.y + jobs + 12, area.width, tileHeight - 4});
+        addTiles(figure, world, {area.x, area.y + jobs + 12, area.width, tileHeight - 4}, brief);
         if (!curve) return;
         const double top = area.y + jobs + tileHeight + 18;
         addCurve(figure, world, {area.x, top, area.width, area.bottom() - top});
     };
-    return board(moment, options, {"No job has come yet.", descriptionOf(world)}, draw);
+    return board(moment, options, {"No job has come yet.", descriptionOf(world)}, draw,
+                 brief ? sizesToFill(options) : BoardSizes{});
+}
+
+// What was measured stays. What theory foretells is what people are asked.
+void hush(Figure& figure) {
+    dropParts(figure, "measure/", {"beside"});
+    dropParts(figure, "peak", {"words"});
+    dropParts(figure, "measure/peak", {"value"});
+    std::erase_if(figure.marks, [](const Mark& mark) { return mark.id == "erlang"; });
+    for (Mark& mark : figure.marks) {
+        if (mark.id == "peak") mark.description = "Here the curve is highest.";
+        if (!mark.id.starts_with("measure/") || mark.id == "measure/p99") continue;
+        const std::size_t end = mark.description.find(mark.id == "measure/peak" ? ": " : ", ");
+        if (end != std::string::npos) mark.description = mark.description.substr(0, end) + '.';
+    }
 }
 
 Figure scaleLegend(const FigureOptions& options) {
@@ -79,7 +108,7 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"scale", scaleFigure, scaleLegend, charts(), {}, {}, emblem};
+    TopicFigures figures{"scale", scaleFigure, scaleLegend, charts(), {}, hush, emblem};
     figures.pace = 0.2;
     figures.opening = "topic scale\nworkers 2\narrivals 18\n";
     catalog.add(std::move(figures));

@@ -19,7 +19,8 @@ using Step = StepOf<World>;
 void addJobs(Figure& figure, const Step& step, const Rect& area);
 
 inline constexpr double tileHeight = 74;
-void addTiles(Figure& figure, const World& world, const Rect& area);
+// Four of them, or in brief the two that matter most.
+void addTiles(Figure& figure, const World& world, const Rect& area, bool brief);
 
 // The curve below; nothing where there is none to show.
 bool hasCurve(const World& world);
@@ -27,6 +28,8 @@ bool hasCurve(const World& world);
 bool onlyCurve(const World& world);
 void addCurve(Figure& figure, const World& world, const Rect& area);
 
+// Erlang C holds for service times that vary exponentially.
+bool isErlang(const World& world);
 // What a job waits by Erlang C when the workers are so busy, in seconds.
 double waitWhenBusy(const World& world, double busy);
 

@@ -40,17 +40,20 @@ std::vector<Tile> tilesOf(const World& world) {
              std::to_string(world.settings.workers) +
                  (world.settings.workers == 1 ? " worker" : " workers")},
             {"wait", "MEAN WAIT", timeText(now.wait),
-             predicted ? "by Erlang C " + shortTime(*predicted)
-             : comes   ? "more come than can be done"
-                       : ""},
+             predicted && isErlang(world) ? "by Erlang C " + shortTime(*predicted)
+             : comes && !predicted        ? "more come than can be done"
+                                          : ""},
             {"p99", "99 % WITHIN", timeText(measured),
              truth && 2 * *truth > 3 * *measured ? "in truth " + shortTime(*truth) : ""}};
 }
 
 }  // namespace
 
-void addTiles(Figure& figure, const World& world, const Rect& area) {
-    const auto tiles = tilesOf(world);
+void addTiles(Figure& figure, const World& world, const Rect& area, bool brief) {
+    auto tiles = tilesOf(world);
+    if (brief)
+        tiles = world.settings.arrivals ? std::vector{tiles[1], tiles[2]}
+                                        : std::vector{tiles[0], tiles[3]};
     constexpr double gap = 12;
     const auto count = static_cast<double>(tiles.size());
     const double width = (area.width - gap * (count - 1)) / count;
@@ -63,8 +66,9 @@ void addTiles(Figure& figure, const World& world, const Rect& area) {
         mark.add(heading("title", tile.title, {12, 18}));
         mark.write("value", tile.value, {12, 43}, size::title, Weight::bold, Ink::text);
         const bool wrong = tile.beside.rfind("in truth", 0) == 0;
-        mark.write("beside", elided(tile.beside, width - 20, size::small), {12, 62}, size::small,
-                   wrong ? Weight::bold : Weight::regular, wrong ? Ink::no : Ink::muted);
+        mark.write(wrong ? "truth" : "beside", elided(tile.beside, width - 20, size::small),
+                   {12, 62}, size::small, wrong ? Weight::bold : Weight::regular,
+                   wrong ? Ink::no : Ink::muted);
         x += width + gap;
     }
 }
