@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-add_library(lockstep_figures_observe STATIC metrics.cpp observe_figure.cpp shop_map.cpp waterfall.cpp)
+add_library(lockstep_figures_observe STATIC
+  log.cpp metrics.cpp observe_figure.cpp shop_map.cpp waterfall.cpp)
 target_link_libraries(lockstep_figures_observe
   PUBLIC lockstep_figures_catalog PRIVATE lockstep_observe)

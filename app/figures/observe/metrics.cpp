@@ -8,40 +8,6 @@ std::string boundText(Duration bound) {
     return bound == shop::Histogram::anyTime ? "more" : "≤ " + shortTime(bound);
 }
 
-// A bar for each bucket, and where the percentile lies: in truth, and as the buckets show it.
-double addLatencies(Figure& figure, const shop::World& world, const Rect& area) {
-    const shop::Histogram& shown = world.services[0].shown;
-    Mark& head = addMark(figure, "metrics", Role::decoration, area.corner());
-    head.add(heading("title", "LATENCIES, AS COUNTED", {0, 12}));
-    std::uint64_t most = 1;
-    for (const auto& bucket : shown.buckets())
-        most = std::max(most, bucket.count);
-    const double left = 62;
-    const double width = area.width - left - 34;
-    double y = area.y + 22;
-    for (const auto& bucket : shown.buckets()) {
-        const std::string bound = boundText(bucket.bound);
-        const std::string count = std::to_string(bucket.count);
-        Mark& mark = addMark(figure, "bucket/" + bound, Role::note, {area.x, y},
-                             count + " requests took " + bound + '.');
-        mark.write("bound", bound, {left - 8, 11}, size::small, Weight::regular, Ink::text,
-                   Anchor::end);
-        mark.add("room", Box{{left, 2, width, 11}, 3}, stroked(Ink::line, 1));
-        const double length = width * static_cast<double>(bucket.count) / static_cast<double>(most);
-        if (bucket.count > 0) mark.add("bar", Box{{left, 2, length, 11}, 3}, filled(Ink::follower));
-        mark.write("count", count, {left + width + 6, 11.5}, size::small, Weight::medium,
-                   Ink::text);
-        y += 17;
-    }
-    const auto guessed = shown.quantile(95);
-    const auto known = world.latencies.percentile(95);
-    const std::string text = "p95: " + (known ? shortTime(*known) : "–") + ", shown as " +
-                             (guessed ? shortTime(*guessed) : "–");
-    Mark& mark = addMark(figure, "p95", Role::note, {area.x, y}, "Of the front, " + text + '.');
-    mark.write("p95", text, {0, 14}, size::label, Weight::semibold, Ink::text);
-    return y + 28;
-}
-
 void addAlert(Figure& figure, const std::string& name, const shop::Alert& alert, Point at,
               const char* sign) {
     Mark& mark = addMark(figure, "alert/" + name, Role::note, at,
@@ -56,9 +22,48 @@ void addAlert(Figure& figure, const std::string& name, const shop::Alert& alert,
 
 }  // namespace
 
-void addMetrics(Figure& figure, const Step& step, const Rect& area) {
-    const shop::World& world = step.after;
-    double y = addLatencies(figure, world, area) + 6;
+// A bar for each bucket, and where the percentile lies: in truth, and as the buckets show it.
+double addLatencies(Figure& figure, const shop::World& world, const Rect& area, double pitch) {
+    const shop::Histogram& shown = world.services[0].shown;
+    Mark& head = addMark(figure, "metrics", Role::decoration, area.corner());
+    head.add(heading("title", "LATENCIES, AS COUNTED", {0, 12}));
+    std::uint64_t most = 1;
+    for (const auto& bucket : shown.buckets())
+        most = std::max(most, bucket.count);
+    const double left = 62;
+    const double width = area.width - left - 34;
+    const double thick = pitch - 6;
+    double y = area.y + 13.5 + pitch / 2;
+    for (const auto& bucket : shown.buckets()) {
+        const std::string bound = boundText(bucket.bound);
+        const std::string count = std::to_string(bucket.count);
+        Mark& mark = addMark(figure, "bucket/" + bound, Role::note, {area.x, y},
+                             count + " requests took " + bound + '.');
+        mark.write("bound", bound, {left - 8, 11}, size::small, Weight::regular, Ink::text,
+                   Anchor::end);
+        mark.add("room", Box{{left, 7.5 - thick / 2, width, thick}, 3}, stroked(Ink::line, 1));
+        const double length = width * static_cast<double>(bucket.count) / static_cast<double>(most);
+        if (bucket.count > 0)
+            mark.add("bar", Box{{left, 7.5 - thick / 2, length, thick}, 3}, filled(Ink::follower));
+        mark.write("count", count, {left + width + 6, 11.5}, size::small, Weight::medium,
+                   Ink::text);
+        y += pitch;
+    }
+    const auto guessed = shown.quantile(95);
+    const auto known = world.latencies.percentile(95);
+    const std::string truth = "p95: " + (known ? shortTime(*known) : "–");
+    const std::string guess = "shown as " + (guessed ? shortTime(*guessed) : "–");
+    Mark& mark = addMark(figure, "p95", Role::note, {area.x, y},
+                         "Of the front, " + truth + ". It is " + guess + '.');
+    const double letters = area.width > 300 ? size::heading : size::label;
+    mark.write("p95", truth, {0, 14}, letters, Weight::semibold, Ink::text);
+    mark.write("shown", guess, {area.width, 14}, letters, Weight::semibold, Ink::accent,
+               Anchor::end);
+    return y + 28;
+}
+
+void addAlerts(Figure& figure, const shop::World& world, const Rect& area) {
+    double y = area.y;
     const double left =
         shop::budgetLeft(world.tally, world.cluster.now, world.alerting) / 1'000'000.0;
     Mark& budget = addMark(figure, "budget", Role::note, {area.x, y},
@@ -73,6 +78,36 @@ void addMetrics(Figure& figure, const Step& step, const Rect& area) {
     const bool isWide = area.width > 215;
     const Point beside = isWide ? Point{area.width / 2, 0} : Point{0, 21};
     addAlert(figure, "ticket", world.alerts.ticket, Point{area.x, y} + beside, "!");
+}
+
+void addRule(Figure& figure, const shop::World& world, Point at) {
+    const shop::AlertSettings& alert = world.alerting;
+    const std::string rule = alert.rule == shop::AlertRule::burnRate
+                                 ? "Page when the budget burns fast"
+                                 : "Page when over " + shortNumber(alert.threshold / 1e4, 2) +
+                                       " % fail in " + toText(alert.window);
+    addMark(figure, "rule", Role::note, at, rule + '.')
+        .write("rule", rule, {0, 14}, size::heading, Weight::semibold, Ink::text);
+}
+
+void addScore(Figure& figure, const shop::World& world, const Rect& area) {
+    const shop::Score& score = world.score;
+    Mark& mark = addMark(figure, "score", Role::note, area.corner(), "The alert, tried out:");
+    mark.add(heading("title", "THE ALERT, TRIED ON TEN DAYS", {0, 9}));
+    double x = 0;
+    const auto add = [&](const std::string& value, const std::string& words, bool isBad) {
+        const std::string shown = score.incidents == 0 ? "–" : value;
+        mark.write(words + "/value", shown, {x, 38}, size::title, Weight::bold,
+                   isBad ? Ink::no : Ink::text);
+        mark.write(words, words, {x, 55}, size::small, Weight::regular, Ink::muted);
+        mark.description += ' ' + shown + ' ' + words + ',';
+        x += area.width / 3;
+    };
+    add(std::to_string(score.found) + " of " + std::to_string(score.incidents), "incidents found",
+        score.found < score.incidents);
+    add(std::to_string(score.falsePages), "pages for nothing", score.falsePages > 0);
+    add(score.found == 0 ? "–" : shortTime(score.delay), "until it pages", false);
+    mark.description.back() = '.';
 }
 
 }  // namespace lockstep::figures::observe

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/brief_sizes.h"
 #include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/observe/scene.h"
@@ -21,33 +22,85 @@ std::string descriptionOf(const shop::World& world) {
            (world.alerts.page.firing ? "firing." : "quiet.");
 }
 
-void addQuiet(Figure& figure, const Rect& area) {
-    Mark& mark = addMark(figure, "trace", Role::note, area.center());
-    mark.write("quiet", "Buy something, and its trace is here.", {}, size::body, Weight::regular,
-               Ink::muted, Anchor::middle);
+bool hasWrongClock(const shop::World& world) {
+    return std::any_of(world.services.begin(), world.services.end(),
+                       [](const shop::Service& service) { return service.offset.count() != 0; });
+}
+
+double bucketCount(const shop::World& world) {
+    return static_cast<double>(world.services[0].shown.buckets().size());
+}
+
+Rect stripIn(const Rect& area) {
+    return {area.x, area.bottom() - stripHeight, area.width, stripHeight};
+}
+
+// With `hasStrip` the log stands below the trace, or the score once the alert was tried out.
+void addTrace(Figure& figure, const Step& step, const FigureOptions& options, Rect area,
+              bool hasStrip) {
+    const shop::World& world = step.after;
+    const shop::RequestNumber request = shownRequest(world);
+    if (hasStrip) {
+        if (world.score.incidents > 0) {
+            addScore(figure, world, stripIn(area));
+        } else if (request != 0) {
+            addLog(figure, world, request, stripIn(area));
+        }
+        area.height -= stripHeight + 12;
+    }
+    if (request != 0) return addWaterfall(figure, step, request, area, options.tableFirst);
+    addMark(figure, "trace", Role::note, area.center())
+        .write("quiet",
+               world.isRecorded() ? "Step on, and the trace begins."
+                                  : "Buy something, and its trace is here.",
+               {}, size::body, Weight::regular, Ink::muted, Anchor::middle);
+}
+
+void drawWhole(Figure& figure, const Moment& moment, const FigureOptions& options,
+               const Rect& area) {
+    const Step step(moment);
+    const double height = std::clamp(area.height * 0.3, 120.0, 230.0);
+    addShop(figure, step, moment, {area.x, area.y, area.width, height});
+    const double width = std::clamp(area.width * 0.27, 204.0, 250.0);
+    const double top = area.y + height + 22;
+    Rect right{area.right() - width, top, width, area.bottom() - top};
+    addTrace(figure, step, options, {area.x, top, area.width - width - 26, right.height}, true);
+    const double pitch = std::clamp((right.height - 130) / bucketCount(step.after), 13.0, 24.0);
+    right.y = addLatencies(figure, step.after, right, pitch) + 6;
+    addAlerts(figure, step.after, right);
+}
+
+// Below the shop there is room for one thing: the alert or the buckets if the run sets them, and
+// else the trace.
+void drawBrief(Figure& figure, const Moment& moment, const FigureOptions& options,
+               const Rect& area) {
+    const Step step(moment);
+    const shop::World& world = step.after;
+    addShop(figure, step, moment, {area.x, area.y + 6, area.width, 88});
+    const Rect below{area.x, area.y + 102, area.width, area.height - 104};
+    if (world.alerting != shop::AlertSettings{} || world.score.incidents > 0) {
+        addRule(figure, world, {below.x, below.y + 16});
+        addAlerts(figure, world, {below.x, below.y + 56, below.width, 60});
+        addScore(figure, world, stripIn(below));
+    } else if (world.settings.buckets != Symbol::none) {
+        addLatencies(figure, world, below,
+                     std::min(32.0, (below.height - 48) / bucketCount(world)));
+    } else {
+        addTrace(figure, step, options, below, hasWrongClock(world));
+    }
 }
 
 Figure observeFigure(const Moment& moment, const FigureOptions& options) {
-    const Step step(moment);
-    const shop::World& world = step.after;
+    const auto& world = moment.after->as<shop::World>();
     const auto draw = [&](Figure& figure, const Rect& area) {
-        const shop::RequestNumber request = shownRequest(world);
-        Rect trace = area;
-        if (!world.isRecorded()) {
-            const double height = std::clamp(area.height * 0.36, 150.0, 230.0);
-            addShop(figure, step, moment, {area.x, area.y, area.width, height});
-            const double metrics = std::clamp(area.width * 0.27, 188.0, 250.0);
-            const double top = area.y + height + 22;
-            trace = {area.x, top, area.width - metrics - 26, area.bottom() - top};
-            addMetrics(figure, step, {area.right() - metrics, top, metrics, trace.height});
-        }
-        if (request == 0) {
-            addQuiet(figure, trace);
-        } else {
-            addWaterfall(figure, step, request, trace);
-        }
+        if (world.isRecorded()) return addTrace(figure, moment, options, area, false);
+        (options.brief ? drawBrief : drawWhole)(figure, moment, options, area);
     };
-    return board(moment, options, {"Nobody has bought anything yet.", descriptionOf(world)}, draw);
+    BoardSizes sizes = options.brief ? sizesToFill(options) : BoardSizes{};
+    sizes.least.height += 18 * std::max(0.0, bucketCount(world) - (options.brief ? 12 : 7));
+    sizes.usual.height = std::max(sizes.usual.height, sizes.least.height);
+    return board(moment, options, {"Nobody has bought anything yet.", descriptionOf(world)}, draw,
+                 sizes);
 }
 
 Figure legend(const FigureOptions& options) {
@@ -62,14 +115,21 @@ Figure legend(const FigureOptions& options) {
         {{"A span", "what one service did for the request", bar(Ink::follower, false, false)},
          {"The critical path", "what the user had to wait for", bar(Ink::follower, true, false)},
          {"It failed", "which need not be why the request did", bar(Ink::no, false, true)},
+         {"Torn off", "it got no header, and is in another trace",
+          bar(Ink::candidate, false, false)},
          {"A call", "with the header traceparent", packetIcon(PacketLook::request, Ink::request)},
          {"An answer", "the caller goes on", packetIcon(PacketLook::yes, Ink::yes)},
          {"An error", "the caller fails as well", packetIcon(PacketLook::no, Ink::no)}},
         options);
 }
 
-// Which span is to blame is what people are asked.
-void hush(Figure& figure) { dropParts(figure, "span/", {"waited"}); }
+// People are asked which span is to blame, and what the buckets make of a percentile.
+void hush(Figure& figure) {
+    dropParts(figure, "span/", {"waited"});
+    dropParts(figure, "server/", {"slow", "slow-ground"});
+    dropParts(figure, "p95", {"shown"});
+    dropSentences(figure, {"shown as"});
+}
 
 std::vector<ChartSpec> charts() {
     return {{"latency", "Latency of the front: true, and from buckets", {"p95", "shown-p95"}},

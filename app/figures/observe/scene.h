@@ -16,9 +16,24 @@ using Step = StepOf<shop::World>;
 void addShop(Figure& figure, const Step& step, const Moment& moment, const Rect& area);
 
 // The spans of a request below each other, over its time; what its user waited for is marked.
-void addWaterfall(Figure& figure, const Step& step, shop::RequestNumber request, const Rect& area);
+// `scrolled` is FigureOptions::tableFirst.
+void addWaterfall(Figure& figure, const Step& step, shop::RequestNumber request, const Rect& area,
+                  std::uint32_t scrolled);
 
-// Latencies as the front's metrics keep them, beside the truth; budget and alerts.
-void addMetrics(Figure& figure, const Step& step, const Rect& area);
+// Of the log, or of the score.
+inline constexpr double stripHeight = 66;
+
+// The line with which each service began, sorted by the services' own clocks.
+void addLog(Figure& figure, const shop::World& world, shop::RequestNumber request,
+            const Rect& area);
+
+// Latencies as the front's metrics keep them, beside the truth. Returns where they end.
+double addLatencies(Figure& figure, const shop::World& world, const Rect& area, double pitch);
+// The error budget, and whether the alerts fire.
+void addAlerts(Figure& figure, const shop::World& world, const Rect& area);
+// When the page fires.
+void addRule(Figure& figure, const shop::World& world, Point at);
+// How the alert did when it was tried out.
+void addScore(Figure& figure, const shop::World& world, const Rect& area);
 
 }  // namespace lockstep::figures::observe

@@ -6,25 +6,21 @@
 namespace lockstep::figures::observe {
 namespace {
 
-constexpr Size card{118, 50};
+constexpr Size usualCard{118, 50};
+constexpr Size smallCard{74, 36};
 
 // Where the services stand, as shares of the area; the users are left of them all.
 constexpr std::array<Point, 5> places{
     {{0.26, 0.5}, {0.56, 0.18}, {0.87, 0.18}, {0.56, 0.82}, {0.87, 0.82}}};
 constexpr std::array<std::pair<int, int>, 4> ways{{{0, 1}, {1, 2}, {0, 3}, {3, 4}}};
 
-// The point of a card's edge on the way to another point.
-Point edgeTowards(Point from, Point to) {
-    const Point way = to - from;
-    const double across = std::abs(way.x) / (card.width / 2);
-    const double along = std::abs(way.y) / (card.height / 2);
-    return from + way * (1 / std::max({across, along, 1.0}));
-}
-
 class Map {
 public:
     Map(Figure& figure, const Step& step, const Rect& area)
-        : figure_(figure), step_(step), area_(area) {}
+        : figure_(figure),
+          step_(step),
+          area_(area),
+          card_(area.height < 120 ? smallCard : usualCard) {}
 
     void draw(const Moment& moment) {
         addUsers();
@@ -37,23 +33,32 @@ public:
     }
 
 private:
+    // The point of a card's edge on the way to another point.
+    Point edgeTowards(Point from, Point to) const {
+        const Point way = to - from;
+        const double across = std::abs(way.x) / (card_.width / 2);
+        const double along = std::abs(way.y) / (card_.height / 2);
+        return from + way * (1 / std::max({across, along, 1.0}));
+    }
+
     Point placeOf(ServerId id) const {
         const Point share = places[id.index];
-        const double room = area_.width - card.width;
-        return {area_.x + card.width / 2 + room * (share.x - 0.13) / 0.74,
-                area_.y + card.height / 2 + (area_.height - card.height) * (share.y - 0.18) / 0.64};
+        const double room = area_.width - card_.width;
+        return {
+            area_.x + card_.width / 2 + room * (share.x - 0.13) / 0.74,
+            area_.y + card_.height / 2 + (area_.height - card_.height) * (share.y - 0.18) / 0.64};
     }
 
     void addUsers() {
         const Point front = placeOf({0});
-        const Point at{area_.x + 22, front.y};
+        const Point at{area_.x + card_.width / 5, front.y};
         const auto count = step_.after.requests.size();
         Mark& mark = addMark(figure_, "users", Role::note, Layer::nodes, at,
                              "Users, who have bought " + std::to_string(count) + " times.");
         addPeople(mark, {0, -4});
         mark.lit = count != step_.before.requests.size();
         Mark& way = addMark(figure_, "way/users", Role::decoration, Layer::links);
-        way.add("line", segment(at + Point{24, 0}, {front.x - card.width / 2 - 4, front.y}),
+        way.add("line", segment(at + Point{24, 0}, {front.x - card_.width / 2 - 4, front.y}),
                 stroked(Ink::line, 1.6));
     }
 
@@ -93,16 +98,25 @@ private:
                              name + (up ? ": " + doing + '.' : " is down."));
         const bool busy = up && doing != "idle";
         const Ink ink = !up ? Ink::down : busy ? Ink::accent : Ink::follower;
-        mark.add("card", Box{around({}, card), 9},
+        mark.add("card", Box{around({}, card_), 9},
                  outlined(busy ? ink.soft() : Ink::panel, ink, busy ? 2 : 1.4,
                           up ? Dash::solid : Dash::dashed));
         mark.write("name", name, {0, -3}, size::heading, Weight::bold, up ? Ink::text : Ink::muted,
                    Anchor::middle);
-        std::string below = doing;
-        if (slow > 1) below += ", x" + std::to_string(slow) + " slow";
-        mark.write("doing", below, {0, 15}, size::small, Weight::medium, Ink::muted,
-                   Anchor::middle);
+        mark.write("doing", doing, {0, card_.height / 5 + 5}, size::small, Weight::medium,
+                   Ink::muted, Anchor::middle);
+        if (slow > 1) addSlow(mark, slow);
         mark.lit = step_.before.at(id) != world.at(id);
+    }
+
+    // A badge on the card's upper edge.
+    void addSlow(Mark& mark, int times) const {
+        const std::string words = "slow ×" + std::to_string(times);
+        const Point at{0, -card_.height / 2 - 4};
+        const double width = textWidth(words, size::small, Weight::semibold) + 10;
+        mark.add("slow-ground", Box{around(at, {width, 14}), 7},
+                 outlined(Ink::candidate.soft(), Ink::candidate, 1));
+        mark.label("slow", words, at, size::small, Weight::semibold, Ink::text);
     }
 
     void addMessage(const MessageView& view) {
@@ -125,6 +139,7 @@ private:
     Figure& figure_;
     const Step& step_;
     Rect area_;
+    Size card_;
 };
 
 }  // namespace
