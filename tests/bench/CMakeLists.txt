@@ -4,12 +4,12 @@
 if(LOCKSTEP_BENCH)
   lockstep_optimise(3)
   add_executable(bench_core balance_measures.cpp clocks_measures.cpp
-    copies_measures.cpp core_measures.cpp main.cpp
+    copies_measures.cpp core_measures.cpp main.cpp observe_measures.cpp
     ring_measures.cpp scale_measures.cpp table.cpp)
   target_link_libraries(bench_core PRIVATE
     lockstep_balance lockstep_clocks lockstep_eventual lockstep_paxos
     lockstep_queue lockstep_raft lockstep_ring
-    lockstep_scale lockstep_script
+    lockstep_scale lockstep_script lockstep_figures_observe
     lockstep_figures_ring lockstep_figures_scale lockstep_catalog
     lockstep_explorer lockstep_kernel lockstep_options)
 

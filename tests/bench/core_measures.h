@@ -26,5 +26,6 @@ Row ringJoin();
 Row ringDeviation();
 Row clocksOrder();
 Row clocksImport();
+std::vector<Row> observeLongTrace();
 
 }  // namespace lockstep::bench

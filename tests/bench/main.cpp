@@ -41,6 +41,7 @@ constexpr Measure measures[] = {
     {"ring deviation", one<lockstep::bench::ringDeviation>},
     {"clocks order", one<lockstep::bench::clocksOrder>},
     {"clocks import", one<lockstep::bench::clocksImport>},
+    {"observe trace", lockstep::bench::observeLongTrace},
 };
 
 }  // namespace

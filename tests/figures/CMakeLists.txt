@@ -8,6 +8,7 @@ lockstep_test(test_figures
   golden.h
   hush_test.cpp
   names_test.cpp
+  observe_figure_test.cpp
   overlap_test.cpp
   plain_test.cpp
   raft_figure_test.cpp
@@ -16,6 +17,9 @@ lockstep_test(test_figures
   raft_run.h
   ring_charts_test.cpp
   ring_figure_test.cpp
+  scale_figure_test.cpp
+  scripted_picture.h
+  small_worlds_test.cpp
   space_time_test.cpp
   topic_goldens_test.cpp
   wall_test.cpp

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <set>
+
+#include "scripted_picture.h"
+
+namespace lockstep::testing {
+namespace {
+
+TEST(ObserveFigure, AnOpenQuestionHidesWhoIsSlowAndWhatTheBucketsShow) {
+    ScriptedPicture picture("topic observe\nslow stock x10\nrequest\nrun 2 s");
+    EXPECT_TRUE(picture.says("slow ×10") && picture.says("shown as"));
+    picture.hush();
+    EXPECT_FALSE(picture.says("slow") || picture.says("shown as"));
+    EXPECT_TRUE(picture.says("p95"));
+}
+
+TEST(ObserveFigure, AWrongClockPutsTheEffectBeforeItsCause) {
+    const ScriptedPicture picture(
+        "topic observe\nlatency 10 ms\noffset pay -200 ms\nrequest\nrun 1 s");
+    EXPECT_LT(picture.mark("log/4").place.x, picture.mark("log/1").place.x);
+    EXPECT_TRUE(picture.says("before front", "log/4"));
+    EXPECT_FALSE(picture.says("before", "log/5"));
+}
+
+TEST(ObserveFigure, ASpanHangsFromTheParentThatItNames) {
+    EXPECT_TRUE(
+        ScriptedPicture("topic observe\nrequest\nrun 1 s").says("parent is cart", "span/3"));
+    EXPECT_TRUE(ScriptedPicture("topic observe\nflaw passes-on-unchanged\nrequest\nrun 1 s")
+                    .says("parent is front", "span/3"));
+}
+
+TEST(ObserveFigure, WhatIsTornOffStandsBelowTheTrace) {
+    const ScriptedPicture picture("topic observe\npropagation cart off\nrequest\nrun 1 s");
+    EXPECT_TRUE(picture.says("torn off", "span/3"));
+    EXPECT_GT(picture.mark("span/3").place.y, picture.mark("span/5").place.y);
+    EXPECT_EQ(findMark(picture.figure, "branch/3"), nullptr);
+}
+
+TEST(ObserveFigure, ScrollingComesToEverySpanOfALongTrace) {
+    std::string script = "topic observe\nservers web\ngiven web span=root from=0 to=500\n";
+    for (int i = 1; i < 300; ++i)
+        script += "given web span=work of=1 from=" + std::to_string(i) + " to=400\n";
+    script += "run 1 s";
+    const ScriptedPicture end(script);
+    std::set<std::string> seen;
+    for (std::uint32_t at = 1; at < 300; ++at) {
+        const ScriptedPicture picture(script, {{900, 640}, false, at});
+        ASSERT_NE(findMark(picture.figure, "cell/trace/" + std::to_string(at)), nullptr);
+        EXPECT_LT(picture.figure.marks.size(), 80U);
+        for (const drawing::Mark& mark : picture.figure.marks)
+            if (mark.id.starts_with("span/")) seen.insert(mark.id);
+        if (picture.figure == end.figure) break;
+    }
+    EXPECT_EQ(seen.size(), 300U);
+}
+
+}  // namespace
+}  // namespace lockstep::testing

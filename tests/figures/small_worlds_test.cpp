@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Pictures of few servers use their room, and say what is so.
+#include "drawing/bounds.h"
+#include "scripted_picture.h"
+
+namespace lockstep::testing {
+namespace {
+
+TEST(ClocksFigure, AnArrowGoesAroundAnEventOnItsWay) {
+    const ScriptedPicture picture("topic clocks\nservers A B C\nsend A C\nevent B\nsettle");
+    EXPECT_GT(distanceTo(picture.mark("message/1"), picture.mark("event/B-1").place), 17);
+}
+
+TEST(DetectorFigure, OneLaneFillsTheRoom) {
+    EXPECT_GT(boundsOf(ScriptedPicture("topic detector\nservers 2").mark("lane/S2")).height, 350);
+}
+
+TEST(DetectorFigure, TheScoreNamesTheTimeoutInForce) {
+    EXPECT_TRUE(ScriptedPicture("topic detector\nflaw hasty-timeout").says("Timeout of 1 s"));
+}
+
+TEST(QueueFigure, AnEmptyQueueSaysSo) {
+    EXPECT_TRUE(ScriptedPicture("topic queue").says("NOTHING WAITS", "store"));
+}
+
+TEST(QueueFigure, TheTokensAndTheRestAddUpToWhatWaits) {
+    std::string script = "topic queue\nstyle queue\nconsumers 1\ncrash W1\n";
+    for (int i = 0; i < 600; ++i)
+        script += "publish\n";
+    const ScriptedPicture picture(script);
+    int rest = 600;
+    for (const drawing::Mark& mark : picture.figure.marks)
+        rest -= mark.id.starts_with("message/") ? 1 : 0;
+    EXPECT_TRUE(picture.says('+' + std::to_string(rest), "partition/1/more"));
+}
+
+}  // namespace
+}  // namespace lockstep::testing
