@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/packets.h"
 
+#include <algorithm>
+#include <numeric>
+
 #include "kernel/network_events.h"
 
 namespace lockstep::figures {
 namespace {
 
 constexpr double labelHeight = 18;
+// Long tethers to more labels would make a web.
+constexpr std::size_t mostTethered = 8;
 
 // A thread from a label that lies further off to what it speaks of.
 void addTether(Mark& label, Size size, Point spot, double near) {
@@ -20,6 +25,65 @@ void addTether(Mark& label, Size size, Point spot, double near) {
     label.parts.insert(label.parts.begin(),
                        part("tether", segment(edge, end), stroked(Ink::muted, 1)));
     label.parts.front().style.opacity = 0.7;
+}
+
+// All around a thing, where only a tether tells whose label it is.
+std::vector<Point> farSpots(Size label) {
+    std::vector<Point> spots;
+    for (const double away : {24.0, 38.0, 52.0, 68.0, 84.0}) {
+        for (int degrees = 0; degrees < 360; degrees += 15) {
+            const Point way = onCircle({}, 1, degrees);
+            spots.push_back({way.x * (away + label.width / 2), way.y * (away + label.height / 2)});
+        }
+    }
+    return spots;
+}
+
+using Spots = std::vector<std::optional<LabelSpot>>;
+
+Spots placedInOrder(const std::vector<LabelWish>& wishes, const std::vector<std::size_t>& order,
+                    const KeepClear& clear) {
+    std::vector<LabelWish> ordered(order.size());
+    for (std::size_t i = 0; i < order.size(); ++i)
+        ordered[i] = wishes[order[i]];
+    const Spots found = placeLabels(ordered, clear);
+    Spots spots(order.size());
+    for (std::size_t i = 0; i < order.size(); ++i)
+        spots[order[i]] = found[i];
+    return spots;
+}
+
+// Labels that found no spot try further off: after all others, and then before them, which counts
+// only if every label gets a spot. In the last rounds one with no room to travel stays where its
+// message is now.
+void placeFurtherOff(std::vector<Label>& labels, std::vector<LabelWish> wishes,
+                     const KeepClear& clear, Spots& spots) {
+    constexpr int travelling = 3;
+    constexpr int rounds = 7;
+    std::vector<std::size_t> order(labels.size());
+    std::iota(order.begin(), order.end(), std::size_t{0});
+    Spots tried = spots;
+    const auto isMissing = [&](std::size_t i) { return !tried[i]; };
+    for (int round = 0; std::any_of(order.begin(), order.end(), isMissing); ++round) {
+        if (round == rounds) return;
+        for (const std::size_t i : order) {
+            if (tried[i] || !labels[i].flies) continue;
+            const LabelWish& first = labels[i].wish;
+            if (round >= travelling)
+                wishes[i].anchors.assign(first.anchors.size(), first.anchors.front());
+            std::vector<Point>& own = wishes[i].spots;
+            if (own.size() != first.spots.size()) continue;
+            const std::vector<Point> far = farSpots(wishes[i].size);
+            own.insert(own.end(), far.begin(), far.end());
+        }
+        std::stable_partition(order.begin(), order.end(),
+                              [&](std::size_t i) { return isMissing(i) == (round > 0); });
+        tried = placedInOrder(wishes, order, clear);
+        if (round == 0) spots = tried;
+    }
+    spots = std::move(tried);
+    for (const std::size_t i : order)
+        labels[i].wish = std::move(wishes[i]);
 }
 
 }  // namespace
@@ -145,7 +209,11 @@ void addLabels(Figure& figure, std::vector<Label> labels, const KeepClear& clear
         // What flies still has to be kept free.
         if (wishes.size() > rules.most) wishes.back().spots.clear();
     }
-    const auto spots = placeLabels(wishes, clear);
+    auto spots = placeLabels(wishes, clear);
+    const auto nearSpots = spots;
+    if (rules.tether > 0 && labels.size() <= std::min(mostTethered, rules.most))
+        placeFurtherOff(labels, std::move(wishes), clear, spots);
+    const auto lowest = static_cast<std::ptrdiff_t>(figure.marks.size());
     for (std::size_t i = 0; i < labels.size(); ++i) {
         if (!spots[i]) continue;
         const LabelWish& wish = labels[i].wish;
@@ -157,7 +225,9 @@ void addLabels(Figure& figure, std::vector<Label> labels, const KeepClear& clear
             if (rules.tether > 0 && spots[i]->first == spots[i]->last)
                 addTether(mark, wish.size, spots[i]->first, rules.tether);
         }
-        figure.marks.push_back(std::move(mark));
+        // A long tether passes below the other labels.
+        figure.marks.insert(nearSpots[i] ? figure.marks.end() : figure.marks.begin() + lowest,
+                            std::move(mark));
     }
 }
 
