@@ -17,6 +17,7 @@ lockstep_test(test_figures
   ring_charts_test.cpp
   ring_figure_test.cpp
   space_time_test.cpp
+  tight_room_test.cpp
   topic_goldens_test.cpp
   wall_test.cpp
   LIBS lockstep_figures lockstep_figures_ring lockstep_catalog

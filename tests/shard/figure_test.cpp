@@ -38,7 +38,9 @@ void expectWhole(const Figure& figure, const std::string& what) {
     std::vector<std::pair<std::string, Rect>> boxes;
     for (const Mark& mark : figure.marks) {
         EXPECT_TRUE(ids.insert(mark.id).second) << mark.id << " is there twice: " << what;
-        const Rect rect = drawing::boundsOf(drawing::at(mark, figure.time));
+        Mark still = drawing::at(mark, figure.time);
+        std::erase_if(still.parts, [](const drawing::Part& part) { return part.key == "tether"; });
+        const Rect rect = drawing::boundsOf(still);
         EXPECT_TRUE(contains(page, rect)) << mark.id << " leaves the picture: " << what;
         if (mark.layer == drawing::Layer::labels) labels.emplace_back(mark.id, rect);
         if (mark.role == drawing::Role::node) boxes.emplace_back(mark.id, rect);

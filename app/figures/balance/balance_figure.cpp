@@ -8,6 +8,7 @@
 
 #include "figures/balance/scene.h"
 #include "figures/board.h"
+#include "figures/brief_board.h"
 #include "figures/hush.h"
 #include "figures/legend.h"
 
@@ -45,6 +46,30 @@ void placeLanes(Scene& scene, const Rect& area) {
     c.dotsWidth = c.share - (narrow ? 0 : 12) - c.dots;
 }
 
+constexpr std::size_t mostBriefLanes = 8;
+constexpr double shortScore = 76;
+
+// Turns and counts are short; other policies compare more.
+double briefScoreWidth(core::Policy policy) {
+    if (policy == core::Policy::smoothWeightedRoundRobin) return 124;
+    const bool isShort = policy == core::Policy::random || policy == core::Policy::roundRobin ||
+                         policy == core::Policy::leastConnections ||
+                         policy == core::Policy::twoChoices;
+    return isShort ? shortScore : 98;
+}
+
+// Requires: the lanes are placed.
+void narrowToBrief(Scene& scene, const Rect& area) {
+    Columns& c = scene.columns;
+    c = {area.x + 114, briefScoreWidth(scene.after.settings.policy)};
+    c.box = c.score + c.scoreWidth + 8;
+    c.boxWidth = 72;
+    c.dots = c.box + c.boxWidth + 8;
+    c.dotsWidth = area.right() - c.dots;
+    scene.box = {area.x, scene.box.center().y - 38, 90, 76};
+    scene.bottom += 12;
+}
+
 void place(Scene& scene, const Rect& area) {
     const double count = static_cast<double>(scene.size());
     const double fit = (area.height - headings) / count;
@@ -72,8 +97,9 @@ void place(Scene& scene, const Rect& area) {
 
 void draw(Figure& figure, Scene& scene, const Rect& area) {
     const double lookup = lookupHeight(scene);
-    const double high = area.height - totals - lookup;
+    const double high = area.height - totals - lookup + (scene.brief ? 22 : 0);
     place(scene, {area.x, area.y, area.width, high - 16});
+    if (scene.brief) narrowToBrief(scene, area);
     addBalancer(figure, scene);
     if (scene.lane > 0) {
         addLanes(figure, scene);
@@ -102,10 +128,19 @@ std::string description(const core::World& world) {
 
 Figure balanceFigure(const Moment& moment, const FigureOptions& options) {
     Scene scene(moment);
+    scene.brief = options.brief && scene.size() <= mostBriefLanes;
+    BoardSizes sizes = isNarrow(options.size) ? BoardSizes{narrowBoard} : BoardSizes{};
+    if (scene.brief) {
+        const double wider = briefScoreWidth(scene.after.settings.policy) - shortScore;
+        sizes = briefBoard(options,
+                           {leastBrief.width + wider, leastBrief.height + lookupHeight(scene)});
+    }
     return board(
         moment, options, {"No request has come yet.", description(scene.after)},
-        [&](Figure& figure, const Rect& area) { draw(figure, scene, area); },
-        isNarrow(options.size) ? BoardSizes{narrowBoard} : BoardSizes{});
+        [&](Figure& figure, const Rect& area) {
+            draw(figure, scene, scene.brief ? widened(area) : area);
+        },
+        sizes);
 }
 
 namespace {

@@ -155,7 +155,7 @@ void addHeadings(Figure& figure, const Scene& scene) {
         hand = settings.workers == 1 ? "WORK" : "WORK ×" + std::to_string(settings.workers);
         hand += settings.queue ? " · QUEUE " + std::to_string(*settings.queue) : " · QUEUE";
     }
-    add("server", "SERVER", columns.box + columns.boxWidth / 2, Anchor::middle);
+    if (!scene.brief) add("server", "SERVER", columns.box + columns.boxWidth / 2, Anchor::middle);
     const double handWidth = textWidth(std::get<Text>(heading("hand", hand, {}).shape));
     if (handWidth <= columns.dotsWidth) add("hand", hand, columns.dots, Anchor::start);
     if (columns.shareWidth > 0)
@@ -442,11 +442,11 @@ void addReckoning(Figure& figure, const Scene& scene) {
     const bool wrong = scene.after.has(core::Flaw::ownWeight);
     const std::string text = "pays " + signedText(*paid) + (wrong ? ", its own" : ", the total");
     Mark& note = addMark(figure, "paid", Role::note, Layer::labels,
-                         {scene.columns.score + column * 4,
+                         {scene.columns.score + (scene.brief ? 0 : column * 4),
                           scene.servers.y + scene.lane * static_cast<double>(scene.size()) + 10},
                          "The winner " + text + '.');
     note.write("paid", "the highest wins and " + text, {}, size::small, Weight::medium,
-               wrong ? Ink::no : Ink::muted, Anchor::end);
+               wrong ? Ink::no : Ink::muted, scene.brief ? Anchor::start : Anchor::end);
 }
 
 }  // namespace

@@ -27,8 +27,10 @@ void addClients(Figure& figure, const Scene& scene) {
     Mark& mark = addMark(figure, "clients", Role::note, Layer::nodes, scene.people(),
                          "Requests come from " + who + ", " + how + '.');
     addPeople(mark, {0, 0});
-    mark.write("who", who, {0, 26}, size::small, Weight::semibold, Ink::text, Anchor::middle);
-    mark.write("how", how, {0, 40}, size::small, Weight::regular, Ink::muted, Anchor::middle);
+    const Point at = scene.brief ? Point{27, -6} : Point{0, 26};
+    const Anchor anchor = scene.brief ? Anchor::start : Anchor::middle;
+    mark.write("who", who, at, size::small, Weight::semibold, Ink::text, anchor);
+    mark.write("how", how, at + Point{0, 14}, size::small, Weight::regular, Ink::muted, anchor);
 }
 
 void addBox(Figure& figure, const Scene& scene) {
@@ -85,9 +87,9 @@ void addBalancer(Figure& figure, const Scene& scene) {
         addLink(figure, scene, serverAt(i));
     // Among very many one link swings from pick to pick.
     if (scene.lane == 0 && !scene.picks.empty()) addLink(figure, scene, scene.picks.back().server);
-    Mark& way = addMark(figure, "link/clients", Role::decoration, Layer::links,
-                        {scene.box.x - 38, scene.box.center().y});
-    way.add("line", segment({}, {38, 0}), stroked(Ink::line, 1.4));
+    Mark& way = addMark(figure, "link/clients", Role::decoration, Layer::links, scene.entrance());
+    way.add("line", segment({}, scene.outwards() * (scene.brief ? 40 : 30)),
+            stroked(Ink::line, 1.4));
     addClients(figure, scene);
     addBox(figure, scene);
 }

@@ -70,6 +70,7 @@ struct Scene {
     std::size_t across = 1;  // tiles in a row
     bool panics = false;     // the balancer: all servers are used
     Names names;
+    bool brief = false;  // the clients stand above the balancer, and lanes have no shares
 
     std::size_t size() const { return after.servers.size(); }
     const std::string& name(ServerId id) const { return after.setup->name(id); }
@@ -88,8 +89,13 @@ struct Scene {
     // Where requests leave the balancer, come back to it, and wait for it.
     Point door() const { return {box.right(), box.center().y - 8}; }
     Point back() const { return {box.right(), box.center().y + 10}; }
-    Point next() const { return {box.x - 20, box.center().y}; }
-    Point people() const { return {(box.x - 40) / 2, box.center().y}; }
+    Point next() const { return entrance() + outwards() * 18; }
+    Point people() const { return entrance() + outwards() * 52; }
+    // Where the way of the clients meets the balancer, and the direction to them.
+    Point entrance() const {
+        return brief ? Point{box.x + 22, box.y} : Point{box.x, box.center().y};
+    }
+    Point outwards() const { return brief ? Point{0, -1} : Point{-1, 0}; }
     // Where a link from the balancer ends.
     Point entry(ServerId id) const;
 };

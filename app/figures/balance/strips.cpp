@@ -24,6 +24,14 @@ std::string sumsOf(const core::World& world) {
     return text;
 }
 
+std::string briefSumsOf(const core::World& world) {
+    std::string text =
+        std::to_string(world.open) + " open · " + std::to_string(world.finished) + " done";
+    if (world.failed > 0) text += " · " + std::to_string(world.failed) + " failed";
+    if (world.rejected > 0) text += " · " + std::to_string(world.rejected) + " rejected";
+    return text;
+}
+
 // Wide enough for the longest name and the last number.
 double pickWidth(const Scene& scene) {
     double most = textWidth(std::to_string(scene.after.picked), size::label);
@@ -58,10 +66,12 @@ std::vector<StripCell> picksOf(const Scene& scene, std::size_t room, double widt
 }  // namespace
 
 void addTotals(Figure& figure, const Scene& scene, const Rect& area) {
-    const std::string text = sumsOf(scene.after);
+    const std::string text = scene.brief ? briefSumsOf(scene.after) : sumsOf(scene.after);
     Mark& mark = addMark(figure, "totals", Role::note, Layer::labels, area.corner(), text + '.');
-    mark.write("totals", elided(text, area.width, size::label, Weight::medium), {0, 12},
-               size::label, Weight::medium, Ink::text);
+    // In a brief picture they share a line with the strip's title.
+    mark.write("totals", elided(text, area.width, size::label, Weight::medium),
+               scene.brief ? Point{area.width, 32} : Point{0, 12}, size::label, Weight::medium,
+               Ink::text, scene.brief ? Anchor::end : Anchor::start);
     const double width = pickWidth(scene);
     const auto room = static_cast<std::size_t>(area.width / width);
     addStrip(figure, "PICKS", picksOf(scene, room, width), {area.x, area.y + 20, area.width, 66},

@@ -54,9 +54,10 @@ void addPerson(Mark& mark, const std::string& key, Point at, const Style& style)
 
 void addUsers(Figure& figure, const Scene& scene) {
     const core::World& world = scene.after;
-    const Rect room{scene.people().x - 20, scene.box.bottom() + 30,
-                    scene.box.right() - scene.people().x + 20,
-                    scene.bottom - scene.box.bottom() - 30};
+    const double left = scene.people().x - (scene.brief ? 22 : 28);
+    const double right = scene.brief ? scene.columns.score : scene.box.right();
+    const double top = scene.box.bottom() + (scene.brief ? 24 : 30);
+    const Rect room{left, top, right - left, scene.bottom - top};
     const auto all = waitingIn(world);
     if (!world.settings.service || all.empty() || room.height < lines) return;
     const auto oldest =

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "figures/breaker/scene.h"
+#include "figures/brief_board.h"
 #include "figures/hush.h"
 
 namespace lockstep::figures::breaker {
@@ -11,6 +12,7 @@ namespace {
 
 constexpr double pathHeight = 62;
 constexpr double callsHeight = 114;
+constexpr double briefCallsHeight = 84;
 
 Scene sceneOf(const Moment& moment, const Rect& area) {
     const AnyWorld& before = moment.before ? *moment.before : *moment.after;
@@ -27,6 +29,15 @@ Scene sceneOf(const Moment& moment, const Rect& area) {
             {area.right() - side - spare / 3, top, side, height},
             {area.x, area.bottom() - callsHeight, area.width, callsHeight},
             failingHosts(moment)};
+}
+
+Scene briefSceneOf(const Moment& moment, const Rect& area) {
+    Scene scene = sceneOf(moment, area);
+    scene.brief = true;
+    scene.calls = {area.x, area.bottom() - briefCallsHeight, area.width, briefCallsHeight};
+    const double top = scene.path.bottom() + 10;
+    scene.states = {area.x, top, area.width, scene.calls.y - top - 14};
+    return scene;
 }
 
 std::string describe(const core::World& world) {
@@ -50,7 +61,7 @@ void draw(Figure& figure, const Scene& scene) {
         addThrottle(figure, scene);
     } else {
         addStates(figure, scene);
-        addWindow(figure, scene);
+        if (!scene.brief) addWindow(figure, scene);
     }
     addCalls(figure, scene);
 }
@@ -82,8 +93,13 @@ std::vector<ChartSpec> charts() {
 
 Figure breakerFigure(const Moment& moment, const FigureOptions& options) {
     const auto& world = moment.after->as<core::World>();
-    return board(moment, options, {"No call has been made yet.", describe(world)},
-                 [&](Figure& figure, const Rect& area) { draw(figure, sceneOf(moment, area)); });
+    const bool brief = options.brief && world.guards.size() == 1 && !world.around.throttle;
+    return board(
+        moment, options, {"No call has been made yet.", describe(world)},
+        [&](Figure& figure, const Rect& area) {
+            draw(figure, brief ? briefSceneOf(moment, widened(area)) : sceneOf(moment, area));
+        },
+        brief ? briefBoard(options) : BoardSizes{});
 }
 
 namespace {
@@ -92,6 +108,10 @@ namespace {
 void hush(Figure& figure) {
     dropParts(figure, "rate", {"opens", "slow"});
     dropParts(figure, "way/closed/open", {"words"});
+    // "1 of 4 threads waits" makes no sense without its count.
+    const Mark* threads = findMark(figure, "threads");
+    if (threads && threads->description.find(" of ") != std::string::npos)
+        dropParts(figure, "threads", {"words"});
     dropCounts(figure);
 }
 

@@ -130,18 +130,29 @@ Calls callsOf(const Scene& scene) {
     return calls;
 }
 
+std::string oneWordOf(const Seen& seen) {
+    if (seen.more == "stored") return seen.more;
+    if (seen.sign == Sign::refused) return "refused";
+    return seen.more.empty() ? seen.word : "failed";
+}
+
 void addCell(Figure& figure, const Scene& scene, std::int64_t number, const Seen& seen, Point at) {
     const std::string name = std::to_string(number);
     Mark& mark = addMark(figure, "call/" + name, Role::entry, at, seen.sentence);
     mark.lit = seen.step == scene.moment.step;
     const double middle = cellWidth / 2;
-    if (mark.lit) mark.add("lit", Box{{1, -2, cellWidth - 2, 76}, 7}, filled(Ink::lit));
+    if (mark.lit)
+        mark.add("lit", Box{{1, -2, cellWidth - 2, scene.brief ? 65.0 : 76.0}, 7},
+                 filled(Ink::lit));
     mark.write("number", name, {middle, 10}, size::small, Weight::regular, Ink::muted,
                Anchor::middle);
     addSign(mark, seen.sign, {middle, 29}, signRadius, seen.probe);
     const bool never = seen.sign == Sign::refused || seen.sign == Sign::starved;
-    mark.write("word", elided(seen.word, cellWidth - 1, size::small), {middle, 57}, size::small,
-               never ? Weight::semibold : Weight::regular, Ink::text, Anchor::middle);
+    mark.write("word",
+               elided(scene.brief ? oneWordOf(seen) : seen.word, cellWidth - 1, size::small),
+               {middle, 57}, size::small, never ? Weight::semibold : Weight::regular, Ink::text,
+               Anchor::middle);
+    if (scene.brief) return;
     mark.write("more", elided(seen.more, cellWidth - 1, size::small), {middle, 70}, size::small,
                Weight::regular, Ink::muted, Anchor::middle);
 }
@@ -179,9 +190,13 @@ std::string countsOf(const core::World& world) {
 
 void addCalls(Figure& figure, const Scene& scene) {
     const Rect& area = scene.calls;
-    Mark& head = addMark(figure, "calls/header", Role::note, area.corner(), countsOf(scene.after));
-    head.add(heading("title", "CALLS", {0, 10}));
-    head.write("counts", countsOf(scene.after), {52, 10}, size::small, Weight::medium, Ink::muted);
+    if (!scene.brief) {
+        Mark& head =
+            addMark(figure, "calls/header", Role::note, area.corner(), countsOf(scene.after));
+        head.add(heading("title", "CALLS", {0, 10}));
+        head.write("counts", countsOf(scene.after), {52, 10}, size::small, Weight::medium,
+                   Ink::muted);
+    }
     const Calls calls = callsOf(scene);
     const auto room = static_cast<std::size_t>(std::max(1.0, area.width / cellWidth));
     std::vector<Calls::const_iterator> shown;
@@ -191,8 +206,8 @@ void addCalls(Figure& figure, const Scene& scene) {
         shown.erase(shown.begin(), shown.end() - static_cast<std::ptrdiff_t>(room));
     for (std::size_t i = 0; i < shown.size(); ++i)
         addCell(figure, scene, shown[i]->first, shown[i]->second,
-                {area.x + cellWidth * static_cast<double>(i), area.y + 16});
-    addBand(figure, shown, {area.x + 1, area.y + 94});
+                {area.x + cellWidth * static_cast<double>(i), area.y + (scene.brief ? 0 : 16)});
+    addBand(figure, shown, {area.x + 1, area.y + (scene.brief ? 66 : 94)});
 }
 
 }  // namespace lockstep::figures::breaker

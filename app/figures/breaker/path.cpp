@@ -18,8 +18,9 @@ class PathPicture {
 public:
     PathPicture(Figure& figure, const Scene& scene) : figure_(figure), scene_(scene) {
         const Rect& area = scene.path;
-        callers_ = {area.x, area.y, area.width * 0.42, area.height};
-        hosts_ = {area.right() - area.width * 0.28, area.y, area.width * 0.28, area.height};
+        const double hosts = area.width * (scene.brief ? 0.31 : 0.28);
+        callers_ = {area.x, area.y, area.width * (scene.brief ? 0.34 : 0.42), area.height};
+        hosts_ = {area.right() - hosts, area.y, hosts, area.height};
         line_ = area.y + 34;
     }
 
@@ -56,9 +57,11 @@ private:
         head.add(heading("title", callersTitle(), {0, 12}));
         const double used = textWidth(callersTitle(), size::small, Weight::semibold) +
                             static_cast<double>(callersTitle().size()) * 0.8;
-        head.write("words", threadsWords(), {used + 10, 12}, size::small, Weight::medium,
-                   full() ? Ink::no : Ink::muted);
-        headEnd_ = callers_.x + used + 10 + textWidth(threadsWords(), size::small, Weight::medium);
+        head.write("words", threadsWords(), scene_.brief ? Point{0, 60} : Point{used + 10, 12},
+                   size::small, Weight::medium, full() ? Ink::no : Ink::muted);
+        if (!scene_.brief)
+            headEnd_ =
+                callers_.x + used + 10 + textWidth(threadsWords(), size::small, Weight::medium);
         const std::size_t room = static_cast<std::size_t>(callers_.width / (slotSize + slotGap));
         const std::size_t all = threads();
         all > room ? addBar(all) : addSlots(std::max<std::size_t>(all, 1));
@@ -195,9 +198,10 @@ private:
         addSign(mark, up && !fails ? Sign::good : Sign::bad, {14, middle}, 7);
         mark.label("name", label, {26, middle}, size::label, Weight::semibold, Ink::text,
                    Anchor::start);
-        if (tellsState)
-            mark.label("state", state, {box.width - 7, middle}, size::small, Weight::medium,
-                       up && !fails ? Ink::muted : ink, Anchor::end);
+        const bool isBelow = !tellsState && scene_.brief && core::hostCount(world) == 1;
+        if (tellsState || isBelow)
+            mark.label("state", state, {box.width - 7, isBelow ? box.height + 9 : middle},
+                       size::small, Weight::medium, up && !fails ? Ink::muted : ink, Anchor::end);
     }
 
     // --- The call of this step ----------------------------------------------

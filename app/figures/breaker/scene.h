@@ -25,6 +25,7 @@ struct Scene {
     Rect window;
     Rect calls;
     std::vector<bool> failing;  // by host: it is up, and yet its last calls failed
+    bool brief = false;         // without the window
 
     const core::Breaker& breaker() const { return core::shownBreaker(after); }
     bool throttles() const { return after.around.throttle.has_value(); }

@@ -11,7 +11,6 @@
 namespace lockstep::figures::breaker {
 namespace {
 
-constexpr Size capsule{136, 52};
 constexpr std::size_t mostNamed = 8;
 
 // Where the three stand. Forced open is where open is, disabled where closed is: they let pass
@@ -21,11 +20,12 @@ public:
     Machine(Figure& figure, const Scene& scene) : figure_(figure), scene_(scene) {
         const Rect& area = scene.states;
         const double height = std::min(area.height, 300.0);
-        const double top = area.y + (area.height - height) / 2 + 30 + capsule.height / 2;
-        const double inset = std::min(24.0, (area.width - 400) / 4);
-        closed_ = {area.x + inset + capsule.width / 2, top};
-        open_ = {area.right() - inset - capsule.width / 2, top};
-        half_ = {area.center().x, area.y + (area.height + height) / 2 - capsule.height / 2 - 4};
+        const double top =
+            area.y + (area.height - height) / 2 + (scene.brief ? 18 : 30) + capsule_.height / 2;
+        const double inset = scene.brief ? 2 : std::min(24.0, (area.width - 400) / 4);
+        closed_ = {area.x + inset + capsule_.width / 2, top};
+        open_ = {area.right() - inset - capsule_.width / 2, top};
+        half_ = {area.center().x, area.y + (area.height + height) / 2 - capsule_.height / 2 - 4};
         if (scene.many())
             half_.y -= 4 + tokenGap() * static_cast<double>(1 + (scene.after.guards.size() - 1) /
                                                                     tokensInRow());
@@ -129,8 +129,8 @@ private:
     }
 
     std::array<Way, 4> ways() const {
-        const double dx = capsule.width / 2;
-        const double dy = capsule.height / 2;
+        const double dx = capsule_.width / 2;
+        const double dy = capsule_.height / 2;
         const Point a = closed_ + Point{dx + 3, -8};
         const Point b = open_ + Point{-dx - 8, -8};
         const double low = dy + tokensDepth(State::open);
@@ -141,11 +141,12 @@ private:
         const Point f = open_ + Point{-34, low + 7};
         const Point g = half_ + Point{-dx - 3, 4};
         const Point h = closed_ + Point{-26, lowClosed + 7};
+        const double bow = scene_.brief ? -14 : -26;
         const double drop = (half_.y - open_.y) * 0.55;
         return {{
-            {"way/closed/open", State::closed, State::open, a, a + Point{30, -26},
-             b + Point{-30, -26}, b, between(a, b, 0.5) + Point{0, -26}, Anchor::middle,
-             tripWords()},
+            {"way/closed/open", State::closed, State::open, a, a + Point{30, bow},
+             b + Point{-30, bow}, b, between(a, b, 0.5) + Point{0, scene_.brief ? bow - 3 : bow},
+             Anchor::middle, tripWords()},
             {"way/open/half-open",
              State::open,
              State::halfOpen,
@@ -199,7 +200,7 @@ private:
         }
         // Only the user closes an open breaker.
         if (!now || shown || placeOf(now->first) == placeOf(now->second)) return;
-        const double dx = capsule.width / 2;
+        const double dx = capsule_.width / 2;
         const bool down = placeOf(now->first) == closed_;
         const Point from = open_ + Point{-dx - 3, 12};
         const Point to = (down ? half_ : closed_) + Point{dx + 8, 12};
@@ -210,7 +211,9 @@ private:
     }
 
     void addWay(const Way& way, bool lit) {
-        const std::string text = lit ? takenWords(way) : way.words;
+        std::string text = lit ? takenWords(way) : way.words;
+        // What ends the wait is a lecture's question, so the wall tells it only when it happens.
+        if (scene_.brief && !lit && way.to == State::halfOpen) text = "try again";
         Mark& mark = addMark(figure_, way.id, Role::link, Layer::links, {0, 0}, text);
         mark.lit = lit;
         const Ink ink = lit ? inkOf(way.to) : Ink::muted;
@@ -218,8 +221,8 @@ private:
                  stroked(ink, lit ? 3 : 1.3));
         mark.add("head", arrowHead(way.end, way.end - way.control2, lit ? 14 : 10, lit ? 12 : 8),
                  filled(ink));
-        mark.write("words", text, way.label, size::label, lit ? Weight::bold : Weight::regular,
-                   lit ? Ink::text : Ink::muted, way.anchor);
+        mark.write("words", text, way.label, scene_.brief ? size::small : size::label,
+                   lit ? Weight::bold : Weight::regular, lit ? Ink::text : Ink::muted, way.anchor);
     }
 
     // --- States -------------------------------------------------------------
@@ -237,6 +240,15 @@ private:
             }));
     }
 
+    // What a closed breaker has counted, where no window shows it.
+    std::string countWords() const {
+        const core::Tally tally = scene_.tally();
+        const bool inARow = scene_.after.rules.trip == core::Trip::consecutive;
+        if ((inARow ? scene_.breaker().failuresInARow : tally.failures) == 0) return "calls pass";
+        if (inARow) return whyOpened();
+        return std::to_string(tally.failures) + " of " + std::to_string(tally.calls) + " failed";
+    }
+
     std::string wordsOf(State state) const {
         if (scene_.many())
             return std::to_string(countIn(state)) + " of " +
@@ -244,7 +256,7 @@ private:
         const core::Breaker& breaker = scene_.breaker();
         const bool now = breaker.state == state;
         switch (state) {
-            case State::closed: return "calls pass";
+            case State::closed: return scene_.brief && now ? countWords() : "calls pass";
             case State::halfOpen:
                 return std::to_string(now ? breaker.probesLetThrough : scene_.after.rules.probes) +
                        (now ? " of " + std::to_string(scene_.after.rules.probes) + " probes out"
@@ -271,21 +283,22 @@ private:
                              name + (now ? ", the state it is in: " : ": ") + wordsOf(shown));
         mark.lit = taken() && placeOf(taken()->second) == placeOf(place);
         const Ink ink = inkOf(place);
-        mark.add("body", Box{around({}, capsule), capsule.height / 2},
+        mark.add("body", Box{around({}, capsule_), capsule_.height / 2},
                  lit ? outlined(ink.soft(), ink, 3) : outlined(Ink::ground, Ink::line, 1.8));
         mark.write("name", name, {0, -3}, size::heading, Weight::bold, lit ? Ink::text : Ink::muted,
                    Anchor::middle);
-        mark.write("words", wordsOf(shown), {0, 15}, size::small, Weight::medium,
-                   lit ? Ink::text : Ink::muted, Anchor::middle);
+        mark.write("words", wordsOf(shown), {0, scene_.brief ? 13.0 : 15.0}, size::small,
+                   Weight::medium, lit ? Ink::text : Ink::muted, Anchor::middle);
         if (now && state == State::open && scene_.breaker().openedAt != core::never) addWait(mark);
     }
 
     // A clock that runs out as the wait does.
     void addWait(Mark& mark) const {
         const core::Breaker& breaker = scene_.breaker();
-        const Point at{capsule.width / 2 + 18, 0};
-        mark.add("wait-ground", Circle{at, 11}, outlined(Ink::ground, Ink::line, 3));
-        mark.add("wait", Arc{at, 11, 0, 360}, stroked(Ink::no, 3)).countdown =
+        const Point at{capsule_.width / 2 + (scene_.brief ? -19 : 18), 0};
+        const double radius = scene_.brief ? 8 : 11;
+        mark.add("wait-ground", Circle{at, radius}, outlined(Ink::ground, Ink::line, 3));
+        mark.add("wait", Arc{at, radius, 0, 360}, stroked(Ink::no, 3)).countdown =
             Countdown{breaker.openedAt.count(),
                       std::max(breaker.openedAt.count() + 1,
                                core::waitEnds(breaker, scene_.after.rules).count())};
@@ -301,12 +314,13 @@ private:
 
     // One stands at the left of its capsule; many in rows below it.
     Point tokenPlace(State state, std::size_t rank) const {
-        if (!scene_.many()) return placeOf(state) + Point{-capsule.width / 2 + 17, 0};
+        if (!scene_.many())
+            return placeOf(state) + Point{-capsule_.width / 2 + (scene_.brief ? 12 : 17), 0};
         const auto column = static_cast<double>(rank % tokensInRow());
         const auto row = static_cast<double>(rank / tokensInRow());
         const double middle = static_cast<double>(tokensInRow() - 1) / 2;
         return placeOf(state) + Point{tokenGap() * (column - middle),
-                                      capsule.height / 2 + 5 + tokenRadius() + tokenGap() * row};
+                                      capsule_.height / 2 + 5 + tokenRadius() + tokenGap() * row};
     }
 
     void addTokens() {
@@ -336,6 +350,7 @@ private:
 
     Figure& figure_;
     const Scene& scene_;
+    Size capsule_ = scene_.brief ? Size{124, 44} : Size{136, 52};
     Point closed_;
     Point open_;
     Point half_;

@@ -232,7 +232,8 @@ void addObserver(Figure& figure, const Scene& scene) {
     mark.label("who", who, {x, rect.height / 2}, size::small, Weight::semibold, Ink::muted,
                Anchor::start);
     x += textWidth(who, size::small, Weight::semibold) + 12;
-    const std::string text = elided(now.text, rect.width - x - 12, size::body, Weight::semibold);
+    const std::string said = scene.brief ? now.text.substr(0, now.text.find(':')) : now.text;
+    const std::string text = elided(said, rect.width - x - 12, size::body, Weight::semibold);
     mark.label("text", text, {x, rect.height / 2}, size::body, Weight::semibold,
                now.chosen ? ink : Ink::muted, Anchor::start);
 }

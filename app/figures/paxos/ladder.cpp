@@ -28,13 +28,13 @@ std::vector<Rung> rungsOf(const Scene& scene, const Attempt& attempt) {
 }
 
 double openHeight(const Scene& scene, const Block& block) {
-    return titleHeight + scene.rungHeight() * static_cast<double>(block.rungs.size());
+    return titleHeight + scene.rungHeight * static_cast<double>(block.rungs.size());
 }
 
 double top(const Scene& scene, const Block& block, Rung rung) {
     const auto at = std::find(block.rungs.begin(), block.rungs.end(), rung);
     return block.top + titleHeight +
-           scene.rungHeight() * static_cast<double>(at - block.rungs.begin());
+           scene.rungHeight * static_cast<double>(at - block.rungs.begin());
 }
 
 // Requests fan out from the top of their rung; the first reaches its acceptor first.
@@ -61,7 +61,11 @@ std::string rungWords(const Scene& scene, const Attempt& attempt, Rung rung) {
         case Rung::prepare: return "prepare";
         case Rung::promise: return "promised " + of(attempt.promises, scene.after.quorum1());
         case Rung::accept: return "accept " + valueWords(scene.after, attempt.value);
-        case Rung::accepted: return "accepted " + of(attempt.accepts, scene.after.quorum2());
+        case Rung::accepted:
+            // No proposer counts the answers to what was sent by hand.
+            if (scene.brief && attempt.accepts == 0 && !attempt.has(Rung::prepare))
+                return "accepted";
+            return "accepted " + of(attempt.accepts, scene.after.quorum2());
     }
     return "";
 }
@@ -116,14 +120,15 @@ void addLeg(Mark& mark, const std::string& key, const Leg& leg, Way way, Ink ink
 }
 
 // What a promise reports stands on its arrow, close to the acceptor.
-void addReport(Mark& mark, const std::string& key, const Leg& leg, Way way, double most) {
+void addReport(Mark& mark, const std::string& key, const Leg& leg, Way way, const Scene& scene) {
     if (leg.report.empty() || leg.delivery == Delivery::lost) return;
     const double size = size::small;
-    const std::string text = elided(leg.report, most - 8, size, Weight::regular, Face::code);
+    const std::string text = elided(leg.report, scene.pitch - 8, size, Weight::regular, Face::code);
     const double width = textWidth(text, size, Weight::regular, Face::code) + 8;
     const Point along = unit(way.to - way.from);
     // A packet that starts here does not cover it.
-    const Point at = way.from + along * (width / 2 + (leg.delivery == Delivery::flying ? 24 : 8));
+    const double away = width / 2 + (leg.delivery == Delivery::flying ? 24 : 8);
+    const Point at = scene.brief ? way.from : way.from + along * away;
     mark.add(key + "-plate", Box{around(at, {width, 16}), 4}, outlined(Ink::panel, Ink::line, 1));
     mark.add(code(key + "-report", text, {at.x, baselineAt(at.y, size)}, size, Ink::text,
                   Anchor::middle));
@@ -146,7 +151,8 @@ private:
         Mark& mark = addMark(figure_, "ladder/lines", Role::decoration, Layer::backdrop);
         int count = 0;
         const auto line = [&](double x, double to) {
-            mark.add("line-" + std::to_string(++count), segment({x, scene_.ladder.y}, {x, to}),
+            mark.add("line-" + std::to_string(++count),
+                     segment({x, scene_.ladder.y + (scene_.brief ? 5 : 0)}, {x, to}),
                      stroked(Ink::line, 1.6));
         };
         for (const double x : scene_.proposers)
@@ -198,9 +204,11 @@ private:
         const std::string name = protocol::ballotText(attempt.ballot);
         const double left = labelLeft + textWidth(name, size::small, Weight::bold) + 8;
         // It ends before the columns, where messages of this ballot may start.
+        const double end = scene_.brief ? scene_.acceptors.front() : scene_.labels;
         const std::string line =
-            elided(shortLineOf(scene_.after, attempt), scene_.labels - left, size::small);
+            elided(shortLineOf(scene_.after, attempt), end - left, size::small);
         const double middle = block.height / 2;
+        if (scene_.brief) plate(mark, line, left, middle);
         mark.label("name", name, {labelLeft, middle}, size::small, Weight::bold, ink,
                    Anchor::start);
         mark.label("line", line, {left, middle}, size::small, Weight::regular, Ink::muted,
@@ -235,16 +243,24 @@ private:
 
     void addLabel(Mark& mark, const Block& block, Rung rung, Ink ink) {
         const Attempt& attempt = *block.attempt;
-        const double y = top(scene_, block, rung) - block.top + scene_.rungHeight() / 2;
+        const double y = top(scene_, block, rung) - block.top + scene_.rungHeight / 2;
         const std::string key = rungName(rung);
-        mark.label(key, key, {labelLeft, y}, size::small, Weight::bold, ink, Anchor::start);
         const bool met = isMet(scene_, attempt, rung);
-        const std::string text =
-            elided(rungWords(scene_, attempt, rung), scene_.labels - nameLeft - 2, size::small,
-                   met ? Weight::semibold : Weight::regular);
-        mark.label(key + "-words", text, {nameLeft, y}, size::small,
-                   met ? Weight::semibold : Weight::regular, met ? Ink::text : Ink::muted,
-                   Anchor::start);
+        const Weight weight = met ? Weight::semibold : Weight::regular;
+        const auto write = [&](const char* part, const std::string& text, Point at) {
+            mark.label(key + part, elided(text, scene_.labels - at.x - 2, size::small, weight), at,
+                       size::small, weight, met ? Ink::text : Ink::muted, Anchor::start);
+        };
+        const std::string text = rungWords(scene_, attempt, rung);
+        if (!scene_.brief) {
+            mark.label(key, key, {labelLeft, y}, size::small, Weight::bold, ink, Anchor::start);
+            write("-words", text, {nameLeft, y});
+        } else if (textWidth(text, size::small, weight) <= scene_.labels - labelLeft - 2) {
+            write("-words", text, {labelLeft, y});
+        } else {
+            write("-words", text.substr(0, text.find(' ')), {labelLeft, y - 6});
+            write("-more", text.substr(text.find(' ') + 1), {labelLeft, y + 6});
+        }
     }
 
     void addRung(const Block& block, Rung rung, Ink ink) {
@@ -262,7 +278,7 @@ private:
         if (rung == Rung::promise) {
             for (std::size_t i = 0; i < legs.size(); ++i)
                 addReport(mark, "A" + std::to_string(i + 1), legs[i],
-                          legWay(scene_, block, rung, i), scene_.pitch);
+                          legWay(scene_, block, rung, i), scene_);
         }
         if (!mark.parts.empty()) figure_.marks.push_back(std::move(mark));
     }
@@ -294,8 +310,6 @@ double rungHeightFor(std::size_t acceptors) {
     return acceptors <= 3 ? 38 : acceptors <= 5 ? 46 : 58;
 }
 
-double Scene::rungHeight() const { return rungHeightFor(acceptors.size()); }
-
 bool Scene::way(const Packet<protocol::Message>& packet, Point& from, Point& to) const {
     const Attempt* attempt = attemptOf(attempts, after, packet.body);
     for (const Block& block : blocks) {
@@ -320,7 +334,7 @@ bool Scene::way(const Packet<protocol::Message>& packet, Point& from, Point& to)
 
 Way legWay(const Scene& scene, const Block& block, Rung rung, std::size_t acceptor) {
     const bool answer = rung == Rung::promise || rung == Rung::accepted;
-    const double height = scene.rungHeight();
+    const double height = scene.rungHeight;
     const double y = top(scene, block, rung);
     const double part = stagger(scene, acceptor);
     const Point proposer{scene.proposers[block.attempt->ballot.proposer],
@@ -334,12 +348,17 @@ Way learnWay(const Scene& scene, const Block& block, std::size_t acceptor, std::
     const Way leg = legWay(scene, block, Rung::accepted, acceptor);
     const double y = top(scene, block, Rung::accepted);
     const double part = stagger(scene, acceptor);
-    return {leg.from, {scene.learners[learner], y + 14 + (scene.rungHeight() - 18) * part}};
+    return {leg.from, {scene.learners[learner], y + 14 + (scene.rungHeight - 18) * part}};
 }
 
-void placeBlocks(Scene& scene) {
+namespace {
+
+// With rungs as high as the scene says. Returns how many are open; none if they overflow.
+std::ptrdiff_t stackBlocks(Scene& scene) {
+    scene.hidden = 0;
     // From the latest back, as many as there is room for: open ones, then lines.
-    double room = scene.ladder.height - 8;
+    const double above = scene.brief ? 2 : 10;
+    double room = scene.ladder.height - above + 2;
     std::vector<Block> blocks;
     for (std::size_t i = scene.attempts.size(); i > 0; --i) {
         Block block{&scene.attempts[i - 1], true, 0, 0, {}};
@@ -369,12 +388,31 @@ void placeBlocks(Scene& scene) {
         room -= more;
     }
     std::reverse(blocks.begin(), blocks.end());
-    double y = scene.ladder.y + 10 + (scene.hidden > 0 ? closedHeight : 0);
+    double y = scene.ladder.y + above + (scene.hidden > 0 ? closedHeight : 0);
     for (std::size_t i = 0; i < blocks.size(); ++i) {
         blocks[i].top = y;
         y += blocks[i].height + (blocks[i].open ? blockGap : 6);
     }
     scene.blocks = std::move(blocks);
+    if (y - blockGap > scene.feet.y) return 0;
+    return std::count_if(scene.blocks.begin(), scene.blocks.end(),
+                         [](const Block& block) { return block.open; });
+}
+
+}  // namespace
+
+void placeBlocks(Scene& scene) {
+    const double usual = rungHeightFor(scene.acceptors.size());
+    double best = usual * lowestRung;
+    std::ptrdiff_t most = 0;
+    for (const double share : {1.0, 0.9, 0.8, lowestRung}) {
+        scene.rungHeight = usual * share;
+        const std::ptrdiff_t open = stackBlocks(scene);
+        if (open > most) best = scene.rungHeight;
+        most = std::max(most, open);
+    }
+    scene.rungHeight = best;
+    stackBlocks(scene);
 }
 
 void addLadder(Figure& figure, const Scene& scene) { Ladder(figure, scene).add(); }
@@ -401,7 +439,9 @@ void addPackets(Figure& figure, const Scene& scene) {
         if (!scene.way(packet, from, to)) continue;
         const Point along = unit(to - from);
         // A message starts a little on its way, where it can be told apart, and a copy behind it.
-        Point start = from + along * 12;
+        const bool passesReport =
+            scene.brief && std::holds_alternative<protocol::Promise>(packet.body);
+        Point start = from + along * (passesReport ? 32 : 12);
         while (std::find(starts.begin(), starts.end(), start) != starts.end())
             start = start + along * 18;
         starts.push_back(start);

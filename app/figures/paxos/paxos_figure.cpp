@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "figures/board.h"
+#include "figures/brief_board.h"
 #include "figures/caption.h"
 #include "figures/hush.h"
 #include "figures/legend.h"
@@ -23,6 +24,22 @@ constexpr double tableWidth = 240;    // the least of the slot table
 constexpr double tableGap = 24;
 // Below the least size the picture is laid out for it all the same and shown smaller.
 constexpr double leastLadderWidth = 480;
+// In a brief picture the labels reach up to the line of the first proposer.
+constexpr double briefLabels = 72;
+constexpr double briefSide = 56;
+constexpr double briefPitch = 52;
+
+double briefColumns(const protocol::World& world) {
+    return briefSide * (static_cast<double>(world.proposers.size() + world.learners.size()) - 0.5) +
+           briefPitch * static_cast<double>(world.acceptors.size());
+}
+
+Size briefSize(const protocol::World& world) {
+    const double rungsMore = 4 * (rungHeightFor(world.acceptors.size()) - rungHeightFor(3));
+    return {std::max(leastBrief.width, margin + briefLabels + briefColumns(world)),
+            leastBrief.height + lowestRung * rungsMore + (world.dials.together ? 14 : 0)};
+}
+
 // Nine of each role need room.
 double leastWidth(const protocol::World& world) {
     const auto roles = static_cast<double>(world.proposers.size() + world.acceptors.size() +
@@ -46,9 +63,15 @@ struct Layout {
     bool hasTable = false;
 };
 
+// A log of slots has no brief form.
+bool isBrief(const protocol::World& world, const FigureOptions& options) {
+    return options.brief && !world.dials.multi;
+}
+
 Layout layoutFor(const protocol::World& world, const FigureOptions& options) {
     const Size size = options.size;
     const std::vector<double>& page = options.room;
+    if (isBrief(world, options)) return {false, briefBoard(options, briefSize(world)).least};
     Layout below{false, {leastWidth(world), leastHeight(world, options.caption)}};
     if (!world.dials.multi || !options.tables) return below;
     const Size table = slotTableSize(world, page, {tableWidth, 0});
@@ -87,6 +110,20 @@ void divide(Scene& scene, Rect area, const Layout& layout) {
     scene.ladder = {area.x, area.y + heads, area.width, scene.feet.y - area.y - heads - 8};
 }
 
+void divideBriefly(Scene& scene, const Rect& area) {
+    const auto& cluster = scene.after.cluster;
+    const bool isSlow =
+        std::any_of(scene.after.proposers.begin(), scene.after.proposers.end(),
+                    [&](const auto& one) { return cluster.machine(one.server).slow > 1; });
+    double heads = 76;
+    for (const bool hasNote : {scene.after.dials.together, cluster.partitioned, isSlow})
+        heads += hasNote ? 14 : 0;
+    scene.observer = {area.x, area.bottom() - 26, area.width, 26};
+    scene.feet = {area.x, scene.observer.y - 44, area.width, 36};
+    scene.heads = {area.x, area.y, area.width, heads};
+    scene.ladder = {area.x, area.y + heads, area.width, scene.feet.y - area.y - heads - 2};
+}
+
 // Proposers, acceptors and learners from left to right, with a gap between the roles. Where room
 // is short the acceptors keep more of it, for their registers have the longest words.
 void placeColumns(Scene& scene) {
@@ -102,10 +139,17 @@ void placeColumns(Scene& scene) {
         scene.side = std::min(scene.side, sidePitch);
         scene.pitch = std::min(registerPitch, (room - (others + gaps) * scene.side) / acceptors);
     }
-    const double gap = 0.35 * scene.side;
+    const double gap = scene.brief ? 0 : 0.35 * scene.side;
     const double used = (others + gaps) * scene.side + acceptors * scene.pitch;
     double x = scene.ladder.x + scene.labels +
                std::max(0.0, (scene.ladder.width - scene.labels - used) / 2);
+    if (scene.brief) {
+        const double stretch = (scene.ladder.width - briefLabels) / briefColumns(world);
+        scene.labels = briefLabels;
+        scene.side = briefSide * std::min(stretch, 1.2);
+        scene.pitch = (scene.ladder.width - briefLabels - scene.side * (others - 0.5)) / acceptors;
+        x = scene.ladder.x + briefLabels - scene.side / 2;
+    }
     const auto place = [&](std::vector<double>& into, std::size_t count, double pitch) {
         for (std::size_t i = 0; i < count; ++i) {
             into.push_back(x + pitch / 2);
@@ -142,8 +186,8 @@ Figure paxosFigure(const Moment& moment, const FigureOptions& options) {
     const double need = std::min(options.size.width / layout.least.width,
                                  options.size.height / layout.least.height);
     const auto draw = [&](Figure& figure, const Rect& area) {
-        Scene scene{moment, attemptsOf(moment), options.room};
-        divide(scene, area, layout);
+        Scene scene{moment, attemptsOf(moment), options.room, isBrief(after, options)};
+        scene.brief ? divideBriefly(scene, widened(area)) : divide(scene, area, layout);
         placeColumns(scene);
         placeBlocks(scene);
         addLadder(figure, scene);

@@ -24,6 +24,7 @@ struct Block {
 struct Scene : StepOf<protocol::World> {
     std::vector<Attempt> attempts = {};
     std::vector<double> page = {};  // what measure() has of the rest of a lesson's page
+    bool brief = false;
 
     Rect heads = {};
     Rect ladder = {};                    // between heads and feet
@@ -37,16 +38,19 @@ struct Scene : StepOf<protocol::World> {
     double pitch = 0;  // from acceptor to acceptor
     double side = 0;   // from proposer to proposer, from learner to learner
     std::vector<Block> blocks = {};
+    double rungHeight = 0;
     int hidden = 0;  // older attempts without a place
 
     std::size_t columns() const { return proposers.size() + acceptors.size() + learners.size(); }
-    double rungHeight() const;
+
     // Where a message goes on the ladder; false if its attempt has no place.
     bool way(const Packet<protocol::Message>& packet, Point& from, Point& to) const;
 };
 
 // How high a rung is: with many acceptors its arrows fan out more.
 double rungHeightFor(std::size_t acceptors);
+// What is left of that height where lower rungs let a ballot stay open.
+inline constexpr double lowestRung = 0.68;
 
 inline constexpr double headRadius = 20;
 inline constexpr double titleHeight = 20;

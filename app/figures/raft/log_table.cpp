@@ -274,14 +274,19 @@ private:
         Mark mark = markAt("log/keys", Role::note, Layer::table);
         const double y = grid_.bottom() + footerHeight + 10;
         double x = 0;
-        const auto fits = [&](const std::string& text) {
-            return corner_.x + x + textWidth(text, size::small) < figure_.size.width;
+        const auto fits = [&](const std::string& text, double more = 0) {
+            return corner_.x + x + more + textWidth(text, size::small) < figure_.size.width;
         };
         const auto say = [&](const std::string& key, const std::string& text) {
             mark.write(key, text, {x, y}, size::small, Weight::regular, Ink::muted);
             x += textWidth(text, size::small) + 14;
         };
-        if (const Server* leader = leaderOf(world_); leader && grid_.rows > 1) {
+        // What is not shown matters more than the keys, which the legend has too.
+        const std::string hidden = hiddenWords(grid_);
+        const double hint = hidden.empty() ? 0 : textWidth(hidden, size::small) + 14;
+        constexpr double shortKeys = 100;
+        const Server* leader = leaderOf(world_);
+        if (leader && grid_.rows > 1 && fits("", shortKeys + hint)) {
             const std::string name = scene_.name(leader->id);
             mark.description = "As " + name + ", the leader, knows the others' logs.";
             mark.add("dot", Circle{{4, y - 4}, 3.4}, filled(Ink::leader));
@@ -290,9 +295,8 @@ private:
             mark.add("tip", arrowHead({x + 4, y - 4}, {0, -1}, 6.5, 9), filled(Ink::leader));
             x += 13;
             const std::string whole = "next, as " + name + " knows";
-            say("next", fits(whole) ? whole : "next");
+            say("next", fits(whole, hint) ? whole : "next");
         }
-        const std::string hidden = hiddenWords(grid_);
         if (!hidden.empty() && fits(hidden)) say("hidden", hidden);
         place(std::move(mark));
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "figures/board.h"
+#include "figures/brief_board.h"
 #include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/raft/scene.h"
@@ -16,6 +17,7 @@ constexpr BoardSizes sizes{{440, 360}, {760, 600}, 8};
 constexpr double wordyRadius = 29;
 constexpr double leastRadius = 21;
 constexpr double mostShrinking = 0.5;
+constexpr Size briefRing{leastBrief.width, 270};
 
 // Logs to the right of the ring, or below it.
 void divide(Scene& scene, const Rect& area, bool beside) {
@@ -37,7 +39,8 @@ void divide(Scene& scene, const Rect& area, bool beside) {
 // Servers as large as the ring has room for, with timers and terms around them.
 void placeServers(Scene& scene) {
     const Rect& ring = scene.ring;
-    for (double radius = std::clamp(ring.height / 6, 20.0, 44.0); radius >= 20; radius -= 1) {
+    const double most = scene.brief ? wordyRadius + 2 : 44;
+    for (double radius = std::clamp(ring.height / 6, 20.0, most); radius >= 20; radius -= 1) {
         scene.radius = radius;
         const double hull = scene.room.parted ? 12 : 0;
         const double outside = scene.timerRadius() + 6 + hull;
@@ -59,7 +62,8 @@ void placeServers(Scene& scene) {
 // Where everything goes in a figure of this size: the logs beside the ring where there is width
 // for both, else below; the other way round if that leaves the servers more room.
 Scene sceneFor(const Scene& bare, Size size, bool caption) {
-    const Rect area = boardArea(size, caption, sizes);
+    const Rect whole = boardArea(size, caption, sizes);
+    const Rect area = bare.brief ? widened(whole) : whole;
     const bool hasTable = logTableSize(bare, {area.width, area.height}).width > 0;
     const bool isWide = hasTable && area.width > 1.3 * area.height && area.width > 720;
     const auto laidOut = [&](bool beside) {
@@ -112,12 +116,17 @@ bool Scene::changed(ServerId id) const {
            before.cluster.machine(id).slow != after.cluster.machine(id).slow;
 }
 
-// In a crowd the votes stand here too.
+// In a crowd the votes stand here too, and in a brief picture only here.
 std::string Scene::chipWords(ServerId id) const {
     const protocol::Server& server = after.server(id);
     std::string words = termWords(server.currentTerm);
-    if (crowded() && after.up(id) && server.role == protocol::Role::candidate)
-        words += " · " + voteWords(after, id);
+    if (after.up(id) && server.role == protocol::Role::candidate) {
+        const int votes = server.votesGranted.size();
+        if (brief)
+            words += " · " + std::to_string(votes) + (votes == 1 ? " vote" : " votes");
+        else if (crowded())
+            words += " · " + voteWords(after, id);
+    }
     const auto slow = after.cluster.machine(id).slow;
     if (slow > 1) words += " · slow ×" + std::to_string(slow);
     words += standingWords(after, id);
@@ -127,20 +136,24 @@ std::string Scene::chipWords(ServerId id) const {
 
 Rect Scene::chip(ServerId id) const {
     const double width = textWidth(chipWords(id), size::small, Weight::semibold) + 18;
-    return around(place(id) + Point{0, timerRadius() + 4}, {width, 18});
+    Rect rect = around(place(id) + Point{0, timerRadius() + 4}, {width, 18});
+    if (brief) rect.x = std::max(ring.x, std::min(rect.x, ring.right() - width));
+    return rect;
 }
 
 Figure raftFigure(const Moment& moment, const FigureOptions& options) {
-    const Scene bare{moment, options.tableFirst,
-                     roomFor(moment.after->as<protocol::World>(), options.room), options.tables};
+    const Room room = roomFor(moment.after->as<protocol::World>(), options.room);
+    const bool hasLogs = options.tables && (!options.brief || room.last > 0);
+    const Scene bare{moment, options.tableFirst, room, hasLogs, options.brief};
     const auto sceneAt = [&](double growth) {
         return sceneFor(bare, {options.size.width / growth, options.size.height / growth},
                         options.caption);
     };
     // A high table or many servers need more room than the window has.
-    double growth = growthFor(options.size, sizes);
+    double growth = growthFor(options.size, options.brief ? briefBoard(options, briefRing) : sizes);
+    const double radius = options.brief ? wordyRadius : leastRadius;
     const double least = growth * mostShrinking;
-    while (growth > least && sceneAt(growth).radius < leastRadius)
+    while (growth > least && sceneAt(growth).radius < radius)
         growth *= 0.94;
     const auto draw = [&](Figure& figure, const Rect&) {
         const Scene scene = sceneAt(growth);

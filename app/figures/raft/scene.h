@@ -32,6 +32,7 @@ struct Scene : StepOf<protocol::World> {
     protocol::Index firstIndex = 0;  // wanted at the left of the log table; 0: see its end
     Room room = {};
     bool hasLogs = true;  // the table of them
+    bool brief = false;
 
     Rect ring = {};                  // where the servers stand
     Rect logs = {};                  // where the log table stands
@@ -47,7 +48,7 @@ struct Scene : StepOf<protocol::World> {
     // Whether anything of the server itself changed in this step.
     bool changed(ServerId id) const;
 
-    double timerRadius() const { return radius + 10; }
+    double timerRadius() const { return radius + (brief ? 7 : 10); }
     Rect chip(ServerId id) const;  // the term below it
     std::string chipWords(ServerId id) const;
     // So many servers that the dots of votes may find no room.

@@ -120,8 +120,8 @@ void addChip(Mark& mark, const Scene& scene, ServerId id) {
     mark.add("chip", Box{chip, 9}, outlined(isNew ? Ink::lit : Ink::panel, Ink::line, 1));
     const Ink ink = scene.after.up(id) ? inkOf(server.currentTerm) : Ink::down;
     const double line = baselineAt(chip.center().y, size::small);
-    mark.write("term", scene.chipWords(id), {0, line}, size::small, Weight::semibold, ink,
-               Anchor::middle);
+    mark.write("term", scene.chipWords(id), {scene.brief ? chip.center().x : 0, line}, size::small,
+               Weight::semibold, ink, Anchor::middle);
 }
 
 }  // namespace

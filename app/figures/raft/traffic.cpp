@@ -152,7 +152,7 @@ void addVote(Mark& mark, const std::string& key, Vote vote, Point at) {
 
 void addTraffic(Figure& figure, const Scene& scene, const ServerRing& ring) {
     std::vector<Label> labels;
-    for (std::size_t i = 0; i < scene.size(); ++i)
+    for (std::size_t i = 0; !scene.brief && i < scene.size(); ++i)
         wishForVotes(scene, serverAt(i), labels);
     const auto find = [&](MessageId id) -> std::optional<FlyingMessage> {
         const FlyingPacket* packet = scene.before.cluster.find(id);
@@ -164,6 +164,10 @@ void addTraffic(Figure& figure, const Scene& scene, const ServerRing& ring) {
     for (const FlyingPacket& packet : scene.after.cluster.packets) {
         messages.push_back(drawn(scene.after, packet));
         messages.back().isNew = !scene.before.cluster.find(packet.id);
+        // The term stands below the candidate.
+        const auto* request = std::get_if<protocol::RequestVote>(&packet.body);
+        if (scene.brief && request)
+            messages.back().label = request->preVote ? "pre-vote?" : "vote?";
     }
     const drawing::Time until = nextDue(scene.after, figure.time);
     addMessages(figure, ring, messages, until, labels);

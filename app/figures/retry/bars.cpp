@@ -27,14 +27,14 @@ Ink inkOf(Bar::End end) {
 double middleOf(const Scene& scene) { return leastMiddle * scene.grow; }
 
 // What came of it, as a shape: colours alone would not say it in print.
-void addGlyph(Mark& mark, const std::string& key, Bar::End end, Point at, Ink ink) {
+void addGlyph(Mark& mark, const std::string& key, Bar::End end, Point at, Ink ink, bool isLarge) {
     switch (end) {
         case Bar::End::underWay: return;
         case Bar::End::success:
-            mark.add("glyph-" + key, checkGlyph(at, 3.6), stroked(ink, 1.8));
+            mark.add("glyph-" + key, checkGlyph(at, isLarge ? 7 : 3.6), stroked(ink, 1.8));
             return;
         case Bar::End::failure:
-            mark.add("glyph-" + key, crossGlyph(at, 3.4), stroked(ink, 1.8));
+            mark.add("glyph-" + key, crossGlyph(at, isLarge ? 7 : 3.4), stroked(ink, 1.8));
             return;
         case Bar::End::timeout:
             mark.add("glyph-" + key, Circle{at, 4}, stroked(ink, 1.5));
@@ -72,22 +72,36 @@ void addBar(Mark& mark, const Scene& scene, const Row& row, std::int64_t attempt
         outlined(ink.soft(), bar.lit ? Ink::accent : ink, bar.lit ? 2.5 : 1.3,
                  open ? Dash::dashed : Dash::solid));
     if (to - from >= usualBar - 4)
-        addGlyph(mark, key, bar.end, {from + std::min(7.0, (to - from) / 2), middle}, ink);
+        addGlyph(mark, key, bar.end, {from + std::min(7.0, (to - from) / 2), middle}, ink,
+                 scene.brief);
     // Long enough for its number as well.
     if (to - from > 34)
         mark.write("number-" + key, key, {from + 18, middle + 4}, size::small, Weight::medium,
                    Ink::text);
 }
 
-void addWait(Mark& mark, const std::string& key, Point from, double to, Duration length,
-             bool coming) {
+void addWait(Mark& mark, const Scene& scene, const std::string& key, Point from, double to,
+             Duration length, bool coming) {
     if (to - from.x < 3) return;
     mark.add("wait-" + key, segment(from, {to, from.y}),
              stroked(coming ? Ink::candidate : Ink::muted, coming ? 2 : 1.2, Dash::dotted));
     const std::string text = shortTime(length);
-    if (textWidth(text, size::small) + 8 > to - from.x) return;
-    mark.write("length-" + key, text, {(from.x + to) / 2, from.y - 6}, size::small, Weight::regular,
-               Ink::muted, Anchor::middle);
+    // Below the bars of a high row the words may be wider than the wait.
+    const bool isBelow = scene.brief && scene.grow >= 2.2;
+    if (textWidth(text, size::small) + (isBelow ? -usualBar : 8) > to - from.x) return;
+    if (isBelow) {
+        const double y = scene.rowHeight() - 12;
+        mark.add("span-" + key,
+                 Path{}
+                     .moveTo({from.x + 1, y - 4})
+                     .lineTo({from.x + 1, y})
+                     .lineTo({to - 1, y})
+                     .lineTo({to - 1, y - 4}),
+                 stroked(Ink::text, 1.2));
+    }
+    mark.write("length-" + key, text, {(from.x + to) / 2, isBelow ? scene.rowHeight() : from.y - 6},
+               size::small, isBelow ? Weight::medium : Weight::regular,
+               isBelow ? Ink::text : Ink::muted, Anchor::middle);
 }
 
 // The wait that is going on, up to where it ends, with a ring that runs out.
@@ -96,7 +110,8 @@ void addComing(Mark& mark, const Scene& scene, const Row& row, double left) {
     const double from = endOf(scene, row, std::prev(row.bars.end())->first) - left;
     const double to = scene.x(row.again->due) - left;
     const double middle = middleOf(scene);
-    addWait(mark, "coming", {from, middle}, to - 7, row.again->due - row.again->started, true);
+    addWait(mark, scene, "coming", {from, middle}, to - 7, row.again->due - row.again->started,
+            true);
     Part ring = part("ring", Arc{{to, middle}, 6, 0, 360}, stroked(Ink::candidate, 2));
     ring.countdown = Countdown{row.again->started.count(), row.again->due.count()};
     mark.add("next", Circle{{to, middle}, 6}, stroked(Ink::line, 1.2));
@@ -111,12 +126,13 @@ void addRow(Figure& figure, const Scene& scene, std::int64_t number, const Row& 
                               : row.gaveUp  ? " and was given up."
                                             : ", and is open."));
     const double middle = middleOf(scene);
-    mark.write("name", "call " + name, {0, middle + 4}, size::label, Weight::semibold, Ink::text);
+    mark.write("name", "call " + name, {0, middle + (scene.brief ? -2 : 4)}, size::label,
+               Weight::semibold, Ink::text);
     const std::pair<const std::int64_t, Bar>* before = nullptr;
     for (const auto& bar : row.bars) {
         mark.lit = mark.lit || bar.second.lit;
         if (before && before->second.end != Bar::End::underWay)
-            addWait(mark, std::to_string(bar.first),
+            addWait(mark, scene, std::to_string(bar.first),
                     {endOf(scene, row, before->first) - at.x, middle},
                     scene.x(bar.second.sent) - at.x, bar.second.sent - before->second.ended, false);
         before = &bar;
@@ -129,9 +145,10 @@ void addRow(Figure& figure, const Scene& scene, std::int64_t number, const Row& 
         mark.add("deadline", segment({x, 1}, {x, 2 * middle - 1}), stroked(Ink::no, 2.5));
     }
     if (row.succeeded || row.gaveUp)
-        mark.write("end", row.succeeded ? "✓ done" : "× given up",
-                   {scene.line.right() - at.x + 18, middle + 4}, size::small, Weight::semibold,
-                   row.succeeded ? Ink::yes : Ink::no);
+        mark.write(
+            "end", row.succeeded ? "✓ done" : "× given up",
+            scene.brief ? Point{0, middle + 10} : Point{scene.line.right() - at.x + 18, middle + 4},
+            size::small, Weight::semibold, row.succeeded ? Ink::yes : Ink::no);
 }
 
 // Moments that read well: 1, 2 or 5 times a power of ten apart.
@@ -146,11 +163,11 @@ Duration stepOf(Duration span) {
 
 void addAxis(Figure& figure, const Scene& scene, const Rect& area, double bottom) {
     Mark& axis = addMark(figure, "axis", Role::decoration, Layer::backdrop, {0, area.y});
-    const char* const title = scene.hidden > 0 ? "LAST CALLS" : "CALLS";
+    const char* const title = scene.hidden > 0 && !scene.brief ? "LAST CALLS" : "CALLS";
     axis.add(heading("calls", title, {area.x, 12}));
     // The first moments stand clear of the heading.
     const double headEnd = area.x + textWidth(title, size::small, Weight::semibold) + 18;
-    const Duration step = stepOf(scene.last - scene.first);
+    const Duration step = stepOf((scene.last - scene.first) * (scene.brief ? 7 : 5) / 5);
     std::int64_t tick = scene.first.count() / step.count();
     if (tick * step.count() < scene.first.count()) ++tick;
     for (; tick * step.count() <= scene.last.count(); ++tick) {
@@ -159,7 +176,8 @@ void addAxis(Figure& figure, const Scene& scene, const Rect& area, double bottom
         const double x = scene.x(time);
         axis.add("tick-" + key, segment({x, 18}, {x, bottom - area.y}), stroked(Ink::line, 1));
         const double half = textWidth(toText(time), size::small) / 2;
-        axis.write("time-" + key, toText(time), {std::max(x, headEnd + half), 12}, size::small,
+        axis.write("time-" + key, toText(time),
+                   {std::min(std::max(x, headEnd + half), area.right() - half), 12}, size::small,
                    Weight::regular, Ink::muted, Anchor::middle);
     }
     Mark& now = addMark(figure, "now", Role::decoration, Layer::links,
@@ -172,12 +190,15 @@ void addAxis(Figure& figure, const Scene& scene, const Rect& area, double bottom
 void addBars(Figure& figure, const Scene& scene, const Rect& area) {
     if (scene.rows.empty()) {
         Mark& mark = addMark(figure, "quiet", Role::note, area.corner());
-        mark.write("words",
-                   "Each call gets a row here, with a bar for each attempt and dots for each wait.",
-                   {0, 30}, size::label, Weight::regular, Ink::muted);
+        mark.write(
+            "words",
+            scene.brief
+                ? "Each call gets a row here, with a bar for each attempt."
+                : "Each call gets a row here, with a bar for each attempt and dots for each wait.",
+            {0, 30}, size::label, Weight::regular, Ink::muted);
         return;
     }
-    addAxis(figure, scene, area, area.bottom());
+    addAxis(figure, scene, area, area.bottom() - (scene.brief ? 5 * scene.grow : 0));
     double y = area.y + 22;
     for (const auto& [number, row] : scene.rows) {
         addRow(figure, scene, number, row, {area.x, y});
@@ -193,13 +214,13 @@ void addSigns(Figure& figure, const Scene& scene, const Rect& area) {
                                                       {Bar::End::lost, "reply lost"}};
     Mark mark = markAt("signs", Role::note, {0, area.y},
                        "A bar is an attempt, and its sign says how it ended.");
-    double x = scene.line.x;
+    double x = scene.brief ? area.x : scene.line.x;
     std::size_t at = 0;
     for (const auto& [end, text] : signs) {
         const std::string key = std::to_string(at++);
         mark.add("ground-" + key, Box{{x, 4, usualBar, 18}, 4},
                  outlined(inkOf(end).soft(), inkOf(end), 1.3));
-        addGlyph(mark, key, end, {x + usualBar / 2, leastMiddle}, inkOf(end));
+        addGlyph(mark, key, end, {x + usualBar / 2, leastMiddle}, inkOf(end), scene.brief);
         mark.write("words-" + key, text, {x + usualBar + 6, leastMiddle + 4}, size::small,
                    Weight::regular, Ink::muted);
         x += usualBar + 24 + textWidth(text, size::small);
@@ -235,9 +256,10 @@ void addCrowd(Figure& figure, const Scene& scene, const Rect& area) {
         mark.add("column-" + std::to_string(i), Box{{x, ground - height, column - 2, height}, 1.5},
                  filled(Ink::request));
     }
-    mark.write("most", "at most " + std::to_string(most),
-               {scene.line.right() + 18, ground - tall + 8}, size::small, Weight::semibold,
-               Ink::request);
+    mark.write(
+        "most", "at most " + std::to_string(most),
+        {scene.brief ? area.x : scene.line.right() + 18, ground - tall + (scene.brief ? 4 : 8)},
+        size::small, Weight::semibold, Ink::request);
     figure.marks.push_back(std::move(mark));
 }
 

@@ -123,17 +123,21 @@ void addLoopBox(Figure& figure, const LoopBox& box, const Rect& rect, bool feeds
     }
 }
 
-void addArrows(Figure& figure, const std::vector<Rect>& boxes, bool feeds) {
+void addArrows(Figure& figure, const std::vector<Rect>& boxes, bool feeds, bool isRound) {
     Mark& mark = addMark(figure, "loop/way", Role::decoration, Layer::links, {0, 0});
     const Ink ink = feeds ? Ink::no : Ink::line;
     const double width = feeds ? 2.5 : 1.5;
-    for (std::size_t i = 0; i + 1 < boxes.size(); ++i) {
-        const Point from{boxes[i].right(), boxes[i].center().y};
-        const Point to{boxes[i + 1].x - 6, from.y};
+    for (std::size_t i = 0; i < boxes.size() - (isRound ? 0 : 1); ++i) {
+        const Point next = boxes[(i + 1) % boxes.size()].center();
+        const Point along = unit(next - boxes[i].center());
+        const Point edge{along.x * boxes[i].width / 2, along.y * boxes[i].height / 2};
+        const Point from = boxes[i].center() + edge;
+        const Point to = next - edge - along * 6;
         const std::string key = std::to_string(i);
         mark.add("line-" + key, segment(from, to), stroked(ink, width));
-        mark.add("head-" + key, arrowHead(to, {1, 0}, 10, 8), filled(ink));
+        mark.add("head-" + key, arrowHead(to, along, 10, 8), filled(ink));
     }
+    if (isRound) return;
     // Back to the first, below them all.
     const Rect& last = boxes.back();
     const Rect& first = boxes.front();
@@ -165,27 +169,34 @@ void addLoop(Figure& figure, const Scene& scene, const Rect& area) {
          (feeds ? "over the timeout of " : "timeout: ") + shortTime(patience)},
         {"retries", "Retries", rate(world.rates.retries), "a second"},
         {"load", "Attempts", rate(world.rates.attempts),
-         "a second; it can do " + std::to_string(capacity)},
+         (scene.brief ? "a second; capacity is " : "a second; it can do ") +
+             std::to_string(capacity)},
         {"goodput", "Goodput", rate(world.rates.goodput),
          "of " + rate(world.rates.calls) + " calls a second"}};
     Mark& head = addMark(figure, "loop", Role::decoration, area.corner());
     head.add(heading("title",
-                     feeds ? "THE LOOP FEEDS ITSELF" : "A CLIENT THAT WAITS TOO LONG ASKS AGAIN",
+                     feeds         ? "THE LOOP FEEDS ITSELF"
+                     : scene.brief ? "AT THE DEPENDENCY"
+                                   : "A CLIENT THAT WAITS TOO LONG ASKS AGAIN",
                      {0, 12}));
-    const double gap = 24;
-    const double width = (area.width - 4 * gap) / 5;
+    const double gap = scene.brief ? 18 : 24;
+    const double columns = scene.brief ? 3 : 5;
+    const double width = (area.width - (columns - 1) * gap) / columns;
     const bool wraps = std::any_of(std::begin(stages), std::end(stages), [&](const LoopBox& box) {
         return linesOf(box, width).size() > 1;
     });
-    const double height = wraps ? 57 + lineStep : 57;
+    const double height = wraps || scene.brief ? 57 + lineStep : 57;
+    // In a brief picture the loop goes round in two rows.
+    const Point round[] = {{0, 0}, {1, 0}, {1, 1}, {0, 1}, {2, 0.5}};
     std::vector<Rect> loop;
     for (std::size_t i = 0; i < 5; ++i) {
-        const Rect rect{area.x + (width + gap) * static_cast<double>(i), area.y + 22, width,
-                        height};
+        const Point cell = scene.brief ? round[i] : Point{static_cast<double>(i), 0};
+        const Rect rect{area.x + (width + gap) * cell.x, area.y + 22 + (height + gap) * cell.y,
+                        width, height};
         if (i < 4) loop.push_back(rect);
         addLoopBox(figure, stages[i], rect, feeds);
     }
-    addArrows(figure, loop, feeds);
+    addArrows(figure, loop, feeds, scene.brief);
 }
 
 }  // namespace lockstep::figures::retry

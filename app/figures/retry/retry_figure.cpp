@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <algorithm>
 
+#include "figures/brief_board.h"
 #include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/retry/scene.h"
@@ -44,16 +45,19 @@ std::string limitWords(const core::World& world) {
     return "";
 }
 
+bool isIll(const core::World& world) {
+    return world.health == core::Health::down || world.health == core::Health::hangs;
+}
+
 void addTotals(Figure& figure, const core::World& world, const Rect& area) {
     const std::string text = "Calls " + std::to_string(world.made) + " · attempts " +
                              std::to_string(world.tried) + " · succeeded " +
                              std::to_string(world.succeeded) + " · given up " +
                              std::to_string(world.gaveUp);
     Mark& mark = addMark(figure, "totals", Role::note, area.corner(), text);
-    const bool ill = world.health == core::Health::down || world.health == core::Health::hangs;
     mark.write("calls", text, {0, 14}, size::body, Weight::semibold, Ink::text);
     mark.write("health", healthWords(world), {0, 33}, size::label, Weight::medium,
-               ill ? Ink::no : Ink::muted);
+               isIll(world) ? Ink::no : Ink::muted);
     mark.write("limit", limitWords(world), {area.width, 14}, size::label, Weight::medium,
                Ink::muted, Anchor::end);
     if (!world.served.running) return;
@@ -92,10 +96,54 @@ void drawScene(Figure& figure, Scene& scene, const Rect& area) {
         addSigns(figure, scene, {area.x, area.bottom() - signs, area.width, signs});
 }
 
+// The sums in short lines; returns how high they are.
+double addBriefTotals(Figure& figure, const core::World& world, const Rect& area) {
+    const std::string text = "Calls " + std::to_string(world.made) + " · attempts " +
+                             std::to_string(world.tried) + " · succeeded " +
+                             std::to_string(world.succeeded);
+    Mark& mark = addMark(figure, "totals", Role::note, area.corner(), text);
+    mark.write("calls", text, {0, 14}, size::body, Weight::semibold, Ink::text);
+    std::string health = healthWords(world);
+    if (world.settings.keys && world.doneAgain == 0) health += " · nothing carried out twice";
+    while (textWidth(health, size::label, Weight::medium) > area.width)
+        health.erase(health.rfind(" · "));
+    mark.write("health", health, {0, 32}, size::label, Weight::medium,
+               isIll(world) ? Ink::no : Ink::text);
+    const std::string limit = limitWords(world);
+    mark.write("limit", limit, {0, 48}, size::label, Weight::medium, Ink::text);
+    return headHeight + (limit.empty() ? 0 : 14);
+}
+
+// Below the calls there is room for one thing: the tree, the loop, or the crowd.
+void drawBriefly(Figure& figure, Scene& scene, const Rect& area) {
+    const core::Settings& settings = scene.world.settings;
+    const bool layered = settings.layers > 1;
+    const bool loops = !layered && settings.service && settings.timeout;
+    const double lower = layered || loops ? 180 : 140;
+    const double top = area.y + addBriefTotals(figure, scene.world, area);
+    const Rect below{area.x, area.bottom() - lower, area.width, lower};
+    const double room = below.y - top - 26;
+    keepRows(scene, static_cast<std::size_t>(std::max(1.0, room / leastRow)));
+    const auto rows = static_cast<double>(std::max<std::size_t>(1, scene.rows.size()));
+    scene.grow = std::clamp(room / rows / leastRow, 1.0, 3.6);
+    scene.line = {area.x + 74, area.y, area.width - 74 - 14, area.height};
+    addBars(figure, scene, {area.x, top, area.width, 22 + scene.rowHeight() * rows});
+    if (layered) return addTree(figure, scene, below);
+    if (loops) return addLoop(figure, scene, below);
+    addCrowd(figure, scene, {area.x, below.y, area.width, 100});
+    addSigns(figure, scene, {area.x, area.bottom() - 26, area.width, 26});
+}
+
 Figure retryFigure(const Moment& moment, const FigureOptions& options) {
     Scene scene = sceneOf(moment);
-    return board(moment, options, {"No call has been made yet.", descriptionOf(scene.world)},
-                 [&](Figure& figure, const Rect& area) { drawScene(figure, scene, area); });
+    scene.brief = options.brief;
+    return board(
+        moment, options, {"No call has been made yet.", descriptionOf(scene.world)},
+        [&](Figure& figure, const Rect& area) {
+            scene.brief ? drawBriefly(figure, scene, widened(area))
+                        : drawScene(figure, scene, area);
+        },
+        scene.brief ? briefBoard(options) : BoardSizes{});
 }
 
 Figure legend(const FigureOptions& options) {

@@ -45,6 +45,7 @@ struct Scene {
     lockstep::Time last{};                   // and ends
     Rect line = {};                          // of the time line, in pixels
     double grow = 1;                         // of a row: a few find more room than many
+    bool brief = false;
 
     double rowHeight() const { return leastRow * grow; }
 

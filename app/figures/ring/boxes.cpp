@@ -16,8 +16,6 @@ using protocol::ServerIndex;
 
 constexpr std::size_t mostKeysInBoxes = 60;
 constexpr std::size_t mostBoxes = 12;
-constexpr double headHeight = 66;
-constexpr double gap = 12;
 constexpr Size leastBox{104, 130};
 constexpr Size mostBox{230, 330};
 constexpr double boxHead = 48;
@@ -73,19 +71,20 @@ private:
     void place() {
         const Rect& area = scene_.circle;
         const auto count = static_cast<double>(scene_.size());
-        const double fitting = std::floor((area.width + gap) / (leastBox.width + gap));
+        const double fitting =
+            scene_.brief ? count : std::floor((area.width + gap_) / (leastBox.width + gap_));
         const double rows = std::ceil(count / std::clamp(fitting, 1.0, count));
         across_ = static_cast<std::size_t>(std::ceil(count / rows));
         const auto columns = static_cast<double>(across_);
-        const double width = (area.width - gap * (columns - 1)) / columns;
-        const double height = (area.height - headHeight - gap * (rows - 1)) / rows;
+        const double width = (area.width - gap_ * (columns - 1)) / columns;
+        const double height = (area.height - head_ - gap_ * (rows - 1)) / rows;
         box_ = {std::min(width, mostBox.width), std::min(height, mostBox.height)};
         findTile();
         box_.height = std::min(box_.height, neededHeight());
-        const double used = box_.width * columns + gap * (columns - 1);
-        const double high = box_.height * rows + gap * (rows - 1);
+        const double used = box_.width * columns + gap_ * (columns - 1);
+        const double high = box_.height * rows + gap_ * (rows - 1);
         corner_ = {area.x + (area.width - used) / 2,
-                   area.y + headHeight + (area.height - headHeight - high) * 0.35};
+                   area.y + head_ + (area.height - head_ - high) * 0.35};
     }
 
     void findTile() {
@@ -106,13 +105,13 @@ private:
         }
         const std::size_t rows = (most + tilesAcross() - 1) / tilesAcross();
         return std::max(leastBox.height,
-                        boxHead + 8 + (tileHeight + tileGap) * static_cast<double>(rows));
+                        boxHead + foot_ + 8 + (tileHeight + tileGap) * static_cast<double>(rows));
     }
 
     Rect boxOf(ServerIndex server) const {
         const auto column = static_cast<double>(server % across_);
         const auto row = static_cast<double>(server / across_);
-        return {corner_.x + (box_.width + gap) * column, corner_.y + (box_.height + gap) * row,
+        return {corner_.x + (box_.width + gap_) * column, corner_.y + (box_.height + gap_) * row,
                 box_.width, box_.height};
     }
 
@@ -121,7 +120,7 @@ private:
         return static_cast<std::size_t>(std::max(1.0, room / (tile_ + tileGap)));
     }
     std::size_t tilesInBox() const {
-        const double room = box_.height - boxHead - 4;
+        const double room = box_.height - boxHead - foot_ - 4;
         return tilesAcross() *
                static_cast<std::size_t>(std::max(1.0, room / (tileHeight + tileGap)));
     }
@@ -193,8 +192,9 @@ private:
             if (taken[i] <= tilesInBox()) continue;
             const auto server = static_cast<ServerIndex>(i);
             const Rect box = boxOf(server);
-            Mark& mark = addMark(figure_, "more/" + scene_.name(server), Role::note, Layer::labels,
-                                 {box.right() - boxSide, box.y + 20});
+            Mark& mark =
+                addMark(figure_, "more/" + scene_.name(server), Role::note, Layer::labels,
+                        {box.right() - boxSide, scene_.brief ? box.bottom() - 6 : box.y + 20});
             mark.write("more", "+" + std::to_string(taken[i] - tilesInBox()), {}, size::label,
                        Weight::semibold, Ink::muted, Anchor::end);
         }
@@ -232,6 +232,9 @@ private:
 
     Figure& figure_;
     const Scene& scene_;
+    double head_ = scene_.brief ? 52 : 66;
+    double gap_ = scene_.brief ? 6 : 12;
+    double foot_ = scene_.brief ? 12 : 0;  // of a box too narrow to count more keys beside its name
     std::map<protocol::KeyIndex, Symbol> movedFrom_;
     ServerIndex owner_ = protocol::noServer;  // of the key that is looked up, once it is found
     std::size_t across_ = 1;

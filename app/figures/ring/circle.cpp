@@ -63,7 +63,7 @@ std::set<protocol::ServerIndex> addNames(Mark& mark, const Scene& scene,
         const double width = textWidth(name, nameSize, Weight::bold);
         const bool isInside = width <= 2 * bandHalf - 2;
         if (length < width + 10 || width > 60) continue;
-        if (!isInside && (scene.isLookup || scene.isChange)) continue;
+        if (!isInside && (scene.brief || scene.isLookup || scene.isChange)) continue;
         const double out = isInside ? 0 : bandHalf + 8 + width / 2;
         const Point at = onCircle({}, scene.radius + out, (from + to) / 2);
         const bool isBack = scene.shade(sector.server) != scene.ink(sector.server);
@@ -84,7 +84,8 @@ void addNamesOutside(Mark& mark, const Scene& scene, std::vector<Sector> sectors
         return a.to - a.from > b.to - b.from;
     });
     std::vector<double> taken;
-    const double apart = nameRoom / scene.radius * 180 / 3.14159265;
+    const double room = scene.sharesAbreast ? 2 * nameRoom : nameRoom;
+    const double apart = room / scene.radius * 180 / 3.14159265;
     for (const Sector& sector : sectors) {
         const double degrees = std::fmod((sector.from + sector.to) / 2, 360);
         const bool isFree = std::none_of(taken.begin(), taken.end(), [&](double other) {
@@ -94,14 +95,15 @@ void addNamesOutside(Mark& mark, const Scene& scene, std::vector<Sector> sectors
         if (!isFree || !named.insert(sector.server).second) continue;
         taken.push_back(degrees);
         const std::string name = scene.name(sector.server);
-        const std::string shown = scene.names.shortened(name, nameRoom, nameSize, Weight::bold);
+        const std::string shown = scene.names.shortened(name, room, nameSize, Weight::bold);
         const double width = textWidth(shown, nameSize, Weight::bold);
         const double edge = scene.radius + bandHalf;
         mark.add("lead-" + name,
                  segment(onCircle({}, edge, degrees), onCircle({}, edge + 11, degrees)),
                  stroked(Ink::text, 1.2));
-        mark.label("outside-" + name, shown, onCircle({}, edge + 15 + width / 2, degrees), nameSize,
-                   Weight::bold, Ink::text);
+        Point at = onCircle({}, edge + 15 + width / 2, degrees);
+        if (scene.brief) at.y = onCircle({}, edge + 21, degrees).y;
+        mark.label("outside-" + name, shown, at, nameSize, Weight::bold, Ink::text);
     }
 }
 
@@ -332,7 +334,8 @@ void hideOwners(Figure& figure) {
             const Point at = std::get<Circle>(part.shape).center;
             const std::string name =
                 part.key.substr(head.size(), part.key.rfind('_') - head.size());
-            const Point middle = at + unit(at) * (8 + textWidth(name, size::small) / 2);
+            Point middle = at + unit(at) * (8 + textWidth(name, size::small) / 2);
+            middle.y = std::max(middle.y, size::small - mark.place.y);
             names.push_back(words("owner-" + part.key, name,
                                   {middle.x, baselineAt(middle.y, size::small)}, size::small,
                                   Weight::bold, Ink::text, Anchor::middle));
@@ -343,8 +346,9 @@ void hideOwners(Figure& figure) {
         if (mark.id == "points") mark.parts.insert(mark.parts.end(), names.begin(), names.end());
         const bool isRing = mark.id == "ring";
         if (!isRing && mark.id.rfind("key/", 0) != 0) continue;
-        std::erase_if(mark.parts,
-                      [](const Part& part) { return std::holds_alternative<Text>(part.shape); });
+        std::erase_if(mark.parts, [](const Part& part) {
+            return std::holds_alternative<Text>(part.shape) || part.key.starts_with("lead-");
+        });
         for (Part& part : mark.parts)
             if (isRing || part.key == "dot") part.style.fill = isRing ? Ink::line : Ink::muted;
     }

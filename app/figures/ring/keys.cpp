@@ -11,7 +11,6 @@ namespace lockstep::figures::ring {
 namespace {
 
 constexpr std::size_t mostDots = 240;
-constexpr std::size_t mostNames = 16;
 constexpr std::size_t bins = 180;
 constexpr double keyRow = 22;  // from the ring's line inwards
 constexpr double tallestBin = 26;
@@ -67,7 +66,11 @@ void addNames(Figure& figure, const Scene& scene) {
     std::vector<std::string> names;
     KeepClear clear;
     clear.bounds = scene.circle;
+    if (scene.brief) clear.rects.push_back(around(scene.center + Point{0, -4}, {54, 40}));
     if (scene.isLookup) clear.rects.push_back(lookupPlate(scene));
+    // In a small ring a name could reach the band.
+    for (int degrees = 0; scene.brief && degrees < 360; degrees += 6)
+        clear.discs.push_back({scene.at(degrees, 0), bandHalf + 2});
     const std::string lookedUp = scene.isLookup ? scene.name(scene.after.lookedUp) : "";
     for (const Mark& mark : figure.marks) {
         if (mark.id.rfind("key/", 0) != 0) continue;

@@ -296,11 +296,12 @@ void addRule(Figure& figure, const Scene& scene) {
     Mark mark = markAt("scheme", Role::note, Layer::labels, scene.center, describe(scene.after));
     // Within the keys, which lie inside the band; a small ring has its name alone.
     const double room = std::min(1.2 * scene.radius, 2 * (scene.radius - bandHalf - keysDepth));
-    mark.write("title", schemeTitle(scene.after), {0, -8}, size::title, Weight::bold, Ink::text,
-               Anchor::middle);
+    mark.write("title", schemeTitle(scene.after), {0, -8},
+               scene.brief ? size::heading : size::title, Weight::bold, Ink::text, Anchor::middle);
     double y = 12;
     const auto line = [&](const char* key, const std::string& text) {
         if (textWidth(text, size::label) > room) return;
+        if (scene.brief && scene.placement().keys->size() <= mostNames) return;
         mark.write(key, text, {0, y}, size::label, Weight::regular, Ink::muted, Anchor::middle);
         y += 18;
     };
@@ -358,8 +359,8 @@ double below(const Scene& scene) {
 }
 
 void addMiddle(Figure& figure, const Scene& scene) {
-    if (scene.isLookup) addWay(figure, scene);
-    if (!scene.isLookup || !isWide(scene)) addRule(figure, scene);
+    if (scene.isLookup && !scene.brief) addWay(figure, scene);
+    if (!scene.isLookup || !(isWide(scene) || scene.brief)) addRule(figure, scene);
 }
 
 }  // namespace lockstep::figures::ring

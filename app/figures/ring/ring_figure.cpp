@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "figures/board.h"
+#include "figures/brief_board.h"
 #include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/ring/charts.h"
@@ -31,6 +32,27 @@ void divide(Scene& scene, const Rect& area) {
     scene.radius = std::min(scene.circle.width, scene.circle.height) / 2 - aroundBand;
 }
 
+// Long names need the room beside the ring, and so do boxes: then the shares stand below.
+void divideBriefly(Scene& scene, const Rect& area) {
+    if (scene.sharesAbreast) {
+        scene.circle = {area.x, area.y, area.width, area.height - 34};
+        scene.shares = {area.x + 4, area.bottom() - 30, area.width - 8, 30};
+    } else {
+        const double height = std::min(area.height, 30 + 38 * static_cast<double>(scene.size()));
+        scene.circle = {area.x, area.y, area.width - 84, area.height};
+        scene.shares = {area.right() - 74, area.center().y - height / 2, 72, height};
+    }
+    scene.center = scene.circle.center();
+    scene.radius = std::min(scene.circle.width, scene.circle.height) / 2 - (aroundBand - 7);
+}
+
+bool hasLongNames(const Scene& scene) {
+    return std::any_of(
+        scene.after.members.begin(), scene.after.members.end(), [&](const auto& member) {
+            return textWidth(scene.name(member.name), size::small, Weight::bold) > 16;
+        });
+}
+
 Names namesOf(const protocol::World& world) {
     std::vector<std::string> names;
     for (const auto& member : world.members)
@@ -45,18 +67,23 @@ Figure ringFigure(const Moment& moment, const FigureOptions& options) {
     const auto& before = moment.before ? moment.before->as<protocol::World>() : after;
     const bool looksUp = before.lookups != after.lookups ||
                          (before.trace != after.trace && after.trace.key != Symbol::none);
+    Scene scene{before, after, before.changes != after.changes, looksUp};
+    const bool isAbreast = options.brief && (hasBoxes(scene) || hasLongNames(scene));
+    scene.brief = options.brief && scene.size() <= (isAbreast ? 6U : 9U);
+    scene.sharesAbreast = scene.brief && isAbreast;
+    Size least = leastBrief;
+    if (isAbreast) least.width = std::max(least.width, 96 * static_cast<double>(scene.size()));
     const auto draw = [&](Figure& figure, const Rect& area) {
-        Scene scene{before, after, before.changes != after.changes, looksUp};
         scene.names = namesOf(after);
         for (std::size_t i = 0; i < after.members.size(); ++i) {
             const auto server = static_cast<protocol::ServerIndex>(i);
             if (scene.name(server) == options.picked) scene.picked = server;
         }
-        divide(scene, area);
+        scene.brief ? divideBriefly(scene, widened(area)) : divide(scene, area);
         if (hasBoxes(scene)) {
             scene.radius = 0;
             addBoxes(figure, scene);
-            if (looksUp) addWay(figure, scene);
+            if (looksUp && !scene.brief) addWay(figure, scene);
         } else {
             addCircle(figure, scene);
             addMiddle(figure, scene);
@@ -68,7 +95,7 @@ Figure ringFigure(const Moment& moment, const FigureOptions& options) {
     return board(
         moment, options,
         {"Each key belongs to one server. Add one, and see which keys move.", describe(after)},
-        draw, sizes);
+        draw, scene.brief ? briefBoard(options, least) : sizes);
 }
 
 namespace {

@@ -23,6 +23,8 @@ struct Scene {
     double radius = 0;  // of the ring's middle line
     Names names = Names({});
     protocol::ServerIndex picked = protocol::noServer;
+    bool brief = false;
+    bool sharesAbreast = false;  // side by side in one line, as a brief picture has them
 
     const protocol::Placement& placement() const { return *after.placement; }
     std::size_t size() const { return after.members.size(); }
@@ -81,6 +83,9 @@ Rect lookupPlate(const Scene& scene);
 
 // Whether there is a box for each server in place of the ring: without one, and with few keys.
 bool hasBoxes(const Scene& scene);
+
+// Up to so many keys have their names beside them.
+inline constexpr std::size_t mostNames = 16;
 
 // The parts of the picture.
 void addBoxes(Figure& figure, const Scene& scene);

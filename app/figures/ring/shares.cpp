@@ -18,6 +18,7 @@ constexpr double rowMost = 38;
 constexpr double rowLeast = 28;
 constexpr double leastPiece = 3;
 constexpr double headingHeight = 30;
+constexpr double columnGap = 14;
 
 class Shares {
 public:
@@ -30,20 +31,23 @@ public:
             weights_ += member.weight;
         for (std::size_t i = 0; i < scene.size(); ++i)
             most_ = std::max({most_, placement.loads[i] / keys_, fairShare(i)});
-        if (scene.isChange) countFlows();
+        if (scene.sharesAbreast)
+            area_.width = (area.width + columnGap) / static_cast<double>(scene.size()) - columnGap;
+        if (scene.isChange && !scene.brief) countFlows();
         chooseRows();
     }
 
     void add() {
         const auto& placement = scene_.placement();
         const std::string spread =
-            scene_.size() == 0 || placement.keys->size() == 0
+            scene_.brief || scene_.size() == 0 || placement.keys->size() == 0
                 ? ""
                 : "fullest / mean " + protocol::fractionText(protocol::spreadOf(placement));
         const double free = area_.width - textWidth(spread, size::small) - 12;
         const bool isLong = textWidth("Keys per server", size::label, Weight::semibold) <= free;
-        addHeading(figure_, "shares", isLong ? "Keys per server" : "Keys", area_.corner(), spread,
-                   area_.width);
+        if (!scene_.sharesAbreast)
+            addHeading(figure_, "shares", isLong ? "Keys per server" : "Keys", area_.corner(),
+                       spread, area_.width);
         for (std::size_t row = 0; row < rows_.size(); ++row)
             figure_.marks.push_back(serverRow(rows_[row], placeOf(row)));
         for (std::size_t row = 0; row < rows_.size(); ++row)
@@ -67,7 +71,8 @@ private:
         const double room = area_.height - headingHeight;
         const auto fitting = static_cast<std::size_t>(std::max(1.0, room / rowLeast));
         const std::size_t all = scene_.size();
-        const std::size_t shown = all <= fitting ? all : std::max<std::size_t>(1, fitting - 1);
+        const std::size_t shown =
+            scene_.brief || all <= fitting ? all : std::max<std::size_t>(1, fitting - 1);
         for (std::size_t i = 0; i < shown; ++i)
             rows_.push_back(static_cast<ServerIndex>(i));
         const auto changed = protocol::memberNamed(scene_.after, scene_.after.change->server);
@@ -83,6 +88,10 @@ private:
     }
 
     Point placeOf(std::size_t row) const {
+        if (scene_.sharesAbreast)
+            return {area_.x + (area_.width + columnGap) *
+                                  static_cast<double>(std::min(row, rows_.size() - 1)),
+                    area_.y + 14};
         return {area_.x, area_.y + headingHeight + 8 + rowHeight_ * static_cast<double>(row)};
     }
 
@@ -102,6 +111,7 @@ private:
 
     // What stands at the end of a server's row; a long name is whole beside "×3".
     std::string valueText(ServerIndex server) const {
+        if (scene_.brief) return std::to_string(scene_.placement().loads[server]);
         const auto& name = scene_.name(server);
         const auto room = area_.width - 32 - textWidth(name, size::body, Weight::bold);
         std::string value = valueText(server, "weight ");
@@ -137,8 +147,11 @@ private:
         double widest = 0;
         for (const ServerIndex server : rows_)
             widest = std::max(widest, textWidth(valueText(server), size::small));
-        return area_.width - widest - 32;
+        return area_.width - widest - besideName();
     }
+
+    // Between name and value: room for a badge, unless the picture is brief.
+    double besideName() const { return scene_.brief ? 4 : 32; }
 
     Mark serverRow(ServerIndex server, Point at) {
         const auto& placement = scene_.placement();
@@ -153,17 +166,21 @@ private:
         if (mark.lit) mark.add("halo", Box{{-6, -14, width + 12, rowLeast}, 6}, filled(Ink::lit));
         const Ink ink = scene_.ink(server);
         const std::string value = valueText(server);
-        const double own = width - textWidth(value, size::small) - 32;
+        const double own = width - textWidth(value, size::small) - besideName();
         // Names that have to be short are so alike, whatever stands beside them.
         const bool isWhole = textWidth(scene_.name(server), size::body, Weight::bold) <= own;
         const double room = isWhole ? own : leastNameRoom();
         const std::string name =
             scene_.names.shortened(scene_.name(server), room, size::body, Weight::bold);
         mark.write("name", name, {0, 0}, size::body, Weight::bold, ink);
-        if (holder != 0)
+        if (holder != 0 && !scene_.brief)
             addBadge(mark, "badge", {textWidth(name, size::body, Weight::bold) + 14, -4}, holder,
                      ink);
-        mark.write("keys", value, {width, 0}, size::small, Weight::regular, Ink::text, Anchor::end);
+        // Side by side, a count at the end would seem to be the next server's.
+        const double close =
+            textWidth(name, size::body, Weight::bold) + 8 + textWidth(value, size::small);
+        mark.write("keys", value, {scene_.sharesAbreast ? std::min(close, width) : width, 0},
+                   size::small, Weight::regular, Ink::text, Anchor::end);
         const double load = placement.loads[server];
         addBar(mark, {load / keys_, most_, fairShare(server), ink}, width, 4);
         if (const auto loss = lossOf(server)) {
@@ -259,7 +276,7 @@ void addBar(Mark& mark, const Bar& bar, double width, double y) {
 
 void addShares(Figure& figure, const Scene& scene) {
     Rect area = scene.shares;
-    area.height -= below(scene);
+    if (!scene.brief) area.height -= below(scene);
     Shares(figure, scene, area).add();
     if (!scene.isLookup || isWide(scene)) addMoved(figure, scene);
 }
@@ -275,6 +292,20 @@ struct Row {
     double expected = -1;
     Ink ink;
 };
+
+// The count alone: beside the title of the boxes, or in the middle of the ring.
+void addMovedCount(Figure& figure, const Scene& scene) {
+    if (!scene.isChange) return;
+    const std::string text = std::to_string(scene.after.change->moved.size()) + " moved";
+    const bool boxes = hasBoxes(scene);
+    const double line = scene.placement().keys->size() <= mostNames ? 10 : 48;
+    const Point at =
+        boxes ? Point{scene.circle.right(), scene.circle.y + 22} : scene.center + Point{0, line};
+    Mark& mark = addMark(figure, "moved", Role::note, Layer::labels, at, text + '.');
+    mark.lit = true;
+    mark.write("value", text, {}, boxes ? size::heading : size::label, Weight::bold, Ink::accent,
+               boxes ? Anchor::end : Anchor::middle);
+}
 
 void addRow(Figure& figure, const Scene& scene, const Row& row, double y) {
     const Rect& area = scene.shares;
@@ -299,6 +330,7 @@ void addRow(Figure& figure, const Scene& scene, const Row& row, double y) {
 void addMoved(Figure& figure, const Scene& scene) {
     const auto& change = *scene.after.change;
     if (change.kind == ChangeKind::none || change.kind == ChangeKind::otherKeys) return;
+    if (scene.brief) return addMovedCount(figure, scene);
     const Rect& area = scene.shares;
     const double top = area.bottom() - movedHeight + 8;
     std::string count = counted(change.moved.size(), "key", "keys") + " moved";

@@ -12,7 +12,7 @@ namespace {
 constexpr double pad = 8;
 constexpr double shardHead = 66;
 constexpr double replicaHead = 86;
-constexpr double rowPitch = 24;
+constexpr double briefHead = 72;
 
 const core::Shard* wasOf(const Scene& scene, const core::Shard& shard) {
     return scene.before.shardOn(shard.server);
@@ -25,13 +25,23 @@ void addLine(Mark& mark, const char* key, const std::string& text, double y, dou
 }
 
 // What a shard owns, in as little room as can be: "from i to before r".
-void addOwned(Mark& mark, const std::string& owned, double width, Ink ink) {
+void addOwned(Mark& mark, const std::string& owned, double width, Ink ink, bool wraps) {
     const std::string text = owned.rfind("keys ", 0) == 0 ? owned.substr(5) : owned;
+    if (wraps) {
+        auto lines = wrapped(text, width - 2 * pad, size::small, Weight::medium, 2);
+        lines.resize(2);
+        addLine(mark, "owned", lines[0], 36, width, size::small, Weight::medium, ink);
+        addLine(mark, "owned-2", lines[1], 49, width, size::small, Weight::medium, ink);
+        return;
+    }
     const bool fits = textWidth(text, size::label, Weight::medium) <= width - 2 * pad;
     addLine(mark, "owned", text, 38, width, fits ? size::label : size::small, Weight::medium, ink);
 }
 
-double headOf(const Scene& scene) { return scene.groups.empty() ? shardHead : replicaHead; }
+double headOf(const Scene& scene) {
+    if (scene.brief) return briefHead;
+    return scene.groups.empty() ? shardHead : replicaHead;
+}
 
 void addCard(Figure& figure, const Scene& scene, std::size_t index) {
     const core::Shard& shard = scene.after.shards[index];
@@ -88,9 +98,9 @@ void addCard(Figure& figure, const Scene& scene, std::size_t index) {
     const bool fits = textWidth(counts, size::small, Weight::medium) <= room;
     mark.write("counts", fits ? counts : rows, {card.width - pad, 19}, size::small, Weight::medium,
                Ink::muted, Anchor::end);
-    addOwned(mark, owned, card.width, up ? Ink::text : Ink::down);
-    addLine(mark, "standing", standing.text, 56, card.width, size::small, Weight::semibold,
-            standing.ink);
+    addOwned(mark, owned, card.width, up ? Ink::text : Ink::down, scene.brief);
+    addLine(mark, "standing", standing.text, scene.brief ? 64 : 56, card.width, size::small,
+            Weight::semibold, standing.ink);
     figure.marks.push_back(std::move(mark));
 }
 
@@ -132,7 +142,7 @@ void addRow(Figure& figure, const Scene& scene, const core::Shard& shard, const 
     mark.of = "server/" + scene.name(shard.server);
     mark.lit = shown.isLit;
     addRowShape(mark, shown.look, inkOf(scene.after, shard.server), {0, 0, rect.width, rect.height},
-                shown.text);
+                shown.text, scene.brief ? size::small : size::label);
     if (shown.isLit)
         mark.add("lit", Box{{-1, -1, rect.width + 2, rect.height + 2}, 5}, stroked(Ink::accent, 2));
 }
@@ -151,8 +161,8 @@ std::vector<Shown> rowsOf(const Scene& scene, const core::Shard& shard) {
         if (shard.store.find(one.key, world.setup->symbols)) continue;
         const std::string key(world.setup->symbols.text(one.key));
         const std::string at = scene.groups.empty() ? "" : '@' + scene.name(shard.server);
-        rows.push_back({"row/" + key + "/promised" + at, key + " promised", RowLook::held,
-                        !was || !was->preparedFor(one.key)});
+        rows.push_back({"row/" + key + "/promised" + at, scene.brief ? key : key + " promised",
+                        RowLook::held, !was || !was->preparedFor(one.key)});
     }
     return rows;
 }
@@ -160,6 +170,7 @@ std::vector<Shown> rowsOf(const Scene& scene, const core::Shard& shard) {
 void addRows(Figure& figure, const Scene& scene, std::size_t index) {
     const core::Shard& shard = scene.after.shards[index];
     const Rect& card = scene.shards[index];
+    const double rowPitch = scene.brief ? 22 : 24;
     const double top = card.y + headOf(scene) + 4;
     const double room = card.bottom() - 6 - top;
     const auto most = static_cast<std::size_t>(std::max(0.0, room / rowPitch));
@@ -200,7 +211,8 @@ void addMove(Figure& figure, const Scene& scene, const core::Shard& shard,
 
 }  // namespace
 
-void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const std::string& text) {
+void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const std::string& text,
+                 double textSize) {
     Style style = outlined(ink.soft(), ink, 1);
     Ink letters = Ink::text;
     std::string sign;
@@ -221,12 +233,12 @@ void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const std:
             break;
     }
     mark.add("cell", Box{rect, 4}, style);
-    const double line = baselineAt(rect.center().y, size::label);
+    const double line = baselineAt(rect.center().y, textSize);
     const double signWidth = sign.empty() ? 0 : textWidth(sign, size::small, Weight::semibold) + 6;
     const bool hasSign = !sign.empty() && rect.width > 84;
     const double room = rect.width - 12 - (hasSign ? signWidth : 0);
-    const std::string shown = elided(text, room, size::label, Weight::regular, Face::code);
-    mark.add(code("text", shown, {rect.x + 6, line}, size::label, letters));
+    const std::string shown = elided(text, room, textSize, Weight::regular, Face::code);
+    mark.add(code("text", shown, {rect.x + 6, line}, textSize, letters));
     if (hasSign)
         mark.write("sign", sign, {rect.right() - 6, line}, size::small, Weight::semibold,
                    Ink::candidate, Anchor::end);

@@ -41,11 +41,17 @@ void addHead(Figure& figure, const Scene& scene, const Rect& box, const Head& he
         scene.names.shortened(head.name, nameRoom, size::heading, Weight::bold);
     mark.write("name", head.who + ' ' + name, {headPad, 21}, size::heading, Weight::bold,
                head.up ? Ink::text : Ink::down);
-    mark.write("said", elided(head.said.text, room, size::label, Weight::medium), {headPad, 40},
-               size::label, Weight::medium, head.said.ink);
+    const double saidSize = scene.brief ? size::small : size::label;
+    mark.write("said", elided(head.said.text, room, saidSize, Weight::medium), {headPad, 40},
+               saidSize, Weight::medium, head.said.ink);
     addStrip(mark, scene, head.directory, {headPad, 50, room, 17});
-    mark.write("fresh", elided(fresh.text, room, size::small, Weight::medium), {headPad, 83},
-               size::small, Weight::medium, fresh.ink);
+    if (!scene.brief) {
+        mark.write("fresh", elided(fresh.text, room, size::small, Weight::medium), {headPad, 83},
+                   size::small, Weight::medium, fresh.ink);
+    } else if (fresh.ink == Ink::no) {
+        mark.write("fresh", "out of date", {box.width - headPad, 21}, size::small, Weight::medium,
+                   fresh.ink, Anchor::end);
+    }
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "figures/shard/scene.h"
 
@@ -78,8 +79,9 @@ Flight wayOf(const Scene& scene, ServerId from, ServerId to, drawing::Time sent,
         return {a, b, sent, due};
     }
     const bool down = scene.isShard(to);
-    a = {portAt(scene, start, to), down ? start.bottom() + 18 : start.y - 18};
-    b = {portAt(scene, end, from), down ? end.y - 18 : end.bottom() + 18};
+    const double off = scene.brief ? 14 : 18;
+    a = {portAt(scene, start, to), down ? start.bottom() + off : start.y - off};
+    b = {portAt(scene, end, from), down ? end.y - off : end.bottom() + off};
     const Point along = unit(b - a);
     const Point right = Point{-along.y, along.x} * laneShift;
     return {a + right, b + right, sent, due};
@@ -107,10 +109,28 @@ Label labelBeside(const Mark& mark, const std::string& text) {
     return label;
 }
 
+// A message that has not moved yet has no trail: this line tells from where to where it goes.
+void addRoute(Figure& figure, const Scene& scene, const FlyingPacket& packet, const Flight& way) {
+    const auto edge = [&](ServerId id, Point near) {
+        const Rect& box = scene.box(id);
+        return Point{std::clamp(near.x, box.x, box.right()),
+                     scene.isShard(id) ? scene.shardTop : box.bottom()};
+    };
+    Path path;
+    path.moveTo(edge(packet.from, way.from))
+        .lineTo(way.from)
+        .lineTo(way.to)
+        .lineTo(edge(packet.to, way.to));
+    addMark(figure, "route/" + std::to_string(packet.id), Role::decoration, Layer::links)
+        .add("line", path, stroked(Ink::muted, 1.2, Dash::dotted));
+}
+
 void addPacket(Figure& figure, const Scene& scene, const FlyingPacket& packet, drawing::Time until,
                std::vector<Label>& labels) {
     const auto& packets = scene.after.cluster.packets;
     Flight way = wayOf(scene, packet.from, packet.to, packet.sent.count(), packet.due.count());
+    if (lookOf(packet.body) != PacketLook::beat && packets.size() <= mostLabels)
+        addRoute(figure, scene, packet, way);
     const Point along = way.to - way.from;
     const double room = std::max(0.0, length(along) - 40);
     way.from = way.from + unit(along) * std::min(room, queueGap * queuedBehind(packets, packet));
@@ -155,6 +175,8 @@ KeepClear keepClear(const Figure& figure, const Scene& scene) {
     for (const Rect& rect : scene.groups.empty() ? scene.shards : scene.groups)
         clear.rects.push_back(rect);
     clear.rects.push_back(scene.router);
+    for (const Mark& mark : figure.marks)
+        if (mark.id.starts_with("cut-off/")) clear.rects.push_back(boundsOf(mark));
     return clear;
 }
 
@@ -169,7 +191,7 @@ void addPackets(Figure& figure, const Scene& scene) {
     addLost(figure, scene, labels);
     for (const FlyingPacket& packet : scene.after.cluster.packets)
         addPacket(figure, scene, packet, until, labels);
-    addLabels(figure, std::move(labels), keepClear(figure, scene), {until, mostLabels});
+    addLabels(figure, std::move(labels), keepClear(figure, scene), {until, mostLabels, headRadius});
 }
 
 }  // namespace lockstep::figures::shard

@@ -13,6 +13,7 @@ namespace lockstep::figures::shard {
 namespace core = lockstep::shard;
 
 struct Scene : StepOf<core::World> {
+    bool brief = false;
     std::vector<Rect> clients = {};  // boxes, in the clients' order
     Rect router = {};
     std::vector<Rect> shards = {};  // cards of their servers, in the order of World::shards
@@ -44,7 +45,8 @@ void addRole(Mark& mark, const std::string& role, double left, double middle, do
 
 // A cell of a card: a row, and whether it is on its way or held.
 enum class RowLook { plain, onItsWay, arriving, held };
-void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const std::string& text);
+void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const std::string& text,
+                 double textSize = size::label);
 
 // What the picture says in words: labels, and sentences for those who do not see it.
 using FlyingPacket = Packet<core::Message>;

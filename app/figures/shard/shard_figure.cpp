@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "figures/board.h"
+#include "figures/brief_board.h"
 #include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/shard/scene.h"
@@ -13,6 +14,7 @@ namespace {
 
 constexpr double headHeight = 94;
 constexpr double gap = 12;
+constexpr double briefRouter = 214;
 constexpr double inset = 5;       // around the cards of a shard with replicas
 constexpr double groupHead = 26;  // above them
 
@@ -40,6 +42,33 @@ void placeShards(Scene& scene, const Rect& area) {
             {area.x + (width + gap) * static_cast<double>(i), top, width, area.bottom() - top});
     scene.shardTop = top;
     scene.lowerLane = top - 22;
+}
+
+// Low heads, and cards with room for four rows.
+void placeBriefly(Scene& scene, const Rect& area) {
+    constexpr double heads = 74;
+    constexpr double apart = 6;
+    const auto row = [](std::size_t count, const Rect& room) {
+        const double pitch = (room.width + apart) / static_cast<double>(count);
+        std::vector<Rect> boxes(count, {room.x, room.y, pitch - apart, room.height});
+        for (std::size_t i = 0; i < count; ++i)
+            boxes[i].x += pitch * static_cast<double>(i);
+        return boxes;
+    };
+    scene.router = {area.right() - briefRouter, area.y, briefRouter, heads};
+    scene.clients =
+        row(scene.after.clients.size(), {area.x, area.y, area.width - briefRouter - apart, heads});
+    const double cards = std::max(172.0, area.height * 0.54);
+    scene.shardTop = area.bottom() - cards;
+    scene.shards = row(scene.after.shards.size(), {area.x, scene.shardTop, area.width, cards});
+    scene.upperLane = area.y + heads + 16;
+    scene.lowerLane = scene.shardTop - 18;
+}
+
+Size briefSize(const core::World& world) {
+    return {std::max({leastBrief.width, 124.0 * static_cast<double>(world.shards.size()),
+                      briefRouter + 168.0 * static_cast<double>(world.clients.size())}),
+            leastBrief.height};
 }
 
 // The servers of a shard side by side in a frame.
@@ -86,11 +115,11 @@ void addCutOff(Figure& figure, const Scene& scene) {
     };
     for (const core::Client& client : scene.after.clients) {
         const Rect& box = scene.box(client.server);
-        add(client.server, {box.right() - 32, box.y + 16});
+        add(client.server, {box.right() - 32, scene.brief ? box.bottom() + 2 : box.y + 16});
     }
     for (const core::Shard& shard : scene.after.shards) {
         const Rect& card = scene.box(shard.server);
-        add(shard.server, {card.center().x, card.bottom() - 14});
+        add(shard.server, {card.center().x, scene.brief ? card.y - 2 : card.bottom() - 14});
     }
 }
 
@@ -116,16 +145,18 @@ Ink inkOf(const core::World& world, ServerId shard) {
 
 Figure shardFigure(const Moment& moment, const FigureOptions& options) {
     const auto& after = moment.after->as<core::World>();
+    const bool brief = options.brief && after.dials.replicas == 1 &&
+                       briefSize(after).width < leastFor(after).width;
     return board(
         moment, options,
         {"Nothing has been asked yet. The directory says which shard owns what.", describe(after)},
         [&](Figure& figure, const Rect& area) {
-            Scene scene{moment};
-            placeHeads(scene, area);
-            if (after.dials.replicas > 1) {
-                placeGroups(scene, area);
+            Scene scene{moment, brief};
+            if (brief) {
+                placeBriefly(scene, widened(area));
             } else {
-                placeShards(scene, area);
+                placeHeads(scene, area);
+                after.dials.replicas > 1 ? placeGroups(scene, area) : placeShards(scene, area);
             }
             addGroups(figure, scene);
             addCards(figure, scene);
@@ -133,7 +164,7 @@ Figure shardFigure(const Moment& moment, const FigureOptions& options) {
             addCutOff(figure, scene);
             addPackets(figure, scene);
         },
-        {leastFor(after)});
+        brief ? briefBoard(options, briefSize(after)) : BoardSizes{leastFor(after)});
 }
 
 namespace {

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the pictures keep where room is short: in a small window, and in their brief forms.
+#include <gmock/gmock.h>
+
+#include "drawing/bounds.h"
+#include "drawing/motion.h"
+#include "figures/catalog.h"
+#include "support/lab.h"
+
+namespace lockstep {
+namespace {
+
+drawing::Figure endOf(const std::string& topic, const std::string& script, drawing::Size room) {
+    testing::Lab lab("topic " + topic + '\n' + script);
+    figures::FigureOptions options{room, false};
+    options.brief = room == figures::wallRoom;
+    const figures::FigureCatalog catalog = figures::allFigures();
+    const drawing::Figure figure = catalog.find(topic)->figure(lab.timeline().moment(), options);
+    return drawing::at(figure, figure.time);
+}
+
+// The marks whose ids begin so, and that have this part.
+int countWith(const drawing::Figure& figure, const std::string& prefix, const std::string& key) {
+    int count = 0;
+    for (const drawing::Mark& mark : figure.marks)
+        for (const drawing::Part& part : mark.parts)
+            if (mark.id.starts_with(prefix) && part.key == key) ++count;
+    return count;
+}
+
+TEST(TightRoom, EachRequestForAVoteHasItsLabel) {
+    for (const drawing::Size room : {figures::wallRoom, {626, 560}, {826, 464}})
+        for (const std::string server : {"S1", "S2", "S3", "S4", "S5"})
+            EXPECT_EQ(
+                countWith(endOf("raft", "servers 5\ntimeout " + server, room), "packet/", "words"),
+                4)
+                << server << " at " << room.width;
+}
+
+TEST(TightRoom, ABriefRingOfServersKeepsTheirRoles) {
+    for (const int servers : {3, 5, 9}) {
+        const std::string script =
+            "servers " + std::to_string(servers) + "\ntimeout S1\ncrash S2\npartition S1 | S3";
+        EXPECT_EQ(countWith(endOf("raft", script, figures::wallRoom), "server/", "role"), servers);
+    }
+}
+
+TEST(TightRoom, HiddenLogColumnsAreNamedBeforeTheKeysAre) {
+    std::string script = "servers 5\ntimeout S1\nsettle\n";
+    for (int i = 0; i < 14; ++i)
+        script += "request S1 x=1\n";
+    for (const drawing::Size room : {figures::wallRoom, {560, 360}, {754, 360}})
+        EXPECT_EQ(countWith(endOf("raft", script, room), "log/keys", "hidden"), 1) << room.width;
+}
+
+TEST(TightRoom, RungsGetLowerBeforeABallotIsFolded) {
+    const auto figure = endOf("paxos", "propose P1 x\nsettle\npropose P2 y\nsettle", {780, 520});
+    EXPECT_EQ(countWith(figure, "attempt/", "title"), 2);
+}
+
+TEST(TightRoom, AVoteThatHasNotMovedYetShowsItsRoute) {
+    const auto figure = endOf("shard",
+                              "directory slots\nput-both ann=90 bob=110\n"
+                              "deliver prepare R->S1\ndeliver prepare R->S2",
+                              {652, 470});
+    EXPECT_EQ(countWith(figure, "route/", "line"), 2);
+}
+
+TEST(TightRoom, ABalancersClientsStandWithinTheMargin) {
+    const auto figure = endOf("balance", "servers 3", {652, 470});
+    EXPECT_GE(drawing::boundsOf(*drawing::findMark(figure, "clients")).x, 16);
+}
+
+TEST(TightRoom, TwelveKeysHaveTheirNamesOnTheWall) {
+    const std::string script =
+        "servers server0 server1 server2\nvnodes 1\n"
+        "keys 1-josh 2-joy 3-rosa 4-lisa 5-theo 6-olga "
+        "7-maria 8-lara 9-ana 10-alex 11-luna 12-dan\n";
+    for (const char* more : {"", "add server3", "scheme mod", "scheme mod\nadd server3"})
+        EXPECT_EQ(countWith(endOf("ring", script + more, figures::wallRoom), "key", "name"), 12)
+            << more;
+}
+
+}  // namespace
+}  // namespace lockstep
