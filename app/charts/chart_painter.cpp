@@ -78,7 +78,7 @@ public:
 private:
     void begin() {
         chart_ = std::make_unique<QChart>();
-        chart_->setMargins(QMargins(0, 0, 6, 0));
+        chart_->setMargins(QMargins(0, 0, static_cast<int>(12 * scale_), 0));
         chart_->layout()->setContentsMargins(0, 0, 0, 0);
         chart_->setBackgroundRoundness(0);
         chart_->setBackgroundPen(Qt::NoPen);
@@ -316,7 +316,7 @@ private:
         auto* here = new QLineSeries;
         here->append(at, value_.least);
         here->append(at, value_.most);
-        here->setPen(QPen(theme_.color(Ink::accent), 1.5 * scale_));
+        here->setPen(QPen(theme_.color(Ink::muted), scale_));
         chart_->addSeries(here);
         attach(here);
         hideFromLegend(here);

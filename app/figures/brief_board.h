@@ -16,6 +16,13 @@ inline BoardSizes briefBoard(const FigureOptions& options, Size least = leastBri
     return {least, {2 * least.width, 2 * least.height}, 6};
 }
 
+// The same for a picture that grows to fill what room there is.
+inline BoardSizes sizesToFill(const FigureOptions& options, Size room = wallRoom) {
+    BoardSizes sizes = briefBoard(options, room);
+    sizes.usual = sizes.least;
+    return sizes;
+}
+
 // The area of a board with half of its margins at the sides.
 inline Rect widened(const Rect& area) { return {area.x - 8, area.y, area.width + 16, area.height}; }
 

@@ -18,7 +18,7 @@ Room roomFor(Use use) {
         case Use::slide: return {{1280, 720}, enlargedTo(14), 1.5};
         case Use::halfSlide: return {{600, 560}, enlargedTo(12), 2};
         // 3.4 inches, as journals with two columns have them.
-        case Use::column: return {{326, 290}, enlargedTo(7), 300.0 / 96};
+        case Use::column: return {{328, 336}, enlargedTo(7), 300.0 / 96};
         // 60 by 45 centimetres, read from two steps away.
         case Use::poster: return {{2268, 1701}, enlargedTo(24), 150.0 / 96};
     }

@@ -181,6 +181,8 @@ void MainWindow::connectParts() {
 
 void MainWindow::applyLook() {
     QApplication::setPalette(theme::palette(look_.theme()));
+    // From one sheet to another Qt polishes each widget once for each of its ancestors.
+    qApp->setStyleSheet({});
     qApp->setStyleSheet(look_.styleSheet());
     // A page of a lesson looks the same there.
     reviewPage_->setStyleSheet(lessonPanel_->styleSheet());

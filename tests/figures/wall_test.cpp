@@ -57,6 +57,7 @@ TEST_P(OnTheWall, EveryWordCanBeRead) {
     const figures::FigureCatalog pictures = figures::allFigures();
     std::vector<Fault> faults;
     const auto stops = lesson::stopsOf(reading.lesson, catalog, faults);
+    ASSERT_TRUE(reading.faults.empty() && faults.empty());
     ASSERT_FALSE(stops.empty());
     figures::FigureOptions options{figures::wallRoom, false};
     options.brief = true;

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "figures/board.h"
-#include "figures/brief_sizes.h"
+#include "figures/brief_board.h"
 #include "figures/cap/scene.h"
 #include "figures/hush.h"
 #include "figures/legend.h"

@@ -7,7 +7,7 @@
 
 #include "clocks/cut.h"
 #include "figures/board.h"
-#include "figures/brief_sizes.h"
+#include "figures/brief_board.h"
 #include "figures/clocks/gestures.h"
 #include "figures/clocks/icons.h"
 #include "figures/light.h"

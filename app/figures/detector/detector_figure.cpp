@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/board.h"
-#include "figures/brief_sizes.h"
+#include "figures/brief_board.h"
 #include "figures/detector/scene.h"
 #include "figures/legend.h"
 

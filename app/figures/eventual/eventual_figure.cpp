@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "eventual/spread.h"
-#include "figures/brief_sizes.h"
+#include "figures/brief_board.h"
 #include "figures/eventual/scene.h"
 #include "figures/hush.h"
 #include "figures/legend.h"

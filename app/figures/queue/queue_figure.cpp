@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/brief_sizes.h"
+#include "figures/brief_board.h"
 #include "figures/legend.h"
 #include "figures/queue/scene.h"
 

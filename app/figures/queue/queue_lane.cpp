@@ -101,7 +101,7 @@ private:
         for (std::size_t i = 0; i < shown; ++i) {
             Rect area{store_.x + 8, store_.y + labelHeight + 4 + high * static_cast<double>(i),
                       store_.width - 16, high - 3};
-            if (world_.settings.partitions) area = addPartition(i, area);
+            if (all > 1) area = addPartition(i, area);
             addTokens(figure_, step_, tokensOf(i), area, "partition/" + std::to_string(i + 1),
                       std::max(queue_.lines[i].waiting, mostListed) - mostListed);
         }

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "balance/events.h"
-#include "figures/caption.h"
+#include "figures/brief_board.h"
 #include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/system/scene.h"
@@ -84,7 +84,7 @@ Figure systemFigure(const Moment& moment, const FigureOptions& options) {
     BoardSizes sizes;
     const double caption = options.caption ? captionHeight : 0;
     const bool isBrief = options.brief && scene.world.cluster.size() <= 3;
-    if (isBrief) sizes = {{wallRoom.width, wallRoom.height + caption}, sizes.usual, 10};
+    if (isBrief) sizes = briefBoard(options);
     if (scene.world.hasShards()) sizes = {{760, 490 + caption}, {860, 490 + caption}, 12};
     return board(
         moment, options, {"No client has called yet.", descriptionOf(scene.world)},
