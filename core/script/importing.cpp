@@ -21,6 +21,12 @@ std::string readable(std::string_view text) {
     std::string clean;
     clean.reserve(text.size());
     while (!text.empty()) {
+        const auto isPlain = [](char c) { return c >= ' ' && c <= '~'; };
+        const auto plain = static_cast<std::size_t>(
+            std::find_if_not(text.begin(), text.end(), isPlain) - text.begin());
+        clean += text.substr(0, plain);
+        text.remove_prefix(plain);
+        if (text.empty()) break;
         const auto [code, length] = firstCharacter(text);
         if (length == 0) {
             clean += inUtf8(replacement);
@@ -41,7 +47,8 @@ bool isScript(std::string_view text) {
     while (!text.empty()) {
         const std::size_t end = std::min(text.find('\n'), text.size());
         std::vector<Fault> faults;
-        const auto words = splitTokens(text.substr(0, end), 1, faults);
+        const auto words =
+            splitTokens(text.substr(0, std::min(end, longestLine)), 1, faults);
         if (!words.empty()) {
             return std::find(begins.begin(), begins.end(), words[0].raw) !=
                    begins.end();

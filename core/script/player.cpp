@@ -9,12 +9,12 @@
 namespace lockstep::script {
 namespace {
 
-std::optional<MessageId> lowestMessage(const AnyWorld& world) {
-    std::optional<MessageId> lowest;
-    world.visitMessages([&](const MessageView& message) {
-        if (!lowest || message.id < *lowest) lowest = message.id;
-    });
-    return lowest;
+// In the order of sending.
+std::vector<MessageId> messagesOf(const AnyWorld& world) {
+    std::vector<MessageId> ids;
+    world.visitMessages(
+        [&](const MessageView& message) { ids.push_back(message.id); });
+    return ids;
 }
 
 std::string plural(std::uint64_t count, const std::string& noun) {
@@ -208,19 +208,25 @@ Outcome Player::run(const Command& command, const IdleCommand& what) {
 
 // No time passes: what is in flight arrives at once, in order of sending.
 Outcome Player::run(const Command& command, const SettleCommand&) {
-    for (std::uint32_t count = 0;; ++count) {
-        const auto id = lowestMessage(timeline_.world());
-        if (!id) return Outcome::done;
-        if (count == mostDeliveries) {
-            return refuse(command,
-                          "messages are still in flight after " +
-                              std::to_string(mostDeliveries) +
-                              " deliveries; these servers never settle");
+    for (std::uint32_t count = 0;;) {
+        const std::vector<MessageId> ids = messagesOf(timeline_.world());
+        if (ids.empty()) return Outcome::done;
+        for (const MessageId id : ids) {
+            if (count == mostDeliveries) {
+                return refuse(command,
+                              "messages are still in flight after " +
+                                  std::to_string(mostDeliveries) +
+                                  " deliveries; these servers never settle");
+            }
+            const std::string why =
+                timeline_.act({Verb::deliver, {}, {}, id, 0});
+            // An earlier delivery may have removed it: look again.
+            if (!why.empty() && id != ids.front()) break;
+            if (!why.empty()) return refuse(command, why);
+            ++count;
+            const Outcome outcome = acted(command);
+            if (outcome != Outcome::done) return outcome;
         }
-        const std::string why = timeline_.act({Verb::deliver, {}, {}, *id, 0});
-        if (!why.empty()) return refuse(command, why);
-        const Outcome outcome = acted(command);
-        if (outcome != Outcome::done) return outcome;
     }
 }
 
