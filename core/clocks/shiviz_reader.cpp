@@ -113,6 +113,54 @@ std::vector<std::string_view> linesOf(std::string_view text) {
     return lines;
 }
 
+// The regular expression by which ShiViz finds events.
+bool isEventPattern(std::string_view line) {
+    return line.find("(?<clock>") != std::string_view::npos;
+}
+
+// The regular expression for the lines between executions, as far as it is
+// plain text at its beginning and its end.
+class DelimiterPattern {
+public:
+    DelimiterPattern() = default;
+    explicit DelimiterPattern(std::string_view pattern) {
+        constexpr std::string_view special = "()[]{}.*+?|";
+        if (pattern.starts_with('^')) pattern.remove_prefix(1);
+        if (pattern.ends_with('$')) pattern.remove_suffix(1);
+        for (std::size_t i = 0; i < pattern.size(); ++i) {
+            const bool isEscaped = pattern[i] == '\\' && i + 1 < pattern.size();
+            if (isEscaped) ++i;
+            const char c = pattern[i];
+            const bool isSpecial = isEscaped ? isPartOfWord(c) && c != '-'
+                                             : special.find(c) != special.npos;
+            if (isSpecial) {
+                isPlain_ = false;
+                end_.clear();
+            } else {
+                (isPlain_ ? beginning_ : end_) += c;
+            }
+        }
+    }
+
+    // What stands between the two, if the line is a delimiter.
+    std::optional<std::string_view> match(std::string_view line) const {
+        line = trimmed(line);
+        const std::size_t known = beginning_.size() + end_.size();
+        const bool fits =
+            isPlain_ ? line.size() == known : line.size() >= known;
+        if (known == 0 || !fits || !line.starts_with(beginning_) ||
+            !line.ends_with(end_)) {
+            return std::nullopt;
+        }
+        return line.substr(beginning_.size(), line.size() - known);
+    }
+
+private:
+    std::string beginning_;
+    std::string end_;
+    bool isPlain_ = true;
+};
+
 enum class LineIs : std::uint8_t { nothing, text, stamp, delimiter };
 
 // Finds the text of each event. It stands on the line of its clock or, in the
@@ -123,6 +171,7 @@ public:
         : lines_(linesOf(text)), faults_(faults) {
         kinds_.resize(lines_.size());
         stamps_.resize(lines_.size());
+        readHead();
         std::set<std::string> processes;
         for (std::size_t i = 0; i < lines_.size(); ++i)
             sort(i, processes);
@@ -138,16 +187,35 @@ public:
             first = i + 1;
             if (i == lines_.size()) break;
             if (!all.back().events.empty()) all.emplace_back();
-            all.back().name = nameIn(lines_[i]);
+            all.back().name =
+                nameIn(delimiter_.match(lines_[i]).value_or(lines_[i]));
         }
         if (all.back().events.empty()) all.pop_back();
         return all;
     }
 
 private:
+    // A file for ShiViz begins with the pattern of an event. The second line
+    // has that of the delimiter or is empty, but some leave it out.
+    void readHead() {
+        if (lines_.size() < 3 || !isEventPattern(lines_[0])) return;
+        const std::string_view second = trimmed(lines_[1]);
+        const bool isPattern =
+            second.starts_with('^') || second.find("(?<") != second.npos;
+        const bool isTextFirst =
+            lines_[0].find("(?<event>") < lines_[0].find("(?<clock>");
+        const bool isOfLog = isDelimiter(second) || stampIn(second, "") ||
+                             (isTextFirst && stampIn(lines_[2], second));
+        if (isOfLog && !isPattern) return;
+        delimiter_ = DelimiterPattern(second);
+        lines_[1] = {};
+    }
+
     void sort(std::size_t i, std::set<std::string>& processes) {
-        if (trimmed(lines_[i]).empty()) return;
-        kinds_[i] = isDelimiter(lines_[i]) ? LineIs::delimiter : LineIs::text;
+        if (trimmed(lines_[i]).empty() || isEventPattern(lines_[i])) return;
+        const bool delimits =
+            isDelimiter(lines_[i]) || delimiter_.match(lines_[i]);
+        kinds_[i] = delimits ? LineIs::delimiter : LineIs::text;
         if (kinds_[i] == LineIs::delimiter) return;
         auto stamp = stampIn(lines_[i], i > 0 ? lines_[i - 1] : "");
         if (!stamp) return;
@@ -251,6 +319,7 @@ private:
     std::vector<std::string_view> lines_;
     std::vector<LineIs> kinds_;
     std::vector<std::optional<Stamp>> stamps_;
+    DelimiterPattern delimiter_;
     Stamp known_;  // with all processes
     std::vector<Fault>& faults_;
     bool isBeside_ = false;  // texts stand on the lines of their clocks

@@ -146,5 +146,18 @@ TEST(ShivizLog, IsNoOtherFile) {
     EXPECT_FALSE(isShivizLog("0\t:invoke\t:write\t3\n"));
 }
 
+TEST(ShivizLog, MayBeginWithItsRegularExpressions) {
+    const std::string below = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n";
+    const std::string above = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n";
+    const std::string log = "ann {\"ann\":1}\nwakes\nben {\"ben\":1}\nsleeps\n";
+    for (const char* second : {"", "\n", "^=== (?<trace>.*) ===$\n"}) {
+        EXPECT_EQ(scriptOf(below + second + log), scriptOf(log));
+        EXPECT_EQ(scriptOf(above + second + textAbove), scriptOf(textAbove));
+    }
+    EXPECT_EQ(scriptOf(below + "^\\* (?<trace>\\w+):$\n* one:\n" + log + "* two:\n" + log),
+              scriptOf("=== one ===\n" + log + "=== two ===\n" + log));
+    EXPECT_EQ(scriptOf(below + "---\n" + log + "---\n" + log), scriptOf(log + "===\n" + log));
+}
+
 }  // namespace
 }  // namespace lockstep::clocks
