@@ -44,6 +44,23 @@ void EdnReader::skipSpace() {
     }
 }
 
+// A tag stands before its value, and #_ before what does not count. ##Inf is a
+// number.
+void EdnReader::skipToValue() {
+    for (skipSpace(); !atEnd() && here() == '#'; skipSpace()) {
+        const std::string_view sign = text_.substr(at_, 2);
+        if (sign == "##") return;
+        if (sign != "#_") {
+            readWord();
+            continue;
+        }
+        at_ += sign.size();
+        if (++depth_ > deepest) wrong("there are too many #_ in a row");
+        next();
+        --depth_;
+    }
+}
+
 Edn EdnReader::wrong(const char* message) {
     const auto column = static_cast<int>(at_ - lineStart_) + 1;
     if (!fault_) fault_ = Fault{{line_, column}, message};
@@ -81,7 +98,7 @@ Edn EdnReader::readParts(char end) {
     value.kind = end == '}' ? Edn::Kind::map : Edn::Kind::list;
     if (++depth_ > deepest) return wrong("the lists are nested too deeply");
     advance();
-    for (skipSpace(); !atEnd() && here() != end; skipSpace()) {
+    for (skipToValue(); !atEnd() && here() != end; skipToValue()) {
         auto part = next();
         if (!part) break;
         value.parts.push_back(std::move(*part));
@@ -95,12 +112,18 @@ Edn EdnReader::readParts(char end) {
 bool EdnReader::enterList() {
     skipSpace();
     if (atEnd() || (here() != '[' && here() != '(')) return false;
+    listEnd_ = here() == '[' ? ']' : ')';
     advance();
     return true;
 }
 
 std::optional<Edn> EdnReader::next() {
-    skipSpace();
+    skipToValue();
+    if (!atEnd() && depth_ == 0 && here() == listEnd_) {
+        listEnd_.reset();
+        advance();
+        skipToValue();
+    }
     if (atEnd()) return std::nullopt;
     const Place place{line_, static_cast<int>(at_ - lineStart_) + 1};
     Edn value;
@@ -111,23 +134,7 @@ std::optional<Edn> EdnReader::next() {
         case '{': value = readParts('}'); break;
         case ']':
         case ')':
-        case '}': advance(); return next();
-        case '#': {
-            // A tag stands before its value, and #_ before what does not count.
-            const bool isIgnored = text_.substr(at_, 2) == "#_";
-            if (text_.substr(at_, 2) == "#{") {
-                advance();
-                return next();
-            }
-            if (isIgnored) {
-                advance();
-                advance();
-                next();
-            } else {
-                readWord();
-            }
-            return next();
-        }
+        case '}': wrong("this bracket closes nothing; delete it"); break;
         default: value = readWord();
     }
     if (fault_) return std::nullopt;

@@ -46,6 +46,7 @@ private:
     char here() const { return text_[at_]; }
     void advance();
     void skipSpace();
+    void skipToValue();
     Edn readText();
     Edn readWord();
     Edn readParts(char end);
@@ -56,6 +57,7 @@ private:
     int line_ = 1;
     std::size_t lineStart_ = 0;
     int depth_ = 0;
+    std::optional<char> listEnd_;  // of the list that was entered
     std::optional<Fault> fault_;
 };
 

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "cap/edn.h"
+#include "kernel/characters.h"
 #include "kernel/number.h"
 #include "kernel/words.h"
 
@@ -26,12 +28,22 @@ struct Event {
 // What a process is waiting for.
 struct Open {
     std::string what;
-    std::string key;
+    std::optional<std::string> key;
+    std::size_t line = 0;  // of the script
 };
 
 bool isType(std::string_view word) {
     return word == ":invoke" || word == ":ok" || word == ":fail" ||
            word == ":info";
+}
+
+// What an operation is called here; empty if a register has no such one.
+std::string operationNamed(std::string_view word) {
+    if (word == ":read" || word == ":get") return "read";
+    if (word == ":write" || word == ":put") return "write";
+    if (word == ":cas") return "cas";
+    if (word == ":append") return "append";
+    return {};
 }
 
 // nil is no value; keywords and texts are what they say.
@@ -55,7 +67,11 @@ public:
     void take(Event event) {
         // The nemesis cuts networks and stops clocks; it asks for nothing.
         if (!readNumber(event.process)) return;
-        if (event.type == ":invoke") {
+        if (!isType(event.type)) {
+            wrong(event, shown(event.type) +
+                             " is no type of an event; there are :invoke, :ok, "
+                             ":fail and :info");
+        } else if (event.type == ":invoke") {
             ask(event);
         } else {
             hear(event);
@@ -67,9 +83,12 @@ public:
             faults_.push_back(
                 {{1, 1}, "no client asks for anything in this history"});
         }
+        std::string lines;
+        for (const std::string& line : lines_)
+            lines += line + '\n';
         return "# A history of Jepsen: " + std::to_string(operations_) +
                " operations by " + std::to_string(processes_.size()) +
-               " clients.\ntopic cap\n\n" + lines_ +
+               " clients.\ntopic cap\n\n" + lines +
                "print linearizable offending\n";
     }
 
@@ -80,11 +99,11 @@ private:
         const std::string client = 'C' + event.process;
         if (processes_.contains(event.process) &&
             !processes_[event.process].what.empty()) {
-            lines_ += "heard " + client + " unknown\n";
+            lines_.push_back("heard " + client + " unknown");
         }
-        const std::string key = keyOf(event);
-        processes_[event.process] = {what, key};
-        std::string operation = key;
+        const auto key = keyOf(event);
+        processes_[event.process] = {what, key, lines_.size()};
+        std::string operation = key.value_or("x");
         if (what == "cas") {
             if (!isPair(event.value)) {
                 return wrong(event, "a cas needs two values, [1 2]");
@@ -98,8 +117,8 @@ private:
             operation += '=' + plain(event);
         }
         ++operations_;
-        lines_ +=
-            "asked " + client + ' ' + what + ' ' + asWord(operation) + '\n';
+        lines_.push_back("asked " + client + ' ' + what + ' ' +
+                         asWord(operation));
     }
 
     void hear(Event& event) {
@@ -109,19 +128,39 @@ private:
                                     " hears an answer, and has asked for "
                                     "nothing");
         }
-        const std::string what = open->second.what;
-        open->second = {};
-        lines_ += "heard C" + event.process + ' ' + answer(event, what) + '\n';
+        const Open asked = std::exchange(open->second, {});
+        if (!event.what.empty() && operationNamed(event.what) != asked.what) {
+            return wrong(event, "process " + event.process +
+                                    " hears an answer to " + event.what +
+                                    ", and has asked to " + asked.what);
+        }
+        if (event.type == ":ok") takeKey(event, asked);
+        lines_.push_back("heard C" + event.process + ' ' +
+                         answer(event, asked.what));
     }
 
-    std::string answer(Event& event, const std::string& what) {
+    // A read may name its key in the answer only.
+    void takeKey(Event& event, const Open& asked) {
+        event.what = ':' + asked.what;
+        const auto key = keyOf(event);
+        if (!key || key == asked.key) return;
+        if (asked.key) {
+            wrong(event, "process " + event.process + " hears of key " +
+                             shown(*key) + ", and has asked for key " +
+                             shown(*asked.key));
+        } else if (asked.what == "read") {
+            lines_[asked.line] =
+                "asked C" + event.process + " read " + asWord(*key);
+        }
+    }
+
+    std::string answer(const Event& event, const std::string& what) {
         if (event.type == ":info") return "unknown";
         if (event.type == ":fail") {
             const bool isCas = what == "cas" && !event.isRefused;
             return isCas || what == "write" ? "failed" : "refused";
         }
         if (what != "read") return "ok";
-        keyOf(event);
         const std::string value = plain(event);
         if (value.empty()) return "none";
         for (const char* word :
@@ -132,12 +171,9 @@ private:
         return asWord(value);
     }
 
-    // What the operation is called here.
     std::string nameOf(const Event& event) {
-        if (event.what == ":read" || event.what == ":get") return "read";
-        if (event.what == ":write" || event.what == ":put") return "write";
-        if (event.what == ":cas") return "cas";
-        if (event.what == ":append") return "append";
+        std::string name = operationNamed(event.what);
+        if (!name.empty()) return name;
         wrong(event, event.what +
                          " is not known of a register; it has :read, :write, "
                          ":cas, :get, :put and :append");
@@ -145,15 +181,20 @@ private:
     }
 
     // Where there are several keys, a value is a pair of key and value.
-    std::string keyOf(Event& event) {
-        std::string key = "x";
+    std::optional<std::string> keyOf(Event& event) {
+        std::string key;
         if (event.key) {
             key = textOf(*event.key);
         } else if (isPair(event.value) &&
                    (event.what != ":cas" || isPair(event.value.parts[1]))) {
             key = textOf(event.value.parts[0]);
             event.value = Edn(event.value.parts[1]);
+        } else {
+            return std::nullopt;
         }
+        const bool mayFollow =
+            event.type == ":invoke" && operationNamed(event.what) == "read";
+        if (key.empty() && mayFollow) return std::nullopt;
         const bool isUsable =
             !key.empty() && key.find('=') == std::string::npos;
         if (!isUsable) wrong(event, "a key needs a name without =");
@@ -174,7 +215,7 @@ private:
 
     std::vector<Fault>& faults_;
     std::map<std::string, Open> processes_;
-    std::string lines_;
+    std::vector<std::string> lines_;
     std::size_t operations_ = 0;
 };
 
@@ -194,7 +235,7 @@ void readMaps(std::string_view text, Importing& history,
         const auto map = reader.next();
         if (!map) break;
         const std::string type = wordOf(*map, ":type");
-        if (!isType(type) || !map->find(":process")) {
+        if (type.empty() || !map->find(":process")) {
             faults.push_back({map->place,
                               "this is no event; one has :process, :type, :f "
                               "and :value"});
@@ -216,70 +257,149 @@ void readMaps(std::string_view text, Importing& history,
 }
 
 // --- Lines: what a log has beside operations is read over. There a cas that
-// failed has found another value.
+// failed has found another value, unless the line names an error.
 
-// Where ":invoke" or another type stands as a word; npos without one.
-std::size_t typeIn(std::string_view line) {
-    for (std::size_t at = line.find(" :"); at != line.npos;
-         at = line.find(" :", at + 1)) {
-        const std::string_view rest = line.substr(at + 1);
-        if (isType(rest.substr(0, rest.find(' ')))) return at + 1;
-    }
-    return line.npos;
+constexpr const char* blanks = " \t\r";
+
+std::string_view takeLine(std::string_view& text) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    text.remove_prefix(std::min(line.size() + 1, text.size()));
+    return line;
 }
 
-void readLine(const std::string& line, int number, Importing& history,
+std::string_view takeWord(std::string_view& text) {
+    text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
+    const std::string_view word = text.substr(0, text.find_first_of(blanks));
+    text.remove_prefix(word.size());
+    return word;
+}
+
+// "3 :invoke :write 4", after whatever the logger puts in front.
+struct OperationLine {
+    std::string_view process;
+    std::string_view type;
+    std::string_view what;
+    std::string_view rest;
+};
+
+// The type is the first keyword of the line, and follows a number. That is not
+// so in lines of the nemesis, or in the maps of an analysis.
+std::optional<OperationLine> operationIn(std::string_view line) {
+    std::string_view before;
+    for (auto word = takeWord(line); !word.empty(); word = takeWord(line)) {
+        const std::size_t first = word.find_first_not_of("{[(");
+        if (first == word.npos || word[first] != ':' || word == ":") {
+            before = word;
+            continue;
+        }
+        const std::string_view what = takeWord(line);
+        const bool isMeant = isType(word) || !operationNamed(what).empty();
+        if (first > 0 || !isMeant || !readNumber(before)) break;
+        return OperationLine{before, word, what, line};
+    }
+    return std::nullopt;
+}
+
+void readLine(const OperationLine& line, Place place, Importing& history,
               std::vector<Fault>& faults) {
-    const std::size_t type = typeIn(line);
-    if (type == line.npos) return;
-    const std::size_t end = line.find_last_not_of(' ', type - 1);
-    if (end == line.npos) return;
-    const std::size_t begin = line.find_last_of(' ', end) + 1;
-    EdnReader reader(std::string_view(line).substr(type), number);
-    const auto kind = reader.next();
-    const auto what = reader.next();
+    EdnReader reader(line.rest);
     auto value = reader.next();
-    if (!kind || !what || reader.fault()) {
-        faults.push_back({{number, static_cast<int>(type) + 1},
-                          "an operation is missing; write 3 :invoke :write 4"});
+    if (line.what.empty() || reader.fault()) {
+        faults.push_back(
+            {place, "this operation is not whole; write 3 :invoke :write 4"});
         return;
     }
-    Event event{line.substr(begin, end + 1 - begin),
-                kind->text,
-                what->text,
-                {},
-                std::nullopt,
-                false,
-                {number, static_cast<int>(begin) + 1}};
+    Event event;
+    event.process = line.process;
+    event.type = line.type;
+    event.what = line.what;
+    event.place = place;
     event.value.text = "nil";
     if (value) event.value = std::move(*value);
-    // In place of a value it may say what went wrong: :timed-out.
+    // What went wrong stands in place of the value, or after it: :timed-out.
     event.isRefused =
-        kind->text == ":fail" && event.value.text.starts_with(':');
+        event.value.text.starts_with(':') || reader.next() || reader.fault();
     history.take(std::move(event));
+}
+
+bool beginsAnalysis(std::string_view line) {
+    return line.find("jepsen.core") != line.npos &&
+           (line.find("Analy") != line.npos ||
+            line.find("Run complete") != line.npos);
 }
 
 void readLines(std::string_view text, Importing& history,
                std::vector<Fault>& faults) {
+    bool isAnalysis = false;
     for (int number = 1; !text.empty() && faults.empty(); ++number) {
-        const std::size_t end = std::min(text.find('\n'), text.size());
-        std::string line(text.substr(0, end));
-        std::replace(line.begin(), line.end(), '\t', ' ');
-        while (line.ends_with('\r'))
-            line.pop_back();
-        readLine(line, number, history, faults);
-        text.remove_prefix(std::min(end + 1, text.size()));
+        const std::string_view line = takeLine(text);
+        const auto operation = operationIn(line);
+        if (!operation) {
+            isAnalysis = isAnalysis || beginsAnalysis(line);
+            continue;
+        }
+        const auto at =
+            static_cast<std::size_t>(operation->process.data() - line.data());
+        // An analysis quotes operations, without the logger's words.
+        if (isAnalysis && at == line.find_first_not_of(blanks)) continue;
+        readLine(*operation, {number, static_cast<int>(at) + 1}, history,
+                 faults);
     }
+}
+
+// --- Which of the two a text is, if any.
+
+bool invokesInMap(std::string_view line) {
+    std::string_view before = ":type";  // it may end the line above
+    for (auto word = takeWord(line); !word.empty(); word = takeWord(line)) {
+        if (before.ends_with(":type") && word.starts_with(":invoke"))
+            return true;
+        before = word;
+    }
+    return false;
+}
+
+// As in host {"host":1}, where the host is named twice.
+bool hasVectorClock(std::string_view line) {
+    const std::size_t open = line.find(" {\"");
+    if (open == line.npos) return false;
+    std::string_view host = line.substr(0, open);
+    host.remove_prefix(host.find_last_of(blanks) + 1);
+    return line.find('"' + std::string(host) + "\":", open) != line.npos;
 }
 
 bool isJepsen(std::string_view text) {
     constexpr std::size_t enough = 1'000'000;
-    return text.substr(0, enough).find(":invoke") != text.npos;
+    text = text.substr(0, enough);
+    std::string_view above;
+    while (!text.empty()) {
+        const std::string_view line = takeLine(text);
+        if (line.find(":invoke") != line.npos &&
+            (operationIn(line) || invokesInMap(line))) {
+            // Beside a vector clock it is the text of an event for ShiViz.
+            return !hasVectorClock(above) && !hasVectorClock(line) &&
+                   !hasVectorClock(takeLine(text));
+        }
+        above = line;
+    }
+    return false;
+}
+
+// A log has maps too, in its settings and its analysis.
+bool isMaps(std::string_view text) {
+    EdnReader reader(text);
+    reader.enterList();
+    const auto first = reader.next();
+    if (first && first->find(":process")) return true;
+    for (std::string_view rest = text; !rest.empty();) {
+        if (operationIn(takeLine(rest))) return false;
+    }
+    return text.find(":type") != text.npos;
 }
 
 std::string toScript(std::string_view text, std::vector<Fault>& faults) {
     Importing history(faults);
-    if (text.find(":process") != text.npos) {
+    if (isMaps(text)) {
         readMaps(text, history, faults);
     } else {
         readLines(text, history, faults);

@@ -13,7 +13,6 @@ namespace lockstep::cap {
 namespace {
 
 using ::testing::HasSubstr;
-using ::testing::IsEmpty;
 using testing::Lab;
 
 std::string imported(const std::string& text) {
@@ -113,6 +112,55 @@ TEST(Jepsen, AMegabyteIsReadAtOnce) {
     EXPECT_FALSE(imported(text).empty());
     const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
     EXPECT_LT(took.count(), 2);
+}
+
+const std::string eightWritten = "jepsen.util: 4 :invoke :write 8\njepsen.util: 4 :ok :write 8\n";
+
+TEST(Jepsen, SettingsNemesisAndAnalysisAreReadOver) {
+    EXPECT_EQ(imported("jepsen.cli: {:generator {:type :invoke, :f :read}}\n" + eightWritten +
+                       "jepsen.util: :nemesis :info :kill {\"n1\" [\n"
+                       "jepsen.core: Analyzing...\n"
+                       "4 :ok :write 8\n"
+                       " {:process 4 :type :ok,\n :count 2 :ok 1}\n"),
+              imported(eightWritten));
+}
+
+TEST(Jepsen, AReadMayNameItsKeyInTheAnswer) {
+    for (const std::string asked : {"nil", "[nil nil]"}) {
+        EXPECT_THAT(
+            imported("2 :invoke :read " + asked + '\n' + eightWritten + "2 :ok :read [k 5]"),
+            HasSubstr("asked C2 read k\n"));
+    }
+}
+
+TEST(Jepsen, ACasThatFailsWithAnErrorSaysNothingOfTheValue) {
+    const std::string failed = eightWritten + "2 :invoke :cas [8 9]\n2 :fail :cas [8 9]";
+    EXPECT_EQ(verdictOf(failed), "no");
+    for (const char* error : {"\t:no-leader", " [:timeout 5]", " \"no route"})
+        EXPECT_EQ(verdictOf(failed + error), "yes") << error;
+}
+
+TEST(Jepsen, AnAnswerHasToFitWhatWasAsked) {
+    for (const char* answer : {"2 :done :read [k 1]", "2 :ok :write [k 1]", "2 :ok :read [j 1]"})
+        EXPECT_EQ(faultIn(eightWritten + "2 :invoke :read [k nil]\n" + answer).place.line, 4)
+            << answer;
+}
+
+TEST(Jepsen, NoRunOfSignsIsTooLong) {
+    const std::string map = "{:process 0, :type :invoke, :f :read, :nodes #{1} #_ 2}\n";
+    EXPECT_EQ(verdictOf(map), "yes");
+    for (const char* sign : {"]", "}", "#_", "#tag ", "#{"}) {
+        std::string text = map;
+        for (int i = 0; i < 200'000; ++i)
+            text += sign;
+        EXPECT_EQ(faultIn(text + '1').place.line, 2) << sign;
+    }
+}
+
+TEST(Jepsen, IsNotEveryFileThatSaysInvoke) {
+    for (const char* text : {"we :invoke it\n", "n {\"n\":1}\n0 :invoke :read nil\n",
+                             "0 :invoke :read nil\nn {\"n\":1}\n", "{\"name\":\"lambda:invoke\"}"})
+        EXPECT_FALSE(jepsen.recognises(text)) << text;
 }
 
 }  // namespace
