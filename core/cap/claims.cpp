@@ -15,14 +15,15 @@ void historyFits(const World& before, const World& after, Broken broken) {
     const bool isPromised = std::all_of(
         history.offending.begin(), history.offending.end(),
         [&](std::uint32_t place) { return history.at(place).isPromised; });
-    if (!isPromised) return;
+    if (!isPromised && after.settings.claim == Claimed::promised) return;
     const Operation& one = history.at(history.misfit);
     broken("No order of the operations explains what {client} heard of {key}.",
            one.client, one.key);
 }
 
 const char* whyNotLinearizable(const World&, const World& after) {
-    return after.settings.mode == Mode::linearizable
+    return after.settings.mode == Mode::linearizable ||
+                   after.settings.claim == Claimed::linearizable
                ? nullptr
                : "only mode linearizable promises it";
 }

@@ -1,15 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <algorithm>
+
 #include "cap/world.h"
 
 namespace lockstep::cap {
 
 // [clock]
 // What a server's clock shows: the time, and what the clock is wrong by. With
-// the flaw each is a tenth of a second behind the one before it.
+// the flaw the first server's is a minute fast, unless an offset is set.
 std::int64_t clockOf(const World& world, ServerId server) {
-    const std::int64_t behind =
-        world.flaws.has(Flaw::skewedClocks) ? 100'000 * server.index : 0;
-    return world.cluster.now.count() + world.at(server).offset - behind;
+    constexpr Duration fast = std::chrono::minutes(1);
+    const auto isSet = [](const Server& one) { return one.offset != 0; };
+    const bool isFast =
+        world.flaws.has(Flaw::skewedClocks) && server.index == 0 &&
+        std::none_of(world.servers.begin(), world.servers.end(), isSet);
+    return world.cluster.now.count() +
+           (isFast ? fast.count() : world.at(server).offset);
 }
 // [clock]
 

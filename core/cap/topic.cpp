@@ -144,6 +144,9 @@ std::vector<DeclaredDial<World>> dials() {
         Dial("timeout", &Settings::timeout, {1000, dialHour},
              "How long a client waits for an answer."),
         offsetDial(),
+        Dial("claim", &Settings::claim, "promised linearizable",
+             "What the history is held to: what the mode promises, or one "
+             "order in any mode."),
     };
 }
 
@@ -290,6 +293,11 @@ Declaration<World> Topic::declare() {
         "not name a client it is on the side of its own server.",
         "asked and heard tell a history that happened elsewhere. They change "
         "nothing but the history, which is judged all the same.",
+        "With skewed-clocks the clock of S1 is a minute fast, unless an offset "
+        "is set.",
+        "lockstep explore --topic cap --set mode=quorum --invariant "
+        "linearizable finds a stale read although the quorums overlap. In mode "
+        "linearizable, where readers write back, there is none.",
     };
     return {about,
             verbs(),

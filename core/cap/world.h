@@ -160,6 +160,9 @@ struct Client {
 enum class Mode : std::uint8_t { linearizable, quorum, local };
 enum class Conflict : std::uint8_t { lastWrite, siblings };
 
+// What the history is held to: what the settings promise, or one order always.
+enum class Claimed : std::uint8_t { promised, linearizable };
+
 struct Settings {
     std::uint32_t clients = 2;
     Mode mode = Mode::linearizable;
@@ -170,6 +173,7 @@ struct Settings {
     bool handoff = false;
     std::optional<Duration> sync;
     Duration timeout{1'000'000};
+    Claimed claim = Claimed::promised;
 
     bool operator==(const Settings&) const = default;
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "explorer/report.h"
 
+#include <algorithm>
 #include <memory>
 
 #include "explorer/report_text.h"
@@ -95,6 +96,22 @@ bool readInvariant(const Request& request, Bounds& bounds, std::string& error) {
     return false;
 }
 
+// A claim that is asked for by name is made even where the settings do not
+// promise it, if the topic's dial `claim` offers that.
+Request withNamedClaim(Request request) {
+    const auto isClaim = [](const auto& dial) { return dial.name == "claim"; };
+    if (std::any_of(request.dials.begin(), request.dials.end(), isClaim))
+        return request;
+    for (const DialInfo& dial : request.topic->info().dials) {
+        if (isClaim(dial) &&
+            std::count(dial.choices.begin(), dial.choices.end(),
+                       request.invariant) > 0) {
+            request.dials.push_back({dial.name, request.invariant, {}, {}});
+        }
+    }
+    return request;
+}
+
 bool readBounds(const Request& request, Bounds& bounds, std::string& error) {
     for (const std::string& budgets : request.budgets) {
         if (!parseBudgets(budgets, request.topic->info(), bounds.budgets,
@@ -145,8 +162,9 @@ Report run(const Request& request, const Watch& watch) {
         report.status = 2;
         return report;
     }
-    Start start = request.start ? startOfScript(request, report.error)
-                                : startOfTopic(request, report.error);
+    const Request claimed = withNamedClaim(request);
+    Start start = request.start ? startOfScript(claimed, report.error)
+                                : startOfTopic(claimed, report.error);
     if (!start.world) {
         report.status = 2;
         return report;

@@ -199,5 +199,11 @@ TEST(Cap, EachFlawBreaksTheOneOrder) {
     EXPECT_THAT(skewed.broken(), Contains("linearizable"));
 }
 
+TEST(CapFlaw, SkewsAClockUnlessAnOffsetIsSet) {
+    const std::string writes = "flaw skewed-clocks\nwrite C1 x=1\nrun 5 s\nwrite C2 x=2\nrun 5 s";
+    EXPECT_EQ(Lab("topic cap\n" + writes).fact("S3.kv.x"), "1");
+    EXPECT_EQ(Lab("topic cap\noffset S3 1 ms\n" + writes).fact("S3.kv.x"), "2");
+}
+
 }  // namespace
 }  // namespace lockstep::cap

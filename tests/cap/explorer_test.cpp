@@ -53,5 +53,15 @@ TEST(CapExplorer, FindsTheHarmOfEachFlaw) {
     }
 }
 
+TEST(CapExplorer, FindsTheStaleReadOfQuorumsWhenAskedForOneOrder) {
+    explorer::Request one = request();
+    one.dials = {{"mode", "quorum", {}, {}}};
+    one.invariant = "linearizable";
+    const explorer::Report report = explorer::run(one);
+    ASSERT_EQ(report.status, 3) << report.output << report.error;
+    EXPECT_THAT(report.output, HasSubstr("mode quorum\nclaim linearizable\n"));
+    EXPECT_EQ(Lab(report.output).fact("linearizable"), "no");
+}
+
 }  // namespace
 }  // namespace lockstep::cap
