@@ -10,6 +10,7 @@ add_library(lockstep_observe STATIC
   histogram.cpp
   incidents.cpp
   otlp.cpp
+  otlp_reader.cpp
   recorded.cpp
   shop.cpp
   topic.cpp
@@ -20,5 +21,5 @@ target_link_libraries(lockstep_observe
   PUBLIC lockstep_kernel lockstep_requests
   PRIVATE lockstep_explorer nlohmann_json::nlohmann_json)
 # Libraries' headers that take long to read, once each.
-set_source_files_properties(files.cpp otlp.cpp PROPERTIES
+set_source_files_properties(files.cpp otlp_reader.cpp PROPERTIES
   SKIP_UNITY_BUILD_INCLUSION ON)

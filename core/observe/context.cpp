@@ -53,6 +53,11 @@ std::string traceparent(std::uint64_t seed, std::uint32_t trace,
 // version may add parts, which this one passes over.
 bool continuesTrace(std::string_view traceparent) {
     constexpr std::size_t length = 55;
+    // Spaces and tabs around a header's value are no part of it.
+    const std::size_t first = traceparent.find_first_not_of(" \t");
+    if (first == std::string_view::npos) return false;
+    const std::size_t last = traceparent.find_last_not_of(" \t");
+    traceparent = traceparent.substr(first, last + 1 - first);
     if (traceparent.size() < length) return false;
     const std::string_view version = traceparent.substr(0, 2);
     const std::string_view trace = traceparent.substr(3, 32);

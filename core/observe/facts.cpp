@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <algorithm>
+#include <set>
 
 #include "kernel/number.h"
 #include "observe/context.h"
@@ -33,6 +34,16 @@ Value listOf(const World& world, const std::vector<SpanNumber>& spans) {
     return list.value();
 }
 
+// A span that only waited for its children was waited for too.
+Value waitedFor(const World& world, const RequestNumber& request) {
+    std::set<SpanNumber> spans;
+    for (SpanNumber at : spansOn(criticalPath(world, request))) {
+        while (at != 0 && spans.insert(at).second)
+            at = world.span(at).parent;
+    }
+    return listOf(world, {spans.begin(), spans.end()});
+}
+
 Value tookOf(const World& world, const RequestNumber& number) {
     if (number == 0 || number > world.requests.size()) return {};
     const Request& request = world.request(number);
@@ -52,31 +63,36 @@ Value logged(const World& world, const RequestNumber& request) {
 
 struct Percentile {
     ServerId service;
-    std::uint32_t percent = 0;
+    std::uint32_t parts = 0;
+    std::uint32_t of = 100;
 };
 
-std::optional<std::uint32_t> percentIn(std::string_view text) {
-    if (text.empty() || text.front() != 'p') return std::nullopt;
-    const auto percent = readNumber(text.substr(1), 100);
-    return percent && *percent > 0 ? percent : std::nullopt;
+// p1 to p100; from p90 on further digits are decimals: p999 is 99.9 %.
+std::optional<Percentile> percentileIn(std::string_view text, ServerId id) {
+    if (!text.starts_with('p')) return std::nullopt;
+    const auto parts =
+        readNumber(text.substr(1), text.starts_with("p9") ? 999'999 : 100);
+    if (!parts || *parts == 0) return std::nullopt;
+    Percentile percentile{id, *parts};
+    while (percentile.of < *parts)
+        percentile.of *= 10;
+    return percentile;
 }
 
 // front.p95 or, with the place 2, front.shown.p95. A star means the usual ones.
 template <std::size_t Place>
 void eachPercentile(const World& world, const Glob& glob,
                     VisitPart<Percentile> visit) {
-    std::vector<std::uint32_t> percents{50, 95, 99};
-    const std::string_view asked = glob.exactPart(Place);
-    if (!asked.empty()) {
-        const auto percent = percentIn(asked);
-        if (!percent) return;
-        percents = {*percent};
-    }
+    std::vector<std::string> all{"p50", "p95", "p99"};
+    const std::string asked(glob.exactPart(Place));
+    if (!asked.empty()) all = {asked};
     for (const ServerId id : world.cluster.servers()) {
         const std::string name = quotedPart(world.setup->name(id));
         if (!glob.mayStartWith(name)) continue;
-        for (const std::uint32_t percent : percents)
-            visit({name, "p" + std::to_string(percent)}, {id, percent});
+        for (const std::string& one : all) {
+            if (const auto percentile = percentileIn(one, id))
+                visit({name, one}, *percentile);
+        }
     }
 }
 
@@ -88,21 +104,24 @@ Value trueLatency(const World& world, const Percentile& asked) {
     all.reserve(took.size());
     for (std::size_t i = 0; i < took.size(); ++i)
         all.push_back(took[i]);
-    const std::size_t rank = (all.size() * asked.percent + 99) / 100;
+    const std::size_t rank =
+        (all.size() * asked.parts + asked.of - 1) / asked.of;
     const auto at = all.begin() + static_cast<std::ptrdiff_t>(rank - 1);
     std::nth_element(all.begin(), at, all.end());
     return *at;
 }
 
 Value shownLatency(const World& world, const Percentile& asked) {
-    const auto time = world.at(asked.service).shown.quantile(asked.percent);
+    const auto time =
+        world.at(asked.service).shown.quantile(asked.parts, asked.of);
     return time ? Value(*time) : Value();
 }
 
 // --- Alerts -----------------------------------------------------------------
 
-// "5m", "1h", "3d", as metrics write them.
+// "5m", "1h", "3d", as metrics write them, or "5min" as scripts do.
 std::optional<Duration> windowIn(std::string_view text) {
+    if (text.ends_with("min")) text.remove_suffix(2);
     if (text.size() < 2) return std::nullopt;
     const auto number = readNumber(text.substr(0, text.size() - 1), 1'000'000);
     if (!number || *number == 0) return std::nullopt;
@@ -151,7 +170,8 @@ Value scored(const World& world) {
 
 void eachHeader(const World&, const Glob& glob, VisitPart<std::string> visit) {
     const std::string asked(glob.exactPart(1));
-    if (!asked.empty()) visit({quotedPart(asked)}, asked);
+    const bool isEmptyText = glob.parts() > 1 && glob.written()[1] == "\"\"";
+    if (!asked.empty() || isEmptyText) visit({quotedPart(asked)}, asked);
 }
 
 }  // namespace
@@ -206,10 +226,7 @@ FactTable<World> facts() {
               return listOf(world, traceOf(world, request));
           }},
          {"critical.REQUEST", list, "SERVER",
-          "Those that its user had to wait for: the critical path.",
-          [](const World& world, const RequestNumber& request) {
-              return listOf(world, spansOn(criticalPath(world, request)));
-          }},
+          "Those that its user had to wait for: the critical path.", waitedFor},
          {"blame.REQUEST", server, "",
           "The service that its user waited for longest.",
           [](const World& world, const RequestNumber& request) {
@@ -235,7 +252,7 @@ FactTable<World> facts() {
     facts.addOf(eachPercentile<1>,
                 {{"SERVER.PERCENTILE", time, "",
                   "The time within which so many percent of its requests "
-                  "ended, such as front.p95.",
+                  "ended, such as front.p95, or front.p999 for 99.9.",
                   trueLatency}});
     facts.addOf(eachPercentile<2>,
                 {{"SERVER.shown.PERCENTILE", time, "",

@@ -38,8 +38,9 @@ Json toJson(const World& world, SpanNumber number) {
     if (span.parent != 0) json["parentSpanId"] = spanId(seed, span.parent);
     json["name"] = nameOf(world, span);
     json["kind"] = span.awaited ? server : consumer;
-    json["startTimeUnixNano"] = nanoseconds(span.began);
-    json["endTimeUnixNano"] = nanoseconds(span.ended);
+    const Duration offset = world.at(span.service).offset;
+    json["startTimeUnixNano"] = nanoseconds(span.began + offset);
+    json["endTimeUnixNano"] = nanoseconds(span.ended + offset);
     json["status"] = span.failed ? Json{{"code", 2}} : Json::object();
     return json;
 }

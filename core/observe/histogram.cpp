@@ -26,6 +26,12 @@ std::optional<Duration> secondsIn(std::string_view text) {
     return time && time->count() > 0 ? time : std::nullopt;
 }
 
+// Prometheus writes +Inf.
+bool isInfinite(std::string_view bound) {
+    if (bound.starts_with('+')) bound.remove_prefix(1);
+    return bound == "inf" || bound == "Inf";
+}
+
 }  // namespace
 
 Histogram::Histogram() {
@@ -40,7 +46,8 @@ Histogram::Histogram() {
 std::optional<Histogram> Histogram::withBounds(std::string_view text) {
     Histogram histogram;
     histogram.buckets_.clear();
-    const auto bounds = partsOf(text, ' ');
+    auto bounds = partsOf(text, ' ');
+    if (!bounds.empty() && isInfinite(bounds.back())) bounds.pop_back();
     if (bounds.empty() || bounds.size() >= histogram.buckets_.capacity()) {
         return std::nullopt;
     }
@@ -70,7 +77,7 @@ std::optional<Histogram> Histogram::withCounts(std::string_view text) {
         const std::string_view written = part.substr(0, colon);
         const bool isLast = i + 1 == parts.size();
         const auto bound =
-            isLast && written == "inf" ? anyTime : secondsIn(written);
+            isLast && isInfinite(written) ? anyTime : secondsIn(written);
         const auto count =
             readNumber(part.substr(std::min(colon + 1, part.size())));
         const bool ends = isLast == (bound == anyTime);
@@ -100,15 +107,16 @@ std::uint64_t Histogram::count() const {
 }
 
 // [histogram-quantile]
-std::optional<Duration> Histogram::quantile(std::uint32_t percent) const {
+std::optional<Duration> Histogram::quantile(std::uint32_t parts,
+                                            std::uint32_t of) const {
     const std::uint64_t all = count();
     if (all == 0) return std::nullopt;
-    const std::uint64_t rank = all * percent;  // in hundredths of a request
+    const std::uint64_t rank = all * parts;  // in parts of a request
     std::uint64_t below = 0;
     Duration from{};
     for (const Bucket& bucket : buckets_) {
         if (bucket.bound == anyTime) break;
-        const std::uint64_t within = bucket.count * 100;
+        const std::uint64_t within = bucket.count * of;
         if (below + within >= rank && within > 0) {
             const double part =
                 static_cast<double>(rank - below) / static_cast<double>(within);

@@ -34,10 +34,11 @@ public:
     void add(Duration latency);
     std::uint64_t count() const;
 
-    // The time within which so many percent ended, as Prometheus estimates it:
+    // The time within which so many of 100 ended, as Prometheus estimates it:
     // in each bucket the latencies are taken to lie evenly. Nothing without
-    // any, and the last bound for those above it.
-    std::optional<Duration> quantile(std::uint32_t percent) const;
+    // any, and the last bound for those above it. p999 is 999 of 1000.
+    std::optional<Duration> quantile(std::uint32_t parts,
+                                     std::uint32_t of = 100) const;
 
     const auto& buckets() const { return buckets_; }
     auto fields() const { return std::tie(buckets_); }

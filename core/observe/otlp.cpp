@@ -1,243 +1,258 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads traces as OpenTelemetry writes them: one JSON object, or one a line.
+// Writes the traces of OpenTelemetry as a script.
 #include <algorithm>
-#include <charconv>
 #include <map>
-#include <nlohmann/json.hpp>
+#include <set>
+#include <tuple>
 
+#include "kernel/characters.h"
 #include "kernel/words.h"
 #include "observe/files.h"
+#include "observe/otlp_reader.h"
+#include "observe/recorded.h"
 
 namespace lockstep::observe {
 namespace {
 
-using Json = nlohmann::json;
-
 constexpr std::size_t mostServices = 64;
+constexpr std::size_t longestServiceName = 100;  // bytes
+constexpr std::size_t longestSpanName = 1000;
+// The longest time that a script can name.
+constexpr Duration longestRun = std::chrono::seconds(1'000'000);
 
-struct ReadSpan {
-    std::string trace;
-    std::string id;
-    std::string parent;
-    std::size_t service = 0;
-    std::string name;
-    std::int64_t began = 0;  // nanoseconds
-    std::int64_t ended = 0;
-    bool failed = false;
-    bool awaited = true;
-};
-
-std::string textIn(const Json& json, const char* name) {
-    const auto found = json.find(name);
-    return found != json.end() && found->is_string() ? found->get<std::string>()
-                                                     : std::string();
+// At most so many bytes, on one line, without what nobody can see.
+std::string printable(std::string_view text, std::size_t most) {
+    std::string kept;
+    while (!text.empty()) {
+        const auto [code, length] = firstCharacter(text);
+        if (length == 0 || kept.size() + length > most) break;
+        if (isControl(code)) {
+            kept += ' ';
+        } else if (!nameOfInvisible(code)) {
+            kept += text.substr(0, length);
+        }
+        text.remove_prefix(length);
+    }
+    return kept;
 }
 
-// 64-bit numbers are text in OTLP, yet some write them as numbers.
-std::optional<std::int64_t> numberIn(const Json& json, const char* name) {
-    const auto found = json.find(name);
-    if (found == json.end()) return std::nullopt;
-    if (found->is_number_integer()) return found->get<std::int64_t>();
-    if (!found->is_string()) return std::nullopt;
-    const std::string text = found->get<std::string>();
-    std::int64_t number = 0;
-    const char* end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, number);
-    if (error != std::errc() || stop != end) return std::nullopt;
-    return number;
+// A name that a server can have, and that no other has.
+std::string serverNameOf(std::string_view service,
+                         const std::vector<std::string>& taken) {
+    std::string name = printable(service, longestServiceName);
+    std::replace(name.begin(), name.end(), '*', '_');
+    if (name.empty() || name == "|") name = "unknown_service";
+    const std::string stem = printable(name, longestServiceName - 3);
+    for (int i = 2; std::count(taken.begin(), taken.end(), name) > 0; ++i)
+        name = stem + '-' + std::to_string(i);
+    return name;
 }
 
-// An enumerator by its number or its name.
-bool isOne(const Json& json, const char* name, int number, const char* word) {
-    const auto found = json.find(name);
-    if (found == json.end()) return false;
-    return found->is_number() ? found->get<double>() == number
-                              : found->is_string() && *found == word;
-}
-
-const Json& listIn(const Json& json, const char* name) {
-    static const Json none = Json::array();
-    const auto found = json.is_object() ? json.find(name) : json.end();
-    return json.is_object() && found != json.end() && found->is_array() ? *found
-                                                                        : none;
-}
-
-class Reader {
+class TraceImport {
 public:
-    explicit Reader(std::vector<Fault>& faults) : faults_(faults) {}
+    TraceImport(std::string_view text, std::vector<Fault>& faults)
+        : text_(text), faults_(faults), read_(readOtlp(text, faults)) {}
 
-    std::string script(std::string_view text) {
-        readAll(text);
-        if (!faults_.empty()) return {};
-        if (spans_.empty()) {
-            fault(1,
+    std::string script() {
+        if (faults_.empty() && read_.empty()) {
+            fault(0,
                   "there is no span in it; a trace has resourceSpans with "
                   "scopeSpans and spans");
-            return {};
         }
-        if (services_.size() > mostServices) {
-            fault(1, "it has spans of " + std::to_string(services_.size()) +
-                         " services; at most " + std::to_string(mostServices) +
-                         " fit");
-            return {};
-        }
-        return written();
+        if (!faults_.empty() || !nameServices()) return {};
+        record();
+        findParents();
+        adoptOrphans();
+        order_ = align(spans_);
+        return fitIntoRun() ? written() : std::string();
     }
 
 private:
-    void fault(int line, std::string message) {
-        faults_.push_back({{line, 1}, std::move(message)});
+    bool fault(std::size_t offset, std::string message) {
+        faults_.push_back({placeInText(text_, offset), std::move(message)});
+        return false;
     }
 
-    // One object, however it is laid out, or one on each line.
-    void readAll(std::string_view text) {
-        Json whole = Json::parse(text, nullptr, false);
-        if (!whole.is_discarded()) {
-            read(whole, 1);
-            return;
+    bool nameServices() {
+        for (const OtlpSpan& span : read_) {
+            if (services_.contains(span.service)) continue;
+            if (names_.size() == mostServices) {
+                return fault(span.offset, "service " + shown(span.service) +
+                                              " is one too many; at most " +
+                                              std::to_string(mostServices) +
+                                              " fit");
+            }
+            services_[span.service] =
+                ServerId{static_cast<std::uint16_t>(names_.size())};
+            names_.push_back(serverNameOf(span.service, names_));
         }
-        int number = 0;
-        while (!text.empty()) {
-            ++number;
-            const std::size_t end = std::min(text.find('\n'), text.size());
-            const std::string_view line = text.substr(0, end);
-            text.remove_prefix(std::min(end + 1, text.size()));
-            if (line.find_first_not_of(" \t\r") == std::string_view::npos)
+        return true;
+    }
+
+    // In the order of their stamps, and once each: an exporter that gets no
+    // answer sends its batch again.
+    void record() {
+        std::vector<const OtlpSpan*> all;
+        for (const OtlpSpan& span : read_)
+            all.push_back(&span);
+        std::stable_sort(all.begin(), all.end(),
+                         [](auto* a, auto* b) { return a->began < b->began; });
+        const auto timeOf = [&](std::int64_t stamp) {
+            return Time((stamp - all.front()->began) / 1000);
+        };
+        std::map<std::string_view, std::uint32_t> traces;
+        std::set<
+            std::tuple<std::int64_t, std::uint32_t, ServerId, std::string_view>>
+            seen;
+        for (const OtlpSpan* source : all) {
+            Recorded span;
+            const auto next = static_cast<std::uint32_t>(traces.size());
+            span.trace = traces.try_emplace(source->trace, next).first->second;
+            span.service = services_[source->service];
+            if (!seen.emplace(source->began, span.trace, span.service,
+                              source->id)
+                     .second)
                 continue;
-            whole = Json::parse(line, nullptr, false);
-            if (whole.is_discarded()) {
-                fault(number,
-                      "this is no JSON; a file of traces has one "
-                      "object, or one on each line");
-                return;
+            span.began = timeOf(source->began);
+            span.ended = std::max(span.began, timeOf(source->ended));
+            span.failed = source->failed;
+            span.awaited = source->awaited;
+            spans_.push_back(span);
+            sources_.push_back(source);
+        }
+        traceCount_ = traces.size();
+    }
+
+    void findParents() {
+        std::vector<std::map<std::string_view, std::uint32_t>> ids(traceCount_);
+        for (std::uint32_t i = 0; i < spans_.size(); ++i)
+            ids[spans_[i].trace].emplace(sources_[i]->id, i + 1);
+        for (std::uint32_t i = 0; i < spans_.size(); ++i) {
+            const auto& ofTrace = ids[spans_[i].trace];
+            const auto parent = ofTrace.find(sources_[i]->parent);
+            if (parent != ofTrace.end()) spans_[i].parent = parent->second;
+        }
+        for (const std::uint32_t i : circlesIn(spans_))
+            spans_[i].parent = 0;
+    }
+
+    // A span whose parent is missing belongs somewhere below the root, if that
+    // is there. Nothing says that the root waited for it.
+    void adoptOrphans() {
+        std::vector<std::uint32_t> roots(traceCount_);
+        std::vector<std::uint32_t> orphans;
+        for (std::uint32_t i = 0; i < spans_.size(); ++i) {
+            if (spans_[i].parent != 0) continue;
+            const bool namesParent =
+                sources_[i]->parent.find_first_not_of('0') != std::string::npos;
+            if (namesParent) {
+                orphans.push_back(i);
+            } else if (roots[spans_[i].trace] == 0) {
+                roots[spans_[i].trace] = i + 1;
             }
-            read(whole, number);
+        }
+        for (const std::uint32_t i : orphans) {
+            spans_[i].parent = roots[spans_[i].trace];
+            if (spans_[i].parent != 0) spans_[i].awaited = false;
         }
     }
 
-    void read(const Json& json, int line) {
-        for (const Json& resource : listIn(json, "resourceSpans")) {
-            const std::size_t service = serviceOf(resource);
-            // Versions before 0.15 called the scopes libraries.
-            for (const char* name :
-                 {"scopeSpans", "instrumentationLibrarySpans"}) {
-                for (const Json& scope : listIn(resource, name)) {
-                    for (const Json& span : listIn(scope, "spans"))
-                        readSpan(span, service, line);
-                }
-            }
+    // The first span begins at 0, and no time without a span is longer than
+    // this.
+    void limitPauses(Duration longest) {
+        Duration cut = spans_[order_.front()].began;
+        end_ = {};
+        for (const std::uint32_t i : order_) {
+            Recorded& span = spans_[i];
+            if (span.began - cut - end_ > longest)
+                cut = span.began - end_ - longest;
+            span.began -= cut;
+            span.ended -= cut;
+            end_ = std::max(end_, span.ended);
         }
     }
 
-    std::size_t serviceOf(const Json& resource) {
-        std::string name = "unknown_service";
-        const auto about = resource.find("resource");
-        if (about != resource.end()) {
-            for (const Json& attribute : listIn(*about, "attributes")) {
-                if (textIn(attribute, "key") != "service.name") continue;
-                const auto value = attribute.find("value");
-                if (value != attribute.end() && value->is_object())
-                    name = textIn(*value, "stringValue");
-            }
+    bool fitIntoRun() {
+        limitPauses(Duration::max());
+        for (const int count : {3600, 60, 1}) {
+            if (end_ <= longestRun) return true;
+            const Duration pause = std::chrono::seconds(count);
+            limitPauses(pause);
+            remark_ = "# Pauses between spans are cut to " + toText(pause) +
+                      ", so that all fit into one run.\n";
         }
-        const auto found = std::find(services_.begin(), services_.end(), name);
-        if (found != services_.end())
-            return static_cast<std::size_t>(found - services_.begin());
-        services_.push_back(name);
-        return services_.size() - 1;
-    }
-
-    void readSpan(const Json& json, std::size_t service, int line) {
-        ReadSpan span;
-        span.trace = textIn(json, "traceId");
-        span.id = textIn(json, "spanId");
-        span.parent = textIn(json, "parentSpanId");
-        span.service = service;
-        span.name = textIn(json, "name");
-        const auto began = numberIn(json, "startTimeUnixNano");
-        const auto ended = numberIn(json, "endTimeUnixNano");
-        if (span.id.empty() || !began || !ended) {
-            fault(line, "span '" + span.name +
-                            "' lacks its spanId, startTimeUnixNano or "
-                            "endTimeUnixNano");
-            return;
+        for (const std::uint32_t i : order_) {
+            if (spans_[i].ended <= longestRun) continue;
+            return fault(sources_[i]->offset,
+                         "span " + shown(sources_[i]->name) +
+                             " ends too late; a run lasts " +
+                             toText(longestRun) + " at most");
         }
-        span.began = *began;
-        span.ended = std::max(*began, *ended);
-        const auto status = json.find("status");
-        span.failed = status != json.end() && status->is_object() &&
-                      isOne(*status, "code", 2, "STATUS_CODE_ERROR");
-        span.awaited = !isOne(json, "kind", 5, "SPAN_KIND_CONSUMER");
-        spans_.push_back(std::move(span));
+        return true;
     }
 
-    // Parents before their children, however the clocks were set.
-    void sort() {
-        std::stable_sort(spans_.begin(), spans_.end(),
-                         [](const ReadSpan& a, const ReadSpan& b) {
-                             if (a.began != b.began) return a.began < b.began;
-                             return a.parent.empty() && !b.parent.empty();
-                         });
-    }
-
-    std::string milliseconds(std::int64_t at) const {
-        const std::int64_t since = at - spans_.front().began;
-        return toMilliseconds(Duration(since / 1000));
-    }
-
-    std::string written() {
-        sort();
-        std::map<std::string, std::size_t> places;
-        std::map<std::string, std::size_t> traces;
-        for (std::size_t i = 0; i < spans_.size(); ++i)
-            places.emplace(spans_[i].trace + spans_[i].id, i + 1);
-        std::string text = "topic observe\nservers";
-        for (const std::string& service : services_)
-            text += ' ' + quotedWord(service);
+    std::string written() const {
+        std::string text = remark_ + "topic observe\nservers";
+        for (const std::string& name : names_)
+            text += ' ' + inQuotes(name);
         text += '\n';
-        for (const ReadSpan& span : spans_) {
-            const auto trace = traces.emplace(span.trace, traces.size() + 1);
-            text += "given " + quotedWord(services_[span.service]) +
-                    " span=" + inQuotes(span.name);
-            text += " trace=" + std::to_string(trace.first->second);
-            const auto parent = places.find(span.trace + span.parent);
-            if (!span.parent.empty() && parent != places.end())
-                text += " of=" + std::to_string(parent->second);
-            text += " from=" + milliseconds(span.began) +
-                    " to=" + milliseconds(span.ended);
+        // Spans and traces are numbered as they begin.
+        std::vector<std::uint32_t> numbers(spans_.size());
+        std::vector<std::uint32_t> traces(traceCount_);
+        std::uint32_t lastSpan = 0;
+        std::uint32_t lastTrace = 0;
+        for (const std::uint32_t i : order_) {
+            const Recorded& span = spans_[i];
+            numbers[i] = ++lastSpan;
+            if (traces[span.trace] == 0) traces[span.trace] = ++lastTrace;
+            text += "given " + inQuotes(names_[span.service.index]);
+            const std::string name =
+                printable(sources_[i]->name, longestSpanName);
+            if (!name.empty()) text += " span=" + inQuotes(name);
+            text += " trace=" + std::to_string(traces[span.trace]);
+            if (span.parent != 0)
+                text += " of=" + std::to_string(numbers[span.parent - 1]);
+            text += " from=" + toMilliseconds(span.began) +
+                    " to=" + toMilliseconds(span.ended);
             if (span.failed) text += " error=yes";
             if (!span.awaited) text += " awaited=no";
             text += '\n';
         }
-        return text + "\nrun " + milliseconds(lastEnd()) + " ms\n";
+        return text + "\nrun " + toMilliseconds(end_) + " ms\n";
     }
 
-    std::int64_t lastEnd() const {
-        std::int64_t last = 0;
-        for (const ReadSpan& span : spans_)
-            last = std::max(last, span.ended);
-        return last;
-    }
-
+    std::string_view text_;
     std::vector<Fault>& faults_;
-    std::vector<std::string> services_;
-    std::vector<ReadSpan> spans_;
+    std::vector<OtlpSpan> read_;
+    std::map<std::string_view, ServerId> services_;
+    std::vector<std::string> names_;        // by server
+    std::vector<Recorded> spans_;           // with traces from 0
+    std::vector<const OtlpSpan*> sources_;  // by span
+    std::size_t traceCount_ = 0;
+    std::vector<std::uint32_t> order_;  // in which the spans begin
+    Time end_{};
+    std::string remark_;
 };
 
-bool recognises(std::string_view text) {
-    const std::string_view start = text.substr(0, 4096);
-    const std::size_t first = start.find_first_not_of(" \t\r\n");
-    return first != std::string_view::npos && start[first] == '{' &&
-           start.find("\"resourceSpans\"") != std::string_view::npos;
+// A collector may write any amount of metrics and logs before the first span.
+bool isOtlp(std::string_view text) {
+    const auto has = [&](std::string_view key) {
+        return text.find(key) != text.npos;
+    };
+    const std::size_t first = text.find_first_not_of(" \t\r\n");
+    const bool isJson =
+        first != text.npos && (text[first] == '{' || text[first] == '[');
+    return isJson && (has("\"resourceSpans\"") ||
+                      (has("\"batches\"") && has("\"spans\"")));
 }
 
-std::string toScript(std::string_view text, std::vector<Fault>& faults) {
-    return Reader(faults).script(text);
+std::string fromOtlp(std::string_view text, std::vector<Fault>& faults) {
+    return TraceImport(text, faults).script();
 }
 
 }  // namespace
 
-const Importer importer{"traces of OpenTelemetry (OTLP as JSON)", recognises,
-                        toScript};
+const Importer importer{"traces of OpenTelemetry (OTLP as JSON)", isOtlp,
+                        fromOtlp};
 
 }  // namespace lockstep::observe

@@ -55,6 +55,31 @@ RequestNumber requestOf(World& world, std::uint32_t trace) {
     return trace;
 }
 
+// The places of the spans, each after its parent's.
+std::vector<std::uint32_t> parentsFirst(const std::vector<Recorded>& spans) {
+    std::vector<bool> seen(spans.size() + 1);
+    std::vector<std::uint32_t> order;
+    for (std::uint32_t first = 1; first <= spans.size(); ++first) {
+        const auto known = std::ssize(order);
+        for (auto at = first; at != 0 && !seen[at]; at = spans[at - 1].parent) {
+            seen[at] = true;
+            order.push_back(at - 1);
+        }
+        std::reverse(order.begin() + known, order.end());
+    }
+    return order;
+}
+
+// At one moment spans begin first, and then end in the order of the head.
+void scheduleBegin(World& world, std::uint32_t place) {
+    world.begins.set(place, {true, Time{}, world.recorded[place].began, 0});
+}
+
+void scheduleEnd(World& world, std::uint32_t place) {
+    world.ends.set(place,
+                   {true, Time{}, world.recorded[place].ended, place + 1});
+}
+
 }  // namespace
 
 std::string readSpan(World& world, ServerId service, const Given& given) {
@@ -72,48 +97,57 @@ std::string readSpan(World& world, ServerId service, const Given& given) {
     return {};
 }
 
-// A span begins no sooner than the one that it hangs from, whatever the clocks
-// say that stamped them.
-std::string schedule(World& world) {
-    const auto count = static_cast<std::uint32_t>(world.recorded.size());
-    enum class Seen : std::uint8_t { no, above, yes };
-    std::vector<Seen> seen(count);
-    std::vector<std::uint32_t> chain;
-    std::vector<std::uint32_t> parentsFirst;
-    for (std::uint32_t first = 0; first < count; ++first) {
-        // Up to a span whose time is settled, and back down.
+std::vector<std::uint32_t> circlesIn(const std::vector<Recorded>& spans) {
+    std::vector<std::uint32_t> reachedFrom(spans.size() + 1);
+    std::vector<std::uint32_t> circles;
+    for (std::uint32_t first = 1; first <= spans.size(); ++first) {
         std::uint32_t at = first;
-        while (seen[at] == Seen::no) {
-            seen[at] = Seen::above;
-            chain.push_back(at);
-            const std::uint32_t parent = world.recorded[at].parent;
-            if (parent > count) {
-                return "there is no recorded span " + std::to_string(parent) +
-                       "; there are " + std::to_string(count);
-            }
-            if (parent == 0) break;
-            at = parent - 1;
-            if (seen[at] == Seen::above) {
-                return "recorded span " + std::to_string(parent) +
-                       " hangs from itself";
-            }
-        }
-        for (; !chain.empty(); chain.pop_back()) {
-            Recorded span = world.recorded[chain.back()];
-            if (span.parent != 0) {
-                const Time least = world.recorded[span.parent - 1].began;
-                span.began = std::max(span.began, least);
-                span.ended = std::max(span.ended, span.began);
-                world.recorded.set(chain.back(), span);
-            }
-            seen[chain.back()] = Seen::yes;
-            parentsFirst.push_back(chain.back());
-        }
+        for (; at != 0 && reachedFrom[at] == 0; at = spans[at - 1].parent)
+            reachedFrom[at] = first;
+        if (reachedFrom[at] == first) circles.push_back(at - 1);
     }
-    for (const std::uint32_t i : parentsFirst)
-        world.begins.set(i, world.cluster.after(world.recorded[i].began));
-    for (std::uint32_t i = 0; i < count; ++i)
-        world.ends.set(i, world.cluster.after(world.recorded[i].ended));
+    return circles;
+}
+
+std::vector<std::uint32_t> align(std::vector<Recorded>& spans) {
+    std::vector<std::uint32_t> order = parentsFirst(spans);
+    std::vector<Duration> moved(spans.size());
+    for (const std::uint32_t i : order) {
+        Recorded& span = spans[i];
+        if (span.parent == 0) continue;
+        const Recorded& parent = spans[span.parent - 1];
+        if (parent.service == span.service) moved[i] = moved[span.parent - 1];
+        moved[i] = std::max(moved[i], parent.began - span.began);
+        span.began += moved[i];
+        span.ended += moved[i];
+    }
+    std::stable_sort(order.begin(), order.end(), [&](auto a, auto b) {
+        return spans[a].began < spans[b].began;
+    });
+    return order;
+}
+
+std::string schedule(World& world) {
+    const std::size_t count = world.recorded.size();
+    if (count == 0) return {};
+    std::vector<Recorded> spans;
+    for (std::size_t i = 0; i < count; ++i) {
+        spans.push_back(world.recorded[i]);
+        if (spans[i].parent <= count) continue;
+        return "there is no recorded span " + std::to_string(spans[i].parent) +
+               "; there are " + std::to_string(count);
+    }
+    const std::vector<std::uint32_t> wrong = circlesIn(spans);
+    if (!wrong.empty()) {
+        return "recorded span " + std::to_string(wrong.front() + 1) +
+               " hangs from itself";
+    }
+    const std::vector<std::uint32_t> order = align(spans);
+    for (std::size_t i = 0; i < count; ++i) {
+        if (i + 1 < count) spans[order[i]].next = order[i + 1] + 1;
+        world.recorded.set(order[i], spans[order[i]]);
+    }
+    scheduleBegin(world, order.front());
     return {};
 }
 
@@ -131,6 +165,8 @@ void beginRecorded(World& world, std::uint32_t place, const Playing& playing) {
     recorded.span = addSpan(world, span);
     world.recorded.set(place, recorded);
     world.begins.remove(place);
+    if (recorded.next != 0) scheduleBegin(world, recorded.next - 1);
+    scheduleEnd(world, place);
     Outbox<Message>(world.cluster, recorded.service, playing)
         .say(events.began, "{service} begins {name}, for request {request}.",
              recorded.service, recorded.name, span.request);

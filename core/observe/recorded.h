@@ -2,12 +2,23 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "kernel/outbox.h"
 #include "observe/world.h"
 
 // Traces from elsewhere: each span begins and ends when it did there.
 namespace lockstep::observe {
+
+// Of each circle of spans that hang from each other, the place of one, from 0.
+// Requires that every parent is among the spans.
+std::vector<std::uint32_t> circlesIn(const std::vector<Recorded>& spans);
+
+// Moves each span that begins before its parent, as clocks that differ have it.
+// It keeps its length, and its children at the same service move with it.
+// Returns the places in the order of beginning. Requires that there is no
+// circle.
+std::vector<std::uint32_t> align(std::vector<Recorded>& spans);
 
 // Reads `given frontend span="GET /" trace=1 of=3 from=12.5 to=43`. Why not, if
 // a value cannot be.

@@ -144,6 +144,9 @@ std::vector<const char*> notes() {
         "lockstep export run.lockstep -o trace.json writes the traces, which "
         "Jaeger and other programs open. With metrics.txt it writes the "
         "metrics as Prometheus reads them, with log.jsonl the logs.",
+        "In imported traces a span that begins before its parent is moved to "
+        "its parent's beginning. One whose parent is missing hangs from the "
+        "root, off the critical path.",
         "An alert by burn rate pages above 14.4 over 1 hour and 5 minutes, or "
         "above 6 over 6 hours and 30 minutes. It opens a ticket above 1 over 3 "
         "days and 6 hours. A window that is longer than the run so far does "

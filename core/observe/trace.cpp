@@ -41,14 +41,22 @@ public:
         }
     }
 
-    void follow(SpanNumber number, Time end);
-
-    std::vector<Stretch> path() {
-        std::reverse(path_.begin(), path_.end());
+    std::vector<Stretch> pathFrom(SpanNumber root) {
+        waitedFor_.emplace_back(root, endOf(world_, world_.span(root)));
+        while (!waitedFor_.empty()) {
+            const auto [number, end] = waitedFor_.back();
+            waitedFor_.pop_back();
+            follow(number, end);
+        }
+        std::stable_sort(
+            path_.begin(), path_.end(),
+            [](const Stretch& a, const Stretch& b) { return a.from < b.from; });
         return std::move(path_);
     }
 
 private:
+    void follow(SpanNumber number, Time end);
+
     const std::vector<SpanNumber>& childrenOf(SpanNumber parent) const {
         static const std::vector<SpanNumber> none;
         const auto found = children_.find(parent);
@@ -60,8 +68,17 @@ private:
 
     const World& world_;
     std::map<SpanNumber, std::vector<SpanNumber>> children_;
+    // Spans that are still to be followed, each with the end of the wait.
+    std::vector<std::pair<SpanNumber, Time>> waitedFor_;
     std::vector<Stretch> path_;
 };
+
+// Recorded calls that followed each other may seem to overlap, because clocks
+// differ: by up to a hundredth of their parent, and less than half of the call.
+bool onlySeemsToOverlap(Duration overlap, Duration call, Duration parent) {
+    return overlap > Duration{} && overlap <= parent / 100 &&
+           overlap < call / 2;
+}
 
 // [critical-path]
 // Backwards from the end: the child that ended last was waited for; before it
@@ -72,11 +89,13 @@ void PathFinder::follow(SpanNumber number, Time end) {
     Time at = end;
     for (const SpanNumber child : childrenOf(number)) {
         const Span& span = world_.span(child);
-        const Time ended = std::min(endOf(world_, span), end);
+        Time ended = std::min(endOf(world_, span), end);
+        if (onlySeemsToOverlap(ended - at, ended - span.began, end - began))
+            ended = at;
         const Time heard = std::max(span.heard, ended);
         if (heard > at || ended <= began || span.began >= end) continue;
         add(number, heard, at);
-        follow(child, ended);
+        waitedFor_.emplace_back(child, ended);
         const bool isKnown = span.heard > Time{};
         at = std::max(isKnown ? span.asked : span.began, began);
     }
@@ -171,9 +190,7 @@ std::vector<SpanNumber> traceOf(const World& world, RequestNumber number) {
 std::vector<Stretch> criticalPath(const World& world, RequestNumber request) {
     const auto trace = traceOf(world, request);
     if (trace.empty()) return {};
-    PathFinder finder(world, trace);
-    finder.follow(trace.front(), endOf(world, world.span(trace.front())));
-    return finder.path();
+    return PathFinder(world, trace).pathFrom(trace.front());
 }
 
 std::vector<SpanNumber> spansOn(const std::vector<Stretch>& path) {
@@ -188,11 +205,10 @@ std::vector<SpanNumber> spansOn(const std::vector<Stretch>& path) {
 SpanNumber longestOn(const std::vector<Stretch>& path) {
     SpanNumber longest = 0;
     Duration most{};
-    for (const SpanNumber span : spansOn(path)) {
-        Duration own{};
-        for (const Stretch& stretch : path) {
-            if (stretch.span == span) own += stretch.to - stretch.from;
-        }
+    std::map<SpanNumber, Duration> times;
+    for (const Stretch& stretch : path)
+        times[stretch.span] += stretch.to - stretch.from;
+    for (const auto& [span, own] : times) {
         if (own <= most) continue;
         most = own;
         longest = span;

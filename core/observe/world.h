@@ -147,7 +147,8 @@ struct Recorded {
     Symbol name{};
     bool failed = false;
     bool awaited = true;
-    SpanNumber span = 0;  // once it has begun
+    SpanNumber span = 0;     // once it has begun
+    std::uint32_t next = 0;  // the one that begins after it, from 1; 0: none
 
     bool operator==(const Recorded&) const = default;
 };
@@ -193,8 +194,8 @@ struct World {
     Timer arrival;
 
     ChunkedList<Recorded> recorded;
-    requests::Agenda begins;  // by recorded span
-    requests::Agenda ends;
+    requests::Agenda begins;  // by recorded span: the next one
+    requests::Agenda ends;    // those that have begun
 
     Tally tally;  // of what users asked for
     Alerts alerts;

@@ -106,5 +106,102 @@ TEST(ObserveFiles, LogsHaveTheClocksOfTheirServicesAndTheTrace) {
     EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 10);
 }
 
+TEST(ObserveFiles, TracesHaveTheClocksOfTheirServices) {
+    Lab lab("topic observe\noffset pay 7 s\nrequest\nrun 1 s");
+    EXPECT_THAT(tracesOf(lab.world<World>()), HasSubstr("\"startTimeUnixNano\": \"1577836807"));
+    EXPECT_EQ(Lab(imported(tracesOf(lab.world<World>()))).fact("pay.p50"), lab.fact("pay.p50"));
+}
+
+// A line with one span, which has no name. Times are in ms, and parent 0 is none.
+std::string batch(const std::string& service, int id, int parent, std::int64_t from,
+                  std::int64_t to, int trace = 1) {
+    const auto field = [](const std::string& name, std::int64_t number) {
+        return '"' + name + "\":\"" + std::to_string(number) + '"';
+    };
+    return R"({"resourceSpans":[{"scopeSpans":[{"spans":[{)" + field("traceId", trace) + ',' +
+           field("spanId", id) + ',' + field("parentSpanId", parent) + ',' +
+           field("startTimeUnixNano", from * 1'000'000) + ',' +
+           field("endTimeUnixNano", to * 1'000'000) +
+           R"(}]}],"resource":{"attributes":[{"key":"service.name","value":{"stringValue":")" +
+           service + "\"}}]}}]}\n";
+}
+
+TEST(ObserveFiles, ASpanBeforeItsParentKeepsItsLength) {
+    Lab lab(imported(batch("web", 1, 0, 500, 600) + batch("db", 2, 1, 0, 170) +
+                     batch("db", 3, 2, 20, 30)));
+    lab.plays("expect db.p100 = 170\nexpect blame.1 = db\nexpect took.1 = 100");
+    EXPECT_EQ(lab.world<World>().span(3).began, std::chrono::milliseconds(20));
+}
+
+TEST(ObserveFiles, CallsThatOverlapSlightlyFollowEachOther) {
+    const std::string two = batch("web", 1, 0, 0, 1000) + batch("late", 2, 1, 600, 900);
+    EXPECT_EQ(Lab(imported(two + batch("db", 3, 1, 0, 602))).fact("critical.1"), "web db late");
+    EXPECT_EQ(Lab(imported(two + batch("db", 3, 1, 0, 700))).fact("critical.1"), "web late");
+}
+
+TEST(ObserveFiles, ASpanWithoutAProperParentIsNotTheRoot) {
+    for (const int parent : {9, 2, 3}) {
+        Lab lab(imported(batch("web", 1, 0, 5, 95) + batch("db", 2, parent, 0, 9) +
+                         batch("disk", 3, 2, 6, 7)));
+        EXPECT_EQ(lab.fact("trace.1"), "web db disk");
+        EXPECT_EQ(lab.fact("took.1"), "90");
+    }
+}
+
+TEST(ObserveFiles, WrappersAndRepetitionsMakeNoDifference) {
+    const std::string one = batch("web", 1, 0, 0, 9);
+    const std::string metrics = "{\"resourceMetrics\":[" + std::string(9000, ' ') + "]}\n";
+    for (const std::string& text :
+         {one + one, '[' + one + ',' + one + ']', "{\n\"result\":" + one + '}' + one, metrics + one,
+          "{\"batches\"" + one.substr(one.find(':'))})
+        EXPECT_EQ(imported(text), imported(one));
+}
+
+TEST(ObserveFiles, AnyNameOfAServiceGivesAScriptThatRuns) {
+    const std::string names[] = {"",
+                                 "7",
+                                 "two",
+                                 "x,y",
+                                 "x*",
+                                 "x_",
+                                 "|",
+                                 "=",
+                                 "(x)",
+                                 "\\u200b",
+                                 "x\\n\\u0001",
+                                 std::string(200, 'x'),
+                                 std::string(201, 'x')};
+    std::string all;
+    for (const std::string& name : names) {
+        EXPECT_EQ(Lab(imported(batch(name, 1, 0, 0, 9))).fact("took.1"), "9") << name;
+        all += batch(name, 1, 0, 0, 9);
+    }
+    EXPECT_EQ(Lab(imported(all)).world<World>().services.size(), std::size(names));
+}
+
+TEST(ObserveFiles, PausesOfWeeksAreCut) {
+    constexpr std::int64_t month = 2'592'000'000;
+    const std::string first = batch("web", 1, 0, 0, 9);
+    EXPECT_EQ(Lab(imported(first + batch("web", 2, 0, month, month + 7, 2))).fact("took.2"), "7");
+    EXPECT_THAT(faultOf(first + batch("web", 2, 1, 0, month)), HasSubstr("2: span '' ends too"));
+}
+
+TEST(ObserveFiles, AFaultInIndentedJsonIsNamedOnceByItsLine) {
+    const std::string head = "{\"resourceSpans\":[\n{\"scopeSpans\":[{\"spans\":[\n";
+    EXPECT_THAT(faultOf(head + "{name}\n]}]}]}"), HasSubstr("3: this is no JSON"));
+    EXPECT_THAT(faultOf(head + '{'), HasSubstr("3: the JSON stops"));
+    std::vector<Fault> faults;
+    importer.toScript(head + "{\n},{}]}]}]}", faults);
+    ASSERT_THAT(faults, SizeIs(1));
+    EXPECT_EQ(faults[0].place.line, 3);
+}
+
+TEST(ObserveFiles, AWideTraceHasSomebodyToBlame) {
+    std::string text = batch("web", 1, 0, 0, 3009) + batch("db", 2, 1, 3000, 3009);
+    for (int i = 0; i < 3000; ++i)
+        text += batch("cache", i + 3, 1, i, i + 1);
+    EXPECT_EQ(Lab(imported(text)).fact("blame.1"), "db");
+}
+
 }  // namespace
 }  // namespace lockstep::observe

@@ -155,5 +155,20 @@ TEST(ObserveClaims, AHeaderThatIsPassedOnUnchangedHangsSpansWrongly) {
                 Contains("hangs-from-asker"));
 }
 
+TEST(ObserveContext, BlanksAroundAHeaderDoNotCount) {
+    EXPECT_TRUE(continuesTrace("\t " + traceparent(1, 2, 3) + " \t"));
+    EXPECT_FALSE(continuesTrace(traceparent(1, 2, 3) + " x"));
+    EXPECT_FALSE(continuesTrace(" "));
+    Lab("topic observe").plays("expect context.\"\" = starts-anew");
+}
+
+TEST(ObserveMetrics, AreSpelledAsInOtherPrograms) {
+    Lab lab("topic observe\nbuckets 1 2 +Inf\ngiven cart buckets=1:10,+Inf:10");
+    lab.plays("expect cart.shown.p999 = 999\nexpect cart.shown.p100 = 1000");
+    lab.plays("errors pay 100 %\nrequest\nrun 1 s");
+    EXPECT_EQ(lab.number("front.p999"), lab.number("took.1"));
+    EXPECT_EQ(lab.number("burn.5min"), lab.number("burn.5m"));
+}
+
 }  // namespace
 }  // namespace lockstep::observe
