@@ -24,7 +24,8 @@ void eachChanged(const World& before, const World& after, Visit visit) {
 }
 
 bool differs(const World& world, const State& a, const State& b) {
-    return a.seen == b.seen && a != b && valueOf(world, a) != valueOf(world, b);
+    return &a != &b && a.seen == b.seen && a != b &&
+           valueOf(world, a) != valueOf(world, b);
 }
 
 void sameUpdatesSameValue(const World& before, const World& after,
@@ -55,6 +56,34 @@ const char* whyNotSame(const World&, const World& after) {
 // large one.
 constexpr std::uint16_t mostMerged = 4;
 
+// Items are merged one by one. So large copies are tried without the items at
+// both ends that all of them have alike.
+void keepDifferences(std::vector<Shared<State>>& copies) {
+    constexpr std::ptrdiff_t fewItems = 32;
+    const std::vector<Item>& first = copies.front()->items;
+    std::ptrdiff_t fewest = std::ssize(first);
+    for (const auto& copy : copies)
+        fewest = std::min(fewest, std::ssize(copy->items));
+    if (fewest <= fewItems) return;
+    const auto alike = [](auto one, auto other, std::ptrdiff_t most) {
+        if (&*one == &*other) return most;
+        return std::mismatch(one, one + most, other).first - one;
+    };
+    std::ptrdiff_t front = fewest;
+    for (const auto& copy : copies)
+        front = alike(first.begin(), copy->items.begin(), front);
+    std::ptrdiff_t back = fewest - front;
+    for (const auto& copy : copies)
+        back = alike(first.rbegin(), copy->items.rbegin(), back);
+    for (auto& copy : copies) {
+        copy.value = std::make_shared<const State>(
+            State{copy->seen,
+                  copy->counts,
+                  copy->write,
+                  {copy->items.begin() + front, copy->items.end() - back}});
+    }
+}
+
 void mergesInAnyOrder(const World& before, const World& after, Broken broken) {
     const auto merge = [&](const State& a, const State& b) {
         return merged(a, b, after.flaws);
@@ -62,13 +91,19 @@ void mergesInAnyOrder(const World& before, const World& after, Broken broken) {
     const auto count = static_cast<std::uint16_t>(
         std::min<std::size_t>(after.cluster.size(), mostMerged));
     eachChanged(before, after, [&](ServerId id) {
-        const State& a = after.stateOf(id);
+        std::vector<Shared<State>> copies;
+        copies.reserve(count + 1U);
+        for (ServerId one{0}; one.index < count; ++one.index)
+            copies.push_back(after.at(one).state);
+        copies.push_back(after.at(id).state);
+        keepDifferences(copies);
+        const State& a = *copies.back();
         if (merge(a, a) != a) {
             broken("Merging the copy of {server} with itself changes it.", id);
             return;
         }
         for (ServerId one{0}; one.index < count; ++one.index) {
-            const State& b = after.stateOf(one);
+            const State& b = *copies[one.index];
             const State both = merge(a, b);
             if (both != merge(b, a)) {
                 broken(
@@ -78,7 +113,7 @@ void mergesInAnyOrder(const World& before, const World& after, Broken broken) {
                 return;
             }
             for (ServerId other{0}; other.index < count; ++other.index) {
-                const State& c = after.stateOf(other);
+                const State& c = *copies[other.index];
                 if (merge(both, c) == merge(a, merge(b, c))) continue;
                 broken(
                     "Merging the copies of {a}, {b} and {c} gives another "

@@ -9,24 +9,31 @@ namespace lockstep::eventual {
 namespace {
 
 // The parts of two lists, in their order: `ofBoth` makes one of two with the
-// same key, `ofOne` takes over what only one list has.
+// same key, `ofOne` takes over what only one list has. Runs that only the first
+// list has are copied at once, for the second is often a single update.
 template <class Part, class Key, class OfBoth, class OfOne>
 std::vector<Part> joined(const std::vector<Part>& a, const std::vector<Part>& b,
                          Key Part::*key, OfBoth ofBoth, OfOne ofOne) {
+    const auto isBefore = [key](const Part& one, const Part& other) {
+        return one.*key < other.*key;
+    };
+    if (a.empty() && b.empty()) return {};
     std::vector<Part> all;
-    all.reserve(std::max(a.size(), b.size()));
-    auto one = a.begin();
-    auto other = b.begin();
-    while (one != a.end() || other != b.end()) {
-        if (other == b.end() ||
-            (one != a.end() && (*one).*key < (*other).*key)) {
-            all.push_back(ofOne(*one++));
-        } else if (one == a.end() || (*other).*key < (*one).*key) {
-            all.push_back(ofOne(*other++));
-        } else {
-            all.push_back(ofBoth(*one++, *other++));
+    all.reserve(std::max(a.size(), b.size()) + 1);
+    auto next = a.begin();
+    const auto takeUpTo = [&](auto end) {
+        const auto taken = all.insert(all.end(), next, end);
+        std::transform(taken, all.end(), taken, ofOne);
+        next = end;
+    };
+    for (const Part& part : b) {
+        if (next != a.end() && isBefore(*next, part)) {
+            takeUpTo(std::lower_bound(next, a.end(), part, isBefore));
         }
+        const bool isInBoth = next != a.end() && !isBefore(part, *next);
+        all.push_back(isInBoth ? ofBoth(*next++, part) : ofOne(part));
     }
+    takeUpTo(a.end());
     return all;
 }
 

@@ -167,7 +167,7 @@ void scheduleRound(World& world) {
 
 bool isConverged(const World& world) {
     for (std::size_t i = 1; i < world.servers.size(); ++i) {
-        if (*world.servers[i].state != *world.servers[0].state) return false;
+        if (world.servers[i].state != world.servers[0].state) return false;
     }
     return true;
 }

@@ -124,5 +124,21 @@ TEST(EventualSpread, NobodyGossipsWhoKnowsNothingOrIsDown) {
     EXPECT_EQ(lab.fact("sent"), "0");
 }
 
+TEST(Flooding, SettlesAmongManyServers) {
+    Lab lab(head("servers 60\nspread flood\nincrement S1\nsettle"));
+    EXPECT_EQ(lab.number("sent"), 59 * 59);
+    EXPECT_EQ(lab.fact("converged"), "yes");
+}
+
+TEST(Flooding, KeepsTheClaimsOfALargeSet) {
+    Lab lab(head("servers 3\ntype set\nspread flood"));
+    for (int i = 0; i < 200; ++i) {
+        lab.plays("add S" + std::to_string(1 + i % 3) + " e" + std::to_string(i));
+        if (i % 4 == 3) lab.plays("settle\nremove S2 e" + std::to_string(i - 2));
+    }
+    lab.plays("settle\nexpect converged = yes");
+    EXPECT_TRUE(lab.broken().empty());
+}
+
 }  // namespace
 }  // namespace lockstep::eventual
