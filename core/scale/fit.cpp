@@ -94,12 +94,12 @@ Row solved(Normal normal, std::size_t size) {
 // Downhill from a first guess (Levenberg 1944, Marquardt 1963): long steps
 // while they help, short ones where they do not. Without coherency the law has
 // two unknowns left.
-Law refined(const Points& points, Law law, bool coherent) {
+Law refined(const Points& points, Law law, bool coherent, int steps) {
     const std::size_t unknowns = coherent ? 3 : 2;
     if (!coherent) law.coherency = 0;
     double error = errorOf(points, law);
     double damping = 1e-3;
-    for (int i = 0; i < 500 && damping < 1e15; ++i) {
+    for (int i = 0; i < steps && damping < 1e15; ++i) {
         Normal normal = normalOf(points, law);
         for (std::size_t k = 0; k < unknowns; ++k)
             normal.matrix[k][k] *= 1 + damping;
@@ -130,20 +130,13 @@ bool hasThreeLoads(const Points& points) {
     return false;
 }
 
-}  // namespace
-
-std::optional<Law> fitLaw(const Points& points) {
-    const auto isIdle = [](const Measured& one) { return one.throughput <= 0; };
-    if (!hasThreeLoads(points) ||
-        std::all_of(points.begin(), points.end(), isIdle)) {
-        return std::nullopt;
-    }
-    // From several guesses, for a curve may have more than one valley.
+// From several guesses, for a curve may have more than one valley.
+Law bestOfGuesses(const Points& points) {
     Law best;
     double least = infinite;
     const auto look = [&](const Law& guess, bool coherent) {
         const Law law =
-            refined(points, withBestLambda(points, guess), coherent);
+            refined(points, withBestLambda(points, guess), coherent, 500);
         const double error = errorOf(points, law);
         if (error >= least) return;
         least = error;
@@ -162,6 +155,43 @@ std::optional<Law> fitLaw(const Points& points) {
         }
     }
     return best;
+}
+
+// The means of so many groups of neighbouring loads.
+Points condensed(Points points, std::size_t groups) {
+    std::stable_sort(points.begin(), points.end(),
+                     [](auto& a, auto& b) { return a.load < b.load; });
+    Points means(groups);
+    for (std::size_t group = 0; group < groups; ++group) {
+        const std::size_t first = points.size() * group / groups;
+        const std::size_t end = points.size() * (group + 1) / groups;
+        const auto count = static_cast<double>(end - first);
+        for (std::size_t i = first; i < end; ++i) {
+            means[group].load += points[i].load / count;
+            means[group].throughput += points[i].throughput / count;
+        }
+    }
+    // The law has to make sense at both ends.
+    means.push_back(points.front());
+    means.push_back(points.back());
+    return means;
+}
+
+}  // namespace
+
+std::optional<Law> fitLaw(const Points& points) {
+    const auto isIdle = [](const Measured& one) { return one.throughput <= 0; };
+    if (!hasThreeLoads(points) ||
+        std::all_of(points.begin(), points.end(), isIdle)) {
+        return std::nullopt;
+    }
+    constexpr std::size_t fewPoints = 256;
+    if (points.size() <= fewPoints) return bestOfGuesses(points);
+    // A few points find the valley, and all of them its bottom.
+    const Law near = bestOfGuesses(condensed(points, fewPoints));
+    const Law with = refined(points, near, true, 40);
+    const Law without = refined(points, near, false, 40);
+    return errorOf(points, with) < errorOf(points, without) ? with : without;
 }
 
 }  // namespace lockstep::scale

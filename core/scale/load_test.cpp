@@ -205,6 +205,8 @@ std::vector<Point> pointsOf(const Table& table, const Columns& columns,
         const Record& record = table.records[i];
         const auto load = table.at(record, columns.load);
         const auto throughput = table.at(record, columns.throughput);
+        // Every curve of the law goes through this point.
+        if (load == 0.0 && throughput == 0.0) continue;
         const bool isRight =
             load && *load > 0 && throughput && *throughput >= 0;
         if (!isRight) {
@@ -260,17 +262,18 @@ std::string scriptOfLoadTest(std::string_view text,
         return {};
     }
     const auto points = pointsOf(*table, *columns, faults);
-    // A line of a script has an end.
-    constexpr std::size_t mostInALine = 1000;
-    std::string script = "topic scale\n";
-    for (std::size_t i = 0; i < points.size(); i += mostInALine) {
-        const std::size_t end = std::min(i + mostInALine, points.size());
-        script += "points " +
-                  textOf({points.begin() + static_cast<std::ptrdiff_t>(i),
-                          points.begin() + static_cast<std::ptrdiff_t>(end)}) +
-                  '\n';
+    // A line of a script has an end, but the law is fitted anew after each.
+    constexpr std::size_t longLine = 60'000;
+    std::string script = "topic scale";
+    std::size_t full = 0;
+    for (const Point& point : points) {
+        if (script.size() >= full) {
+            full = script.size() + longLine;
+            script += "\npoints";
+        }
+        script += ' ' + textOf(std::vector<Point>{point});
     }
-    return script;
+    return script + '\n';
 }
 
 }  // namespace lockstep::scale

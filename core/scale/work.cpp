@@ -101,8 +101,9 @@ void place(World& world, Slot slot, const Playing& playing) {
     }
     Line& line = own ? world.workers[chosen].line : world.line;
     enqueue(world, line, slot);
-    say(playing, events.waits, "Job {job} waits, behind {before} others.",
-        world.jobs[slot].number, line.waiting - 1);
+    say(playing, events.waits,
+        "Job {job} waits, as number {place} in the line.",
+        world.jobs[slot].number, line.waiting);
 }
 
 void take(World& world, WorkerNumber number, const Playing& playing) {
@@ -171,8 +172,7 @@ void arrive(World& world, std::uint32_t client, const Playing& playing) {
     if (full) {
         ++world.rejected;
         say(playing, events.rejected,
-            "Job {job} is turned away. {waiting} others wait already.", number,
-            world.waiting);
+            "Job {job} is turned away. There is no room to wait.", number);
         // Its client tries again as if it had its answer, a little later.
         if (client != 0)
             world.sending.set(client,

@@ -103,5 +103,17 @@ TEST(Fit, NeedsThreeLoads) {
     EXPECT_TRUE(fitLaw({{1, 10}, {2, 18}, {4, 30}}));
 }
 
+TEST(Fit, FindsTheSameLawInThousandsOfRepeatedPoints) {
+    const std::vector<Measured> amdahl{{1, 10}, {2, 17}, {4, 29}, {8, 48}, {16, 80}};
+    for (const auto& few : {ciscosMeasurements(), amdahl}) {
+        std::vector<Measured> many;
+        for (int i = 0; i < 999; ++i)
+            many.insert(many.end(), few.begin(), few.end());
+        const Law law = *fitLaw(many);
+        EXPECT_NEAR(law.contention, fitLaw(few)->contention, 1e-6);
+        EXPECT_NEAR(law.coherency, fitLaw(few)->coherency, 1e-8);
+    }
+}
+
 }  // namespace
 }  // namespace lockstep::scale

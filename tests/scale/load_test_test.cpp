@@ -80,5 +80,9 @@ TEST(LoadTest, IsKnownToTheCatalog) {
     }));
 }
 
+TEST(LoadTest, MayBeginWithoutAnyLoad) {
+    EXPECT_EQ(scriptOf("0,0\n1,955.16\n2,1878.91\n24,12089.37\n"), points);
+}
+
 }  // namespace
 }  // namespace lockstep::scale

@@ -147,5 +147,12 @@ TEST(Scale, WhatIsWrongIsSaid) {
     EXPECT_EQ(lab.refusal("arrive"), "the arrivals dial is none");
 }
 
+TEST(Work, AJobIsToldItsPlaceInTheLine) {
+    Lab lab("topic scale\nclients 2");
+    for (int i = 0; i < 10 && !lab.happened("scale.waits"); ++i)
+        lab.plays("step");
+    EXPECT_THAT(lab.sentences(), HasSubstr("waits, as number 1 in the line."));
+}
+
 }  // namespace
 }  // namespace lockstep::scale
