@@ -10,9 +10,8 @@ using Broken = const Breach&;
 
 // --- Whoever is down is suspected in the end --------------------------------
 
-// Phi knows nothing of a server that it has never heard. Otherwise a detector
-// suspects, or waits for the moment when it will; and only a heartbeat ends a
-// suspicion.
+// A detector suspects, or waits for the moment when it will; and only a
+// heartbeat ends a suspicion.
 void heartbeatsFind(const World& before, const World& after, Broken broken) {
     if (!after.cluster.up(watcher)) return;
     for (const ServerId id : after.cluster.servers()) {
@@ -20,8 +19,7 @@ void heartbeatsFind(const World& before, const World& after, Broken broken) {
         const Watch& watch = after.watch(id);
         for (const Detector by : heartbeatDetectors) {
             const Doubt& doubt = watch.by(by);
-            const bool judges = by == Detector::timeout || !watch.heard.empty();
-            if (judges && !doubt.suspects && !doubt.patience.running) {
+            if (!doubt.suspects && !doubt.patience.running) {
                 broken("{server} is down, and will never be suspected.", id);
             }
             const bool forgot = before.watch(id).by(by).suspects &&

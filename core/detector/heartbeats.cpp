@@ -17,27 +17,24 @@ Duration timeoutOf(const World& world) {
 }
 // [timeout]
 
-// Nothing, if the detector cannot judge the server yet.
-std::optional<Duration> patienceOf(const World& world, const Watch& watch,
-                                   Detector by) {
+Duration patienceOf(const World& world, const Watch& watch, Detector by) {
     if (by == Detector::timeout) return timeoutOf(world);
-    if (watch.heard.empty()) return std::nullopt;
-    return silenceFor(thresholdOf(world.settings),
-                      gapsOf(watch, world.settings));
+    const Duration first =
+        watch.heard.empty() ? firstHeartbeatWait : Duration{};
+    return first + silenceFor(thresholdOf(world.settings),
+                              gapsOf(watch, world.settings));
 }
 
 // From the last heartbeat on.
 void wait(World& world, Watch& watch, Detector by, const Playing& playing) {
     Doubt& doubt = watch.by(by);
     if (playing.exploring) {
-        doubt.patience.running =
-            by == Detector::timeout || !watch.heard.empty();
+        doubt.patience.running = true;
         return;
     }
-    const auto patience = patienceOf(world, watch, by);
-    if (!patience) return;
+    const Duration patience = patienceOf(world, watch, by);
     const Time last = watch.last();
-    doubt.patience = {true, last, last + *patience, world.cluster.nextOrder++};
+    doubt.patience = {true, last, last + patience, world.cluster.nextOrder++};
 }
 
 // [bootstrap]
@@ -70,7 +67,9 @@ void startWatching(World& world, const Playing& playing) {
         Watch& watch = world.watch(id);
         watch = {};
         watch.since = world.cluster.now;
-        if (id != watcher) wait(world, watch, Detector::timeout, playing);
+        if (id == watcher) continue;
+        for (const Detector by : heartbeatDetectors)
+            wait(world, watch, by, playing);
     }
 }
 
@@ -139,6 +138,11 @@ void suspect(World& world, ServerId server, Detector by,
         out.say(events.suspectedByTimeout,
                 "The timeout suspects {server}. {watcher} has heard nothing "
                 "of it for {silence}.",
+                server, watcher, silence);
+    } else if (watch.heard.empty()) {
+        out.say(events.suspectedByPhi,
+                "Phi suspects {server}. {watcher} has waited {silence} for its "
+                "first heartbeat.",
                 server, watcher, silence);
     } else {
         out.say(events.suspectedByPhi,

@@ -33,7 +33,12 @@ Gaps gapsOf(const Watch& watch, const Settings& settings, std::size_t known) {
 // [learn]
 
 Gaps gapsOf(const Watch& watch, const Settings& settings) {
-    return gapsOf(watch, settings, watch.gaps.size());
+    if (!watch.heard.empty()) return gapsOf(watch, settings, watch.gaps.size());
+    const Duration mean = settings.interval + settings.acceptablePause;
+    const Duration deviation =
+        std::max(settings.leastDeviation, settings.interval / 4);
+    return {static_cast<double>(mean.count()),
+            static_cast<double>(deviation.count())};
 }
 
 // [phi]
@@ -67,8 +72,14 @@ Duration silenceFor(double threshold, const Gaps& gaps) {
 
 double phiOf(const World& world, ServerId server) {
     const Watch& watch = world.watch(server);
-    if (watch.heard.empty()) return 0;
-    return phi(world.cluster.now - watch.last(), gapsOf(watch, world.settings));
+    Duration silence = world.cluster.now - watch.last();
+    if (watch.heard.empty()) {
+        const Doubt& doubt = watch.by(Detector::phi);
+        const bool isWatched = doubt.patience.running || doubt.suspects;
+        if (!isWatched || silence <= firstHeartbeatWait) return 0;
+        silence -= firstHeartbeatWait;
+    }
+    return phi(silence, gapsOf(watch, world.settings));
 }
 
 double thresholdOf(const Settings& settings) {

@@ -232,6 +232,8 @@ Declaration<World> Topic::declare() {
         "each other.",
         "With given S2 mean=1000 deviation=100 the last heartbeat of S2 came "
         "at the start, and the next one is sent an interval later.",
+        "Phi is 0 until a server's first heartbeat, also after a restart of "
+        "S1. If none comes within a minute, the silence counts from then on.",
     };
     return {about, verbs(), dials, facts(), claims(), gauges()};
 }

@@ -183,5 +183,18 @@ TEST(Heartbeats, WhatIsWrongIsSaid) {
     EXPECT_THAT(Lab("topic detector\ngiven S2 gap=5").fault(), HasSubstr("mean= and deviation="));
 }
 
+TEST(Phi, SuspectsInTheEndWhomItHasNeverHeard) {
+    for (const char* past :
+         {"run 10 s\ncrash S2\nrun 10 s\ncrash S1\nrestart S1", "drop 1\ncrash S2"}) {
+        Lab lab("topic detector\nservers 2");
+        lab.plays(past);
+        lab.plays(
+            "run 1 min\nexpect S2.phi = 0\nrun 2 s\nexpect S2.phi < 8\nexpect S2.by-phi = trusted");
+        lab.plays("run 1 s\nexpect S2.phi > 8\nexpect S2.by-phi = suspected");
+        lab.plays("restart S2\nrun 1 s\nexpect S2.by-phi = trusted\ncrash S1\nexpect S2.phi = 0");
+        EXPECT_THAT(lab.broken(), IsEmpty());
+    }
+}
+
 }  // namespace
 }  // namespace lockstep::detector
