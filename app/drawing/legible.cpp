@@ -19,6 +19,8 @@ constexpr double above = 0.74;
 constexpr double below = 0.06;
 // So little room beside its words makes a box their frame.
 constexpr double frameRoom = 30;
+// More than that, and a word with room dwarfs its neighbour without.
+constexpr double mostGrowth = 1.4;
 constexpr double smallestStep = 1.04;
 // To its neighbours, in parts of its size.
 constexpr double gapBeside = 0.4;
@@ -135,7 +137,8 @@ private:
         Area* area = around(words);
         const bool hasFrame = area && isFrame(*area, words);
         const auto limit = limits_.find(kindOf(*words.mark, *words.text));
-        const double most = limit == limits_.end() ? least_ : std::min(least_, limit->second);
+        const double most = std::min({least_, mostGrowth * words.text->size,
+                                      limit == limits_.end() ? least_ : limit->second});
         for (double size = most; size > words.text->size * smallestStep; size *= 0.95) {
             const Text text = resized(*words.text, size);
             const Rect ink = inkOf(text, words.mark->place);

@@ -142,7 +142,11 @@ private:
     // One more of what there is: an action, a dial. The one after that which
     // is used is as likely as any.
     void addMore() {
-        if (has(Kind::dial)) addOtherDial();
+        // Dials are large, and take their room from the picture.
+        const auto dials = std::count_if(
+            tools_.begin(), tools_.end(),
+            [](const Tool& tool) { return tool.kind == Kind::dial; });
+        if (dials > 0 && dials < 3) addOtherDial();
         if (has(Kind::action) || !has(Kind::dial)) addOtherAction();
     }
 

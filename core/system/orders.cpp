@@ -123,6 +123,7 @@ void playData(World& world, const Action& action, const Playing& playing) {
         return event.kind == &shard::events.answered;
     });
     if (!playing.events->empty()) return;
+    // rule: shard/replicate#suspect
     say(playing, events.kept, "The shards keep in touch with their followers.");
 }
 

@@ -12,7 +12,7 @@ namespace {
 using namespace Qt::StringLiterals;
 using slides::Scene;
 
-// Five servers, a leader, and a request every few milliseconds.
+// Five servers that elect a leader, and some hundred steps after that.
 std::shared_ptr<Timeline> busyRun(const Catalog& catalog) {
     Scenario scenario;
     scenario.topic = "raft";
@@ -20,7 +20,7 @@ std::shared_ptr<Timeline> busyRun(const Catalog& catalog) {
     std::vector<Fault> faults;
     std::shared_ptr<Timeline> run =
         Timeline::start(*catalog.find("raft"), std::move(scenario), faults);
-    run->runUntil(std::chrono::seconds(1));
+    run->runUntil(std::chrono::seconds(3));
     return run;
 }
 
@@ -48,9 +48,9 @@ Saved save(const QString& name, const std::vector<Scene>& scenes,
     order.file.theme = theme::Kind::projector;
     const double began = processorSeconds();
     const auto result = slides::save(order, scenes, figures);
-    Saved saved{processorSeconds() - began, 0};
-    if (result) saved.megabytes = static_cast<double>(QFileInfo(order.file.path).size()) / 1e6;
-    return saved;
+    if (!result) qFatal("%s was not written", qPrintable(name));
+    return {processorSeconds() - began,
+            static_cast<double>(QFileInfo(order.file.path).size()) / 1e6};
 }
 
 std::string sizeInWords(const Saved& saved) { return readable(saved.megabytes) + " MB"; }
