@@ -20,7 +20,7 @@ constexpr double below = 0.06;
 // So little room beside its words makes a box their frame.
 constexpr double frameRoom = 30;
 // More than that, and a word with room dwarfs its neighbour without.
-constexpr double mostGrowth = 1.4;
+constexpr double mostGrowth = 1.65;
 constexpr double smallestStep = 1.04;
 // To its neighbours, in parts of its size.
 constexpr double gapBeside = 0.4;

@@ -285,6 +285,7 @@ private:
             if (x) taken.push_back(around({*x, rowAt(row.step)}, {28, 14}));
         }
         for (const Arrow& arrow : arrows_) {
+            if (arrow.kind.empty()) continue;
             const Size plate{textWidth(arrow.kind, size::small, Weight::medium) + 6, 14};
             const Point way = arrow.to - arrow.from;
             const double covered =

@@ -163,6 +163,7 @@ private:
             history.rows.rbegin(), history.rows.rend(),
             [&](const SpaceTimeRow& row) { return row.where == message.from && since-- == 0; });
         open(message, sending == history.rows.rend() ? 0 : sending->step);
+        history.lines.back().kind.clear();  // a log does not tell it
         close(message.id, step, true);
     }
 

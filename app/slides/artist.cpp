@@ -73,7 +73,7 @@ drawing::Figure Artist::drawWhole(const Scene& scene) const {
     options.caption = layout_.caption;
     options.tables = layout_.tables;
     options.brief = layout_.keepsWords && layout_.size.width < figures::briefBelow;
-    options.said = scene.title;
+    options.said = scene.answer.empty() ? scene.title : scene.answer;
     if (const auto room = room_.find(scene.run.get()); room != room_.end())
         options.room = room->second;
     drawing::Figure figure = topic->figure(scene.run->moment(), options);

@@ -150,6 +150,7 @@ Result saveSeries(const Order& order, const std::vector<Scene>& scenes, const Ar
     options.hasPoints = hasPoints(scenes);
     options.transparent = order.file.transparent;
     options.outlines = order.file.outlines;
+    options.modules = order.modules;
     options.hold = order.hold;
     options.goesOn = [&](double part) {
         const double share =

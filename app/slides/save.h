@@ -26,6 +26,7 @@ struct Order {
     std::size_t strip = 0;        // so many of them beside each other on one page
     std::optional<double> speed;  // of what moves: simulated seconds in a second
     double hold = 2;              // seconds that it stays at a stop
+    QString modules = {};         // as exporting::SeriesOptions has it
 };
 
 // How the pictures are laid out for that, and how much larger the file has them.

@@ -38,6 +38,22 @@ std::vector<std::string> choicesOf(const Stop& stop) {
     return lines;
 }
 
+// What fits beside the picture of a slide. A longer text is in its notes only.
+constexpr std::size_t mostLettersBeside = 240;
+
+// The right ones of these choices, in a line.
+std::string answerIn(const std::vector<std::string>& choices, const lesson::Ask& ask) {
+    using enum lesson::AskKind;
+    const bool isAll = ask.kind == click || ask.kind == number || ask.kind == order;
+    std::string line;
+    for (const std::string& choice : choices) {
+        if (!isAll && !choice.ends_with("✓")) continue;
+        line += line.empty() ? "The answer: " : "; ";
+        line += isAll ? choice : choice.substr(choice.find_first_not_of(' ', 1));
+    }
+    return line;
+}
+
 // What the step did, and why.
 std::string narrationAt(const Timeline& run) {
     const figures::CaptionWords words = figures::captionOf(run.moment(), run.setup(), "");
@@ -62,13 +78,16 @@ Scene sceneOf(const Stop& stop) {
     scene.title = lesson::headlineOf(stop);
     scene.isAsking = stop.kind == Stop::Kind::question;
     if (stop.ask) scene.points = choicesOf(stop);
+    const std::string text = lesson::plainText(stop.text);
+    if (stop.kind == Stop::Kind::answer) scene.answer = answerIn(scene.points, *stop.ask);
+    if (stop.kind == Stop::Kind::page && !text.empty() && text.size() <= mostLettersBeside)
+        scene.points = {text};
     if (stop.kind == Stop::Kind::end)
         for (const lesson::Node& sentence : stop.text)
             scene.points.push_back(lesson::plainText(sentence));
     // A note is the title already, and so is what is asked.
     addLine(scene.notes, lesson::plainText(stop.notes));
-    if (stop.kind != Stop::Kind::note && stop.kind != Stop::Kind::end)
-        addLine(scene.notes, lesson::plainText(stop.text));
+    if (stop.kind != Stop::Kind::note && stop.kind != Stop::Kind::end) addLine(scene.notes, text);
     if (stop.kind == Stop::Kind::note) {
         lesson::moveTo(*stop.run, stop.at);
         addLine(scene.notes, narrationAt(*stop.run));

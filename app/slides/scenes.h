@@ -21,6 +21,7 @@ struct Scene {
     std::string title;                // in a sentence
     std::vector<std::string> points;  // a question's choices, or what to remember
     std::string notes;                // for who speaks
+    std::string answer;               // for a picture, which has no room for points
     bool isAsking = false;            // the picture must not show the answer
 };
 

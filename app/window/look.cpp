@@ -19,6 +19,8 @@ using namespace Qt::StringLiterals;
 Look::Look(QObject* parent) : QObject(parent), theme_(theme::makeTheme(theme::Kind::light)) {
     theme_ = theme::makeTheme(theme::kindFor(choice_));
     keepTextPlain();
+    // Before any widget asks for one by its name, and keeps what it gets instead.
+    theme::loadFonts();
 }
 
 void Look::setChoice(theme::Choice choice) {

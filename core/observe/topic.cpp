@@ -31,8 +31,12 @@ DeclaredDial<World> ofService(const char* name, DialKind kind,
     return {info,
             [](const World& world) {
                 if (world.services.empty()) return DialValue{};
-                const DialValue shown = shownOnDial(world.services[0].*Field);
-                return DialValue{0, shown.low};
+                // The last service at which it was turned, else the first.
+                std::size_t at = world.services.size() - 1;
+                while (at > 0 && world.services[at].*Field == Service().*Field)
+                    --at;
+                const DialValue shown = shownOnDial(world.services[at].*Field);
+                return DialValue{static_cast<std::int64_t>(at), shown.low};
             },
             [](World& world, DialValue value) {
                 Setting& setting = serviceOf(world, value).*Field;

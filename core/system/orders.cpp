@@ -124,7 +124,10 @@ void playData(World& world, const Action& action, const Playing& playing) {
     });
     if (!playing.events->empty()) return;
     // rule: shard/replicate#suspect
-    say(playing, events.kept, "The shards keep in touch with their followers.");
+    say(playing, events.kept,
+        "Orders stored: {stored}, still open: {open}. In this step the shards "
+        "only keep in touch with their followers.",
+        storedOrders(world), openOrders(world));
 }
 
 void crashBehind(World& world, ServerId server, const Playing& playing) {

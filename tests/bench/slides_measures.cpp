@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "slides_measures.h"
 
+#include <QCoreApplication>
 #include <QFileInfo>
 #include <QTemporaryDir>
 
@@ -72,6 +73,7 @@ std::vector<Row> slidesAndFilms(const Catalog& catalog, const figures::FigureCat
     slides::Order film;
     film.speed = 0.02;
     film.hold = 0;
+    film.modules = QCoreApplication::applicationDirPath() + u"/../../app"_s;
     const Saved gif = save(u"film.gif"_s, {first, last}, figures, film);
     const Saved mp4 = save(u"film.mp4"_s, {first, last}, figures, film);
     return {{"Slides: 100 stops as .pptx", deck.seconds, Wanted::below, 3, "s", sizeInWords(deck)},

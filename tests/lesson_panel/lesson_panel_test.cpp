@@ -106,6 +106,14 @@ TEST_F(LessonPanelTest, EveryPageOfEveryLessonCanBePlayedToItsEnd) {
     }
 }
 
+TEST_F(LessonPanelTest, AServerThatTheTopicAddsCanBeTheAnswer) {
+    panel_->openLesson(u"system/shop"_s);
+    finishWatching();
+    ASSERT_NE(open(), nullptr);
+    EXPECT_TRUE(panel_->takeClick(u"server/D2b"_s));
+    EXPECT_TRUE(open()->primary()->isEnabled());
+}
+
 TEST_F(LessonPanelTest, TheOutcomeIsHiddenUntilTheQuestionIsAnswered) {
     panel_->openLesson(u"raft/election"_s);
     EXPECT_EQ(session_.timeline().stepCount(), 0U);

@@ -138,9 +138,12 @@ void LessonPage::addAsk(const lesson::Ask& ask) {
     const PagePlayer::Question& question = player_->questions().back();
     const bool hasOutcome = ask.role == AskRole::predict;
     QStringList servers;
-    for (const ScenarioServer& server : player_->run().setup().scenario.servers) {
-        servers += QString::fromStdString(server.name);
-    }
+    // Those of the head, and those that the topic adds, such as followers.
+    const Setup& setup = player_->run().setup();
+    const std::size_t count = std::clamp(player_->run().world().serverCount(), setup.serverCount(),
+                                         setup.serverCount() + setup.scenario.spares.size());
+    for (std::uint16_t i = 0; i < count; ++i)
+        servers += QString::fromStdString(setup.name({i}));
     auto* card = new LessonAskCard(
         ask, {look_, follow_, servers, hasOutcome, !hasOutcome && question.recording}, this);
     put(card);

@@ -236,7 +236,7 @@ void TaskBar::askForServer(const QString& question,
 void TaskBar::beginAtServer(Verb verb) {
     const QString label = labelOf(verb);
     askForServer(
-        isTopicVerb(verb) ? tr("%1: which server?").arg(label) : tr("Which server?"),
+        isTopicVerb(verb) ? tr("%1: who?").arg(label) : tr("Which server?"),
         [this, verb, label](ServerId id) {
             const AnyWorld& world = session_.timeline().world();
             Offer offer{{}, {verb, id, {}, verb == Verb::slow ? 10U : 0U, 0}, {}, {}};

@@ -58,6 +58,9 @@ Wall::Wall(session::Session& session, const Look& windowLook, const figures::Fig
     connect(player_, &StopPlayer::stopChanged, cover_, &WallCover::wipe);
     connect(player_, &StopPlayer::stopChanged, told_, &QWidget::hide);
     connect(&session_, &session::Session::told, this, &Wall::say);
+    connect(&session_, &session::Session::runChanged, this, [this] {
+        if (view_->isHidden()) showInstead(*view_);
+    });
     toldTimer_.setSingleShot(true);
     toldTimer_.setInterval(toldMilliseconds);
     connect(&toldTimer_, &QTimer::timeout, told_, &QWidget::hide);
@@ -115,6 +118,8 @@ void Wall::applySize() {
     const double scale = slide::smallest * point_ / drawing::size::small;
     look_.setTextSize(std::floor(scale / look_.theme().textScale() * 10) / 10);
     view_->setWallScale(scale);
+    // The picture is seen whole, unless somebody asks for larger words.
+    view_->stage()->setTextSize(zoom_ > 1 ? scale : 1);
     constexpr double ofStyle = 13;  // the usual size of words in a window
     setStyleSheet(theme::styleSheet(look_.theme(), slide::smallest * point_ / ofStyle));
 }
@@ -147,17 +152,21 @@ std::optional<drawing::Figure> Wall::figureOf(const lesson::Stop& stop) const {
 }
 
 void Wall::toggleSpaceTime() {
-    if (session_.topic().network) showBeside(*spaceTime_);
+    if (session_.topic().network) return showInstead(*spaceTime_);
+    say(tr("This topic has no messages between servers."));
 }
 
 void Wall::toggleCharts() {
-    if (!session_.topic().gauges.empty()) showBeside(*charts_);
+    if (!session_.topic().gauges.empty()) return showInstead(*charts_);
+    say(tr("This topic has no charts."));
 }
 
-// Shows or hides it, with as much room as the picture.
-void Wall::showBeside(QWidget& part) {
-    part.setVisible(part.isHidden());
-    pictures_->setSizes({width(), width(), width()});
+// In the picture's place, or back: two beside each other could not be read from the last row.
+void Wall::showInstead(QWidget& part) {
+    QWidget* shown = part.isHidden() ? &part : view_;
+    for (QWidget* one : std::initializer_list<QWidget*>{view_, spaceTime_, charts_})
+        one->setVisible(one == shown);
+    shown == view_ ? view_->stage()->setFocus() : setFocus();
 }
 
 void Wall::toggleFreeze() { cover_->isFrozen() ? cover_->thaw() : cover_->freeze(grab()); }

@@ -74,7 +74,7 @@ private:
     void build();
     void applySize();
     void refresh();
-    void showBeside(QWidget& part);
+    void showInstead(QWidget& part);
     void say(const QString& sentence);
 
     session::Session& session_;

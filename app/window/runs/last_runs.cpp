@@ -191,8 +191,11 @@ RunOffer::RunOffer(const Look& look, QWidget* over)
 }
 
 void RunOffer::place() {
-    adjustSize();
     const QWidget* over = parentWidget();
+    // Over a narrow picture the words give way to the buttons.
+    text_->setMinimumWidth(1);
+    layout()->activate();
+    resize(std::min(sizeHint().width(), over->width()), sizeHint().height());
     move((over->width() - width()) / 2, over->height() - height() - look_.pixels(8));
     raise();
 }

@@ -291,6 +291,8 @@ void FileActions::save() {
     const QString why = file.path.isEmpty() ? QString() : overwriteRefusal(file);
     if (!why.isEmpty()) banner_.complain(why);
     file.path.isEmpty() || !why.isEmpty() ? chooseAndSave() : void(saveAs(file.path));
+    // It has been read by now.
+    if (!why.isEmpty() && banner_.text() == why) banner_.inform(why);
 }
 
 void FileActions::chooseAndSave() {
