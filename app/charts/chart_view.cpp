@@ -147,6 +147,7 @@ void ChartView::show(figures::Chart chart, const theme::Theme& theme, double sca
 }
 
 bool ChartView::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize) legend_->setFixedHeight(legend_->heightFor(width()));
     if (event->type() == QEvent::MouseButtonPress && !chart_.bars && chart_.across.empty()) {
         const auto* mouse = static_cast<QMouseEvent*>(event);
         const QRectF plot = view_->chart()->plotArea();

@@ -197,7 +197,7 @@ Look lookFor(const Order& asked, bool hasPoints) {
     look.layout.caption = order.caption && !isSlides(format);
     look.layout.tables = order.tables;
     look.layout.crop = order.crop;
-    look.layout.keepsWords = order.use.has_value();
+    look.layout.keepsWords = order.use == Use::halfSlide || order.use == Use::column;
     return look;
 }
 
