@@ -207,10 +207,12 @@ void Stage::click(const QMouseEvent& event) {
         return Q_EMIT groundClicked();
     }
     const QString id = idOf(mark);
-    setFocusedMark(mark->role == Role::entry || mark->role == Role::note ? QString() : id);
+    // A diagram is drawn anew for its focus, and then the mark is gone.
+    const Role role = mark->role;
+    setFocusedMark(role == Role::entry || role == Role::note ? QString() : id);
     clicked_ = true;
     const auto adds = Qt::ControlModifier | Qt::ShiftModifier;
-    if (mark->role == Role::node && event.modifiers() & adds) {
+    if (role == Role::node && event.modifiers() & adds) {
         QStringList chosen = selection_;
         if (chosen.removeAll(id) == 0) chosen.append(id);
         setSelection(chosen);
@@ -280,10 +282,10 @@ void Stage::contextMenuEvent(QContextMenuEvent* event) {
         Q_EMIT contextRequested(focused_, (rect.isNull() ? whole : rect).center());
     } else {
         const Mark* mark = markUnder(event->pos());
-        if (mark && mark->role != Role::entry && mark->role != Role::note)
-            setFocusedMark(idOf(mark));
+        const QString id = idOf(mark);
+        if (mark && mark->role != Role::entry && mark->role != Role::note) setFocusedMark(id);
         clicked_ = true;
-        Q_EMIT contextRequested(idOf(mark), event->globalPos());
+        Q_EMIT contextRequested(id, event->globalPos());
     }
     event->accept();
 }
