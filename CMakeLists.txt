@@ -32,6 +32,8 @@ if(LOCKSTEP_TESTS)
   add_subdirectory(tests)
 endif()
 
+include(precompiled)
+
 # Whoever works on a library compiles its files one at a time:
 # -DLOCKSTEP_SEPARATE="lockstep_window;lockstep_lesson"
 foreach(library ${LOCKSTEP_SEPARATE})

@@ -107,21 +107,27 @@ configure() {
     touch "$folder/CMakeCache.txt"
 }
 
+# Reads what ninja says. Not with awk: Debian's waits until its buffer is full.
+show_progress() {
+    local count rest told=0
+    while read -r count rest; do
+        [[ $count == \[*/*\] && $rest != Re-* ]] || continue
+        if [[ -t 1 ]]; then
+            printf '\rlockstep: building build/%s %s  ' "$1" "$count"
+        elif [[ $told -eq 0 ]]; then
+            say "building build/$1"
+        fi
+        told=1
+    done
+    if [[ -t 1 && $told -eq 1 ]]; then echo; fi
+}
+
 # build PRESET [TARGET…]: says nothing when there is nothing to do, and one line
 # (on a terminal, a line that counts) when there is. Errors are shown whole.
 build() {
-    local folder="$root/build/$1" log="$root/build/$1.build.log" preset=$1 terminal=0
+    local folder="$root/build/$1" log="$root/build/$1.build.log" preset=$1
     shift
-    [[ -t 2 ]] && terminal=1
-    if ! ninja -C "$folder" "$@" </dev/null 2>&1 | tee "$log" |
-        awk -v terminal=$terminal -v preset="$preset" '
-            /^\[[0-9]+\/[0-9]+\]/ && !/Re-checking globbed|Re-running CMake/ {
-                if (terminal) printf "\rlockstep: building build/%s %s  ", preset, $1
-                else if (!told) print "lockstep: building build/" preset
-                told = 1
-                fflush()
-            }
-            END { if (terminal && told) print "" }' >&2; then
+    if ! ninja -C "$folder" "$@" </dev/null 2>&1 | tee "$log" | show_progress "$preset" >&2; then
         sed -n '/^FAILED:/,$p; /error:/p; /^CMake Error/,/^$/p' "$log" | awk '!seen[$0]++' | head -n 80 >&2
         grep -qE '^FAILED:|error:' "$log" || tail -n 20 "$log" >&2
         fail "the build failed; $log has all of it"
@@ -139,12 +145,3 @@ take_turns() {
 }
 
 give_turn() { exec 9>&-; }
-
-# The compiler cache, where there is one, works without a home folder.
-prepare_environment() {
-    export LC_ALL=C.UTF-8
-    export CCACHE_BASEDIR="$root" CCACHE_NOHASHDIR=1
-    if [[ -z ${CCACHE_DIR:-} && ! -w ${HOME:-/nonexistent} ]]; then
-        export CCACHE_DIR="$root/build/.ccache"
-    fi
-}

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # One folder a room, one executable a folder; every case is one ctest entry.
 
-find_package(GTest REQUIRED)
+find_package(GTest REQUIRED GLOBAL)
 include(GoogleTest)
 
+# Not level 0: the linker would give the libraries the tests' slow templates.
 lockstep_optimise(1)
 
 add_subdirectory(support)
@@ -17,7 +18,6 @@ function(lockstep_test name)
   endif()
   add_executable(${name} ${arg_UNPARSED_ARGUMENTS})
   if(arg_QT)
-    set_target_properties(${name} PROPERTIES AUTOMOC ON)
     set(main lockstep_test_main_qt)
   else()
     set(main lockstep_test_main)

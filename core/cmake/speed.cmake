@@ -16,7 +16,7 @@ function(lockstep_optimise level)
   add_compile_options("$<$<CONFIG:Release>:-O${level}>")
 endfunction()
 
-find_program(LOCKSTEP_CCACHE ccache)
-if(LOCKSTEP_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  set(CMAKE_CXX_COMPILER_LAUNCHER "${LOCKSTEP_CCACHE}")
+# GCC spends a tenth of its time collecting garbage, to save 150 MB.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND LOCKSTEP_JUMBO)
+  add_compile_options(--param=ggc-min-heapsize=786432)
 endif()

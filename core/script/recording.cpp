@@ -110,7 +110,7 @@ std::string lastLine(const Timeline& timeline) {
 }
 
 std::string opening(const Timeline& timeline) {
-    return std::string("# Recorded by Lockstep ") + programVersion() + ".\n" +
+    return "# Recorded by Lockstep " LOCKSTEP_VERSION ".\n" +
            writeHead(timeline.setup().scenario) + '\n';
 }
 

@@ -26,17 +26,19 @@ void PrintTo(const BadScript& one, std::ostream* out) { *out << one.line; }
 
 class BadInput : public ::testing::TestWithParam<BadScript> {};
 
-TEST_P(BadInput, IsOneLineWithItsPlace) {
+void expectOneLine(const BadScript& script) {
     for (const char* form : {"", "--json"}) {
         std::vector<std::string> arguments{"run", "-"};
         if (*form) arguments.emplace_back(form);
-        const Ended run = lockstep(arguments, GetParam().text);
+        const Ended run = lockstep(arguments, script.text);
         EXPECT_EQ(run.status, 2);
         EXPECT_EQ(run.output, "");
         EXPECT_TRUE(isOneLine(run.errors)) << run.errors;
-        EXPECT_THAT(run.errors, StartsWith(GetParam().line));
+        EXPECT_THAT(run.errors, StartsWith(script.line));
     }
 }
+
+TEST_P(BadInput, IsOneLineWithItsPlace) { expectOneLine(GetParam()); }
 
 INSTANTIATE_TEST_SUITE_P(
     Scripts, BadInput,
@@ -63,8 +65,12 @@ INSTANTIATE_TEST_SUITE_P(
         BadScript{"topic raft\nstep 9999999999\n", "-:2:6: step takes a number of steps"},
         BadScript{"topic raft\nrun 9999999999 s\n", "-:2:5: run takes a time"},
         BadScript{"topic raft\nexpect " + std::string(5000, '('), "-:2:108: this is nested"},
-        BadScript{"topic raft\n" + std::string(70'000, 'x'), "-:2:65537: the line is too long"},
-        BadScript{std::string(17 << 20, '#'), "-:1:1: the text is too long"}));
+        BadScript{"topic raft\n" + std::string(70'000, 'x'), "-:2:65537: the line is too long"}));
+
+// Not among the values above, which each test of this folder makes at its start.
+TEST(BadInput, ATextPastTheLimit) {
+    expectOneLine({std::string(17 << 20, '#'), "-:1:1: the text is too long"});
+}
 
 TEST(BadInput, AllIsSaidBeforeAnythingRuns) {
     const Ended run = lockstep({"run", "-"}, "topic raft\nstep 3\nprint S1.role\nexpect X = 1\n");

@@ -8,7 +8,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
-#include <sstream>
 
 #include "support/paths.h"
 
@@ -33,17 +32,10 @@ std::vector<fs::path> goldens() {
     return found;
 }
 
-std::string textOf(const fs::path& path) {
-    std::ifstream in(path, std::ios::binary);
-    std::ostringstream text;
-    text << in.rdbuf();
-    return text.str();
-}
-
 class ScriptGolden : public ::testing::TestWithParam<fs::path> {};
 
 TEST_P(ScriptGolden, SaysWhatItSays) {
-    const std::string expected = textOf(GetParam());
+    const std::string expected = readFile(GetParam());
     const std::string actual = replayed(expected, allTopics());
     if (updatesGoldens()) {
         ASSERT_EQ(actual.rfind("cannot be read", 0), std::string::npos) << actual;
@@ -54,7 +46,7 @@ TEST_P(ScriptGolden, SaysWhatItSays) {
 }
 
 TEST_P(ScriptGolden, SaysTheSameAgain) {
-    const std::string once = replayed(textOf(GetParam()), allTopics());
+    const std::string once = replayed(readFile(GetParam()), allTopics());
     EXPECT_EQ(replayed(once, allTopics()), once);
 }
 

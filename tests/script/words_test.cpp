@@ -121,8 +121,15 @@ INSTANTIATE_TEST_SUITE_P(
                       Unclean{"\x1b[2J", {1, 1}}, Unclean{"cut \xC2\x9B", {1, 5}},
                       Unclean{"short \xE2\x82", {1, 7}},
                       Unclean{"ok\n" + std::string(longestLine + 1, 'x'),
-                              {2, static_cast<int>(longestLine) + 1}},
-                      Unclean{std::string(longestText + 1, '\n'), {1, 1}}));
+                              {2, static_cast<int>(longestLine) + 1}}));
+
+// Not among the values above, which each test of this folder makes at its start.
+TEST(TextPastTheLimit, IsRefusedAtItsBeginning) {
+    Fault fault;
+    EXPECT_EQ(cleanText(std::string(longestText + 1, '\n'), fault), std::nullopt);
+    EXPECT_EQ(fault.place, (Place{1, 1}));
+    EXPECT_FALSE(fault.message.empty());
+}
 
 TEST(ScriptText, SuggestsWhatIsNear) {
     EXPECT_EQ(nearest("stpe", {"step", "back"}), "step");

@@ -1,0 +1,72 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The headers of other libraries are compiled once for all targets. With GCC
+# only, so that a build with Clang shows an include that is missing.
+
+if(NOT LOCKSTEP_JUMBO OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  return()
+endif()
+
+set(plainHeaders algorithm array atomic charconv chrono cmath deque filesystem
+  fstream functional map memory numeric optional set source_location span
+  sstream string unordered_map variant vector
+  boost/container/small_vector.hpp boost/container/static_vector.hpp)
+set(qtHeaders QAccessible QApplication QBoxLayout QDir QGraphicsView QKeyEvent
+  QLabel QLineEdit QMenu QPainter QPainterPath QPushButton QRegularExpression
+  QTimer)
+
+# The targets of a folder and of those below it.
+function(lockstep_targets_in result folder)
+  get_directory_property(all DIRECTORY "${folder}" BUILDSYSTEM_TARGETS)
+  get_directory_property(below DIRECTORY "${folder}" SUBDIRECTORIES)
+  foreach(inner IN LISTS below)
+    lockstep_targets_in(more "${inner}")
+    list(APPEND all ${more})
+  endforeach()
+  set(${result} "${all}" PARENT_SCOPE)
+endfunction()
+
+# Sets differ by Qt, by GoogleTest, and by the level of optimisation:
+# GCC 12 crashes on headers that were compiled at another level.
+function(lockstep_share_headers target)
+  get_target_property(linked ${target} LINK_LIBRARIES)
+  get_target_property(options ${target} COMPILE_OPTIONS)
+  if(NOT options MATCHES "-O([12])>$")
+    return()
+  endif()
+  set(level ${CMAKE_MATCH_1})
+  set(name lockstep_headers_${level})
+  set(headers ${plainHeaders})
+  set(libraries lockstep_options)
+  if(linked MATCHES "_qt(;|$)|Qt6::|lockstep_(theme|exporting)")
+    if(level EQUAL 2) # too few to share them
+      return()
+    endif()
+    string(APPEND name _qt)
+    list(APPEND headers ${qtHeaders})
+    list(APPEND libraries lockstep_qt)
+  endif()
+  if(linked MATCHES "GTest::")
+    string(APPEND name _tests)
+    list(APPEND headers gmock/gmock.h)
+    list(APPEND libraries GTest::gmock)
+  endif()
+  if(NOT TARGET ${name})
+    file(CONFIGURE OUTPUT ${name}.cpp CONTENT "")
+    add_library(${name} OBJECT "${PROJECT_BINARY_DIR}/${name}.cpp")
+    list(TRANSFORM headers REPLACE ".+" "<\\0>")
+    target_precompile_headers(${name} PRIVATE ${headers})
+    target_link_libraries(${name} PRIVATE ${libraries})
+    target_compile_options(${name} PRIVATE "$<$<CONFIG:Release>:-O${level}>")
+  endif()
+  target_precompile_headers(${target} REUSE_FROM ${name})
+  # Where they do not fit, the compiler reads them as text.
+  target_compile_options(${target} PRIVATE -Wno-error=invalid-pch)
+endfunction()
+
+lockstep_targets_in(targets "${PROJECT_SOURCE_DIR}")
+foreach(target IN LISTS targets)
+  get_target_property(type ${target} TYPE)
+  if(type MATCHES "STATIC|OBJECT|EXECUTABLE")
+    lockstep_share_headers(${target})
+  endif()
+endforeach()
