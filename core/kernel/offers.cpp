@@ -18,6 +18,23 @@ Offer offer(const AnyWorld& world, std::string label, const Action& action,
     return made;
 }
 
+// Why a server cannot do something, whatever is filled in for what is open.
+std::string refusalAtServer(const AnyWorld& world, const VerbSpec& verb,
+                            Action action) {
+    const Argument second =
+        verb.shape.size() > 1 ? verb.shape[1] : Argument::options;
+    if (second == Argument::number) action.n = 1;
+    if (second == Argument::duration)
+        action.n = fieldOf(world.setup().symbols.intern("1 s"));
+    std::string why = world.refusal(action);
+    if (second != Argument::server) return why;
+    for (std::uint16_t i = 0; i < world.serverCount() && !why.empty(); ++i) {
+        action.b = {i};
+        if (action.b != action.a) why = world.refusal(action);
+    }
+    return why;
+}
+
 // A verb of the topic, at a server if its first argument is one. What it needs
 // besides is left open; what it may have besides is left out.
 Offer topicOffer(const AnyWorld& world, const TopicInfo& topic,
@@ -31,7 +48,11 @@ Offer topicOffer(const AnyWorld& world, const TopicInfo& topic,
                               verb.shape[i] == Argument::optionalWord;
         if (!optional) made.open.push_back(i);
     }
-    if (server || made.open.empty()) made.refusal = world.refusal(made.action);
+    if (server) {
+        made.refusal = refusalAtServer(world, verb, made.action);
+    } else if (made.open.empty()) {
+        made.refusal = world.refusal(made.action);
+    }
     return made;
 }
 
