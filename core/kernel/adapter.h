@@ -53,7 +53,11 @@ public:
         return simulate::refusal<T>(world_, action);
     }
     void play(const Action& action, Events* events) override {
-        simulate::play<T>(world_, action, Playing{events, false, 0});
+        const Playing playing{events, false, 0};
+        // Most steps are deliveries, and need nothing else of play().
+        if (action.verb == Verb::deliver && !world_.cluster.exploring)
+            return simulate::deliver<T>(world_, action.n, playing);
+        simulate::play<T>(world_, action, playing);
     }
 
     void visitFacts(const Glob& glob, const FactSink& sink) const override {

@@ -94,14 +94,10 @@ struct Cluster {
     // The place of a message in `packets`, or where it would stand.
     std::size_t placeOf(MessageId id) const {
         std::size_t low = 0;
-        std::size_t high = packets.size();
-        while (low < high) {
-            const std::size_t middle = (low + high) / 2;
-            if (packets[middle].id < id) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
+        // Without a branch on the ids, which no processor can foresee.
+        for (std::size_t left = packets.size(); left > 0; left /= 2) {
+            const bool isBefore = packets[low + left / 2].id < id;
+            low += (left - left / 2) * static_cast<std::size_t>(isBefore);
         }
         return low;
     }

@@ -26,6 +26,9 @@ std::vector<FactSpec> allFacts(const TopicInfo& topic) {
         if (!invariants.empty()) invariants += ' ';
         invariants += invariant.id;
     }
+    ListValue flaws;
+    for (const FlawSpec& flaw : topic.flaws)
+        flaws.add(flaw.name);
     std::vector<FactSpec> facts{
         {"step", FactKind::number, "", "How many steps have been taken."},
         {"time", FactKind::time, "", "The time on the clock."},
@@ -33,6 +36,10 @@ std::vector<FactSpec> allFacts(const TopicInfo& topic) {
         {"digest", FactKind::text, "", "The whole state as a number."},
         {"broken", FactKind::list, invariants,
          "The claims that have been broken so far on this branch."},
+        {"flaws", FactKind::list, flaws.value().text(),
+         "The flaws that are on. No star stands for this fact."},
+        {"dial.NAME", FactKind::text, "",
+         "Where a dial stands, as a script writes it."},
         {"messages", FactKind::list, "NUMBER",
          "The messages in flight, 12 13."},
         {"message.NUMBER", FactKind::text, "",

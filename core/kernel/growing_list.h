@@ -22,7 +22,7 @@ public:
 
     void push_back(const T& value) {
         const std::size_t place = size_ % blockSize;
-        if (place == 0) blocks_.push_back(std::make_unique<Block>());
+        if (place == 0) addBlock();
         (*blocks_.back())[place] = value;
         ++size_;
     }
@@ -32,6 +32,10 @@ public:
 private:
     static constexpr std::size_t blockSize = 128;
     using Block = std::array<T, blockSize>;
+
+    [[gnu::noinline]] void addBlock() {
+        blocks_.push_back(std::make_unique<Block>());
+    }
 
     std::vector<std::unique_ptr<Block>> blocks_;
     std::size_t size_ = 0;

@@ -12,24 +12,23 @@ namespace lockstep::simulate {
 // What is due first; ties by the order of scheduling.
 template <class T>
 std::optional<Due> next(const typename T::World& world) {
-    Due first{{}, Time::max()};
+    Time time = Time::max();
     std::uint64_t order = UINT64_MAX;
     const auto isNext = [&](const auto& one) {
-        return one.due < first.time ||
-               (one.due == first.time && one.order < order);
+        return one.due <= time && (one.due < time || one.order < order);
     };
     MessageId message = 0;
     for (const auto& packet : world.cluster.packets) {
         if (!isNext(packet)) continue;
-        first.time = packet.due;
+        time = packet.due;
         order = packet.order;
         message = packet.id;
     }
-    first.action = {Verb::deliver, {}, {}, message, 0};
+    std::optional<Due> first = Due{{Verb::deliver, {}, {}, message, 0}, {}};
     const auto look = [&](const Timer& timer, const Action& action) {
         if (!isNext(timer)) return;
-        first.time = timer.due;
-        first.action = action;
+        time = timer.due;
+        first->action = action;
         order = timer.order;
     };
     if constexpr (requires { T::visitEarliest(world, look); }) {
@@ -37,9 +36,9 @@ std::optional<Due> next(const typename T::World& world) {
     } else {
         T::visitTimers(world, look);
     }
-    if (order == UINT64_MAX) return std::nullopt;
     // What the user held back past its time happens now, not in the past.
-    first.time = std::max(first.time, world.cluster.now);
+    first->time = std::max(time, world.cluster.now);
+    if (order == UINT64_MAX) first.reset();
     return first;
 }
 

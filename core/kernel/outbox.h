@@ -15,12 +15,19 @@ struct Playing {
     MessageId cause = 0;
 };
 
+// Apart from the rules, which stay small and quick where nobody listens.
+template <class... Fields>
+[[gnu::noinline]] void addSaid(const Playing& playing, const ServerId* where,
+                               const EventKind& kind, Sentence sentence,
+                               const Fields&... fields) {
+    addEvent(*playing.events, kind, sentence, {Field(fields)...}, where,
+             playing.cause);
+}
+
 template <class... Fields>
 void say(const Playing& playing, const EventKind& kind, Sentence sentence,
          const Fields&... fields) {
-    if (!playing.events) return;
-    addEvent(*playing.events, kind, sentence, {Field(fields)...}, nullptr,
-             playing.cause);
+    if (playing.events) addSaid(playing, nullptr, kind, sentence, fields...);
 }
 
 // What a server acts through: it sends, sets its timers and says what it
@@ -66,9 +73,8 @@ public:
     template <class... Fields>
     void say(const EventKind& kind, Sentence sentence,
              const Fields&... fields) {
-        if (!playing_.events) return;
-        addEvent(*playing_.events, kind, sentence, {Field(fields)...}, &self_,
-                 playing_.cause);
+        if (playing_.events)
+            addSaid(playing_, &self_, kind, sentence, fields...);
     }
 
     ServerId self() const { return self_; }

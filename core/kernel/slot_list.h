@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <iterator>
 #include <utility>
 
@@ -80,10 +81,7 @@ public:
     // One more member at the end, for the caller to fill: what was in its slot
     // before is still there.
     T& add() {
-        if (size_ == order_.size()) {
-            order_.push_back(static_cast<std::uint32_t>(size_));
-            slots_.emplace_back();
-        }
+        if (size_ == order_.size()) addSlot();
         return slots_[order_[size_++]];
     }
     void push_back(const T& member) { add() = member; }
@@ -91,12 +89,11 @@ public:
 
     // Requires at < size().
     T take(std::size_t at) {
-        T& taken = (*this)[at];
-        const auto place = order_.begin() + static_cast<std::ptrdiff_t>(at);
-        std::rotate(place, place + 1,
-                    order_.begin() + static_cast<std::ptrdiff_t>(size_));
-        --size_;
-        return std::move(taken);
+        const std::uint32_t slot = order_[at];
+        std::uint32_t* const order = order_.data();
+        std::memmove(order + at, order + at + 1, (--size_ - at) * sizeof slot);
+        order[size_] = slot;
+        return std::move(slots_[slot]);
     }
 
     template <class Leaves>
@@ -116,6 +113,11 @@ public:
     }
 
 private:
+    [[gnu::noinline]] void addSlot() {
+        order_.push_back(static_cast<std::uint32_t>(size_));
+        slots_.emplace_back();
+    }
+
     SmallVector<T, N> slots_;
     // All slots: of the members in order, then those that are free.
     SmallVector<std::uint32_t, N> order_;

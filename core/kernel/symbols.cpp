@@ -17,6 +17,17 @@ Symbol Symbols::intern(std::string_view text) {
     return symbol;
 }
 
+std::pair<Symbol, Symbol> Symbols::keyAndValue(Symbol symbol) {
+    Entry& entry = entries_[static_cast<std::size_t>(symbol)];
+    if (!entry.sides) {
+        const std::string_view both = entry.text;
+        const std::size_t equals = both.find('=');
+        entry.sides = {intern(both.substr(0, equals)),
+                       intern(both.substr(equals + 1))};
+    }
+    return *entry.sides;
+}
+
 std::string_view Symbols::text(Symbol symbol) const {
     return entries_[static_cast<std::size_t>(symbol)].text;
 }

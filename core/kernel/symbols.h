@@ -3,9 +3,11 @@
 
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 
 namespace lockstep {
 
@@ -22,6 +24,8 @@ public:
     Symbols& operator=(const Symbols&) = delete;
 
     Symbol intern(std::string_view text);
+    // The two sides of "KEY=VALUE", which are looked up only once.
+    std::pair<Symbol, Symbol> keyAndValue(Symbol symbol);
     std::string_view text(Symbol symbol) const;
     std::uint64_t hash(Symbol symbol) const;
     std::size_t size() const { return entries_.size(); }
@@ -30,6 +34,7 @@ private:
     struct Entry {
         std::string text;
         std::uint64_t hash;
+        std::optional<std::pair<Symbol, Symbol>> sides{};
     };
     std::deque<Entry> entries_;
     std::unordered_map<std::string_view, Symbol> numbers_;

@@ -2,7 +2,6 @@
 #include "kernel/timeline.h"
 
 #include <algorithm>
-#include <cstdio>
 
 namespace lockstep {
 namespace {
@@ -57,17 +56,16 @@ Moment Timeline::moment() const {
 std::string Timeline::act(const Action& action) {
     std::string why = world_->refusal(action);
     if (!why.empty()) return why;
-    const TimedAction next{action, world_->now()};
-    record(next);
+    record(action, world_->now());
     return {};
 }
 
 bool Timeline::stepClock(Time limit) {
     const auto due = world_->next();
     if (!due || due->time > limit) return false;
-    const TimedAction next{due->action, due->time};
-    if (!atTip() && recorded(step_ + 1) == next) return forward();
-    record(next);
+    if (!atTip() && recorded(step_ + 1) == TimedAction{due->action, due->time})
+        return forward();
+    record(due->action, due->time);
     return true;
 }
 
@@ -94,28 +92,33 @@ void Timeline::runUntil(Time until) {
     wait(until);
 }
 
-void Timeline::forkIfInThePast(const TimedAction& next) {
-    if (atTip()) return;
-    openBranch({});
-    branches_[at(branch_)].info.forkTime = next.time;
-}
-
-void Timeline::take(const TimedAction& next) {
+inline void Timeline::take(const Action& action, Time time) {
     if (options_.narrate || options_.check) before_->assign(*world_);
     events_.clear();
-    left_ = world_->now();
-    play(*world_, next, options_.narrate ? &events_ : nullptr);
+    world_->setNow(time);
+    world_->play(action, options_.narrate ? &events_ : nullptr);
+    stepTime_ = time;
     ++step_;
 }
 
-void Timeline::record(const TimedAction& next) {
-    forkIfInThePast(next);
-    take(next);
+void Timeline::takeRecorded() {
+    const TimedAction next = recorded(step_ + 1);
+    take(next.action, next.time);
+}
+
+[[gnu::always_inline]] inline void Timeline::record(const Action& action,
+                                                    Time time) {
+    if (!atTip()) {
+        openBranch({});
+        branches_.back().info.forkTime = time;
+    }
     Branch& branch = branches_[at(branch_)];
-    if (left_ > timeAt(step_ - 1)) branch.waits[step_] = left_;
-    branch.actions.push_back(next);
+    const Time stood = world_->now();
+    if (stood > stepTime_) branch.waits.emplace_back(step_ + 1, stood);
+    take(action, time);
+    branch.actions.add(action, time);
     branch.info.tip = step_;
-    branch.info.tipTime = next.time;
+    branch.info.tipTime = time;
     if (step_ % checkpointEvery == 0) {
         branch.checkpoints.push_back({step_, world_->clone()});
     }
@@ -165,11 +168,11 @@ const Timeline::Branch& Timeline::owner(int number, Step step) const {
     return *branch;
 }
 
-const TimedAction& Timeline::recorded(Step step) const {
+TimedAction Timeline::recorded(Step step) const {
     return recordedOn(branch_, step);
 }
 
-const TimedAction& Timeline::recordedOn(int branch, Step step) const {
+TimedAction Timeline::recordedOn(int branch, Step step) const {
     const Branch& holder = owner(branch, step);
     return holder.actions[step - holder.info.fork - 1];
 }
@@ -199,12 +202,13 @@ void Timeline::seek(Step step) {
     if (step == 0) {
         before_->assign(*world_);
         step_ = 0;
+        stepTime_ = {};
         return;
     }
     for (Step next = from + 1; next < step; ++next)
         play(*world_, recorded(next), nullptr);
     step_ = step - 1;
-    take(recorded(step));
+    takeRecorded();
 }
 
 bool Timeline::back() {
@@ -217,16 +221,18 @@ bool Timeline::back() {
 void Timeline::resume() {
     Time stood = branches_[at(branch_)].info.tipTime;
     if (!atTip()) {
-        const Branch& branch = owner(step_ + 1);
-        const auto found = branch.waits.find(step_ + 1);
-        stood = found == branch.waits.end() ? Time{} : found->second;
+        const auto& waits = owner(step_ + 1).waits;
+        const auto found = std::lower_bound(waits.begin(), waits.end(),
+                                            std::pair(step_ + 1, Time{}));
+        if (found == waits.end() || found->first != step_ + 1) return;
+        stood = found->second;
     }
     if (stood > world_->now()) world_->setNow(stood);
 }
 
 bool Timeline::forward() {
     if (atTip()) return false;
-    take(recorded(step_ + 1));
+    takeRecorded();
     return true;
 }
 
@@ -382,36 +388,6 @@ Step Timeline::find(std::string_view eventId, std::size_t nth) const {
         if (nth >= 1 && nth <= steps.size()) return steps[nth - 1];
     }
     return 0;
-}
-
-// The ids of the invariants broken so far, in the topic's order.
-Value Timeline::brokenValue() const {
-    ListValue ids;
-    const std::uint32_t bits = brokenSoFar();
-    const auto& invariants = topic_.info().invariants;
-    for (std::size_t i = 0; i < invariants.size(); ++i) {
-        if ((bits >> i & 1U) != 0) ids.add(invariants[i].id);
-    }
-    return ids.value();
-}
-
-void Timeline::visitFacts(const Glob& glob, const FactSink& sink) const {
-    const auto say = [&](std::string_view name, const Value& value) {
-        if (glob.matches(name)) sink(name, value);
-    };
-    if (glob.parts() == 1) {
-        say("step", Value(step_));
-        say("time", Value(time()));
-        say("branch", Value(branches_[at(branch_)].info.name));
-        if (glob.mayStartWith("digest")) {
-            char text[17];
-            std::snprintf(text, sizeof text, "%016llx",
-                          static_cast<unsigned long long>(world_->digest()));
-            say("digest", Value(text));
-        }
-        if (glob.mayStartWith("broken")) say("broken", brokenValue());
-    }
-    world_->visitFacts(glob, sink);
 }
 
 std::size_t Timeline::memory() const {

@@ -8,20 +8,11 @@
 #include <utility>
 #include <vector>
 
-#include "kernel/growing_list.h"
+#include "kernel/action_list.h"
 #include "kernel/moment.h"
 #include "kernel/topic.h"
 
 namespace lockstep {
-
-// An action and when it happened. With the world's start, a list of these is
-// a whole run.
-struct TimedAction {
-    Action action;
-    Time time{};
-
-    bool operator==(const TimedAction&) const = default;
-};
 
 // A noteworthy step, for marks on the timeline and for "next milestone".
 struct Mark {
@@ -138,7 +129,7 @@ public:
         FunctionRef<void(Step, const AnyWorld&, const AnyWorld&, const Events&)>
             visit) const override;
     // The same of any branch, for recordings. Requires 1 <= step <= its tip.
-    const TimedAction& recordedOn(int branch, Step step) const;
+    TimedAction recordedOn(int branch, Step step) const;
     const AnyWorld& start() const { return *branches_[0].checkpoints[0].world; }
     std::vector<BranchInfo> branches() const;
     std::vector<Mark> marks() const;  // milestones, in order
@@ -178,7 +169,7 @@ private:
     };
     struct Branch {
         BranchInfo info;
-        GrowingList<TimedAction> actions;  // of steps fork+1, fork+2, …
+        ActionList actions;  // of steps fork+1, fork+2, …
         std::vector<Checkpoint> checkpoints;
         std::vector<Mark> marks;
         std::vector<EraChange> eras;
@@ -186,7 +177,7 @@ private:
         std::map<const EventKind*, std::vector<Step>> index;
         std::map<Step, std::vector<Note>> notes;
         // Where the clock stood before a step, if it had moved on by itself.
-        std::map<Step, Time> waits;
+        std::vector<std::pair<Step, Time>> waits;
         // By gauge and server: a point where the value changed.
         std::map<std::pair<std::size_t, ServerId>, std::vector<GaugePoint>>
             series;
@@ -197,13 +188,13 @@ private:
     static std::size_t at(int branch) {
         return static_cast<std::size_t>(branch);
     }
-    const TimedAction& recorded(Step step) const;
+    TimedAction recorded(Step step) const;
     const Branch& owner(int branch, Step step) const;
     const Branch& owner(Step step) const { return owner(branch_, step); }
     const AnyWorld& checkpointBefore(Step step, Step& found) const;
-    void forkIfInThePast(const TimedAction& next);
-    void take(const TimedAction& next);  // plays it on the world
-    void record(const TimedAction& next);
+    void take(const Action& action, Time time);  // plays it on the world
+    void takeRecorded();
+    void record(const Action& action, Time time);
     void noteEvents(Branch& branch);
     void noteBreaks(Branch& branch);
     void noteGauges(Branch& branch);
@@ -216,7 +207,7 @@ private:
     std::unique_ptr<AnyWorld> world_;
     std::unique_ptr<AnyWorld> before_;
     Events events_;
-    Time left_{};  // the clock before the step that was taken last
+    Time stepTime_{};  // of the current step; the clock may have moved on
     Step step_ = 0;
     int branch_ = 0;
     std::vector<Branch> branches_;

@@ -2,6 +2,8 @@
 # Raft: state, rules, flaws and invariants.
 
 lockstep_optimise(3)
+# All files are one unit, in which GCC would stop inlining before the rules.
+add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=100>)
 add_library(lockstep_raft STATIC
   clients.cpp
   disk.cpp
@@ -11,6 +13,7 @@ add_library(lockstep_raft STATIC
   install_snapshot.cpp
   invariants.cpp
   membership.cpp
+  quorum.cpp
   raft.cpp
   replication.cpp
   start.cpp

@@ -36,8 +36,7 @@ BeforeDisk::BeforeDisk(const World& world, const Server& node) {
 
 // What an earlier answer left open is on disk by the next one. What is written
 // besides is there at once, and with it all that it follows on.
-void BeforeDisk::note(Server& node, bool answered) const {
-    if (!stored_) return;
+void BeforeDisk::noteOpen(Server& node, bool answered) const {
     Stored open = *stored_;
     open.voteIsOpen = !sameVote(open, node);
     open.logIsOpen = !sameLog(open, node);

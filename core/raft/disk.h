@@ -16,9 +16,13 @@ public:
     BeforeDisk(const World& world, const Server& node);
 
     // Notes what a crash would undo now.
-    void note(Server& node, bool answered) const;
+    void note(Server& node, bool answered) const {
+        if (stored_) noteOpen(node, answered);
+    }
 
 private:
+    void noteOpen(Server& node, bool answered) const;
+
     SharedOrNone<Stored> stored_;
 };
 

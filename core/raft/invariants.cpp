@@ -309,8 +309,9 @@ void remember(World& world, const Server& server, Role roleBefore,
     for (Index index = appliedBefore + 1; index <= server.lastApplied;
          ++index) {
         if (index <= ghosts.committed.size()) continue;
-        const Entry entry =
-            server.log.stores(index) ? server.log[index] : Entry{};
+        static constexpr Entry unknown;
+        const Entry& entry =
+            server.log.stores(index) ? server.log[index] : unknown;
         ghosts.committed.pushBack({entry, server.currentTerm});
     }
 }

@@ -28,7 +28,9 @@ void actAt(World& world, ServerId id, const Playing& playing, Act act) {
     Outbox out(world, id, playing);
     act(node, out);
     before.note(node, out.answered);
-    remember(world, node, role, term, applied);
+    if (node.role != role || node.currentTerm != term ||
+        node.lastApplied != applied)
+        remember(world, node, role, term, applied);
 }
 
 // [stable-storage]

@@ -2,8 +2,6 @@
 #include "raft/replication.h"
 
 #include <algorithm>
-#include <array>
-#include <functional>
 
 #include "raft/clients.h"
 #include "raft/disk.h"
@@ -11,6 +9,7 @@
 #include "raft/events.h"
 #include "raft/install_snapshot.h"
 #include "raft/membership.h"
+#include "raft/quorum.h"
 
 namespace lockstep::raft {
 namespace {
@@ -212,26 +211,6 @@ void refuse(Server& node, AppendReply reply, ServerId leader, Outbox& out) {
             "(§5.3).",
             node.id, leader, reply.index);
     out.send(leader, reply);
-}
-
-// The highest index that a majority of these servers stores.
-Index onMajority(const Server& node, ServerSet members, const Outbox& out) {
-    std::array<Index, mostServers> stored{};  // 0 where there is nobody
-    std::size_t count = 0;
-    for (ServerId id : members) {
-        stored[count++] = id == node.id ? node.log.lastIndex()
-                                        : node.peers[id.index].matchIndex;
-    }
-    std::sort(stored.begin(), stored.end(), std::greater<>());
-    return stored[static_cast<std::size_t>(out.quorum(members) - 1)];
-}
-
-// The highest index that a quorum stores: of both sets while there are two.
-Index highestOnQuorum(const Server& node, const Outbox& out) {
-    const Configuration& configuration = node.configuration;
-    const Index stored = onMajority(node, configuration.members(), out);
-    if (!configuration.joint()) return stored;
-    return std::min(stored, onMajority(node, configuration.old(), out));
 }
 
 }  // namespace

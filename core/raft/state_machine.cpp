@@ -25,10 +25,8 @@ bool execute(const Entry& entry, Index index, KeyValueStore& store,
         if (again && heedSerials) return false;
         sessions.set({entry.client, entry.serial, index});
     }
-    const std::string_view command = symbols.text(entry.command);
-    const std::size_t equals = command.find('=');
-    store.set({symbols.intern(command.substr(0, equals)),
-               symbols.intern(command.substr(equals + 1))});
+    const auto [key, value] = symbols.keyAndValue(entry.command);
+    store.set({key, value});
     return true;
 }
 // [execute-once]

@@ -246,6 +246,21 @@ void HashRing::index() {
             ++at;
         first_[part] = static_cast<std::uint32_t>(at);
     }
+    shortcuts_.resize(empty() ? 0 : first_.size() - 1);
+    for (std::size_t part = 0; part < shortcuts_.size(); ++part)
+        shortcuts_[part] = shortcutOf(part);
+}
+
+HashRing::Shortcut HashRing::shortcutOf(std::size_t part) const {
+    Shortcut arcs{};
+    for (std::size_t arc = 0; arc < arcs.ends.size(); ++arc) {
+        const std::size_t at = first_[part] + arc;
+        const Point& point = points_[at < size() ? at : 0];
+        const bool endsHere = at < first_[part + 1];
+        arcs.ends[arc] = endsHere ? placeInPart(point.position) : UINT16_MAX;
+        arcs.owners[arc] = point.server;
+    }
+    return arcs;
 }
 
 // The same halving of the list as on a sorted ring. It looks at whatever

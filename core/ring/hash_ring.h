@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -90,9 +91,7 @@ public:
     std::size_t find(Position key) const;
 
     // The server there; none on an empty ring.
-    ServerIndex ownerAt(Position key) const {
-        return empty() ? noServer : points_[find(key)].server;
-    }
+    ServerIndex ownerAt(Position key) const;
 
     // The first `count` different servers from there on, clockwise.
     std::vector<ServerIndex> walk(Position key, std::size_t count) const;
@@ -101,13 +100,25 @@ public:
     std::vector<double> arcs(std::size_t servers) const;
 
 private:
+    // The first two arcs of a part of the circle: where in the part they end,
+    // and whose they are. They answer nine look-ups of ten.
+    struct Shortcut {
+        std::array<std::uint16_t, 2> ends;
+        std::array<ServerIndex, 2> owners;
+    };
+
+    std::uint16_t placeInPart(Position position) const {
+        return static_cast<std::uint16_t>(position >> (shift_ - 16));
+    }
     void index();
+    Shortcut shortcutOf(std::size_t part) const;
     std::size_t findUnsorted(Position key) const;
 
     std::vector<Point> points_;
     // first_[b] is the first point in the b-th part of the circle or after
     // it; there are about as many parts as points.
     std::vector<std::uint32_t> first_;
+    std::vector<Shortcut> shortcuts_;  // by part; none if unsorted or empty
     int shift_ = 63;
     bool sorted_ = true;
 };
@@ -132,6 +143,16 @@ inline std::size_t HashRing::find(Position key) const {
     return at == points_.size() ? 0 : at;
 }
 // [find-owner]
+
+inline ServerIndex HashRing::ownerAt(Position key) const {
+    if (!shortcuts_.empty()) {
+        const Shortcut& arcs = shortcuts_[key >> shift_];
+        const std::uint16_t place = placeInPart(key);
+        const std::size_t arc = place > arcs.ends[0] ? 1 : 0;
+        if (place < arcs.ends[arc]) return arcs.owners[arc];
+    }
+    return empty() ? noServer : points_[find(key)].server;
+}
 
 // A stretch of the ring that has another owner than before, ends included.
 // `was` numbers the servers of before, `now` those of after.

@@ -9,7 +9,8 @@
 
 namespace lockstep::ring {
 
-std::uint64_t xxHash64(std::string_view text, std::uint64_t seed) {
+[[gnu::flatten]] std::uint64_t xxHash64(std::string_view text,
+                                        std::uint64_t seed) {
     // An empty view may be a view of nothing.
     const char* first = text.data() ? text.data() : "";
     return XXH64(first, text.size(), seed);

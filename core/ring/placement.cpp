@@ -202,6 +202,10 @@ Placement left(const Placement& before, ServerIndex leaver) {
 ServerIndex ownerOf(const Placement& placement, std::string_view key) {
     if (placement.servers.empty()) return noServer;
     const Scheme scheme = placement.plan.scheme;
+    if (scheme == Scheme::ring &&
+        placement.plan.points.hash == HashKind::xxhash64) {
+        return placement.ring.ownerAt(xxHash64(key));
+    }
     if (scheme == Scheme::rendezvous) {
         return rendezvousOwner(placement.servers, key);
     }

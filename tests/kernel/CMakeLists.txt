@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 lockstep_test(test_kernel
+  action_list_test.cpp
   chunked_list_test.cpp
   dial_test.cpp
   event_test.cpp

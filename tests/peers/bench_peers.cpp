@@ -180,8 +180,9 @@ Comparison ringBesideLibmemcached() {
     Comparison row{"Ring, 100 servers, 65,536 keys", "look-ups/s", 0, 0,
                    "Both hash a key and search 16,000 points for its owner, and each look-up waits "
                    "for the one before. libmemcached has the fastest of its hashes, Lockstep "
-                   "xxHash64. Lockstep's ring has an index of 64 kB besides its points; "
-                   "libmemcached also looks whether a server was ejected."};
+                   "xxHash64. Lockstep's ring has an index of 192 kB besides its points; "
+                   "libmemcached also looks whether a server was ejected. Fetching and hashing the "
+                   "key is over half of Lockstep's time."};
     const auto servers = ring::serversOf(std::vector<std::uint32_t>(100, 1));
     std::vector<std::string> keys;
     for (int i = 0; i < 65'536; ++i)

@@ -16,6 +16,25 @@ std::shared_ptr<const Keys> numbered(int count, HashKind hash = HashKind::xxhash
     return std::make_shared<const Keys>(hashed(std::to_string(count), hash));
 }
 
+TEST(RingOwner, IsThatOfTheFirstPointAtOrAfterAKey) {
+    for (const HashKind hash : {HashKind::xxhash64, HashKind::javaHashcode, HashKind::number}) {
+        for (const std::uint32_t points : {1U, 2U, 7U, 160U}) {
+            const HashRing ring({{"S1"}, {"S2"}, {"S17", 2}}, {hash, points});
+            std::vector<Position> keys{0, UINT64_MAX};
+            for (const Point& point : ring.points()) {
+                for (const Position off : {0ULL, 1ULL, 1ULL << 38, 1ULL << 45, 1ULL << 54})
+                    keys.insert(keys.end(), {point.position - off, point.position + off});
+            }
+            for (const Position key : keys) {
+                std::size_t at = 0;
+                while (at < ring.size() && ring.points()[at].position < key)
+                    ++at;
+                ASSERT_EQ(ring.ownerAt(key), ring.points()[at % ring.size()].server) << key;
+            }
+        }
+    }
+}
+
 // What other implementations of the paper's figure 1 publish: Guava's tests.
 TEST(RingJump, GivesThePublishedBuckets) {
     const int first[] = {0,  55, 62, 8,  45, 59, 86, 97, 82, 59,

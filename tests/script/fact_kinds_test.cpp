@@ -115,6 +115,14 @@ TEST_P(FactKinds, AreAsDeclared) {
     EXPECT_GE(seen.size(), catalog().find(GetParam())->info().facts.size() * 8 / 10);
 }
 
+TEST(SettingFacts, AreKnownByNameAndNotByAStar) {
+    const auto timeline = open(read("topic raft\nflaw half-quorum\nheartbeat 70 ms\n"));
+    EXPECT_EQ(readFacts(*timeline, Glob("flaws")).at(0).second, "half-quorum");
+    EXPECT_EQ(readFacts(*timeline, Glob("dial.heartbeat")).at(0).second, "70 ms");
+    EXPECT_TRUE(readFacts(*timeline, Glob("*.heartbeat")).empty());
+    EXPECT_TRUE(readFacts(*timeline, Glob("fla*")).empty());
+}
+
 INSTANTIATE_TEST_SUITE_P(Topics, FactKinds, ::testing::ValuesIn(topicNames()), nameOfTopic);
 
 }  // namespace

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The facts that a run has beside those of its world.
+#include <cstdio>
+
+#include "kernel/timeline.h"
+
+namespace lockstep {
+namespace {
+
+// Only for who names them: a star stands for what happens, not for what is set.
+void visitSettings(const AnyWorld& world, const TopicInfo& topic,
+                   const Glob& glob, const FactSink& sink) {
+    if (glob.pattern() == "flaws") {
+        ListValue names;
+        for (std::size_t i = 0; i < topic.flaws.size(); ++i) {
+            if (world.flaws().has(static_cast<int>(i)))
+                names.add(topic.flaws[i].name);
+        }
+        sink("flaws", names.value());
+    }
+    if (glob.parts() != 2 || glob.exactPart(0) != "dial") return;
+    // A server of that name has its own facts.
+    if (world.setup().find("dial")) return;
+    for (std::size_t i = 0; i < topic.dials.size(); ++i) {
+        const std::string name = "dial." + topic.dials[i].name;
+        if (!glob.matches(name)) continue;
+        sink(name,
+             Value(toText(topic.dials[i], world.dial(i), &world.setup())));
+    }
+}
+
+}  // namespace
+
+// The ids of the invariants broken so far, in the topic's order.
+Value Timeline::brokenValue() const {
+    ListValue ids;
+    const std::uint32_t bits = brokenSoFar();
+    const auto& invariants = topic_.info().invariants;
+    for (std::size_t i = 0; i < invariants.size(); ++i) {
+        if ((bits >> i & 1U) != 0) ids.add(invariants[i].id);
+    }
+    return ids.value();
+}
+
+void Timeline::visitFacts(const Glob& glob, const FactSink& sink) const {
+    const auto say = [&](std::string_view name, const Value& value) {
+        if (glob.matches(name)) sink(name, value);
+    };
+    if (glob.parts() == 1) {
+        say("step", Value(step_));
+        say("time", Value(time()));
+        say("branch", Value(branches_[at(branch_)].info.name));
+        if (glob.mayStartWith("digest")) {
+            char text[17];
+            std::snprintf(text, sizeof text, "%016llx",
+                          static_cast<unsigned long long>(world_->digest()));
+            say("digest", Value(text));
+        }
+        if (glob.mayStartWith("broken")) say("broken", brokenValue());
+    }
+    visitSettings(*world_, topic_.info(), glob, sink);
+    world_->visitFacts(glob, sink);
+}
+
+}  // namespace lockstep
