@@ -80,6 +80,7 @@ StageView::StageView(session::Session& session, const Look& look,
         connectGestures();
     } else {
         stage_->setFocusPolicy(Qt::NoFocus);
+        connect(stage_, &stage::Stage::activated, this, &StageView::isTaken);
     }
     applyLook();
 }

@@ -20,7 +20,7 @@ class StageView final : public QWidget {
     Q_OBJECT
 
 public:
-    // Without menus the stage is only to be looked at.
+    // Without menus the stage is to be looked at, and takes answers only.
     StageView(session::Session& session, const Look& look, const figures::FigureCatalog& figures,
               ActionMenus* menus, QWidget* parent = nullptr);
 

@@ -11,7 +11,8 @@ lockstep_optimise(1)
 add_library(lockstep_lesson STATIC
   ahead.cpp ahead.h
   checker.cpp checker.h
-  course.cpp course.h
+  course.cpp
+  course_checker.cpp course.h
   excellence.cpp excellence.h
   faults.cpp faults.h
   files.cpp files.h

@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "lesson/course.h"
+#include "lesson/course_checker.h"
 #include "lesson/excellence.h"
 #include "lesson/link.h"
 #include "lesson/page_player.h"
@@ -89,6 +89,7 @@ private:
             observe(*block, player.recording());
         } else if (const auto* ask = std::get_if<Ask>(&piece)) {
             noteWait(ask->place);
+            targets_ = targetsOf(*ask, *run_);
             checkLinks(ask->text);
             checkLinks(ask->hint);
             for (const Choice& choice : ask->choices)
@@ -140,7 +141,10 @@ private:
     // What is said once it is answered stands beside the outcome.
     void checkAnswer(const PagePlayer::Question& question) {
         const Ask& ask = *question.ask;
-        if (question.key) checkRightChoices(ask, *question.key);
+        if (question.key) {
+            checkRightChoices(ask, *question.key);
+            observed_.asked.push_back({&page(), &ask, *question.key, targets_});
+        }
         checkLinks(ask.explain);
         checkLinks(ask.otherwise);
         for (std::size_t at = 0; at < ask.choices.size(); ++at) {
@@ -198,7 +202,8 @@ private:
                 choice.place,
                 "not only the reason is wrong: the choice is not" + inTheWorld +
                     "; leave out 'reason: wrong', or correct the choice");
-            faults_.require(!isClick || run_->setup().find(choice.value),
+            faults_.require(!isClick || !choice.mark.empty() ||
+                                run_->setup().find(choice.value),
                             choice.valuePlace,
                             script::shown(choice.value) +
                                 " cannot be clicked; name a server");
@@ -302,6 +307,7 @@ private:
     Stopwatch stopwatch_;
     std::size_t page_ = 0;
     std::shared_ptr<Timeline> run_;  // goes on from page to page
+    std::vector<Target> targets_;    // of the last question, as it was asked
     bool breakIsTold_ = false;       // by an expect of this scenario
     std::size_t steps_ = 0;          // since the last thing to do
 };
@@ -348,32 +354,6 @@ void addGlossary(const LessonFile& file, Surroundings& around,
     around.glossary.add(Glossary::read(file.text, faults));
     for (const Fault& fault : faults.sorted()) {
         told.push_back({file.name, fault});
-    }
-}
-
-// A course lies in its topic's folder, and has a place of its own among them.
-void checkCourses(const std::vector<LessonFile>& files, const Catalog& catalog,
-                  std::vector<FileFault>& told) {
-    std::map<int, std::string> places;  // order to file
-    for (const LessonFile& file : files) {
-        const CourseReading reading = readCourse(file);
-        const Course& course = reading.course;
-        for (const Fault& fault : reading.faults)
-            told.push_back({file.name, fault});
-        if (!catalog.find(course.topic)) {
-            told.push_back(
-                {file.name,
-                 {{1, 1},
-                  "there is no topic " + script::shown(course.topic) +
-                      "; a course lies in its topic's folder"}});
-        }
-        const auto [owner, isNew] = places.try_emplace(course.order, file.name);
-        if (isNew) continue;
-        told.push_back(
-            {file.name,
-             {{1, 1},
-              "the order " + std::to_string(course.order) + " is that of " +
-                  owner->second + " too; give each its own"}});
     }
 }
 
@@ -426,6 +406,7 @@ CheckResult check(const std::vector<std::string>& paths,
         addGlossary(glossary, around, result.faults);
     }
     checkCourses(opened.courses, catalog, result.faults);
+    if (options.strict) checkVariety(opened, result.faults);
     std::map<std::string, std::string> owners;  // id to file
     for (const LessonFile& file : opened.lessons) {
         const std::string id = readLesson(file.name, file.text).lesson.meta.id;

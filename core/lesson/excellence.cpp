@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lesson/excellence.h"
 
+#include <algorithm>
+#include <cctype>
 #include <cstdlib>
 #include <set>
 
+#include "lesson/results.h"
 #include "lesson/stops.h"
 #include "lesson/stopwatch.h"
 
@@ -35,6 +38,61 @@ void checkClaims(const Page& page, Faults& faults) {
     faults.require(expects || !plays, page.place,
                    "the page plays something and expects nothing (property "
                    "8); add an expect for each claim");
+}
+
+// " s3 leads ": in lower case, and each word between spaces.
+std::string spacedWords(const std::string& text) {
+    std::string words = " ";
+    for (const unsigned char letter : text + ' ') {
+        if (std::isalnum(letter) != 0 || letter > 127) {
+            words += static_cast<char>(std::tolower(letter));
+        } else if (words.back() != ' ') {
+            words += ' ';
+        }
+    }
+    return words;
+}
+
+// A title gives an answer away if it names that, and no wrong one beside it.
+bool standsInTitle(const Observed::Asked& asked) {
+    const Ask& ask = *asked.ask;
+    const std::string title = spacedWords(asked.page->title);
+    const auto isNamed = [&](const std::string& answer) {
+        const std::string words = spacedWords(answer);
+        const bool isCommon = words == " " || words == " a " || words == " no ";
+        return !isCommon && title.find(words) != std::string::npos;
+    };
+    for (std::size_t at = 0; at < ask.choices.size(); ++at) {
+        if (!asked.key.right[at] && isNamed(wordsOf(ask.choices[at])))
+            return false;
+    }
+    const auto right = rightWords(ask, asked.key);
+    return right.size() == 1 && isNamed(right.front());
+}
+
+void checkFairness(const Observed::Asked& asked, Faults& faults) {
+    const Ask& ask = *asked.ask;
+    faults.require(ask.role != AskRole::predict || !standsInTitle(asked),
+                   ask.place,
+                   "the answer stands in the page's title; let the title ask, "
+                   "or name the situation");
+    const std::string& value = asked.key.value;
+    const std::size_t point = value.find('.');
+    faults.require(ask.kind != AskKind::number || point == std::string::npos ||
+                       value.size() - point <= 3,
+                   ask.place,
+                   "the answer " + value +
+                       " has to be typed exactly; ask for one with two "
+                       "decimals at most, or offer ranges");
+    const auto isRight = [&](const Target& target) {
+        return grade(ask, asked.key, {{}, target.name}).right;
+    };
+    faults.require(
+        ask.kind != AskKind::click ||
+            std::any_of(asked.targets.begin(), asked.targets.end(), isRight),
+        ask.place,
+        "nothing that can be clicked is right; ask when it is on the stage, or "
+        "choose another kind");
 }
 
 class Judge {
@@ -110,6 +168,8 @@ private:
     }
 
     void judgeQuestions() {
+        for (const Observed::Asked& asked : observed_.asked)
+            checkFairness(asked, faults_);
         faults_.require(predictions_ >= 2, top,
                         "fewer than two predictions (property 1); ask before "
                         "each key event what will happen");

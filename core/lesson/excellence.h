@@ -6,6 +6,7 @@
 
 #include "catalog/catalog.h"
 #include "lesson/faults.h"
+#include "lesson/grader.h"
 #include "lesson/lesson.h"
 
 namespace lockstep::lesson {
@@ -23,7 +24,15 @@ struct Observed {
         Place place;
         std::size_t steps = 0;
     };
+    // A question with what is right, and what could be clicked.
+    struct Asked {
+        const Page* page = nullptr;
+        const Ask* ask = nullptr;
+        AnswerKey key;
+        std::vector<Target> targets;
+    };
 
+    std::vector<Asked> asked;
     std::vector<GivenAway> givenAway;
     std::vector<Wait> waits;
     bool showsFlaw = false;   // a page ran with a rule broken

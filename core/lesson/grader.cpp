@@ -257,6 +257,23 @@ std::vector<std::size_t> shownOrder(const Ask& ask) {
     return order;
 }
 
+std::vector<Target> targetsOf(const Ask& ask, const Timeline& run) {
+    std::vector<Target> targets;
+    for (const Choice& choice : ask.choices) {
+        if (!choice.mark.empty())
+            targets.push_back({choice.value, choice.mark});
+    }
+    if (ask.kind != AskKind::click || !targets.empty()) return targets;
+    // Those of the head, and those that the topic adds, such as followers.
+    const Setup& setup = run.setup();
+    const std::size_t count =
+        std::clamp(run.world().serverCount(), setup.serverCount(),
+                   setup.serverCount() + setup.scenario.spares.size());
+    for (std::uint16_t i = 0; i < count; ++i)
+        targets.push_back({setup.name({i}), "server/" + setup.name({i})});
+    return targets;
+}
+
 bool sameAnswer(const std::string& a, const std::string& b) {
     return script::compares(plainAnswer(a), script::Operator::equal,
                             plainAnswer(b));

@@ -62,4 +62,13 @@ std::vector<std::size_t> shownOrder(const Ask& ask);
 // "yes" and "true" are one answer, and so are 3 and 3.0.
 bool sameAnswer(const std::string& a, const std::string& b);
 
+// What can be clicked to answer a question: its name, and its mark on the
+// stage.
+struct Target {
+    std::string name;
+    std::string mark;
+};
+// The choices, if they have marks; or else the servers of the run.
+std::vector<Target> targetsOf(const Ask& ask, const Timeline& run);
+
 }  // namespace lockstep::lesson

@@ -67,6 +67,7 @@ struct Choice {
     Place place;
     bool hasWrongReason = false;  // what it says comes true, but not therefore
     Code trial;                   // shows what would be so if it were right
+    std::string mark;             // what is clicked, if no server: "worker/2"
 };
 
 // ```ask

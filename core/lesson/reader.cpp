@@ -90,6 +90,7 @@ Choice readChoice(const YamlNode& node, AskKind kind, bool needsFeedback,
     }
     choice.right = fields.yesNo("right");
     choice.when = codeOf(fields, "when", false);
+    if (kind == AskKind::click) choice.mark = fields.textIfAny("mark");
     readReason(fields, choice, kind, faults);
     choice.trial = codeOf(fields, "try", false);
     fields.finish();
@@ -133,6 +134,12 @@ void checkChoices(const Ask& ask, bool needsFeedback, Faults& faults) {
                    "a question of kind " + wordOf(ask.kind) +
                        " needs 'otherwise:', for the wrong answers that have "
                        "no choice of their own");
+    for (const Choice& choice : ask.choices) {
+        faults.require(
+            choice.mark.empty() == ask.choices.front().mark.empty(),
+            choice.place,
+            "only some choices have a 'mark:'; give each one, or none");
+    }
     faults.require(!isNumber || !ask.answer.empty(), ask.place,
                    "a question of kind number needs 'answer:', a fact, a count "
                    "or a number");

@@ -80,6 +80,8 @@ private:
         const std::string& first = words.front().text;
         if (first == "settle") {
             add({Kind::settle, {}, 0, {}});
+        } else if (joinedWords(words, 0) == "go 0") {
+            add({Kind::rewind, {}, 0, {}});
         } else if (first == "run") {
             const auto time = parseDuration(joinedWords(words, 1));
             if (time) addTime(handy(*time));
@@ -88,8 +90,17 @@ private:
         } else if (turnsDial(words, topic_)) {
             addDial(first);
         } else if (const auto verb = verbOf(first)) {
-            add({Kind::action, *verb, 0, {}});
+            add({Kind::action,
+                 *verb,
+                 0,
+                 {},
+                 words.size() > 1 && mayTakeWord(*verb)});
         }
+    }
+
+    bool mayTakeWord(Verb verb) const {
+        return isTopicVerb(verb) && topic_.verbs[topicVerbIndex(verb)].shape ==
+                                        std::vector{Argument::optionalWord};
     }
 
     std::optional<Verb> verbOf(std::string_view word) const {

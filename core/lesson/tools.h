@@ -12,6 +12,7 @@ namespace lockstep::lesson {
 
 struct Tool {
     enum class Kind {
+        rewind,  // goes back to the start of the run
         action,  // its arguments are asked for
         dial,
         flaw,
@@ -23,6 +24,7 @@ struct Tool {
     Verb verb{};            // of an action
     std::size_t index = 0;  // of a dial or flaw, in the topic's table
     Duration time{};        // that passes
+    bool asksWord = false;  // for its one argument, which could be left out
 
     bool operator==(const Tool&) const = default;
 };

@@ -107,6 +107,23 @@ TEST(LessonExcellence, AnOutcomeIsNotGivenAway) {
                 Not(Contains(HasSubstr("before it was predicted"))));
 }
 
+TEST(LessonExcellence, AQuestionIsFair) {
+    const auto asking = [](const std::string& kind, const std::string& answer) {
+        return lessonWith(
+            fenced("ask", "kind: " + kind + "\ntext: t\notherwise: o\nanswer: " + answer + '\n') +
+            election);
+    };
+    const auto told = [](const char* words) { return Contains(HasSubstr(words)); };
+    const std::string who = asking("click", "leaders");
+    EXPECT_THAT(faultsOfChecking(without(who, "A page", "S1 wins"), true), told("page's title"));
+    EXPECT_THAT(faultsOfChecking(without(who, "A page", "S12 wins"), true),
+                Not(told("page's title")));
+    EXPECT_THAT(faultsOfChecking(who, true), Not(told("can be clicked")));
+    EXPECT_THAT(faultsOfChecking(asking("click", "S1.role"), true), told("can be clicked"));
+    EXPECT_THAT(faultsOfChecking(asking("number", "1.234"), true), told("typed exactly"));
+    EXPECT_THAT(faultsOfChecking(asking("number", "1.25"), true), Not(told("typed exactly")));
+}
+
 TEST(LessonExcellence, LongStretchesAreTold) {
     const std::string slow = fenced("do", "timeout S1\nrun 1 s\nexpect S1.term = 1\n");
     EXPECT_THAT(faultsOfChecking(lessonWith(predicting() + slow + seen), true),

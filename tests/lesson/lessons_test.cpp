@@ -30,7 +30,15 @@ TEST(Lessons, OnTheDiskAreThoseInTheProgram) {
     const std::string folder = (lockstep::testing::sourceFolder() / "lessons").string();
     const CheckResult result = check({folder}, {true}, catalog);
     EXPECT_THAT(toTexts(result), IsEmpty());
-    EXPECT_EQ(result.lessons, check({}, {}, catalog).lessons);
+    EXPECT_EQ(result.lessons, embeddedLessonFiles().size());
+}
+
+TEST(Lessons, ACourseNeedsEachKindOfQuestion) {
+    const auto folder = lockstep::testing::sourceFolder() / "lessons/retry";
+    const std::vector<std::string> some{folder / "course.md", folder / "lecture.md"};
+    EXPECT_THAT(toTexts(check(some, {true}, allTopics())),
+                ::testing::Contains(::testing::HasSubstr("no question of kind click")));
+    EXPECT_THAT(toTexts(check(some, {}, allTopics())), IsEmpty());
 }
 
 TEST(Lessons, EveryTopicHasOneInWhichSomethingIsBroken) {

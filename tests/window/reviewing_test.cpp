@@ -22,7 +22,7 @@ protected:
     }
 
     // Answers the first question of a lesson wrongly, as far as one choice can be.
-    void missSomething() {
+    void missSomething(lesson::AskKind kind = lesson::AskKind::one) {
         ASSERT_EQ(window->lessonPanel().openLesson(u"raft/election"_s), QString());
         auto& page = window->lessonPanel().page();
         for (int i = 0; i < 50 && page.asks().empty(); ++i)
@@ -30,7 +30,7 @@ protected:
         lesson::Progress progress;
         const auto shelved = window->lessonPanel().shelf().find(u"raft/election"_s);
         for (const lesson::AskedMark& asked : shelved->outline.asked) {
-            if (asked.isGoal || asked.kind != lesson::AskKind::one) continue;
+            if (asked.isGoal || asked.kind != kind) continue;
             progress.answers[asked.place] = {lesson::AnswerState::wrong, "0", {}};
             break;
         }
@@ -70,6 +70,16 @@ TEST_F(Reviewing, AsksTheNextDayWithItsSceneAndKeepsWhatCameOfIt) {
     EXPECT_TRUE(page().title().contains(u"0 of 1 right"_s)) << page().title().toStdString();
     today = today.addDays(1);
     EXPECT_EQ(window->reviewCount(), 1) << "it comes back until it is right";
+}
+
+TEST_F(Reviewing, TakesAClickOnItsStage) {
+    missSomething(lesson::AskKind::click);
+    today = today.addDays(1);
+    window->showReview();
+    page().page().endWatching();
+    ASSERT_EQ(page().page().asks().size(), 1U);
+    Q_EMIT page().findChild<stage::Stage*>()->activated(u"server/S3"_s, {});
+    EXPECT_EQ(page().page().asks().front()->answer().typed, "S3");
 }
 
 TEST_F(Reviewing, MisconceptionsAreRun) {

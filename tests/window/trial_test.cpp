@@ -120,6 +120,16 @@ TEST_F(Trying, AWrongAnswerIsRunBesideTheRightOne) {
     EXPECT_TRUE(view()->accessibleName().contains(u"Yes, two of four are enough"_s));
 }
 
+TEST_F(Trying, SaysWhatWasChangedAndEndGoesToItsEnd) {
+    tryOwnAnswer();
+    QStringList words;
+    for (const QLabel* label : view()->findChildren<QLabel*>())
+        words << label->text();
+    EXPECT_EQ(words.filter(u"With the flaw"_s).size(), 1);
+    key(Qt::Key_End);
+    EXPECT_TRUE(view()->isAtEnd());
+}
+
 TEST_F(Trying, TheLessonsOwnRunIsNotTouched) {
     answer(1);
     const auto before = digest();
@@ -174,6 +184,10 @@ TEST_F(Trying, WatchingTheLessonsOwnOutcomeAgainClosesIt) {
 
 TEST_F(Trying, ItPlaysByItselfToItsEnd) {
     tryOwnAnswer();
+    toEnd();
+    view()->back();
+    view()->back();
+    view()->togglePlay();
     ASSERT_TRUE(QTest::qWaitFor([this] { return view()->isAtEnd(); }, 20'000));
     EXPECT_FALSE(view()->isPlaying());
     view()->againButton()->click();

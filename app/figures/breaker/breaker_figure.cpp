@@ -107,7 +107,7 @@ namespace {
 // When it opens is what one is asked for; what it counts can be seen in the ring.
 void hush(Figure& figure) {
     dropParts(figure, "rate", {"opens", "slow"});
-    dropParts(figure, "way/closed/open", {"words"});
+    dropParts(figure, "way/", {"words"});
     // "1 of 4 threads waits" makes no sense without its count.
     const Mark* threads = findMark(figure, "threads");
     if (threads && threads->description.find(" of ") != std::string::npos)

@@ -48,7 +48,7 @@ LessonAskCard::LessonAskCard(const lesson::Ask& ask, Surroundings around, QWidge
     if (ask.kind == AskKind::number) {
         addNumber();
     } else if (ask.kind == AskKind::click) {
-        addServers();
+        addTargets();
     } else {
         addChoices();
     }
@@ -101,13 +101,14 @@ void LessonAskCard::pickedOrder(std::size_t choice, bool taken) {
     }
 }
 
-void LessonAskCard::addServers() {
+void LessonAskCard::addTargets() {
     const QString how = tr("Click on the stage, or choose here.");
     column_->addWidget(plainLabel(how, "small", nullptr, this));
     auto* row = new QWidget(this);
     auto* flow = new LessonFlowLayout(row, 6);
     auto* group = new QButtonGroup(this);
-    for (const QString& name : around_.servers) {
+    for (const lesson::Target& target : around_.targets) {
+        const QString name = QString::fromStdString(target.name);
         auto* button = new QPushButton(withoutKey(name), row);
         button->setCheckable(true);
         button->setAccessibleName(name);
@@ -115,7 +116,7 @@ void LessonAskCard::addServers() {
         // To a screen reader one of several is a radio button.
         button->setAutoExclusive(true);
         flow->addWidget(button);
-        servers_.push_back(button);
+        targets_.push_back(button);
         connect(button, &QPushButton::toggled, this, [this, name](bool taken) {
             if (taken) clicked_ = name;
             refresh();
@@ -124,13 +125,18 @@ void LessonAskCard::addServers() {
     column_->addWidget(row);
 }
 
-bool LessonAskCard::takeServer(const QString& name) {
-    if (settled_ || watching_ || ask_.kind != AskKind::click) return false;
-    const auto at = around_.servers.indexOf(name);
-    if (at < 0) return false;
-    servers_[static_cast<std::size_t>(at)]->setChecked(true);
-    primary_->setFocus();
-    return true;
+bool LessonAskCard::takeClick(const QString& markId) {
+    if (settled_ || watching_) return false;
+    for (std::size_t at = 0; at < targets_.size(); ++at) {
+        const lesson::Target& target = around_.targets[at];
+        // In a diagram a server is its line as well.
+        const std::string id = markId.toStdString();
+        if (id != target.mark && id != "line/" + target.name) continue;
+        targets_[at]->setChecked(true);
+        primary_->setFocus();
+        return true;
+    }
+    return false;
 }
 
 void LessonAskCard::addNumber() {
@@ -207,7 +213,7 @@ void LessonAskCard::refresh() {
 
 void LessonAskCard::focusFirst() {
     if (typed_) return typed_->setFocus();
-    if (!servers_.empty()) return servers_.front()->setFocus();
+    if (!targets_.empty()) return targets_.front()->setFocus();
     // The one that is shown first, which for an order is not the first in the file.
     for (int at = 0; at < column_->count(); ++at) {
         if (auto* choice = qobject_cast<LessonChoice*>(column_->itemAt(at)->widget())) {
@@ -228,8 +234,8 @@ void LessonAskCard::setWatching(bool watching) {
     if (reminder_) reminder_->setVisible(!watching);
     for (LessonChoice* choice : choices_)
         choice->setEnabled(!watching);
-    for (QPushButton* server : servers_)
-        server->setEnabled(!watching);
+    for (QPushButton* target : targets_)
+        target->setEnabled(!watching);
     if (typed_) typed_->setEnabled(!watching);
     if (hint_) hint_->setVisible(!watching);
     if (again_) again_->setVisible(!watching);
@@ -258,7 +264,9 @@ void LessonAskCard::restore(const lesson::GivenAnswer& given) {
     restored_ = true;
     const lesson::Answer answer = lesson::answerFrom(ask_, given.given);
     if (typed_) typed_->setText(QString::fromStdString(answer.typed));
-    if (ask_.kind == AskKind::click) takeServer(QString::fromStdString(answer.typed));
+    for (const lesson::Target& target : around_.targets) {
+        if (target.name == answer.typed) takeClick(QString::fromStdString(target.mark));
+    }
     for (const std::size_t choice : answer.picked)
         choices_[choice]->setChecked(true);
 }
@@ -362,20 +370,20 @@ void LessonAskCard::settleChoices(const lesson::AnswerKey& key, const lesson::Gi
         }
         choices_[at]->settle(verdict, given.state != AnswerState::skipped);
     }
-    const QStringList right = rightServers(key);
-    for (QPushButton* server : servers_) {
-        server->setEnabled(false);
-        const bool isRight = right.contains(server->accessibleName());
-        const bool isTaken = server->isChecked() && given.state != AnswerState::skipped;
+    const QStringList right = rightTargets(key);
+    for (QPushButton* target : targets_) {
+        target->setEnabled(false);
+        const bool isRight = right.contains(target->accessibleName());
+        const bool isTaken = target->isChecked() && given.state != AnswerState::skipped;
         if (!isRight && !isTaken) continue;
-        server->setText((isRight ? u"✓ "_s : u"✕ "_s) + server->text());
-        server->setAccessibleDescription(isRight ? tr("Right") : tr("Wrong"));
-        setState(server, isRight ? "yes" : "no");
+        target->setText((isRight ? u"✓ "_s : u"✕ "_s) + target->text());
+        target->setAccessibleDescription(isRight ? tr("Right") : tr("Wrong"));
+        setState(target, isRight ? "yes" : "no");
     }
     if (typed_) typed_->setEnabled(false);
 }
 
-QStringList LessonAskCard::rightServers(const lesson::AnswerKey& key) const {
+QStringList LessonAskCard::rightTargets(const lesson::AnswerKey& key) const {
     if (ask_.kind != AskKind::click) return {};
     QStringList right;
     for (std::size_t at = 0; at < ask_.choices.size(); ++at) {
@@ -392,7 +400,7 @@ QString LessonAskCard::rightAnswer(const lesson::AnswerKey& key) const {
     }
     if (ask_.kind == AskKind::order) return tr("The numbers show the order.");
     if (ask_.kind != AskKind::click) return {};
-    return tr("It is %1.").arg(rightServers(key).join(u", "_s));
+    return tr("It is %1.").arg(rightTargets(key).join(u", "_s));
 }
 
 void LessonAskCard::addFeedback(const std::vector<lesson::Node>& nodes, const char* kind) {

@@ -24,7 +24,7 @@ public:
     struct Surroundings {
         const Look& look;
         FollowLink follow;
-        QStringList servers;      // that can be clicked
+        std::vector<lesson::Target> targets;
         bool hasOutcome = false;  // something is played once it is answered
         bool canWatchAgain = false;
     };
@@ -33,7 +33,7 @@ public:
     LessonAskCard(const lesson::Ask& ask, Surroundings around, QWidget* parent = nullptr);
 
     // Takes a click on the stage, if this question is waiting for one.
-    bool takeServer(const QString& name);
+    bool takeClick(const QString& markId);
 
     // Gives the one taken out of several as the answer; false if this is not the one.
     bool confirm(const QAbstractButton& choice);
@@ -67,7 +67,7 @@ Q_SIGNALS:
 
 private:
     void addChoices();
-    void addServers();
+    void addTargets();
     void addNumber();
     void addButtons();
     void pickedOrder(std::size_t choice, bool taken);
@@ -77,7 +77,7 @@ private:
     void addBelief(const std::string& id);
     void addReflection(const lesson::GivenAnswer& given);
     void addFeedback(const std::vector<lesson::Node>& nodes, const char* state);
-    QStringList rightServers(const lesson::AnswerKey& key) const;
+    QStringList rightTargets(const lesson::AnswerKey& key) const;
     QString rightAnswer(const lesson::AnswerKey& key) const;
     bool offerTrials(const lesson::AnswerKey& key, const lesson::Grade* grade);
 
@@ -86,7 +86,7 @@ private:
     QVBoxLayout* column_ = nullptr;
     std::vector<LessonChoice*> choices_;  // by place in the file
     std::vector<std::size_t> order_;      // of `order`: as picked so far
-    std::vector<QPushButton*> servers_;
+    std::vector<QPushButton*> targets_;
     QLineEdit* typed_ = nullptr;
     QString clicked_;
     QWidget* buttons_ = nullptr;

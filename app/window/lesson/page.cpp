@@ -137,15 +137,10 @@ void LessonPage::showFaults(const std::vector<Fault>& faults) {
 void LessonPage::addAsk(const lesson::Ask& ask) {
     const PagePlayer::Question& question = player_->questions().back();
     const bool hasOutcome = ask.role == AskRole::predict;
-    QStringList servers;
-    // Those of the head, and those that the topic adds, such as followers.
-    const Setup& setup = player_->run().setup();
-    const std::size_t count = std::clamp(player_->run().world().serverCount(), setup.serverCount(),
-                                         setup.serverCount() + setup.scenario.spares.size());
-    for (std::uint16_t i = 0; i < count; ++i)
-        servers += QString::fromStdString(setup.name({i}));
-    auto* card = new LessonAskCard(
-        ask, {look_, follow_, servers, hasOutcome, !hasOutcome && question.recording}, this);
+    auto* card = new LessonAskCard(ask,
+                                   {look_, follow_, lesson::targetsOf(ask, player_->run()),
+                                    hasOutcome, !hasOutcome && question.recording},
+                                   this);
     put(card);
     connect(card, &LessonAskCard::answered, this, [this, card] {
         answer({lesson::AnswerState::wrong, toText(card->answer()), {}});
@@ -229,8 +224,8 @@ void LessonPage::tryOut(std::size_t ask, std::size_t choice) {
     Q_EMIT trialAsked({lesson_, number_, question.piece, choice, right.join(u", "_s)});
 }
 
-bool LessonPage::takeClick(const QString& server) {
-    return waiting() && waiting()->takeServer(server);
+bool LessonPage::takeClick(const QString& markId) {
+    return waiting() && waiting()->takeClick(markId);
 }
 
 bool LessonPage::confirm(const QAbstractButton& choice) {

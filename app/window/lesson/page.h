@@ -45,8 +45,8 @@ public:
     // Forgets the page's answers and begins it again.
     void startAgain();
 
-    // Takes a click on a server, if a question is waiting for one.
-    bool takeClick(const QString& server);
+    // Takes a click on the stage, if a question is waiting for one.
+    bool takeClick(const QString& markId);
     // Somebody steps on where a prediction waits: that answers it, if an answer stands there.
     // Otherwise the first step asks for one, and the second skips the question.
     void stepOverQuestion();

@@ -421,8 +421,7 @@ void LessonPanel::keep() {
 }
 
 bool LessonPanel::takeClick(const QString& markId) {
-    if (!lesson_ || !markId.startsWith(u"server/"_s)) return false;
-    return pageView_->takeClick(markId.mid(7));
+    return lesson_ && pageView_->takeClick(markId);
 }
 
 }  // namespace lockstep::window

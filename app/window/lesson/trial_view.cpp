@@ -67,8 +67,10 @@ TrialView::TrialView(const Catalog& catalog, const figures::FigureCatalog& figur
     worlds_ = new QGridLayout;
     worlds_->setSpacing(1);
     worlds_->setRowStretch(1, 1);
-    buildSide(0, tr("As it is"), asItIs.answer, figures);
-    buildSide(1, tr("Put to the test"), ifSo.answer, figures);
+    buildSide(0, tr("As it is"), asItIs.answer,
+              settingsOf(*sides_[0].run, asItIs.trial.start, stepOf(0, 0)), figures);
+    buildSide(1, tr("Put to the test"), ifSo.answer,
+              settingsOf(*sides_[1].run, ifSo.trial.start, stepOf(1, 0)), figures);
     auto* column = columnIn(this);
     column->addLayout(worlds_, 1);
     column->addWidget(buildFoot(ifSo.remark));
@@ -82,7 +84,7 @@ TrialView::TrialView(const Catalog& catalog, const figures::FigureCatalog& figur
 TrialView::~TrialView() = default;
 
 void TrialView::buildSide(int number, const QString& title, const QString& answer,
-                          const figures::FigureCatalog& figures) {
+                          const QString& settings, const figures::FigureCatalog& figures) {
     Side& side = sides_[at(number)];
     auto* head = new QWidget(this);
     setRole(head, "panel");
@@ -92,6 +94,7 @@ void TrialView::buildSide(int number, const QString& title, const QString& answe
     name->setAccessibleName(title);
     words->addWidget(name);
     words->addWidget(plainLabel(answer, "heading", nullptr, head));
+    if (!settings.isEmpty()) words->addWidget(plainLabel(settings, "small", nullptr, head));
     words->addStretch(1);
     side.stage = new StageView(*side.session, look_, figures, nullptr, this);
     auto* told = new QWidget(this);
@@ -157,6 +160,7 @@ void TrialView::addKeys() {
     add({Qt::Key_Right, Qt::Key_Period, Qt::Key_PageDown}, &TrialView::step);
     add({Qt::Key_Left, Qt::Key_Comma, Qt::Key_PageUp}, &TrialView::back);
     add({Qt::Key_Home}, &TrialView::begin);
+    add({Qt::Key_End}, &TrialView::skipToEnd);
     add({Qt::Key_Space}, &TrialView::togglePlay);
 }
 
@@ -169,6 +173,11 @@ Step TrialView::stepOf(int side, std::size_t picture) const {
 void TrialView::begin() {
     showPicture(0);
     isAtEnd() ? arrive() : play();
+}
+
+void TrialView::skipToEnd() {
+    showPicture(pictures_.size() - 1);
+    arrive();
 }
 
 void TrialView::play() {
@@ -274,10 +283,18 @@ void TrialView::refresh() {
     }
     for (std::size_t side = 0; side < sides_.size(); ++side)
         sides_[side].stage->stage()->setSelection(lit[side]);
-    const QString same = isAtEnd() ? tr("Both end the same.") : tr("So far both are the same.");
-    tell(sentences.isEmpty() ? same : sentences.mid(0, mostSentences).join(u' '));
+    tell(sentences.isEmpty() ? whereFactsAgree() : sentences.mid(0, mostSentences).join(u' '));
     count_->setText(tr("%1 of %2").arg(picture_ + 1).arg(pictures_.size()));
     play_->setIcon(iconFor(isPlaying() ? Sign::pause : Sign::play, look_, Ink::accent));
+}
+
+// A picture shows more than its facts say, such as the lines of a log.
+QString TrialView::whereFactsAgree() const {
+    const auto figureOf = [](const Side& side) { return side.stage->figureFor({640, 480}, false); };
+    const auto left = figureOf(sides_[0]);
+    const auto right = figureOf(sides_[1]);
+    if (left && right && left->marks != right->marks) return tr("Compare the two pictures.");
+    return isAtEnd() ? tr("Both end the same.") : tr("So far both are the same.");
 }
 
 // It is read aloud when it changes, and once more where the learner goes on.

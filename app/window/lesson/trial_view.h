@@ -48,6 +48,7 @@ public:
     QPushButton* goOnButton() { return goOn_; }
 
     void begin();
+    void skipToEnd();
     bool step();
     bool back();
     void togglePlay();
@@ -74,7 +75,7 @@ private:
 
     static std::size_t at(int side) { return static_cast<std::size_t>(side); }
     Step stepOf(int side, std::size_t picture) const;
-    void buildSide(int side, const QString& title, const QString& answer,
+    void buildSide(int side, const QString& title, const QString& answer, const QString& settings,
                    const figures::FigureCatalog& figures);
     QWidget* buildFoot(const QString& remark);
     void addKeys();
@@ -85,6 +86,7 @@ private:
     void glide(double part);
     void showPicture(std::size_t picture);
     void refresh();
+    QString whereFactsAgree() const;
     void tell(const QString& difference);
 
     const Look& look_;

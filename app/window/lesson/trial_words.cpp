@@ -5,6 +5,8 @@
 #include <QRegularExpression>
 #include <algorithm>
 
+#include "window/widgets/dial_editor.h"
+
 namespace lockstep::window {
 
 using lesson::Contrast;
@@ -77,6 +79,24 @@ QString inWords(const Contrast& contrast) {
     if (!of.isEmpty()) meaning = meaning.left(1).toLower() + meaning.mid(1);
     return translated("%1: %2 on the left, %3 on the right.")
         .arg((of << meaning).join(u", "_s), left, right);
+}
+
+QString settingsOf(const Timeline& run, Step start, Step last) {
+    const TopicInfo& topic = run.topic().info();
+    QStringList settings;
+    for (Step step = start + 1; step <= last; ++step) {
+        const Action action = run.actionAt(step);
+        if (action.verb == Verb::setFlaw) {
+            const QString form = action.m != 0 ? translated("With the flaw “%1”")
+                                               : translated("Without the flaw “%1”");
+            settings << form.arg(QString::fromUtf8(topic.flaws[action.n].title));
+        } else {
+            const std::string value(run.setup().symbols.text(symbolOf(action.m)));
+            settings << translated("%1: %2").arg(dialTitle(topic.dials[action.n].name),
+                                                 QString::fromStdString(value));
+        }
+    }
+    return settings.join(u" · "_s);
 }
 
 QStringList serversIn(const Contrast& contrast, bool onTheRight) {

@@ -15,4 +15,7 @@ QString inWords(const lesson::Contrast& contrast);
 // The servers that it is about, in the picture on the left or on the right.
 QStringList serversIn(const lesson::Contrast& contrast, bool onTheRight);
 
+// The flaws and dials that the steps after `start` set, up to `last`. Requires that each sets one.
+QString settingsOf(const Timeline& run, Step start, Step last);
+
 }  // namespace lockstep::window

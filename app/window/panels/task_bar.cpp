@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <memory>
 
-#include "kernel/offers.h"
 #include "session/playback.h"
 #include "window/action_menus.h"
 #include "window/lesson/flow_layout.h"
@@ -93,10 +92,18 @@ QPushButton* TaskBar::addButton(const QString& words, const QString& tip,
 
 QWidget* TaskBar::widgetFor(const Tool& tool) {
     switch (tool.kind) {
+        case Tool::Kind::rewind:
+            return addButton(tr("Back to the start"), tr("Before anything had happened"),
+                             [this] { play(u"go 0"_s); });
         case Tool::Kind::action: {
             QString tip;
             if (isTopicVerb(tool.verb))
                 tip = QString::fromUtf8(session_.topic().verbs[topicVerbIndex(tool.verb)].summary);
+            if (tool.asksWord) {
+                const QString label = tr("%1 …").arg(labelOf(tool.verb));
+                const Offer offer{label.toStdString(), {tool.verb, {}, {}, 0, 0}, {0}};
+                return addButton(label, tip, [this, offer] { perform(offer); });
+            }
             return addButton(labelOf(tool.verb), tip, [this, verb = tool.verb] { begin(verb); });
         }
         case Tool::Kind::dial: return dialEditor(tool.index);
@@ -142,6 +149,11 @@ QWidget* TaskBar::dialEditor(std::size_t index) {
     return editor;
 }
 
+QString TaskBar::labelOf(const Action& action) const {
+    if (action.verb != Verb::setFlaw) return labelOf(action.verb);
+    return action.m == 0 ? tr("Mend the broken rule") : tr("Break the rule");
+}
+
 QString TaskBar::labelOf(Verb verb) const {
     if (isTopicVerb(verb)) {
         return QString::fromUtf8(session_.topic().verbs[topicVerbIndex(verb)].label);
@@ -153,7 +165,7 @@ QString TaskBar::labelOf(Verb verb) const {
         case Verb::delay: return tr("Hold up a message");
         case Verb::crash: return tr("Crash a server");
         case Verb::restart: return tr("Restart a server");
-        case Verb::slow: return tr("Slow a server down");
+        case Verb::slow: return tr("Make a server slow, or quick again");
         case Verb::cut:
         case Verb::cutBoth: return tr("Cut a link");
         case Verb::heal:
@@ -176,9 +188,14 @@ void TaskBar::refresh() {
     }
     for (const auto& [index, button] : flaws_) {
         const bool isOn = world.flaws().has(static_cast<int>(index));
-        button->setText(isOn ? tr("Mend the broken rule") : tr("Break the rule again"));
+        button->setText(labelOf(Action{Verb::setFlaw, {}, {}, 0, isOn ? 0U : 1U}));
         button->setAccessibleName(button->text());
     }
+}
+
+void TaskBar::perform(const Offer& offer) {
+    session_.playback().pause();
+    menus_.perform(offer, mapToGlobal(QPoint(look_.pixels(24), height())));
 }
 
 void TaskBar::play(const QString& line) {
@@ -216,7 +233,7 @@ void TaskBar::begin(Verb verb) {
         Q_EMIT session_.told(QString::fromStdString(offer->refusal));
         return;
     }
-    menus_.perform(*offer, mapToGlobal(QPoint(look_.pixels(24), height())));
+    perform(*offer);
 }
 
 void TaskBar::askForServer(const QString& question,
@@ -239,30 +256,30 @@ void TaskBar::beginAtServer(Verb verb) {
         isTopicVerb(verb) ? tr("%1: who?").arg(label) : tr("Which server?"),
         [this, verb, label](ServerId id) {
             const AnyWorld& world = session_.timeline().world();
-            Offer offer{{}, {verb, id, {}, verb == Verb::slow ? 10U : 0U, 0}, {}, {}};
+            Offer offer{{}, {verb, id, {}, 0, 0}, {}, {}};
+            if (verb == Verb::slow) offer.action.n = world.slowness(id) == 1 ? 10 : 1;
             if (isTopicVerb(verb)) {
                 const auto own = offerOf(offersAtServer(world, session_.topic(), id), verb);
                 if (own) offer = *own;
             } else {
                 offer.refusal = world.refusal(offer.action);
             }
-            return Choice{
-                {}, {}, QString::fromStdString(offer.refusal), [this, offer, label] {
-                    const auto others =
-                        offersByServer(offer, session_.timeline().world(), session_.topic());
-                    if (others.empty()) {
-                        menus_.perform(offer, mapToGlobal(QPoint(look_.pixels(24), height())));
-                        return;
-                    }
-                    std::vector<Choice> next;
-                    for (const Offer& other : others) {
-                        const QString name = QString::fromStdString(other.label);
-                        next.push_back({name, u"server/"_s + name,
-                                        QString::fromStdString(other.refusal),
-                                        [this, other] { menus_.perform(other.action); }});
-                    }
-                    ask(tr("%1: to which server?").arg(label), std::move(next));
-                }};
+            return Choice{{}, {}, QString::fromStdString(offer.refusal), [this, offer, label] {
+                              const auto others = offersByServer(offer, session_.timeline().world(),
+                                                                 session_.topic());
+                              if (others.empty()) {
+                                  perform(offer);
+                                  return;
+                              }
+                              std::vector<Choice> next;
+                              for (const Offer& other : others) {
+                                  const QString name = QString::fromStdString(other.label);
+                                  next.push_back({name, u"server/"_s + name,
+                                                  QString::fromStdString(other.refusal),
+                                                  [this, other] { menus_.perform(other.action); }});
+                              }
+                              ask(tr("%1: to which server?").arg(label), std::move(next));
+                          }};
         });
 }
 
@@ -321,6 +338,7 @@ void TaskBar::beginPartition() {
         });
         if (side->isEmpty()) return;
         auto* done = new QPushButton(tr("Cut here"), asking_);
+        done->setAccessibleName(done->text());
         setRole(done, "primary");
         askingFlow_->addWidget(done);
         connect(done, &QPushButton::clicked, this, [this, side] {

@@ -9,6 +9,7 @@
 #include <functional>
 #include <vector>
 
+#include "kernel/offers.h"
 #include "lesson/tools.h"
 #include "session/session.h"
 #include "window/look.h"
@@ -39,6 +40,8 @@ public:
     bool isAsking() const { return !choices_.empty(); }
     // The button with these words, of the tools or of what is asked; null if there is none.
     QPushButton* button(const QString& words) const;
+    // The words of the tool that does this.
+    QString labelOf(const Action& action) const;
     DialEditor* editor(const QString& dial) const;
 
 protected:
@@ -65,6 +68,7 @@ private:
     void askForServer(const QString& question, const std::function<Choice(ServerId)>& choiceFor);
     void ask(const QString& question, std::vector<Choice> choices);
     void endAsking();
+    void perform(const Offer& offer);
     void play(const QString& line);
     QString labelOf(Verb verb) const;
 

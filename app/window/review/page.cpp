@@ -47,9 +47,7 @@ QWidget* ReviewPage::buildScene(const figures::FigureCatalog& figures) {
     auto* column = columnIn(scene_);
     column->addWidget(stage_, 1);
     column->addWidget(narration_);
-    stage_->setClickTaker([this](const QString& markId) {
-        return markId.startsWith(u"server/"_s) && page_->takeClick(markId.mid(7));
-    });
+    stage_->setClickTaker([this](const QString& markId) { return page_->takeClick(markId); });
     return scene_;
 }
 

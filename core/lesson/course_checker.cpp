@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lesson/course_checker.h"
+
+#include <map>
+#include <set>
+
+#include "lesson/course.h"
+#include "lesson/reader.h"
+#include "script/text.h"
+
+namespace lockstep::lesson {
+
+void checkCourses(const std::vector<LessonFile>& files, const Catalog& catalog,
+                  std::vector<FileFault>& told) {
+    std::map<int, std::string> places;  // order to file
+    for (const LessonFile& file : files) {
+        const CourseReading reading = readCourse(file);
+        const Course& course = reading.course;
+        for (const Fault& fault : reading.faults)
+            told.push_back({file.name, fault});
+        if (!catalog.find(course.topic)) {
+            told.push_back(
+                {file.name,
+                 {{1, 1},
+                  "there is no topic " + script::shown(course.topic) +
+                      "; a course lies in its topic's folder"}});
+        }
+        const auto [owner, isNew] = places.try_emplace(course.order, file.name);
+        if (isNew) continue;
+        told.push_back(
+            {file.name,
+             {{1, 1},
+              "the order " + std::to_string(course.order) + " is that of " +
+                  owner->second + " too; give each its own"}});
+    }
+}
+
+void checkVariety(const OpenedPaths& opened, std::vector<FileFault>& told) {
+    std::map<std::string, std::set<AskKind>> kinds;  // by topic
+    for (const LessonFile& file : opened.lessons) {
+        const Lesson lesson = readLesson(file.name, file.text).lesson;
+        for (const Page& page : lesson.pages) {
+            for (const Piece& piece : page.pieces) {
+                const auto* ask = std::get_if<Ask>(&piece);
+                if (ask) kinds[lesson.meta.topic].insert(ask->kind);
+            }
+        }
+    }
+    for (const LessonFile& file : opened.courses) {
+        const auto has = kinds.find(readCourse(file).course.topic);
+        if (has == kinds.end()) continue;
+        for (const AskKind kind :
+             {AskKind::number, AskKind::click, AskKind::order, AskKind::next}) {
+            if (has->second.contains(kind)) continue;
+            told.push_back(
+                {file.name,
+                 {{1, 1},
+                  "the course has no question of kind " + wordOf(kind) +
+                      "; ask one in one of its lessons"}});
+        }
+    }
+}
+
+}  // namespace lockstep::lesson

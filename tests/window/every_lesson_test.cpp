@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Each lesson from its first page to its report, by mouse and by keyboard alone: every question is
+// answered, every wrong answer that can be run is run, and every goal is reached.
+#include "learner.h"
+#include "lesson/course.h"
+#include "window/lesson/trial_view.h"
+
+namespace lockstep::testing {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+lesson::Answer rightAnswer(const lesson::Ask& ask, const lesson::AnswerKey& key,
+                           const Timeline& run) {
+    if (ask.kind == lesson::AskKind::number) return {{}, key.value};
+    if (ask.kind == lesson::AskKind::order) return {key.order, {}};
+    for (const lesson::Target& target : lesson::targetsOf(ask, run)) {
+        if (lesson::grade(ask, key, {{}, target.name}).right) return {{}, target.name};
+    }
+    lesson::Answer answer;
+    for (std::size_t at = 0; at < key.right.size(); ++at) {
+        if (key.right[at]) answer.picked.push_back(at);
+    }
+    return answer;
+}
+
+class EveryLesson : public Learner, public ::testing::WithParamInterface<std::string> {
+protected:
+    void playCourse() {
+        for (const auto& shelved : lessons().shelf().lessons()) {
+            const lesson::Lesson& one = shelved->lesson;
+            if (one.meta.topic != GetParam()) continue;
+            ASSERT_EQ(lessons().openLesson(QString::fromStdString(one.meta.id)), QString());
+            window->enterWorkspace();
+            for (std::size_t at = 0; at < one.pages.size(); ++at) {
+                SCOPED_TRACE(one.meta.id + ": " + one.pages[at].title);
+                ASSERT_EQ(lessons().pageNumber(), at);
+                playPage(one, at);
+                press(lessons().nextButton());
+            }
+            EXPECT_TRUE(lessons().showsReport()) << one.meta.id;
+        }
+        EXPECT_TRUE(lessons().hasLesson());
+    }
+
+private:
+    void playPage(const lesson::Lesson& one, std::size_t number) {
+        std::vector<Fault> faults;
+        lesson::PagePlayer ahead(one, number, lesson::openPage(one, number, catalog, faults));
+        while (ahead.forward()) {
+        }
+        watch();
+        auto question = ahead.questions().begin();
+        const lesson::Page& written = one.pages[number];
+        for (std::size_t piece = 0; piece < written.pieces.size(); ++piece) {
+            if (lesson::askAt(written, piece)) answer(*question++);
+            if (const auto* goal = lesson::goalAt(written, piece)) reach(*goal, piece);
+        }
+        EXPECT_TRUE(page().isComplete());
+    }
+
+    void answer(const lesson::PagePlayer::Question& question) {
+        auto* card = qobject_cast<window::LessonAskCard*>(page().cardOf(question.piece));
+        ASSERT_TRUE(card && question.key);
+        give(*card, *question.ask, rightAnswer(*question.ask, *question.key, session().timeline()));
+        watch();
+        QString verdict;
+        for (const QLabel* label : card->findChildren<QLabel*>()) {
+            if (label->property("role") == u"verdict"_s) verdict = label->text();
+        }
+        EXPECT_TRUE(verdict.startsWith(u"✓"_s)) << verdict.toStdString();
+        for (QPushButton* button : card->findChildren<QPushButton*>()) {
+            if (button->accessibleName().startsWith(u"Why not"_s)) tryOut(button);
+        }
+    }
+
+    void tryOut(QPushButton* offer) {
+        press(offer);
+        window::TrialView* view = window->trials().view();
+        ASSERT_NE(view, nullptr);
+        view->skipToEnd();
+        EXPECT_FALSE(view->difference().contains(u"end the same"_s))
+            << offer->accessibleName().toStdString();
+        press(view->goOnButton());
+    }
+
+    void reach(const lesson::Goal& goal, std::size_t piece) {
+        const auto* card = qobject_cast<window::LessonGoalCard*>(page().cardOf(piece));
+        ASSERT_NE(card, nullptr);
+        // Each solution begins where the page stands.
+        for (QPushButton* button : card->findChildren<QPushButton*>()) {
+            if (card != page().goals().front() && button->text() == u"Start over"_s) press(button);
+        }
+        for (const QString& line :
+             QString::fromStdString(goal.solution.text).split(u'\n', Qt::SkipEmptyParts)) {
+            if (!card->isReached()) carryOut(line.trimmed());
+        }
+        EXPECT_TRUE(card->isReached());
+        watch();
+    }
+};
+
+TEST_P(EveryLesson, ByMouse) { playCourse(); }
+
+TEST_P(EveryLesson, ByKeyboard) {
+    hasMouse = false;
+    playCourse();
+}
+
+std::vector<std::string> topicsWithACourse() {
+    std::vector<std::string> topics;
+    for (const lesson::Course& course : lesson::embeddedCourses())
+        topics.push_back(course.topic);
+    return topics;
+}
+
+INSTANTIATE_TEST_SUITE_P(Of, EveryLesson, ::testing::ValuesIn(topicsWithACourse()),
+                         [](const auto& course) { return course.param; });
+
+}  // namespace
+}  // namespace lockstep::testing

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "learner.h"
+
+#include <QButtonGroup>
+#include <QComboBox>
+
+#include "script/action_text.h"
+#include "window/panels/task_bar.h"
+#include "window/runs/run_files.h"
+#include "window/widgets/dial_editor.h"
+
+namespace lockstep::testing {
+
+using namespace Qt::StringLiterals;
+
+void Learner::watch() {
+    page().endWatching();
+    QTest::qWait(50);
+    settle();
+}
+
+// Within a group of choices the arrows go on.
+void Learner::tabTo(QWidget* widget) {
+    const auto* wanted = qobject_cast<QAbstractButton*>(widget);
+    for (int stop = 0; stop < 300 && window->focusWidget() != widget; ++stop) {
+        QWidget* here = window->focusWidget() ? window->focusWidget() : window.get();
+        const auto* button = qobject_cast<QAbstractButton*>(here);
+        const bool isNear =
+            wanted && button && wanted->group() && wanted->group() == button->group();
+        if (!isNear) {
+            QTest::keyClick(here, Qt::Key_Tab);
+        } else if (wanted->y() != button->y()) {
+            QTest::keyClick(here, wanted->y() > button->y() ? Qt::Key_Down : Qt::Key_Up);
+        } else {
+            QTest::keyClick(here, wanted->x() > button->x() ? Qt::Key_Right : Qt::Key_Left);
+        }
+    }
+    EXPECT_TRUE(window->focusWidget() == widget)
+        << "no key leads to " << widget->accessibleName().toStdString();
+}
+
+void Learner::press(QAbstractButton* button) {
+    ASSERT_TRUE(button && button->isVisible() && button->isEnabled()) << "no such button";
+    if (hasMouse) {
+        click(button);
+    } else {
+        tabTo(button);
+        QTest::keyClick(button, Qt::Key_Space);
+    }
+    settle();
+}
+
+void Learner::write(QLineEdit* field, const QString& text) {
+    if (field->window() == window.get()) hasMouse ? click(field) : tabTo(field);
+    QTest::keyClick(field, Qt::Key_A, Qt::ControlModifier);
+    QTest::keyClicks(field, text);
+}
+
+// Its middle may be empty or covered, so places around that are tried as well.
+void Learner::clickMark(const QString& markId, const std::function<bool()>& isTaken) {
+    stage::Stage& stage = *workspace().stage().stage();
+    const QRect box = stage.globalRectOf(markId);
+    for (const int down : {5, 3, 7, 1, 9}) {
+        for (const int across : {5, 3, 7, 1, 9}) {
+            const QPoint place =
+                box.topLeft() + QPoint(box.width() * across, box.height() * down) / 10;
+            QTest::mouseClick(stage.viewport(), Qt::LeftButton, {},
+                              stage.viewport()->mapFromGlobal(place));
+            if (isTaken()) return;
+            if (QWidget* menu = QApplication::activePopupWidget()) menu->close();
+        }
+    }
+    ADD_FAILURE() << markId.toStdString() << " cannot be clicked";
+}
+
+void Learner::give(window::LessonAskCard& card, const lesson::Ask& ask,
+                   const lesson::Answer& answer) {
+    const QString typed = QString::fromStdString(answer.typed);
+    if (ask.kind == lesson::AskKind::number) write(card.findChild<QLineEdit*>(), typed);
+    for (const lesson::Target& target : lesson::targetsOf(ask, session().timeline())) {
+        if (target.name != answer.typed) continue;
+        const auto isTaken = [&] { return card.answer().typed == answer.typed; };
+        if (hasMouse) clickMark(QString::fromStdString(target.mark), isTaken);
+        for (QPushButton* button : card.findChildren<QPushButton*>()) {
+            if (button->accessibleName() == typed && !isTaken()) press(button);
+        }
+    }
+    const auto shown = lesson::shownOrder(ask);
+    const auto choices = card.findChildren<window::LessonChoice*>();
+    for (const std::size_t choice : answer.picked)
+        press(choices[std::find(shown.begin(), shown.end(), choice) - shown.begin()]);
+    press(card.primary());
+}
+
+void Learner::carryOut(const QString& line) {
+    SCOPED_TRACE(line.toStdString());
+    window::TaskBar& bar = workspace().taskBar();
+    if (line == u"settle"_s) return press(bar.button(u"Let all messages arrive"_s));
+    if (line == u"go 0"_s) return press(bar.button(u"Back to the start"_s));
+    if (line.startsWith(u"run "_s)) {
+        EXPECT_FALSE(window::runLine(session(), line).failed);
+        return;
+    }
+    const Timeline& run = session().timeline();
+    Fault fault;
+    const auto written = parseAction(line.toStdString(), session().topic(), run.setup(), fault);
+    ASSERT_TRUE(written) << fault.message;
+    const auto action = resolve(*written, run.world(), fault.message);
+    ASSERT_TRUE(action) << fault.message;
+    if (action->verb == Verb::setDial) return turnDial(*action);
+    const Step before = step();
+    QPushButton* asking =
+        line.contains(u' ') ? bar.button(bar.labelOf(*action) + u" …"_s) : nullptr;
+    press(asking ? asking : bar.button(bar.labelOf(*action)));
+    const bool asksWhom = bar.isAsking();
+    if (asksWhom) chooseWhom(*action);
+    fillIn(line, asksWhom ? 2 : 1);
+    EXPECT_GT(step(), before) << "nothing happened";
+}
+
+void Learner::turnDial(const Action& action) {
+    const std::string text(session().timeline().setup().symbols.text(symbolOf(action.m)));
+    const QString value = QString::fromStdString(text);
+    const auto* editor = workspace().taskBar().editor(
+        QString::fromStdString(session().topic().dials[action.n].name));
+    ASSERT_TRUE(editor && editor->isVisible());
+    if (auto* field = editor->findChild<QLineEdit*>()) {
+        write(field, value);
+        QTest::keyClick(field, Qt::Key_Return);
+    } else if (auto* box = editor->findChild<QComboBox*>()) {
+        if (!hasMouse) tabTo(box);
+        const int way = box->findText(value) - box->currentIndex();
+        for (int turn = 0; turn < std::abs(way); ++turn)
+            QTest::keyClick(box, way > 0 ? Qt::Key_Down : Qt::Key_Up);
+    } else {
+        press(editor->findChild<QAbstractButton*>());
+    }
+}
+
+void Learner::chooseWhom(const Action& action) {
+    window::TaskBar& bar = workspace().taskBar();
+    const auto& setup = session().timeline().setup();
+    const auto choose = [&](const std::string& name) {
+        press(bar.button(QString::fromStdString(name)));
+    };
+    if (action.verb == Verb::partition) {
+        const QString sides =
+            QString::fromStdString(std::string(setup.symbols.text(symbolOf(action.n))));
+        for (const QString& name : sides.section(u'|', 0, 0).split(u' ', Qt::SkipEmptyParts))
+            choose(name.toStdString());
+        choose("Cut here");
+    } else if (action.verb <= Verb::delay) {
+        std::string name;
+        session().timeline().world().visitMessages([&](const MessageView& message) {
+            if (message.id == action.n) name = toText(message, setup);
+        });
+        choose(name);
+    } else {
+        choose(setup.name(action.a));
+        if (bar.isAsking()) choose(setup.name(action.b));
+    }
+}
+
+// What the line says after so many words, if that is asked for.
+void Learner::fillIn(const QString& line, qsizetype given) {
+    const QPointer popup = qobject_cast<window::InputPopup*>(QApplication::activePopupWidget());
+    if (!popup) return;
+    write(popup->field(), line.section(u' ', given));
+    QTest::keyClick(popup->field(), Qt::Key_Return);
+    if (popup) popup->close();
+    window->activateWindow();
+    settle();
+}
+
+}  // namespace lockstep::testing

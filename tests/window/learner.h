@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Somebody who has the mouse or the keyboard, and uses only what a lesson has on screen.
+#pragma once
+
+#include "lesson/grader.h"
+#include "opened_window.h"
+#include "window/lesson/page.h"
+#include "window/lesson/panel.h"
+
+namespace lockstep::testing {
+
+class Learner : public OpenedWindow {
+protected:
+    window::LessonPanel& lessons() { return window->lessonPanel(); }
+    window::LessonPage& page() { return lessons().page(); }
+
+    // Skips what plays, and waits until the page has moved the keyboard to what is new.
+    void watch();
+    void press(QAbstractButton* button);
+    void give(window::LessonAskCard& card, const lesson::Ask& ask, const lesson::Answer& answer);
+    // Does with the task's tools what a line of a solution says. Time passes by the script.
+    void carryOut(const QString& line);
+
+    bool hasMouse = true;
+
+private:
+    void tabTo(QWidget* widget);
+    void write(QLineEdit* field, const QString& text);
+    void clickMark(const QString& markId, const std::function<bool()>& isTaken);
+    void turnDial(const Action& action);
+    void chooseWhom(const Action& action);
+    void fillIn(const QString& line, qsizetype given);
+};
+
+}  // namespace lockstep::testing
