@@ -178,6 +178,14 @@ TEST_F(LessonFace, WhatATaskAsksForIsAtHand) {
     EXPECT_EQ(QApplication::activePopupWidget(), nullptr);
 }
 
+TEST_F(LessonFace, AQuestionBelowAGoalHidesNothingFromIt) {
+    learn(u"observe/slow"_s);
+    turnTo(u"On your own"_s);
+    ASSERT_EQ(page().asks().size(), 1U);
+    EXPECT_FALSE(page().asks().front()->isSettled());
+    EXPECT_FALSE(session().isAsking());
+}
+
 TEST_F(LessonFace, WhatIsSaidInPassingIsSeen) {
     learn(u"raft/election"_s);
     workspace().stage().stage()->setFocus();

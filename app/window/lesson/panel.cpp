@@ -381,7 +381,10 @@ void LessonPanel::noticeQuestion() {
     const auto& asks = pageView_->asks();
     const bool isOpen = !asks.empty() && !asks.back()->isSettled();
     const bool isWatching = pageView_->isWatching();
-    session_.setAsking(isOpen && !isWatching);
+    // A goal needs the whole picture, and a question to think about below it is not read off that.
+    const bool isBesideGoal =
+        isOpen && !pageView_->goals().empty() && asks.back()->role() == lesson::AskRole::apply;
+    session_.setAsking(isOpen && !isWatching && !isBesideGoal);
     sceneNote_->setVisible(isWatching && !isOpen);
     if (std::exchange(wasWatching_, isWatching) != isWatching) Q_EMIT watching(isWatching);
 }
