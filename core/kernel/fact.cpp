@@ -37,9 +37,9 @@ std::vector<FactSpec> allFacts(const TopicInfo& topic) {
         {"broken", FactKind::list, invariants,
          "The claims that have been broken so far on this branch."},
         {"flaws", FactKind::list, flaws.value().text(),
-         "The flaws that are on. No star stands for this fact."},
+         "The flaws that are on. No star stands for this fact.", true},
         {"dial.NAME", FactKind::text, "",
-         "Where a dial stands, as a script writes it."},
+         "Where a dial stands, as a script writes it.", true},
         {"messages", FactKind::list, "NUMBER",
          "The messages in flight, 12 13."},
         {"message.NUMBER", FactKind::text, "",
@@ -51,6 +51,10 @@ std::vector<FactSpec> allFacts(const TopicInfo& topic) {
     };
     facts.insert(facts.end(), topic.facts.begin(), topic.facts.end());
     return facts;
+}
+
+bool FactSpec::isMeantBy(const Glob& glob) const {
+    return glob.couldMean(name) && !(isSetting && glob.exactPart(0).empty());
 }
 
 }  // namespace lockstep

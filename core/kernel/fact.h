@@ -35,6 +35,9 @@ struct FactSpec {
     FactKind kind;
     std::string words;
     const char* meaning;
+    bool isSetting = false;  // no star stands for the first part of its name
+
+    bool isMeantBy(const Glob& glob) const;
 };
 
 }  // namespace lockstep

@@ -106,8 +106,6 @@ bool Glob::mayStartWith(std::string_view head) const {
 }
 
 bool Glob::couldMean(std::string_view form) const {
-    // No star stands for the dials.
-    if (form.starts_with("dial.") && exactPart(0) != "dial") return false;
     for (std::size_t i = 0; i < parts_.size(); ++i) {
         const std::string_view part = form.substr(0, form.find('.'));
         const bool last = part.size() == form.size();

@@ -406,10 +406,12 @@ CheckResult check(const std::vector<std::string>& paths,
         addGlossary(glossary, around, result.faults);
     }
     checkCourses(opened.courses, catalog, result.faults);
-    if (options.strict) checkVariety(opened, result.faults);
+    KindsByTopic kinds;
     std::map<std::string, std::string> owners;  // id to file
     for (const LessonFile& file : opened.lessons) {
-        const std::string id = readLesson(file.name, file.text).lesson.meta.id;
+        const Lesson lesson = readLesson(file.name, file.text).lesson;
+        addKinds(lesson, kinds);
+        const std::string& id = lesson.meta.id;
         around.lessonIds.insert(id);
         const auto [owner, isNew] = owners.try_emplace(id, file.name);
         if (!isNew && !id.empty()) {
@@ -420,6 +422,7 @@ CheckResult check(const std::vector<std::string>& paths,
                       owner->second + "; give each lesson its own"}});
         }
     }
+    if (options.strict) checkVariety(opened.courses, kinds, result.faults);
     for (const LessonFile& file : opened.lessons) {
         for (Fault& fault : checkLesson(file, around, options)) {
             result.faults.push_back({file.name, std::move(fault)});

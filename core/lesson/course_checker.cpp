@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lesson/course_checker.h"
 
-#include <map>
-#include <set>
-
 #include "lesson/course.h"
-#include "lesson/reader.h"
 #include "script/text.h"
 
 namespace lockstep::lesson {
@@ -35,18 +31,18 @@ void checkCourses(const std::vector<LessonFile>& files, const Catalog& catalog,
     }
 }
 
-void checkVariety(const OpenedPaths& opened, std::vector<FileFault>& told) {
-    std::map<std::string, std::set<AskKind>> kinds;  // by topic
-    for (const LessonFile& file : opened.lessons) {
-        const Lesson lesson = readLesson(file.name, file.text).lesson;
-        for (const Page& page : lesson.pages) {
-            for (const Piece& piece : page.pieces) {
-                const auto* ask = std::get_if<Ask>(&piece);
-                if (ask) kinds[lesson.meta.topic].insert(ask->kind);
-            }
+void addKinds(const Lesson& lesson, KindsByTopic& kinds) {
+    for (const Page& page : lesson.pages) {
+        for (const Piece& piece : page.pieces) {
+            const auto* ask = std::get_if<Ask>(&piece);
+            if (ask) kinds[lesson.meta.topic].insert(ask->kind);
         }
     }
-    for (const LessonFile& file : opened.courses) {
+}
+
+void checkVariety(const std::vector<LessonFile>& courses,
+                  const KindsByTopic& kinds, std::vector<FileFault>& told) {
+    for (const LessonFile& file : courses) {
         const auto has = kinds.find(readCourse(file).course.topic);
         if (has == kinds.end()) continue;
         for (const AskKind kind :

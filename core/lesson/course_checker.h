@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <map>
+#include <set>
 #include <vector>
 
 #include "catalog/catalog.h"
 #include "lesson/faults.h"
 #include "lesson/files.h"
+#include "lesson/lesson.h"
 
 namespace lockstep::lesson {
 
@@ -13,7 +16,11 @@ namespace lockstep::lesson {
 void checkCourses(const std::vector<LessonFile>& files, const Catalog& catalog,
                   std::vector<FileFault>& told);
 
+using KindsByTopic = std::map<std::string, std::set<AskKind>>;
+void addKinds(const Lesson& lesson, KindsByTopic& kinds);
+
 // Each kind of question belongs to every course.
-void checkVariety(const OpenedPaths& opened, std::vector<FileFault>& told);
+void checkVariety(const std::vector<LessonFile>& courses,
+                  const KindsByTopic& kinds, std::vector<FileFault>& told);
 
 }  // namespace lockstep::lesson

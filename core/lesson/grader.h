@@ -67,6 +67,11 @@ bool sameAnswer(const std::string& a, const std::string& b);
 struct Target {
     std::string name;
     std::string mark;
+
+    // In a diagram a server is its line as well.
+    bool isHitAt(const std::string& clicked) const {
+        return clicked == mark || clicked == "line/" + name;
+    }
 };
 // The choices, if they have marks; or else the servers of the run.
 std::vector<Target> targetsOf(const Ask& ask, const Timeline& run);

@@ -95,11 +95,10 @@ private:
     bool isOfStamps(const Expression::Node& node) const {
         if (node.use >= expression_.uses_.size()) return false;
         const Glob& glob = expression_.uses_[node.use].glob;
-        return std::any_of(facts_.begin(), facts_.end(),
-                           [&](const FactSpec& fact) {
-                               return fact.kind == FactKind::stamp &&
-                                      glob.couldMean(fact.name);
-                           });
+        return std::any_of(
+            facts_.begin(), facts_.end(), [&](const FactSpec& fact) {
+                return fact.kind == FactKind::stamp && fact.isMeantBy(glob);
+            });
     }
 
     // The value has to suit one of the facts that are meant.
@@ -108,7 +107,7 @@ private:
         const Glob& glob = expression_.uses_[use].glob;
         std::optional<std::string> why;
         for (const FactSpec& fact : facts_) {
-            if (!glob.couldMean(fact.name)) continue;
+            if (!fact.isMeantBy(glob)) continue;
             const std::string wrong = settle(fact, op, value);
             if (wrong.empty()) return;
             if (!why) why = wrong;
@@ -231,7 +230,7 @@ private:
     bool isComparable(const FactSpec& fact, const Glob& other) const {
         return std::any_of(
             facts_.begin(), facts_.end(), [&](const FactSpec& spec) {
-                if (!other.couldMean(spec.name)) return false;
+                if (!spec.isMeantBy(other)) return false;
                 if (isNumeric(fact.kind) || isNumeric(spec.kind)) {
                     return isNumeric(fact.kind) == isNumeric(spec.kind) ||
                            fact.kind == FactKind::text ||

@@ -128,10 +128,7 @@ void LessonAskCard::addTargets() {
 bool LessonAskCard::takeClick(const QString& markId) {
     if (settled_ || watching_) return false;
     for (std::size_t at = 0; at < targets_.size(); ++at) {
-        const lesson::Target& target = around_.targets[at];
-        // In a diagram a server is its line as well.
-        const std::string id = markId.toStdString();
-        if (id != target.mark && id != "line/" + target.name) continue;
+        if (!around_.targets[at].isHitAt(markId.toStdString())) continue;
         targets_[at]->setChecked(true);
         primary_->setFocus();
         return true;

@@ -140,7 +140,7 @@ QWidget* TrialView::buildFoot(const QString& remark) {
     connect(after, &QPushButton::clicked, this, &TrialView::step);
     connect(play_, &QPushButton::clicked, this, &TrialView::togglePlay);
     connect(goOn_, &QPushButton::clicked, this, &TrialView::finished);
-    connect(&look_, &Look::changed, this, &TrialView::refresh);
+    connect(&look_, &Look::changed, this, &TrialView::refreshPlayButton);
     const int edge = look_.pixels(20);
     auto* column =
         columnIn(foot, {edge, look_.pixels(12), edge, look_.pixels(12)}, look_.pixels(8));
@@ -183,12 +183,12 @@ void TrialView::skipToEnd() {
 void TrialView::play() {
     sincePicture_.start();
     frames_.start(frameMilliseconds);
-    refresh();
+    refreshPlayButton();
 }
 
 void TrialView::pause() {
     frames_.stop();
-    refresh();
+    refreshPlayButton();
 }
 
 void TrialView::togglePlay() {
@@ -285,6 +285,9 @@ void TrialView::refresh() {
         sides_[side].stage->stage()->setSelection(lit[side]);
     tell(sentences.isEmpty() ? whereFactsAgree() : sentences.mid(0, mostSentences).join(u' '));
     count_->setText(tr("%1 of %2").arg(picture_ + 1).arg(pictures_.size()));
+}
+
+void TrialView::refreshPlayButton() {
     play_->setIcon(iconFor(isPlaying() ? Sign::pause : Sign::play, look_, Ink::accent));
 }
 

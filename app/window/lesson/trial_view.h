@@ -86,6 +86,7 @@ private:
     void glide(double part);
     void showPicture(std::size_t picture);
     void refresh();
+    void refreshPlayButton();
     QString whereFactsAgree() const;
     void tell(const QString& difference);
 
