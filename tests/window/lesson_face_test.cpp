@@ -3,6 +3,7 @@
 #include <QAbstractButton>
 #include <QComboBox>
 #include <QLineEdit>
+#include <QMenu>
 
 #include "opened_window.h"
 #include "window/lesson/page.h"
@@ -176,6 +177,24 @@ TEST_F(LessonFace, WhatATaskAsksForIsAtHand) {
     Q_EMIT workspace().stage().stage()->activated(u"server/S4"_s, {});
     EXPECT_EQ(fact("S4.role"), "down");
     EXPECT_EQ(QApplication::activePopupWidget(), nullptr);
+}
+
+TEST_F(LessonFace, ChoicesThatFindNoRoomStandInAList) {
+    learn(u"raft/split-vote"_s);
+    turnTo(u"Your turn"_s);
+    window::TaskBar& bar = workspace().taskBar();
+    for (const QString& server : {u"S1"_s, u"S2"_s, u"S3"_s, u"S4"_s}) {
+        click(bar.button(u"Time out now"_s));
+        click(bar.button(server));
+    }
+    click(bar.button(u"Deliver a message"_s));
+    ASSERT_NE(bar.button(u"Another"_s), nullptr);
+    const QList<QAction*> others = bar.button(u"Another"_s)->menu()->actions();
+    ASSERT_EQ(others.size(), 2);
+    others.back()->trigger();
+    QCoreApplication::processEvents();
+    EXPECT_FALSE(bar.isAsking());
+    EXPECT_EQ(fact("S5.term"), "1");
 }
 
 TEST_F(LessonFace, AQuestionBelowAGoalHidesNothingFromIt) {

@@ -2,8 +2,10 @@
 #include "window/panels/task_bar.h"
 
 #include <QKeyEvent>
+#include <QMenu>
 #include <algorithm>
 #include <memory>
+#include <span>
 
 #include "session/playback.h"
 #include "window/action_menus.h"
@@ -20,7 +22,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// More would be no choice any more; who is beyond is clicked in the picture.
+// More buttons would push the picture away; the others stand in a list.
 constexpr std::size_t mostChoices = 14;
 
 std::optional<Offer> offerOf(const std::vector<Offer>& offers, Verb verb) {
@@ -250,37 +252,35 @@ void TaskBar::askForServer(const QString& question,
     ask(question, std::move(choices));
 }
 
+Offer TaskBar::offerAt(ServerId id, Verb verb) const {
+    const AnyWorld& world = session_.timeline().world();
+    Offer offer{{}, {verb, id, {}, 0, 0}, {}, {}};
+    if (isTopicVerb(verb))
+        return offerOf(offersAtServer(world, session_.topic(), id), verb).value_or(offer);
+    if (verb == Verb::slow) offer.action.n = world.slowness(id) == 1 ? 10 : 1;
+    offer.refusal = world.refusal(offer.action);
+    return offer;
+}
+
 void TaskBar::beginAtServer(Verb verb) {
-    const QString label = labelOf(verb);
-    askForServer(
-        isTopicVerb(verb) ? tr("%1: who?").arg(label) : tr("Which server?"),
-        [this, verb, label](ServerId id) {
-            const AnyWorld& world = session_.timeline().world();
-            Offer offer{{}, {verb, id, {}, 0, 0}, {}, {}};
-            if (verb == Verb::slow) offer.action.n = world.slowness(id) == 1 ? 10 : 1;
-            if (isTopicVerb(verb)) {
-                const auto own = offerOf(offersAtServer(world, session_.topic(), id), verb);
-                if (own) offer = *own;
-            } else {
-                offer.refusal = world.refusal(offer.action);
-            }
-            return Choice{{}, {}, QString::fromStdString(offer.refusal), [this, offer, label] {
-                              const auto others = offersByServer(offer, session_.timeline().world(),
-                                                                 session_.topic());
-                              if (others.empty()) {
-                                  perform(offer);
-                                  return;
-                              }
-                              std::vector<Choice> next;
-                              for (const Offer& other : others) {
-                                  const QString name = QString::fromStdString(other.label);
-                                  next.push_back({name, u"server/"_s + name,
-                                                  QString::fromStdString(other.refusal),
-                                                  [this, other] { menus_.perform(other.action); }});
-                              }
-                              ask(tr("%1: to which server?").arg(label), std::move(next));
-                          }};
-        });
+    const QString question =
+        isTopicVerb(verb) ? tr("%1: who?").arg(labelOf(verb)) : tr("Which server?");
+    askForServer(question, [this, verb](ServerId id) {
+        const Offer offer = offerAt(id, verb);
+        const auto take = [this, offer] { performOrAskWhereTo(offer); };
+        return Choice{{}, {}, QString::fromStdString(offer.refusal), take};
+    });
+}
+
+void TaskBar::performOrAskWhereTo(const Offer& offer) {
+    std::vector<Choice> choices;
+    for (const Offer& to : offersByServer(offer, session_.timeline().world(), session_.topic())) {
+        const QString name = QString::fromStdString(to.label);
+        choices.push_back({name, u"server/"_s + name, QString::fromStdString(to.refusal),
+                           [this, action = to.action] { menus_.perform(action); }});
+    }
+    if (choices.empty()) return perform(offer);
+    ask(tr("%1: to which server?").arg(labelOf(offer.action.verb)), std::move(choices));
 }
 
 void TaskBar::beginAtMessage(Verb verb) {
@@ -376,8 +376,7 @@ void TaskBar::ask(const QString& question, std::vector<Choice> choices) {
         });
         if (!first && button->isEnabled()) first = button;
     }
-    if (choices_.size() > count)
-        askingFlow_->addWidget(makeLabel(tr("or click in the picture"), "muted", asking_));
+    if (choices_.size() > count) askingFlow_->addWidget(listOfOthers());
     auto* never = new QPushButton(tr("Cancel"), asking_);
     setRole(never, "link");
     askingFlow_->addWidget(never);
@@ -390,6 +389,24 @@ void TaskBar::ask(const QString& question, std::vector<Choice> choices) {
     asking_->show();
     setMinimumHeight(high);
     if (first) first->setFocus();
+}
+
+QWidget* TaskBar::listOfOthers() {
+    auto* button = new QPushButton(tr("Another"), asking_);
+    button->setAccessibleName(button->text());
+    button->setStyleSheet(sizeOfButtons(look_));
+    auto* list = new QMenu(button);
+    list->setStyleSheet(u"QMenu { menu-scrollable: 1; }"_s);
+    for (const Choice& choice : std::span(choices_).subspan(mostChoices)) {
+        QAction* entry = list->addAction(withoutKey(choice.name));
+        entry->setEnabled(choice.refusal.isEmpty());
+        // The list has to close before it is taken away.
+        connect(
+            entry, &QAction::triggered, this, [this, mark = choice.mark] { takeMark(mark); },
+            Qt::QueuedConnection);
+    }
+    button->setMenu(list);
+    return button;
 }
 
 bool TaskBar::takeMark(const QString& markId) {

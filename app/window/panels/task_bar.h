@@ -61,12 +61,15 @@ private:
     QWidget* dialEditor(std::size_t index);
     void refresh();
     void begin(Verb verb);
+    Offer offerAt(ServerId id, Verb verb) const;
     void beginAtServer(Verb verb);
+    void performOrAskWhereTo(const Offer& offer);
     void beginAtMessage(Verb verb);
     void beginAtLink();
     void beginPartition();
     void askForServer(const QString& question, const std::function<Choice(ServerId)>& choiceFor);
     void ask(const QString& question, std::vector<Choice> choices);
+    QWidget* listOfOthers();
     void endAsking();
     void perform(const Offer& offer);
     void play(const QString& line);
