@@ -154,8 +154,13 @@ std::optional<KeyIndex> stayer(const World& world) {
 }
 
 // Why a key did not move.
-Sentence whyStayed(Scheme scheme) {
-    switch (scheme) {
+Sentence whyStayed(const Plan& plan) {
+    if (usesRing(plan.scheme) && !plan.sorted) {
+        // rule: ring/hash_ring#find-owner
+        return "Keys that stay: {count}, such as {key} at {owner}. The search "
+               "for them happens to end at the same server.";
+    }
+    switch (plan.scheme) {
         case Scheme::ring:
             // rule: ring/hash_ring#find-owner
             return "Keys that stay: {count}, such as {key} at {owner}. The "
@@ -192,7 +197,7 @@ void reportStayed(const World& world, const Playing& playing) {
     const Placement& now = *world.placement;
     const std::uint64_t all =
         world.change->keyCount - world.change->moved.size();
-    say(playing, events.keysStayed, whyStayed(now.plan.scheme), all,
+    say(playing, events.keysStayed, whyStayed(now.plan), all,
         phrase(world, now.keys->names.name(*key)),
         nameOf(world, now.owners[*key]));
 }

@@ -53,6 +53,7 @@ TEST(RingFlaws, UnsortedPointsBreakTheSearch) {
     EXPECT_THAT(flawed.broken(), Contains("next-point"));
     flawed.plays("add e\nremove b\nadd f\nremove c\nadd g");
     EXPECT_THAT(flawed.broken(), ::testing::IsSupersetOf({"only-to-newcomer", "only-from-leaver"}));
+    EXPECT_THAT(flawed.sentences(), ::testing::HasSubstr("happens to end at the same server"));
 }
 
 TEST(RingFlaws, MendingTheOrderMendsTheSearch) {
