@@ -17,10 +17,12 @@ using VisitPart = FunctionRef<void(const FactNames&, const Part&)>;
 // --- Of each request --------------------------------------------------------
 
 // Only where they are asked for by name: there can be a million.
-void eachAskedRequest(const World&, const Glob& glob,
+void eachAskedRequest(const World& world, const Glob& glob,
                       VisitPart<RequestNumber> visit) {
     const std::string asked(glob.exactPart(1));
     if (const auto number = readNumber(asked)) visit({asked}, *number);
+    if (asked == "last")
+        visit({asked}, static_cast<RequestNumber>(world.requests.size()));
 }
 
 std::string nameOf(const World& world, SpanNumber number) {
@@ -221,7 +223,7 @@ FactTable<World> facts() {
         eachAskedRequest,
         {{"trace.REQUEST", list, "SERVER",
           "The spans of a request's trace, by their services, in the "
-          "order in which they began.",
+          "order in which they began. REQUEST is its number, or last.",
           [](const World& world, const RequestNumber& request) {
               return listOf(world, traceOf(world, request));
           }},

@@ -21,6 +21,14 @@ TEST(ObserveTrace, ARequestLeavesASpanAtEachService) {
     EXPECT_EQ(lab.fact("trace.2"), "none");
 }
 
+TEST(ObserveTrace, TheLastRequestNeedsNoNumber) {
+    Lab lab("topic observe");
+    lab.plays("expect took.last = none\nexpect trace.last = none");
+    lab.plays("request\nrun 2 s\nslow cart x20\nrequest\nrun 9 s\nexpect blame.last = cart");
+    EXPECT_EQ(lab.fact("took.last"), lab.fact("took.2"));
+    EXPECT_NE(lab.fact("took.last"), lab.fact("took.1"));
+}
+
 // Nobody waits for the mail, so that it can take as long as it wants.
 TEST(ObserveTrace, OnlyWhatIsWaitedForIsOnTheCriticalPath) {
     Lab lab("topic observe\nslow mail x50\nrequest\nrun 60 s");
