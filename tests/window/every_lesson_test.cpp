@@ -32,6 +32,9 @@ protected:
             if (one.meta.topic != GetParam()) continue;
             ASSERT_EQ(lessons().openLesson(QString::fromStdString(one.meta.id)), QString());
             window->enterWorkspace();
+            name_ = one.meta.id;
+            std::replace(name_.begin(), name_.end(), '/', '-');
+            pictures_ = 0;
             for (std::size_t at = 0; at < one.pages.size(); ++at) {
                 SCOPED_TRACE(one.meta.id + ": " + one.pages[at].title);
                 ASSERT_EQ(lessons().pageNumber(), at);
@@ -44,6 +47,15 @@ protected:
     }
 
 private:
+    // For who wants to see what the learner saw: raft-election-07-question.png.
+    void keepPicture(const char* what) {
+        const QString folder = qEnvironmentVariable("LOCKSTEP_PICTURES");
+        if (folder.isEmpty() || !hasMouse) return;
+        QTest::qWait(600);  // until nothing moves
+        const QString file = QString::asprintf("/%s-%02d-%s.png", name_.c_str(), ++pictures_, what);
+        EXPECT_TRUE(window->grab().save(folder + file)) << "cannot write to " << qPrintable(folder);
+    }
+
     void playPage(const lesson::Lesson& one, std::size_t number) {
         std::vector<Fault> faults;
         lesson::PagePlayer ahead(one, number, lesson::openPage(one, number, catalog, faults));
@@ -62,6 +74,7 @@ private:
     void answer(const lesson::PagePlayer::Question& question) {
         auto* card = qobject_cast<window::LessonAskCard*>(page().cardOf(question.piece));
         ASSERT_TRUE(card && question.key);
+        keepPicture("question");
         give(*card, *question.ask, rightAnswer(*question.ask, *question.key, session().timeline()));
         watch();
         QString verdict;
@@ -79,6 +92,7 @@ private:
         window::TrialView* view = window->trials().view();
         ASSERT_NE(view, nullptr);
         view->skipToEnd();
+        keepPicture("trial");
         EXPECT_FALSE(view->difference().contains(u"end the same"_s))
             << offer->accessibleName().toStdString();
         press(view->goOnButton());
@@ -91,6 +105,7 @@ private:
         for (QPushButton* button : card->findChildren<QPushButton*>()) {
             if (card != page().goals().front() && button->text() == u"Start over"_s) press(button);
         }
+        keepPicture("goal");
         for (const QString& line :
              QString::fromStdString(goal.solution.text).split(u'\n', Qt::SkipEmptyParts)) {
             if (!card->isReached()) carryOut(line.trimmed());
@@ -98,6 +113,9 @@ private:
         EXPECT_TRUE(card->isReached());
         watch();
     }
+
+    std::string name_;
+    int pictures_ = 0;
 };
 
 TEST_P(EveryLesson, ByMouse) { playCourse(); }
