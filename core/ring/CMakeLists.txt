@@ -18,6 +18,7 @@ add_library(lockstep_ring STATIC
   lookup.cpp
   placement.cpp
   schemes.cpp
+  stayed.cpp
   topic.cpp
   verbs.cpp
   world.cpp)
