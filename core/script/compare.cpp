@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <compare>
 
+#include "kernel/time.h"
 #include "script/words.h"
 
 namespace lockstep::script {
@@ -131,7 +132,10 @@ bool compares(std::string_view left, Operator op, std::string_view right,
     if (points == Points::fractions && isNumber(left) && isNumber(right)) {
         order = compareNumbers(Number(left), Number(right));
     } else if (isOrdering(op)) {
-        order = compareNaturally(left, right);
+        const auto one = parseDuration(left);
+        const auto other = parseDuration(right);
+        order = one && other ? one->count() <=> other->count()
+                             : compareNaturally(left, right);
     } else {
         order = left.compare(right) <=> 0;
     }

@@ -27,9 +27,10 @@ bool isNumber(std::string_view text);
 enum class Points { fractions, parts };
 
 // Whether a fact's text stands in this relation to a value. Two numbers are
-// compared as numbers; other text in order as people number things, runs of
-// digits by what they count (ballot 2.P1 is below 10.P1). Nothing is neither
-// above nor below anything. A list contains its parts.
+// compared as numbers, and two times are ordered by their lengths; other text
+// in order as people number things, runs of digits by what they count
+// (ballot 2.P1 is below 10.P1). Nothing is neither above nor below anything. A
+// list contains its parts.
 bool compares(std::string_view left, Operator op, std::string_view right,
               Points points = Points::fractions);
 

@@ -7,6 +7,7 @@
 
 #include "kernel/random.h"
 #include "script/action_text.h"
+#include "script/compare.h"
 #include "script/lab.h"
 
 namespace lockstep::script {
@@ -113,6 +114,12 @@ TEST_P(FactKinds, AreAsDeclared) {
         }
     }
     EXPECT_GE(seen.size(), catalog().find(GetParam())->info().facts.size() * 8 / 10);
+}
+
+TEST(SettingFacts, TimesAreInTheOrderOfTheirLengths) {
+    EXPECT_TRUE(compares("500 ms", Operator::less, "1 s"));
+    EXPECT_TRUE(compares("1.5 s", Operator::greater, "1000 ms"));
+    EXPECT_TRUE(compares("1 s", Operator::greaterOrEqual, "1000 ms"));
 }
 
 TEST(SettingFacts, AreKnownByNameAndNotByAStar) {
