@@ -65,8 +65,8 @@ void eachServer(const World& world, const Glob& glob,
 using enum FactKind;
 
 const std::vector<DeclaredFact<World>> factsOfAll{
-    {"picks", list, "SERVER", "The servers that got the last 1,000 requests.",
-     picksValue},
+    {"picks", list, "SERVER",
+     "The servers that got the requests; the last 1,000 at most.", picksValue},
     {"requests", number, "", "All requests so far.", field<&World::asked>},
     {"open", list, "NUMBER", "Requests that are not answered yet.",
      [](const World& world) { return requests::numbersOf(world.requests); }},

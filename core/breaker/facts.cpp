@@ -172,8 +172,8 @@ const std::vector<DeclaredFact<World>> factsOfAll{
 
 // Without a name they are of the breaker asked last, with one of it.
 const std::vector<DeclaredFact<World, Guard>> factsOfAskedLast{
-    {"state", word, states, "The state of the breaker that was asked last.",
-     stateOf},
+    {"state", word, states,
+     "The breaker's state; of several, the one that was asked last.", stateOf},
     {"failures", number, "", "Failures in a row, or in the window.",
      failuresOf},
     {"rate", share, "", "The share of calls in the window that failed.",
@@ -191,8 +191,7 @@ const std::vector<DeclaredFact<World, Guard>> factsOfAskedLast{
 };
 
 const std::vector<DeclaredFact<World, Guard>> factsByName{
-    {"state.BREAKER", word, states, "The state of the breaker with this name.",
-     stateOf},
+    {"state.BREAKER", word, states, "The state of its breaker.", stateOf},
     {"failures.BREAKER", number, "", "Its failures in a row, or in the window.",
      failuresOf},
     {"rate.BREAKER", share, "", "The share of its calls that failed.",

@@ -319,7 +319,7 @@ void giveUp(World& world, ServerId id, const Playing& playing) {
 void receive(World& world, const Found& found, Outbox& out) {
     Client& client = world.client(out.self());
     if (!isAwaited(client, Phase::asking, found.asked, found.copy)) {
-        out.say(events.late, "{client} needs this answer no more.",
+        out.say(events.late, "A late reply changes nothing for {client}.",
                 client.self);
         return;
     }
@@ -334,7 +334,7 @@ void receive(World& world, const Found& found, Outbox& out) {
 void receive(World& world, const Written& written, Outbox& out) {
     Client& client = world.client(out.self());
     if (!isAwaited(client, Phase::telling, written.asked, written.copy)) {
-        out.say(events.late, "{client} needs this answer no more.",
+        out.say(events.late, "A late reply changes nothing for {client}.",
                 client.self);
         return;
     }

@@ -158,7 +158,7 @@ FactTable<World> facts() {
           "The messages that it holds back until their causes arrive.",
           heldBy}});
     facts.addOf(eachEvent, {{"lamport.EVENT", number, "",
-                             "The Lamport number of an event, such as A-1.",
+                             "Its Lamport number. An event is named like A-1.",
                              stampOf<&Stamps::lamport>},
                             {"vector.EVENT", list, "NUMBER", "Its vector.",
                              stampOf<&Stamps::vector>},

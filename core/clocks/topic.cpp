@@ -57,7 +57,7 @@ void playSnapshot(World& world, const Action& action, const Playing& playing) {
         static_cast<std::uint32_t>(spoilersOf(world, *world.cut).size());
     say(playing, events.cutInconsistent,
         "The cut is not consistent. Of the messages received inside it, "
-        "{count} were sent outside: an effect without its cause.",
+        "{count} came from outside: an effect without its cause.",
         spoilers);
 }
 

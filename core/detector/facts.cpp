@@ -137,7 +137,7 @@ FactTable<World> facts() {
           }}});
     facts.addOf(eachPair,
                 {{"SERVER.sees.SERVER", word, "alive suspect dead",
-                  "What a server thinks of another, with protocol swim.",
+                  "What the first thinks of the second; with protocol swim.",
                   [](const World& world, const Pair& pair) -> Value {
                       if (!world.isSwim() || !world.cluster.up(pair.by))
                           return {};

@@ -118,13 +118,16 @@ std::vector<StepPair> inLongerStrides(const std::vector<StepPair>& pairs) {
 
 using Facts = std::map<std::string, std::string>;
 
-Facts factsIn(const Timeline& run) {
+// Some facts are there only for who names them.
+Facts factsIn(const Timeline& run, const std::vector<std::string>& named) {
     Facts facts;
     const auto add = [&](std::string_view name, const Value& value) {
         facts.emplace(name, value.text());
     };
     script::visitAll(run.world(), add);
     run.visitFacts(Glob("time"), add);
+    for (const std::string& name : named)
+        run.world().visitFacts(Glob(name), add);
     return facts;
 }
 
@@ -171,8 +174,8 @@ std::vector<StepPair> inStep(const Timeline& left, const Timeline& right,
 
 std::vector<Contrast> contrastsOf(const Timeline& left, const Timeline& right,
                                   const std::vector<std::string>& expected) {
-    const Facts here = factsIn(left);
-    const Facts there = factsIn(right);
+    const Facts here = factsIn(left, expected);
+    const Facts there = factsIn(right, expected);
     Facts all = here;
     all.insert(there.begin(), there.end());
     const std::vector<FactSpec> known = allFacts(left.topic().info());

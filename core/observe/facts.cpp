@@ -186,7 +186,7 @@ FactTable<World> facts() {
              return static_cast<std::uint64_t>(world.requests.size());
          }},
         {"budget", share, "",
-         "What is left of the error budget for 30 days, from 0 to 1.",
+         "What is left of the error budget for 30 days; from 0 to 1.",
          [](const World& world) {
              return requests::fraction(
                  budgetLeft(world.tally, world.cluster.now, world.alerting),
@@ -256,10 +256,10 @@ FactTable<World> facts() {
                   "The time within which so many percent of its requests "
                   "ended, such as front.p95, or front.p999 for 99.9.",
                   trueLatency}});
-    facts.addOf(eachPercentile<2>,
-                {{"SERVER.shown.PERCENTILE", time, "",
-                  "The same as its metrics show it, worked out from buckets.",
-                  shownLatency}});
+    facts.addOf(
+        eachPercentile<2>,
+        {{"SERVER.shown.PERCENTILE", time, "",
+          "As its metrics show it: worked out from buckets.", shownLatency}});
     facts.addOf(eachWindow,
                 {{"burn.WINDOW", ratio, "",
                   "How many times as fast as allowed the budget was spent in "

@@ -126,7 +126,7 @@ FactTable<World> facts() {
     using enum FactKind;
     FactTable<World> facts;
     facts.addOf(theObserver, {{"chosen", list, "",
-                               "The chosen value, for an observer who sees "
+                               "The chosen value; for an observer who sees "
                                "everything. With slots it is a list, 1=a 3=c.",
                                inAll<Learner, chosen>}});
     facts.addOf(eachSlot<Learner, theObserver>,

@@ -184,7 +184,7 @@ FactTable<World> facts() {
          counted<answeredCalls>},
         {"calls.latency", time, "", "How long clients waited for an answer.",
          latency<callers>},
-        {"calls.available", share, "", "Of those who called, who was served.",
+        {"calls.available", share, "", "The share of calls that were served.",
          available<callers>},
         {"queue.waiting", number, "", "Messages in the queue.",
          counted<waitingMessages>},
@@ -194,8 +194,7 @@ FactTable<World> facts() {
          "How long senders waited until the queue had their message.",
          latency<senders>},
         {"queue.available", share, "",
-         "Of those who sent a message, whose was accepted.",
-         available<senders>},
+         "The share of messages that the queue accepted.", available<senders>},
     });
     facts.addOf(eachMessage,
                 {{"message-state.NUMBER", word,

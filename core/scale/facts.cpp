@@ -136,11 +136,11 @@ FactTable<World> facts() {
          fitted<&Law::one>},
         {"peak", number, "", "The load at which it is highest.", peakFact},
     });
-    facts.addOf(eachTried,
-                {{"throughput.WORKERS", number, "",
-                  "What so many workers did in a second, when a sweep tried "
-                  "them.",
-                  triedThroughput}});
+    facts.addOf(
+        eachTried,
+        {{"throughput.WORKERS", number, "",
+          "Jobs a second with that many workers; as a sweep measured it.",
+          triedThroughput}});
     return facts;
 }
 

@@ -77,7 +77,7 @@ const std::vector<DeclaredFact<World, queue::Queue>> factsOfOrders{
     {"orders.dead", FactKind::number, "",
      "Dead letters: orders that were put aside.", ofQueue<&queue::Queue::dead>},
     {"orders.lost", FactKind::number, "",
-     "Orders that the queue forgot before they were stored.",
+     "Orders that the queue forgot before their consumer was done.",
      ofQueue<&queue::Queue::lost>},
     {"night", FactKind::word, "going over", "How far the bad night is.",
      [](auto& world, auto&) -> Value {
