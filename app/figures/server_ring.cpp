@@ -240,19 +240,24 @@ std::vector<Point> spotsAround(Size label, double radius, Point direction) {
     return spots;
 }
 
-// A little back on its way, if the cross would cover what belongs to a server.
+// Elsewhere on its way, if the cross would cover what belongs to a server.
 Point clearOfServers(const ServerRing& ring, const Flight& way, Point place) {
     constexpr double lostRadius = 11;
-    const Point back = unit(way.from - way.to) * 4;
-    for (int i = 0; i < 30; ++i) {
-        const bool isClear = std::all_of(
-            ring.servers.begin(), ring.servers.end(), [&](const ServerRing::Server& server) {
-                return distanceToRect(place, server.plate) >= lostRadius &&
-                       distance(place, server.place) >= ring.rim + lostRadius - 3;
-            });
-        if (isClear) break;
-        place = place + back;
+    const auto isClear = [&](Point at) {
+        return std::all_of(ring.servers.begin(), ring.servers.end(),
+                           [&](const ServerRing::Server& server) {
+                               return distanceToRect(at, server.plate) >= lostRadius &&
+                                      distance(at, server.place) >= ring.rim + lostRadius - 3;
+                           });
+    };
+    const Point along = unit(way.to - way.from);
+    constexpr int stride = 4;
+    // Back along its way, but not through its sender: then onwards.
+    for (int back = 0; back <= distance(way.from, place); back += stride) {
+        if (isClear(place - along * back)) return place - along * back;
     }
+    for (int i = 0; i < 30 && !isClear(place); ++i)
+        place = place + along * stride;
     return place;
 }
 

@@ -255,7 +255,8 @@ public:
 
     // The text of a cell; empty: nothing to say of this server.
     std::string cell(ServerId id) const {
-        if (!scene_.usable(last_ ? scene_.before : scene_.after, id) && !wins(id)) return "out";
+        const bool isOnePick = scene_.picks.size() == 1;
+        if (!scene_.usable(isOnePick ? scene_.before : scene_.after, id) && !wins(id)) return "out";
         const auto score = last_ ? last_->scores[id.index] : std::nullopt;
         const core::Server& server = scene_.after.server(id);
         switch (policy_) {

@@ -265,6 +265,8 @@ private:
             case State::open:
                 if (!now) return "calls refused";
                 if (breaker.openedAt == core::never) return "for no time at all";
+                if (scene_.after.cluster.now >= core::waitEnds(breaker, scene_.after.rules))
+                    return "wait is over";
                 return "until " + shortTime(core::waitEnds(breaker, scene_.after.rules));
             case State::forcedOpen: return "until it is reset";
             case State::disabled: return "counts nothing";

@@ -130,7 +130,8 @@ Told tell(const Scene& scene, const core::Tally& tally) {
         told.of = row == 1 ? "failure in a row" : "failures in a row";
         const bool halfOpen = scene.breaker().state == State::halfOpen;
         const std::int64_t most = halfOpen ? 1 : rules.amount;
-        told.opens = "opens at " + std::to_string(most);
+        const bool byProbe = scene.breaker().state == State::open && row < most;
+        if (!byProbe) told.opens = "opens at " + std::to_string(most);
         told.share = static_cast<double>(row) / static_cast<double>(most);
         told.threshold = 1;
         return told;

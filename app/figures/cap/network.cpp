@@ -23,7 +23,7 @@ public:
         // Many servers are smaller, and still apart.
         const double room = area.width / static_cast<double>(world_.servers.size());
         radius_ = std::min(brief ? 18.0 : 25.0, room / 2 - 5);
-        plateWidth_ = std::min(80.0, room - 6);
+        plateWidth_ = std::min(brief ? 80.0 : 112.0, room - 6);
         ring_.area = area;
         ring_.rim = radius_ + 7;
         ring_.partitioned = world_.cluster.partitioned;

@@ -9,10 +9,20 @@
 namespace lockstep::figures::eventual {
 namespace {
 
+std::string verdictOf(const core::World& world) {
+    if (core::isConverged(world)) return "All copies are the same";
+    if (world.cluster.size() > mostCopies) return "The copies differ";
+    const std::string first = core::valueOf(world, world.stateOf({0}));
+    bool lookAlike = true;
+    core::eachServer(
+        world, [&](ServerId id) { lookAlike &= core::valueOf(world, world.stateOf(id)) == first; });
+    return lookAlike ? "Same value, different updates" : "The copies differ";
+}
+
 // Whether the copies are the same, and what it has cost so far.
 void addStatus(Figure& figure, const core::World& world, const Rect& area) {
     const bool isSame = core::isConverged(world);
-    const std::string said = isSame ? "All copies are the same" : "The copies differ";
+    const std::string said = verdictOf(world);
     Mark& mark = addMark(figure, "status", Role::note, Layer::labels, area.corner(), said + '.');
     const Ink ink = isSame ? Ink::yes : Ink::candidate;
     mark.add("disc", Circle{{9, 11}, 8}, outlined(ink.soft(), ink, 1.6));
@@ -34,7 +44,7 @@ void addStatus(Figure& figure, const core::World& world, const Rect& area) {
 }
 
 std::string descriptionOf(const core::World& world) {
-    std::string text = core::isConverged(world) ? "All copies are the same." : "The copies differ.";
+    std::string text = verdictOf(world) + '.';
     if (world.cluster.size() > mostCopies)
         return text + ' ' + std::to_string(world.reached) + " of " +
                std::to_string(world.cluster.size()) + " servers have the newest update.";

@@ -100,7 +100,9 @@ void addLeg(Mark& mark, const std::string& key, const Leg& leg, Way way, Ink ink
     }
     if (leg.lit) mark.add(key + "-lit", segment(way.from, way.to), stroked(Ink::lit, 9));
     if (leg.delivery == Delivery::lost) {
-        const Point at = between(way.from, way.to, 0.6);
+        // Just short of who should have got it, and so on nobody else's line.
+        const double across = std::max(35.0, std::abs(way.to.x - way.from.x));
+        const Point at = between(way.from, way.to, 1 - 14 / across);
         mark.add(key, segment(way.from, at), stroked(Ink::no, 1.4, Dash::dashed));
         mark.add(key + "-disc", Circle{at, 6}, outlined(Ink::ground, Ink::no, 1.4));
         mark.add(key + "-cross", crossGlyph(at, 6.5), stroked(Ink::no, 1.7));

@@ -207,7 +207,7 @@ private:
         mark.add("line", path, stroked(Ink::text, 2));
         if (wordX != 0) {
             const double width = textWidth("committed", size::small, Weight::semibold);
-            const double x = std::max(0.0, std::min(wordX - 2, grid_.cellsEnd() - width));
+            const double x = std::max(0.0, std::min(wordX, grid_.cellsEnd()) - width);
             mark.write("word", "committed", {x, grid_.bottom() + 12}, size::small, Weight::semibold,
                        Ink::text);
         }

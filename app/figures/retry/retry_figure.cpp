@@ -73,7 +73,7 @@ void addTotals(Figure& figure, const core::World& world, const Rect& area) {
 void drawScene(Figure& figure, Scene& scene, const Rect& area) {
     const core::Settings& settings = scene.world.settings;
     const bool layered = settings.layers > 1;
-    const bool loops = !layered && settings.service && settings.timeout;
+    const bool loops = !layered && settings.service && settings.timeout && settings.attempts != 1;
     const double least = layered ? std::min(190.0, area.height * 0.38) : loops ? 108 : 0;
     const double room = area.height - headHeight - crowdHeight - least - 30;
     keepRows(scene, static_cast<std::size_t>(std::max(1.0, room / leastRow)));
@@ -118,7 +118,7 @@ double addBriefTotals(Figure& figure, const core::World& world, const Rect& area
 void drawBriefly(Figure& figure, Scene& scene, const Rect& area) {
     const core::Settings& settings = scene.world.settings;
     const bool layered = settings.layers > 1;
-    const bool loops = !layered && settings.service && settings.timeout;
+    const bool loops = !layered && settings.service && settings.timeout && settings.attempts != 1;
     const double lower = layered || loops ? 180 : 140;
     const double top = area.y + addBriefTotals(figure, scene.world, area);
     const Rect below{area.x, area.bottom() - lower, area.width, lower};
@@ -257,6 +257,11 @@ void note(Scene& scene, const Event& event, lockstep::Time at, bool lit) {
         end(field(1), field(0), lost ? Bar::End::lost : Bar::End::timeout);
     }
     if (event.kind == &core::events.replyLost) end(field(1), field(0), Bar::End::lost);
+    if (event.kind == &core::events.crashed) {
+        const auto row = scene.rows.find(field(0));
+        if (row != scene.rows.end() && !row->second.bars.empty())
+            end(field(0), row->second.bars.rbegin()->first, Bar::End::failure);
+    }
     if (event.kind == &core::events.gaveUp) scene.rows[field(0)].gaveUp = true;
 }
 

@@ -85,7 +85,8 @@ void addNamesOutside(Mark& mark, const Scene& scene, std::vector<Sector> sectors
     });
     std::vector<double> taken;
     const double room = scene.sharesAbreast ? 2 * nameRoom : nameRoom;
-    const double apart = room / scene.radius * 180 / 3.14159265;
+    const double widest = scene.radius > 150 ? 2 * nameRoom : room;
+    const double apart = widest / scene.radius * 180 / 3.14159265;
     for (const Sector& sector : sectors) {
         const double degrees = std::fmod((sector.from + sector.to) / 2, 360);
         const bool isFree = std::none_of(taken.begin(), taken.end(), [&](double other) {
@@ -95,14 +96,17 @@ void addNamesOutside(Mark& mark, const Scene& scene, std::vector<Sector> sectors
         if (!isFree || !named.insert(sector.server).second) continue;
         taken.push_back(degrees);
         const std::string name = scene.name(sector.server);
-        const std::string shown = scene.names.shortened(name, room, nameSize, Weight::bold);
-        const double width = textWidth(shown, nameSize, Weight::bold);
         const double edge = scene.radius + bandHalf;
+        // The further from the ring's sides, the more room is beside it.
+        const double free = nameRoom + edge + 15 - std::abs(onCircle({}, edge + 15, degrees).x);
+        const double own = std::clamp(free, room, widest);
+        const std::string shown = scene.names.shortened(name, own, nameSize, Weight::bold);
+        const double width = textWidth(shown, nameSize, Weight::bold);
         mark.add("lead-" + name,
                  segment(onCircle({}, edge, degrees), onCircle({}, edge + 11, degrees)),
                  stroked(Ink::text, 1.2));
         Point at = onCircle({}, edge + 15 + width / 2, degrees);
-        if (scene.brief) at.y = onCircle({}, edge + 21, degrees).y;
+        if (scene.brief || width > room) at.y = onCircle({}, edge + 21, degrees).y;
         mark.label("outside-" + name, shown, at, nameSize, Weight::bold, Ink::text);
     }
 }

@@ -320,7 +320,10 @@ void addBadge(Mark& mark, const std::string& key, Point at, unsigned number, Ink
 void addWay(Figure& figure, const Scene& scene) {
     const std::string key = scene.name(scene.after.lookedUp);
     auto lines = linesOf(scene, key);
-    if (scene.size() == 0) lines.push_back({0, "there is no server"});
+    const bool crashes = scene.after.has(protocol::Flaw::emptyRing) &&
+                         protocol::usesRing(scene.placement().plan.scheme);
+    if (scene.size() == 0)
+        lines.push_back({0, crashes ? "reads past the end" : "there is no server"});
     const Rect box = wayBox(scene);
     const double room = box.width;
     const bool wide = isWide(scene);

@@ -125,14 +125,18 @@ void addJobs(Figure& figure, const Step& step, const Rect& area) {
     head.add(heading("title", "WAITING: " + std::to_string(world.waiting), {0, 12}));
     head.write("source", sourceWords(world.settings), {0, 30}, size::label, Weight::medium,
                Ink::muted);
-    const std::size_t there = std::min(world.workers.size(), mostWorkersDrawn);
+    // A worker that was taken away is seen until it has nothing left to do.
+    std::size_t present = world.workers.size();
+    while (present > world.settings.workers && world.workers[present - 1].job == core::noSlot &&
+           world.workers[present - 1].line.waiting == 0)
+        --present;
+    const std::size_t there = std::min(present, mostWorkersDrawn);
     const bool own = world.has(core::Flaw::ownQueues);
     const Rect room{area.x + area.width * 0.55, area.y + 22, area.width * 0.45, area.height - 22};
     const Grid grid = gridOf(room, there, own);
     Mark& title = addMark(figure, "workers", Role::decoration, {area.right(), area.y});
-    const std::string hidden = world.workers.size() > there
-                                   ? ", " + std::to_string(there) + " OF THEM HERE"
-                                   : std::string();
+    const std::string hidden =
+        present > there ? ", " + std::to_string(there) + " OF THEM HERE" : std::string();
     title.add(heading("title",
                       "AT WORK: " + std::to_string(world.working) + " OF " +
                           std::to_string(world.settings.workers) + hidden,

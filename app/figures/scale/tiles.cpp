@@ -63,7 +63,9 @@ void addTiles(Figure& figure, const World& world, const Rect& area, bool brief) 
                              tile.title + ": " + tile.value +
                                  (tile.beside.empty() ? "." : ", " + tile.beside + '.'));
         mark.add("plate", Box{{0, 0, width, area.height}, 8}, outlined(Ink::panel, Ink::line, 1.2));
-        mark.add(heading("title", tile.title, {12, 18}));
+        Part title = heading("title", tile.title, {12, 18});
+        if (width < 130) std::get<Text>(title.shape).spacing = 0;
+        mark.add(std::move(title));
         mark.write("value", tile.value, {12, 43}, size::title, Weight::bold, Ink::text);
         const bool wrong = tile.beside.rfind("in truth", 0) == 0;
         mark.write(wrong ? "truth" : "beside", elided(tile.beside, width - 20, size::small),

@@ -153,7 +153,9 @@ void addRetry(Figure& figure, const Scene& scene) {
     Mark mark = boxMark("retry", rect, "↻ Retry", Ink::candidate, false);
     mark.lit = clients.ghosts.retries != scene.before.clients.ghosts.retries;
     addLines(mark,
-             {"up to " + std::to_string(clients.settings.attempts) + " attempts",
+             {clients.settings.attempts == 1
+                  ? "one attempt"
+                  : "up to " + std::to_string(clients.settings.attempts) + " attempts",
               backoffWords(clients.settings), limitWords(clients),
               std::to_string(clients.ghosts.retries) +
                   (clients.ghosts.retries == 1 ? " retry so far" : " retries so far")},
@@ -181,7 +183,10 @@ void addBreaker(Figure& figure, const Scene& scene) {
     // The same switch as in the breaker's own picture.
     figures::breaker::addSwitch(mark, state, {rect.width / 2, rect.height * 0.76},
                                 std::min(rect.width * 0.55, 1.5 * (rect.height * 0.76 - 106)));
-    addQuiet(mark, switchWords(state),
+    const bool hasWaited =
+        state == breaker::State::open &&
+        breaker::waitEnds(breaker::shownBreaker(guard), guard.rules) <= scene.world.cluster.now;
+    addQuiet(mark, hasWaited ? "The next passes." : switchWords(state),
              {0, rect.height * 0.76 + 8, rect.width, rect.height * 0.24 - 8});
     mark.description = std::string("The breaker is ") + breaker::stateText(state) +
                        "; it refused " + std::to_string(scene.world.refused) + '.';
