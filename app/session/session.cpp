@@ -383,9 +383,9 @@ bool Session::holdsBack() {
     return true;
 }
 
-void Session::setAsking(bool asking) {
-    if (asking == asking_) return;
-    asking_ = asking;
+void Session::setAsking(Withheld withheld) {
+    if (withheld == withheld_) return;
+    withheld_ = withheld;
     Q_EMIT askingChanged();
 }
 

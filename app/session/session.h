@@ -133,9 +133,11 @@ public:
     // True if it was; whoever plays asks first.
     bool holdsBack();
     // While a question is open on screen, pictures and captions keep to themselves what would
-    // answer it.
-    void setAsking(bool asking);
-    bool isAsking() const { return asking_ && hasRun() && isPagesRun(); }
+    // answer it. Each keeps back what those before it do as well.
+    enum class Withheld { nothing, reasons, counts, lights };
+    void setAsking(Withheld withheld);
+    bool withholds(Withheld what) const { return withheld_ >= what && hasRun() && isPagesRun(); }
+    bool isAsking() const { return withholds(Withheld::reasons); }
     // The page played to its end, for pictures that leave room for all that will be in them. It is
     // played when first asked for; null without a page.
     using PlayedPage = std::shared_ptr<const Timeline>;
@@ -211,7 +213,7 @@ private:
     std::optional<Place> ownRun_;
     bool learnerActs_ = false;
     bool questionWaits_ = false;
-    bool asking_ = false;
+    Withheld withheld_ = Withheld::nothing;
     mutable std::function<PlayedPage()> playAhead_;  // until it has played
     mutable PlayedPage ahead_;
     QString teacherNotes_;

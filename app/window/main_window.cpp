@@ -93,7 +93,7 @@ void MainWindow::build() {
     workspace_ = new Workspace(session_, look_, figures_, menus_, pages_);
     lessonPanel_ = new LessonPanel(session_, look_, workspace_);
     workspace_->setLessonPanel(lessonPanel_);
-    trials_ = new Trials(session_, figures_, look_, lessonPanel_->page(), &workspace_->centre());
+    trials_ = new Trials(session_, figures_, look_, lessonPanel_->page(), workspace_);
     // One question at a time: those of a lesson's page come first.
     const auto isLessonBusy = [this] {
         return session_.inLesson() && !session_.hasLeftLesson() &&

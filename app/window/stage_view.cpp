@@ -245,7 +245,7 @@ std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool cap
     options.brief = (keepsWords || wallScale_) && size.width < figures::briefBelow;
     options.picked = session_.focusServer().toStdString();
     drawing::Figure figure = topic->figure(session_.timeline().moment(), options);
-    if (session_.isAsking() && topic->hush) topic->hush(figure);
+    if (session_.withholds(session::Session::Withheld::counts) && topic->hush) topic->hush(figure);
     return figure;
 }
 

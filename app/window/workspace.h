@@ -97,8 +97,6 @@ public:
     bool areChartsShown() const;
 
     StageView& stage() { return *stage_; }
-    // All that shows and steps the run: stage, narration, timeline.
-    QWidget& centre() { return *centre_; }
     ChartsPanel& charts() { return *charts_; }
     SpaceTimeView& spaceTime() { return *spaceTime_; }
     CodePanel& code() { return *code_; }

@@ -225,6 +225,32 @@ TEST_F(LessonFace, ThePictureLeadsAndTheQuestionFollows) {
     EXPECT_FALSE(page().asks().empty());
 }
 
+TEST_F(LessonFace, NoLightTellsWhichRuleIsBrokenWhileThatIsAsked) {
+    learn(u"detector/rumours"_s);
+    turnTo(u"Find the fault"_s);
+    const auto isAnyLit = [&] {
+        const auto& lights = window->header().lights()->lights();
+        return std::any_of(lights.begin(), lights.end(),
+                           [](const auto* light) { return light->isVisible(); });
+    };
+    EXPECT_FALSE(isAnyLit());
+    Q_EMIT page().asks().front()->skipped();
+    EXPECT_TRUE(isAnyLit());
+}
+
+TEST_F(LessonFace, TheOutcomeStaysInSightUnderAQuestionAboutIt) {
+    using Withheld = session::Session::Withheld;
+    learn(u"raft/election"_s);
+    window->lessonPanel().nextButton()->click();
+    page().endWatching();
+    EXPECT_TRUE(session().withholds(Withheld::counts));
+    Q_EMIT page().asks().front()->skipped();
+    page().endWatching();
+    ASSERT_EQ(page().asks().size(), 2U);
+    EXPECT_TRUE(session().isAsking());
+    EXPECT_FALSE(session().withholds(Withheld::counts));
+}
+
 TEST_F(LessonFace, ALightIsThereOnceItsPromiseIsBroken) {
     learn(u"raft/election"_s);
     for (const auto* light : window->header().lights()->lights())

@@ -72,6 +72,17 @@ TEST_F(Reviewing, AsksTheNextDayWithItsSceneAndKeepsWhatCameOfIt) {
     EXPECT_EQ(window->reviewCount(), 1) << "it comes back until it is right";
 }
 
+TEST_F(Reviewing, KeepsBackWhatWouldAnswerItsQuestion) {
+    missSomething();
+    today = today.addDays(1);
+    window->showReview();
+    page().page().endWatching();
+    EXPECT_TRUE(page().session().isAsking());
+    Q_EMIT page().page().asks().front()->skipped();
+    page().page().endWatching();
+    EXPECT_FALSE(page().session().isAsking());
+}
+
 TEST_F(Reviewing, TakesAClickOnItsStage) {
     missSomething(lesson::AskKind::click);
     today = today.addDays(1);

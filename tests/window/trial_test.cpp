@@ -148,6 +148,18 @@ TEST_F(Trying, TheLessonsOwnRunIsNotTouched) {
     EXPECT_FALSE(session().hasLeftLesson());
 }
 
+TEST_F(Trying, ItHasTheWholeWidthAndKeepsTheKeyboard) {
+    tryOwnAnswer();
+    EXPECT_EQ(view()->width(), window->width());
+    bool metGoOn = false;
+    for (int stop = 0; stop < 40; ++stop) {
+        QTest::keyClick(window->focusWidget(), Qt::Key_Tab);
+        ASSERT_TRUE(view()->isAncestorOf(window->focusWidget()));
+        metGoOn |= window->focusWidget() == view()->goOnButton();
+    }
+    EXPECT_TRUE(metGoOn);
+}
+
 TEST_F(Trying, TheKeysOfARunStepBoth) {
     tryOwnAnswer();
     key(Qt::Key_Home);

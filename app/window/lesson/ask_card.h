@@ -50,7 +50,7 @@ public:
 
     lesson::Answer answer() const;
 
-    lesson::AskRole role() const { return ask_.role; }
+    const lesson::Ask& ask() const { return ask_; }
     bool isSettled() const { return settled_; }
     QPushButton* primary() { return primary_; }
     void focusFirst();

@@ -15,6 +15,7 @@
 #include "lesson/run.h"
 #include "window/lesson/page.h"
 #include "window/lesson/report.h"
+#include "window/lesson/withheld.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/roles.h"
 
@@ -376,15 +377,11 @@ void LessonPanel::showLessons() {
     Q_EMIT lessonsAsked(QString::fromStdString(here.topic), QString::fromStdString(here.id));
 }
 
-// What would answer an open question is left out of the picture until it is answered.
 void LessonPanel::noticeQuestion() {
     const auto& asks = pageView_->asks();
     const bool isOpen = !asks.empty() && !asks.back()->isSettled();
     const bool isWatching = pageView_->isWatching();
-    // A goal needs the whole picture, and a question to think about below it is not read off that.
-    const bool isBesideGoal =
-        isOpen && !pageView_->goals().empty() && asks.back()->role() == lesson::AskRole::apply;
-    session_.setAsking(isOpen && !isWatching && !isBesideGoal);
+    session_.setAsking(withheldOn(*pageView_));
     sceneNote_->setVisible(isWatching && !isOpen);
     if (std::exchange(wasWatching_, isWatching) != isWatching) Q_EMIT watching(isWatching);
 }

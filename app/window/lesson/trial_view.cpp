@@ -47,7 +47,8 @@ QStringList brokenOnlyIn(const Timeline& run, const Timeline& other) {
 }  // namespace
 
 TrialView::TrialView(const Catalog& catalog, const figures::FigureCatalog& figures,
-                     const Look& look, World asItIs, World ifSo, QWidget* place)
+                     const Look& look, const QString& question, World asItIs, World ifSo,
+                     QWidget* place)
     : QWidget(place),
       look_(look),
       expected_(std::move(ifSo.trial.facts)),
@@ -72,6 +73,12 @@ TrialView::TrialView(const Catalog& catalog, const figures::FigureCatalog& figur
     buildSide(1, tr("Put to the test"), ifSo.answer,
               settingsOf(*sides_[1].run, ifSo.trial.start, stepOf(1, 0)), figures);
     auto* column = columnIn(this);
+    auto* asked = new QWidget(this);
+    setRole(asked, "panel");
+    columnIn(asked, {look_.pixels(20), look_.pixels(8), look_.pixels(20), look_.pixels(8)})
+        ->addWidget(plainLabel(question, "body", nullptr, asked));
+    column->addWidget(asked);
+    column->addSpacing(1);
     column->addLayout(worlds_, 1);
     column->addWidget(buildFoot(ifSo.remark));
     frames_.setTimerType(Qt::PreciseTimer);
@@ -101,12 +108,12 @@ void TrialView::buildSide(int number, const QString& title, const QString& answe
     setRole(told, "panel");
     side.what = plainLabel({}, "heading", nullptr, told);
     side.why = plainLabel({}, "small", nullptr, told);
-    auto* lines = columnIn(told, {edge, look_.pixels(10), edge, look_.pixels(10)}, look_.pixels(2));
+    auto* lines = columnIn(told, {edge, look_.pixels(10), edge, 0}, look_.pixels(2));
     lines->addWidget(side.what);
     lines->addWidget(side.why);
     lines->addStretch(1);
     // One line of what, two of why: no sentence moves the pictures.
-    told->setMinimumHeight(look_.pixels(78));
+    told->setMinimumHeight(look_.pixels(68));
     worlds_->addWidget(head, 0, number);
     worlds_->addWidget(side.stage, 1, number);
     worlds_->addWidget(told, 2, number);
@@ -118,7 +125,7 @@ QWidget* TrialView::buildFoot(const QString& remark) {
     setRole(foot, "panel");
     difference_ = plainLabel({}, "heading", nullptr, foot);
     difference_->setMinimumHeight(look_.pixels(38));
-    difference_->setAlignment(Qt::AlignLeft | Qt::AlignTop);
+    difference_->setAlignment(Qt::AlignLeft | Qt::AlignBottom);
     auto* row = new QHBoxLayout;
     const auto add = [&](const QString& text, const char* role, const QString& tip) {
         auto* button = new QPushButton(text, foot);
@@ -142,8 +149,7 @@ QWidget* TrialView::buildFoot(const QString& remark) {
     connect(goOn_, &QPushButton::clicked, this, &TrialView::finished);
     connect(&look_, &Look::changed, this, &TrialView::refreshPlayButton);
     const int edge = look_.pixels(20);
-    auto* column =
-        columnIn(foot, {edge, look_.pixels(12), edge, look_.pixels(12)}, look_.pixels(8));
+    auto* column = columnIn(foot, {edge, look_.pixels(4), edge, look_.pixels(12)}, look_.pixels(4));
     column->addWidget(difference_);
     if (!remark.isEmpty()) column->addWidget(plainLabel(remark, "body", nullptr, foot));
     column->addLayout(row);
@@ -272,6 +278,7 @@ void TrialView::refresh() {
         sentences << tr("On the right this no longer holds: %1").arg(claim);
     for (const QString& claim : brokenOnlyIn(left, right))
         sentences << tr("On the left this no longer holds: %1").arg(claim);
+    sentences = sentences.mid(0, 1);  // leaves room for what the lesson expects
     std::array<QStringList, 2> lit;
     for (const Contrast& contrast : lesson::contrastsOf(left, right, expected_)) {
         // What the lesson wants to be seen is enough, if there is any of it.
@@ -283,7 +290,7 @@ void TrialView::refresh() {
     }
     for (std::size_t side = 0; side < sides_.size(); ++side)
         sides_[side].stage->stage()->setSelection(lit[side]);
-    tell(sentences.isEmpty() ? whereFactsAgree() : sentences.mid(0, mostSentences).join(u' '));
+    tell(sentences.isEmpty() ? whereFactsAgree() : sentences.join(u' '));
     count_->setText(tr("%1 of %2").arg(picture_ + 1).arg(pictures_.size()));
 }
 
@@ -318,6 +325,20 @@ bool TrialView::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
+// The keyboard does not go to what is covered.
+bool TrialView::focusNextPrevChild(bool next) {
+    QWidget* const from = window()->focusWidget();
+    if (!from) return false;
+    for (QWidget* to = from;;) {
+        to = next ? to->nextInFocusChain() : to->previousInFocusChain();
+        if (to == from) return true;
+        const bool takesTab = (to->focusPolicy() & Qt::TabFocus) != 0 && !to->focusProxy();
+        if (to == this || !isAncestorOf(to) || !to->isVisible() || !takesTab) continue;
+        to->setFocus(next ? Qt::TabFocusReason : Qt::BacktabFocusReason);
+        return true;
+    }
+}
+
 void TrialView::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Escape) return Q_EMIT finished();
     QWidget::keyPressEvent(event);
@@ -347,9 +368,9 @@ void Trials::open(const LessonPage::Attempt& attempt) {
     lesson::Trial asItIs = play(lesson::leaveAsItIs);
     lesson::Trial ifSo = play(lesson::tryOut);
     if (!asItIs.run || !ifSo.run) return;
-    const lesson::Choice& choice =
-        lesson::askAt(lesson.pages[attempt.page], attempt.piece)->choices[attempt.choice];
-    view_ = new TrialView(session_.catalog(), figures_, look_,
+    const lesson::Ask& ask = *lesson::askAt(lesson.pages[attempt.page], attempt.piece);
+    const lesson::Choice& choice = ask.choices[attempt.choice];
+    view_ = new TrialView(session_.catalog(), figures_, look_, plainOf(ask.text),
                           {std::move(asItIs), attempt.rightAnswer, {}},
                           {std::move(ifSo), QString::fromStdString(lesson::wordsOf(choice)),
                            plainOf(choice.feedback)},

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An answer put to the test: its run beside the world as it is, in the stage's place. Both are runs
-// of their own, so that the lesson's is not touched.
+// An answer put to the test: its run beside the world as it is, in the lesson's place. Both are
+// runs of their own, so that the lesson's is not touched.
 #pragma once
 
 #include <QElapsedTimer>
@@ -37,7 +37,7 @@ public:
 
     // Covers `place` until it is gone.
     TrialView(const Catalog& catalog, const figures::FigureCatalog& figures, const Look& look,
-              World asItIs, World ifSo, QWidget* place);
+              const QString& question, World asItIs, World ifSo, QWidget* place);
     ~TrialView() override;
 
     // 0: as it is; 1: the answer's.
@@ -61,6 +61,7 @@ Q_SIGNALS:
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
+    bool focusNextPrevChild(bool next) override;
     void keyPressEvent(QKeyEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
@@ -119,7 +120,7 @@ public:
     void close();
 
 Q_SIGNALS:
-    // The stage is covered, or free again.
+    // The lesson is covered, or free again.
     void changed();
     // The learner goes on with the lesson.
     void finished();

@@ -4,6 +4,7 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 #include <algorithm>
+#include <cmath>
 
 #include "window/widgets/dial_editor.h"
 
@@ -35,10 +36,23 @@ QString listed(QStringList names) {
     return names.isEmpty() ? last : translated("%1 and %2").arg(names.join(u", "_s), last);
 }
 
+// Three digits of a fraction, if they tell it from the other one.
+QString roundedBeside(const QString& number, const QString& other) {
+    const auto shortly = [](const QString& text) {
+        const double value = text.toDouble();
+        return std::abs(value) >= 100 ? QString::number(value, 'f', 0)
+                                      : QString::number(value, 'g', 3);
+    };
+    const QString few = shortly(number);
+    return !number.contains(u'.') || few.contains(u'e') || few == shortly(other) ? number : few;
+}
+
 QString valueOf(const FactSpec& fact, const std::string& value, const std::string& other) {
     if (value == "none") return tellsServers(fact) ? translated("nobody") : translated("none");
     const QString text = QString::fromStdString(value);
-    if (fact.kind == FactKind::time) return translated("%1 ms").arg(text);
+    const QString number = roundedBeside(text, QString::fromStdString(other));
+    if (fact.kind == FactKind::time) return translated("%1 ms").arg(number);
+    if (fact.kind == FactKind::number || fact.kind == FactKind::ratio) return number;
     if (fact.kind == FactKind::share)
         return QString::number(text.toDouble() * 100, 'g', 3) + u" %"_s;
     QStringList parts = partsOf(value);
@@ -52,9 +66,9 @@ QString valueOf(const FactSpec& fact, const std::string& value, const std::strin
            (rest.size() > longestList ? rest.left(longestList) + u" …"_s : rest);
 }
 
-// What a fact means, without the examples that follow.
+// What a fact means, without the examples and details that follow.
 QString meaningOf(const FactSpec& fact) {
-    static const QRegularExpression examples(u"(: |; |, \\S*[0-9=>]).*$"_s);
+    static const QRegularExpression examples(u"([:;.] |, \\S*[0-9=>]).*$"_s);
     QString meaning = QString::fromUtf8(fact.meaning).remove(examples);
     if (meaning.endsWith(u'.')) meaning.chop(1);
     // "Of the breaker asked last" goes on from the fact's name.

@@ -234,6 +234,7 @@ InvariantLights::InvariantLights(session::Session& session, const Look& look, QW
     setAccessibleName(tr("Invariants"));
     connect(&session_, &session::Session::runChanged, this, &InvariantLights::rebuild);
     connect(&session_, &session::Session::moved, this, &InvariantLights::refresh);
+    connect(&session_, &session::Session::askingChanged, this, &InvariantLights::layOut);
     connect(&look_, &Look::changed, this, &InvariantLights::layOut);
     rebuild();
 }

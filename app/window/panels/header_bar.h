@@ -74,6 +74,7 @@ private:
     void refresh();
     void layOut();
     bool isSeen(const InvariantLight& light) const {
+        if (session_.withholds(session::Session::Withheld::lights)) return false;
         return shown_ && (!onlyBroken_ || light.isBroken());
     }
 

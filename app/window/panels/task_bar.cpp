@@ -136,7 +136,9 @@ QWidget* TaskBar::flawButton(std::size_t index) {
 
 QWidget* TaskBar::dialEditor(std::size_t index) {
     auto* editor = new DialEditor(look_, session_.topic().dials[index], row_);
-    editor->setFixedWidth(look_.pixels(236));
+    // Its name stands nearer to its own field than to its neighbour's.
+    editor->setContentsMargins(look_.pixels(12), 0, look_.pixels(12), 0);
+    editor->keepToOneLine();
     connect(editor, &DialEditor::turned, this, [this, index](DialValue value) {
         const Setup& setup = session_.timeline().setup();
         const std::string text = toText(session_.topic().dials[index], value, &setup);

@@ -179,7 +179,8 @@ void StopPlayer::enter(int number, bool inMotion) {
     } else if (lesson::positionOf(*to.run) != start) {
         session_.change([&](Timeline& run) { lesson::moveTo(run, start); });
     }
-    session_.setAsking(to.kind == Stop::Kind::question);
+    using Withheld = session::Session::Withheld;
+    session_.setAsking(to.kind == Stop::Kind::question ? Withheld::counts : Withheld::nothing);
     Q_EMIT stopChanged();
     Q_EMIT changed();
 }

@@ -10,6 +10,7 @@
 #include "lesson/link.h"
 #include "session/playback.h"
 #include "window/lesson/trial_view.h"
+#include "window/lesson/withheld.h"
 #include "window/panels/narration_bar.h"
 #include "window/stage_view.h"
 #include "window/widgets/announce.h"
@@ -29,7 +30,7 @@ ReviewPage::ReviewPage(ReviewBook& book, const Catalog& catalog,
     auto* row = rowIn(this);
     row->addWidget(buildScene(figures), 3);
     row->addWidget(buildColumn(), 2);
-    new Trials(session_, figures, look_, *page_, scene_);  // which owns it
+    new Trials(session_, figures, look_, *page_, this);
     connect(page_, &LessonPage::progressed, this, &ReviewPage::noticeAnswer);
     connect(&session_, &Session::moved, narration_, &NarrationBar::readAloud);
     connect(next_, &QPushButton::clicked, this, [this] {
@@ -111,6 +112,7 @@ void ReviewPage::showNext() {
     next_->setText(at_ < questions_.size() ? tr("Next question ›") : tr("Finish ✓"));
     const std::size_t last = lesson->lesson.pages.size() - 1;
     page_->open(std::move(lesson), last, progress_);
+    session_.setAsking(withheldOn(*page_));
     title_->setFocus();
 }
 
@@ -123,6 +125,7 @@ void ReviewPage::keyPressEvent(QKeyEvent* event) {
 
 // The first answer counts.
 void ReviewPage::noticeAnswer() {
+    session_.setAsking(withheldOn(*page_));
     if (isAnswered_ || progress_.answers.empty()) return;
     isAnswered_ = true;
     const bool isRight = progress_.answers.begin()->second.state == lesson::AnswerState::right;

@@ -31,6 +31,7 @@ public:
     // Begins with what is due today.
     void begin();
 
+    const session::Session& session() const { return session_; }
     LessonPage& page() { return *page_; }
     QPushButton* nextButton() { return next_; }
     QString title() const { return title_->text(); }

@@ -72,7 +72,7 @@ QAccessibleInterface* makeAccessible(const QString&, QObject* object) {
 double farthestOf(const DialInfo& dial) {
     const double most = static_cast<double>(dial.most.low);
     const bool isTime = dial.kind == DialKind::range || dial.kind == DialKind::duration;
-    return isTime ? std::min(most, 2e6) : most;
+    return isTime ? std::min(most, 1e7) : most;
 }
 
 }  // namespace
@@ -162,6 +162,13 @@ void DialEditor::buildSlider() {
     connect(slider_, &RangeSlider::moved, this,
             [this](DialValue value) { text_->setText(QString::fromStdString(written(value))); });
     connect(slider_, &RangeSlider::chosen, this, &DialEditor::ask);
+}
+
+void DialEditor::keepToOneLine() {
+    for (QLabel* name : findChildren<QLabel*>())
+        name->setWordWrap(false);
+    if (slider_) slider_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    if (toggle_) toggle_->setFixedWidth(toggle_->widthOfOneLine());
 }
 
 std::string DialEditor::written(DialValue value) const { return toText(dial_, value, setup_); }

@@ -66,6 +66,8 @@ public:
     DialEditor(const Look& look, const DialInfo& dial, QWidget* parent = nullptr);
 
     const DialInfo& dial() const { return dial_; }
+    // As narrow as its name and its field allow, for a row of tools.
+    void keepToOneLine();
     // The setup must live until the next is shown.
     void show(DialValue value, const Setup& setup);
     using QWidget::show;

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/lesson/withheld.h"
+
+#include <algorithm>
+
+#include "window/lesson/page.h"
+
+namespace lockstep::window {
+namespace {
+
+bool asksWhatIsBroken(const lesson::Ask& ask) {
+    return ask.answer.text == "broken" ||
+           std::any_of(ask.choices.begin(), ask.choices.end(), [](const lesson::Choice& choice) {
+               return choice.when.text.find("broken ") != std::string::npos;
+           });
+}
+
+}  // namespace
+
+session::Session::Withheld withheldOn(const LessonPage& page) {
+    using Withheld = session::Session::Withheld;
+    const auto& asks = page.asks();
+    if (asks.empty() || asks.back()->isSettled() || page.isWatching()) return Withheld::nothing;
+    const lesson::Ask& ask = asks.back()->ask();
+    // A goal needs the whole picture, and a question to think about below it is not read off that.
+    if (ask.role == lesson::AskRole::apply && !page.goals().empty()) return Withheld::nothing;
+    if (ask.role == lesson::AskRole::predict) return Withheld::counts;
+    if (asksWhatIsBroken(ask)) return Withheld::lights;
+    // The outcome of the question above stays in sight, unless a number is to be worked out.
+    const bool looksBack = asks.size() > 1 && ask.kind != lesson::AskKind::number;
+    return looksBack ? Withheld::reasons : Withheld::counts;
+}
+
+}  // namespace lockstep::window
