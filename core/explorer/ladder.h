@@ -39,6 +39,8 @@ public:
             rungs_.push_back(rungs_.front());
         for (std::size_t d = known + 1; d <= depth; ++d) {
             rungs_[d].state = way_[d];
+            // Each level of the tree is read from its first state to its last.
+            tree_.announce(way_[d] + 32);
             step(rungs_[d - 1].place, rungs_[d].place, tree_.code(way_[d]));
         }
         height_ = depth + 1;

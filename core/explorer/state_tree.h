@@ -20,6 +20,10 @@ public:
 
     Number parent(Number state) const { return steps_[state].parent; }
     Code code(Number state) const { return steps_[state].code; }
+    // Asks the memory for a state that will be read soon, if there is one.
+    void announce(Number state) const {
+        if (state < size()) __builtin_prefetch(&steps_[state]);
+    }
     Number size() const { return static_cast<Number>(steps_.size()); }
     std::size_t memory() const { return steps_.memory(); }
 

@@ -5,8 +5,6 @@
 #include <cstdint>
 #include <vector>
 
-#include "kernel/hash.h"
-
 namespace lockstep::explorer {
 
 // Values by numbers that are not 0: open addressing, one look into memory for
@@ -14,7 +12,7 @@ namespace lockstep::explorer {
 template <class Value>
 class LookupTable {
 public:
-    LookupTable() : places_(firstPlaces) {}
+    LookupTable() : places_(1U << firstBits) {}
 
     // Null if there is none. It stays where it is until the next add().
     const Value* find(std::uint64_t key) const {
@@ -37,28 +35,30 @@ public:
     std::size_t memory() const { return places_.size() * sizeof(Place); }
 
 private:
-    static constexpr std::size_t firstPlaces = 64;
+    static constexpr int firstBits = 6;
 
     struct Place {
         std::uint64_t key = 0;
         Value value{};
     };
 
+    // Fibonacci hashing (Knuth, TAOCP 6.4): one multiplication.
     std::size_t home(std::uint64_t key) const {
-        return mixed(key) & (places_.size() - 1);
+        return key * 0x9e3779b97f4a7c15ULL >> shift_;
     }
 
     // Where a key is, or would be.
     std::size_t placeOf(std::uint64_t key) const {
         std::size_t at = home(key);
         while (places_[at].key != 0 && places_[at].key != key)
-            at = (at + 1) & (places_.size() - 1);
+            at = (at + 1) & (UINT64_MAX >> shift_);
         return at;
     }
 
     void grow() {
         std::vector<Place> old(places_.size() * 2);
         old.swap(places_);
+        --shift_;
         for (const Place& place : old) {
             if (place.key != 0) places_[placeOf(place.key)] = place;
         }
@@ -66,6 +66,7 @@ private:
 
     std::vector<Place> places_;
     std::size_t size_ = 0;
+    int shift_ = 64 - firstBits;  // leaves the bits that number the places
 };
 
 }  // namespace lockstep::explorer

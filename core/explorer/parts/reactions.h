@@ -12,13 +12,15 @@ namespace lockstep::explorer {
 // invariants remember then, and what it has sent.
 struct Reaction {
     // Told by the whole world only.
-    static constexpr std::int8_t unchecked = -2;
+    static constexpr std::int16_t unchecked = -2;
 
     Part server = 0;
     Part ghosts = 0;
     std::uint32_t firstSent = 0;
     std::uint16_t sentCount = 0;
-    std::int8_t broken = -1;  // the invariant; -1 if none
+    // The invariant; -1 if none. It fills the last word: eleven bytes are
+    // copied in pieces that overlap, and the processor waits for those.
+    std::int16_t broken = -1;
 };
 
 // The rules of a topic as a table: what a server does depends on nothing but
@@ -149,7 +151,7 @@ private:
         for (std::size_t i = 0; i < count; ++i)
             sent_.push_back(parts_.ofPacket(world, i));
         if (T::checksAlone(before_.world(), world, id)) {
-            reaction.broken = static_cast<std::int8_t>(
+            reaction.broken = static_cast<std::int16_t>(
                 player_.broken(before_.world(), world));
         } else {
             reaction.broken = Reaction::unchecked;
