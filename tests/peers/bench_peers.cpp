@@ -135,6 +135,10 @@ Comparison paxosBesideSpin() {
 
 // --- Ring ---------------------------------------------------------------------------------------
 
+// A constant, so that finding the next key takes no division, which would count as part of a
+// look-up on both sides.
+constexpr std::size_t keyCount = 65'536;
+
 // Look-ups a second. Whether the next key is passed over depends on the owner of the one before,
 // so each look-up waits for its answer, and all keys have their turn.
 template <class Find>
@@ -143,7 +147,7 @@ double lookUps(const std::vector<std::string>& keys, Find find) {
     std::size_t sum = 0;
     const double began = processorSeconds();
     for (std::size_t i = 0; i < count; ++i)
-        sum += find(keys[(i + sum % 2) % keys.size()]);
+        sum += find(keys[(i + sum % 2) % keyCount]);
     const double took = processorSeconds() - began;
     return sum == 0 ? 0 : count / took;
 }
@@ -185,7 +189,7 @@ Comparison ringBesideLibmemcached() {
                    "key is over half of Lockstep's time."};
     const auto servers = ring::serversOf(std::vector<std::uint32_t>(100, 1));
     std::vector<std::string> keys;
-    for (int i = 0; i < 65'536; ++i)
+    for (std::size_t i = 0; i < keyCount; ++i)
         keys.push_back("user:" + std::to_string(i));
     // Neighbours by name may be neighbours on the ring, which the processor would learn.
     Random random(1);
