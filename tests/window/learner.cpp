@@ -5,6 +5,7 @@
 #include <QComboBox>
 
 #include "script/action_text.h"
+#include "window/panels/header_bar.h"
 #include "window/panels/task_bar.h"
 #include "window/runs/run_files.h"
 #include "window/widgets/dial_editor.h"
@@ -41,6 +42,7 @@ void Learner::tabTo(QWidget* widget) {
 
 void Learner::press(QAbstractButton* button) {
     ASSERT_TRUE(button && button->isVisible() && button->isEnabled()) << "no such button";
+    const QString name = button->text();
     if (hasMouse) {
         click(button);
     } else {
@@ -48,6 +50,9 @@ void Learner::press(QAbstractButton* button) {
         QTest::keyClick(button, Qt::Key_Space);
     }
     settle();
+    // Qt hands the focus of what vanishes to the window's first button, which leaves the lesson.
+    EXPECT_FALSE(window->header().isAncestorOf(window->focusWidget()))
+        << "the keyboard has lost its place after " << name.toStdString();
 }
 
 void Learner::write(QLineEdit* field, const QString& text) {

@@ -179,6 +179,20 @@ TEST_F(LessonFace, WhatATaskAsksForIsAtHand) {
     EXPECT_EQ(QApplication::activePopupWidget(), nullptr);
 }
 
+TEST_F(LessonFace, TheKeyboardComesBackToTheToolThatAskedWhom) {
+    learn(u"raft/split-vote"_s);
+    turnTo(u"Your turn"_s);
+    window::TaskBar& bar = workspace().taskBar();
+    QPushButton* tool = bar.button(u"Time out now"_s);
+    for (const QString& choice : {u"S2"_s, u"Cancel"_s}) {
+        tool->setFocus();
+        QTest::keyClick(tool, Qt::Key_Space);
+        ASSERT_TRUE(bar.isAsking());
+        click(bar.button(choice));
+        EXPECT_EQ(window->focusWidget(), tool) << choice.toStdString();
+    }
+}
+
 TEST_F(LessonFace, ChoicesThatFindNoRoomStandInAList) {
     learn(u"raft/split-vote"_s);
     turnTo(u"Your turn"_s);

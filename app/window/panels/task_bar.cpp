@@ -357,6 +357,7 @@ void TaskBar::ask(const QString& question, std::vector<Choice> choices) {
     const int high = height();
     endAsking();
     choices_ = std::move(choices);
+    asker_ = window()->focusWidget();
     auto* words = new QLabel(question, asking_);
     setRole(words, "heading");
     words->setMinimumHeight(look_.pixels(34));
@@ -380,6 +381,7 @@ void TaskBar::ask(const QString& question, std::vector<Choice> choices) {
     }
     if (choices_.size() > count) askingFlow_->addWidget(listOfOthers());
     auto* never = new QPushButton(tr("Cancel"), asking_);
+    never->setAccessibleName(never->text());
     setRole(never, "link");
     askingFlow_->addWidget(never);
     connect(never, &QPushButton::clicked, this, &TaskBar::endAsking);
@@ -428,6 +430,7 @@ bool TaskBar::takeMark(const QString& markId) {
 
 void TaskBar::endAsking() {
     if (choices_.empty()) return;
+    const bool hadKeyboard = asking_->isAncestorOf(window()->focusWidget());
     choices_.clear();
     clearLayout(*askingFlow_);
     asking_->hide();
@@ -436,6 +439,7 @@ void TaskBar::endAsking() {
     row_->setSizePolicy(policy);
     row_->setVisible(open_);
     setMinimumHeight(0);
+    if (hadKeyboard && asker_) asker_->setFocus();
 }
 
 void TaskBar::keyPressEvent(QKeyEvent* event) {

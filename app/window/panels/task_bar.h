@@ -4,6 +4,7 @@
 #pragma once
 
 #include <QLabel>
+#include <QPointer>
 #include <QPushButton>
 #include <QWidget>
 #include <functional>
@@ -86,6 +87,7 @@ private:
     std::vector<std::pair<std::size_t, DialEditor*>> editors_;  // with the dial's place
     std::vector<std::pair<std::size_t, QPushButton*>> flaws_;
     std::vector<Choice> choices_;
+    QPointer<QWidget> asker_;  // has the keyboard again when the choices are gone
     bool open_ = false;
 };
 

@@ -165,8 +165,10 @@ void DialEditor::buildSlider() {
 }
 
 void DialEditor::keepToOneLine() {
-    for (QLabel* name : findChildren<QLabel*>())
+    for (QLabel* name : findChildren<QLabel*>()) {
         name->setWordWrap(false);
+        name->setContentsMargins(0, 0, look_.pixels(8), 0);
+    }
     if (slider_) slider_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     if (toggle_) toggle_->setFixedWidth(toggle_->widthOfOneLine());
 }
