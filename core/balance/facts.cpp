@@ -95,54 +95,55 @@ const std::vector<DeclaredFact<World>> factsOfAll{
 };
 
 const std::vector<DeclaredFact<World, Seen>> factsOfServer{
-    {"picks.SERVER", number, "", "Requests that it has got so far.",
+    {"picks.SERVER", number, "", "Requests that SERVER has got so far.",
      its<&Server::picks>},
-    {"active.SERVER", number, "", "Its open requests.", its<&Server::conns>},
-    {"queue.SERVER", number, "", "Requests that wait at it.",
+    {"active.SERVER", number, "", "Requests that are open at SERVER.",
+     its<&Server::conns>},
+    {"queue.SERVER", number, "", "Requests that wait at SERVER.",
      its<&Server::waiting>},
     {"current.SERVER", number, "",
-     "Its current weight, by which smooth weighted round robin picks.",
+     "The current weight of SERVER; smooth weighted round robin picks by it.",
      its<&Server::currentWeight>},
     {"effective.SERVER", number, "",
-     "Its weight after what failures have cost it.",
+     "The weight of SERVER after what failures have cost it.",
      its<&Server::effectiveWeight>},
-    {"weight.SERVER", number, "", "Its weight.", its<&Server::weight>},
-    {"finished.SERVER", number, "", "Requests that it answered.",
+    {"weight.SERVER", number, "", "The weight of SERVER.",
+     its<&Server::weight>},
+    {"finished.SERVER", number, "", "Requests that SERVER answered.",
      its<&Server::finished>},
-    {"failed.SERVER", number, "", "Requests that failed at it.",
+    {"failed.SERVER", number, "", "Requests that failed at SERVER.",
      its<&Server::failed>},
-    {"dropped.SERVER", number, "", "Requests that it had no room for.",
+    {"dropped.SERVER", number, "", "Requests that SERVER had no room for.",
      its<&Server::dropped>},
-    {"share.SERVER", share, "", "Its share of all requests.",
+    {"share.SERVER", share, "", "SERVER's share of all requests.",
      [](const World& world, const Seen& seen) -> Value {
          return requests::fraction(world.server(seen.id).picks, world.picked);
      }},
     {"health.SERVER", word, "up down failed checked-down ejected",
-     "What the balancer believes about it.",
+     "What the balancer believes about SERVER.",
      [](const World& world, const Seen& seen) -> Value {
          return healthText(world, seen.id);
      }},
-    {"state.SERVER", word, "well hangs crashed", "What it really does.",
+    {"state.SERVER", word, "well hangs crashed", "What SERVER really does.",
      [](const World& world, const Seen& seen) -> Value {
          return stateOf(world, seen.id);
      }},
-    {"fails.SERVER", number, "", "Failures that count against it.",
+    {"fails.SERVER", number, "", "Failures that count against SERVER.",
      its<&Server::fails>},
-    {"ejections.SERVER", number, "", "How often it was ejected.",
+    {"ejections.SERVER", number, "", "How often SERVER was ejected.",
      its<&Server::ejections>},
     {"speed.SERVER", number, "",
-     "Its speed: how many times as fast as usual it works.",
-     its<&Server::speed>},
-    {"mean.SERVER", time, "", "How long its finished requests took on average.",
-     meanOf},
+     "How many times as fast as usual SERVER works.", its<&Server::speed>},
+    {"mean.SERVER", time, "",
+     "How long SERVER's finished requests took on average.", meanOf},
     {"dynamic.SERVER", number, "",
-     "Its weight as its last three answers give it. The fastest server has "
-     "100.",
+     "SERVER's weight as its last three answers give it. The fastest server "
+     "has 100.",
      [](const World& world, const Seen& seen) -> Value {
          return dynamicWeight(world.server(seen.id).cost, seen.fastest);
      }},
     {"latency.SERVER", time, "",
-     "The moving average of how long its answers take.",
+     "The moving average of how long SERVER's answers take.",
      [](const World& world, const Seen& seen) -> Value {
          return Duration(world.server(seen.id).cost.average);
      }},

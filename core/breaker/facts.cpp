@@ -191,19 +191,20 @@ const std::vector<DeclaredFact<World, Guard>> factsOfAskedLast{
 };
 
 const std::vector<DeclaredFact<World, Guard>> factsByName{
-    {"state.BREAKER", word, states, "The state of its breaker.", stateOf},
-    {"failures.BREAKER", number, "", "Its failures in a row, or in the window.",
-     failuresOf},
-    {"rate.BREAKER", share, "", "The share of its calls that failed.",
+    {"state.BREAKER", word, states, "The state of breaker BREAKER.", stateOf},
+    {"failures.BREAKER", number, "",
+     "Failures at BREAKER in a row, or in the window.", failuresOf},
+    {"rate.BREAKER", share, "", "The share of BREAKER's calls that failed.",
      rateOf<&Tally::failures>},
-    {"slow-rate.BREAKER", share, "", "The share of its calls that were slow.",
-     rateOf<&Tally::slow>},
-    {"window.BREAKER", list, outcomes, "Its outcomes that count.", windowOf},
+    {"slow-rate.BREAKER", share, "",
+     "The share of BREAKER's calls that were slow.", rateOf<&Tally::slow>},
+    {"window.BREAKER", list, outcomes, "The outcomes that count at BREAKER.",
+     windowOf},
     {"probes.BREAKER", number, "",
-     "Calls that it has let through since it became half-open.", probesOf},
-    {"opened.BREAKER", time, "", "When it opened.", openedAt},
-    {"until.BREAKER", time, "", "When its wait ends.", openUntil},
-    {"refusal.BREAKER", share, "", "The chance that it refuses a call.",
+     "Calls that BREAKER has let through since it became half-open.", probesOf},
+    {"opened.BREAKER", time, "", "When BREAKER opened.", openedAt},
+    {"until.BREAKER", time, "", "When the wait of BREAKER ends.", openUntil},
+    {"refusal.BREAKER", share, "", "The chance that BREAKER refuses a call.",
      refusalOf},
 };
 
@@ -286,7 +287,7 @@ FactTable<World> facts() {
     facts.addOf(askedLast, factsOfAskedLast);
     facts.addOf(eachBreaker, factsByName);
     facts.addOf(eachHost,
-                {{"dependency.HOST", word, "up down", "Whether a host works.",
+                {{"dependency.HOST", word, "up down", "Whether HOST works.",
                   [](const World& world, const ServerId& host) -> Value {
                       return isUp(world, host) ? "up" : "down";
                   }}});

@@ -219,17 +219,15 @@ FactTable<World> facts() {
     table.addOf<Symbol>(
         eachClient,
         {{"CLIENT.answer", text, "",
-          "What a client heard last: a value, none, ok, waiting or "
-          "unavailable; of a history from elsewhere also failed, refused or "
-          "unknown.",
+          "What CLIENT heard last: a value, none, ok, waiting or unavailable; "
+          "of a history from elsewhere also failed, refused or unknown.",
           lastAnswer}});
-    table.addOf<Cell>(
-        eachCell,
-        {{"SERVER.kv.KEY", text, "", "A key's value in a server's copy.",
-          valueIn},
-         {"SERVER.stamp.KEY", text, "",
-          "How new that value is: a count or a time in ms, and who wrote it.",
-          stampIn}});
+    table.addOf<Cell>(eachCell, {{"SERVER.kv.KEY", text, "",
+                                  "The value of KEY at SERVER.", valueIn},
+                                 {"SERVER.stamp.KEY", text, "",
+                                  "How new KEY is at SERVER: a count or a time "
+                                  "in ms, and who wrote it.",
+                                  stampIn}});
     return table;
 }
 

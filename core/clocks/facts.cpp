@@ -142,35 +142,39 @@ FactTable<World> facts() {
           "The messages that are received inside the cut and sent outside.",
           spoiled}});
     facts.addOfServers(
-        {{"SERVER.clock", time, "", "What its physical clock shows, in ms.",
+        {{"SERVER.clock", time, "", "What SERVER's physical clock shows.",
           [](auto& world, auto& process) -> Value {
               return world.at(process).clockAt(world.cluster.now);
           }},
-         {"SERVER.lamport", number, "", "Its Lamport clock.",
+         {"SERVER.lamport", number, "", "SERVER's Lamport clock.",
           clockOf<&Stamps::lamport>},
          {"SERVER.vector", list, "NUMBER",
-          "Its vector clock, an entry for each process in the head's order.",
+          "SERVER's vector clock: an entry for each process in the head's "
+          "order.",
           clockOf<&Stamps::vector>},
          {"SERVER.hybrid", stamp, "",
-          "Its hybrid clock: milliseconds and a counter, 10.6.",
+          "SERVER's hybrid clock: milliseconds and a counter, 10.6.",
           clockOf<&Stamps::hybrid>},
          {"SERVER.held", list, "NUMBER",
-          "The messages that it holds back until their causes arrive.",
+          "The messages that SERVER holds back until their causes arrive.",
           heldBy}});
-    facts.addOf(eachEvent, {{"lamport.EVENT", number, "",
-                             "Its Lamport number. An event is named like A-1.",
-                             stampOf<&Stamps::lamport>},
-                            {"vector.EVENT", list, "NUMBER", "Its vector.",
-                             stampOf<&Stamps::vector>},
-                            {"hybrid.EVENT", stamp, "", "Its hybrid time.",
-                             stampOf<&Stamps::hybrid>}});
-    facts.addOf(eachAskedEvent,
-                {{"past.EVENT", list, "", "The events that happened before it.",
-                  pastOf},
-                 {"text.EVENT", text, "", "What a log says of it.", textIn}});
-    facts.addOf(eachAskedPair,
-                {{"order.EVENT.EVENT", word, "before after concurrent same",
-                  "How the first event stands to the second.", orderOf}});
+    facts.addOf(eachEvent,
+                {{"lamport.EVENT", number, "",
+                  "The Lamport number of EVENT. An event is named like A-1.",
+                  stampOf<&Stamps::lamport>},
+                 {"vector.EVENT", list, "NUMBER", "The vector of EVENT.",
+                  stampOf<&Stamps::vector>},
+                 {"hybrid.EVENT", stamp, "", "The hybrid time of EVENT.",
+                  stampOf<&Stamps::hybrid>}});
+    facts.addOf(
+        eachAskedEvent,
+        {{"past.EVENT", list, "", "The events that happened before EVENT.",
+          pastOf},
+         {"text.EVENT", text, "", "What a log says of EVENT.", textIn}});
+    facts.addOf(
+        eachAskedPair,
+        {{"order.EVENT.EVENT", word, "before after concurrent same",
+          "How EVENT stands to EVENT: the first to the second.", orderOf}});
     return facts;
 }
 

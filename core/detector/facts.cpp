@@ -114,30 +114,33 @@ FactTable<World> facts() {
           [](const World& world) -> Value { return suspicionTime(world); }}});
     facts.addOfServers(
         {{"SERVER.phi", number, "",
-          "How unlikely its silence is: 1 if one gap in ten is longer, 2 if "
-          "one in a hundred is.",
+          "How unlikely SERVER's silence is: 1 if one gap in ten is longer, 2 "
+          "if one in a hundred is.",
           phiFact},
          {"SERVER.by-timeout", word, "trusted suspected",
-          "What the timeout thinks of it.", opinion<Detector::timeout>},
-         {"SERVER.by-phi", word, "trusted suspected", "What phi thinks of it.",
-          opinion<Detector::phi>},
+          "What the timeout thinks of SERVER.", opinion<Detector::timeout>},
+         {"SERVER.by-phi", word, "trusted suspected",
+          "What phi thinks of SERVER.", opinion<Detector::phi>},
          {"SERVER.gaps", list, "NUMBER",
-          "The gaps between its heartbeats that S1 has learnt from, in ms.",
+          "The gaps between SERVER's heartbeats that S1 has learnt from, in "
+          "ms.",
           gapsLearnt},
          {"SERVER.mean", time, "",
-          "How long S1 expects such a gap to be, with an acceptable pause.",
+          "How long S1 expects a gap of SERVER to be, with an acceptable "
+          "pause.",
           ofGaps<&Gaps::mean>},
          {"SERVER.deviation", time, "",
-          "By how much gaps differ from that, as phi is reckoned with.",
+          "By how much SERVER's gaps differ from their mean, for phi.",
           ofGaps<&Gaps::deviation>},
-         {"SERVER.process", word, "up paused down", "What it really does.",
+         {"SERVER.process", word, "up paused down", "What SERVER really does.",
           [](const World& world, const ServerId& id) -> Value {
               if (!world.cluster.up(id)) return "down";
               return world.paused(id) ? "paused" : "up";
           }}});
     facts.addOf(eachPair,
                 {{"SERVER.sees.SERVER", word, "alive suspect dead",
-                  "What the first thinks of the second; with protocol swim.",
+                  "What SERVER thinks of SERVER: the first of the second, with "
+                  "protocol swim.",
                   [](const World& world, const Pair& pair) -> Value {
                       if (!world.isSwim() || !world.cluster.up(pair.by))
                           return {};

@@ -131,26 +131,25 @@ FactTable<World> facts() {
         {"reached", number, "", "Servers that have seen the newest update.",
          field<&World::reached>},
     });
-    facts.addOf(
-        eachAskedServer,
-        {{"SERVER.value", list, "",
-          "What its copy says: a number, a text, the elements of a set in "
-          "alphabetical order, or a list.",
-          valueAt},
-         {"SERVER.state", list, "",
-          "What the copy is made of: what each server has counted, or each "
-          "element with the update that added it, and a minus if it was "
-          "removed.",
-          partsAt},
-         {"SERVER.seen", number, "",
-          "How many updates have gone into its copy.",
-          [](auto& world, auto& server) -> Value {
-              return world.stateOf(server).seen.size();
-          }},
-         {"SERVER.clock", time, "", "What its clock shows, in ms.",
-          [](auto& world, auto& server) -> Value {
-              return clockOf(world, server);
-          }}});
+    facts.addOf(eachAskedServer,
+                {{"SERVER.value", list, "",
+                  "What SERVER's copy says: a number, a text, the elements of "
+                  "a set in alphabetical order, or a list.",
+                  valueAt},
+                 {"SERVER.state", list, "",
+                  "What SERVER's copy is made of: what each server has "
+                  "counted, or each element with the update that added it, and "
+                  "a minus if it was removed.",
+                  partsAt},
+                 {"SERVER.seen", number, "",
+                  "How many updates have gone into SERVER's copy.",
+                  [](auto& world, auto& server) -> Value {
+                      return world.stateOf(server).seen.size();
+                  }},
+                 {"SERVER.clock", time, "", "What SERVER's clock shows.",
+                  [](auto& world, auto& server) -> Value {
+                      return clockOf(world, server);
+                  }}});
     return facts;
 }
 

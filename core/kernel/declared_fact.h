@@ -17,7 +17,7 @@
 //         {"queue", number, "", "Attempts that wait.", field<&World::waiting>},
 //     });
 //     facts.addOf(eachServer, {
-//         {"SERVER.term", number, "", "Its term.", termOf},
+//         {"SERVER.term", number, "", "SERVER's term.", termOf},
 //     });
 namespace lockstep {
 

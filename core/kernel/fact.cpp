@@ -39,12 +39,12 @@ std::vector<FactSpec> allFacts(const TopicInfo& topic) {
         {"flaws", FactKind::list, flaws.value().text(),
          "The flaws that are on. No star stands for this fact.", true},
         {"dial.NAME", FactKind::text, "",
-         "Where a dial stands, as a script writes it.", true},
+         "Where the dial NAME stands, as a script writes it.", true},
         {"messages", FactKind::list, "NUMBER",
          "The messages in flight, 12 13."},
         {"message.NUMBER", FactKind::text, "",
-         "What a message is, and from which server to which it goes, append "
-         "S1->S3."},
+         "What message NUMBER is, and from which server to which it goes, "
+         "append S1->S3."},
         {"cuts", FactKind::list, "", "The links that are cut, S1->S2."},
         {"partition", FactKind::text, "",
          "The groups that do not reach each other, S1 S2 | S3."},

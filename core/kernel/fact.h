@@ -30,6 +30,8 @@ enum class FactKind : std::uint8_t {
 };
 
 // A fact of a topic: "SERVER.role". Parts in capitals stand for any name.
+// Its meaning has the same words in their order, "What SERVER is.", so that a
+// sentence can be made of it.
 struct FactSpec {
     const char* name;
     FactKind kind;

@@ -206,7 +206,7 @@ FactTable<World> facts() {
          scored<&Score::found>},
         {"score.incidents", number, "", "How many there were.",
          scored<&Score::incidents>},
-        {"score.false", number, "", "How often it paged for nothing.",
+        {"score.false", number, "", "How often the alert paged for nothing.",
          scored<&Score::falsePages>},
         {"score.delay", time, "",
          "How long it took from an incident to its page, on average.",
@@ -219,55 +219,59 @@ FactTable<World> facts() {
                         : requests::fraction(world.score.spent, 1'000'000);
          }},
     });
-    facts.addOf(
-        eachAskedRequest,
-        {{"trace.REQUEST", list, "SERVER",
-          "The spans of a request's trace, by their services, in the "
-          "order in which they began. REQUEST is its number, or last.",
-          [](const World& world, const RequestNumber& request) {
-              return listOf(world, traceOf(world, request));
-          }},
-         {"critical.REQUEST", list, "SERVER",
-          "Those that its user had to wait for: the critical path.", waitedFor},
-         {"blame.REQUEST", server, "",
-          "The service that its user waited for longest.",
-          [](const World& world, const RequestNumber& request) {
-              const SpanNumber longest =
-                  longestOn(criticalPath(world, request));
-              return longest == 0 ? Value() : Value(nameOf(world, longest));
-          }},
-         {"took.REQUEST", time, "", "How long its user waited.", tookOf},
-         {"log.REQUEST", list, "SERVER",
-          "The services in the order in which their logs say that they "
-          "began, each by its own clock.",
-          logged}});
+    facts.addOf(eachAskedRequest,
+                {{"trace.REQUEST", list, "SERVER",
+                  "The services in the trace of request REQUEST: one for each "
+                  "span, in the order in which they began. A request is named "
+                  "by its number, or last.",
+                  [](const World& world, const RequestNumber& request) {
+                      return listOf(world, traceOf(world, request));
+                  }},
+                 {"critical.REQUEST", list, "SERVER",
+                  "The critical path of request REQUEST: the spans that its "
+                  "user had to wait for.",
+                  waitedFor},
+                 {"blame.REQUEST", server, "",
+                  "The service that request REQUEST waited for longest.",
+                  [](const World& world, const RequestNumber& request) {
+                      const SpanNumber longest =
+                          longestOn(criticalPath(world, request));
+                      return longest == 0 ? Value()
+                                          : Value(nameOf(world, longest));
+                  }},
+                 {"took.REQUEST", time, "",
+                  "How long the user of request REQUEST waited.", tookOf},
+                 {"log.REQUEST", list, "SERVER",
+                  "The services of request REQUEST as their logs sort them: by "
+                  "when they began, each by its own clock.",
+                  logged}});
     facts.addOfServers(
         {{"SERVER.rate", number, "",
-          "Requests that it has ended in the last second.",
+          "Requests that SERVER has ended in the last second.",
           [](const World& world, const ServerId& id) -> Value {
               return world.at(id).rate.at(world.cluster.now);
           }},
-         {"SERVER.errors", number, "", "Requests at which it failed.",
+         {"SERVER.errors", number, "", "Requests at which SERVER failed.",
           [](const World& world, const ServerId& id) -> Value {
               return world.at(id).failed;
           }}});
-    facts.addOf(eachPercentile<1>,
-                {{"SERVER.PERCENTILE", time, "",
-                  "The time within which so many percent of its requests "
-                  "ended, such as front.p95, or front.p999 for 99.9.",
-                  trueLatency}});
     facts.addOf(
-        eachPercentile<2>,
-        {{"SERVER.shown.PERCENTILE", time, "",
-          "As its metrics show it: worked out from buckets.", shownLatency}});
-    facts.addOf(eachWindow,
-                {{"burn.WINDOW", ratio, "",
-                  "How many times as fast as allowed the budget was spent in "
-                  "the last 5m, 1h or 3d.",
-                  burn}});
+        eachPercentile<1>,
+        {{"SERVER.PERCENTILE", time, "",
+          "The PERCENTILE of SERVER: the time within which so many percent of "
+          "its requests ended, such as front.p95, or front.p999 for 99.9.",
+          trueLatency}});
+    facts.addOf(eachPercentile<2>, {{"SERVER.shown.PERCENTILE", time, "",
+                                     "The PERCENTILE of SERVER as its metrics "
+                                     "show it: worked out from buckets.",
+                                     shownLatency}});
+    facts.addOf(eachWindow, {{"burn.WINDOW", ratio, "",
+                              "How many times as fast as allowed the budget "
+                              "was spent in the last WINDOW: 5m, 1h or 3d.",
+                              burn}});
     facts.addOf(eachHeader,
                 {{"context.HEADER", word, "continues starts-anew",
-                  "What a service does that gets this traceparent.",
+                  "What a service does that gets the traceparent HEADER.",
                   [](const World&, const std::string& header) -> Value {
                       return continuesTrace(header) ? "continues"
                                                     : "starts-anew";

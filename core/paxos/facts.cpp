@@ -131,62 +131,67 @@ FactTable<World> facts() {
                                inAll<Learner, chosen>}});
     facts.addOf(eachSlot<Learner, theObserver>,
                 {{"chosen.SLOT", list, "",
-                  "The value that is chosen in a slot.", chosen}});
+                  "The value that is chosen in slot SLOT.", chosen}});
     facts.addOf(
         eachProposer,
         {{"PROPOSER.phase", word, "idle preparing accepting done",
-          "How far its attempt has come.",
+          "How far PROPOSER's attempt has come.",
           [](auto&, auto& proposer) -> Value {
               return phaseText(proposer.phase);
           }},
-         {"PROPOSER.ballot", text, "", "The number of its attempt, 2.P1.",
+         {"PROPOSER.ballot", text, "",
+          "The number of PROPOSER's attempt, 2.P1.",
           [](auto&, auto& proposer) -> Value {
               return ballotText(proposer.ballot);
           }},
-         {"PROPOSER.value", text, "", "The value that it proposes.",
+         {"PROPOSER.value", text, "", "The value that PROPOSER proposes.",
           [](auto& world, auto& proposer) {
               return valueOf(world, proposer.value);
           }},
          {"PROPOSER.promises", list, "SERVER",
-          "The acceptors whose promises it has counted.",
+          "The acceptors whose promises PROPOSER has counted.",
           acceptors<&Proposer::promises>},
          {"PROPOSER.accepts", list, "SERVER",
-          "The acceptors that have accepted, as far as it knows.",
+          "The acceptors that have accepted, as far as PROPOSER knows.",
           acceptors<&Proposer::accepts>},
          {"PROPOSER.highest", number, "",
-          "The highest round that it has used or seen.",
+          "The highest round that PROPOSER has used or seen.",
           [](auto&, auto& proposer) -> Value {
               return std::max(proposer.tried, proposer.seen);
           }}});
     facts.addOf(
         withLog<Proposer, eachProposer>,
-        {{"PROPOSER.next", number, "", "The slot for its next command.",
+        {{"PROPOSER.next", number, "", "The slot for PROPOSER's next command.",
           [](auto&, auto& proposer) -> Value { return proposer.next; }},
          {"PROPOSER.waiting", list, "",
-          "Commands that are not chosen yet, as far as it knows.", waiting}});
-    facts.addOf(eachAcceptor, {{"ACCEPTOR.promised", text, "",
-                                "The ballot below which it answers nothing.",
-                                [](auto&, auto& acceptor) -> Value {
-                                    return ballotText(acceptor.promised);
-                                }},
-                               {"ACCEPTOR.accepted", text, "",
-                                "The ballot and value that it accepted last, "
-                                "2.P1=x. With slots it is a list.",
-                                inAll<Acceptor, accepted>}});
+          "Commands that are not chosen yet, as far as PROPOSER knows.",
+          waiting}});
+    facts.addOf(eachAcceptor,
+                {{"ACCEPTOR.promised", text, "",
+                  "The ballot below which ACCEPTOR answers nothing.",
+                  [](auto&, auto& acceptor) -> Value {
+                      return ballotText(acceptor.promised);
+                  }},
+                 {"ACCEPTOR.accepted", text, "",
+                  "The ballot and value that ACCEPTOR accepted last, 2.P1=x. "
+                  "With slots it is a list.",
+                  inAll<Acceptor, accepted>}});
     facts.addOf(eachSlot<Acceptor, eachAcceptor>,
                 {{"ACCEPTOR.accepted.SLOT", text, "",
-                  "What it accepted in a slot.", accepted}});
+                  "What ACCEPTOR accepted in slot SLOT.", accepted}});
     facts.addOf(
         eachLearner,
         {{"LEARNER.learned", text, "",
-          "The value that it knows to be chosen. With slots it is a list.",
+          "The value that LEARNER knows to be chosen. With slots it is a list.",
           inAll<Learner, learned>}});
-    facts.addOf(eachSlot<Learner, eachLearner>,
-                {{"LEARNER.learned.SLOT", text, "",
-                  "The value that it knows to be chosen in a slot.", learned}});
+    facts.addOf(
+        eachSlot<Learner, eachLearner>,
+        {{"LEARNER.learned.SLOT", text, "",
+          "The value that LEARNER knows to be chosen in slot SLOT.", learned}});
     facts.addOf(
         withLog<Learner, eachLearner>,
-        {{"LEARNER.executed", number, "", "The last slot that it has executed.",
+        {{"LEARNER.executed", number, "",
+          "The last slot that LEARNER has executed.",
           [](auto&, auto& learner) -> Value { return learner.executed; }}});
     return facts;
 }

@@ -158,7 +158,7 @@ FactTable<World> facts() {
          "answers. A queue answers as soon as it has the message.",
          byStyle<latency<callers>, latency<senders>>},
         {"available", share, "",
-         "Of those who asked and have heard, how many were served.",
+         "The share of those who were served; of all who asked and have heard.",
          byStyle<available<callers>, available<senders>>},
         {"twice", number, "", "Messages that were done more than once.",
          ofQueue<&Queue::twice>},
@@ -171,8 +171,8 @@ FactTable<World> facts() {
          [](const World& world) -> Value {
              return world.queue.blocked.waiting;
          }},
-        {"age", time, "",
-         "How old the oldest message is that is not done yet, in ms.", age},
+        {"age", time, "", "How old the oldest message is that is not done yet.",
+         age},
         {"order", word, "yes no",
          "Whether messages with the same key were done in their order.",
          [](const World& world) -> Value {
@@ -196,24 +196,26 @@ FactTable<World> facts() {
         {"queue.available", share, "",
          "The share of messages that the queue accepted.", available<senders>},
     });
-    facts.addOf(eachMessage,
-                {{"message-state.NUMBER", word,
-                  "refused blocked waiting out taken done dead lost",
-                  "What has become of the message with this number. This and "
-                  "the next are in no list of what changed.",
-                  stateOf},
-                 {"receives.NUMBER", number, "",
-                  "How often consumers have taken this message.", receivesOf}});
+    facts.addOf(
+        eachMessage,
+        {{"message-state.NUMBER", word,
+          "refused blocked waiting out taken done dead lost",
+          "What has become of message NUMBER. This and the next are in no list "
+          "of what changed.",
+          stateOf},
+         {"receives.NUMBER", number, "",
+          "How often consumers have taken message NUMBER.", receivesOf}});
     facts.addOf(
         eachServer,
-        {{"SERVER.message", number, "", "The message that it works on.",
+        {{"SERVER.message", number, "", "The message that SERVER works on.",
           [](auto& world, auto& server) -> Value {
               const Number message =
                   world.queue.consumers[server.index].message;
               return message == 0 ? Value() : Value(message);
           }},
          {"SERVER.threads", number, "",
-          "Threads that are busy with calls, or wait for the next stage.",
+          "SERVER's threads that are busy with calls, or wait for the next "
+          "stage.",
           [](auto& world, auto& server) -> Value {
               if (server.index >= world.settings.stages) return {};
               return world.chain.stages[server.index].busy;

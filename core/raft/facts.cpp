@@ -178,57 +178,61 @@ FactTable<World> facts() {
     facts.addOf(
         eachServer,
         {{"SERVER.role", word, "follower precandidate candidate leader down",
-          "What it is.", role},
-         {"SERVER.term", number, "", "The newest term that it knows.",
+          "What SERVER is.", role},
+         {"SERVER.term", number, "", "The newest term that SERVER knows.",
           [](auto&, auto& server) -> Value { return server.currentTerm; }},
          {"SERVER.voted", FactKind::server, "",
-          "Whom it voted for in its term.",
+          "Whom SERVER voted for in its term.",
           [](auto& world, auto& server) -> Value {
               if (!server.votedFor) return {};
               return world.setup->name(*server.votedFor);
           }},
-         {"SERVER.votes", list, "SERVER", "Who voted for it.",
+         {"SERVER.votes", list, "SERVER", "Who voted for SERVER.",
           [](auto& world, auto& server) -> Value {
               return textOf(world, server.votesGranted);
           }},
          {"SERVER.log", list, "",
-          "Its entries: 2:1=x:7 is the second, of term 1, and sets x to 7; "
-          "noop is an empty entry, config has the members.",
+          "SERVER's entries: 2:1=x:7 is the second, of term 1, and sets x to "
+          "7; noop is an empty entry, config has the members.",
           log},
-         {"SERVER.terms", list, "NUMBER", "The terms of its entries.", terms},
+         {"SERVER.terms", list, "NUMBER", "The terms of SERVER's entries.",
+          terms},
          {"SERVER.commit", number, "",
-          "The last entry that it knows to be committed.",
+          "The last entry that SERVER knows to be committed.",
           whileUp<&Server::commitIndex>},
-         {"SERVER.applied", number, "", "The last entry that it has executed.",
+         {"SERVER.applied", number, "",
+          "The last entry that SERVER has executed.",
           whileUp<&Server::lastApplied>},
          {"SERVER.snapshot", text, "",
-          "Index and term of the last entry in its snapshot, 3:1.", snapshot},
+          "Index and term of the last entry in SERVER's snapshot, 3:1.",
+          snapshot},
          {"SERVER.config", list, "SERVER",
-          "The servers that vote, as far as it knows. While it is joint, the "
-          "old set comes first.",
+          "The servers that vote, as far as SERVER knows. While it is joint, "
+          "the old set comes first.",
           configuration},
          {"SERVER.learners", list, "SERVER",
-          "The servers that follow without a vote, as far as it knows.",
+          "The servers that follow without a vote, as far as SERVER knows.",
           [](auto& world, auto& server) -> Value {
               return textOf(world, server.configuration.learners());
           }},
-         {"SERVER.sessions", list, "", "The last command of each client, C1:3.",
-          sessions},
-         {"SERVER.read", text, "", "Its last answer to a read, x=7.",
+         {"SERVER.sessions", list, "",
+          "The last command of each client at SERVER, C1:3.", sessions},
+         {"SERVER.read", text, "", "SERVER's last answer to a read, x=7.",
           lastRead}});
-    facts.addOf(eachPeer,
-                {{"SERVER.next.SERVER", number, "",
-                  "The next entry that a leader sends to this follower.",
-                  ofPeer<&Progress::nextIndex>},
-                 {"SERVER.match.SERVER", number, "",
-                  "The last entry that this follower is known to store.",
-                  ofPeer<&Progress::matchIndex>}});
-    facts.addOf(eachKey, {{"SERVER.kv.KEY", text, "",
-                           "The value that it stores for a key.",
-                           [](auto& world, auto& value) -> Value {
-                               if (!value) return {};
-                               return world.setup->symbols.text(*value);
-                           }}});
+    facts.addOf(
+        eachPeer,
+        {{"SERVER.next.SERVER", number, "",
+          "The next entry that leader SERVER sends to follower SERVER.",
+          ofPeer<&Progress::nextIndex>},
+         {"SERVER.match.SERVER", number, "",
+          "The last entry that leader SERVER knows follower SERVER to store.",
+          ofPeer<&Progress::matchIndex>}});
+    facts.addOf(eachKey,
+                {{"SERVER.kv.KEY", text, "", "The value of KEY at SERVER.",
+                  [](auto& world, auto& value) -> Value {
+                      if (!value) return {};
+                      return world.setup->symbols.text(*value);
+                  }}});
     return facts;
 }
 

@@ -109,7 +109,7 @@ FactTable<World> facts() {
     });
     facts.addOf(eachCall,
                 {{"effects.CALL", number, "",
-                  "How often this call was carried out.", effectsOf}});
+                  "How often call CALL was carried out.", effectsOf}});
     return facts;
 }
 

@@ -172,22 +172,22 @@ void addFactsOfServers(FactTable<World>& facts) {
     facts.addOf(
         eachServer,
         {
-            {"keys.SERVER", number, "", "Its keys.", held<&Holding::keys>},
-            {"share.SERVER", share, "", "Its share of the keys.",
+            {"keys.SERVER", number, "", "SERVER's keys.", held<&Holding::keys>},
+            {"share.SERVER", share, "", "SERVER's share of the keys.",
              held<&Holding::share>},
-            {"arc.SERVER", share, "", "Its share of the ring.",
+            {"arc.SERVER", share, "", "SERVER's share of the ring.",
              held<&Holding::arc>},
-            {"weight.SERVER", number, "", "Its weight.",
+            {"weight.SERVER", number, "", "SERVER's weight.",
              held<&Holding::weight>},
-            {"points.SERVER", number, "", "Its points on the ring.",
+            {"points.SERVER", number, "", "SERVER's points on the ring.",
              held<&Holding::points>},
             {"capacity.SERVER", number, "",
-             "The most keys that it may hold, with bounded loads.",
+             "The most keys that SERVER may hold; with bounded loads.",
              held<&Holding::capacity>},
-            {"lookups.SERVER", number, "", "Look-ups that ended at it.",
+            {"lookups.SERVER", number, "", "Look-ups that ended at SERVER.",
              held<&Holding::lookups>},
             {"collisions.SERVER", number, "",
-             "Its points that lie in the same place as another server's.",
+             "SERVER's points that lie in the same place as another server's.",
              held<&Holding::collisions>},
         });
 }
@@ -223,16 +223,14 @@ FactTable<World> facts() {
           [](const World&, const World& world) {
               return listOf(world, world.placement->table);
           }}});
-    facts.addOf(
-        eachKey<fewKeys>,
-        {{"owner.KEY", server, "", "The server that owns a key.", ownerOfKey}});
-    facts.addOf(
-        eachKey<fewCopies>,
-        {{"owners.KEY", list, "SERVER",
-          "The servers that have a key or a copy of it, the owner first.",
-          [](const World& world, const std::string& key) {
-              return listOf(world, holdersOf(world, key));
-          }}});
+    facts.addOf(eachKey<fewKeys>, {{"owner.KEY", server, "",
+                                    "The server that owns KEY.", ownerOfKey}});
+    facts.addOf(eachKey<fewCopies>,
+                {{"owners.KEY", list, "SERVER",
+                  "The servers that have KEY or a copy of it; the owner first.",
+                  [](const World& world, const std::string& key) {
+                      return listOf(world, holdersOf(world, key));
+                  }}});
     addFactsOfServers(facts);
     facts.addOf(
         whole<movedFew>,

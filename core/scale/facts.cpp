@@ -131,16 +131,17 @@ FactTable<World> facts() {
          "The contention of the law that is fitted to the measurements, or to "
          "the sweep.",
          fitted<&Law::contention>},
-        {"kappa", number, "", "Its coherency.", fitted<&Law::coherency>},
-        {"lambda", number, "", "What one worker does in a second, by it.",
+        {"kappa", number, "", "The coherency of the fitted law.",
+         fitted<&Law::coherency>},
+        {"lambda", number, "",
+         "What one worker does in a second, by the fitted law.",
          fitted<&Law::one>},
         {"peak", number, "", "The load at which it is highest.", peakFact},
     });
-    facts.addOf(
-        eachTried,
-        {{"throughput.WORKERS", number, "",
-          "Jobs a second with that many workers; as a sweep measured it.",
-          triedThroughput}});
+    facts.addOf(eachTried,
+                {{"throughput.WORKERS", number, "",
+                  "Jobs a second with WORKERS workers; as a sweep measured it.",
+                  triedThroughput}});
     return facts;
 }
 

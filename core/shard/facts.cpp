@@ -215,7 +215,7 @@ std::vector<DeclaredFact<World>> factsOfRequests() {
     return {
         {"client", server, "", "The client whose turn it is to ask.",
          [](const World& world) { return nameOf(world, world.asker); }},
-        {"answer", text, "", "The last answer that it got.",
+        {"answer", text, "", "The last answer that this client got.",
          [](const World& world) {
              return textOf(world, asker(world).last.value);
          }},
@@ -259,7 +259,7 @@ std::vector<DeclaredFact<World>> factsOfScans() {
          rowsFound},
         {"scan.state", word, "waiting done failed",
          "How far the last scan has come.", scanState},
-        {"scan.took", time, "", "How long it took.",
+        {"scan.took", time, "", "How long the last scan took.",
          [](const World& world) {
              return hasScanned(world) ? Value(world.router.scanTook) : Value();
          }},
@@ -274,23 +274,22 @@ std::vector<DeclaredFact<World>> factsOfScans() {
 }
 
 void addFactsOfKeys(FactTable<World>& facts) {
-    facts.addOf(
-        eachKey,
-        {{"slot.KEY", number, "", "The slot of a key.",
-          [](const World&, const std::string_view& key) -> Value {
-              return slotOf(key);
-          }},
-         {"owner.KEY", server, "", "The shard that a key belongs to.",
-          ownerOfKey},
-         {"value.KEY", text, "",
-          "The value of a key, at the shard that serves it.", valueOfKey},
-         {"directory.KEY", server, "",
-          "The shard that the router sends a key to.",
-          [](const World& world, const std::string_view& key) {
-              return ownerIn(world, world.router.directory, key);
-          }}});
+    facts.addOf(eachKey,
+                {{"slot.KEY", number, "", "The slot of KEY.",
+                  [](const World&, const std::string_view& key) -> Value {
+                      return slotOf(key);
+                  }},
+                 {"owner.KEY", server, "", "The shard that KEY belongs to.",
+                  ownerOfKey},
+                 {"value.KEY", text, "",
+                  "The value of KEY; at the shard that serves it.", valueOfKey},
+                 {"directory.KEY", server, "",
+                  "The shard that the router sends KEY to.",
+                  [](const World& world, const std::string_view& key) {
+                      return ownerIn(world, world.router.directory, key);
+                  }}});
     facts.addOf(eachCached, {{"cached.CLIENT.KEY", server, "",
-                              "The shard that a client sends a key to.",
+                              "The shard that CLIENT sends KEY to.",
                               [](const World& world, const Cached& cached) {
                                   return ownerIn(world, cached.client.cache,
                                                  cached.key);
@@ -298,53 +297,58 @@ void addFactsOfKeys(FactTable<World>& facts) {
 }
 
 void addFactsOfServers(FactTable<World>& facts) {
-    facts.addOf(eachServer,
-                {{"rows.SERVER", number, "", "Its rows.",
-                  [](const World&, const Shard& shard) -> Value {
-                      return std::uint64_t{shard.store.live()};
-                  }},
-                 {"keys.SERVER", list, "", "The keys of its rows.", keysOf},
-                 {"requests.SERVER", number, "", "Requests that it has got.",
-                  [](const World&, const Shard& shard) -> Value {
-                      return shard.requests;
-                  }},
-                 {"state.SERVER", word, "in leaving gone down",
-                  "Whether it belongs to the cluster.", stateOf},
-                 {"pieces.SERVER", number, "",
-                  "How many connected parts of the key space it owns.",
-                  [](const World&, const Shard& shard) -> Value {
-                      const Area owned = shard.directory.areaOf(shard.id);
-                      return std::uint64_t{owned.spans().size()};
-                  }},
-                 {"slots.SERVER", number, "", "Slots that it owns.",
-                  [](const World& world, const Shard& shard) -> Value {
-                      if (world.dials.scheme != Scheme::slots) return {};
-                      return shard.directory.areaOf(shard.id).slots();
-                  }},
-                 {"held.SERVER", list, "",
-                  "Keys promised to a write over two shards.", heldKeys},
-                 {"role.SERVER", word, "primary follower out down",
-                  "Its role among the servers of its shard.",
-                  [](const World& world, const Shard& shard) -> Value {
-                      return roleText(world, shard);
-                  }},
-                 {"copy.SERVER", number, "",
-                  "The number of the last change that it has stored.",
-                  [](const World&, const Shard& shard) -> Value {
-                      return shard.number;
-                  }}});
+    facts.addOf(
+        eachServer,
+        {{"rows.SERVER", number, "", "SERVER's rows.",
+          [](const World&, const Shard& shard) -> Value {
+              return std::uint64_t{shard.store.live()};
+          }},
+         {"keys.SERVER", list, "", "The keys of SERVER's rows.", keysOf},
+         {"requests.SERVER", number, "", "Requests that SERVER has got.",
+          [](const World&, const Shard& shard) -> Value {
+              return shard.requests;
+          }},
+         {"state.SERVER", word, "in leaving gone down",
+          "Whether SERVER belongs to the cluster.", stateOf},
+         {"pieces.SERVER", number, "",
+          "How many connected parts of the key space SERVER owns.",
+          [](const World&, const Shard& shard) -> Value {
+              const Area owned = shard.directory.areaOf(shard.id);
+              return std::uint64_t{owned.spans().size()};
+          }},
+         {"slots.SERVER", number, "", "Slots that SERVER owns.",
+          [](const World& world, const Shard& shard) -> Value {
+              if (world.dials.scheme != Scheme::slots) return {};
+              return shard.directory.areaOf(shard.id).slots();
+          }},
+         {"held.SERVER", list, "",
+          "Keys that SERVER has promised to a write over two shards.",
+          heldKeys},
+         {"role.SERVER", word, "primary follower out down",
+          "SERVER's role among the servers of its shard.",
+          [](const World& world, const Shard& shard) -> Value {
+              return roleText(world, shard);
+          }},
+         {"copy.SERVER", number, "",
+          "The number of the last change that SERVER has stored.",
+          [](const World&, const Shard& shard) -> Value {
+              return shard.number;
+          }}});
+}
+
+void addFactsOfShards(FactTable<World>& facts) {
     facts.addOf(
         eachShard,
-        {{"primary.SERVER", server, "", "The server that leads a shard.",
+        {{"primary.SERVER", server, "", "The server that leads shard SERVER.",
           [](const World& world, const Shard& primary) {
               return nameOf(world, primary.server);
           }},
          {"epoch.SERVER", number, "",
-          "A shard's epoch, which rises when its servers change.",
+          "The epoch of shard SERVER; it rises when its servers change.",
           [](const World&, const Shard& primary) -> Value {
               return primary.view() ? primary.view()->epoch : 1U;
           }},
-         {"followers.SERVER", list, "SERVER", "The servers that follow it.",
+         {"followers.SERVER", list, "SERVER", "The servers that follow SERVER.",
           followersOf}});
 }
 
@@ -357,6 +361,7 @@ FactTable<World> facts() {
     FactTable<World> facts(std::move(whole));
     addFactsOfKeys(facts);
     addFactsOfServers(facts);
+    addFactsOfShards(facts);
     return facts;
 }
 

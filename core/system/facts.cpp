@@ -100,12 +100,12 @@ const std::vector<DeclaredFact<World, queue::Queue>> factsOfOrders{
 
 const std::vector<DeclaredFact<World, shard::Shard>> factsOfShards{
     {"role.SERVER", FactKind::word, "primary follower out down",
-     "The role of a server of a shard.",
+     "The role of SERVER in its shard.",
      [](auto& world, auto& one) -> Value {
          return shard::roleText(world.data, one);
      }},
     {"rows.SERVER", FactKind::number, "",
-     "The orders that a server of a shard has.",
+     "The orders that SERVER of a shard has.",
      [](auto&, auto& one) -> Value { return one.store.live(); }},
 };
 
@@ -158,7 +158,7 @@ FactTable<World> facts() {
              return requests::fraction(world.pool.asked, world.calls());
          }},
         {"available", share, "",
-         "Of the calls that have ended, those with a real answer.",
+         "The share of calls with a real answer; of all that have ended.",
          [](const World& world) {
              return requests::fraction(world.answered(), world.ended());
          }},

@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "catalog/catalog.h"
+
 namespace lockstep::window {
 namespace {
 
@@ -14,12 +16,9 @@ std::string said(const FactSpec& fact, std::vector<std::string> of, const char* 
 }
 
 TEST(TrialWords, SayWhatDiffersAsASentence) {
-    const FactSpec role{"SERVER.role", FactKind::word, "", "What it is."};
-    EXPECT_EQ(said(role, {"S1"}, "follower", "down"),
-              "S1 is follower on the left, down on the right.");
-    const FactSpec term{"SERVER.term", FactKind::number, "", "The newest term that it knows."};
+    const FactSpec term{"SERVER.term", FactKind::number, "", "The newest term that SERVER knows."};
     EXPECT_EQ(said(term, {"S3"}, "1", "2"),
-              "S3, the newest term that it knows: 1 on the left, 2 on the right.");
+              "The newest term that S3 knows: 1 on the left, 2 on the right.");
     const FactSpec leaders{"leaders", FactKind::list, "SERVER", "Who leads."};
     EXPECT_EQ(said(leaders, {}, "none", "S1 S3 S4"),
               "Who leads: nobody on the left, S1, S3 and S4 on the right.");
@@ -28,16 +27,46 @@ TEST(TrialWords, SayWhatDiffersAsASentence) {
               "What moved: 25 % on the left, 80.7 % on the right.");
 }
 
+TEST(TrialWords, PutEachNameInItsPlace) {
+    const FactSpec value{"SERVER.kv.KEY", FactKind::text, "", "The value of KEY at SERVER."};
+    EXPECT_EQ(said(value, {"KEY", "SERVER"}, "1", "2"),
+              "The value of SERVER at KEY: 1 on the left, 2 on the right.");
+    const FactSpec sees{"SERVER.sees.SERVER", FactKind::word, "", "What SERVER thinks of SERVER."};
+    EXPECT_EQ(said(sees, {"S1", "S2"}, "alive", "dead"),
+              "What S1 thinks of S2: alive on the left, dead on the right.");
+}
+
+TEST(TrialWords, NameWhomEachFactOfEachTopicIsAbout) {
+    const Catalog catalog = allTopics();
+    for (const auto& topic : catalog.topics()) {
+        for (const FactSpec& fact : allFacts(topic->info())) {
+            std::vector<std::string> names;
+            for (const QString& part : QString::fromLatin1(fact.name).split(u'.')) {
+                if (part.front().isUpper()) names.push_back('<' + std::to_string(names.size()));
+            }
+            const std::string sentence = said(fact, names, "none", "none");
+            for (const std::string& name : names)
+                EXPECT_NE(sentence.find(name), std::string::npos) << fact.name << ": " << sentence;
+        }
+    }
+}
+
 TEST(TrialWords, LeaveOutTheExamplesOfAMeaning) {
-    const FactSpec log{"SERVER.log", FactKind::list, "", "Its entries: 2:1=x:7 is the second."};
+    const FactSpec log{"SERVER.log", FactKind::list, "", "SERVER's entries: 2:1=x:7 is one."};
     EXPECT_EQ(said(log, {"S1"}, "none", "1:1=x:1"),
-              "S1, its entries: none on the left, 1:1=x:1 on the right.");
-    const FactSpec ballot{"P.ballot", FactKind::text, "", "The number of its attempt, 2.P1."};
+              "S1's entries: none on the left, 1:1=x:1 on the right.");
+    const FactSpec ballot{"PROPOSER.ballot", FactKind::text, "", "PROPOSER's attempt, 2.P1."};
     EXPECT_EQ(said(ballot, {"P1"}, "none", "2.P1"),
-              "P1, the number of its attempt: none on the left, 2.P1 on the right.");
-    const FactSpec state{"state", FactKind::word, "", "Of the breaker asked last."};
-    EXPECT_EQ(said(state, {}, "open", "closed"),
-              "State of the breaker asked last: open on the left, closed on the right.");
+              "P1's attempt: none on the left, 2.P1 on the right.");
+}
+
+TEST(TrialWords, RoundNumbersAsFarAsTheyStillDiffer) {
+    const FactSpec age{"age", FactKind::time, "", "Age."};
+    EXPECT_EQ(said(age, {}, "97.125", "32892"), "Age: 97.1 ms on the left, 32.9 s on the right.");
+    EXPECT_EQ(said(age, {}, "5004", "5001"), "Age: 5.004 s on the left, 5.001 s on the right.");
+    const FactSpec waits{"waits", FactKind::list, "NUMBER", "Waits."};
+    EXPECT_EQ(said(waits, {}, "100 200", "52.307"),
+              "Waits: 100 200 on the left, 52.3 on the right.");
 }
 
 TEST(TrialWords, LongListsBeginWhereTheyDiffer) {
@@ -53,6 +82,8 @@ TEST(TrialWords, RingTheServersThatItIsAbout) {
     leaders.right = "S1 S4";
     EXPECT_EQ(serversIn(leaders, false), QStringList());
     EXPECT_EQ(serversIn(leaders, true), QStringList{u"S4"_s});
+    const FactSpec took{"took.REQUEST", FactKind::time, "", "How long REQUEST took."};
+    EXPECT_EQ(serversIn({took, {"1"}, "5", "6"}, true), QStringList());
 }
 
 }  // namespace

@@ -149,7 +149,7 @@ Declaration<World> Topic::declare() {
           "Suspicions of servers that are really up.",
           [](const World& world) -> Value { return falseAlarms(world); }}});
     facts.addOfServers({{"SERVER.suspects", FactKind::list, "SERVER",
-                         "The servers that it suspects.", suspectsOf}});
+                         "The servers that SERVER suspects.", suspectsOf}});
     return {
         about,
         {{PingVerb::beat,

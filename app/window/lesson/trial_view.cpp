@@ -290,7 +290,7 @@ void TrialView::refresh() {
     }
     for (std::size_t side = 0; side < sides_.size(); ++side)
         sides_[side].stage->stage()->setSelection(lit[side]);
-    tell(sentences.isEmpty() ? whereFactsAgree() : sentences.join(u' '));
+    tell(sentences.isEmpty() ? whereFactsAgree() : sentences.join(u'\n'));
     count_->setText(tr("%1 of %2").arg(picture_ + 1).arg(pictures_.size()));
 }
 

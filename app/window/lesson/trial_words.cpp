@@ -2,6 +2,7 @@
 #include "window/lesson/trial_words.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 #include <QRegularExpression>
 #include <algorithm>
 #include <cmath>
@@ -37,24 +38,29 @@ QString listed(QStringList names) {
 }
 
 // Three digits of a fraction, if they tell it from the other one.
-QString roundedBeside(const QString& number, const QString& other) {
-    const auto shortly = [](const QString& text) {
-        const double value = text.toDouble();
+QString roundedBeside(double number, double other) {
+    const auto shortly = [](double value) {
         return std::abs(value) >= 100 ? QString::number(value, 'f', 0)
                                       : QString::number(value, 'g', 3);
     };
     const QString few = shortly(number);
-    return !number.contains(u'.') || few.contains(u'e') || few == shortly(other) ? number : few;
+    const bool tells = !few.contains(u'e') && few != shortly(other);
+    return tells ? few : QString::number(number, 'f', QLocale::FloatingPointShortest);
 }
 
 QString valueOf(const FactSpec& fact, const std::string& value, const std::string& other) {
     if (value == "none") return tellsServers(fact) ? translated("nobody") : translated("none");
     const QString text = QString::fromStdString(value);
-    const QString number = roundedBeside(text, QString::fromStdString(other));
-    if (fact.kind == FactKind::time) return translated("%1 ms").arg(number);
-    if (fact.kind == FactKind::number || fact.kind == FactKind::ratio) return number;
-    if (fact.kind == FactKind::share)
-        return QString::number(text.toDouble() * 100, 'g', 3) + u" %"_s;
+    const double number = text.toDouble();
+    const double beside = QString::fromStdString(other).toDouble();
+    if (fact.kind == FactKind::time) {
+        return number < 1000 ? translated("%1 ms").arg(roundedBeside(number, beside))
+                             : translated("%1 s").arg(roundedBeside(number / 1000, beside / 1000));
+    }
+    if (fact.kind == FactKind::share) return QString::number(number * 100, 'g', 3) + u" %"_s;
+    const bool counts =
+        fact.kind == FactKind::number || fact.kind == FactKind::ratio || fact.words == "NUMBER";
+    if (counts && number != std::floor(number)) return roundedBeside(number, beside);
     QStringList parts = partsOf(value);
     if (text.size() <= longestList) return tellsServers(fact) ? listed(parts) : text;
     const QStringList others = partsOf(other);
@@ -66,33 +72,38 @@ QString valueOf(const FactSpec& fact, const std::string& value, const std::strin
            (rest.size() > longestList ? rest.left(longestList) + u" …"_s : rest);
 }
 
-// What a fact means, without the examples and details that follow.
-QString meaningOf(const FactSpec& fact) {
-    static const QRegularExpression examples(u"([:;.] |, \\S*[0-9=>]).*$"_s);
-    QString meaning = QString::fromUtf8(fact.meaning).remove(examples);
-    if (meaning.endsWith(u'.')) meaning.chop(1);
-    // "Of the breaker asked last" goes on from the fact's name.
-    if (!meaning.startsWith(u"Of "_s)) return meaning;
-    const QString name = QString::fromLatin1(fact.name).section(u'.', 0, 0);
-    return name.left(1).toUpper() + name.mid(1) + u" o"_s + meaning.mid(1);
+// The words that stand for names: SERVER and KEY of "SERVER.kv.KEY".
+QStringList placesIn(const FactSpec& fact) {
+    QStringList parts = QString::fromLatin1(fact.name).split(u'.');
+    parts.removeIf([](const QString& part) { return !part.front().isUpper(); });
+    return parts;
+}
+
+// What a fact means for those whom it is about, without the examples and details that follow.
+QString meaningOf(const Contrast& contrast) {
+    static const QRegularExpression examples(u"([:;.] |, \\S*[0-9=>]).*$|\\.$"_s);
+    static const QRegularExpression capitals(u"\\b[A-Z]+\\b"_s);
+    const QString form = QString::fromUtf8(contrast.fact.meaning).remove(examples);
+    QStringList places = placesIn(contrast.fact);
+    QString meaning;
+    qsizetype copied = 0;
+    for (const QRegularExpressionMatch& word : capitals.globalMatch(form)) {
+        const qsizetype place = places.indexOf(word.captured());
+        if (place < 0) continue;
+        places[place].clear();
+        meaning += form.mid(copied, word.capturedStart() - copied) +
+                   QString::fromStdString(contrast.of[static_cast<std::size_t>(place)]);
+        copied = word.capturedEnd();
+    }
+    return meaning + form.mid(copied);
 }
 
 }  // namespace
 
 QString inWords(const Contrast& contrast) {
-    const FactSpec& fact = contrast.fact;
-    const QString left = valueOf(fact, contrast.left, contrast.right);
-    const QString right = valueOf(fact, contrast.right, contrast.left);
-    QStringList of;
-    for (const std::string& name : contrast.of)
-        of << QString::fromStdString(name);
-    QString meaning = meaningOf(fact);
-    if (!of.isEmpty() && meaning == u"What it is"_s) {
-        return translated("%1 is %2 on the left, %3 on the right.").arg(of.front(), left, right);
-    }
-    if (!of.isEmpty()) meaning = meaning.left(1).toLower() + meaning.mid(1);
     return translated("%1: %2 on the left, %3 on the right.")
-        .arg((of << meaning).join(u", "_s), left, right);
+        .arg(meaningOf(contrast), valueOf(contrast.fact, contrast.left, contrast.right),
+             valueOf(contrast.fact, contrast.right, contrast.left));
 }
 
 QString settingsOf(const Timeline& run, Step start, Step last) {
@@ -115,8 +126,12 @@ QString settingsOf(const Timeline& run, Step start, Step last) {
 
 QStringList serversIn(const Contrast& contrast, bool onTheRight) {
     QStringList servers;
-    for (const std::string& name : contrast.of)
-        servers << QString::fromStdString(name);
+    const QStringList places = placesIn(contrast.fact);
+    for (const std::string& of : contrast.of) {
+        const QString name = QString::fromStdString(of);
+        // A bare number, of a request or a slot, may be that of anything in the picture.
+        if (name.toInt() == 0 || places.contains(u"SERVER"_s)) servers << name;
+    }
     if (!tellsServers(contrast.fact)) return servers;
     const QStringList others = partsOf(onTheRight ? contrast.left : contrast.right);
     for (const QString& name : partsOf(onTheRight ? contrast.right : contrast.left)) {

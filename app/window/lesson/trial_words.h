@@ -9,7 +9,7 @@
 
 namespace lockstep::window {
 
-// "S3, the newest term that it knows: 1 on the left, 2 on the right."
+// "The newest term that S3 knows: 1 on the left, 2 on the right."
 QString inWords(const lesson::Contrast& contrast);
 
 // The servers that it is about, in the picture on the left or on the right.
