@@ -15,7 +15,8 @@ add_library(lockstep_window STATIC
     next/asker.cpp next/card.cpp
     panels/action_bar.cpp panels/charts_panel.cpp panels/code_panel.cpp panels/dials_panel.cpp
     panels/explore_page.cpp panels/fact_panels.cpp panels/flaws_panel.cpp panels/header_bar.cpp
-    panels/lesson_bar.cpp panels/log_panel.cpp panels/narration_bar.cpp panels/rule_finder.cpp
+    panels/lesson_bar.cpp panels/lit_rule.cpp panels/log_panel.cpp panels/narration_bar.cpp
+    panels/rule_finder.cpp
     panels/session_panel.cpp panels/space_time_view.cpp panels/status_line.cpp
     panels/task_bar.cpp panels/timeline_strip.cpp panels/transport_bar.cpp
     presenting/awake.cpp presenting/presenter_window.cpp presenting/presenting.cpp

@@ -167,8 +167,8 @@ Symbol valueOf(const World& world, const Versions& versions) {
     return world.setup->symbols.intern(textOf(world, versions));
 }
 
-void tellAnswer(const Client& client, const Operation& one, bool isBroken,
-                Outbox& out) {
+void sayAnswer(const Client& client, const Operation& one, bool isBroken,
+               Outbox& out) {
     if (one.changes()) {
         out.say(events.answered,
                 "{client} hears that {key}={value} is written.", client.self,
@@ -212,7 +212,7 @@ void finish(World& world, Client& client, Outbox& out) {
     const bool isBroken = wasPossible && !world.history.isLinearizable();
     ++world.answers;
     world.waited += (world.cluster.now - before.asked).count();
-    tellAnswer(client, world.history.at(place), isBroken, out);
+    sayAnswer(client, world.history.at(place), isBroken, out);
     becomeIdle(client);
 }
 

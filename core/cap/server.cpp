@@ -35,8 +35,7 @@ By howComes(const World& world, const Write& write) {
     return isWrite || looked ? By::writing : By::merging;
 }
 
-void tellStored(const Write& write, ServerId client, bool changed,
-                Outbox& out) {
+void sayStored(const Write& write, ServerId client, bool changed, Outbox& out) {
     if (write.copy != out.self()) {
         out.say(events.stored,
                 "{server} keeps {row} for {other}, which {client} cannot "
@@ -60,7 +59,7 @@ void receive(World& world, ServerId client, const Write& write, Outbox& out) {
     Copy& copy = copyOf(world, out.self(), write.copy);
     const bool changed = store(world, copy, write.row, howComes(world, write));
     if (changed) noteChange(world);
-    tellStored(write, client, changed, out);
+    sayStored(write, client, changed, out);
     out.send(client, Written{write.asked, write.copy});
 }
 

@@ -34,8 +34,8 @@ void refuse(const Acceptor& acceptor, const Ballot& ballot, const char* what,
 }
 // [nack]
 
-void tellPromise(const Acceptor& acceptor, const Promise& promise,
-                 const Ballot& before, Outbox& out) {
+void sayPromise(const Acceptor& acceptor, const Promise& promise,
+                const Ballot& before, Outbox& out) {
     if (before == promise.ballot) {
         out.say(events.promiseGiven,
                 "{acceptor} promises ballot {ballot} once more. It got the "
@@ -79,7 +79,7 @@ void receive(Acceptor& acceptor, const Prepare& prepare, Outbox& out) {
     acceptor.promised = prepare.ballot;
     Promise promise{prepare.ballot, {}};
     report(acceptor, prepare.instances, promise);
-    tellPromise(acceptor, promise, before, out);
+    sayPromise(acceptor, promise, before, out);
     out.sendToProposerOf(prepare.ballot, promise);
 }
 // [promise]

@@ -26,8 +26,8 @@ ServerSet noteVote(Tally& tally, const Proposal& proposal, ServerId acceptor) {
     return found->acceptors;
 }
 
-void tellLearned(const Learner& learner, const Proposal& proposal,
-                 ServerSet voters, Slot executedBefore, Outbox& out) {
+void sayLearned(const Learner& learner, const Proposal& proposal,
+                ServerSet voters, Slot executedBefore, Outbox& out) {
     if (!out.dials.multi) {
         out.say(events.valueLearned,
                 "{learner} learns that {value} is chosen. {voters} accepted "
@@ -111,7 +111,7 @@ void receive(Learner& learner, const Learn& learn, ServerId acceptor,
     const Counted counted =
         hearVote(learner, proposal, acceptor, out.quorum2());
     if (counted.chosen) {
-        tellLearned(learner, proposal, counted.voters, executedBefore, out);
+        sayLearned(learner, proposal, counted.voters, executedBefore, out);
     } else if (counted.news) {
         out.say(events.voteCounted,
                 "{learner} hears that {acceptor} accepted {value} in ballot "

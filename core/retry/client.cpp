@@ -253,7 +253,7 @@ bool close(World& world, Slot attempt, Slot& slot) {
     return true;
 }
 
-void tellAnswer(const Attempt& attempt, Answer answer, const Playing& playing) {
+void sayAnswer(const Attempt& attempt, Answer answer, const Playing& playing) {
     if (answer == Answer::timeout) {
         say(playing, events.timedOut,
             "Attempt {attempt} of call {call} times out.", attempt.number,
@@ -326,7 +326,7 @@ void startCall(World& world, const Playing& playing, CallNumber keyOf) {
 
 // [hear]
 void hear(World& world, Slot attempt, Answer answer, const Playing& playing) {
-    tellAnswer(world.attempts[attempt], answer, playing);
+    sayAnswer(world.attempts[attempt], answer, playing);
     heed(world, attempt, answer, playing);
 }
 

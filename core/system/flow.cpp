@@ -131,8 +131,8 @@ void turnBack(World& world, retry::Slot attempt, const Playing& playing) {
 }
 // [turn-back]
 
-void tellRefusal(World& world, const retry::Attempt& attempt,
-                 const Playing& playing) {
+void sayRefusal(World& world, const retry::Attempt& attempt,
+                const Playing& playing) {
     if (world.guard.last == breaker::Last::starved) {
         say(playing, events.noThread,
             "Attempt {attempt} of call {call} finds no free thread. All of "
@@ -262,7 +262,7 @@ void sendOn(World& world, const Playing& playing) {
         journey.passed = ask(world, playing);
         if (journey.passed == 0) {
             ++world.refused;
-            tellRefusal(world, attempt, playing);
+            sayRefusal(world, attempt, playing);
             turnBack(world, journey.attempt, playing);
             return;
         }

@@ -3,6 +3,12 @@
 
 #include <gmock/gmock.h>
 
+#include <regex>
+#include <sstream>
+
+#include "catalog/embedded.h"
+#include "window/panels/lit_rule.h"
+
 namespace lockstep::testing {
 namespace {
 
@@ -130,6 +136,52 @@ TEST(RuleFinder, TheLinesThatDoItAreFound) {
     };
     EXPECT_THAT(done(6), ::testing::ElementsAre(4));
     EXPECT_THAT(done(15), ::testing::ElementsAre(12)) << "before the block that says it";
+}
+
+std::string textOf(const window::LitRule& ran) {
+    std::string text;
+    for (const int line : ran.lit)
+        text += ran.rule.lines[static_cast<std::size_t>(line - ran.rule.firstLine)] + '\n';
+    return text;
+}
+
+// Calls visit(file, number, line) for each line of the topics that says something.
+template <class Visit>
+void eachSentence(Visit visit) {
+    static const std::regex says(R"(^ *(\w+\.)?say\(.*)");
+    for (const EmbeddedFile& file : embeddedSources()) {
+        std::istringstream lines{std::string(file.bytes)};
+        int number = 1;
+        for (std::string line; std::getline(lines, line); ++number) {
+            if (std::regex_match(line, says)) visit(file.path, number, line);
+        }
+    }
+}
+
+TEST(RuleFinder, WhatOnlyNarratesLeadsToTheRuleThatCallsIt) {
+    int met = 0;
+    eachSentence([&](std::string_view file, int number, const std::string& line) {
+        if (file != "core/raft/votes.cpp" || line.find("voteCounted") == std::string::npos) return;
+        const window::LitRule ran = window::ruleOfSentence(file, number);
+        EXPECT_EQ(ran.rule.name, "count-votes");
+        EXPECT_THAT(textOf(ran), ::testing::HasSubstr(".insert(voter)"));
+        ++met;
+    });
+    EXPECT_GT(met, 0);
+}
+
+TEST(RuleFinder, NoSentenceIsLitInThePlaceOfWhatItTellsOf) {
+    static const std::regex narration(R"(^ *(\w+\.)?say\w*\()");
+    eachSentence([&](std::string_view file, int number, const std::string&) {
+        const window::LitRule ran = window::ruleOfSentence(file, number);
+        const auto isCode = [](const window::RuleLine& line) {
+            return line.text.starts_with("    ") && line.text.ends_with(';') &&
+                   !std::regex_search(line.text, narration);
+        };
+        // Some functions have nothing but their sentence.
+        if (std::ranges::none_of(window::folded(ran.rule), isCode)) return;
+        EXPECT_FALSE(std::regex_search(textOf(ran), narration)) << file << ':' << number;
+    });
 }
 
 TEST(RuleFinder, WhatIsSaidIsFolded) {

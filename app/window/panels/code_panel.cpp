@@ -10,7 +10,6 @@
 #include <QTextDocumentFragment>
 #include <algorithm>
 
-#include "catalog/embedded.h"
 #include "session/narration.h"
 #include "window/widgets/roles.h"
 
@@ -41,12 +40,6 @@ protected:
                          fontMetrics().elidedText(text(), Qt::ElideLeft, width()));
     }
 };
-
-// "ring/jump#jump"; no lines if there is no such rule.
-Rule ruleBehind(const std::string& link) {
-    const EmbeddedFile source = sourceOfRule(link);
-    return ruleNamed(source.path, source.bytes, link.substr(link.find('#') + 1));
-}
 
 // Comments are quiet and strings green; more colour would take from what is lit.
 class Highlighter final : public QSyntaxHighlighter {
@@ -125,31 +118,6 @@ void CodePanel::refresh() {
     showRulesOfStep();
 }
 
-// The rule that an event is of, and its lines that did it; where that is told elsewhere, its head.
-// Nothing if the program does not hold the source.
-CodePanel::Shown CodePanel::ranBy(const Event& event) {
-    const std::string_view file = event.sentence.file;
-    const std::string_view source = embeddedSource(file);
-    if (source.empty()) return {};
-    LineRange range = statementAt(source, event.sentence.line);
-    Shown ran{ruleBehind(linkAbove(source, range.first)), {}};
-    if (ran.rule.lines.empty()) {
-        ran.rule = ruleAround(file, source, event.sentence.line);
-        // A function that only says it is called by the rule.
-        const int call = ran.rule.name.starts_with("say") ? callOf(source, ran.rule.name) : 0;
-        if (call != 0) {
-            ran.rule = ruleAround(file, source, call);
-            range = statementAt(source, call);
-        }
-        ran.lit = doneAt(ran.rule, range);
-        return ran;
-    }
-    range = headOf(ran.rule);
-    for (int line = range.first; line <= range.last; ++line)
-        ran.lit.push_back(line);
-    return ran;
-}
-
 void CodePanel::showRulesOfStep() {
     const Moment moment = session_.timeline().moment();
     const Event* main = session::mainEvent(*moment.events);
@@ -159,11 +127,11 @@ void CodePanel::showRulesOfStep() {
         if (&event != main) events.push_back(&event);
     }
 
-    std::vector<Shown> shown;
+    std::vector<LitRule> shown;
     for (const Event* event : events) {
-        Shown ran = ranBy(*event);
+        LitRule ran = ruleOfSentence(event->sentence.file, event->sentence.line);
         if (ran.lit.empty()) continue;
-        const auto place = std::find_if(shown.begin(), shown.end(), [&](const Shown& one) {
+        const auto place = std::find_if(shown.begin(), shown.end(), [&](const LitRule& one) {
             return one.rule.file == ran.rule.file && one.rule.contains(ran.lit.front());
         });
         if (place != shown.end()) {
@@ -176,7 +144,7 @@ void CodePanel::showRulesOfStep() {
     if (moment.step == 0) {
         shown_.clear();
     } else if (shown.empty()) {
-        for (Shown& one : shown_)
+        for (LitRule& one : shown_)
             one.lit.clear();
     } else {
         shown_ = std::move(shown);
@@ -195,13 +163,13 @@ void CodePanel::display() {
         return;
     }
     const bool speaks = std::any_of(shown_.begin(), shown_.end(),
-                                    [](const Shown& one) { return !one.lit.empty(); });
+                                    [](const LitRule& one) { return !one.lit.empty(); });
     file_->setText(QString::fromStdString(shown_.front().rule.file));
     section_->setText(speaks || asked_ ? QString::fromStdString(shown_.front().rule.section)
                                        : tr("from an earlier step"));
     std::vector<CodeLine> lines;
     std::string file = shown_.front().rule.file;
-    for (const Shown& one : shown_) {
+    for (const LitRule& one : shown_) {
         if (&one != &shown_.front()) {
             lines.push_back({0, {}, false});
             QString heading = u"⋯ "_s + QString::fromStdString(one.rule.name);
@@ -226,7 +194,7 @@ std::vector<int> CodePanel::litLast(const Rule& rule) const {
     std::vector<int> lit;
     const auto look = [&](const Events& events) {
         for (const Event& event : events) {
-            Shown ran = ranBy(event);
+            LitRule ran = ruleOfSentence(event.sentence.file, event.sentence.line);
             const bool isIt =
                 ran.rule.file == rule.file && !ran.lit.empty() && rule.contains(ran.lit.front());
             if (isIt) lit = std::move(ran.lit);
@@ -253,14 +221,14 @@ bool CodePanel::showRule(const QString& link) {
 
 QStringList CodePanel::ruleNames() const {
     QStringList names;
-    for (const Shown& one : shown_)
+    for (const LitRule& one : shown_)
         names << QString::fromStdString(one.rule.name);
     return names;
 }
 
 QList<int> CodePanel::litLines() const {
     QList<int> lines;
-    for (const Shown& one : shown_)
+    for (const LitRule& one : shown_)
         lines.append(QList<int>(one.lit.begin(), one.lit.end()));
     return lines;
 }

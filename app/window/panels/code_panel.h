@@ -10,7 +10,7 @@
 #include <functional>
 #include <vector>
 
-#include "window/panels/rule_finder.h"
+#include "window/panels/lit_rule.h"
 #include "window/panels/session_panel.h"
 
 namespace lockstep::window {
@@ -72,18 +72,12 @@ public:
     QList<int> litLines() const;
 
 private:
-    struct Shown {
-        Rule rule;
-        std::vector<int> lit;  // line numbers in the file
-    };
-
-    static Shown ranBy(const Event& event);
     std::vector<int> litLast(const Rule& rule) const;
     void refresh() override;
     void showRulesOfStep();
     void display();
 
-    std::vector<Shown> shown_;
+    std::vector<LitRule> shown_;
     bool asked_ = false;  // by its link, not gone through by the step
     QLabel* file_ = nullptr;
     QLabel* section_ = nullptr;

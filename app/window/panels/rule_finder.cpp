@@ -223,6 +223,9 @@ std::size_t sayIn(std::string_view text) {
     return isOther ? text.npos : at;
 }
 
+// It says something, by itself or through a function that does no more.
+bool narrates(std::string_view text) { return sayIn(text) != text.npos || text.starts_with("say"); }
+
 // "Server& server = …" and "Progress fresh;", not "node.role = …" or "open(…)".
 bool isDeclaration(std::string_view text) {
     const std::size_t end = text.find_first_of(" (.=;[-");
@@ -233,8 +236,7 @@ bool isDeclaration(std::string_view text) {
 // A statement that changes something begins here.
 bool isDeed(std::string_view line) {
     const std::string_view text = trimmed(line);
-    if (text.empty() || isComment(text) || isDeclaration(text) || sayIn(text) != text.npos)
-        return false;
+    if (text.empty() || isComment(text) || isDeclaration(text) || narrates(text)) return false;
     return !startsWithAny(text, {"{", "}", "return", "if", "for", "while", "switch", "case",
                                  "break", "continue", "[", "\""});
 }
@@ -254,12 +256,15 @@ public:
             if (!found_.empty()) break;
             const int opener = openerOf(first, indent);
             if (opener == 0) break;
-            const bool decides = text(opener).find("if (") != std::string_view::npos;
+            const bool decides =
+                text(opener).find("if (") != std::string_view::npos || text(opener) == "} else {";
             if (condition == 0 && decides) condition = opener;
             last = closerOf(last, indentAt(opener));
             first = opener;
         }
-        if (found_.empty()) found_.push_back(condition != 0 ? condition : sentence.first);
+        if (found_.empty() && condition != 0) found_.push_back(condition);
+        if (found_.empty() && narrates(text(sentence.first))) lookBack(sentence.first);
+        if (found_.empty()) found_.push_back(sentence.first);
         std::sort(found_.begin(), found_.end());
         return std::move(found_);
     }
@@ -297,6 +302,26 @@ private:
             const std::string_view here = text(line);
             if (here.empty() || indentAt(line) < indent || sayIn(here) != here.npos) return;
             if (indentAt(line) == indent && isDeed(here)) take(line);
+        }
+    }
+
+    // What came last before a sentence that neither follows a change nor stands under a condition:
+    // a guard that let it pass, a loop, a value that was worked out.
+    void lookBack(int line) {
+        std::size_t indent = indentAt(line);
+        bool guards = false;
+        for (--line; rule_.contains(line); --line) {
+            const std::string_view here = text(line);
+            guards = guards || here.starts_with("return");
+            if (here.empty() || isComment(here) || indentAt(line) > indent) continue;
+            indent = indentAt(line);
+            if (indent == 0) return;
+            if (here.back() == ':') return found_.push_back(line);
+            const bool mayHaveBeenSkipped = here.starts_with("if (") && here.back() == '{';
+            const bool isIdle = here.front() == '}' || narrates(here) ||
+                                (isDeclaration(here) && here.find('=') == here.npos) ||
+                                (mayHaveBeenSkipped && !guards);
+            if (!isIdle) return take(line);
         }
     }
 

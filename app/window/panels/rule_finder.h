@@ -36,7 +36,8 @@ LineRange statementAt(std::string_view source, int line);
 LineRange headOf(const Rule& rule);
 
 // What a rule did when it said this sentence: the lines that change something, in the block of the
-// sentence or the nearest around it. Where it changes nothing, the condition that it said it under.
+// sentence or the nearest around it. Where it changes nothing, the condition that it said it under,
+// or else the statement before.
 std::vector<int> doneAt(const Rule& rule, const LineRange& sentence);
 
 // A rule as one reads it: what it says for the captions is folded into one line.
