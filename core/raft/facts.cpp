@@ -178,7 +178,7 @@ FactTable<World> facts() {
     facts.addOf(
         eachServer,
         {{"SERVER.role", word, "follower precandidate candidate leader down",
-          "What SERVER is.", role},
+          "The role of SERVER.", role},
          {"SERVER.term", number, "", "The newest term that SERVER knows.",
           [](auto&, auto& server) -> Value { return server.currentTerm; }},
          {"SERVER.voted", FactKind::server, "",
