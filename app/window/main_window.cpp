@@ -184,8 +184,6 @@ void MainWindow::applyLook() {
     // From one sheet to another Qt polishes each widget once for each of its ancestors.
     qApp->setStyleSheet({});
     qApp->setStyleSheet(look_.styleSheet());
-    // A page of a lesson looks the same there.
-    reviewPage_->setStyleSheet(lessonPanel_->styleSheet());
 }
 
 bool MainWindow::isOnStartPage() const { return pages_->currentWidget() == startPage_; }

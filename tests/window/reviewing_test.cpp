@@ -83,6 +83,20 @@ TEST_F(Reviewing, KeepsBackWhatWouldAnswerItsQuestion) {
     EXPECT_FALSE(page().session().isAsking());
 }
 
+TEST_F(Reviewing, ItsWordsGrowWithItsOwnColumn) {
+    missSomething();
+    today = today.addDays(1);
+    window->showReview();
+    page().page().endWatching();
+    const auto sizeAt = [&](int width) {
+        window->resize(width, 1000);
+        settle();
+        return page().page().asks().front()->primary()->font().pixelSize();
+    };
+    const int small = sizeAt(1000);
+    EXPECT_GT(sizeAt(1920), small);
+}
+
 TEST_F(Reviewing, TakesAClickOnItsStage) {
     missSomething(lesson::AskKind::click);
     today = today.addDays(1);

@@ -141,7 +141,9 @@ void LessonAskCard::addNumber() {
     typed_->setAccessibleName(tr("Your number"));
     typed_->setPlaceholderText(tr("A number"));
     typed_->setMaxLength(12);
-    typed_->setMaximumWidth(around_.look.pixels(120));
+    const auto fit = [this] { typed_->setMaximumWidth(around_.look.pixels(120)); };
+    fit();
+    connect(&around_.look, &Look::changed, this, fit);
     column_->addWidget(typed_);
     connect(typed_, &QLineEdit::textChanged, this, &LessonAskCard::refresh);
     connect(typed_, &QLineEdit::returnPressed, this, [this] {

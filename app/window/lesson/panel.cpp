@@ -14,6 +14,7 @@
 #include "lesson/link.h"
 #include "lesson/run.h"
 #include "window/lesson/page.h"
+#include "window/lesson/reading_look.h"
 #include "window/lesson/report.h"
 #include "window/lesson/withheld.h"
 #include "window/widgets/announce.h"
@@ -21,7 +22,6 @@
 
 namespace lockstep::window {
 
-using drawing::Ink;
 using lesson::LinkKind;
 using session::Session;
 using namespace Qt::StringLiterals;
@@ -54,9 +54,11 @@ LessonPanel::LessonPanel(Session& session, const Look& look, const QString& prog
     setRole(this, "panel");
     setAccessibleName(tr("Lesson"));
     build();
-    applyLook();
-    connect(&look_, &Look::changed, this, &LessonPanel::adaptText);
-    connect(&reading_, &Look::changed, this, &LessonPanel::applyLook);
+    const auto airHead = [this] {
+        head_->layout()->setContentsMargins(20, look_.air(20), 20, look_.air(12));
+    };
+    airHead();
+    connect(&look_, &Look::changed, this, airHead);
     connect(&session_, &Session::lessonChanged, this, &LessonPanel::refresh);
     // What is asked is to be seen.
     connect(&session_, &Session::heldBack, this, [this] { stack_->setCurrentWidget(lessonView_); });
@@ -73,8 +75,9 @@ LessonPanel::~LessonPanel() {
 void LessonPanel::build() {
     stack_ = new QStackedWidget(this);
     lessonView_ = new QWidget(stack_);
-    pageView_ = new LessonPage(
-        session_, reading_, [this](LinkKind kind, const QString& target) { follow(kind, target); });
+    pageView_ =
+        new LessonPage(session_, readingLookOf(*this, look_),
+                       [this](LinkKind kind, const QString& target) { follow(kind, target); });
     scroll_ = scrolling(pageView_, lessonView_);
     auto* column = new QVBoxLayout(lessonView_);
     column->setContentsMargins(0, 0, 0, 0);
@@ -210,28 +213,6 @@ QWidget* LessonPanel::buildFoot() {
     return foot;
 }
 
-// The roles that only a lesson has, besides those of the window's style sheet.
-void LessonPanel::applyLook() {
-    const auto color = [&](Ink ink) { return reading_.color(ink).name(); };
-    const QString bar = u"border-left: 3px solid %1; padding-left: %2px;"_s;
-    QString sheet =
-        u"QLabel[role=\"question\"] { font-size: %1px; font-weight: 600; }"
-        "QLabel[role=\"verdict\"] { font-size: %1px; font-weight: 600; }"
-        "QLabel[state=\"accent\"] { color: %2; }"
-        "QLabel[state=\"waiting\"] { color: %3; font-weight: 400; }"
-        "QFrame[role=\"goal\"] { background: %4; border: 1px solid %5; border-radius: 10px; }"
-        "QFrame[role=\"term\"] { background: %6; border-top: 1px solid %5; }"
-        "QFrame[role=\"foot\"] { border-top: 1px solid %5; }"_s.arg(
-            QString::number(reading_.pixels(13.5)), color(Ink::accent), color(Ink::muted),
-            color(Ink::panel), color(Ink::line), color(Ink::accent.soft()));
-    sheet += u"QLabel[role=\"feedback\"] { %1 } QLabel[role=\"explain\"] { %2 }"_s.arg(
-        bar.arg(color(Ink::accent)).arg(reading_.pixels(8)),
-        bar.arg(color(Ink::leader)).arg(reading_.pixels(8)));
-    // Words of their own size, as on a wall.
-    const bool isLarger = reading_.textSize() != look_.textSize();
-    setStyleSheet(isLarger ? reading_.styleSheet() + sheet : sheet);
-}
-
 void LessonPanel::setAside(QWidget* beside) {
     beside->hide();
     text_->addWidget(beside);
@@ -253,22 +234,6 @@ void LessonPanel::showAside() {
 }
 
 void LessonPanel::showScenes() { pageView_->showScenes(); }
-
-// A line of text has some sixty to eighty letters, as in a book.
-void LessonPanel::adaptText() {
-    const double wide = width() / look_.scale();
-    const bool isLow = look_.height() != Look::Height::usual;
-    const double larger = isLow ? 1 : wide >= 640 ? 1.3 : wide >= 460 ? 1.2 : 1;
-    head_->layout()->setContentsMargins(20, look_.air(20), 20, look_.air(12));
-    reading_.setChoice(look_.choice());
-    reading_.setReducedMotion(look_.reducedMotion());
-    reading_.setTextSize(look_.textSize() * larger);
-}
-
-void LessonPanel::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    adaptText();
-}
 
 // --- Lessons and pages --------------------------------------------------------------------------
 

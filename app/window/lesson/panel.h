@@ -80,7 +80,6 @@ Q_SIGNALS:
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void build();
@@ -89,8 +88,6 @@ private:
     QWidget* buildTerm();
     QWidget* buildSceneNote();
     QWidget* buildFoot();
-    void applyLook();
-    void adaptText();
     void lookAhead();
     void noticeQuestion();
     void begin(std::shared_ptr<const ShelfLesson> lesson);
@@ -109,7 +106,6 @@ private:
 
     session::Session& session_;
     const Look& look_;
-    Look reading_;  // the same with larger words, where the column is wide
     LessonShelf shelf_;
     std::shared_ptr<const ShelfLesson> lesson_;
     lesson::Progress progress_;

@@ -9,6 +9,7 @@
 
 #include "lesson/link.h"
 #include "session/playback.h"
+#include "window/lesson/reading_look.h"
 #include "window/lesson/trial_view.h"
 #include "window/lesson/withheld.h"
 #include "window/panels/narration_bar.h"
@@ -60,7 +61,7 @@ QWidget* ReviewPage::buildColumn() {
     count_ = makeLabel({}, "caps", side);
     title_ = readLabel({}, "title", nullptr, side);
     origin_ = makeLabel({}, "muted", side);
-    page_ = new LessonPage(session_, look_,
+    page_ = new LessonPage(session_, readingLookOf(*side, look_),
                            [this](LinkKind kind, const QString& target) { follow(kind, target); });
     scroll_ = makeScrollArea(page_, side);
     next_ = new QPushButton(side);
