@@ -9,6 +9,12 @@ lockstep_optimise(1)
 
 add_subdirectory(support)
 
+# How many times as long a test may take in this build.
+set(slowdown 1)
+if(LOCKSTEP_SANITIZE)
+  set(slowdown 4)
+endif()
+
 # lockstep_test(NAME SOURCES... [QT] [LONG] LIBS libraries...)
 # QT gives the test a QApplication; LONG leaves it to tests/run --long.
 function(lockstep_test name)
@@ -31,9 +37,7 @@ function(lockstep_test name)
     set(labels long)
     set(timeout 1800)
   endif()
-  if(LOCKSTEP_SANITIZE)
-    math(EXPR timeout "${timeout} * 4")
-  endif()
+  math(EXPR timeout "${timeout} * ${slowdown}")
   gtest_discover_tests(${name}
     DISCOVERY_MODE PRE_TEST
     DISCOVERY_TIMEOUT 60

@@ -139,7 +139,7 @@ TEST(NextQuestion, FitsEachStepOfEveryLesson) {
             }
         }
     }
-    EXPECT_LT(spent / count, std::chrono::milliseconds(20));
+    EXPECT_LT(spent / count, std::chrono::milliseconds(20) * SLOWDOWN);
 }
 
 TEST(NextQuestion, SaysWhenTheOthersWouldCome) {
