@@ -13,8 +13,8 @@
 namespace lockstep {
 
 // A list that copies share until one of them changes it: copying costs one
-// counter for all full thousands of members and one for each chunk of 32 of the
-// rest, changing an end costs one chunk. Logs and histories in a world are such
+// counter for all full groups of chunks and one for each remaining chunk, and
+// changing a member copies its chunk. Logs and histories in a world are such
 // lists, so that a checkpoint is cheap.
 template <class T>
 class ChunkedList {
@@ -23,12 +23,12 @@ public:
     bool empty() const { return size_ == 0; }
 
     const T& operator[](std::size_t at) const {
-        return chunk(at / width)->items[at % width];
+        return chunk(at / chunkSize)->items[at % chunkSize];
     }
     const T& back() const { return (*this)[size_ - 1]; }
 
     void pushBack(const T& value) {
-        const std::size_t place = size_ % width;
+        const std::size_t place = size_ % chunkSize;
         if (place == 0) addChunk();
         own(chunks_.back()).items[place] = value;
         ++size_;
@@ -36,18 +36,18 @@ public:
 
     // Replaces one member. Requires at < size().
     void set(std::size_t at, const T& value) {
-        const std::size_t number = at / width;
+        const std::size_t number = at / chunkSize;
         const std::size_t group = number / width;
         Handle<Chunk>& chunk = group < groupCount()
                                    ? own(ownGroup(group)).items[number % width]
                                    : chunks_[number - groupCount() * width];
-        own(chunk).items[at % width] = value;
+        own(chunk).items[at % chunkSize] = value;
     }
 
     // Keeps the first `count` members. Requires count <= size().
     void truncate(std::size_t count) {
         size_ = static_cast<std::uint32_t>(count);
-        while (count < groupCount() * width * width) {
+        while (count < groupCount() * width * chunkSize) {
             auto& blocks = own(blocks_).items;
             auto& groups = own(blocks.back()).items;
             const auto& last = groups.back()->items;
@@ -56,7 +56,7 @@ public:
             if (groups.empty()) blocks.pop_back();
             --groupCount_;
         }
-        const std::size_t chunks = (count + width - 1) / width;
+        const std::size_t chunks = (count + chunkSize - 1) / chunkSize;
         chunks_.resize(chunks - groupCount() * width);
     }
 
@@ -68,17 +68,17 @@ public:
         const std::size_t common = std::min(a.size(), b.size());
         std::size_t at = from;
         while (at < common) {
-            const std::size_t number = at / width;
+            const std::size_t number = at / chunkSize;
             const std::size_t group = number / width;
             const std::size_t block = group / width;
             const bool grouped = group < a.groupCount_ && group < b.groupCount_;
             if (grouped && a.block(block) == b.block(block)) {
                 at = (block * width + a.block(block)->items.size()) * width *
-                     width;
+                     chunkSize;
             } else if (grouped && a.group(group) == b.group(group)) {
-                at = (group + 1) * width * width;
+                at = (group + 1) * width * chunkSize;
             } else if (a.chunk(number) == b.chunk(number)) {
-                at = (number + 1) * width;
+                at = (number + 1) * chunkSize;
             } else if (a[at] == b[at]) {
                 ++at;
             } else {
@@ -95,10 +95,14 @@ public:
 private:
     static constexpr std::size_t width = 32;
 
-    template <class Item>
+    // Every checkpoint keeps the chunks that changed since the last one, so
+    // large members get small chunks.
+    static constexpr std::size_t chunkSize = sizeof(T) > 64 ? 8 : 32;
+
+    template <class Item, std::size_t count>
     struct Shared {
         std::atomic<int> owners{1};
-        std::array<Item, width> items{};
+        std::array<Item, count> items{};
     };
 
     // Counts the lists and groups that share something.
@@ -140,8 +144,8 @@ private:
         Target* target_ = nullptr;
     };
 
-    using Chunk = Shared<T>;
-    using Group = Shared<Handle<Chunk>>;
+    using Chunk = Shared<T, chunkSize>;
+    using Group = Shared<Handle<Chunk>, width>;
     template <class Item>
     struct SharedVector {
         std::atomic<int> owners{1};

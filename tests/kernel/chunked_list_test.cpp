@@ -110,6 +110,24 @@ TEST(ChunkedList, AtRandomItIsAVector) {
     }
 }
 
+TEST(ChunkedList, LargeMembersUseSmallChunksAndBehaveTheSame) {
+    using Large = std::array<int, 20>;
+    ChunkedList<Large> original;
+    for (int i = 0; i < 20'000; ++i)
+        original.pushBack({i});
+    for (const std::size_t at : {0U, 7U, 8U, 255U, 256U, 8191U, 8192U, 19'999U}) {
+        ChunkedList<Large> changed = original;
+        changed.set(at, {-1});
+        EXPECT_EQ(changed[at][0], -1);
+        EXPECT_EQ(original[at][0], static_cast<int>(at));
+        EXPECT_EQ(ChunkedList<Large>::firstDifference(original, changed), at);
+        changed.truncate(at);
+        while (changed.size() < original.size())
+            changed.pushBack(original[changed.size()]);
+        EXPECT_TRUE(changed == original) << at;
+    }
+}
+
 // A block holds 32,768 members.
 TEST(ChunkedList, CopiesOfAVeryLongListAreIndependent) {
     const ChunkedList<int> original = counted(100'000);
