@@ -88,7 +88,7 @@ Pick pickSmoothWeightedRoundRobin(Pool& pool) {
         }
     }
     if (!best) return std::nullopt;
-    // The short version that many guides print only subtracts the winner's own
+    // The flawed version only subtracts the winner's own
     // weight, and the shares come out wrong.
     pool[*best].currentWeight -= pool.has(Flaw::ownWeight) ? own : total;
     return Choice{{*best},

@@ -48,7 +48,7 @@ Duration jitter(const Circumstances& by) {
 
 // [open]
 // Each opening starts a wait of its own, the one after a failed probe too. (The
-// short version that many guides print never stores the time. It stays at zero,
+// flawed version never stores the time. It stays at zero,
 // which for a computer's clock is in 1970.)
 void open(Breaker& breaker, const Circumstances& by) {
     enter(breaker, State::open, by);

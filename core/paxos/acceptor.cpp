@@ -66,8 +66,8 @@ void sayPromise(const Acceptor& acceptor, const Promise& promise,
 }  // namespace
 
 // [promise]
-// Phase 1(b): an acceptor that receives a prepare with a number greater than
-// any it has answered promises not to accept lower ones any more, and reports
+// Phase 1(b): an acceptor that receives a prepare with a number at least as
+// high as any it has answered promises not to accept lower ones, and reports
 // the highest-numbered proposal it has accepted (2.2).
 void receive(Acceptor& acceptor, const Prepare& prepare, Outbox& out) {
     const bool outdated = out.below(prepare.ballot, acceptor.promised);
