@@ -175,6 +175,8 @@ TEST_F(KeptRunsTest, ALongRunIsKeptAsItWasAtThatMoment) {
     place.reset();
     place = openAgain();
     ASSERT_TRUE(place->session.hasRun());
+    // A slow build is still replaying in the background.
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !place->keeper.opening().isCatchingUp(); }, 60'000));
     EXPECT_EQ(place->session.timeline().stepCount(), Step{steps});
     EXPECT_EQ(place->digest(), digest);
 }
