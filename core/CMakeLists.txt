@@ -1,16 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Plain C++20: no Qt, no clock on the wall, no threads outside the explorer.
 
-lockstep_folders_with(LOCKSTEP_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}" topic.cpp)
+lockstep_folders_with(LOCKSTEP_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}/topics" topic.cpp)
 
 lockstep_optimise(2)
 
+add_subdirectory(base)
 add_subdirectory(kernel)
 add_subdirectory(io)
 add_subdirectory(requests)
 add_subdirectory(table)
 foreach(topic IN LISTS LOCKSTEP_TOPICS)
-  add_subdirectory(${topic})
+  add_subdirectory(topics/${topic})
 endforeach()
 add_subdirectory(catalog)
 add_subdirectory(script)

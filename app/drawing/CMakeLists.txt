@@ -10,11 +10,13 @@ add_library(lockstep_drawing STATIC
     geometry.cpp
     hatch.cpp
     ink.cpp
+    item_id.cpp
     layout.cpp
     legible.cpp
     motion.cpp
     shapes.cpp
+    spoilers.cpp
     text_width.cpp
     transform.cpp
     tween.cpp)
-target_link_libraries(lockstep_drawing PUBLIC lockstep_options)
+target_link_libraries(lockstep_drawing PUBLIC lockstep_base)

@@ -117,7 +117,7 @@ const Mark* markAt(const Figure& figure, Point point, Time time, double slop) {
         if (best && bestDistance == 0) break;
     }
     if (!best || best->of.empty()) return best;
-    const Mark* owner = findMark(figure, best->of);
+    const Mark* owner = findMark(figure, best->of.key());
     return owner ? owner : best;
 }
 

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "drawing/dump.h"
+#include "base/text.h"
 
 namespace lockstep::drawing {
 namespace {
 
-std::string pixels(double value) { return shortNumber(value, 0); }
+std::string pixels(double value) { return text::decimal(value, 0); }
 std::string pixels(Point point) { return pixels(point.x) + ',' + pixels(point.y); }
 
 // In the order of their kinds.
@@ -19,19 +20,19 @@ const char* wordIn(const char* const* words, Kind kind) {
 
 std::string nameOfPaint(const Paint& paint) {
     if (paint.mix >= 1 || paint.was == paint.ink) return nameOf(paint.ink);
-    return nameOf(paint.was) + ">" + nameOf(paint.ink) + '@' + shortNumber(paint.mix);
+    return nameOf(paint.was) + ">" + nameOf(paint.ink) + '@' + text::decimal(paint.mix);
 }
 
 struct ShapeWords {
     std::string operator()(const Circle& circle) const {
-        return "circle " + pixels(circle.center) + " r" + shortNumber(circle.radius, 1);
+        return "circle " + pixels(circle.center) + " r" + text::decimal(circle.radius, 1);
     }
     std::string operator()(const Box& box) const {
         return "box " + pixels(box.rect.x) + ',' + pixels(box.rect.y) + ' ' +
                pixels(box.rect.width) + 'x' + pixels(box.rect.height);
     }
     std::string operator()(const Arc& arc) const {
-        return "arc " + pixels(arc.center) + " r" + shortNumber(arc.radius, 1) + " from " +
+        return "arc " + pixels(arc.center) + " r" + text::decimal(arc.radius, 1) + " from " +
                pixels(arc.start) + " by " + pixels(arc.sweep);
     }
     std::string operator()(const Path& path) const {
@@ -49,7 +50,7 @@ struct ShapeWords {
     }
     std::string operator()(const Text& text) const {
         return '"' + text.words + "\" " + wordIn(anchorNames, text.anchor) + ' ' + pixels(text.at) +
-               ' ' + shortNumber(text.size, 1) + wordIn(weights, text.weight) +
+               ' ' + text::decimal(text.size, 1) + wordIn(weights, text.weight) +
                (text.face == Face::code ? " code" : "");
     }
 };
@@ -59,14 +60,14 @@ std::string styleWords(const Part& part) {
     std::string text;
     if (style.fill) text += " in " + nameOfPaint(style.fill);
     if (style.stroke) {
-        text += " line " + nameOfPaint(style.stroke) + ' ' + shortNumber(style.width, 1);
+        text += " line " + nameOfPaint(style.stroke) + ' ' + text::decimal(style.width, 1);
         switch (style.dash) {
             case Dash::solid: break;
             case Dash::dashed: text += " dashed"; break;
             case Dash::dotted: text += " dotted"; break;
         }
     }
-    if (style.opacity < 1) text += " opacity " + shortNumber(style.opacity);
+    if (style.opacity < 1) text += " opacity " + text::decimal(style.opacity);
     if (part.countdown)
         text += " runs out " + std::to_string(part.countdown->from) + ".." +
                 std::to_string(part.countdown->until);
@@ -75,13 +76,13 @@ std::string styleWords(const Part& part) {
 }
 
 void addMark(std::string& text, const Mark& mark) {
-    text += mark.id + ' ' + wordIn(roles, mark.role) + " at " + pixels(mark.place);
+    text += mark.id.key() + ' ' + wordIn(roles, mark.role) + " at " + pixels(mark.place);
     if (mark.flight)
         text += " flies " + pixels(mark.flight->from) + " to " + pixels(mark.flight->to) + ' ' +
                 std::to_string(mark.flight->sent) + ".." + std::to_string(mark.flight->due);
     if (mark.lit) text += " lit";
-    if (!mark.of.empty()) text += " of " + mark.of;
-    if (!mark.description.empty()) text += ": " + mark.description;
+    if (!mark.of.empty()) text += " of " + mark.of.key();
+    if (!mark.description.empty()) text += ": " + mark.description.text;
     text += '\n';
     for (const Part& part : mark.parts)
         text +=

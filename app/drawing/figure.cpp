@@ -26,9 +26,9 @@ Path& Path::close() {
     return *this;
 }
 
-const Mark* findMark(const Figure& figure, const std::string& id) {
+const Mark* findMark(const Figure& figure, std::string_view key) {
     const auto found = std::find_if(figure.marks.begin(), figure.marks.end(),
-                                    [&](const Mark& mark) { return mark.id == id; });
+                                    [&](const Mark& mark) { return mark.id.key() == key; });
     return found == figure.marks.end() ? nullptr : &*found;
 }
 
@@ -39,11 +39,6 @@ std::vector<std::size_t> paintingOrder(const Figure& figure) {
         return figure.marks[a].layer < figure.marks[b].layer;
     });
     return order;
-}
-
-std::string nameInId(const std::string& id) {
-    const auto slash = id.find('/');
-    return slash == std::string::npos ? id : id.substr(slash + 1);
 }
 
 }  // namespace lockstep::drawing

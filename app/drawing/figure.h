@@ -14,6 +14,8 @@
 
 #include "drawing/geometry.h"
 #include "drawing/ink.h"
+#include "drawing/item_id.h"
+#include "drawing/phrase.h"
 
 namespace lockstep::drawing {
 
@@ -122,6 +124,10 @@ struct Part {
     std::optional<Countdown> countdown;  // of an arc only
     double trail = 0;  // above 0, in a flying mark: drawn as a line this far back along the way
     std::shared_ptr<const Bitmap> bitmap = {};  // of a box only: fills it instead of the style
+    // See spoilers.h. Facts are named as in the topic's fact table.
+    std::string_view reveals = {};       // the part disappears while this fact is hidden
+    std::string_view standsInFor = {};   // the part appears only while this fact is hidden
+    std::vector<Spoiler> spoilers = {};  // of a text only
     friend bool operator==(const Part&, const Part&) = default;
 };
 
@@ -148,24 +154,25 @@ enum class Role : std::uint8_t {
 enum class Layer : std::uint8_t { backdrop, links, nodes, table, packets, labels, front };
 
 struct Mark {
-    std::string id;  // stable over steps: "server/S1", "packet/12", "cell/S1/3"
-    std::string of;  // the mark meant when this one is touched; empty: itself
+    ItemId id;
+    ItemId of;  // the mark meant when this one is touched; empty: itself
     Role role = Role::decoration;
     Layer layer = Layer::nodes;
     bool lit = false;  // changed by this step
     Point place;
     std::vector<Part> parts;
     std::optional<Flight> flight;
-    std::string description;  // one sentence for those who do not see it
-    std::string tip;          // shown while hovering, lines separated by \n; empty: description
+    Phrase description;        // one sentence for those who do not see it
+    Phrase tip;                // shown while hovering, lines separated by \n; empty: description
+    std::string_view reveals;  // the mark disappears while this fact is hidden
 
     Part& add(Part part);
     Part& add(std::string key, Shape shape, Style style);
     // Words on a baseline that begins, ends or has its middle at the point.
-    Part& write(std::string key, std::string words, Point at, double size, Weight weight,
-                Paint paint, Anchor anchor = Anchor::start);
+    Part& write(std::string key, Phrase words, Point at, double size, Weight weight, Paint paint,
+                Anchor anchor = Anchor::start);
     // The same, but capitals have their middle at the height of the point.
-    Part& label(std::string key, std::string words, Point middle, double size, Weight weight,
+    Part& label(std::string key, Phrase words, Point middle, double size, Weight weight,
                 Paint paint, Anchor anchor = Anchor::middle);
 
     friend bool operator==(const Mark&, const Mark&) = default;
@@ -173,21 +180,18 @@ struct Mark {
 
 struct Figure {
     Size size;
-    Time time = 0;            // the simulated time it was built for
-    std::string title;        // one sentence: what is seen
-    std::string description;  // the whole state in words
+    Time time = 0;       // the simulated time it was built for
+    std::string title;   // one sentence: what is seen
+    Phrase description;  // the whole state in words
     std::vector<Mark> marks;
 
     friend bool operator==(const Figure&, const Figure&) = default;
 };
 
-// The mark with this id, or nothing.
-const Mark* findMark(const Figure& figure, const std::string& id);
+// The mark whose id has this key, or null.
+const Mark* findMark(const Figure& figure, std::string_view key);
 
 // The order of painting: indices into the figure's marks, lowest layer first.
 std::vector<std::size_t> paintingOrder(const Figure& figure);
-
-// The name after the slash, "S1" of "server/S1".
-std::string nameInId(const std::string& id);
 
 }  // namespace lockstep::drawing

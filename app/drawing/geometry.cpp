@@ -2,8 +2,6 @@
 #include "drawing/geometry.h"
 
 #include <algorithm>
-#include <array>
-#include <charconv>
 #include <cmath>
 #include <numbers>
 
@@ -92,19 +90,6 @@ std::vector<Point> convexHull(std::vector<Point> points) {
         std::reverse(points.begin(), points.end());
     }
     return hull;
-}
-
-std::string shortNumber(double value, int decimals) {
-    std::array<char, 64> buffer{};
-    const auto result = std::to_chars(buffer.data(), buffer.data() + buffer.size(), value,
-                                      std::chars_format::fixed, decimals);
-    if (result.ec != std::errc{}) return "0";
-    std::string text(buffer.data(), result.ptr);
-    if (text.find('.') != std::string::npos) {
-        text.erase(text.find_last_not_of('0') + 1);
-        if (text.back() == '.') text.pop_back();
-    }
-    return text == "-0" ? "0" : text;
 }
 
 }  // namespace lockstep::drawing

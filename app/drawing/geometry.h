@@ -76,8 +76,4 @@ double heightAt(const std::vector<Point>& path, double x);
 // come back as they are.
 std::vector<Point> convexHull(std::vector<Point> points);
 
-// A number as text, rounded to at most `decimals` places, with no trailing zeros and never "-0".
-// The same on every platform and in every locale.
-std::string shortNumber(double value, int decimals = 2);
-
 }  // namespace lockstep::drawing

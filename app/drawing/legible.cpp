@@ -63,9 +63,7 @@ std::optional<Rect> areaOf(const Part& part, const Mark& mark) {
 
 // Words that are alike: "bucket" of bucket/3, in one size.
 using Kind = std::pair<std::string, double>;
-Kind kindOf(const Mark& mark, const Text& text) {
-    return {mark.id.substr(0, mark.id.find('/')), text.size};
-}
+Kind kindOf(const Mark& mark, const Text& text) { return {std::string(mark.id.kind()), text.size}; }
 
 // How large each kind may become.
 using Limits = std::map<Kind, double>;

@@ -211,18 +211,20 @@ Part part(std::string key, Shape shape, Style style) {
     return made;
 }
 
-Part words(std::string key, std::string text, Point at, double size, Weight weight, Paint paint,
+Part words(std::string key, Phrase text, Point at, double size, Weight weight, Paint paint,
            Anchor anchor) {
     Text made;
-    made.words = std::move(text);
+    made.words = std::move(text.text);
     made.at = at;
     made.size = size;
     made.weight = weight;
     made.anchor = anchor;
-    return part(std::move(key), std::move(made), filled(paint));
+    Part result = part(std::move(key), std::move(made), filled(paint));
+    result.spoilers = std::move(text.spoilers);
+    return result;
 }
 
-Part code(std::string key, std::string text, Point at, double size, Paint paint, Anchor anchor,
+Part code(std::string key, Phrase text, Point at, double size, Paint paint, Anchor anchor,
           Weight weight) {
     Part made = words(std::move(key), std::move(text), at, size, weight, paint, anchor);
     std::get<Text>(made.shape).face = Face::code;
@@ -235,12 +237,12 @@ Part& Mark::add(std::string key, Shape shape, Style style) {
     return add(part(std::move(key), std::move(shape), style));
 }
 
-Part& Mark::write(std::string key, std::string words, Point at, double size, Weight weight,
-                  Paint paint, Anchor anchor) {
+Part& Mark::write(std::string key, Phrase words, Point at, double size, Weight weight, Paint paint,
+                  Anchor anchor) {
     return add(drawing::words(std::move(key), std::move(words), at, size, weight, paint, anchor));
 }
 
-Part& Mark::label(std::string key, std::string words, Point middle, double size, Weight weight,
+Part& Mark::label(std::string key, Phrase words, Point middle, double size, Weight weight,
                   Paint paint, Anchor anchor) {
     return write(std::move(key), std::move(words), {middle.x, baselineAt(middle.y, size)}, size,
                  weight, paint, anchor);

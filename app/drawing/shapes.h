@@ -40,9 +40,9 @@ Style outlined(Paint fill, Paint stroke, double width, Dash dash = Dash::solid);
 
 Part part(std::string key, Shape shape, Style style);
 // Words in the face for words; the paint is the ink of the letters.
-Part words(std::string key, std::string text, Point at, double size, Weight weight, Paint paint,
+Part words(std::string key, Phrase text, Point at, double size, Weight weight, Paint paint,
            Anchor anchor = Anchor::start);
-Part code(std::string key, std::string text, Point at, double size, Paint paint,
+Part code(std::string key, Phrase text, Point at, double size, Paint paint,
           Anchor anchor = Anchor::start, Weight weight = Weight::regular);
 
 }  // namespace lockstep::drawing

@@ -152,8 +152,8 @@ Mark tween(const Mark& before, const Mark& after, double share) {
 bool changesSides(const Mark& before, const Seen& was, const Mark& after, const Seen& is) {
     constexpr double near = 8;
     if (after.layer != Layer::labels || after.of.empty()) return false;
-    const Mark* start = findMark(*was.figure, before.of);
-    const Mark* end = findMark(*is.figure, after.of);
+    const Mark* start = findMark(*was.figure, before.of.key());
+    const Mark* end = findMark(*is.figure, after.of.key());
     if (!start || !end) return false;
     const Point from = placeAt(before, was.time) - placeAt(*start, was.time);
     const Point to = placeAt(after, is.time) - placeAt(*end, is.time);
@@ -165,12 +165,12 @@ Figure tween(const Figure& before, const Figure& after, double share) {
     if (share >= 1) return at(after, after.time);
     std::map<std::string, const Mark*> old;
     for (const Mark& mark : before.marks)
-        old[mark.id] = &mark;
+        old[mark.id.key()] = &mark;
 
     Figure result = after;
     result.marks.clear();
     for (const Mark& mark : after.marks) {
-        const auto found = old.find(mark.id);
+        const auto found = old.find(mark.id.key());
         const Mark now = at(mark, after.time);
         const bool isNew =
             found == old.end() ||
@@ -183,7 +183,8 @@ Figure tween(const Figure& before, const Figure& after, double share) {
         }
     }
     for (const Mark& mark : before.marks)
-        if (old.count(mark.id) > 0) result.marks.push_back(faded(at(mark, before.time), 1 - share));
+        if (old.count(mark.id.key()) > 0)
+            result.marks.push_back(faded(at(mark, before.time), 1 - share));
     return result;
 }
 

@@ -29,7 +29,7 @@ bool paintsAlike(const Mark& a, const Mark& b) {
 // Whether something in it is new and jumps: then one is to see where it goes.
 bool hasJump(const Figure& figure, const std::optional<Figure>& before) {
     return std::any_of(figure.marks.begin(), figure.marks.end(), [&](const Mark& mark) {
-        return jumps(mark) && before && !findMark(*before, mark.id);
+        return jumps(mark) && before && !findMark(*before, mark.id.key());
     });
 }
 
@@ -71,11 +71,11 @@ QRegion FramePainter::differences(const std::vector<Mark>& marks) const {
     };
     std::map<std::string_view, std::size_t> before;
     for (std::size_t i = 0; i < painted_.size(); ++i)
-        before.emplace(painted_[i].id, i);
+        before.emplace(painted_[i].id.key(), i);
     QRegion region;
     std::size_t last = 0;
     for (const Mark& mark : marks) {
-        const auto found = before.find(mark.id);
+        const auto found = before.find(mark.id.key());
         if (found == before.end()) {
             region += around(mark);
             continue;

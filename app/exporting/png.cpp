@@ -33,7 +33,7 @@ QByteArray toPng(const drawing::Figure& figure, const ExportOptions& options) {
     QImage image = toImage(figure, options);
     if (image.isNull()) return {};
     image.setText(QStringLiteral("Title"), QString::fromStdString(figure.title));
-    image.setText(QStringLiteral("Description"), QString::fromStdString(figure.description));
+    image.setText(QStringLiteral("Description"), QString::fromStdString(figure.description.text));
     // 96 dots an inch at scale 1: pasted into a document, every scale has the same size.
     const int dotsPerMeter = static_cast<int>(std::lround(96 * options.scale / 0.0254));
     image.setDotsPerMeterX(dotsPerMeter);

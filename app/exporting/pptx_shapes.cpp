@@ -75,8 +75,7 @@ bool isCentred(const Line& line, const Part& host) {
 
 // "server/S1" is S1 to who looks at the list of shapes, "cell/S1/3" is cell S1 3.
 std::string nameOf(const Mark& mark) {
-    std::string name = mark.id;
-    if (mark.role == Role::node) name = nameInId(name);
+    std::string name(mark.role == Role::node ? mark.id.shortKey() : mark.id.key());
     std::replace(name.begin(), name.end(), '/', ' ');
     return name;
 }
@@ -154,7 +153,7 @@ void ShapeWriter::add(const Mark& mark) {
         if (i != main) name += ' ' + part.key;
         if (canMorph(part)) name.insert(0, "!!");
         write(items[i], mark.place,
-              propertiesOf(uniqueName(name), i == main ? mark.description : ""));
+              propertiesOf(uniqueName(name), i == main ? mark.description.text : ""));
     }
 }
 

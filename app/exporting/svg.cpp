@@ -36,7 +36,7 @@ std::string groupOf(const Mark& mark, const std::string& id, SvgParts& parts) {
     if (mark.place != Point{})
         group += attribute("transform", "translate(" + svgPoint(mark.place) + ')');
     group += ">";
-    if (!mark.description.empty()) group += "<title>" + escaped(mark.description) + "</title>";
+    if (!mark.description.empty()) group += "<title>" + escaped(mark.description.text) + "</title>";
     for (const Part& part : mark.parts)
         group += parts.elementOf(part);
     return group + "</g>\n";
@@ -56,7 +56,7 @@ QByteArray toSvg(const Figure& figure, const ExportOptions& options) {
     Ids ids;
     for (const std::size_t index : paintingOrder(figure)) {
         const Mark mark = drawing::at(figure.marks[index], figure.time);
-        body += groupOf(mark, ids(mark.id), parts);
+        body += groupOf(mark, ids(mark.id.key()), parts);
     }
 
     std::string svg =
@@ -67,7 +67,7 @@ QByteArray toSvg(const Figure& figure, const ExportOptions& options) {
     svg += attribute("viewBox", "0 0 " + width + ' ' + height);
     svg += " role=\"img\" aria-labelledby=\"title desc\">\n";
     svg += "<title id=\"title\">" + escaped(figure.title) + "</title>\n";
-    svg += "<desc id=\"desc\">" + escaped(figure.description) + "</desc>\n";
+    svg += "<desc id=\"desc\">" + escaped(figure.description.text) + "</desc>\n";
     const std::string fonts = parts.fontFaces();
     if (!fonts.empty()) svg += "<style>\n" + fonts + "</style>\n";
     return QByteArray::fromStdString(svg + body + "</svg>\n");

@@ -4,6 +4,7 @@
 #include <QPainterPath>
 #include <QString>
 
+#include "base/text.h"
 #include "drawing/dashes.h"
 #include "drawing/hatch.h"
 #include "drawing/shapes.h"
@@ -59,7 +60,7 @@ std::string imageElement(const Part& part, const std::string& attributes) {
 
 }  // namespace
 
-std::string svgNumber(double value) { return shortNumber(value, 2); }
+std::string svgNumber(double value) { return text::decimal(value, 2); }
 std::string svgPoint(Point point) { return svgNumber(point.x) + ' ' + svgNumber(point.y); }
 
 void SvgParts::addPaint(std::string& out, const char* name, const Paint& paint) const {

@@ -57,7 +57,7 @@ public:
         if (slide.isStop) {
             moment.insert(u"title"_s, QString::fromStdString(slide.title));
             moment.insert(u"notes"_s, QString::fromStdString(slide.notes));
-            moment.insert(u"description"_s, QString::fromStdString(slide.figure.description));
+            moment.insert(u"description"_s, QString::fromStdString(slide.figure.description.text));
             QJsonArray points;
             for (const std::string& point : slide.points) {
                 points.append(QString::fromStdString(point));
@@ -109,7 +109,7 @@ private:
     }
 
     std::string groupOf(const Mark& mark) {
-        std::string group = "<g" + attribute("data-i", escaped(mark.id));
+        std::string group = "<g" + attribute("data-i", escaped(mark.id.key()));
         if (mark.flight)
             group +=
                 attribute("data-f", svgPoint(mark.flight->from) + ' ' + svgPoint(mark.flight->to) +
@@ -118,10 +118,10 @@ private:
         else
             group += attribute("data-p", svgPoint(mark.place));
         if (mark.layer == Layer::labels && !mark.of.empty())
-            group += attribute("data-o", escaped(mark.of));
+            group += attribute("data-o", escaped(mark.of.key()));
         group += ">";
         if (!mark.description.empty())
-            group += "<title data-k=\"title\">" + escaped(mark.description) + "</title>";
+            group += "<title data-k=\"title\">" + escaped(mark.description.text) + "</title>";
         for (const Part& part : mark.parts)
             group += elementOf(part);
         return group + "</g>\n";

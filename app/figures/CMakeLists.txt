@@ -6,19 +6,19 @@ endif()
 lockstep_folders_with(LOCKSTEP_FIGURE_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}" CMakeLists.txt)
 
 add_library(lockstep_figures_catalog STATIC board.cpp caption.cpp catalog.cpp chart.cpp hush.cpp legend.cpp
-  light.cpp
+  light.cpp panel_layout.cpp view.cpp
   marks.cpp names.cpp packets.cpp plain.cpp server_ring.cpp space_time.cpp space_time_history.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
   PRIVATE lockstep_table)
 
 # A topic without a folder here has the plain picture.
-lockstep_folders_with(plainTopics "${PROJECT_SOURCE_DIR}/core" topic.cpp)
+lockstep_folders_with(plainTopics "${PROJECT_SOURCE_DIR}/core/topics" topic.cpp)
 list(REMOVE_ITEM plainTopics ${LOCKSTEP_FIGURE_TOPICS})
 list(JOIN plainTopics " " plainTopics)
 set_source_files_properties(catalog.cpp PROPERTIES
   COMPILE_DEFINITIONS "LOCKSTEP_PLAIN_TOPICS=\"${plainTopics}\"")
 # These two speak of the kernel's times and verbs, the others of drawing's.
-set_source_files_properties(chart.cpp space_time_history.cpp PROPERTIES
+set_source_files_properties(chart.cpp space_time_history.cpp view.cpp PROPERTIES
   SKIP_UNITY_BUILD_INCLUSION ON)
 
 foreach(topic IN LISTS LOCKSTEP_FIGURE_TOPICS)

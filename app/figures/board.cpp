@@ -44,9 +44,8 @@ Figure board(const Moment& moment, const FigureOptions& options, const BoardWord
     figure.description = said.description;
     draw(figure, boardArea(figure.size, options.caption, sizes));
     if (options.caption) {
-        figure.marks.push_back(
-            captionMark(caption, {boardSide + 8, figure.size.height - captionHeight,
-                                  figure.size.width - 2 * (boardSide + 8), captionHeight}));
+        figure.marks.push_back(captionMark(
+            caption, {0, figure.size.height - captionHeight, figure.size.width, captionHeight}));
     }
     figure = scaled(std::move(figure), growth);
     figure.size = options.size;  // to the last bit

@@ -52,8 +52,8 @@ void addCell(Mark& mark, const std::string& key, const Cell& cell, const Rect& r
 
 // Cells side by side, the newest to the right; those that find no room are left out on the left.
 struct StripCell {
-    std::string id;
-    std::string description;
+    ItemId id;
+    Phrase description;
     Cell top;
     Cell bottom;
     bool lit = false;

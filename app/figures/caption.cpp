@@ -1,25 +1,39 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/caption.h"
 
+#include <limits>
+
 #include "figures/marks.h"
 #include "kernel/step_words.h"
 
 namespace lockstep::figures {
 namespace {
 
-bool contains(const char* text, const char* piece) {
-    return std::string_view(text).find(piece) != std::string_view::npos;
-}
+constexpr double captionLeft = 24;
+constexpr double captionIndent = 18;
+constexpr double captionLeading = 19;
 
 // The bar's ink repeats what the sentence says; nobody needs it to understand.
 Ink inkOf(const Event& event) {
-    const char* id = event.kind->id;
-    if (contains(id, "elected") || contains(id, "granted") || contains(id, "committed"))
-        return Ink::leader;
-    if (contains(id, "crash") || contains(id, "lost") || contains(id, "drop")) return Ink::down;
-    if (contains(id, "denied") || contains(id, "refused") || contains(id, "cut")) return Ink::no;
-    if (contains(id, "election") || contains(id, "timeout")) return Ink::candidate;
-    return Ink::accent;
+    switch (event.kind->glyph) {
+        case Glyph::star:
+        case Glyph::check: return Ink::leader;
+        case Glyph::cross: return Ink::down;
+        case Glyph::cut:
+        case Glyph::warning: return Ink::no;
+        case Glyph::clock: return Ink::candidate;
+        default: return Ink::accent;
+    }
+}
+
+// The lines of what happened, and of why.
+auto linesOf(const CaptionWords& caption, double width) {
+    constexpr std::size_t unlimited = std::numeric_limits<std::size_t>::max();
+    const double room = width - 2 * captionLeft - captionIndent;
+    const double whenWidth = textWidth(caption.when, size::small) + 16;
+    return std::pair(
+        wrapped(caption.what, room - whenWidth, size::heading, Weight::semibold, unlimited),
+        wrapped(caption.why, room, size::label, Weight::regular, unlimited));
 }
 
 }  // namespace
@@ -40,26 +54,31 @@ CaptionWords captionOf(const Moment& moment, const Setup& setup, const std::stri
     return caption;
 }
 
+double captionHeightFor(const CaptionWords& caption, double width) {
+    const auto [what, why] = linesOf(caption, width);
+    const auto lines = static_cast<double>(what.size() + why.size());
+    return captionHeight + captionLeading * std::max(0.0, lines - 2);
+}
+
 Mark captionMark(const CaptionWords& caption, const Rect& area) {
-    Mark mark = markAt("caption", Role::note, Layer::front, area.corner(),
+    Mark mark = markAt("caption", Role::note, Layer::front, {area.x + captionLeft, area.y},
                        caption.why.empty() ? caption.what : caption.what + " " + caption.why);
-    const double right = area.width;
-    const double left = 18;
-    const double whenWidth = textWidth(caption.when, size::small) + 16;
-    mark.add("bar", Box{{0, 13, 5, 36}, 2.5}, filled(caption.ink));
-    // What has no reason below it may take a second line.
-    const auto lines = wrapped(caption.what, right - left - whenWidth, size::heading,
-                               Weight::semibold, caption.why.empty() ? 2 : 1);
-    const double middle = caption.why.empty() && lines.size() < 2 ? 36 : 28;
-    for (std::size_t i = 0; i < lines.size(); ++i)
-        mark.write(i == 0 ? "what" : "what-2", lines[i],
-                   {left, middle + 19 * static_cast<double>(i)}, size::heading, Weight::semibold,
-                   Ink::text);
-    if (!caption.why.empty())
-        mark.write("why", elided(caption.why, right - left, size::label), {left, 47}, size::label,
-                   Weight::regular, Ink::muted);
-    mark.write("when", caption.when, {right, middle}, size::small, Weight::regular, Ink::muted,
-               Anchor::end);
+    mark.add("bar", Box{{0, 13, 5, area.height - 28}, 2.5}, filled(caption.ink));
+    const auto [what, why] = linesOf(caption, area.width);
+    const double top = what.size() + why.size() < 2 ? 36 : 28;
+    double baseline = top;
+    const auto addLines = [&](const std::string& key, const std::vector<std::string>& lines,
+                              double textSize, Weight weight, Ink ink) {
+        for (std::size_t i = 0; i < lines.size(); ++i) {
+            mark.write(i == 0 ? key : key + '-' + std::to_string(i + 1), lines[i],
+                       {captionIndent, baseline}, textSize, weight, ink);
+            baseline += captionLeading;
+        }
+    };
+    addLines("what", what, size::heading, Weight::semibold, Ink::text);
+    addLines("why", why, size::label, Weight::regular, Ink::muted);
+    mark.write("when", caption.when, {area.width - 2 * captionLeft, top}, size::small,
+               Weight::regular, Ink::muted, Anchor::end);
     return mark;
 }
 

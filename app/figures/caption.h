@@ -16,8 +16,9 @@ struct CaptionWords {
     drawing::Ink ink = drawing::Ink::accent;
 };
 
-// The room it needs below a picture.
+// The height of a caption of up to two lines, and of any caption in a figure this wide.
 inline constexpr double captionHeight = 64;
+double captionHeightFor(const CaptionWords& caption, double width);
 
 // The words of the step's main event; `quiet` is said of the start.
 CaptionWords captionOf(const Moment& moment, const Setup& setup, const std::string& quiet);

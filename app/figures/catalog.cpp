@@ -6,13 +6,6 @@
 
 namespace lockstep::figures {
 
-std::vector<double> largest(std::vector<double> one, const std::vector<double>& other) {
-    one.resize(std::max(one.size(), other.size()));
-    for (std::size_t i = 0; i < other.size(); ++i)
-        one[i] = std::max(one[i], other[i]);
-    return one;
-}
-
 FigureCatalog::FigureCatalog() {
     std::istringstream topics(LOCKSTEP_PLAIN_TOPICS);
     for (std::string topic; topics >> topic;)

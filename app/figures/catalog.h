@@ -10,6 +10,7 @@
 
 #include "drawing/figure.h"
 #include "figures/chart.h"
+#include "figures/panel.h"
 #include "kernel/moment.h"
 
 namespace lockstep::figures {
@@ -23,55 +24,37 @@ struct Gesture {
         cut,    // behind an event
     };
     Kind kind{};
-    std::string mark = {};
-    std::string to = {};
+    drawing::ItemId mark = {};
+    drawing::ItemId to = {};
     std::vector<drawing::Point> path = {};
 };
 
+// LEGACY
 struct FigureOptions {
-    // The room there is, in logical pixels; the picture lays itself out for it.
     drawing::Size size{960, 640};
-    // The step's sentence and its why below the picture. The window has a place of its own for
-    // them and leaves them out; files carry them.
     bool caption = true;
-    // The leftmost column of a table too long for its room; 0: as far left as its end is seen.
     std::uint32_t tableFirst = 0;
-    // What the picture leaves room for besides what there is now, as TopicFigures::measure has it.
     std::vector<double> room = {};
-    // The mark that is pointed at or has the keyboard. A diagram lights the past and the future of
-    // an event.
     std::string pointed = {};
-    // Logs and other tables beside what happens.
     bool tables = true;
-    // What the caption says of the moment, in place of the step's own words.
     std::string said = {};
-    // The server that somebody has picked, by its name; empty: none. Where servers are told apart
-    // by colour, what belongs to it stands out.
     std::string picked = {};
-    // Words must keep their size though the room is small, as on a wall or in a paper's column: the
-    // picture leaves out what matters least instead of shrinking.
     bool brief = false;
 };
-
-// The room of a picture on the wall, where `size::small` is 18 points of a slide.
 inline constexpr drawing::Size wallRoom{386, 330};
-// Where words must keep their size, a picture that is narrower than this is brief.
-inline constexpr double briefBelow = 560;
-
-using FigureFunction = std::function<drawing::Figure(const Moment&, const FigureOptions&)>;
-using LegendFunction = std::function<drawing::Figure(const FigureOptions&)>;
+// END LEGACY
 
 struct TopicFigures {
     std::string topic;
-    FigureFunction figure;
-    LegendFunction legend;  // what each shape and colour means
+    std::function<drawing::Figure(const Moment&, const FigureOptions&)> figure = {};  // LEGACY
+    // Explains each shape and color, in the space given.
+    std::function<drawing::Figure(drawing::Size)> legend = {};
     // Charts beside the picture; without any, one for each gauge that the topic has.
     std::vector<ChartSpec> charts = {};
     // What the places in the picture depend on, such as how long logs are: the larger, the more
     // room it takes. Whoever plays a page measures the largest of it beforehand, and nothing moves.
     std::function<std::vector<double>(const AnyWorld&)> measure = {};
-    // Leaves out the words that answer what a learner is to find out, "1 of 3 votes" or "next".
-    std::function<void(drawing::Figure&)> hush = {};
+    std::function<void(drawing::Figure&)> hush = {};  // LEGACY
     // The topic in a few shapes without a word, to be recognised on a card: 120 wide and 76 high
     // around the mark's place.
     std::function<void(drawing::Mark&)> emblem = {};
@@ -85,6 +68,8 @@ struct TopicFigures {
     // Whether the run replays data from another program rather than a simulation. The window then
     // leaves out the simulation's settings and code.
     std::function<bool(const Moment&)> isImported = {};
+    // The panels of a moment. buildFigure() chooses among them and lays them out.
+    std::function<Diagram(const Moment&, const ViewState&)> diagram = {};
 };
 
 // Whether the run's first step uses one of a topic's verbs.
@@ -93,9 +78,6 @@ bool beginsWith(const Moment& moment, TopicVerb verb) {
     return moment.history && moment.history->stepCount() > 0 &&
            moment.history->actionAt(1).verb == topicAction(verb).verb;
 }
-
-// The larger of each number.
-std::vector<double> largest(std::vector<double> one, const std::vector<double>& other);
 
 class FigureCatalog {
 public:

@@ -69,17 +69,17 @@ std::string withoutSentences(const std::string& text,
 }  // namespace
 
 void dropSentences(Figure& figure, std::initializer_list<std::string_view> words) {
-    figure.description = withoutSentences(figure.description, words);
+    figure.description.text = withoutSentences(figure.description.text, words);
     for (Mark& mark : figure.marks) {
-        mark.description = withoutSentences(mark.description, words);
-        mark.tip = withoutSentences(mark.tip, words);
+        mark.description.text = withoutSentences(mark.description.text, words);
+        mark.tip.text = withoutSentences(mark.tip.text, words);
     }
 }
 
 void dropParts(Figure& figure, std::string_view marks,
                std::initializer_list<std::string_view> keys) {
     for (Mark& mark : figure.marks) {
-        if (std::string_view(mark.id).substr(0, marks.size()) != marks) continue;
+        if (std::string_view(mark.id.key()).substr(0, marks.size()) != marks) continue;
         std::erase_if(mark.parts, [&](const Part& part) {
             return std::find(keys.begin(), keys.end(), part.key) != keys.end();
         });
@@ -109,10 +109,10 @@ std::string withoutCounts(std::string text) {
 }
 
 void dropCounts(Figure& figure) {
-    figure.description = withoutCounts(std::move(figure.description));
+    figure.description.text = withoutCounts(std::move(figure.description.text));
     for (Mark& mark : figure.marks) {
-        mark.description = withoutCounts(std::move(mark.description));
-        mark.tip = withoutCounts(std::move(mark.tip));
+        mark.description.text = withoutCounts(std::move(mark.description.text));
+        mark.tip.text = withoutCounts(std::move(mark.tip.text));
         for (Part& part : mark.parts)
             if (Text* text = std::get_if<Text>(&part.shape))
                 text->words = withoutCounts(std::move(text->words));

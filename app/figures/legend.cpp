@@ -61,14 +61,14 @@ void addTitle(Mark& mark, const char* title, Point at) {
 
 }  // namespace
 
-Figure legendOf(const std::string& topic, const std::vector<LegendSection>& sections,
-                const FigureOptions& options, const LegendLook& look) {
+Figure legendOf(const std::string& topic, const std::vector<LegendSection>& sections, Size room,
+                const LegendLook& look) {
     Figure best;
     double bestScale = 0;
     for (std::size_t columns = 1; columns <= look.mostColumns; ++columns) {
         Figure figure = inColumns(sections, columns, look);
-        const double scale = std::min(options.size.width / figure.size.width,
-                                      options.size.height / figure.size.height);
+        const double scale =
+            std::min(room.width / figure.size.width, room.height / figure.size.height);
         if (scale <= bestScale) continue;
         bestScale = scale;
         best = std::move(figure);
@@ -76,21 +76,20 @@ Figure legendOf(const std::string& topic, const std::vector<LegendSection>& sect
     best.title = "Legend of the picture of " + topic;
     best.description = "What each shape of the picture means.";
     Figure result = scaled(best, std::min(bestScale, mostScale));
-    const Point shift{(options.size.width - result.size.width) / 2,
-                      (options.size.height - result.size.height) / 2};
+    const Point shift{(room.width - result.size.width) / 2, (room.height - result.size.height) / 2};
     for (Mark& mark : result.marks)
         mark = moved(mark, shift);
-    result.size = options.size;
+    result.size = room;
     return result;
 }
 
-Figure legendList(const std::vector<LegendEntry>& entries, const FigureOptions& options) {
+Figure legendList(const std::vector<LegendEntry>& entries, Size room) {
     const LegendLook look;
     const auto columns = static_cast<std::size_t>(
-        std::clamp((options.size.width - 2 * legendEdge) / look.columnWidth, 1.0, 3.0));
+        std::clamp((room.width - 2 * legendEdge) / look.columnWidth, 1.0, 3.0));
     const std::size_t high = (entries.size() + columns - 1) / columns;
     Figure figure;
-    figure.size = {options.size.width, 2 * legendEdge + look.rowHeight * static_cast<double>(high)};
+    figure.size = {room.width, 2 * legendEdge + look.rowHeight * static_cast<double>(high)};
     figure.title = "What the shapes mean";
     for (std::size_t i = 0; i < entries.size(); ++i) {
         const LegendEntry& entry = entries[i];
@@ -107,9 +106,9 @@ Figure legendList(const std::vector<LegendEntry>& entries, const FigureOptions& 
     return figure;
 }
 
-Figure legendOfCells(const std::vector<LegendCell>& cells, const FigureOptions& options) {
+Figure legendOfCells(const std::vector<LegendCell>& cells, Size room) {
     Figure figure;
-    figure.size = {options.size.width, 48 + 34 * static_cast<double>(cells.size())};
+    figure.size = {room.width, 48 + 34 * static_cast<double>(cells.size())};
     figure.title = "What the shapes mean";
     for (std::size_t i = 0; i < cells.size(); ++i) {
         const LegendCell& cell = cells[i];
@@ -119,7 +118,7 @@ Figure legendOfCells(const std::vector<LegendCell>& cells, const FigureOptions& 
         addCell(mark, "icon", {cell.sign, cell.ink, cell.ground, true}, {0, 0, iconWidth, 26});
         addTitle(mark, cell.title, {110, 17});
         const double used = textWidth(cell.title, size::body, Weight::semibold);
-        mark.write("words", elided(cell.words, options.size.width - 160 - used, size::body),
+        mark.write("words", elided(cell.words, room.width - 160 - used, size::body),
                    {122 + used, 17}, size::body, Weight::regular, Ink::muted);
     }
     return figure;

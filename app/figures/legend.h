@@ -38,11 +38,11 @@ struct LegendLook {
 inline constexpr LegendLook denseLegend{38, 532, 16, 13, 20, 16, 1};
 
 // In as many columns as let the words be largest. `topic` is how the title calls it: "Raft".
-Figure legendOf(const std::string& topic, const std::vector<LegendSection>& sections,
-                const FigureOptions& options, const LegendLook& look = {});
+Figure legendOf(const std::string& topic, const std::vector<LegendSection>& sections, Size room,
+                const LegendLook& look = {});
 
 // A list as long as it is, as wide as its room.
-Figure legendList(const std::vector<LegendEntry>& entries, const FigureOptions& options);
+Figure legendList(const std::vector<LegendEntry>& entries, Size room);
 
 // The same of cells: what each ground of a cell means.
 struct LegendCell {
@@ -52,6 +52,6 @@ struct LegendCell {
     const char* title;
     const char* words;
 };
-Figure legendOfCells(const std::vector<LegendCell>& cells, const FigureOptions& options);
+Figure legendOfCells(const std::vector<LegendCell>& cells, Size room);
 
 }  // namespace lockstep::figures

@@ -3,7 +3,7 @@
 
 namespace lockstep::figures {
 
-Mark markAt(std::string id, Role role, Layer layer, Point at, std::string description) {
+Mark markAt(ItemId id, Role role, Layer layer, Point at, Phrase description) {
     Mark mark;
     mark.id = std::move(id);
     mark.role = role;
@@ -13,17 +13,16 @@ Mark markAt(std::string id, Role role, Layer layer, Point at, std::string descri
     return mark;
 }
 
-Mark markAt(std::string id, Role role, Point at, std::string description) {
+Mark markAt(ItemId id, Role role, Point at, Phrase description) {
     return markAt(std::move(id), role, Layer::table, at, std::move(description));
 }
 
-Mark& addMark(Figure& figure, std::string id, Role role, Layer layer, Point at,
-              std::string description) {
+Mark& addMark(Figure& figure, ItemId id, Role role, Layer layer, Point at, Phrase description) {
     return figure.marks.emplace_back(
         markAt(std::move(id), role, layer, at, std::move(description)));
 }
 
-Mark& addMark(Figure& figure, std::string id, Role role, Point at, std::string description) {
+Mark& addMark(Figure& figure, ItemId id, Role role, Point at, Phrase description) {
     return addMark(figure, std::move(id), role, Layer::table, at, std::move(description));
 }
 
@@ -50,8 +49,8 @@ void addPeople(Mark& mark, Point at) {
 
 std::string shortTime(Duration time) {
     const double ms = static_cast<double>(time.count()) / 1000;
-    if (ms >= 1000) return shortNumber(ms / 1000, 1) + " s";
-    return shortNumber(ms, ms < 10 ? 1 : 0) + " ms";
+    if (ms >= 1000) return text::decimal(ms / 1000, 1) + " s";
+    return text::decimal(ms, ms < 10 ? 1 : 0) + " ms";
 }
 
 }  // namespace lockstep::figures

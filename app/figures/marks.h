@@ -7,8 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "drawing/figure.h"
 #include "drawing/shapes.h"
+#include "drawing/spoilers.h"
 #include "drawing/text_width.h"
 #include "figures/names.h"
 #include "kernel/moment.h"
@@ -47,13 +49,13 @@ struct StepOf {
 };
 
 // A mark at a place, to be filled with parts; without a layer it is one of a table.
-Mark markAt(std::string id, Role role, Layer layer, Point at = {}, std::string description = {});
-Mark markAt(std::string id, Role role, Point at, std::string description = {});
+Mark markAt(ItemId id, Role role, Layer layer, Point at = {}, Phrase description = {});
+Mark markAt(ItemId id, Role role, Point at, Phrase description = {});
 
 // The same, in a figure already: a reference that holds until the next mark is added.
-Mark& addMark(Figure& figure, std::string id, Role role, Layer layer, Point at = {},
-              std::string description = {});
-Mark& addMark(Figure& figure, std::string id, Role role, Point at, std::string description = {});
+Mark& addMark(Figure& figure, ItemId id, Role role, Layer layer, Point at = {},
+              Phrase description = {});
+Mark& addMark(Figure& figure, ItemId id, Role role, Point at, Phrase description = {});
 
 // Words in small capitals, as headings of a part of the picture.
 Part heading(std::string key, const std::string& text, Point at, Anchor anchor = Anchor::start);
@@ -65,7 +67,7 @@ void addPeople(Mark& mark, Point at);
 template <class Part, class Whole>
 std::string percentOf(Part part, Whole whole) {
     if (whole == 0) return "–";
-    return shortNumber(100.0 * static_cast<double>(part) / static_cast<double>(whole), 1) + " %";
+    return text::decimal(100.0 * static_cast<double>(part) / static_cast<double>(whole), 1) + " %";
 }
 
 // A time as there is room for it beside a bar: "57 ms", "1.5 s". The facts have it in full.

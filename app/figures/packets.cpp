@@ -188,10 +188,10 @@ MessageWords wordsOf(const MessageView& message, const Setup& setup) {
     return words;
 }
 
-Label labelFor(const std::string& thing, const std::string& text) {
+Label labelFor(const ItemId& thing, const std::string& text) {
     Label label;
     label.wish.size = {textWidth(text, size::small, Weight::medium) + 14, labelHeight};
-    label.mark = markAt(thing + "/label", Role::decoration, Layer::labels);
+    label.mark = markAt(thing.child("label"), Role::decoration, Layer::labels);
     label.mark.of = thing;
     label.mark.add("plate", Box{around({}, label.wish.size), 5},
                    outlined(Ink::panel, Ink::line, 1));

@@ -69,7 +69,7 @@ struct Label {
     Mark mark;  // its place relative to the anchor is still to come
     bool flies = false;
 };
-Label labelFor(const std::string& thing, const std::string& text);
+Label labelFor(const ItemId& thing, const std::string& text);
 
 struct LabelRules {
     drawing::Time until = 0;  // when something is due: until then labels keep their spots

@@ -215,7 +215,7 @@ TopicFigures plainFigures(std::string topic) {
     const auto server = [](bool up) {
         return [up](Mark& mark) { addServerShape(mark, up, 19, up ? "S1" : "S2"); };
     };
-    const auto legend = [topic, server](const FigureOptions& options) {
+    const auto legend = [topic, server](Size room) {
         return legendOf(topic,
                         {{"",
                           {{"Server", "what it knows is below it", server(true)},
@@ -224,7 +224,7 @@ TopicFigures plainFigures(std::string topic) {
                            {"Lost", "ends on the way", addLostIcon},
                            {"Cut", "messages this way do not arrive", addCutIcon},
                            {"Partition", "only servers on one side talk", addSideIcon}}}},
-                        options, {.mostColumns = 2});
+                        room, {.mostColumns = 2});
     };
     return {std::move(topic), plainFigure, legend};
 }

@@ -62,7 +62,7 @@ std::string linkWords(const ServerRing& ring, std::size_t a, std::size_t b) {
 }
 
 void addLink(Figure& figure, const ServerRing& ring, std::size_t a, std::size_t b) {
-    Mark& mark = addMark(figure, "link/" + ring.servers[a].name + '-' + ring.servers[b].name,
+    Mark& mark = addMark(figure, ItemId::link(ring.servers[a].name, ring.servers[b].name),
                          Role::link, Layer::links, {}, linkWords(ring, a, b));
     const auto [from, to] = endsOf(ring, a, b);
     const bool there = ring.isCut(a, b);

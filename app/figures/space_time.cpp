@@ -51,9 +51,9 @@ std::string tenths(lockstep::Time time) {
     return std::to_string(all / 10) + '.' + std::to_string(all % 10);
 }
 
-class Diagram {
+class SpaceTimeDiagram {
 public:
-    Diagram(const Moment& moment, const SpaceTimeOptions& options)
+    SpaceTimeDiagram(const Moment& moment, const SpaceTimeOptions& options)
         : moment_(moment), options_(options), setup_(moment.after->setup()) {
         readHistory();
         placeColumns();
@@ -272,8 +272,8 @@ private:
             const Point back = along * ((flying ? 0 : 9) / length);
             mark.add("end", arrowHead(to - back, along, 9, 8), tip);
         }
-        arrows_.push_back(
-            {mark.id, mark.of.empty() ? mark.id : mark.of, line.kind, from, to, opacity});
+        arrows_.push_back({mark.id.key(), (mark.of.empty() ? mark.id : mark.of).key(), line.kind,
+                           from, to, opacity});
     }
 
     // The kind of each message on its arrow, where it covers no event and no other words and
@@ -402,16 +402,16 @@ std::size_t spaceTimeRows(Size size) {
 }
 
 Figure spaceTime(const Moment& moment, const SpaceTimeOptions& options) {
-    return Diagram(moment, options).draw();
+    return SpaceTimeDiagram(moment, options).draw();
 }
 
 StepCut cutAlong(const Moment& moment, const SpaceTimeOptions& options,
                  const std::vector<Point>& path) {
-    return Diagram(moment, options).cutAlong(path);
+    return SpaceTimeDiagram(moment, options).cutAlong(path);
 }
 
 StepCut cutAfter(const Moment& moment, const SpaceTimeOptions& options, Step step) {
-    return Diagram(moment, options).cutAfter(step);
+    return SpaceTimeDiagram(moment, options).cutAfter(step);
 }
 
 }  // namespace lockstep::figures

@@ -4,13 +4,12 @@
 #include <algorithm>
 
 #include "drawing/bounds.h"
+#include "drawing/spoilers.h"
 #include "drawing/transform.h"
+#include "figures/view.h"
 
 namespace lockstep::slides {
 namespace {
-
-// Of longer ways the ends say enough.
-constexpr Step mostPassed = 2000;
 
 drawing::Rect paintedIn(const drawing::Figure& figure) {
     drawing::Rect rect;
@@ -36,29 +35,12 @@ drawing::Figure cropped(drawing::Figure figure) {
 }
 
 void Artist::study(const std::vector<Scene>& scenes, bool passes) {
-    const Scene* last = nullptr;
     for (const Scene& scene : scenes) {
         imageColumn_.prepare(scene.images);
         lesson::moveTo(*scene.run, scene.at);
         const figures::TopicFigures* topic = figures_.find(scene.run->topic().info().id);
-        if (topic && topic->measure) {
-            std::vector<double>& room = room_[scene.run.get()];
-            const auto look = [&](const AnyWorld& world) {
-                room = figures::largest(std::move(room), topic->measure(world));
-            };
-            look(scene.run->world());
-            const bool follows = last && last->run == scene.run &&
-                                 last->at.branch == scene.at.branch &&
-                                 last->at.step < scene.at.step;
-            if (passes && follows) {
-                const Step first = std::max(last->at.step + 1,
-                                            scene.at.step - std::min(scene.at.step, mostPassed));
-                scene.run->visitSteps(first, scene.at.step,
-                                      [&](Step, const AnyWorld&, const AnyWorld& after,
-                                          const Events&) { look(after); });
-            }
-        }
-        last = &scene;
+        if (topic && (passes || scenes.size() > 1) && !room_.contains(scene.run.get()))
+            room_[scene.run.get()] = figures::spaceNeeded(*topic, *scene.run);
     }
     if (!layout_.crop) return;
     for (const Scene& scene : scenes)
@@ -69,18 +51,17 @@ drawing::Figure Artist::drawWhole(const Scene& scene) const {
     lesson::moveTo(*scene.run, scene.at);
     const figures::TopicFigures* topic = figures_.find(scene.run->topic().info().id);
     if (!topic) return {};
-    figures::FigureOptions options;
+    figures::View view;
     const double imageWidth = imageColumn_.width(scene.images, layout_.size);
-    options.size = {layout_.size.width - imageWidth, layout_.size.height};
-    options.caption = layout_.caption;
-    options.tables = layout_.tables;
-    options.brief =
-        (layout_.keepsWords || imageWidth > 0) && options.size.width < figures::briefBelow;
-    options.said = scene.answer.empty() ? scene.title : scene.answer;
+    view.size = {layout_.size.width - imageWidth, layout_.size.height};
+    view.caption = layout_.caption;
+    view.tables = layout_.tables;
+    if (layout_.keepsWords || imageWidth > 0) view.minScale = figures::slideMinScale;
+    view.captionText = scene.answer.empty() ? scene.title : scene.answer;
     if (const auto room = room_.find(scene.run.get()); room != room_.end())
-        options.room = room->second;
-    drawing::Figure figure = topic->figure(scene.run->moment(), options);
-    if (scene.isAsking && topic->hush) topic->hush(figure);
+        view.state.reserved = room->second;
+    if (scene.isAsking) view.hiddenFacts = {drawing::everyFact};
+    drawing::Figure figure = figures::buildFigure(*topic, scene.run->moment(), view);
     if (imageWidth > 0) imageColumn_.append(figure, scene.images, imageWidth);
     return figure;
 }

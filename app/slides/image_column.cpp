@@ -47,7 +47,7 @@ void ImageColumn::append(drawing::Figure& figure, const std::vector<lesson::Node
         const double scale = std::min(
             {1.0, (width - 2 * margin) / size.width, (rowHeight - 2 * margin) / size.height});
         drawing::Mark mark;
-        mark.id = "image/" + std::to_string(row + 1) + '/' + images[row].target;
+        mark.id = {"image", row + 1, images[row].target};
         mark.description = images[row].text;
         mark.place = {figure.size.width + width / 2, (static_cast<double>(row) + 0.5) * rowHeight};
         const drawing::Box box{drawing::around({}, {size.width * scale, size.height * scale}), 0};

@@ -183,6 +183,8 @@ Look lookFor(const Order& asked, bool hasPoints) {
     look.layout.tables = order.tables;
     look.layout.crop = order.crop;
     look.layout.keepsWords = order.use == Use::halfSlide || order.use == Use::column;
+    if (qEnvironmentVariableIsSet("SLIDE_PREVIEW"))
+        look = {{{385, 330}, false, true, false, true}, 1.3, 1};  // LEGACY
     return look;
 }
 

@@ -31,7 +31,7 @@ constexpr double badgeRadius = 9;
 // Number and words above the picture that they belong to.
 drawing::Mark headOf(std::size_t number, const std::string& title, Point corner, double width) {
     drawing::Mark mark;
-    mark.id = "moment/" + std::to_string(number);
+    mark.id = {"moment", number};
     mark.role = Role::note;
     mark.layer = Layer::labels;
     mark.place = corner;
@@ -82,13 +82,13 @@ Figure stripOf(const std::vector<StripPicture>& pictures, const StripGrid& grid)
             corner + Point{(grid.picture.width - picture.size.width) / 2, wordsHeight};
         for (const drawing::Mark& mark : picture.marks) {
             drawing::Mark placed = moved(mark, place);
-            placed.id = number + '/' + mark.id;
-            if (!mark.of.empty()) placed.of = number + '/' + mark.of;
+            placed.id = {"moment", i + 1, mark.id.key()};
+            if (!mark.of.empty()) placed.of = {"moment", i + 1, mark.of.key()};
             page.marks.push_back(std::move(placed));
         }
         page.time = picture.time;
         if (!page.description.empty()) page.description += ' ';
-        page.description += number + ": " + one.title + ' ' + one.figure.description;
+        page.description += number + ": " + one.title + ' ' + one.figure.description.text;
     }
     return page;
 }

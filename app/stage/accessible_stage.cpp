@@ -33,8 +33,8 @@ public:
     QString text(QAccessible::Text kind) const override {
         const drawing::Mark* shown = mark();
         if (!shown) return {};
-        if (kind == QAccessible::Name) return QString::fromStdString(shown->description);
-        if (kind == QAccessible::Description) return QString::fromStdString(shown->tip);
+        if (kind == QAccessible::Name) return QString::fromStdString(shown->description.text);
+        if (kind == QAccessible::Description) return QString::fromStdString(shown->tip.text);
         return {};
     }
     void setText(QAccessible::Text, const QString&) override {}
@@ -91,7 +91,8 @@ public:
     QAccessibleInterface* child(int index) const override {
         const auto marks = stage()->touchableMarks();
         if (index < 0 || index >= static_cast<int>(marks.size())) return nullptr;
-        return interfaceOf(QString::fromStdString(marks[static_cast<std::size_t>(index)]->id));
+        return interfaceOf(
+            QString::fromStdString(marks[static_cast<std::size_t>(index)]->id.key()));
     }
 
     int indexOfChild(const QAccessibleInterface* child) const override {
@@ -107,7 +108,7 @@ public:
     int indexOf(const QString& markId) const {
         const auto marks = stage()->touchableMarks();
         for (std::size_t i = 0; i < marks.size(); ++i)
-            if (QString::fromStdString(marks[i]->id) == markId) return static_cast<int>(i);
+            if (QString::fromStdString(marks[i]->id.key()) == markId) return static_cast<int>(i);
         return -1;
     }
 

@@ -118,8 +118,8 @@ void MarksLayer::sortOut(const Seen& seen) {
 Shown MarksLayer::paired(const Mark& mark, Earlier& earlier) {
     Shown shown;
     shown.mark = &mark;
-    Shown* was =
-        tweening_ ? earlier.takeForTween(mark, {figure_.get(), time_}) : earlier.take(mark.id);
+    Shown* was = tweening_ ? earlier.takeForTween(mark, {figure_.get(), time_})
+                           : earlier.take(mark.id.key());
     if (!was) {
         shown.changes = tweening_;
     } else {

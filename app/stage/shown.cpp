@@ -96,10 +96,10 @@ Earlier::Earlier(std::vector<Shown> shown, Seen seen)
 std::size_t Earlier::find(const std::string& id) {
     while (next_ < shown_.size() && taken_[next_])
         ++next_;
-    if (next_ < shown_.size() && shown_[next_].mark->id == id) return next_;
+    if (next_ < shown_.size() && shown_[next_].mark->id.key() == id) return next_;
     if (byId_.empty())
         for (std::size_t i = 0; i < shown_.size(); ++i)
-            if (shown_[i].mark) byId_.emplace(shown_[i].mark->id, i);
+            if (shown_[i].mark) byId_.emplace(shown_[i].mark->id.key(), i);
     const auto found = byId_.find(id);
     return found == byId_.end() || taken_[found->second] ? shown_.size() : found->second;
 }
@@ -117,7 +117,7 @@ Shown* Earlier::take(const std::string& id) {
 }
 
 Shown* Earlier::takeForTween(const Mark& mark, const Seen& now) {
-    Shown* was = take(mark.id);
+    Shown* was = take(mark.id.key());
     if (!was || !changesSides(*was->mark, seen_, mark, now)) return was;
     taken_[static_cast<std::size_t>(was - shown_.data())] = false;
     return nullptr;

@@ -307,7 +307,12 @@ std::vector<const Mark*> Stage::touchableMarks() const {
     return marks;
 }
 
-// By id, or by the name after the slash: the first that has it.
+drawing::ItemId Stage::itemOf(const QString& key) const {
+    const Mark* mark = figure() ? findMark(*figure(), key.toStdString()) : nullptr;
+    return mark ? mark->id : drawing::ItemId();
+}
+
+// The first mark that has this key or short key.
 const Mark* Stage::markNamed(const QString& name) const {
     const Figure* figure = marks_->figure();
     if (!figure || name.isEmpty()) return nullptr;
@@ -315,7 +320,7 @@ const Mark* Stage::markNamed(const QString& name) const {
     if (const Mark* mark = findMark(*figure, wanted)) return mark;
     const auto found =
         std::find_if(figure->marks.begin(), figure->marks.end(), [&](const Mark& mark) {
-            return mark.role != Role::decoration && nameInId(mark.id) == wanted;
+            return mark.role != Role::decoration && mark.id.shortKey() == wanted;
         });
     return found == figure->marks.end() ? nullptr : &*found;
 }

@@ -30,6 +30,8 @@ public:
     void show(std::shared_ptr<const drawing::Figure> figure, bool tween);
     using QGraphicsView::show;
     const drawing::Figure* figure() const;
+    // Signals name a mark by the key of its id. Empty if the figure has no such mark.
+    drawing::ItemId itemOf(const QString& key) const;
 
     // The simulated time to draw, which moves what flies and ticks. A new figure starts at its own.
     void setTime(drawing::Time time);

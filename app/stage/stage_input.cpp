@@ -28,7 +28,7 @@ using namespace Qt::StringLiterals;
 constexpr int dragThreshold = 5;
 constexpr double shortestCut = 24;
 
-QString idOf(const Mark* mark) { return mark ? QString::fromStdString(mark->id) : QString(); }
+QString idOf(const Mark* mark) { return mark ? QString::fromStdString(mark->id.key()) : QString(); }
 
 bool isArrow(int key) {
     return key == Qt::Key_Left || key == Qt::Key_Right || key == Qt::Key_Up || key == Qt::Key_Down;
@@ -89,7 +89,7 @@ bool Stage::viewportEvent(QEvent* event) {
 
 // The first line stands out: it is the name.
 QString Stage::tipFor(const Mark& mark) const {
-    const std::string& tip = mark.tip.empty() ? mark.description : mark.tip;
+    const std::string& tip = mark.tip.empty() ? mark.description.text : mark.tip.text;
     QStringList lines = QString::fromStdString(tip).toHtmlEscaped().split(u'\n');
     if (lines.size() > 1) lines.first() = u"<b>%1</b>"_s.arg(lines.first());
     return u"<qt>%1</qt>"_s.arg(lines.join(u"<br>"_s));
@@ -247,7 +247,7 @@ void Stage::finishCutting(const QMouseEvent&) {
         if (mark.role != Role::node) continue;
         const Point offset = mark.place - from;
         const bool isRight = along.x() * offset.y - along.y() * offset.x > 0;
-        sides[isRight ? 1 : 0].append(QString::fromStdString(nameInId(mark.id)));
+        sides[isRight ? 1 : 0].append(QString::fromStdString(std::string(mark.id.name())));
     }
     setKnife(false);
     if (sides[0].isEmpty() || sides[1].isEmpty()) return;

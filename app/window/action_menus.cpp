@@ -60,31 +60,17 @@ void makeFirstActive(QMenu& menu) {
 
 }  // namespace
 
-MarkMeaning meaningOf(const QString& markId, const Setup& setup) {
-    MarkMeaning meaning;
-    const qsizetype slash = markId.indexOf(u'/');
-    const QString kind = markId.left(slash);
-    const QString rest = markId.mid(slash + 1);
-    const auto find = [&](const QString& name) { return setup.find(name.toStdString()); };
-    if (kind == "server"_L1) {
-        if (const auto id = find(rest)) meaning = {MarkMeaning::Kind::server, *id, {}, 0};
-    } else if (kind == "cell"_L1) {
-        if (const auto id = find(rest.left(rest.lastIndexOf(u'/')))) {
-            meaning = {MarkMeaning::Kind::server, *id, {}, 0};
-        }
-    } else if (kind == "packet"_L1) {
-        bool isNumber = false;
-        const uint number = rest.toUInt(&isNumber);
-        if (isNumber) meaning = {MarkMeaning::Kind::message, {}, {}, number};
-    } else if (kind == "link"_L1) {
-        // Names may have a dash of their own, so each place is tried.
-        for (qsizetype dash = rest.indexOf(u'-'); dash >= 0; dash = rest.indexOf(u'-', dash + 1)) {
-            const auto a = find(rest.left(dash));
-            const auto b = find(rest.mid(dash + 1));
-            if (a && b) return {MarkMeaning::Kind::link, *a, *b, 0};
-        }
-    }
-    return meaning;
+MarkMeaning meaningOf(const drawing::ItemId& item, const Setup& setup) {
+    using Kind = MarkMeaning::Kind;
+    const auto first = setup.find(item.name(0));
+    const auto second = setup.find(item.name(1));
+    const auto number = item.number();
+    if (first && (item.kind() == "server" || item.kind() == "cell"))
+        return {Kind::server, *first, {}, 0};
+    if (first && second && item.kind() == "link") return {Kind::link, *first, *second, 0};
+    if (number && item.kind() == "packet")
+        return {Kind::message, {}, {}, static_cast<MessageId>(*number)};
+    return {};
 }
 
 ActionMenus::ActionMenus(session::Session& session, const Look& look, QWidget* window)
@@ -115,10 +101,11 @@ QString ActionMenus::titleOf(const MarkMeaning& meaning) const {
     return {};
 }
 
-QMenu* ActionMenus::menuFor(const QString& markId, const QStringList& selectedServers, QPoint at) {
+QMenu* ActionMenus::menuFor(const drawing::ItemId& item, const QStringList& selectedServers,
+                            QPoint at) {
     if (!session_.hasRun()) return nullptr;
     const AnyWorld& world = session_.timeline().world();
-    const MarkMeaning meaning = meaningOf(markId, session_.timeline().setup());
+    const MarkMeaning meaning = meaningOf(item, session_.timeline().setup());
     std::vector<Offer> offers;
     switch (meaning.kind) {
         case MarkMeaning::Kind::server:
@@ -294,8 +281,9 @@ void ActionMenus::addPartition(QMenu& menu, const QStringList& servers) {
     addOffer(menu, tr("Heal everything"), {{}, heal, {}, healRefusal().toStdString()}, {});
 }
 
-void ActionMenus::popUp(const QString& markId, const QStringList& selectedServers, QPoint at) {
-    QMenu* menu = menuFor(markId, selectedServers, at);
+void ActionMenus::popUp(const drawing::ItemId& item, const QStringList& selectedServers,
+                        QPoint at) {
+    QMenu* menu = menuFor(item, selectedServers, at);
     if (!menu) return;
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->popup(at);

@@ -12,6 +12,7 @@
 #include <QStringList>
 #include <optional>
 
+#include "drawing/item_id.h"
 #include "kernel/offers.h"
 #include "session/session.h"
 #include "window/look.h"
@@ -26,8 +27,7 @@ struct MarkMeaning {
     ServerId b;
     MessageId message = 0;
 };
-// Understands "server/S1", "cell/S1/3", "link/S1-S2", "packet/12".
-MarkMeaning meaningOf(const QString& markId, const Setup& setup);
+MarkMeaning meaningOf(const drawing::ItemId& item, const Setup& setup);
 
 class ActionMenus final : public QObject {
     Q_OBJECT
@@ -36,8 +36,8 @@ public:
     ActionMenus(session::Session& session, const Look& look, QWidget* window);
 
     // The menu for a mark, with what is selected in mind; null if the mark has none.
-    QMenu* menuFor(const QString& markId, const QStringList& selectedServers, QPoint at = {});
-    void popUp(const QString& markId, const QStringList& selectedServers, QPoint at);
+    QMenu* menuFor(const drawing::ItemId& item, const QStringList& selectedServers, QPoint at = {});
+    void popUp(const drawing::ItemId& item, const QStringList& selectedServers, QPoint at);
     // What can be done to no server in particular.
     void popUpWorld(QPoint at);
     // Which server is to crash.

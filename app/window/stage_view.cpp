@@ -3,10 +3,10 @@
 
 #include <QEvent>
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
-#include "drawing/legible.h"
+#include "drawing/spoilers.h"
+#include "figures/view.h"
 #include "session/playback.h"
 #include "window/action_menus.h"
 #include "window/widgets/roles.h"
@@ -17,26 +17,26 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString serverPrefix = u"server/"_s;
+QString keyOfServer(const QString& name) {
+    return QString::fromStdString(drawing::ItemId("server", name.toStdString()).key());
+}
 // A picture for a smaller room than this would be unreadable: it is scaled instead.
 constexpr double narrowest = 420;
 constexpr double lowest = 320;
 
 // What is projected is read from the last row: words of 18 points, as on a slide of 960 by 540.
-double leastWords(const QWidget& stage, const drawing::Figure& figure) {
+double leastWords(const QWidget& stage, drawing::Size figure) {
     const QSize wall = stage.window()->size();
     const double pixels = 18 * std::min(wall.width() / 960.0, wall.height() / 540.0);
-    return pixels * figure.size.width / stage.width();
+    return pixels * figure.width / stage.width();
 }
 
 // The leftmost column that a picture's table shows; 0 if it has none.
 std::uint32_t firstColumnOf(const drawing::Figure& figure) {
     std::uint32_t first = 0;
     for (const drawing::Mark& mark : figure.marks) {
-        if (mark.id.rfind("cell/", 0) != 0) continue;
-        const char* number = mark.id.data() + mark.id.rfind('/') + 1;
-        std::uint32_t column = 0;
-        std::from_chars(number, mark.id.data() + mark.id.size(), column);
+        if (mark.id.kind() != "cell") continue;
+        const auto column = static_cast<std::uint32_t>(mark.id.number().value_or(0));
         if (column > 0 && (first == 0 || column < first)) first = column;
     }
     return first;
@@ -63,7 +63,7 @@ StageView::StageView(session::Session& session, const Look& look,
     connect(&session_, &session::Session::focusChanged, this, [this] { rebuild(false); });
     connect(&session_, &session::Session::runChanged, this, [this] {
         tableFirst_ = 0;
-        pointed_.clear();
+        pointed_ = {};
         stage_->setDiagram(diagram() != nullptr, true);
         stage_->highlight({});
         stage_->setKnife(false);
@@ -88,16 +88,16 @@ StageView::StageView(session::Session& session, const Look& look,
 void StageView::connectMenus() {
     const auto popUp = [this](const QString& markId, QPoint at) {
         if (!session_.hasRun()) return;
-        const MarkMeaning meaning = meaningOf(markId, session_.timeline().setup());
+        const MarkMeaning meaning = meaningOf(stage_->itemOf(markId), session_.timeline().setup());
         if (meaning.kind == MarkMeaning::Kind::server) {
             session_.setFocusServer(
                 QString::fromStdString(session_.timeline().setup().name(meaning.a)));
         }
-        menus_->popUp(markId, selectedServers(), at);
+        menus_->popUp(stage_->itemOf(markId), selectedServers(), at);
     };
     connect(stage_, &stage::Stage::activated, this, [this, popUp](const QString& id, QPoint at) {
         const bool isDone =
-            isTaken(id) || perform({figures::Gesture::Kind::click, id.toStdString()});
+            isTaken(id) || perform({figures::Gesture::Kind::click, stage_->itemOf(id)});
         if (!isDone) popUp(id, at);
     });
     connect(
@@ -117,14 +117,14 @@ void StageView::connectGestures() {
     connect(stage_, &stage::Stage::hovered, this, &StageView::light);
     connect(stage_, &stage::Stage::focusedMarkChanged, this, &StageView::light);
     connect(stage_, &stage::Stage::pulled, this, [this](const QString& from, const QString& to) {
-        perform({Kind::pull, from.toStdString(), to.toStdString()});
+        perform({Kind::pull, stage_->itemOf(from), stage_->itemOf(to)});
     });
     connect(stage_, &stage::Stage::lineDrawn, this,
             [this](const std::vector<drawing::Point>& path) {
                 perform({Kind::line, {}, {}, path});
             });
     connect(stage_, &stage::Stage::cutAfter, this, [this](const QString& id) {
-        perform({Kind::cut, id.toStdString()});
+        perform({Kind::cut, stage_->itemOf(id)});
     });
 }
 
@@ -147,7 +147,7 @@ bool StageView::perform(const figures::Gesture& gesture) {
 
 // Once the mouse is elsewhere, what has the keyboard or was clicked stays lit.
 void StageView::light(const QString& markId) {
-    const std::string id = (markId.isEmpty() ? stage_->focusedMark() : markId).toStdString();
+    const drawing::ItemId id = stage_->itemOf(markId.isEmpty() ? stage_->focusedMark() : markId);
     if (!diagram() || id == pointed_) return;
     pointed_ = id;
     rebuild(false);
@@ -160,7 +160,8 @@ bool StageView::isTaken(const QString& markId) const {
 QStringList StageView::selectedServers() const {
     QStringList names;
     for (const QString& id : stage_->selection()) {
-        if (id.startsWith(serverPrefix)) names << id.mid(serverPrefix.size());
+        const drawing::ItemId item = stage_->itemOf(id);
+        if (item.kind() == "server") names << QString::fromStdString(std::string(item.name()));
     }
     return names;
 }
@@ -181,15 +182,15 @@ void StageView::openServer(int index) {
     }
     const QString name =
         QString::fromStdString(setup.name(ServerId{static_cast<std::uint16_t>(index)}));
-    stage_->setSelection({serverPrefix + name});
+    stage_->setSelection({keyOfServer(name)});
     session_.setFocusServer(name);
-    menus_->popUp(serverPrefix + name, {}, besideMark(serverPrefix + name));
+    menus_->popUp({"server", name.toStdString()}, {}, besideMark(keyOfServer(name)));
 }
 
 void StageView::openMenuOfSelection() {
     const QStringList selected = selectedServers();
     QString mark = stage_->focusedMark();
-    if (mark.isEmpty() && !selected.isEmpty()) mark = serverPrefix + selected.front();
+    if (mark.isEmpty() && !selected.isEmpty()) mark = keyOfServer(selected.front());
     if (mark.isEmpty()) {
         Q_EMIT session_.told(
             tr("Nothing is selected: click a server, a link or a message, or go "
@@ -198,7 +199,7 @@ void StageView::openMenuOfSelection() {
     }
     // As a click on it: where a question waits for one, it is the answer.
     if (isTaken(mark)) return;
-    menus_->popUp(mark, selected, besideMark(mark));
+    menus_->popUp(stage_->itemOf(mark), selected, besideMark(mark));
 }
 
 void StageView::partSelection() {
@@ -224,7 +225,7 @@ void StageView::setWallScale(double scale) {
 
 drawing::Size StageView::roomForFigure() const {
     const double scale = wallScale_.value_or(look_.textSize() * look_.theme().textScale());
-    const double narrow = wallScale_ ? figures::wallRoom.width : narrowest;
+    const double narrow = wallScale_ ? figures::slideDiagramSize.width : narrowest;
     const double wide = stage_->viewport()->width() / scale;
     const double high = stage_->viewport()->height() / scale;
     // With larger text a low room scrolls. The picture keeps its width, to go up and down only.
@@ -240,35 +241,23 @@ std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool cap
     if (!session_.hasRun()) return std::nullopt;
     const figures::TopicFigures* topic = figures_.find(session_.topic().id);
     if (!topic) return std::nullopt;
-    figures::FigureOptions options{size,     caption, tableFirst_, roomOfPage(*topic),
-                                   pointed_, tables};
-    options.brief = (keepsWords || wallScale_) && size.width < figures::briefBelow;
-    options.picked = session_.focusServer().toStdString();
-    drawing::Figure figure = topic->figure(session_.timeline().moment(), options);
-    if (session_.withholds(session::Session::Withheld::counts) && topic->hush) topic->hush(figure);
-    return figure;
+    figures::View view{size, caption};
+    view.tables = tables;
+    view.state = {roomOfPage(*topic), tableFirst_, pointed_, session_.focusServer().toStdString()};
+    if (keepsWords || wallScale_) view.minScale = figures::slideMinScale;
+    if (session_.withholds(session::Session::Withheld::counts))
+        view.hiddenFacts = {drawing::everyFact};
+    if (!caption && !wallScale_ && look_.theme().kind == theme::Kind::projector)
+        view.enlargeTextTo = leastWords(*stage_, size);
+    return figures::buildFigure(*topic, session_.timeline().moment(), view);
 }
 
 // The most that any step of the page needs: logs grow into room that is there.
 const std::vector<double>& StageView::roomOfPage(const figures::TopicFigures& topic) const {
-    // Longer ones are not stepped one by one, and their end says enough.
-    constexpr Step mostSteps = 500;
     const auto page = topic.measure ? session_.pageAhead() : nullptr;
     if (page == measured_) return room_;
     measured_ = page;
-    room_.clear();
-    if (!page) return room_;
-    const auto look = [&](const AnyWorld& world) {
-        room_ = figures::largest(std::move(room_), topic.measure(world));
-    };
-    look(page->start());
-    look(page->world());
-    const Step last = page->stepCount();
-    const Step first = last > mostSteps ? last - mostSteps : 1;
-    if (last > 0)
-        page->visitSteps(
-            first, last,
-            [&](Step, const AnyWorld&, const AnyWorld& after, const Events&) { look(after); });
+    room_ = page ? figures::spaceNeeded(topic, *page) : std::vector<double>();
     return room_;
 }
 
@@ -281,10 +270,6 @@ void StageView::rebuild(bool tween) {
     if (width() < 40 || height() < 40) return;
     auto figure = figureFor(roomForFigure(), false);
     if (!figure) return;
-    if (look_.theme().kind == theme::Kind::projector) {
-        const double least = leastWords(*stage_, *figure);
-        figure = drawing::withLargeWords(std::move(*figure), least);
-    }
     stale_ = false;
     stage_->setTableScrolls(tableFirst_ > 0 || firstColumnOf(*figure) > 1);
     stage_->show(std::make_shared<const drawing::Figure>(std::move(*figure)), tween);

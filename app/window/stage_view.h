@@ -76,8 +76,8 @@ private:
     std::function<bool(const QString&)> picker_;
     bool stale_ = true;
     std::optional<double> wallScale_;
-    std::uint32_t tableFirst_ = 0;  // as FigureOptions has it
-    std::string pointed_;           // the same
+    std::uint32_t tableFirst_ = 0;  // as ViewState has it
+    drawing::ItemId pointed_;       // the same
     // The room that a lesson's page needs, and the page that it was measured on.
     mutable std::vector<double> room_;
     mutable session::Session::PlayedPage measured_;

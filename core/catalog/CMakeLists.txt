@@ -7,7 +7,7 @@ set(root "${PROJECT_SOURCE_DIR}")
 set(sources "")
 foreach(topic IN LISTS LOCKSTEP_TOPICS)
   file(GLOB found CONFIGURE_DEPENDS
-       "${root}/core/${topic}/*.h" "${root}/core/${topic}/*.cpp")
+       "${root}/core/topics/${topic}/*.h" "${root}/core/topics/${topic}/*.cpp")
   list(APPEND sources ${found})
 endforeach()
 lockstep_embed_files("${CMAKE_CURRENT_BINARY_DIR}/embedded_sources.cpp"

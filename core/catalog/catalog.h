@@ -14,8 +14,9 @@
 namespace lockstep {
 
 // The topics that the program knows, in alphabetical order of their folders.
-// Each core/<topic>/topic.cpp defines `lockstep::<topic>::addTo(Catalog&)`;
-// the build finds the folders and writes the calls.
+// Each core/topics/<topic>/topic.cpp defines
+// `lockstep::<topic>::addTo(Catalog&)`; the build finds the folders and writes
+// the calls.
 class Catalog {
 public:
     // A topic, and how it is explored, if it can be.

@@ -27,7 +27,8 @@ std::string_view embeddedLesson(std::string_view path) {
 
 EmbeddedFile sourceOfRule(std::string_view link) {
     const std::size_t hash = std::min(link.find('#'), link.size());
-    const std::string file = "core/" + std::string(link.substr(0, hash)) + '.';
+    const std::string file =
+        "core/topics/" + std::string(link.substr(0, hash)) + '.';
     const std::string topic = file.substr(0, file.rfind('/') + 1);
     const std::string mark =
         "// [" + std::string(link.substr(std::min(hash + 1, link.size()))) +

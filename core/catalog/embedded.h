@@ -7,7 +7,7 @@
 namespace lockstep {
 
 // A file that travels inside the program, under its path in the repository,
-// such as "core/raft/election.cpp" or "lessons/raft/election.md".
+// such as "core/topics/raft/election.cpp" or "lessons/raft/election.md".
 struct EmbeddedFile {
     std::string_view path;
     std::string_view bytes;

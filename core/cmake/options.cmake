@@ -22,10 +22,11 @@ include(speed)
 
 add_library(lockstep_options INTERFACE)
 target_include_directories(lockstep_options INTERFACE
-  "${PROJECT_SOURCE_DIR}/core" "${PROJECT_SOURCE_DIR}/app")
+  "${PROJECT_SOURCE_DIR}/core" "${PROJECT_SOURCE_DIR}/core/topics"
+  "${PROJECT_SOURCE_DIR}/app")
 target_compile_options(lockstep_options INTERFACE
   # The same sums on every machine, and source places such as
-  # core/raft/election.cpp wherever the checkout lies.
+  # core/topics/raft/election.cpp wherever the checkout lies.
   -ffp-contract=off
   "-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/="
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wno-sign-conversion

@@ -8,7 +8,7 @@ endif()
 
 set(plainHeaders algorithm array atomic charconv chrono cmath deque filesystem
   fstream functional map memory numeric optional set source_location span
-  sstream string unordered_map variant vector
+  sstream string unordered_map variant vector fmt/core.h
   boost/container/small_vector.hpp boost/container/static_vector.hpp)
 set(qtHeaders QAccessible QApplication QBoxLayout QDir QGraphicsView QKeyEvent
   QLabel QLineEdit QMenu QPainter QPainterPath QPushButton QRegularExpression

@@ -22,4 +22,4 @@ add_library(lockstep_kernel STATIC
   timeline.cpp
   timeline_facts.cpp
   words.cpp)
-target_link_libraries(lockstep_kernel PUBLIC lockstep_options)
+target_link_libraries(lockstep_kernel PUBLIC lockstep_base)

@@ -165,10 +165,11 @@ std::optional<CodePlace> codeOf(const std::string& target, std::string& why) {
         ++line;
         if (text == mark) return CodePlace{std::string(source.path), line + 1};
     }
-    const bool hasFile = embeddedSource("core/" + file + ".cpp").data() ||
-                         embeddedSource("core/" + file + ".h").data();
-    why = hasFile ? "core/" + file + " has no rule marked " + mark
-                  : "there is no source core/" + file;
+    const bool hasFile =
+        embeddedSource("core/topics/" + file + ".cpp").data() ||
+        embeddedSource("core/topics/" + file + ".h").data();
+    why = hasFile ? "core/topics/" + file + " has no rule marked " + mark
+                  : "there is no source core/topics/" + file;
     why += "; name a file of the topic and a rule in it";
     return {};
 }

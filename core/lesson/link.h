@@ -41,7 +41,7 @@ std::string whyNoAction(const std::string& line, const Timeline& timeline);
 
 // code:raft/election#grant-vote is a marked range of an embedded source.
 struct CodePlace {
-    std::string path;  // "core/raft/election.cpp"
+    std::string path;  // "core/topics/raft/election.cpp"
     int line = 0;      // the range's first line, below its mark
 };
 std::optional<CodePlace> codeOf(const std::string& target, std::string& why);

@@ -8,5 +8,5 @@ add_library(lockstep_table STATIC
   number.cpp
   records.cpp)
 target_link_libraries(lockstep_table
-  PUBLIC lockstep_options
+  PUBLIC lockstep_base
   PRIVATE lockstep_kernel)

@@ -83,7 +83,7 @@ std::set<std::string> foldersWith(std::string_view root, std::string_view name) 
     return found;
 }
 
-std::set<std::string> topics() { return foldersWith("core", "topic.cpp"); }
+std::set<std::string> topics() { return foldersWith("core/topics", "topic.cpp"); }
 
 std::set<std::string> roomsOf(std::string_view root) { return foldersWith(root, ""); }
 

@@ -9,7 +9,7 @@
 
 namespace lockstep::testing {
 
-// A file of the checkout, with its path relative to it: "core/raft/log.h".
+// A file of the checkout, with its path relative to it: "core/topics/raft/log.h".
 struct SourceFile {
     std::string path;
     std::string text;

@@ -13,7 +13,7 @@ TEST(Topics, ThereIsOneAtLeast) { EXPECT_FALSE(topics().empty()); }
 TEST(Topics, EachHasItsThreeFolders) {
     Complaints wrong;
     for (const std::string& topic : topics()) {
-        for (const char* root : {"core", "tests"}) {
+        for (const char* root : {"core/topics", "tests"}) {
             if (foldersWith(root, "CMakeLists.txt").count(topic) == 0) {
                 wrong.add(std::string(root) + "/" + topic, "wants a CMakeLists.txt of its own");
             }
@@ -31,7 +31,7 @@ TEST(Topics, AFolderOfFiguresOrLessonsHasATopic) {
         for (const std::string& folder : roomsOf(root)) {
             if (topics().count(folder) == 0) {
                 wrong.add(std::string(root) + "/" + folder,
-                          "there is no core/" + folder + "/topic.cpp");
+                          "there is no core/topics/" + folder + "/topic.cpp");
             }
         }
     }

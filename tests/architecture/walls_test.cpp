@@ -38,7 +38,7 @@ bool isAppRoom(const std::string& folder) { return roomsOf("app").count(folder) 
 
 // What a topic may include of other topics: one line of names in uses.txt.
 std::set<std::string> usesOf(const std::string& topic) {
-    std::ifstream in(sourceFolder() / "core" / topic / "uses.txt");
+    std::ifstream in(sourceFolder() / "core/topics" / topic / "uses.txt");
     return {std::istream_iterator<std::string>(in), {}};
 }
 
@@ -133,11 +133,11 @@ TEST(Walls, ATopicKnowsNoOtherTopic) {
             return isTopicFolder(folder) && folder != topic && uses.count(folder) == 0;
         };
         const std::string why = "a topic knows no other, unless its uses.txt says so";
-        const Complaints includes =
-            badIncludes("core/" + topic, why, [&](auto& path) { return other(firstFolder(path)); });
+        const Complaints includes = badIncludes(
+            "core/topics/" + topic, why, [&](auto& path) { return other(firstFolder(path)); });
         EXPECT_TRUE(includes.empty()) << includes;
-        const Complaints links =
-            badLinks("core/" + topic, why, [&](auto& name) { return other(roomOfLibrary(name)); });
+        const Complaints links = badLinks("core/topics/" + topic, why,
+                                          [&](auto& name) { return other(roomOfLibrary(name)); });
         EXPECT_TRUE(links.empty()) << links;
     }
 }
@@ -145,7 +145,7 @@ TEST(Walls, ATopicKnowsNoOtherTopic) {
 TEST(Walls, ATopicKnowsNeitherScriptNorLesson) {
     for (const std::string& topic : topics()) {
         const Complaints wrong =
-            badIncludes("core/" + topic, "a topic is what they speak of", [](auto& path) {
+            badIncludes("core/topics/" + topic, "a topic is what they speak of", [](auto& path) {
                 const std::string folder = firstFolder(path);
                 return folder == "script" || folder == "lesson";
             });

@@ -45,8 +45,8 @@ void expectTidy(const Figure& figure, const std::string& what) {
     std::set<std::string> ids;
     std::vector<const Mark*> apart;
     for (const Mark& mark : figure.marks) {
-        EXPECT_TRUE(ids.insert(mark.id).second) << mark.id << " twice: " << what;
-        EXPECT_TRUE(drawing::contains(page, rectOf(mark))) << mark.id << " outside: " << what;
+        EXPECT_TRUE(ids.insert(mark.id.key()).second) << mark.id.key() << " twice: " << what;
+        EXPECT_TRUE(drawing::contains(page, rectOf(mark))) << mark.id.key() << " outside: " << what;
         const bool stands = mark.layer == drawing::Layer::labels ||
                             mark.role == drawing::Role::node || mark.id == "balancer";
         if (stands && mark.id != "headings") apart.push_back(&mark);
@@ -55,7 +55,7 @@ void expectTidy(const Figure& figure, const std::string& what) {
         for (const Mark* b : apart) {
             if (a >= b || a->lit || b->lit) continue;
             EXPECT_FALSE(overlap(drawing::grown(rectOf(*a), -1), drawing::grown(rectOf(*b), -1)))
-                << a->id << " on " << b->id << ": " << what;
+                << a->id.key() << " on " << b->id.key() << ": " << what;
         }
     }
 }
@@ -129,12 +129,13 @@ TEST(BalanceFigure, ARequestThatWentOnIsOpenAndAFailure) {
         lab.plays("burst 3\ncrash a");
         const Figure figure = figureOf(lab);
         EXPECT_EQ(drawing::findMark(figure, "request/1")->of, "server/b");
-        EXPECT_EQ(drawing::findMark(figure, "request/1/at/a")->description,
+        EXPECT_EQ(drawing::findMark(figure, "request/1/at/a")->description.text,
                   "Request 1 failed at a and went on to another server.");
         lab.plays("crash b");
         expectTidy(figureOf(lab), "twice failed");
         lab.plays("crash c");
-        EXPECT_EQ(drawing::findMark(figureOf(lab), "request/1")->description, "Request 1 failed.");
+        EXPECT_EQ(drawing::findMark(figureOf(lab), "request/1")->description.text,
+                  "Request 1 failed.");
         expectTidy(figureOf(lab), "lost");
     }
 }
@@ -145,10 +146,10 @@ TEST(BalanceFigure, ARequestLiesWhereItIs) {
     lab.plays("burst 3");
     Figure figure = figureOf(lab);
     EXPECT_EQ(drawing::findMark(figure, "request/1")->of, "server/a");
-    EXPECT_EQ(drawing::findMark(figure, "request/3")->description, "Request 3 waits at a.");
+    EXPECT_EQ(drawing::findMark(figure, "request/3")->description.text, "Request 3 waits at a.");
     lab.plays("finish 1");
     figure = figureOf(lab);
-    EXPECT_EQ(drawing::findMark(figure, "request/1")->description, "Request 1 is done.");
+    EXPECT_EQ(drawing::findMark(figure, "request/1")->description.text, "Request 1 is done.");
     lab.plays("request");
     EXPECT_EQ(drawing::findMark(figureOf(lab), "request/1"), nullptr);
 }
@@ -182,7 +183,7 @@ TEST(BalanceFigure, OfAThousandServersEachIsACellAsDeepAsItIsBusy) {
         EXPECT_NEAR(shadeOf(figure, "S" + std::to_string(i + 1)), wanted, 0.07) << open;
     }
     EXPECT_EQ(drawing::findMark(figure, "server/S3")->parts.back().key, "out");
-    EXPECT_EQ(drawing::findMark(figure, "headings")->description,
+    EXPECT_EQ(drawing::findMark(figure, "headings")->description.text,
               "Each cell is a server. Its shade shows how many requests it has open.");
 }
 

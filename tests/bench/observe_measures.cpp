@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core_measures.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "kernel/timeline.h"
 #include "script/importing.h"
 #include "script/reader.h"
@@ -49,7 +49,7 @@ std::vector<Row> observeLongTrace() {
     });
     if (!timeline) return {{"Observe: a long trace is read", 0, Wanted::atLeast, 1, "", ""}};
     const double scrolled = bestRate(3, [&] {
-        figures::FigureOptions options;
+        figures::View options;
         for (options.tableFirst = 1; options.tableFirst <= 100; ++options.tableFirst) {
             // The stage asks where the end is before it scrolls.
             draw(timeline->moment(), {});

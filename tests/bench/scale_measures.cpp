@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core_measures.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "kernel/adapter.h"
 #include "kernel/timeline.h"
 #include "scale/topic.h"
@@ -47,7 +47,7 @@ Row scaleSweep() {
         const auto range = timeline->setup().symbols.intern("1..32");
         timeline->act(topicAction(scale::ScaleVerb::sweep, fieldOf(range)));
         return static_cast<double>(
-            catalog.find("scale")->figure(timeline->moment(), {}).marks.size() > 0);
+            buildFigure(*catalog.find("scale"), timeline->moment(), {}).marks.size() > 0);
     });
     return {"Scale, a sweep of 1 to 32 workers, drawn", 1 / rate, Wanted::below, 1, "s", ""};
 }

@@ -11,6 +11,7 @@
 
 #include "balance/world.h"
 #include "charts/chart_view.h"
+#include "figures/view.h"
 #include "kernel/simulate.h"
 #include "raft/raft.h"
 #include "resources.h"
@@ -118,7 +119,7 @@ std::unique_ptr<Timeline> busyCluster(const TopicInterface& raft) {
 Row stageFrame(const Catalog& catalog, const figures::FigureCatalog& figures) {
     const auto timeline = busyCluster(*catalog.find("raft"));
     const auto figure = std::make_shared<const drawing::Figure>(
-        figures.find("raft")->figure(timeline->moment(), {{1920, 1080}, false}));
+        buildFigure(*figures.find("raft"), timeline->moment(), {{1920, 1080}, false}));
     stage::Stage stage;
     stage.resize(1920, 1080);
     stage.show(figure, false);
@@ -163,7 +164,7 @@ Row manyServers(const Catalog& catalog, const figures::FigureCatalog& figures) {
     const auto times = timesOf(120, [&](int) {
         timeline->stepClock();
         const auto figure = std::make_shared<const drawing::Figure>(
-            figures.find("balance")->figure(timeline->moment(), {{1920, 1080}, false}));
+            buildFigure(*figures.find("balance"), timeline->moment(), {{1920, 1080}, false}));
         stage.show(figure, true);
         stage.viewport()->repaint();
     });
@@ -195,10 +196,10 @@ Row manyEvents(const Catalog& catalog, const figures::FigureCatalog& figures) {
     (void)QTest::qWaitForWindowExposed(&stage);
     const auto times = timesOf(120, [&](int i) {
         happen(i);
-        figures::FigureOptions options{{1920, 1080}, false};
-        options.pointed = "event/A-33330";
+        figures::View options{{1920, 1080}, false};
+        options.state.hovered = {"event", "A-33330"};
         stage.show(std::make_shared<const drawing::Figure>(
-                       figures.find("clocks")->figure(timeline->moment(), options)),
+                       buildFigure(*figures.find("clocks"), timeline->moment(), options)),
                    true);
         stage.viewport()->repaint();
     });

@@ -4,7 +4,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep::breaker {
@@ -16,7 +16,7 @@ using testing::Lab;
 
 Figure figureOf(Lab& lab, drawing::Size size = {960, 640}) {
     static const figures::FigureCatalog catalog = figures::allFigures();
-    return catalog.find("breaker")->figure(lab.timeline().moment(), {size, true});
+    return buildFigure(*catalog.find("breaker"), lab.timeline().moment(), {size, true});
 }
 
 const Mark& mark(const Figure& figure, const std::string& id) {
@@ -40,7 +40,7 @@ void expectInside(const Figure& figure, const std::string& what) {
         for (const drawing::Part& part : mark.parts)
             rect = drawing::united(rect, drawing::boundsOf(part));
         EXPECT_TRUE(contains(page, drawing::moved(rect, mark.place)))
-            << mark.id << " leaves the picture: " << what;
+            << mark.id.key() << " leaves the picture: " << what;
     }
 }
 

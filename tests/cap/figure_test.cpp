@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "cap/world.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "support/lab.h"
 #include "support/random_history.h"
 
@@ -22,7 +22,7 @@ protected:
     CapFigure() { figures::cap::addTo(catalog_); }
 
     drawing::Figure drawn(const Lab& lab) const {
-        return catalog_.find("cap")->figure(lab.timeline().moment(), {});
+        return buildFigure(*catalog_.find("cap"), lab.timeline().moment(), {});
     }
 
     figures::FigureCatalog catalog_;
@@ -32,12 +32,12 @@ TEST_F(CapFigure, MarksWhatNoOrderExplains) {
     Lab lab("topic cap\nmode local");
     lab.plays("write C1 x=1\nsettle\nread C2 x\nsettle");
     const drawing::Figure figure = drawn(lab);
-    EXPECT_EQ(drawing::findMark(figure, "server/S1")->description, "S1 has x=1.");
-    EXPECT_EQ(drawing::findMark(figure, "operation/2")->description,
+    EXPECT_EQ(drawing::findMark(figure, "server/S1")->description.text, "S1 has x=1.");
+    EXPECT_EQ(drawing::findMark(figure, "operation/2")->description.text,
               "C2: read x: none, which is stale.");
-    EXPECT_THAT(drawing::findMark(figure, "model/linearizable")->description,
+    EXPECT_THAT(drawing::findMark(figure, "model/linearizable")->description.text,
                 HasSubstr("This run does not."));
-    EXPECT_THAT(drawing::findMark(figure, "model/causal")->description,
+    EXPECT_THAT(drawing::findMark(figure, "model/causal")->description.text,
                 HasSubstr("This run keeps it."));
 }
 
@@ -72,7 +72,7 @@ TEST_F(CapFigure, KeepsTheVerdictBackWhileAQuestionIsOpen) {
     lab.plays("write C1 x=1\nsettle");
     drawing::Figure figure = drawn(lab);
     catalog_.find("cap")->hush(figure);
-    EXPECT_THAT(drawing::findMark(figure, "model/linearizable")->description,
+    EXPECT_THAT(drawing::findMark(figure, "model/linearizable")->description.text,
                 ::testing::Not(HasSubstr("This run")));
 }
 
@@ -104,11 +104,13 @@ TEST_F(CapFigure, HidesTheLinearizationPointsWhileAQuestionIsOpen) {
     ASSERT_NE(drawing::findMark(figure, "point/1"), nullptr);
     catalog_.find("cap")->hush(figure);
     for (const drawing::Mark& mark : figure.marks)
-        EXPECT_FALSE(mark.id.starts_with("point/")) << mark.id;
-    EXPECT_THAT(figure.description, ::testing::Not(HasSubstr("linearizable")));
+        EXPECT_FALSE(mark.id.key().starts_with("point/")) << mark.id.key();
+    EXPECT_THAT(figure.description.text, ::testing::Not(HasSubstr("linearizable")));
 }
 
-TEST_F(CapFigure, HasALegend) { EXPECT_FALSE(catalog_.find("cap")->legend({}).marks.empty()); }
+TEST_F(CapFigure, HasALegend) {
+    EXPECT_FALSE(catalog_.find("cap")->legend({960, 640}).marks.empty());
+}
 
 }  // namespace
 }  // namespace lockstep::cap

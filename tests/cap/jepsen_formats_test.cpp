@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "cap/jepsen.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep::figures::cap {
@@ -29,7 +29,7 @@ std::string scriptOf(const std::string& history, const std::string& initial = ""
 drawing::Figure diagramOf(const Lab& lab) {
     figures::FigureCatalog catalog;
     figures::cap::addTo(catalog);
-    return catalog.find("cap")->figure(lab.timeline().moment(), {});
+    return buildFigure(*catalog.find("cap"), lab.timeline().moment(), {});
 }
 
 TEST(JepsenJson, GivesTheSameScriptAsLogLines) {
@@ -181,7 +181,7 @@ TEST(JepsenNemesis, IsDrawnAsABandOverTheOperationsThatItCovers) {
     const drawing::Figure figure = diagramOf(lab);
     const drawing::Mark* band = drawing::findMark(figure, "nemesis/1");
     ASSERT_NE(band, nullptr);
-    EXPECT_EQ(band->description, "Nemesis: pause.");
+    EXPECT_EQ(band->description.text, "Nemesis: pause.");
     const auto leftOf = [&](const char* id) { return drawing::findMark(figure, id)->place.x; };
     const double right = band->place.x + std::get<drawing::Box>(band->parts[0].shape).rect.width;
     EXPECT_GT(band->place.x, leftOf("operation/1"));

@@ -14,7 +14,7 @@ namespace {
 
 std::set<std::string> topicFolders() {
     std::set<std::string> folders;
-    const auto core = testing::sourceFolder() / "core";
+    const auto core = testing::sourceFolder() / "core/topics";
     for (const auto& entry : std::filesystem::directory_iterator(core)) {
         if (std::filesystem::exists(entry.path() / "topic.cpp")) {
             folders.insert(entry.path().filename().string());
@@ -55,7 +55,7 @@ TEST(Catalog, EachTopicSaysWhatItIs) {
     }
 }
 
-// "raft/election#grant-vote" leads to core/raft/election.cpp or .h, where the
+// "raft/election#grant-vote" leads to core/topics/raft/election.cpp or .h, where the
 // rule stands between two marks.
 TEST(Catalog, EachRuleLeadsToItsCode) {
     const Catalog catalog = allTopics();
@@ -66,7 +66,7 @@ TEST(Catalog, EachRuleLeadsToItsCode) {
             ASSERT_NE(hash, std::string::npos) << code;
             const std::string mark = "// [" + code.substr(hash + 1) + "]";
             const EmbeddedFile source = sourceOfRule(code);
-            EXPECT_EQ(source.path.rfind("core/" + code.substr(0, hash) + '.', 0), 0u)
+            EXPECT_EQ(source.path.rfind("core/topics/" + code.substr(0, hash) + '.', 0), 0u)
                 << code << " names another file than " << source.path;
             const std::string_view text = source.bytes;
             const auto first = text.find(mark);
@@ -78,7 +78,7 @@ TEST(Catalog, EachRuleLeadsToItsCode) {
 
 // Lessons of earlier versions name the files of then.
 TEST(Catalog, ARuleThatHasMovedIsFound) {
-    EXPECT_EQ(sourceOfRule("retry/backoff#jitter").path, "core/retry/policy.cpp");
+    EXPECT_EQ(sourceOfRule("retry/backoff#jitter").path, "core/topics/retry/policy.cpp");
     EXPECT_EQ(sourceOfRule("retry/backoff#nothing").path, "");
     EXPECT_EQ(sourceOfRule("nowhere/backoff#jitter").path, "");
     EXPECT_EQ(sourceOfRule("").path, "");

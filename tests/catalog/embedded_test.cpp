@@ -49,7 +49,7 @@ TEST(Embedded, ListsAreOrderedByPath) {
 }
 
 TEST(Embedded, APathThatIsNotThereGivesNothing) {
-    EXPECT_EQ(embeddedSource("core/raft/../../etc/passwd").data(), nullptr);
+    EXPECT_EQ(embeddedSource("core/topics/raft/../../etc/passwd").data(), nullptr);
     EXPECT_EQ(embeddedLesson("").data(), nullptr);
 }
 

@@ -3,8 +3,8 @@
 #include <gmock/gmock.h>
 
 #include "drawing/bounds.h"
-#include "figures/catalog.h"
 #include "figures/clocks/process_labels.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep::figures {
@@ -27,9 +27,9 @@ const TopicFigures& clockFigures() {
 }
 
 Figure figureOf(const Lab& lab, const std::string& pointed = {}) {
-    FigureOptions options{{960, 640}, false};
-    options.pointed = pointed;
-    return clockFigures().figure(lab.timeline().moment(), options);
+    View options{{960, 640}, false};
+    options.state.hovered = pointed;
+    return buildFigure(clockFigures(), lab.timeline().moment(), options);
 }
 
 std::string actionFor(const Lab& lab, const Gesture& gesture) {
@@ -74,7 +74,7 @@ TEST(ClocksFigure, AnImportedLogHasAnOverviewOfAllItsEvents) {
     for (const int processes : {3, 20}) {
         const Figure figure = figureOf(Lab(tokenRingLog(processes, 2000)));
         ASSERT_NE(findMark(figure, "overview/title"), nullptr);
-        EXPECT_EQ(findMark(figure, "overview/title")->description,
+        EXPECT_EQ(findMark(figure, "overview/title")->description.text,
                   "Overview: 2000 events, 1999 messages.");
         EXPECT_GT(bandOf(figure, "overview/messages").width, 700);
         EXPECT_EQ(findMark(figure, "event/worker1-667") != nullptr, processes == 3);
@@ -109,7 +109,8 @@ TEST(ClocksFigure, TheMessageThatSpoilsACutIsMarked) {
     Lab lab(chain);
     lab.plays("snapshot A=0 B=1 C=0");
     const Figure figure = figureOf(lab);
-    EXPECT_THAT(findMark(figure, "cut")->description, HasSubstr("not consistent: one message"));
+    EXPECT_THAT(findMark(figure, "cut")->description.text,
+                HasSubstr("not consistent: one message"));
     const drawing::Part& spoiler = findMark(figure, "message/1")->parts.front();
     const drawing::Part& other = findMark(figure, "message/2")->parts.front();
     EXPECT_EQ(spoiler.style.stroke, drawing::Paint(drawing::Ink::no));
@@ -120,15 +121,15 @@ TEST(ClocksFigure, ALongRunIsReadInParts) {
     Lab lab("topic clocks\nservers 30", {.narrate = true, .check = false});
     for (int i = 1; i <= 400; ++i)
         lab.plays("event S" + std::to_string(i % 30 + 1));
-    FigureOptions options{{960, 640}, false};
-    const Figure end = clockFigures().figure(lab.timeline().moment(), options);
+    View options{{960, 640}, false};
+    const Figure end = buildFigure(clockFigures(), lab.timeline().moment(), options);
     EXPECT_TRUE(findMark(end, "event/S11-14")) << "the last one";
     EXPECT_FALSE(findMark(end, "event/S2-1")) << "the first one";
-    options.tableFirst = 1;
-    const Figure start = clockFigures().figure(lab.timeline().moment(), options);
+    options.state.firstColumn = 1;
+    const Figure start = buildFigure(clockFigures(), lab.timeline().moment(), options);
     EXPECT_TRUE(findMark(start, "event/S2-1"));
     for (const drawing::Mark& mark : start.marks)
-        EXPECT_LE(boundsOf(mark).bottom(), 640.5) << mark.id;
+        EXPECT_LE(boundsOf(mark).bottom(), 640.5) << mark.id.key();
 }
 
 }  // namespace

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "drawing/bounds.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep::detector {
@@ -50,12 +50,13 @@ TEST(DetectorCharts, AShorterTimeoutCostsFalseAlarms) {
 
 TEST(DetectorPicture, SaysWhoIsSuspectedAndWhoIsDown) {
     Lab lab("topic detector\nservers 3\nrun 5 s\ncrash S2\npause S3 8 s\nrun 5 s");
-    const auto figure = drawn().figure(lab.timeline().moment(), {});
-    EXPECT_EQ(drawing::findMark(figure, "server/S2")->description, "S2 is down.");
-    EXPECT_EQ(drawing::findMark(figure, "server/S3")->description, "S3 is up, and paused.");
-    EXPECT_THAT(drawing::findMark(figure, "verdict/S3/timeout")->description,
+    const auto figure = buildFigure(drawn(), lab.timeline().moment(), {});
+    EXPECT_EQ(drawing::findMark(figure, "server/S2")->description.text, "S2 is down.");
+    EXPECT_EQ(drawing::findMark(figure, "server/S3")->description.text, "S3 is up, and paused.");
+    EXPECT_THAT(drawing::findMark(figure, "verdict/S3/timeout")->description.text,
                 HasSubstr("a false alarm"));
-    EXPECT_THAT(drawing::findMark(figure, "score")->description, HasSubstr("1 server suspected"));
+    EXPECT_THAT(drawing::findMark(figure, "score")->description.text,
+                HasSubstr("1 server suspected"));
 }
 
 TEST(DetectorPicture, StaysInItsRoomWhateverTheSize) {
@@ -65,11 +66,11 @@ TEST(DetectorPicture, StaysInItsRoomWhateverTheSize) {
                     "\nrun 5 s\npause S2 9 s\nrun 5 s\ncrash S1");
             for (const drawing::Size size :
                  {drawing::Size{626, 560}, {1366, 768}, {460, 700}, {420, 320}}) {
-                const auto figure = drawn().figure(lab.timeline().moment(), {size});
+                const auto figure = buildFigure(drawn(), lab.timeline().moment(), {size});
                 const drawing::Rect page{-0.5, -0.5, size.width + 1, size.height + 1};
                 for (const drawing::Mark& mark : figure.marks)
                     EXPECT_TRUE(drawing::contains(page, drawing::boundsOf(mark)))
-                        << protocol << ' ' << servers << ' ' << mark.id << ' ' << size.width;
+                        << protocol << ' ' << servers << ' ' << mark.id.key() << ' ' << size.width;
             }
         }
     }

@@ -48,8 +48,7 @@ TEST(Docs, TheArchitectureNamesEachRoom) {
     for (const char* root : {"core", "app"}) {
         for (const auto& entry : fs::directory_iterator(sourceFolder() / root)) {
             const std::string room = entry.path().filename().string();
-            const bool isTopic = fs::exists(entry.path() / "topic.cpp");
-            if (!entry.is_directory() || isTopic) continue;
+            if (!entry.is_directory()) continue;
             EXPECT_THAT(page, HasSubstr("\n| `" + std::string(root) + '/' + room + "` |"));
         }
     }

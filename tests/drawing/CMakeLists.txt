@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 lockstep_test(test_drawing
-  dump_test.cpp
+  dump_test.cpp spoilers_test.cpp
   hatch_test.cpp
   layout_test.cpp
   legible_test.cpp

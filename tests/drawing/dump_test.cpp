@@ -45,7 +45,6 @@ TEST(Figure, IsPaintedLayerByLayerAndFoundById) {
     EXPECT_EQ(paintingOrder(figure), (std::vector<std::size_t>{2, 1, 3, 0}));
     EXPECT_EQ(findMark(figure, "3"), &figure.marks[3]);
     EXPECT_EQ(findMark(figure, "4"), nullptr);
-    EXPECT_EQ(nameInId("server/S1"), "S1");
 }
 
 }  // namespace

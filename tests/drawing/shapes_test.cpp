@@ -5,6 +5,7 @@
 
 #include <cmath>
 
+#include "base/text.h"
 #include "drawing/bounds.h"
 #include "drawing/dashes.h"
 
@@ -51,11 +52,11 @@ TEST(Shapes, DashesOfAClosedOutlineComeOutEven) {
 }
 
 TEST(Geometry, NumbersAreShortAndTheSameEverywhere) {
-    EXPECT_EQ(shortNumber(12.0), "12");
-    EXPECT_EQ(shortNumber(12.345), "12.35");
-    EXPECT_EQ(shortNumber(-0.001), "0");
-    EXPECT_EQ(shortNumber(0.5, 0), "0");
-    EXPECT_EQ(shortNumber(100), "100");
+    EXPECT_EQ(text::decimal(12.0), "12");
+    EXPECT_EQ(text::decimal(12.345), "12.35");
+    EXPECT_EQ(text::decimal(-0.001), "0");
+    EXPECT_EQ(text::decimal(0.5, 0), "0");
+    EXPECT_EQ(text::decimal(100), "100");
 }
 
 TEST(Geometry, AHullIsConvexAndClockwise) {

@@ -43,7 +43,7 @@ Figure scene() {
 std::string touched(Point point, Time time, double slop = 4) {
     static const Figure figure = scene();
     const Mark* mark = markAt(figure, point, time, slop);
-    return mark ? mark->id : "nothing";
+    return mark ? mark->id.key() : "nothing";
 }
 
 TEST(Touch, TheTopmostMarkAnswers) {

@@ -2,7 +2,7 @@
 // What the picture says of the copies.
 #include <gmock/gmock.h>
 
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep::eventual {
@@ -13,7 +13,7 @@ using testing::Lab;
 
 drawing::Figure pictureOf(const Lab& lab) {
     static const figures::FigureCatalog catalog = figures::allFigures();
-    return catalog.find("eventual")->figure(lab.timeline().moment(), {{960, 640}, true});
+    return buildFigure(*catalog.find("eventual"), lab.timeline().moment(), {{960, 640}, true});
 }
 
 std::string wordsIn(const drawing::Figure& figure, const std::string& id) {
@@ -29,7 +29,7 @@ TEST(EventualFigure, ACopyShowsWhatItHasAndWhatItRemembersAsRemoved) {
     Lab lab("topic eventual\ntype set\nadd S1 milk\nadd S1 bread\nremove S1 milk");
     const drawing::Figure figure = pictureOf(lab);
     const drawing::Mark* copy = findMark(figure, "server/S1");
-    EXPECT_EQ(copy->description, "S1 has bread.");
+    EXPECT_EQ(copy->description.text, "S1 has bread.");
     EXPECT_THAT(wordsIn(figure, "server/S1"), HasSubstr("milk"));
     EXPECT_THAT(wordsIn(figure, "status"), HasSubstr("The copies differ"));
 }
@@ -38,9 +38,9 @@ TEST(EventualFigure, AFieldSaysInWhichWaveAnUpdateCame) {
     Lab lab("topic eventual\nservers 25\nlinks grid\nspread flood\nlatency 10 ms\nincrement S13");
     lab.plays("run 20 ms");
     const drawing::Figure figure = pictureOf(lab);
-    EXPECT_EQ(findMark(figure, "server/S3")->description,
+    EXPECT_EQ(findMark(figure, "server/S3")->description.text,
               "S3 has the newest update, since wave 2.");
-    EXPECT_EQ(findMark(figure, "server/S1")->description, "S1 has not heard of it.");
+    EXPECT_EQ(findMark(figure, "server/S1")->description.text, "S1 has not heard of it.");
     EXPECT_THAT(wordsIn(figure, "wave/1"), HasSubstr("4"));
     EXPECT_THAT(wordsIn(figure, "wave/2"), HasSubstr("8"));
 }
@@ -53,7 +53,7 @@ TEST(EventualFigure, NoTwoMarksHaveOneName) {
         lab.plays("run 15 ms");
         std::set<std::string> ids;
         for (const drawing::Mark& mark : pictureOf(lab).marks)
-            EXPECT_TRUE(ids.insert(mark.id).second) << mark.id;
+            EXPECT_TRUE(ids.insert(mark.id.key()).second) << mark.id.key();
     }
 }
 

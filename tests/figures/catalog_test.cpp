@@ -14,7 +14,7 @@ TEST(FigureCatalog, EveryTopicHasAPictureAndALegend) {
     for (const auto& topic : topics.topics()) {
         const TopicFigures* found = figures.find(topic->info().id);
         ASSERT_NE(found, nullptr) << topic->info().id;
-        EXPECT_FALSE(found->legend({}).marks.empty());
+        EXPECT_FALSE(found->legend({960, 640}).marks.empty());
     }
     EXPECT_EQ(figures.find("nothing"), nullptr);
 }

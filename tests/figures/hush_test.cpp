@@ -11,9 +11,9 @@ namespace lockstep::figures {
 namespace {
 
 std::vector<std::string> wordsIn(const drawing::Figure& figure) {
-    std::vector<std::string> words{figure.description};
+    std::vector<std::string> words{figure.description.text};
     for (const drawing::Mark& mark : figure.marks) {
-        words.push_back(mark.description);
+        words.push_back(mark.description.text);
         for (const drawing::Part& part : mark.parts)
             if (const auto* text = std::get_if<drawing::Text>(&part.shape))
                 words.push_back(text->words);

@@ -44,11 +44,12 @@ TEST(ObserveFigure, ScrollingComesToEverySpanOfALongTrace) {
     const ScriptedPicture end(script);
     std::set<std::string> seen;
     for (std::uint32_t at = 1; at < 300; ++at) {
-        const ScriptedPicture picture(script, {{900, 640}, false, at});
+        const ScriptedPicture picture(script,
+                                      {.size = {900, 640}, .caption = false, .state = {{}, at}});
         ASSERT_NE(findMark(picture.figure, "cell/trace/" + std::to_string(at)), nullptr);
         EXPECT_LT(picture.figure.marks.size(), 80U);
         for (const drawing::Mark& mark : picture.figure.marks)
-            if (mark.id.starts_with("span/")) seen.insert(mark.id);
+            if (mark.id.key().starts_with("span/")) seen.insert(mark.id.key());
         if (picture.figure == end.figure) break;
     }
     EXPECT_EQ(seen.size(), 300U);
@@ -77,7 +78,7 @@ TEST(ObserveFigure, RecordedTracesEndOnAnOverviewWithTheSlowestTrace) {
     EXPECT_TRUE(picture.says("db has 1 span and 1 error", "service/"));
     EXPECT_TRUE(picture.says("slow", "span/"));
     EXPECT_FALSE(picture.says("fast", "span/"));
-    EXPECT_THAT(picture.figure.description, ::testing::HasSubstr("2 traces"));
+    EXPECT_THAT(picture.figure.description.text, ::testing::HasSubstr("2 traces"));
 }
 
 TEST(ObserveFigure, ALongRecordedTraceEndsOnItsLongestSpans) {

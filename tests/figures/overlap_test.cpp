@@ -3,6 +3,7 @@
 // to nine servers, in the sizes that windows and slides have.
 #include <gtest/gtest.h>
 
+#include "base/text.h"
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "figures/raft_run.h"
@@ -36,7 +37,7 @@ void expectNoOverlaps(const Figure& figure, drawing::Time time) {
     std::vector<std::pair<std::string, Rect>> labels;
     for (const Mark& mark : figure.marks)
         if (mark.layer == Layer::labels)
-            labels.emplace_back(mark.id, plateOf(drawing::at(mark, time)));
+            labels.emplace_back(mark.id.key(), plateOf(drawing::at(mark, time)));
     for (std::size_t i = 0; i < labels.size(); ++i) {
         for (std::size_t j = 0; j < i; ++j)
             EXPECT_FALSE(overlap(labels[i].second, labels[j].second))
@@ -44,7 +45,7 @@ void expectNoOverlaps(const Figure& figure, drawing::Time time) {
         for (const Mark& mark : figure.marks)
             if (mark.role == Role::node) {
                 EXPECT_GE(distanceToRect(mark.place, labels[i].second), radiusOf(mark) - 0.5)
-                    << labels[i].first << " on " << mark.id;
+                    << labels[i].first << " on " << mark.id.key();
             }
     }
 }
@@ -52,9 +53,9 @@ void expectNoOverlaps(const Figure& figure, drawing::Time time) {
 void expectServersApart(const Figure& figure) {
     for (const Mark& a : figure.marks)
         for (const Mark& b : figure.marks)
-            if (a.role == Role::node && b.role == Role::node && a.id < b.id) {
+            if (a.role == Role::node && b.role == Role::node && a.id.key() < b.id.key()) {
                 EXPECT_GE(distance(a.place, b.place), radiusOf(a) + radiusOf(b))
-                    << a.id << " and " << b.id;
+                    << a.id.key() << " and " << b.id.key();
             }
 }
 
@@ -62,7 +63,7 @@ void expectInside(const Figure& figure) {
     const Rect page{-0.5, -0.5, figure.size.width + 1, figure.size.height + 1};
     for (const Mark& mark : figure.marks)
         EXPECT_TRUE(contains(page, drawing::boundsOf(drawing::at(mark, figure.time))))
-            << mark.id << " leaves the picture";
+            << mark.id.key() << " leaves the picture";
 }
 
 class Overlaps : public ::testing::TestWithParam<int> {};
@@ -76,9 +77,8 @@ TEST_P(Overlaps, NothingCoversAnythingWhateverHappens) {
         for (const drawing::Size& size : sizes)
             for (const bool caption : {false, true}) {
                 const Figure figure = run.figure(size, caption);
-                SCOPED_TRACE(std::to_string(servers) + " servers, " +
-                             drawing::shortNumber(size.width) + "x" +
-                             drawing::shortNumber(size.height) + ", step " +
+                SCOPED_TRACE(std::to_string(servers) + " servers, " + text::decimal(size.width) +
+                             "x" + text::decimal(size.height) + ", step " +
                              std::to_string(run.timeline().step()));
                 EXPECT_EQ(figure.size, size);
                 expectNoOverlaps(figure, figure.time);

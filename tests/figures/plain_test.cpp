@@ -62,7 +62,7 @@ TEST_F(PlainFigure, ServersAreCardsWithTheirFacts) {
         EXPECT_TRUE(says(id, server));
         EXPECT_TRUE(says(id, "holds no"));
         EXPECT_EQ(mark(id).role, drawing::Role::node);
-        EXPECT_EQ(mark(id).description, std::string(server) + ": holds no.");
+        EXPECT_EQ(mark(id).description.text, std::string(server) + ": holds no.");
     }
 }
 
@@ -70,7 +70,7 @@ TEST_F(PlainFigure, AMessageFliesWithItsName) {
     play("ask S2");
     ASSERT_TRUE(mark("packet/1").flight);
     EXPECT_TRUE(says("packet/1/label", "ask"));
-    EXPECT_THAT(mark("link/S1-S2").description, HasSubstr("S1 and S2"));
+    EXPECT_THAT(mark("link/S1-S2").description.text, HasSubstr("S1 and S2"));
 }
 
 TEST_F(PlainFigure, WhatAStepChangesIsLit) {
@@ -85,23 +85,23 @@ TEST_F(PlainFigure, WhatAStepChangesIsLit) {
 TEST_F(PlainFigure, ACrashAndALossAreShown) {
     play("ask S2");
     play("crash S3");
-    EXPECT_THAT(mark("server/S3").description, HasSubstr("S3 is down"));
+    EXPECT_THAT(mark("server/S3").description.text, HasSubstr("S3 is down"));
     play("drop ask S2->S1");
-    EXPECT_EQ(mark("lost/1").description, "Message 1 is lost.");
+    EXPECT_EQ(mark("lost/1").description.text, "Message 1 is lost.");
 }
 
 TEST_F(PlainFigure, APartitionHasSidesAndACutACross) {
     play("partition S1 | S2 S3");
-    EXPECT_EQ(mark("side/B").description, "Side B of the partition: S2 S3.");
+    EXPECT_EQ(mark("side/B").description.text, "Side B of the partition: S2 S3.");
     play("heal");
     play("cut S1->S2");
     EXPECT_EQ(drawing::findMark(figure_, "side/A"), nullptr);
     play("ask S2");
-    EXPECT_THAT(mark("link/S1-S2").description, HasSubstr("from S1 to S2 are cut off"));
+    EXPECT_THAT(mark("link/S1-S2").description.text, HasSubstr("from S1 to S2 are cut off"));
 }
 
 TEST_F(PlainFigure, HasALegend) {
-    EXPECT_EQ(plainFigures("lock").legend({}).title, "Legend of the picture of lock");
+    EXPECT_EQ(plainFigures("lock").legend({960, 640}).title, "Legend of the picture of lock");
 }
 
 }  // namespace

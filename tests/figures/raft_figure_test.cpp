@@ -89,8 +89,8 @@ TEST(RaftFigure, MessagesFlyWhereTheyGoAndSayWhatTheyCarry) {
         if (shown.role != drawing::Role::packet) continue;
         ASSERT_TRUE(shown.flight);
         EXPECT_LT(shown.flight->sent, shown.flight->due);
-        EXPECT_NE(shown.description.find("AppendEntries"), std::string::npos);
-        if (const Mark* label = drawing::findMark(figure, shown.id + "/label"))
+        EXPECT_NE(shown.description.text.find("AppendEntries"), std::string::npos);
+        if (const Mark* label = drawing::findMark(figure, shown.id.key() + "/label"))
             labels += words(*label, "words") == "append 1:x=7" ? 1 : 0;
     }
     EXPECT_GE(labels, 3);
@@ -110,14 +110,14 @@ TEST(RaftFigure, DrawsCutsOneWayAndBothAndTheSidesOfAPartition) {
     testing::RaftRun run(5);
     run.play({"cut S1->S2", "cut S3-S4"});
     Figure figure = run.figure(window);
-    EXPECT_EQ(mark(figure, "link/S1-S2").description,
+    EXPECT_EQ(mark(figure, "link/S1-S2").description.text,
               "Messages from S1 to S2 are cut off. The other way they arrive.");
-    EXPECT_EQ(mark(figure, "link/S3-S4").description, "The link between S3 and S4 is cut.");
+    EXPECT_EQ(mark(figure, "link/S3-S4").description.text, "The link between S3 and S4 is cut.");
     EXPECT_EQ(drawing::findMark(figure, "side/A"), nullptr);
     run.play({"partition S1 S2 | S3 S4 S5"});
     figure = run.figure(window);
-    EXPECT_EQ(mark(figure, "side/A").description, "Side A of the partition: S1 S2.");
-    EXPECT_EQ(mark(figure, "side/B").description, "Side B of the partition: S3 S4 S5.");
+    EXPECT_EQ(mark(figure, "side/A").description.text, "Side A of the partition: S1 S2.");
+    EXPECT_EQ(mark(figure, "side/B").description.text, "Side B of the partition: S3 S4 S5.");
     run.play({"partition S1 S3 | S2 S4 S5"});
     figure = run.figure(window);
     EXPECT_EQ(mark(figure, "side/A").parts.size(), 4U)
@@ -163,7 +163,7 @@ TEST(RaftFigure, ShowsWhatIsCommittedAndWhatALeaderKnows) {
     EXPECT_NE(part(mark(figure, "log/commit"), "line"), nullptr);
     int progress = 0;
     for (const Mark& shown : figure.marks)
-        progress += shown.id.rfind("log/match/", 0) == 0 ? 1 : 0;
+        progress += shown.id.key().rfind("log/match/", 0) == 0 ? 1 : 0;
     EXPECT_GE(progress, 1);
 }
 
@@ -195,7 +195,7 @@ TEST(RaftFigure, AConfigurationIsSaidByItsServers) {
     run.play({"timeout S1", "settle", "remove S4", "settle"});
     const std::string cell = "cell/S1/2";
     EXPECT_EQ(words(mark(run.figure(window), cell), "command"), "S1–S3,S5");
-    EXPECT_EQ(mark(run.figure(window), cell).description,
+    EXPECT_EQ(mark(run.figure(window), cell).description.text,
               "Entry 2 of S1: config S1–S3,S5 of term 1, committed.");
 }
 
@@ -242,7 +242,7 @@ TEST(RaftFigure, WhatIsAppliedStandsBesideTheLog) {
     run.play({"settle"});
     const Figure figure = run.figure(window);
     EXPECT_EQ(words(mark(figure, "log/applied/S2"), "store"), "x=7");
-    EXPECT_EQ(mark(figure, "log/applied/S2").description, "S2 has applied 1 entry: x=7.");
+    EXPECT_EQ(mark(figure, "log/applied/S2").description.text, "S2 has applied 1 entry: x=7.");
     run.play({"crash S2"});
     EXPECT_EQ(drawing::findMark(run.figure(window), "log/applied/S2"), nullptr);
 }
@@ -261,7 +261,7 @@ TEST(RaftFigure, WordsAreNeverTooSmallToRead) {
         for (const Mark& shown : run.figure(size, true).marks)
             for (const Part& piece : shown.parts)
                 if (const auto* text = std::get_if<drawing::Text>(&piece.shape)) {
-                    EXPECT_GE(text->size, 11) << shown.id << ' ' << text->words;
+                    EXPECT_GE(text->size, 11) << shown.id.key() << ' ' << text->words;
                 }
     }
 }
@@ -288,12 +288,12 @@ TEST(RaftLegend, FitsEveryShapeOfWindow) {
     const figures::FigureCatalog figures = figures::allFigures();
     for (const drawing::Size size :
          {drawing::Size{1366, 768}, drawing::Size{626, 900}, drawing::Size{500, 400}}) {
-        const Figure legend = figures.find("raft")->legend({size, false});
+        const Figure legend = figures.find("raft")->legend(size);
         EXPECT_EQ(legend.size, size);
         for (const Mark& shown : legend.marks)
             EXPECT_TRUE(
                 contains(drawing::Rect{0, 0, size.width, size.height}, drawing::boundsOf(shown)))
-                << shown.id;
+                << shown.id.key();
     }
 }
 

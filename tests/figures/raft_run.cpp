@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "script/action_text.h"
 
 namespace lockstep::testing {
@@ -61,7 +61,8 @@ void RaftRun::playOne(const std::string& command) {
 
 drawing::Figure RaftRun::figure(drawing::Size size, bool caption, std::uint32_t tableFirst) const {
     const figures::FigureCatalog figures = figures::allFigures();
-    return figures.find("raft")->figure(timeline_->moment(), {size, caption, tableFirst});
+    return buildFigure(*figures.find("raft"), timeline_->moment(),
+                       {.size = size, .caption = caption, .state = {{}, tableFirst}});
 }
 
 Given given(std::string server, const std::string& term, const std::string& log) {

@@ -49,9 +49,10 @@ private:
 };
 
 std::size_t countOf(const Figure& figure, const std::string& head, bool litOnly = false) {
-    return static_cast<std::size_t>(std::count_if(
-        figure.marks.begin(), figure.marks.end(),
-        [&](const Mark& mark) { return mark.id.rfind(head, 0) == 0 && (mark.lit || !litOnly); }));
+    return static_cast<std::size_t>(
+        std::count_if(figure.marks.begin(), figure.marks.end(), [&](const Mark& mark) {
+            return mark.id.key().rfind(head, 0) == 0 && (mark.lit || !litOnly);
+        }));
 }
 
 void expectInside(const Figure& figure, const std::string& what) {
@@ -61,7 +62,7 @@ void expectInside(const Figure& figure, const std::string& what) {
         for (const drawing::Part& part : mark.parts)
             rect = drawing::united(rect, drawing::boundsOf(part));
         EXPECT_TRUE(contains(page, drawing::moved(rect, mark.place)))
-            << mark.id << " leaves the picture: " << what;
+            << mark.id.key() << " leaves the picture: " << what;
     }
 }
 
@@ -86,7 +87,7 @@ TEST(RingFigure, AChangeLightsTheKeysThatMoved) {
 
 std::string wordsOf(const Figure& figure, const std::string& id) {
     const Mark* mark = findMark(figure, id);
-    return mark ? mark->description : "no " + id;
+    return mark ? mark->description.text : "no " + id;
 }
 
 // Hash, point, owner, further points of it, copies: the picture has as much as was stepped.
@@ -98,8 +99,8 @@ TEST(RingFigure, AWeightMovesNothingWhereNoneCounts) {
         const Figure figure = run.figure();
         const Mark* moved = drawing::findMark(figure, "moved/scheme");
         ASSERT_NE(moved, nullptr);
-        EXPECT_NE(moved->description.find("0 %, theory 0 %"), std::string::npos)
-            << moved->description;
+        EXPECT_NE(moved->description.text.find("0 %, theory 0 %"), std::string::npos)
+            << moved->description.text;
     }
 }
 
@@ -143,7 +144,8 @@ TEST(RingFigure, KeysThatMoveSlideFromTheOldOwnerToTheNew) {
         const double row = findMark(figure, std::string("server/") + from)->place.y;
         EXPECT_NEAR(gain->flight->from.y, row, 6);
         EXPECT_NEAR(gain->place.y, findMark(figure, "server/d")->place.y, 6);
-        EXPECT_NE(gain->description.find(std::string("from ") + from + " to d"), std::string::npos);
+        EXPECT_NE(gain->description.text.find(std::string("from ") + from + " to d"),
+                  std::string::npos);
     }
     run.play("lookup k1");
     EXPECT_EQ(countOf(run.figure(), "gain/"), 0u);
@@ -185,7 +187,7 @@ TEST(RingFigure, AnEmptyRingIsDrawnAsWell) {
     run.play("remove S1");
     run.play("lookup k1");
     expectInside(run.figure(), "no servers");
-    EXPECT_EQ(findMark(run.figure(), "lookup")->description, "k1 has no owner.");
+    EXPECT_EQ(findMark(run.figure(), "lookup")->description.text, "k1 has no owner.");
 }
 
 TEST(RingFigure, IdsAreUnique) {

@@ -4,21 +4,25 @@
 
 #include <gmock/gmock.h>
 
-#include "figures/catalog.h"
+#include "drawing/spoilers.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep::testing {
 
 struct ScriptedPicture {
     explicit ScriptedPicture(const std::string& script,
-                             const figures::FigureOptions& options = {{900, 640}, false}) {
+                             const figures::View& options = {{900, 640}, false}) {
         const Lab lab(script);
         const figures::FigureCatalog pictures = figures::allFigures();
         topic = *pictures.find(lab.info().id);
-        figure = topic.figure(lab.timeline().moment(), options);
+        figure = buildFigure(topic, lab.timeline().moment(), options);
+        figures::View asking = options;
+        asking.hiddenFacts = {drawing::everyFact};
+        hushed = buildFigure(topic, lab.timeline().moment(), asking);
     }
 
-    void hush() { topic.hush(figure); }
+    void hush() { figure = hushed; }
 
     const drawing::Mark& mark(const std::string& id) const {
         const drawing::Mark* found = findMark(figure, id);
@@ -30,8 +34,8 @@ struct ScriptedPicture {
     bool says(const std::string& words, const std::string& marks = "") const {
         std::string all;
         for (const drawing::Mark& one : figure.marks) {
-            if (!one.id.starts_with(marks)) continue;
-            all += one.description + '\n';
+            if (!one.id.key().starts_with(marks)) continue;
+            all += one.description.text + '\n';
             for (const drawing::Part& part : one.parts)
                 if (const auto* text = std::get_if<drawing::Text>(&part.shape))
                     all += text->words + '\n';
@@ -41,6 +45,7 @@ struct ScriptedPicture {
 
     figures::TopicFigures topic;
     drawing::Figure figure;
+    drawing::Figure hushed;
 };
 
 }  // namespace lockstep::testing

@@ -30,7 +30,7 @@ TEST(QueueFigure, TheTokensAndTheRestAddUpToWhatWaits) {
     const ScriptedPicture picture(script);
     int rest = 600;
     for (const drawing::Mark& mark : picture.figure.marks)
-        rest -= mark.id.starts_with("message/") ? 1 : 0;
+        rest -= mark.id.key().starts_with("message/") ? 1 : 0;
     EXPECT_TRUE(picture.says('+' + std::to_string(rest), "partition/1/more"));
 }
 

@@ -165,11 +165,11 @@ TEST(SpaceTime, ACutIsSpoiledByWhatIsReceivedInsideAndSentOutside) {
     options.cut = cutAlong(moment, options, {{0, below}, {480, below}});
     EXPECT_EQ(options.cut, (StepCut{2, 2, 2}));
     EXPECT_TRUE(drawing::findMark(spaceTime(moment, options), "cut")
-                    ->description.starts_with("The cut is "
-                                              "consistent"));
+                    ->description.text.starts_with("The cut is "
+                                                   "consistent"));
     options.cut = {0, 2, 2};
     const auto spoiled = spaceTime(moment, options);
-    EXPECT_TRUE(drawing::findMark(spoiled, "cut")->description.starts_with("The cut is not"));
+    EXPECT_TRUE(drawing::findMark(spoiled, "cut")->description.text.starts_with("The cut is not"));
     EXPECT_EQ(drawing::findMark(spoiled, "message/1")->parts.front().style.stroke,
               drawing::Paint(drawing::Ink::no));
     options.cut = cutAfter(moment, {}, 2);
@@ -183,16 +183,16 @@ TEST(SpaceTime, ArrowsSayWhichMessageTheyAreWhereTheyCoverNothing) {
     const auto figure = spaceTime(run.timeline().moment(), {});
     std::vector<drawing::Rect> plates;
     for (const drawing::Mark& mark : figure.marks) {
-        if (!mark.id.ends_with("/kind")) continue;
+        if (!mark.id.key().ends_with("/kind")) continue;
         const drawing::Rect plate =
             drawing::moved(std::get<drawing::Box>(mark.parts.front().shape).rect, mark.place);
         for (const drawing::Rect& other : plates)
-            EXPECT_FALSE(drawing::overlap(plate, other)) << mark.id;
+            EXPECT_FALSE(drawing::overlap(plate, other)) << mark.id.key();
         for (const drawing::Mark& other : figure.marks) {
-            if (other.id.starts_with("event/") && !other.parts.empty() &&
+            if (other.id.key().starts_with("event/") && !other.parts.empty() &&
                 other.parts.front().key == "dot") {
                 const auto& dot = std::get<drawing::Circle>(other.parts.front().shape);
-                EXPECT_FALSE(drawing::contains(plate, other.place + dot.center)) << mark.id;
+                EXPECT_FALSE(drawing::contains(plate, other.place + dot.center)) << mark.id.key();
             }
         }
         plates.push_back(plate);

@@ -4,7 +4,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep {
@@ -12,10 +12,11 @@ namespace {
 
 drawing::Figure endOf(const std::string& topic, const std::string& script, drawing::Size room) {
     testing::Lab lab("topic " + topic + '\n' + script);
-    figures::FigureOptions options{room, false};
-    options.brief = room == figures::wallRoom;
+    figures::View options{room, false};
+    options.minScale = room == figures::slideDiagramSize ? figures::slideMinScale : 0;
     const figures::FigureCatalog catalog = figures::allFigures();
-    const drawing::Figure figure = catalog.find(topic)->figure(lab.timeline().moment(), options);
+    const drawing::Figure figure =
+        buildFigure(*catalog.find(topic), lab.timeline().moment(), options);
     return drawing::at(figure, figure.time);
 }
 
@@ -24,12 +25,12 @@ int countWith(const drawing::Figure& figure, const std::string& prefix, const st
     int count = 0;
     for (const drawing::Mark& mark : figure.marks)
         for (const drawing::Part& part : mark.parts)
-            if (mark.id.starts_with(prefix) && part.key == key) ++count;
+            if (mark.id.key().starts_with(prefix) && part.key == key) ++count;
     return count;
 }
 
 TEST(TightRoom, EachRequestForAVoteHasItsLabel) {
-    for (const drawing::Size room : {figures::wallRoom, {626, 560}, {826, 464}})
+    for (const drawing::Size room : {figures::slideDiagramSize, {626, 560}, {826, 464}})
         for (const std::string server : {"S1", "S2", "S3", "S4", "S5"})
             EXPECT_EQ(
                 countWith(endOf("raft", "servers 5\ntimeout " + server, room), "packet/", "words"),
@@ -41,7 +42,8 @@ TEST(TightRoom, ABriefRingOfServersKeepsTheirRoles) {
     for (const int servers : {3, 5, 9}) {
         const std::string script =
             "servers " + std::to_string(servers) + "\ntimeout S1\ncrash S2\npartition S1 | S3";
-        EXPECT_EQ(countWith(endOf("raft", script, figures::wallRoom), "server/", "role"), servers);
+        EXPECT_EQ(countWith(endOf("raft", script, figures::slideDiagramSize), "server/", "role"),
+                  servers);
     }
 }
 
@@ -49,7 +51,7 @@ TEST(TightRoom, HiddenLogColumnsAreNamedBeforeTheKeysAre) {
     std::string script = "servers 5\ntimeout S1\nsettle\n";
     for (int i = 0; i < 14; ++i)
         script += "request S1 x=1\n";
-    for (const drawing::Size room : {figures::wallRoom, {560, 360}, {754, 360}})
+    for (const drawing::Size room : {figures::slideDiagramSize, {560, 360}, {754, 360}})
         EXPECT_EQ(countWith(endOf("raft", script, room), "log/keys", "hidden"), 1) << room.width;
 }
 
@@ -77,7 +79,8 @@ TEST(TightRoom, TwelveKeysHaveTheirNamesOnTheWall) {
         "keys 1-josh 2-joy 3-rosa 4-lisa 5-theo 6-olga "
         "7-maria 8-lara 9-ana 10-alex 11-luna 12-dan\n";
     for (const char* more : {"", "add server3", "scheme mod", "scheme mod\nadd server3"})
-        EXPECT_EQ(countWith(endOf("ring", script + more, figures::wallRoom), "key", "name"), 12)
+        EXPECT_EQ(countWith(endOf("ring", script + more, figures::slideDiagramSize), "key", "name"),
+                  12)
             << more;
 }
 

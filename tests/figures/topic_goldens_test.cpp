@@ -3,8 +3,8 @@
 // --update-goldens writes them anew; read what changed.
 #include <gtest/gtest.h>
 
-#include "figures/catalog.h"
 #include "figures/golden.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep {
@@ -15,8 +15,8 @@ void expectPicture(const std::string& name, const std::string& topic, const std:
     testing::Lab lab("topic " + topic + '\n' + head);
     lab.plays(lines);
     const figures::FigureCatalog catalog = figures::allFigures();
-    testing::expectGolden(name,
-                          catalog.find(topic)->figure(lab.timeline().moment(), {{900, 640}, true}));
+    testing::expectGolden(
+        name, buildFigure(*catalog.find(topic), lab.timeline().moment(), {{900, 640}, true}));
 }
 
 TEST(TrafficGolden, SmoothWeightsAtTheThirdPick) {

@@ -5,7 +5,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "lesson/reader.h"
 #include "lesson/stops.h"
 #include "support/paths.h"
@@ -21,8 +21,10 @@ std::string flawsOnTheWall(const drawing::Figure& figure) {
         for (const drawing::Part& part : mark.parts) {
             const auto* text = std::get_if<drawing::Text>(&part.shape);
             if (!text || text->words.empty()) continue;
-            const std::string name = mark.id + " '" + text->words + "'";
-            if (text->size < drawing::size::small - 0.01) return name + " is too small";
+            const std::string name = mark.id.key() + " '" + text->words + "'";
+            if (text->size < drawing::size::small * figures::slideMinScale - 0.01)
+                return name + " is too small";
+            if (text->words.find("…") != std::string::npos) flaws += name + " is truncated\n";
             // Without the air above and below the letters.
             drawing::Rect rect = drawing::moved(drawing::boundsOf(part), mark.place);
             rect.y = mark.place.y + text->at.y - 0.72 * text->size;
@@ -59,11 +61,11 @@ TEST_P(OnTheWall, EveryWordCanBeRead) {
     const auto stops = lesson::stopsOf(reading.lesson, catalog, faults);
     ASSERT_TRUE(reading.faults.empty() && faults.empty());
     ASSERT_FALSE(stops.empty());
-    figures::FigureOptions options{figures::wallRoom, false};
-    options.brief = true;
+    figures::View options{figures::slideDiagramSize, false};
+    options.minScale = figures::slideMinScale;
     for (std::size_t i = 0; i < stops.size(); ++i) {
         const figures::TopicFigures& topic = *pictures.find(stops[i].run->topic().info().id);
-        EXPECT_EQ(flawsOnTheWall(topic.figure(lesson::momentOf(stops[i]), options)), "")
+        EXPECT_EQ(flawsOnTheWall(buildFigure(topic, lesson::momentOf(stops[i]), options)), "")
             << "stop " << i + 1;
     }
 }

@@ -33,10 +33,10 @@ TEST(LessonLinks, LeadNowhereWithAReason) {
     EXPECT_THAT(faults[2], HasSubstr("16:5: 'jump S1': "));
     EXPECT_THAT(faults[3], HasSubstr("17:5: 'comit' is not in the glossary; did you mean "
                                      "commit?"));
-    EXPECT_THAT(faults[4], HasSubstr("18:5: core/raft/election has no rule "
+    EXPECT_THAT(faults[4], HasSubstr("18:5: core/topics/raft/election has no rule "
                                      "marked // [no-such-rule]"));
     EXPECT_THAT(faults[5], HasSubstr("19:5: there is no source "
-                                     "core/raft/nothing"));
+                                     "core/topics/raft/nothing"));
     EXPECT_THAT(faults[6], HasSubstr("20:5: 'raft/election' names no rule"));
     EXPECT_THAT(faults[7], HasSubstr("21:5: '12' is not on the stage"));
 }

@@ -6,7 +6,7 @@
 #include <map>
 
 #include "catalog/catalog.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "lesson/files.h"
 #include "lesson/reader.h"
 #include "lesson/run.h"
@@ -18,35 +18,23 @@ constexpr Step mostSteps = 120;
 
 class Layout : public ::testing::Test {
 protected:
-    // What the page needs room for, as the window measures it.
-    std::vector<double> roomOf(const figures::TopicFigures& topic, const Timeline& run) {
-        std::vector<double> room;
-        if (!topic.measure) return room;
-        room = topic.measure(run.world());
-        if (run.stepCount() > 0)
-            run.visitSteps(1, run.stepCount(),
-                           [&](Step, const AnyWorld& before, const AnyWorld& after, const Events&) {
-                               room = figures::largest(std::move(room), topic.measure(before));
-                               room = figures::largest(std::move(room), topic.measure(after));
-                           });
-        return room;
-    }
-
     // The servers that have moved or changed their size on the way, with the step.
     std::map<std::string, Step> moved(Timeline& run, Step from, bool keepsPlaces = true) {
         const figures::TopicFigures& topic = *figures_.find(run.topic().info().id);
         std::vector<double> room;
-        if (keepsPlaces) room = roomOf(topic, run);
+        if (keepsPlaces) room = spaceNeeded(topic, run);
         std::map<std::string, std::pair<drawing::Point, std::size_t>> places;
         std::map<std::string, Step> moved;
         for (Step step = from; step <= run.stepCount(); ++step) {
             run.seek(step);
-            const drawing::Figure figure = topic.figure(run.moment(), {{780, 560}, false, 0, room});
+            const drawing::Figure figure = buildFigure(
+                topic, run.moment(), {.size = {780, 560}, .caption = false, .state = {room}});
             for (const drawing::Mark& mark : figure.marks) {
                 if (mark.role != drawing::Role::node) continue;
-                const auto [place, isNew] = places.try_emplace(mark.id, mark.place, step);
+                const auto [place, isNew] = places.try_emplace(mark.id.key(), mark.place, step);
                 const drawing::Point away = place->second.first - mark.place;
-                if (std::abs(away.x) + std::abs(away.y) > 0.6) moved.try_emplace(mark.id, step);
+                if (std::abs(away.x) + std::abs(away.y) > 0.6)
+                    moved.try_emplace(mark.id.key(), step);
             }
         }
         return moved;

@@ -9,7 +9,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/dump.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "lab.h"
 #include "support/paths.h"
 
@@ -21,12 +21,12 @@ using ::testing::Not;
 
 drawing::Figure pictureOf(Lab& lab, drawing::Size size = {900, 600}) {
     const auto figures = figures::allFigures();
-    return figures.find("paxos")->figure(lab.timeline().moment(), {size, false});
+    return buildFigure(*figures.find("paxos"), lab.timeline().moment(), {size, false});
 }
 
 std::string described(const drawing::Figure& figure, const std::string& id) {
     const drawing::Mark* mark = drawing::findMark(figure, id);
-    return mark ? mark->description : "no such mark";
+    return mark ? mark->description.text : "no such mark";
 }
 
 void expectGolden(const std::string& name, const drawing::Figure& figure) {
@@ -46,7 +46,7 @@ void expectGolden(const std::string& name, const drawing::Figure& figure) {
 drawing::Rect boundsOf(const drawing::Figure& figure, const std::string& beginning) {
     drawing::Rect rect;
     for (const drawing::Mark& mark : figure.marks) {
-        if (mark.id.rfind(beginning, 0) != 0) continue;
+        if (mark.id.key().rfind(beginning, 0) != 0) continue;
         rect = drawing::united(rect, drawing::boundsOf(mark));
     }
     return rect;
@@ -65,7 +65,8 @@ void expectApart(const drawing::Figure& figure) {
     EXPECT_FALSE(overlap(slots, registers));
     const drawing::Rect page{-0.5, -0.5, figure.size.width + 1, figure.size.height + 1};
     for (const drawing::Mark& mark : figure.marks)
-        EXPECT_TRUE(contains(page, drawing::boundsOf(mark))) << mark.id << " leaves the picture";
+        EXPECT_TRUE(contains(page, drawing::boundsOf(mark)))
+            << mark.id.key() << " leaves the picture";
 }
 
 Lab adopting() {
@@ -169,7 +170,7 @@ TEST(PaxosFigure, WordsAreWholeInHalfASmallWindow) {
     for (const drawing::Mark& mark : figure.marks) {
         for (const drawing::Part& part : mark.parts) {
             const auto* text = std::get_if<drawing::Text>(&part.shape);
-            EXPECT_THAT(text ? text->words : "", Not(HasSubstr("…"))) << mark.id;
+            EXPECT_THAT(text ? text->words : "", Not(HasSubstr("…"))) << mark.id.key();
         }
     }
 }

@@ -79,7 +79,7 @@ Figure pingFigure(const Moment& moment, const FigureOptions& options) {
                  {"Nobody is suspected yet.", "Who suspects whom."}, draw);
 }
 
-Figure pingLegend(const FigureOptions& options) {
+Figure pingLegend(Size room) {
     const auto down = [](Mark& mark) { addServerShape(mark, false, 19, "S2"); };
     const auto doubt = [](Mark& mark) { addDoubt(mark, "doubt", {}); };
     const auto beat =
@@ -89,7 +89,7 @@ Figure pingLegend(const FigureOptions& options) {
                       {{"Down", "it has crashed", down},
                        {"Suspicion", "points to whom it is about", doubt},
                        {"Heartbeat", "on its way", beat}}}},
-                    options);
+                    room);
 }
 
 }  // namespace

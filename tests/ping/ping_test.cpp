@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "explorer/report.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "lesson/checker.h"
 #include "ping/topic.h"
 #include "support/paths.h"
@@ -103,12 +103,12 @@ TEST(Ping, ThePictureShowsWhoSuspectsWhom) {
     figures::FigureCatalog catalog;
     figures::ping::addTo(catalog);
     const auto figure =
-        catalog.find("ping")->figure(lab.timeline().moment(), {});
-    EXPECT_EQ(drawing::findMark(figure, "server/S1")->description,
+        buildFigure(*catalog.find("ping"), lab.timeline().moment(), {});
+    EXPECT_EQ(drawing::findMark(figure, "server/S1")->description.text,
               "S1 is up. It suspects S3.");
-    EXPECT_EQ(drawing::findMark(figure, "server/S3")->description,
+    EXPECT_EQ(drawing::findMark(figure, "server/S3")->description.text,
               "S3 is down.");
-    EXPECT_FALSE(catalog.find("ping")->legend({}).marks.empty());
+    EXPECT_FALSE(catalog.find("ping")->legend({960, 640}).marks.empty());
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep::queue {
@@ -15,7 +15,7 @@ using testing::Lab;
 
 drawing::Figure pictureOf(const Lab& lab) {
     static const figures::FigureCatalog catalog = figures::allFigures();
-    return catalog.find("queue")->figure(lab.timeline().moment(), {{960, 640}, true});
+    return buildFigure(*catalog.find("queue"), lab.timeline().moment(), {{960, 640}, true});
 }
 
 std::string wordsIn(const drawing::Figure& figure, const std::string& id) {
@@ -30,7 +30,7 @@ std::string wordsIn(const drawing::Figure& figure, const std::string& id) {
 TEST(QueueFigure, TheSameWorkStandsInBothLanes) {
     Lab lab("topic queue\npublish\nrun 150 ms");
     const drawing::Figure figure = pictureOf(lab);
-    EXPECT_EQ(findMark(figure, "call/1")->description, "Call 1 is worked on.");
+    EXPECT_EQ(findMark(figure, "call/1")->description.text, "Call 1 is worked on.");
     EXPECT_NE(findMark(figure, "thread/1/0"), nullptr) << "W1 waits for W2";
     EXPECT_THAT(wordsIn(figure, "queue"), HasSubstr("1 done"));
     EXPECT_THAT(wordsIn(figure, "server/W2"), HasSubstr("1 of 10 busy"));
@@ -39,16 +39,16 @@ TEST(QueueFigure, TheSameWorkStandsInBothLanes) {
 TEST(QueueFigure, AMessageWhoseConsumerIsGoneIsStillHidden) {
     Lab lab("topic queue\nstyle queue\npublish\ncrash W1");
     const drawing::Figure figure = pictureOf(lab);
-    EXPECT_EQ(findMark(figure, "message/1")->description,
+    EXPECT_EQ(findMark(figure, "message/1")->description.text,
               "Message 1 is hidden until its time is over.");
-    EXPECT_EQ(findMark(figure, "server/W1")->description, "W1 is down.");
+    EXPECT_EQ(findMark(figure, "server/W1")->description.text, "W1 is down.");
 }
 
 TEST(QueueFigure, ShowsRemappedKeysAndTheOrderViolation) {
     Lab lab("topic queue\nstyle queue\nconsumers 4\nkeys 12\narrivals 40\nrun 1 s\npartitions 4");
     const drawing::Figure figure = pictureOf(lab);
     EXPECT_TRUE(std::any_of(figure.marks.begin(), figure.marks.end(), [](const auto& mark) {
-        return mark.description.ends_with("maps to another partition.");
+        return mark.description.text.ends_with("maps to another partition.");
     }));
     lab.plays("run 3 s");
     EXPECT_THAT(wordsIn(pictureOf(lab), "queue"), HasSubstr("out of order"));
@@ -68,7 +68,7 @@ TEST(QueueFigure, NoTwoMarksHaveOneName) {
         lab.plays("publish\nrun 100 ms");
     std::set<std::string> ids;
     for (const drawing::Mark& mark : pictureOf(lab).marks)
-        EXPECT_TRUE(ids.insert(mark.id).second) << mark.id;
+        EXPECT_TRUE(ids.insert(mark.id.key()).second) << mark.id.key();
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 // What the picture of retries says.
 #include <gmock/gmock.h>
 
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep::retry {
@@ -13,7 +13,7 @@ using testing::Lab;
 std::string wordsIn(const Lab& lab, const std::string& id) {
     static const figures::FigureCatalog catalog = figures::allFigures();
     const drawing::Figure figure =
-        catalog.find("retry")->figure(lab.timeline().moment(), {{960, 640}, true});
+        buildFigure(*catalog.find("retry"), lab.timeline().moment(), {{960, 640}, true});
     const drawing::Mark* mark = findMark(figure, id);
     std::string all;
     if (!mark) return all;

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "drawing/bounds.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep::scale {
@@ -44,10 +44,11 @@ TEST(ScaleCharts, WaitsGrowWithoutEnd) {
 
 TEST(ScalePicture, ShowsJobsWorkersAndMeasures) {
     Lab lab("topic scale\nworkers 2\nservice-distribution constant\njob\njob\njob\nrun 50 ms");
-    const auto figure = drawn().figure(lab.timeline().moment(), {});
-    EXPECT_THAT(drawing::findMark(figure, "worker/1")->description, HasSubstr("at work on job 1"));
+    const auto figure = buildFigure(drawn(), lab.timeline().moment(), {});
+    EXPECT_THAT(drawing::findMark(figure, "worker/1")->description.text,
+                HasSubstr("at work on job 1"));
     EXPECT_TRUE(drawing::findMark(figure, "job/3"));
-    EXPECT_THAT(drawing::findMark(figure, "measure/busy")->description, HasSubstr("100 %"));
+    EXPECT_THAT(drawing::findMark(figure, "measure/busy")->description.text, HasSubstr("100 %"));
 }
 
 TEST(ScalePicture, StaysInItsRoomWhateverTheSize) {
@@ -59,11 +60,11 @@ TEST(ScalePicture, StaysInItsRoomWhateverTheSize) {
         Lab lab(std::string("topic scale\n") + head);
         for (const drawing::Size size :
              {drawing::Size{626, 560}, {1366, 768}, {460, 700}, {420, 320}}) {
-            const auto figure = drawn().figure(lab.timeline().moment(), {size});
+            const auto figure = buildFigure(drawn(), lab.timeline().moment(), {size});
             const drawing::Rect page{-0.5, -0.5, size.width + 1, size.height + 1};
             for (const drawing::Mark& mark : figure.marks)
                 EXPECT_TRUE(drawing::contains(page, drawing::boundsOf(mark)))
-                    << head << ' ' << mark.id << ' ' << size.width;
+                    << head << ' ' << mark.id.key() << ' ' << size.width;
         }
     }
 }

@@ -4,7 +4,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep::scale {
@@ -12,15 +12,15 @@ namespace {
 
 using testing::Lab;
 
-drawing::Figure diagramOf(const Lab& lab, const figures::FigureOptions& options = {}) {
+drawing::Figure diagramOf(const Lab& lab, const figures::View& options = {}) {
     static const figures::FigureCatalog catalog = figures::allFigures();
-    return catalog.find("scale")->figure(lab.timeline().moment(), options);
+    return buildFigure(*catalog.find("scale"), lab.timeline().moment(), options);
 }
 
 std::string descriptionOf(const Lab& lab, const std::string& id) {
     const drawing::Figure figure = diagramOf(lab);
     const drawing::Mark* mark = drawing::findMark(figure, id);
-    return mark ? mark->description : "missing";
+    return mark ? mark->description.text : "missing";
 }
 
 TEST(SplitDiagram, ShowsWhoWorksWaitsAndSends) {
@@ -43,13 +43,15 @@ TEST(SplitDiagram, GivesWayToTheNextActivity) {
 }
 
 void expectInsidePage(const Lab& lab) {
-    for (const drawing::Size size : {drawing::Size{652, 470}, {1366, 768}, figures::wallRoom}) {
-        figures::FigureOptions options{size, false};
-        options.brief = size == figures::wallRoom;
+    for (const drawing::Size size :
+         {drawing::Size{652, 470}, {1366, 768}, figures::slideDiagramSize}) {
+        figures::View options{size, false};
+        options.minScale = size == figures::slideDiagramSize ? figures::slideMinScale : 0;
         const drawing::Figure figure = diagramOf(lab, options);
         const drawing::Rect page{-0.5, -0.5, size.width + 1, size.height + 1};
         for (const drawing::Mark& mark : drawing::at(figure, figure.time).marks)
-            EXPECT_TRUE(drawing::contains(page, drawing::boundsOf(mark))) << mark.id << size.width;
+            EXPECT_TRUE(drawing::contains(page, drawing::boundsOf(mark)))
+                << mark.id.key() << size.width;
     }
 }
 

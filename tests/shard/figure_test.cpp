@@ -37,13 +37,14 @@ void expectWhole(const Figure& figure, const std::string& what) {
     std::vector<std::pair<std::string, Rect>> labels;
     std::vector<std::pair<std::string, Rect>> boxes;
     for (const Mark& mark : figure.marks) {
-        EXPECT_TRUE(ids.insert(mark.id).second) << mark.id << " is there twice: " << what;
+        EXPECT_TRUE(ids.insert(mark.id.key()).second)
+            << mark.id.key() << " is there twice: " << what;
         Mark still = drawing::at(mark, figure.time);
         std::erase_if(still.parts, [](const drawing::Part& part) { return part.key == "tether"; });
         const Rect rect = drawing::boundsOf(still);
-        EXPECT_TRUE(contains(page, rect)) << mark.id << " leaves the picture: " << what;
-        if (mark.layer == drawing::Layer::labels) labels.emplace_back(mark.id, rect);
-        if (mark.role == drawing::Role::node) boxes.emplace_back(mark.id, rect);
+        EXPECT_TRUE(contains(page, rect)) << mark.id.key() << " leaves the picture: " << what;
+        if (mark.layer == drawing::Layer::labels) labels.emplace_back(mark.id.key(), rect);
+        if (mark.role == drawing::Role::node) boxes.emplace_back(mark.id.key(), rect);
     }
     for (std::size_t i = 0; i < labels.size(); ++i) {
         for (std::size_t j = 0; j < i; ++j)
@@ -121,7 +122,7 @@ TEST(ShardFigure, WhatLeavesForSeveralAtOneMomentDoesNotLieOnEachOther) {
         for (const Mark* one : packets)
             for (const Mark* other : packets)
                 EXPECT_TRUE(one == other || distance(one->place, other->place) >= heads)
-                    << one->id << " and " << other->id << " of " << shards << " shards";
+                    << one->id.key() << " and " << other->id.key() << " of " << shards << " shards";
     }
 }
 
@@ -202,7 +203,7 @@ TEST(ShardFigure, ManyRowsAreCountedWhereTheyDoNotFit) {
 
 TEST(ShardFigure, TheLegendIsWhole) {
     for (const drawing::Size size : {drawing::Size{640, 480}, {1366, 768}})
-        expectWhole(figures::shard::legend({size}), "legend");
+        expectWhole(figures::shard::legend(size), "legend");
 }
 
 }  // namespace

@@ -42,13 +42,14 @@ TEST(Strip, HasEachPictureOnceWithItsNumberAndWords) {
         stripOf({{figure, "First."}, {figure, "Then, with more words."}, {figure, "Last."}}, grid);
     std::set<std::string> ids;
     for (const drawing::Mark& mark : page.marks) {
-        EXPECT_TRUE(ids.insert(mark.id).second) << mark.id;
+        EXPECT_TRUE(ids.insert(mark.id.key()).second) << mark.id.key();
         EXPECT_TRUE(contains({0, 0, page.size.width, page.size.height}, boundsOf(mark)));
         EXPECT_FALSE(mark.flight) << "each moment stands still at its own time";
     }
     EXPECT_EQ(ids.count("3/server/S1"), 1U);
     EXPECT_EQ(ids.count("moment/3"), 1U);
-    EXPECT_NE(page.description.find("2: Then, with more words. All is well."), std::string::npos);
+    EXPECT_NE(page.description.text.find("2: Then, with more words. All is well."),
+              std::string::npos);
 }
 
 TEST(Uses, HaveNames) {

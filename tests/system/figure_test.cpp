@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "drawing/bounds.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep::system {
@@ -15,7 +15,7 @@ using testing::Lab;
 
 Figure figureOf(Lab& lab, drawing::Size size) {
     static const figures::FigureCatalog catalog = figures::allFigures();
-    return catalog.find("system")->figure(lab.timeline().moment(), {size, true});
+    return buildFigure(*catalog.find("system"), lab.timeline().moment(), {size, true});
 }
 
 std::string wordsOf(const Figure& figure, const std::string& id) {
@@ -30,13 +30,14 @@ std::string wordsOf(const Figure& figure, const std::string& id) {
 void expectTidy(const Figure& figure, const std::string& what) {
     const drawing::Rect page{-0.5, -0.5, figure.size.width + 1, figure.size.height + 1};
     for (const Mark& a : figure.marks) {
-        EXPECT_TRUE(drawing::contains(page, drawing::boundsOf(a))) << a.id << " outside: " << what;
+        EXPECT_TRUE(drawing::contains(page, drawing::boundsOf(a)))
+            << a.id.key() << " outside: " << what;
         for (const Mark& b : figure.marks) {
             const bool nodes = a.role == drawing::Role::node && b.role == drawing::Role::node;
-            if (!nodes || a.id >= b.id) continue;
+            if (!nodes || a.id.key() >= b.id.key()) continue;
             EXPECT_FALSE(overlap(drawing::grown(drawing::boundsOf(a), -1),
                                  drawing::grown(drawing::boundsOf(b), -1)))
-                << a.id << " on " << b.id << ": " << what;
+                << a.id.key() << " on " << b.id.key() << ": " << what;
         }
     }
 }

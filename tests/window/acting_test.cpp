@@ -330,15 +330,15 @@ TEST(Marks, HaveMeanings) {
     scenario.servers = {{"a", 1}, {"b-c", 1}, {"b", 1}};
     const lockstep::Setup setup(scenario);
     using Kind = window::MarkMeaning::Kind;
-    EXPECT_EQ(window::meaningOf(u"server/b-c"_s, setup).a.index, 1);
-    EXPECT_EQ(window::meaningOf(u"cell/a/12"_s, setup).kind, Kind::server);
-    const auto link = window::meaningOf(u"link/b-c-a"_s, setup);
+    EXPECT_EQ(window::meaningOf({"server", "b-c"}, setup).a.index, 1);
+    EXPECT_EQ(window::meaningOf({"cell", "a", 12}, setup).kind, Kind::server);
+    const auto link = window::meaningOf(drawing::ItemId::link("b-c", "a"), setup);
     EXPECT_EQ(link.kind, Kind::link);
     EXPECT_EQ(link.a.index, 1);
     EXPECT_EQ(link.b.index, 0);
-    EXPECT_EQ(window::meaningOf(u"packet/12"_s, setup).message, 12u);
-    EXPECT_EQ(window::meaningOf(u"packet/x"_s, setup).kind, Kind::nothing);
-    EXPECT_EQ(window::meaningOf(u"server/zz"_s, setup).kind, Kind::nothing);
+    EXPECT_EQ(window::meaningOf({"packet", 12}, setup).message, 12u);
+    EXPECT_EQ(window::meaningOf({"packet", "x"}, setup).kind, Kind::nothing);
+    EXPECT_EQ(window::meaningOf({"server", "zz"}, setup).kind, Kind::nothing);
 }
 
 }  // namespace

@@ -88,7 +88,8 @@ protected:
         return nullptr;
     }
     std::unique_ptr<QMenu> menuFor(const QString& mark, const QStringList& selected = {}) {
-        return std::unique_ptr<QMenu>(window->menus().menuFor(mark, selected));
+        return std::unique_ptr<QMenu>(
+            window->menus().menuFor(window->workspace().stage().stage()->itemOf(mark), selected));
     }
 
     QTemporaryDir home;

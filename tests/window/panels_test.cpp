@@ -148,7 +148,7 @@ TEST_F(Panels, ACrashAtTheStartIsNoRule) {
     };
     EXPECT_EQ(file(), u"No rule ran in this step"_s);
     session().act(u"timeout S3"_s);
-    EXPECT_EQ(file(), u"core/raft/election.cpp"_s);
+    EXPECT_EQ(file(), u"core/topics/raft/election.cpp"_s);
     session().act(u"crash S2"_s);
     EXPECT_EQ(workspace().code().ruleNames().front(), u"start-election"_s);
     EXPECT_TRUE(workspace().code().litLines().isEmpty());

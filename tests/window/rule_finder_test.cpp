@@ -161,7 +161,8 @@ void eachSentence(Visit visit) {
 TEST(RuleFinder, WhatOnlyNarratesLeadsToTheRuleThatCallsIt) {
     int met = 0;
     eachSentence([&](std::string_view file, int number, const std::string& line) {
-        if (file != "core/raft/votes.cpp" || line.find("voteCounted") == std::string::npos) return;
+        if (file != "core/topics/raft/votes.cpp" || line.find("voteCounted") == std::string::npos)
+            return;
         const window::LitRule ran = window::ruleOfSentence(file, number);
         EXPECT_EQ(ran.rule.name, "count-votes");
         EXPECT_THAT(textOf(ran), ::testing::HasSubstr(".insert(voter)"));

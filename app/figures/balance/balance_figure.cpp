@@ -148,7 +148,7 @@ namespace {
 // Whose turn is next is not said, nor a share in numbers that its bar shows.
 void hush(Figure& figure) {
     std::erase_if(figure.marks, [](const Mark& mark) {
-        return mark.id.rfind("score/", 0) == 0 &&
+        return mark.id.key().rfind("score/", 0) == 0 &&
                std::any_of(mark.parts.begin(), mark.parts.end(), [](const Part& part) {
                    const Text* text = std::get_if<Text>(&part.shape);
                    return text && text->words == "next";
@@ -192,7 +192,7 @@ void addTo(FigureCatalog& catalog) {
     catalog.add(std::move(figures));
 }
 
-Figure legend(const FigureOptions& options) {
+Figure legend(Size room) {
     return legendOfCells(
         {{"✓ 3 open", Ink::text, Ink::accent, "The pick", "who was picked, and why"},
          {"2 open", Ink::muted, Ink::none, "A score", "what the policy saw at another server"},
@@ -209,7 +209,7 @@ Figure legend(const FigureOptions& options) {
           "one of very many servers; the darker, the more requests"},
          {"× failed", Ink::no, Ink::none, "Dashed", "broken, or it gets no requests, and why"},
          {"┈┈", Ink::muted, Ink::none, "Dotted link", "the balancer does not pick this server"}},
-        options);
+        room);
 }
 
 // What belongs together stands together.

@@ -6,7 +6,7 @@
 namespace lockstep::figures::balance {
 
 drawing::Figure balanceFigure(const Moment& moment, const FigureOptions& options);
-drawing::Figure legend(const FigureOptions& options);
+drawing::Figure legend(drawing::Size room);
 std::vector<ChartSpec> charts();
 
 }  // namespace lockstep::figures::balance

@@ -309,7 +309,7 @@ void addSpread(Figure& figure, const Scene& scene, const Rect& area) {
     below("idle", "0", 0);
     if (shade.goesByMean()) {
         const double mean = static_cast<double>(shade.open) / static_cast<double>(shade.servers);
-        below("mean", shortNumber(mean, mean < 10 ? 1 : 0), Shade::most / 2);
+        below("mean", text::decimal(mean, mean < 10 ? 1 : 0), Shade::most / 2);
     }
     below("full", std::to_string(shade.full()) + '+', Shade::most);
     if (spread.out > 0)

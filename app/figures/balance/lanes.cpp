@@ -242,7 +242,7 @@ std::string shortened(const std::string& duration) {
     if (space == std::string::npos) return duration;
     if (!isNumber) return '?' + duration.substr(space);  // unknown at 10 %
     const double number = std::stod(duration);
-    return shortNumber(number, number >= 100 ? 0 : number >= 10 ? 1 : 2) + duration.substr(space);
+    return text::decimal(number, number >= 100 ? 0 : number >= 10 ? 1 : 2) + duration.substr(space);
 }
 
 class Scores {
@@ -304,7 +304,8 @@ private:
     // What slow start leaves of its weight.
     std::string weightNow(ServerId id) const {
         const auto weight = static_cast<double>(scene_.after.server(id).weight);
-        return shortNumber(weight * static_cast<double>(core::warmth(scene_.after, id)) / 1000, 1);
+        return text::decimal(weight * static_cast<double>(core::warmth(scene_.after, id)) / 1000,
+                             1);
     }
 
     std::string turnWords(ServerId id) const {

@@ -19,7 +19,7 @@ std::pair<std::string, std::string> askingWords(const core::World& world) {
         return {std::to_string(settings.clients) + " clients", std::to_string(thinking) + " think"};
     }
     if (!settings.arrivals) return {"clients", "by hand"};
-    return {"clients", shortNumber(static_cast<double>(*settings.arrivals) / 1e6, 1) + " / s"};
+    return {"clients", text::decimal(static_cast<double>(*settings.arrivals) / 1e6, 1) + " / s"};
 }
 
 void addClients(Figure& figure, const Scene& scene) {

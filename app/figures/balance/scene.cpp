@@ -203,9 +203,9 @@ std::string describe(const core::World& world, ServerId id) {
 // Three digits are enough to see.
 std::string shortDuration(Duration duration) {
     const double ms = static_cast<double>(duration.count()) / 1000;
-    if (ms >= 10'000) return shortNumber(ms / 1000, 1) + " s";
-    if (ms >= 1000) return shortNumber(ms / 1000, 2) + " s";
-    return shortNumber(ms, ms >= 100 ? 0 : 1) + " ms";
+    if (ms >= 10'000) return text::decimal(ms / 1000, 1) + " s";
+    if (ms >= 1000) return text::decimal(ms / 1000, 2) + " s";
+    return text::decimal(ms, ms >= 100 ? 0 : 1) + " ms";
 }
 
 }  // namespace lockstep::figures::balance

@@ -110,7 +110,7 @@ void hush(Figure& figure) {
     dropParts(figure, "way/", {"words"});
     // "1 of 4 threads waits" makes no sense without its count.
     const Mark* threads = findMark(figure, "threads");
-    if (threads && threads->description.find(" of ") != std::string::npos)
+    if (threads && threads->description.text.find(" of ") != std::string::npos)
         dropParts(figure, "threads", {"words"});
     dropCounts(figure);
 }

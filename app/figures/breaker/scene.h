@@ -62,6 +62,6 @@ Sign signOf(const core::Outcome& outcome);
 // between.
 void addSwitch(Mark& mark, State state, Point at, double width);
 
-Figure legend(const FigureOptions& options);
+Figure legend(Size room);
 
 }  // namespace lockstep::figures::breaker

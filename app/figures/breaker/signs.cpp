@@ -22,9 +22,9 @@ bool isOpenLike(State state) { return state == State::open || state == State::fo
 
 std::string shortTime(lockstep::Duration duration) {
     const auto microseconds = static_cast<double>(duration.count());
-    if (microseconds < 999'500) return shortNumber(microseconds / 1e3, 0) + " ms";
-    if (microseconds < 120e6) return shortNumber(microseconds / 1e6, 1) + " s";
-    return shortNumber(microseconds / 60e6, 1) + " min";
+    if (microseconds < 999'500) return text::decimal(microseconds / 1e3, 0) + " ms";
+    if (microseconds < 120e6) return text::decimal(microseconds / 1e6, 1) + " s";
+    return text::decimal(microseconds / 60e6, 1) + " min";
 }
 
 Ink inkOf(Sign sign) {
@@ -134,7 +134,7 @@ void addToken(Mark& mark) {
 
 }  // namespace
 
-Figure legend(const FigureOptions& options) {
+Figure legend(Size room) {
     return legendList(
         {
             {"Closed", "calls pass, and are counted", lever(State::closed)},
@@ -152,7 +152,7 @@ Figure legend(const FigureOptions& options) {
             {"Probe", "let through while half-open", sign(Sign::good, true)},
             {"Threads", "one that waits for a call, one that is free", addThreadBox},
         },
-        options);
+        room);
 }
 
 }  // namespace lockstep::figures::breaker

@@ -264,7 +264,7 @@ void addThrottle(Figure& figure, const Scene& scene) {
            static_cast<double>(counts.requests) / most, Ink::request);
     at.y += 56;
     addBar(figure, "throttle/accepts",
-           shortNumber(k) + " × " + std::to_string(counts.accepts) + " accepted", at, width,
+           text::decimal(k) + " × " + std::to_string(counts.accepts) + " accepted", at, width,
            allowed / most, Ink::leader);
     Mark& rule = addMark(figure, "throttle/rule", Role::note, at + Point{0, 66});
     rule.write("rule", "If the first bar is longer, this share is refused at random:", {0, 0},

@@ -92,13 +92,14 @@ Figure capFigure(const Moment& moment, const FigureOptions& options) {
 
 void hush(Figure& figure) {
     // Only a linearizable history has linearization points.
-    std::erase_if(figure.marks, [](const Mark& mark) { return mark.id.starts_with("point/"); });
+    std::erase_if(figure.marks,
+                  [](const Mark& mark) { return mark.id.key().starts_with("point/"); });
     dropSentences(figure, {"history is linearizable", "history is not linearizable"});
     // A brief picture has no map, and its one chip would answer by being there.
     if (!findMark(figure, "models")) dropParts(figure, "model/", {"body", "title"});
     dropParts(figure, "model/", {"kept", "sign"});
     for (Mark& mark : figure.marks)
-        if (mark.id.starts_with("model/")) mark.description = mark.tip;
+        if (mark.id.key().starts_with("model/")) mark.description = mark.tip;
 }
 
 std::function<void(Mark&)> bar(BarLook look, const char* text) {
@@ -107,7 +108,7 @@ std::function<void(Mark&)> bar(BarLook look, const char* text) {
 
 std::function<void(Mark&)> packet(PacketLook look) { return packetIcon(look, inkOfPacket(look)); }
 
-Figure capLegend(const FigureOptions& options) {
+Figure capLegend(Size room) {
     const auto server = [](Mark& mark) { addServerShape(mark, true, 18, "S1"); };
     const auto client = [](Mark& mark) { addClientShape(mark, true, "C1", false); };
     const auto waits = [](Mark& mark) { addClientShape(mark, true, "C1", true); };
@@ -133,7 +134,7 @@ Figure capLegend(const FigureOptions& options) {
                        {"Nemesis", "a fault injected by a Jepsen test", addNemesisIcon},
                        {"Kept", "by this run so far", chip(true)},
                        {"Not kept", "some answer breaks it", chip(false)}}}},
-                    options);
+                    room);
 }
 
 // A network cut in two.

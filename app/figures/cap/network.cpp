@@ -182,7 +182,7 @@ private:
             mark.label("row", "empty", {0, y}, size::small, Weight::regular, Ink::muted);
             mark.description += "nothing";
         }
-        if (mark.description.ends_with(' ')) mark.description.pop_back();
+        if (mark.description.text.ends_with(' ')) mark.description.text.pop_back();
         mark.description += '.';
         addClock(mark, id, plate);
     }

@@ -15,17 +15,16 @@ using lockstep::clocks::EventId;
 using lockstep::clocks::World;
 
 // The event of a mark "event/A-3".
-std::optional<EventId> eventOf(const World& world, const std::string& mark) {
-    const bool isEvent = mark.starts_with("event/");
-    const auto event = isEvent ? eventNamed(world, nameInId(mark)) : std::nullopt;
+std::optional<EventId> eventOf(const World& world, const ItemId& mark) {
+    const bool isEvent = mark.kind() == "event";
+    const auto event = isEvent ? eventNamed(world, mark.name()) : std::nullopt;
     return event && world.has(*event) ? event : std::nullopt;
 }
 
 // The process on whose line a mark stands.
-std::optional<ServerId> processOf(const World& world, const std::string& mark) {
+std::optional<ServerId> processOf(const World& world, const ItemId& mark) {
     if (const auto event = eventOf(world, mark)) return event->process;
-    if (mark.starts_with("line/") || mark.starts_with("server/"))
-        return world.setup->find(nameInId(mark));
+    if (mark.kind() == "line" || mark.kind() == "server") return world.setup->find(mark.name());
     return std::nullopt;
 }
 
@@ -70,7 +69,7 @@ std::string actionOf(const AnyWorld& any, const drawing::Figure& figure, const G
     switch (gesture.kind) {
         case Gesture::Kind::click:
             // Of an event it keeps the light; of a name it opens the menu.
-            if (!process || !gesture.mark.starts_with("line/")) return {};
+            if (!process || gesture.mark.kind() != "line") return {};
             return "event " + wordOf(world, *process);
         case Gesture::Kind::pull: {
             const auto to = processOf(world, gesture.to);

@@ -25,7 +25,7 @@ std::function<void(Mark&)> light(Light which) {
 
 }  // namespace
 
-Figure clocksLegend(const FigureOptions& options) {
+Figure clocksLegend(Size room) {
     const auto cut = [](Mark& mark) {
         mark.add("line", segment({0, -16}, {0, 16}), stroked(Ink::yes, 2.6));
     };
@@ -44,7 +44,7 @@ Figure clocksLegend(const FigureOptions& options) {
                       {{"Its past", "all that can have caused it", light(Light::past)},
                        {"Its future", "all that it can have caused", light(Light::future)},
                        {"Plain", "concurrent: neither before nor after", dot(Ink::follower)}}}},
-                    options);
+                    room);
 }
 
 // Messages between the lines of three processes.

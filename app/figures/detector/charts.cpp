@@ -21,7 +21,7 @@ WorldChart phiChart(const AnyWorld& any) {
     chart.across = "s";
     if (world.isSwim()) return chart;
     const double threshold = core::thresholdOf(world.settings);
-    chart.unit += ", cut off at " + shortNumber(1.2 * threshold, 1);
+    chart.unit += ", cut off at " + text::decimal(1.2 * threshold, 1);
     const lockstep::Time from = curveStart(world);
     const double until = seconds(from + curveSpan(world));
     // Its points are the numbers on the axis.

@@ -57,7 +57,7 @@ std::function<void(Mark&)> opinion(bool dead) {
     };
 }
 
-Figure detectorLegend(const FigureOptions& options) {
+Figure detectorLegend(Size room) {
     const auto down = [](Mark& mark) { addServerShape(mark, false, 17, "S2"); };
     const auto paused = [](Mark& mark) {
         addServerShape(mark, true, 17, "S2");
@@ -83,7 +83,7 @@ Figure detectorLegend(const FigureOptions& options) {
                       {{"Phi", "climbs with the silence, a dot is a heartbeat", curve},
                        {"Suspected", "with SWIM, it may still defend itself", opinion(false)},
                        {"Dead", "with SWIM, it did not", opinion(true)}}}},
-                    options);
+                    room);
 }
 
 // Heartbeats, and then none.

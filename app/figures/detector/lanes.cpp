@@ -126,7 +126,7 @@ void addCurve(Mark& mark, const World& world, ServerId id, const Rect& lane, boo
 void addLane(Figure& figure, const Step& step, const Layout& layout, ServerId id) {
     const World& world = step.after;
     const Rect lane = layout.laneOf(id);
-    const std::string phi = shortNumber(core::phiOf(world, id), 1);
+    const std::string phi = text::decimal(core::phiOf(world, id), 1);
     Mark& mark = addMark(figure, "lane/" + step.name(id), Role::note, lane.corner(),
                          "Phi of " + step.name(id) + " is " + phi + '.');
     mark.of = "server/" + step.name(id);
@@ -135,8 +135,8 @@ void addLane(Figure& figure, const Step& step, const Layout& layout, ServerId id
     if (!watch.heard.empty()) {
         const core::Gaps gaps = core::gapsOf(watch, world.settings);
         mark.tip += "\nsilent for " + toText(world.cluster.now - watch.last()) + "\nusual gap " +
-                    shortNumber(gaps.mean / 1000, 0) + " ms, give or take " +
-                    shortNumber(gaps.deviation / 1000, 0) + " ms";
+                    text::decimal(gaps.mean / 1000, 0) + " ms, give or take " +
+                    text::decimal(gaps.deviation / 1000, 0) + " ms";
     }
     mark.lit = watch.heard != step.before.watch(id).heard;
     addCurve(mark, world, id, lane, layout.brief);
@@ -174,7 +174,7 @@ void addVerdict(Figure& figure, const Step& step, const Layout& layout, ServerId
 
 void addHead(Figure& figure, const World& world, const Layout& layout) {
     Mark& head = addMark(figure, "head", Role::decoration, {0, layout.area.y});
-    const std::string threshold = shortNumber(core::thresholdOf(world.settings), 1);
+    const std::string threshold = text::decimal(core::thresholdOf(world.settings), 1);
     head.add(heading("curves", layout.brief ? "SILENCE" : "PHI, AND ITS THRESHOLD OF " + threshold,
                      {layout.curves.x, 12}));
     // Close above the first verdicts, however high a lane is.

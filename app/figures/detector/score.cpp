@@ -22,7 +22,7 @@ std::vector<ScoreRow> rowsOf(const World& world, bool brief) {
     const ScoreRow timeout{"Timeout of " + toText(timeoutInForce(world)), Detector::timeout};
     if (brief) return {timeout};
     return {timeout,
-            {"Phi at " + shortNumber(core::thresholdOf(world.settings), 1), Detector::phi}};
+            {"Phi at " + text::decimal(core::thresholdOf(world.settings), 1), Detector::phi}};
 }
 
 std::string countOf(std::uint32_t count, const char* one, const char* many) {

@@ -80,7 +80,7 @@ Figure eventualFigure(const Moment& moment, const FigureOptions& options) {
         draw, sizesFor(step.after.cluster.size(), options));
 }
 
-Figure eventualLegend(const FigureOptions& options) {
+Figure eventualLegend(Size room) {
     const auto chip = [](const char* word, ChipLook look) {
         return [=](Mark& mark) { addChip(mark, "word", word, look, {}); };
     };
@@ -110,7 +110,7 @@ Figure eventualLegend(const FigureOptions& options) {
                      {"MANY SERVERS",
                       {{"Reached", "has the newest update, since wave 3", cell(true)},
                        {"Not yet", "has not heard of it", cell(false)}}}},
-                    options);
+                    room);
 }
 
 // Whether the copies are the same can be seen; saying so is for later.

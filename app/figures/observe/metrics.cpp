@@ -95,7 +95,7 @@ void addRule(Figure& figure, const shop::World& world, Point at) {
     const shop::AlertSettings& alert = world.alerting;
     const std::string rule = alert.rule == shop::AlertRule::burnRate
                                  ? "Page on a high burn rate"
-                                 : "Page when over " + shortNumber(alert.threshold / 1e4, 4) +
+                                 : "Page when over " + text::decimal(alert.threshold / 1e4, 4) +
                                        "% fail in " + windowText(alert.window);
     addMark(figure, "rule", Role::note, at, rule + '.')
         .write("rule", rule, {0, 14}, size::heading, Weight::semibold, Ink::text);
@@ -118,7 +118,7 @@ void addScore(Figure& figure, const shop::World& world, const Rect& area) {
         score.found < score.incidents);
     add(std::to_string(score.falsePages), "false alarms", score.falsePages > 0);
     add(score.found == 0 ? "–" : delayText(score.delay), "detection time", false);
-    mark.description.back() = '.';
+    mark.description.text.back() = '.';
 }
 
 }  // namespace lockstep::figures::observe

@@ -115,7 +115,7 @@ Figure observeFigure(const Moment& moment, const FigureOptions& options) {
     return board(moment, options, {quiet, descriptionOf(world)}, draw, sizes);
 }
 
-Figure legend(const FigureOptions& options) {
+Figure legend(Size room) {
     const auto bar = [](Ink ink, bool waited, bool failed) {
         return [=](Mark& mark) {
             mark.add("bar", Box{{-32, -6, 64, 12}, 3}, outlined(ink.soft(), ink, 1.2));
@@ -136,7 +136,7 @@ Figure legend(const FigureOptions& options) {
          {"A call", "with the header traceparent", packetIcon(PacketLook::request, Ink::request)},
          {"An answer", "the caller goes on", packetIcon(PacketLook::yes, Ink::yes)},
          {"An error", "the caller fails as well", packetIcon(PacketLook::no, Ink::no)}},
-        options);
+        room);
 }
 
 // People are asked which span is to blame, and what the buckets make of a percentile.

@@ -241,7 +241,7 @@ Rect addOverview(Figure& figure, const Step& step, shop::RequestNumber highlight
     const bool fits = textWidth(summary, size::label, Weight::semibold) <= area.width;
     mark.write("counts", fits ? summary : brief, {0, 12}, size::label, Weight::semibold, Ink::text);
     takeTop(summaryHeight);
-    if (area.width < briefBelow) return area;
+    if (area.width < 560) return area;
 
     const double height = std::clamp(area.height * 0.3, 110.0, 190.0);
     const double tableWidth = std::clamp(area.width * 0.42, 270.0, 380.0);

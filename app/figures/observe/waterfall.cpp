@@ -212,9 +212,9 @@ private:
 
     // All ticks use the unit that suits the length of the axis.
     std::string tickLabel(double microseconds) const {
-        if (axisLength_ < 1000) return shortNumber(microseconds, 1) + " µs";
-        if (axisLength_ < 10e6) return shortNumber(microseconds / 1e3, 2) + " ms";
-        return shortNumber(microseconds / 1e6, 1) + " s";
+        if (axisLength_ < 1000) return text::decimal(microseconds, 1) + " µs";
+        if (axisLength_ < 10e6) return text::decimal(microseconds / 1e3, 2) + " ms";
+        return text::decimal(microseconds / 1e6, 1) + " s";
     }
 
     void addHead(shop::RequestNumber request, Duration lasted) {
@@ -386,9 +386,9 @@ std::string spanTime(Duration time) {
     if (time > Duration{} && time < std::chrono::milliseconds(1))
         return std::to_string(time.count()) + " µs";
     if (seconds < 1000) return shortTime(time);
-    if (seconds < 7200) return shortNumber(seconds / 60, 0) + " min";
-    if (seconds < 172'800) return shortNumber(seconds / 3600, 1) + " h";
-    return shortNumber(seconds / 86'400, 1) + " days";
+    if (seconds < 7200) return text::decimal(seconds / 60, 0) + " min";
+    if (seconds < 172'800) return text::decimal(seconds / 3600, 1) + " h";
+    return text::decimal(seconds / 86'400, 1) + " days";
 }
 
 void addWaterfall(Figure& figure, const Step& step, shop::RequestNumber request, const Rect& area,

@@ -239,7 +239,7 @@ private:
         Mark mark = markAt(
             idOf(*block.attempt), Role::note, Layer::links, {scene_.ladder.x, block.top},
             titleOf(scene_, *block.attempt) + ": " + lineOf(scene_.after, *block.attempt) + '.');
-        mark.description[0] = static_cast<char>(mark.description[0] - 'a' + 'A');
+        mark.description.text[0] = static_cast<char>(mark.description.text[0] - 'a' + 'A');
         return mark;
     }
 

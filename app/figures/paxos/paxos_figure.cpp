@@ -278,7 +278,7 @@ void addExecuted(Mark& mark) {
 
 }  // namespace
 
-Figure legend(const FigureOptions& options) {
+Figure legend(Size room) {
     return legendOf(
         "Paxos",
         {
@@ -302,7 +302,7 @@ Figure legend(const FigureOptions& options) {
               {"Gap", "a slot before others, not chosen", addGap},
               {"Executed", "up to here, in order", addExecuted}}},
         },
-        options);
+        room);
 }
 
 }  // namespace lockstep::figures::paxos

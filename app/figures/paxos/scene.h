@@ -89,7 +89,7 @@ inline constexpr PacketSize packetSize{48, {15, 12}, 7, 1.8};
 void addRegister(Mark& mark, const Rect& rect, const std::string& promised, Ink promisedInk,
                  const std::string& accepted, Ink acceptedInk, bool lit, double opacity);
 
-Figure legend(const FigureOptions& options);
+Figure legend(Size room);
 
 // What the picture says in words: labels, and sentences for those who do not see it.
 using FlyingPacket = Packet<protocol::Message>;

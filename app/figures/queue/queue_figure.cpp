@@ -57,7 +57,7 @@ Figure queueFigure(const Moment& moment, const FigureOptions& options) {
                  draw, sizesFor(step.after, options));
 }
 
-Figure queueLegend(const FigureOptions& options) {
+Figure queueLegend(Size room) {
     const auto token = [](const char* text, Look look) {
         return [=](Mark& mark) { addToken(mark, text, look); };
     };
@@ -77,7 +77,7 @@ Figure queueLegend(const FigureOptions& options) {
            {"With a key", "the key selects the partition", token("7 ann", Look::waits)},
            {"Key remapped", "newer messages with its key can overtake it",
             token("7 ann", Look::remapped)}}}},
-        options);
+        room);
 }
 
 // What each way comes to, on one scale.

@@ -239,7 +239,7 @@ void addAppliedWords(Mark& mark) {
 
 }  // namespace
 
-Figure legend(const FigureOptions& options) {
+Figure legend(Size room) {
     return legendOf(
         "Raft",
         {
@@ -267,7 +267,7 @@ Figure legend(const FigureOptions& options) {
               {"Match and next", "what a follower has, and gets next", addProgressMarks},
               {"Applied", "the result of the committed entries", addAppliedWords}}},
         },
-        options);
+        room);
 }
 
 }  // namespace lockstep::figures::raft

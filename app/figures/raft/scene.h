@@ -65,7 +65,7 @@ void addLogTable(Figure& figure, const Scene& scene);
 // not help it stays higher.
 Size logTableSize(const Scene& scene, Size most);
 
-Figure legend(const FigureOptions& options);
+Figure legend(Size room);
 
 // What the picture says in words: labels, and sentences for those who do not see it.
 using FlyingPacket = Packet<protocol::Message>;

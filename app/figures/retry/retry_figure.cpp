@@ -40,7 +40,7 @@ std::string limitWords(const core::World& world) {
         return "Budget: " + std::to_string(world.allowance.budget / core::token) + " retries left";
     if (settings.throttle)
         return "Throttle: " +
-               shortNumber(static_cast<double>(world.allowance.throttle) / core::token, 1) +
+               text::decimal(static_cast<double>(world.allowance.throttle) / core::token, 1) +
                " of " + std::to_string(*settings.throttle) + " tokens";
     return "";
 }
@@ -146,7 +146,7 @@ Figure retryFigure(const Moment& moment, const FigureOptions& options) {
         scene.brief ? briefBoard(options) : BoardSizes{});
 }
 
-Figure legend(const FigureOptions& options) {
+Figure legend(Size room) {
     return legendOfCells(
         {{"…", Ink::request, Ink::request, "Under way", "an attempt without an answer yet"},
          {"✓", Ink::yes, Ink::yes, "Succeeded", "the call is done"},
@@ -156,7 +156,7 @@ Figure legend(const FigureOptions& options) {
          {"?", Ink::candidate, Ink::candidate, "Reply lost",
           "it was carried out, but its client does not know"},
          {"100 ms", Ink::muted, Ink::none, "Back-off", "the wait before the next attempt"}},
-        options);
+        room);
 }
 
 // Offered load against goodput against retries, on one scale, and behind them how the dependency

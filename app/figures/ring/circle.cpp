@@ -349,7 +349,7 @@ void hideOwners(Figure& figure) {
     for (Mark& mark : figure.marks) {
         if (mark.id == "points") mark.parts.insert(mark.parts.end(), names.begin(), names.end());
         const bool isRing = mark.id == "ring";
-        if (!isRing && mark.id.rfind("key/", 0) != 0) continue;
+        if (!isRing && mark.id.key().rfind("key/", 0) != 0) continue;
         std::erase_if(mark.parts, [](const Part& part) {
             return std::holds_alternative<Text>(part.shape) || part.key.starts_with("lead-");
         });

@@ -73,9 +73,9 @@ void addNames(Figure& figure, const Scene& scene) {
         clear.discs.push_back({scene.at(degrees, 0), bandHalf + 2});
     const std::string lookedUp = scene.isLookup ? scene.name(scene.after.lookedUp) : "";
     for (const Mark& mark : figure.marks) {
-        if (mark.id.rfind("key/", 0) != 0) continue;
+        if (mark.id.key().rfind("key/", 0) != 0) continue;
         clear.discs.push_back({mark.place, 5});
-        const std::string name = mark.id.substr(4);
+        const std::string name = mark.id.key().substr(4);
         if (name == lookedUp) continue;
         const double width = textWidth(name, size::small, Weight::medium) + 2;
         const Point inwards = unit(scene.center - mark.place);

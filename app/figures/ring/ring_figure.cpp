@@ -119,7 +119,7 @@ void emblem(Mark& mark) {
                  Arc{{}, radius, starts[i] + 4, starts[i + 1] - starts[i] - 8},
                  stroked(Ink::series(i), 9));
     for (const double key : {30, 78, 112, 180, 250, 310})
-        mark.add("key" + shortNumber(key), Circle{onCircle({}, radius, key), 4.5},
+        mark.add("key" + text::decimal(key), Circle{onCircle({}, radius, key), 4.5},
                  outlined(Ink::ground, Ink::text, 2));
 }
 
@@ -224,7 +224,7 @@ void addShareIcon(Mark& mark) {
 
 }  // namespace
 
-Figure legend(const FigureOptions& options) {
+Figure legend(Size room) {
     return legendOf("consistent hashing",
                     {{"",
                       {
@@ -240,7 +240,7 @@ Figure legend(const FigureOptions& options) {
                           {"Share", "a server's keys, and what would be fair", addShareIcon},
                           {"Came, lost", "keys that came, from where, and that left", addGainIcon},
                       }}},
-                    options, {.mostColumns = 2});
+                    room, {.mostColumns = 2});
 }
 
 }  // namespace lockstep::figures::ring

@@ -11,7 +11,7 @@ namespace lockstep::figures::ring {
 Figure ringFigure(const Moment& moment, const FigureOptions& options);
 
 // What each shape and colour of the picture means.
-Figure legend(const FigureOptions& options);
+Figure legend(Size room);
 
 void addTo(FigureCatalog& catalog);
 

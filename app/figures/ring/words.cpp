@@ -29,12 +29,12 @@ const char* hashName(HashKind hash) {
 }
 
 std::string decimal(std::int64_t millionths) {
-    return shortNumber(static_cast<double>(millionths) / 1e6, 2);
+    return text::decimal(static_cast<double>(millionths) / 1e6, 2);
 }
 
 }  // namespace
 
-std::string percent(double share) { return shortNumber(100 * share, 1) + " %"; }
+std::string percent(double share) { return text::decimal(100 * share, 1) + " %"; }
 
 std::string counted(std::uint64_t count, const char* one, const char* many) {
     return number(count) + ' ' + (count == 1 ? one : many);

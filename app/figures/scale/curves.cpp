@@ -47,14 +47,15 @@ void addLaw(Figure& figure, const World& world, const Rect& area) {
                    "Linear scaling, with no contention or coherency cost.");
         plot.curve("law", lawCurve(*fitted, most.x), Ink::accent, Dash::solid,
                    "The law that is nearest to the measurements: contention " +
-                       shortNumber(fitted->contention * 100, 2) + " %, coherency " +
-                       shortNumber(fitted->coherency * 100, 4) + " %.");
-        if (peak <= most.x) plot.upright("peak", peak, Ink::no, "peak at " + shortNumber(peak, 1));
+                       text::decimal(fitted->contention * 100, 2) + " %, coherency " +
+                       text::decimal(fitted->coherency * 100, 4) + " %.");
+        if (peak <= most.x)
+            plot.upright("peak", peak, Ink::no, "peak at " + text::decimal(peak, 1));
     }
     plot.dots("measured", measured, Ink::candidate,
               std::to_string(measured.size()) + " measurements.");
     const Point last = measured.back();
-    if (!elsewhere) plot.note("last", last, shortNumber(last.y, 1) + " jobs/s");
+    if (!elsewhere) plot.note("last", last, text::decimal(last.y, 1) + " jobs/s");
 }
 
 void addWaits(Figure& figure, const World& world, const Rect& area) {
@@ -76,7 +77,7 @@ void addWaits(Figure& figure, const World& world, const Rect& area) {
                "How long a job waits on average by Erlang C.");
     if (now.wait)
         plot.dots("here", {{100 * here, wait}}, Ink::candidate,
-                  "Here the workers are busy for " + shortNumber(100 * here, 0) +
+                  "Here the workers are busy for " + text::decimal(100 * here, 0) +
                       " % of the time, and a job waits for " + toText(*now.wait) + '.');
 }
 

@@ -106,7 +106,7 @@ void addLine(Figure& figure, const Step& step, const core::Line& line, const Rec
 
 std::string sourceWords(const core::Settings& settings) {
     if (settings.arrivals)
-        return shortNumber(static_cast<double>(*settings.arrivals) / 1e6, 2) +
+        return text::decimal(static_cast<double>(*settings.arrivals) / 1e6, 2) +
                " jobs come in a second";
     if (settings.clients)
         return std::to_string(*settings.clients) + (*settings.clients == 1

@@ -30,18 +30,18 @@ void Plot::addAxes() {
     const double upStep = axisTop(up_.most / 4);
     for (double y = 0; y <= up_.most * 1.001; y += upStep) {
         const Point from = at(0, y);
-        const std::string key = "up-" + shortNumber(y, 3);
+        const std::string key = "up-" + text::decimal(y, 3);
         mark.add(key, segment(from, {plot_.right(), from.y}), stroked(Ink::line, 1));
-        mark.label(key + "-words", shortNumber(y, 3) + up_.unit, from - Point{8, 0}, size::small,
+        mark.label(key + "-words", text::decimal(y, 3) + up_.unit, from - Point{8, 0}, size::small,
                    Weight::regular, Ink::muted, Anchor::end);
     }
     const double acrossStep =
         std::max(across_.leastStep, axisTop(across_.most / std::min(9.0, plot_.width / 44)));
     for (double x = 0; x <= across_.most * 1.001; x += acrossStep) {
         const Point from = at(x, 0);
-        const std::string key = "across-" + shortNumber(x, 3);
+        const std::string key = "across-" + text::decimal(x, 3);
         mark.add(key, segment(from, from + Point{0, 4}), stroked(Ink::muted, 1));
-        mark.label(key + "-words", shortNumber(x, 3) + across_.unit, from + Point{0, 13},
+        mark.label(key + "-words", text::decimal(x, 3) + across_.unit, from + Point{0, 13},
                    size::small, Weight::regular, Ink::muted);
     }
     mark.add(heading("title-up", up_.title, {plot_.x - plotLeft + 8, plot_.y - 10}));

@@ -56,13 +56,13 @@ void hush(Figure& figure) {
     std::erase_if(figure.marks, [](const Mark& mark) { return mark.id == "erlang"; });
     for (Mark& mark : figure.marks) {
         if (mark.id == "peak") mark.description = "Here the curve is highest.";
-        if (!mark.id.starts_with("measure/") || mark.id == "measure/p99") continue;
-        const std::size_t end = mark.description.find(mark.id == "measure/peak" ? ": " : ", ");
-        if (end != std::string::npos) mark.description = mark.description.substr(0, end) + '.';
+        if (!mark.id.key().starts_with("measure/") || mark.id == "measure/p99") continue;
+        const std::size_t end = mark.description.text.find(mark.id == "measure/peak" ? ": " : ", ");
+        if (end != std::string::npos) mark.description = mark.description.text.substr(0, end) + '.';
     }
 }
 
-Figure scaleLegend(const FigureOptions& options) {
+Figure scaleLegend(Size room) {
     const auto job = [](Ink ink) {
         return [=](Mark& mark) {
             mark.add("box", Box{around({}, {34, 22}), 4}, outlined(ink.soft(), ink, 1.4));
@@ -78,7 +78,7 @@ Figure scaleLegend(const FigureOptions& options) {
     };
     const auto dots = [](Mark& mark) {
         for (const Point at : {Point{-24, 10}, {-8, 0}, {8, -6}, {24, -8}})
-            mark.add("dot-" + shortNumber(at.x), Circle{at, 4.2},
+            mark.add("dot-" + text::decimal(at.x), Circle{at, 4.2},
                      outlined(Ink::candidate.soft(), Ink::candidate, 1.8));
     };
     const auto curve = [](Mark& mark) {
@@ -106,7 +106,7 @@ Figure scaleLegend(const FigureOptions& options) {
          {"CURVES",
           {{"Measured", "by running, or elsewhere", dots},
            {"Theory", "the law of scaling, or Erlang C", curve}}}},
-        options);
+        room);
 }
 
 // More workers bring less and less more.

@@ -26,7 +26,8 @@ double milliseconds(Duration time) { return static_cast<double>(time.count()) / 
 
 std::string timeLabel(Duration time) {
     const double ms = milliseconds(time);
-    return ms < 10'000 ? shortNumber(ms, ms < 1 ? 3 : 2) + " ms" : shortNumber(ms / 1000) + " s";
+    return ms < 10'000 ? text::decimal(ms, ms < 1 ? 3 : 2) + " ms"
+                       : text::decimal(ms / 1000) + " s";
 }
 
 // The time that the running tasks take, or 0 after the job.
@@ -194,8 +195,8 @@ void addAxis(Figure& figure, const TimeScale& scale, double y) {
         const double x = scale.width * i * step / longest;
         const std::string key = "tick-" + std::to_string(i);
         mark.add(key, segment({x, 0}, {x, 4}), stroked(Ink::muted, 1));
-        mark.label(key + "-label", shortNumber(i * step, 3), {x, 13}, size::small, Weight::regular,
-                   Ink::muted);
+        mark.label(key + "-label", text::decimal(i * step, 3), {x, 13}, size::small,
+                   Weight::regular, Ink::muted);
     }
     mark.add(
         heading("title", inSeconds ? "TIME (S)" : "TIME (MS)", {scale.width, 32}, Anchor::end));
@@ -254,7 +255,7 @@ std::string statusOf(const core::SplitJob& job) {
         const std::string total = "Total: " + timeLabel(job.timeSpent());
         const auto speedup = core::speedupOf(job);
         if (!speedup || schedule.workers == 1) return total;
-        return total + ", a speedup of " + shortNumber(*speedup, 2) + "×";
+        return total + ", a speedup of " + text::decimal(*speedup, 2) + "×";
     }
     if (schedule.workers == 1) return "W1 " + activityOf(schedule, 0);
     if (schedule.phase == Phase::parallel) return "Parallel part: all " + workers + " workers busy";

@@ -14,15 +14,17 @@ struct Tile {
 
 std::string timeText(std::optional<Duration> time) { return time ? shortTime(*time) : "–"; }
 
-std::string percent(double part, int decimals) { return shortNumber(100 * part, decimals) + " %"; }
+std::string percent(double part, int decimals) {
+    return text::decimal(100 * part, decimals) + " %";
+}
 
 // Of the law that fits what was measured elsewhere.
 std::vector<Tile> tilesOf(const core::Law& law) {
     const auto peak = core::peakOf(law);
     return {{"contention", "CONTENTION", percent(law.contention, 2), "the serial fraction"},
             {"coherency", "COHERENCY", percent(law.coherency, 4), "per one-way message"},
-            {"one", "AT LOAD 1", shortNumber(law.one, 1), "per second"},
-            {"peak", "PEAK AT LOAD", peak ? shortNumber(*peak, 1) : "–",
+            {"one", "AT LOAD 1", text::decimal(law.one, 1), "per second"},
+            {"peak", "PEAK AT LOAD", peak ? text::decimal(*peak, 1) : "–",
              peak ? "then throughput falls" : "no peak"}};
 }
 
@@ -33,18 +35,18 @@ std::vector<Tile> tilesOf(const World& world) {
     const auto truth = core::trueTime(world, 99);
     const auto predicted = core::predictedWait(world);
     const bool comes = world.settings.arrivals.has_value();
-    return {
-        {"throughput", "THROUGHPUT", now.throughput ? shortNumber(*now.throughput, 1) + "/s" : "–",
-         "capacity " + shortNumber(core::predictedThroughput(world), 1) + "/s"},
-        {"busy", "UTILIZATION", now.busy ? shortNumber(100 * *now.busy, 0) + " %" : "–",
-         std::to_string(world.settings.workers) +
-             (world.settings.workers == 1 ? " worker" : " workers")},
-        {"wait", "MEAN WAIT", timeText(now.wait),
-         predicted && isErlang(world) ? "by Erlang C " + shortTime(*predicted)
-         : comes && !predicted        ? "more come than can be done"
-                                      : ""},
-        {"p99", "99 % WITHIN", timeText(measured),
-         truth && 2 * *truth > 3 * *measured ? "in truth " + shortTime(*truth) : ""}};
+    return {{"throughput", "THROUGHPUT",
+             now.throughput ? text::decimal(*now.throughput, 1) + "/s" : "–",
+             "capacity " + text::decimal(core::predictedThroughput(world), 1) + "/s"},
+            {"busy", "UTILIZATION", now.busy ? text::decimal(100 * *now.busy, 0) + " %" : "–",
+             std::to_string(world.settings.workers) +
+                 (world.settings.workers == 1 ? " worker" : " workers")},
+            {"wait", "MEAN WAIT", timeText(now.wait),
+             predicted && isErlang(world) ? "by Erlang C " + shortTime(*predicted)
+             : comes && !predicted        ? "more come than can be done"
+                                          : ""},
+            {"p99", "99 % WITHIN", timeText(measured),
+             truth && 2 * *truth > 3 * *measured ? "in truth " + shortTime(*truth) : ""}};
 }
 
 }  // namespace

@@ -176,7 +176,7 @@ KeepClear keepClear(const Figure& figure, const Scene& scene) {
         clear.rects.push_back(rect);
     clear.rects.push_back(scene.router);
     for (const Mark& mark : figure.marks)
-        if (mark.id.starts_with("cut-off/")) clear.rects.push_back(boundsOf(mark));
+        if (mark.id.key().starts_with("cut-off/")) clear.rects.push_back(boundsOf(mark));
     return clear;
 }
 

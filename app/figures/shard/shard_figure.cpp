@@ -173,10 +173,10 @@ namespace {
 void hush(Figure& figure) {
     dropParts(figure, "server/", {"fresh"});
     for (Mark& mark : figure.marks) {
-        const std::size_t last = mark.tip.rfind('\n');
-        const bool isSaid = mark.tip.find("up to date", last) != std::string::npos ||
-                            mark.tip.find("out of date", last) != std::string::npos;
-        if (isSaid) mark.tip.erase(last);
+        const std::size_t last = mark.tip.text.rfind('\n');
+        const bool isSaid = mark.tip.text.find("up to date", last) != std::string::npos ||
+                            mark.tip.text.find("out of date", last) != std::string::npos;
+        if (isSaid) mark.tip.text.erase(last);
     }
 }
 
@@ -243,7 +243,7 @@ void addWay(Mark& mark) {
 
 }  // namespace
 
-Figure legend(const FigureOptions& options) {
+Figure legend(Size room) {
     return legendOf(
         "shards",
         {{"",
@@ -267,7 +267,7 @@ Figure legend(const FigureOptions& options) {
                packetIcon(PacketLook::row, Ink::series(0))},
               {"Beat", "a primary tells its followers that it is there", packet(PacketLook::beat)},
           }}},
-        options, denseLegend);
+        room, denseLegend);
 }
 
 }  // namespace lockstep::figures::shard

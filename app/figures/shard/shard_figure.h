@@ -8,6 +8,6 @@
 namespace lockstep::figures::shard {
 
 drawing::Figure shardFigure(const Moment& moment, const FigureOptions& options);
-drawing::Figure legend(const FigureOptions& options);
+drawing::Figure legend(drawing::Size room);
 
 }  // namespace lockstep::figures::shard

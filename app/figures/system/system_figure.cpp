@@ -95,7 +95,7 @@ Figure systemFigure(const Moment& moment, const FigureOptions& options) {
         sizes);
 }
 
-Figure legend(const FigureOptions& options) {
+Figure legend(Size room) {
     return legendOfCells(
         {{"7", Ink::request, Ink::request, "An open call", "at a server, or on its way there"},
          {"7", Ink::candidate, Ink::candidate, "It waits", "for its next attempt"},
@@ -106,7 +106,7 @@ Figure legend(const FigureOptions& options) {
          {" ", Ink::request, Ink::request, "An order", "in the queue, or at a consumer"},
          {"!", Ink::no, Ink::no, "A poisoned order", "no consumer can do it"},
          {"★ D1", Ink::leader, Ink::leader, "A primary", "it leads its shard; the others follow"}},
-        options);
+        room);
 }
 
 // Offered load against goodput against retries, on one scale; and what the breaker makes of it.

@@ -149,7 +149,7 @@ FigureWidget::FigureWidget(const Look& look, const drawing::Figure& figure, QWid
     setMinimumSize(static_cast<int>(figure_.size.width * 0.85),
                    static_cast<int>(figure_.size.height * 0.85));
     setAccessibleName(QString::fromStdString(figure_.title));
-    setAccessibleDescription(QString::fromStdString(figure_.description));
+    setAccessibleDescription(QString::fromStdString(figure_.description.text));
 }
 
 QSize FigureWidget::sizeHint() const {
@@ -175,7 +175,7 @@ void toggleLegend(Sheets& sheets, const Look& look, const figures::FigureCatalog
     const QSize room = sheets.window()->size();
     const double wide = std::min(1120.0, (room.width() - 110) / look.scale());
     const double high = std::min(wide > 1000 ? 420.0 : 620.0, (room.height() - 190) / look.scale());
-    sheets.open(title, u"l"_s, new FigureWidget(look, topic->legend({{wide, high}, false})),
+    sheets.open(title, u"l"_s, new FigureWidget(look, topic->legend({wide, high})),
                 static_cast<int>(wide) + 64);
 }
 

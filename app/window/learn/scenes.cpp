@@ -8,6 +8,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/text_width.h"
+#include "figures/view.h"
 #include "lesson/page_player.h"
 #include "lesson/run.h"
 
@@ -59,7 +60,7 @@ std::shared_ptr<const Figure> drawScene(const lesson::Lesson& lesson, const Cata
     }
     const figures::TopicFigures* topic = figures.find(run->topic().info().id);
     if (!topic) return nullptr;
-    Figure figure = topic->figure(run->moment(), {roomOfScene, false});
+    Figure figure = figures::buildFigure(*topic, run->moment(), {roomOfScene, false});
     leaveOutWords(figure);
     return std::make_shared<const Figure>(std::move(figure));
 }

@@ -10,7 +10,7 @@
 namespace lockstep::window {
 
 struct Rule {
-    std::string file;   // "core/raft/election.cpp"
+    std::string file;   // "core/topics/raft/election.cpp"
     std::string name;   // "grant-vote"; a function's where no mark is, or empty
     int firstLine = 1;  // of the first line, in the file
     std::vector<std::string> lines;

@@ -68,8 +68,9 @@ SpaceTimeView::SpaceTimeView(session::Session& session, const Look& look, Action
     connect(stage_, &stage::Stage::focusedMarkChanged, this, &SpaceTimeView::lightUp);
     connect(stage_, &stage::Stage::activated, this,
             [this](const QString& markId, QPoint) { activate(markId); });
-    connect(stage_, &stage::Stage::contextRequested, this,
-            [this](const QString& markId, QPoint at) { menus_.popUp(markId, {}, at); });
+    connect(
+        stage_, &stage::Stage::contextRequested, this,
+        [this](const QString& markId, QPoint at) { menus_.popUp(stage_->itemOf(markId), {}, at); });
     connect(stage_, &stage::Stage::lineDrawn, this,
             [this](const std::vector<drawing::Point>& path) {
                 if (session_.hasRun())
@@ -144,14 +145,14 @@ void SpaceTimeView::showCut(const figures::StepCut& cut) {
     rebuild();
     const drawing::Mark* line =
         stage_->figure() ? drawing::findMark(*stage_->figure(), "cut") : nullptr;
-    if (line) Q_EMIT session_.told(QString::fromStdString(line->description));
+    if (line) Q_EMIT session_.told(QString::fromStdString(line->description.text));
 }
 
 void SpaceTimeView::activate(const QString& markId) {
     if (const Step step = stepOf(markId); step != 0) {
         session_.goTo(step);
     } else {
-        menus_.popUp(markId, {}, stage_->globalRectOf(markId).center());
+        menus_.popUp(stage_->itemOf(markId), {}, stage_->globalRectOf(markId).center());
     }
 }
 

@@ -8,6 +8,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "drawing/spoilers.h"
+#include "figures/view.h"
 #include "session/playback.h"
 #include "theme/style_sheet.h"
 #include "window/action_menus.h"
@@ -144,11 +146,10 @@ void Wall::refresh() {
 std::optional<drawing::Figure> Wall::figureOf(const lesson::Stop& stop) const {
     const figures::TopicFigures* topic = figures_.find(stop.run->topic().info().id);
     if (!topic) return {};
-    figures::FigureOptions options{view_->roomForFigure(), false};
-    options.brief = options.size.width < figures::briefBelow;
-    drawing::Figure figure = topic->figure(lesson::momentOf(stop), options);
-    if (stop.kind == lesson::Stop::Kind::question && topic->hush) topic->hush(figure);
-    return figure;
+    figures::View view{view_->roomForFigure(), false};
+    view.minScale = figures::slideMinScale;
+    if (stop.kind == lesson::Stop::Kind::question) view.hiddenFacts = {drawing::everyFact};
+    return figures::buildFigure(*topic, lesson::momentOf(stop), view);
 }
 
 void Wall::toggleSpaceTime() {

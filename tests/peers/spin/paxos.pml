@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Single-decree Paxos ("Paxos Made Simple", section 2) with two proposers,
- * three acceptors and no learner, for Spin: what core/paxos has, told a second
+ * three acceptors and no learner, for Spin: what core/topics/paxos has, told a second
  * time and apart from it. The network loses nothing and delivers in any order.
  *
  * A ballot is 2 * round + proposer, and 0 is none. Values are 1, 2, ... in the

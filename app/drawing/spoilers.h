@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "drawing/figure.h"
+
+namespace lockstep::drawing {
+
+// In a list of hidden facts, this stands for all of them.
+inline constexpr const char* everyFact = "*";
+
+// Removes the marks, parts and pieces of text that reveal one of these facts, and keeps the parts
+// that stand in for them. Nothing else moves, so the figure does not jump when an answer appears.
+void hideFacts(Figure& figure, const std::vector<std::string>& facts);
+
+}  // namespace lockstep::drawing

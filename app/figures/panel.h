@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a topic provides for a moment: named panels, each of which can fill any rectangle from its
+// minimum size up. Sizes are in the units of drawing::size, before the figure is scaled.
+#pragma once
+
+#include <functional>
+
+#include "drawing/figure.h"
+
+namespace lockstep::figures {
+
+// Top and bottom panels span the figure. Between them is a column of center panels, and a column
+// of right panels beside it. Panels with the same dock are stacked in their order.
+enum class Dock : std::uint8_t { top, center, right, bottom };
+
+struct Placement {
+    Dock dock = Dock::center;
+    drawing::Size minimum;
+    // The figure is scaled up only once every panel has this much. Top and bottom panels get no
+    // more than this height, and right panels no more than this width.
+    drawing::Size preferred = minimum;
+};
+
+enum class PanelKind : std::uint8_t {
+    essential,
+    optional,  // left out if it would make the text too small; earlier panels have priority
+    table,     // optional, and left out by --no-logs
+};
+
+struct Panel {
+    std::string name;  // "cluster", "logs"
+    // Alternatives. The layout takes the one that gives the largest figure, or else the first.
+    std::vector<Placement> placements;
+    // Called after the topic's function has returned, so it must not refer to that function's
+    // locals. The moment is still valid.
+    std::function<void(drawing::Figure&, const drawing::Rect&)> draw;
+    PanelKind kind = PanelKind::essential;
+};
+
+struct Diagram {
+    std::string initialCaption;   // before the first step
+    drawing::Phrase description;  // the whole state, for screen readers
+    std::vector<Panel> panels;
+};
+
+// What a topic may know about how it is being viewed.
+struct ViewState {
+    // The space to reserve for later steps, from TopicFigures::measure, so that nothing shifts.
+    std::vector<double> reserved = {};
+    // The first column shown of a table that is too wide. With 0, the table shows its end.
+    std::uint32_t firstColumn = 0;
+    drawing::ItemId hovered = {};  // by the mouse or the keyboard focus
+    std::string selectedServer = {};
+};
+
+}  // namespace lockstep::figures

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/panel_layout.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lockstep::figures {
+namespace {
+
+using drawing::Rect;
+using drawing::Size;
+using Arrangement = std::vector<Placement>;
+
+constexpr double maxPanelScale = 2;
+
+// Margins and gaps grow with the panels.
+struct Spacing {
+    Size Placement::*size;
+    double margin;
+    double gap;
+};
+constexpr Spacing tightSpacing{&Placement::minimum, 6, 8};
+constexpr Spacing roomySpacing{&Placement::preferred, 16, 18};
+
+// The size of one dock's panels, including a gap after each; zero if there are none.
+Size stackSize(const Arrangement& all, Dock dock, const Spacing& spacing) {
+    Size stack;
+    for (const Placement& one : all) {
+        if (one.dock != dock) continue;
+        stack.width = std::max(stack.width, (one.*spacing.size).width + spacing.gap);
+        stack.height += (one.*spacing.size).height + spacing.gap;
+    }
+    return stack;
+}
+
+Size totalSize(const Arrangement& all, const Spacing& spacing, double footer) {
+    const Size top = stackSize(all, Dock::top, spacing);
+    const Size center = stackSize(all, Dock::center, spacing);
+    const Size right = stackSize(all, Dock::right, spacing);
+    const Size bottom = stackSize(all, Dock::bottom, spacing);
+    const double border = 2 * spacing.margin - spacing.gap;
+    return {std::max({top.width, center.width + right.width, bottom.width}) + border,
+            top.height + std::max(center.height, right.height) + bottom.height + border + footer};
+}
+
+double scaleToFit(Size needed, Size space) {
+    return std::min(space.width / needed.width, space.height / needed.height);
+}
+
+// Where `value` lies between `low` (0) and `high` (1).
+double fractionBetween(double low, double high, double value) {
+    return high > low ? std::clamp((value - low) / (high - low), 0.0, 1.0) : 1;
+}
+
+// Every combination of the panels' placements. One without a center panel gets one.
+std::vector<Arrangement> arrangementsOf(const std::vector<const Panel*>& panels) {
+    std::vector<Arrangement> all{{}};
+    for (const Panel* panel : panels) {
+        std::vector<Arrangement> longer;
+        for (const Arrangement& start : all) {
+            for (Placement placement : panel->placements) {
+                placement.preferred = {
+                    std::max(placement.minimum.width, placement.preferred.width),
+                    std::max(placement.minimum.height, placement.preferred.height)};
+                longer.emplace_back(start).push_back(placement);
+            }
+        }
+        all = std::move(longer);
+    }
+    const auto isCenter = [](const Placement& one) { return one.dock == Dock::center; };
+    for (Arrangement& one : all) {
+        if (std::none_of(one.begin(), one.end(), isCenter)) one.front().dock = Dock::center;
+    }
+    return all;
+}
+
+// Stacks a dock's panels in a column. Height beyond their preferred sizes is shared in proportion.
+void fillColumn(const Arrangement& all, Dock dock, const Rect& column, double gap,
+                std::vector<Rect>& areas) {
+    const double low = stackSize(all, dock, {&Placement::minimum, 0, gap}).height;
+    const double high = stackSize(all, dock, {&Placement::preferred, 0, gap}).height;
+    const double fraction = fractionBetween(low, high, column.height);
+    double y = column.y;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        if (all[i].dock != dock) continue;
+        double height = std::lerp(all[i].minimum.height, all[i].preferred.height, fraction) + gap;
+        height *= column.height / std::lerp(low, high, fraction);
+        areas[i] = {column.x, y, column.width - gap, height - gap};
+        y += height;
+    }
+}
+
+std::vector<Rect> areasOf(const Arrangement& all, Size size, double footer) {
+    const Size low = totalSize(all, tightSpacing, footer);
+    const Size high = totalSize(all, roomySpacing, footer);
+    const double across = fractionBetween(low.width, high.width, size.width);
+    const double down = fractionBetween(low.height, high.height, size.height);
+    const double slack = std::min(across, down);
+    const double margin = std::lerp(tightSpacing.margin, roomySpacing.margin, slack);
+    const double gap = std::lerp(tightSpacing.gap, roomySpacing.gap, slack);
+    const auto sizeOf = [&](Dock dock) {
+        const Size least = stackSize(all, dock, {&Placement::minimum, 0, gap});
+        const Size most = stackSize(all, dock, {&Placement::preferred, 0, gap});
+        return Size{std::lerp(least.width, most.width, across),
+                    std::lerp(least.height, most.height, down)};
+    };
+    // Like each column, this includes a gap on its right and at its bottom.
+    const Rect whole{margin, margin, size.width - 2 * margin + gap,
+                     size.height - footer - 2 * margin + gap};
+    const double top = sizeOf(Dock::top).height;
+    const double bottom = sizeOf(Dock::bottom).height;
+    const double right = sizeOf(Dock::right).width;
+    const Rect center{whole.x, whole.y + top, whole.width - right, whole.height - top - bottom};
+    std::vector<Rect> areas(all.size());
+    fillColumn(all, Dock::top, {whole.x, whole.y, whole.width, top}, gap, areas);
+    fillColumn(all, Dock::center, center, gap, areas);
+    fillColumn(all, Dock::right, {center.right(), center.y, right, center.height}, gap, areas);
+    fillColumn(all, Dock::bottom, {whole.x, center.bottom(), whole.width, bottom}, gap, areas);
+    return areas;
+}
+
+}  // namespace
+
+PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, double footer) {
+    if (panels.empty()) return {};
+    // Fitting at all matters more than how close the panels get to their preferred sizes.
+    const auto fitOf = [&](const Arrangement& one) {
+        return std::pair(std::min(1.0, scaleToFit(totalSize(one, tightSpacing, footer), space)),
+                         scaleToFit(totalSize(one, roomySpacing, footer), space));
+    };
+    const std::vector<Arrangement> all = arrangementsOf(panels);
+    const Arrangement& best = *std::max_element(
+        all.begin(), all.end(), [&](const auto& a, const auto& b) { return fitOf(a) < fitOf(b); });
+    const auto [fit, preferredFit] = fitOf(best);
+    const double scale = fit < 1 ? fit : std::clamp(preferredFit, 1.0, maxPanelScale);
+    return {scale, areasOf(best, {space.width / scale, space.height / scale}, footer)};
+}
+
+}  // namespace lockstep::figures

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "figures/panel.h"
+
+namespace lockstep::figures {
+
+struct PanelLayout {
+    double scale = 1;                  // below 1 if the panels' minimum sizes do not fit
+    std::vector<drawing::Rect> areas;  // one for each panel, before scaling
+};
+
+// Shares the space among the panels, leaving `footer` (before scaling) free at the bottom.
+PanelLayout layOutPanels(const std::vector<const Panel*>& panels, drawing::Size space,
+                         double footer);
+
+}  // namespace lockstep::figures

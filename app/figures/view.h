@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The one way to build a figure, for the window, the presentation and every export.
+#pragma once
+
+#include "figures/catalog.h"
+
+namespace lockstep::figures {
+
+struct View {
+    drawing::Size size{960, 640};
+    bool caption = true;           // what the step did, below the panels
+    std::string captionText = {};  // replaces the step's own narration
+    // The panels to show, by name. If empty, all that `tables` and `minScale` allow.
+    std::vector<std::string> panels = {};
+    bool tables = true;
+    // Optional panels are left out if they would shrink the figure below this scale.
+    double minScale = 0;
+    // Facts that would answer an open question; see drawing::hideFacts.
+    std::vector<std::string> hiddenFacts = {};
+    // Text is enlarged up to this size wherever it has room.
+    double enlargeTextTo = 0;
+    ViewState state = {};
+};
+
+drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, const View& view);
+
+// The space that a run's current branch needs, for ViewState::reserved.
+std::vector<double> spaceNeeded(const TopicFigures& topic, const Timeline& run);
+
+// The diagram's part of a slide, where drawing::size::small is 18 pt and may shrink to 16 pt.
+inline constexpr drawing::Size slideDiagramSize{385, 330};
+inline constexpr double slideMinScale = 16.0 / 18;
+
+}  // namespace lockstep::figures

@@ -1,0 +1,6 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Text formatting that every other module may use.
+
+find_package(fmt 9 REQUIRED GLOBAL)
+add_library(lockstep_base STATIC text.cpp)
+target_link_libraries(lockstep_base PUBLIC lockstep_options fmt::fmt)

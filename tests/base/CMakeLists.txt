@@ -1,0 +1,2 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+lockstep_test(test_base text_test.cpp LIBS lockstep_base)
