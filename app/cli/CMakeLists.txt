@@ -42,4 +42,4 @@ add_library(lockstep_cli_files OBJECT
 target_link_libraries(lockstep_cli_files
     PUBLIC lockstep_cli
     PRIVATE lockstep_catalog lockstep_script lockstep_lesson lockstep_figures lockstep_charts
-            lockstep_exporting lockstep_slides lockstep_resources lockstep_qt lockstep_rows)
+            lockstep_exporting lockstep_publish lockstep_resources lockstep_qt lockstep_rows)

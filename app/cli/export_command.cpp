@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // lockstep export SCRIPT|LESSON.md -o OUT …: a picture of a moment, many of them, or a chart.
+#include <fmt/core.h>
+
 #include <QApplication>
 #include <algorithm>
 #include <atomic>
@@ -10,6 +12,7 @@
 
 #include <unistd.h>
 
+#include "base/text.h"
 #include "catalog/catalog.h"
 #include "charts/chart_files.h"
 #include "cli/arguments.h"
@@ -18,6 +21,7 @@
 #include "cli/moments.h"
 #include "cli/scene_list.h"
 #include "cli/specs.h"
+#include "drawing/transform.h"
 #include "figures/catalog.h"
 #include "figures/space_time.h"
 #include "resources.h"
@@ -42,7 +46,7 @@ int tell(const exporting::Result& result) {
     return unreadable;
 }
 
-int exportChart(const Timeline& timeline, const std::string& id, const slides::Order& order) {
+int exportChart(const Timeline& timeline, const std::string& id, const publish::Order& order) {
     const TopicInfo& info = timeline.topic().info();
     const figures::FigureCatalog figures = figures::allFigures();
     const figures::TopicFigures* topic = figures.find(info.id);
@@ -72,20 +76,33 @@ int exportChart(const Timeline& timeline, const std::string& id, const slides::O
     return tell(exporting::writeFile(order.file.path, bytesOf(chart, order.file, file)));
 }
 
-int exportSpaceTime(const Timeline& timeline, const slides::Order& order) {
-    const TopicInfo& info = timeline.topic().info();
+// From the step of `first` to that of `last`, on a page that grows to hold them all. Without
+// `first`, as many steps as fit.
+int exportSpaceTime(const slides::Slide* first, const slides::Slide& last,
+                    const publish::Order& order) {
+    const TopicInfo& info = last.run->topic().info();
     if (!info.network) {
         complainOf("export", "--space-time draws messages, and " + info.id + " has none");
         return unreadable;
     }
-    exporting::ExportOptions file = order.file;
-    file.larger = theme::makeTheme(file.theme).textScale();
-    file.scale = order.scale.value_or(1);
-    const drawing::Size size = order.size.value_or(slides::Layout().size);
-    return tell(exporting::exportFigure(
-        figures::spaceTime(timeline.moment(),
-                           {{size.width / file.larger, size.height / file.larger}}),
-        file));
+    const publish::Look look = publish::lookFor(order);
+    const double scale = look.layout.isSlide ? slides::slideDiagramScale : 1;
+    figures::SpaceTimeOptions options{
+        {look.layout.size.width / scale, look.layout.size.height / scale}};
+    if (first) {
+        const std::size_t rows = last.at.step - first->at.step + 1;
+        if (rows > slides::maxSlides) {
+            complainOf("export", fmt::format("--space-time draws at most {} steps; choose a "
+                                             "shorter range with --from and --to",
+                                             text::grouped(slides::maxSlides)));
+            return unreadable;
+        }
+        options.first = first->at.step;
+        options.size.height = std::max(options.size.height, figures::spaceTimeHeight(rows) + 1);
+    }
+    lesson::moveTo(*last.run, last.at);
+    return tell(
+        publish::saveFigure(order, scaled(figures::spaceTime(last.run->moment(), options), scale)));
 }
 
 // What Qt remarks about its surroundings, such as a missing XDG_RUNTIME_DIR, is none of the
@@ -121,7 +138,7 @@ void stop(int signal) {
     std::signal(signal, SIG_DFL);
 }
 
-int saveWatched(const slides::Order& order, const std::vector<slides::Scene>& scenes) {
+int saveWatched(const publish::Order& order, const std::vector<slides::Slide>& scenes) {
     using Clock = std::chrono::steady_clock;
     const figures::FigureCatalog figures = figures::allFigures();
     const bool terminal = isatty(STDERR_FILENO) != 0;
@@ -136,7 +153,7 @@ int saveWatched(const slides::Order& order, const std::vector<slides::Scene>& sc
         return !isStopped;
     };
     const auto before = std::signal(SIGINT, stop);
-    const exporting::Result result = slides::save(order, scenes, figures, progress);
+    const exporting::Result result = publish::save(order, scenes, figures, progress);
     std::signal(SIGINT, before);
     if (isShown) std::fputs("\r\x1b[K", stderr);
     return tell(result);
@@ -189,15 +206,32 @@ int exportFigure(const Words& words) {
     const std::string& file = arguments->rest().front();
     const auto chart = arguments->value("--chart");
     int status = unreadable;
-    if (wantsMany(*arguments, *order)) {
-        const auto list =
-            openScenes({file, arguments->value("--page"), arguments->value("--at"),
-                        arguments->value("--from"), arguments->value("--to"),
-                        slides::eachNamed(arguments->value("--each").value_or("")), order->strip},
-                       catalog, status);
+    const bool isSpaceTime = arguments->has("--space-time");
+    const bool hasRange = arguments->has("--from") || arguments->has("--to");
+    const bool isAtStop = isStop(arguments->value("--at").value_or(""));
+    if (wantsMany(*arguments, *order) || (isSpaceTime && hasRange) || isAtStop) {
+        NamedScenes asked{file,
+                          arguments->value("--page"),
+                          arguments->value("--at"),
+                          arguments->value("--from"),
+                          arguments->value("--to"),
+                          slides::eachNamed(arguments->value("--each").value_or("")),
+                          order->strip};
+        if (isSpaceTime) {  // only the two ends matter
+            asked.each = slides::Each::step;
+            asked.strip = 2;
+        }
+        const auto list = openScenes(asked, catalog, status);
         if (!list) return status;
         order->title = list->title;
         const Drawing drawing;
+        const slides::Slide& last = list->scenes.back();
+        if (chart) {
+            lesson::moveTo(*last.run, last.at);
+            return exportChart(*last.run, *chart, *order);
+        }
+        if (isSpaceTime)
+            return exportSpaceTime(asked.from ? &list->scenes.front() : nullptr, last, *order);
         return saveWatched(*order, list->scenes);
     }
     const auto timeline =
@@ -205,11 +239,8 @@ int exportFigure(const Words& words) {
     if (!timeline) return status;
     const Drawing drawing;
     if (chart) return exportChart(*timeline, *chart, *order);
-    if (arguments->has("--space-time")) return exportSpaceTime(*timeline, *order);
-    slides::Scene scene;
-    scene.run = timeline;
-    scene.at = lesson::positionOf(*timeline);
-    return saveWatched(*order, {scene});
+    const slides::Slide slide = slides::slideOf(timeline);
+    return isSpaceTime ? exportSpaceTime(nullptr, slide, *order) : saveWatched(*order, {slide});
 }
 
 }  // namespace lockstep::cli

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "cli/console.h"
+#include "cli/moments.h"
 #include "cli/scene_list.h"
 #include "script/text.h"
 
@@ -50,7 +51,7 @@ bool readNumber(const Arguments& arguments, const std::string& option, double le
     return into || refuse(option + " cannot be " + script::shown(*text) + "; " + what);
 }
 
-bool readFile(const Arguments& arguments, slides::Order& order) {
+bool readFile(const Arguments& arguments, publish::Order& order) {
     const std::string path = *arguments.value("-o");
     order.file.path = QString::fromStdString(path);
     order.file.transparent = arguments.has("--transparent");
@@ -69,7 +70,7 @@ bool readFile(const Arguments& arguments, slides::Order& order) {
     return true;
 }
 
-bool readSize(const Arguments& arguments, slides::Order& order) {
+bool readSize(const Arguments& arguments, publish::Order& order) {
     if (const auto text = arguments.value("--for")) {
         order.use = slides::useNamed(*text);
         if (!order.use)
@@ -92,10 +93,13 @@ bool readSize(const Arguments& arguments, slides::Order& order) {
 }
 
 // What is made for a wall begins with the theme for it.
-bool readTheme(const Arguments& arguments, slides::Order& order) {
+bool readTheme(const Arguments& arguments, publish::Order& order) {
     using slides::Use;
-    const bool isForWall = !exporting::isPicture(order.file.format) || order.use == Use::slide ||
-                           order.use == Use::halfSlide;
+    const bool isPages = order.file.format == Format::pdf && !order.use &&
+                         !arguments.has("--strip") && !arguments.has("--at") &&
+                         !publish::isNumbered(order.file.path) && wantsMany(arguments, order);
+    const bool isForWall = isPages || !exporting::isPicture(order.file.format) ||
+                           order.use == Use::slide || order.use == Use::halfSlide;
     order.file.theme = isForWall ? theme::Kind::projector : theme::Kind::print;
     const auto text = arguments.value("--theme");
     if (!text) return true;
@@ -107,8 +111,9 @@ bool readTheme(const Arguments& arguments, slides::Order& order) {
     return true;
 }
 
-bool readSeries(const Arguments& arguments, slides::Order& order) {
-    order.caption = !arguments.has("--no-caption");
+bool readSeries(const Arguments& arguments, publish::Order& order) {
+    order.text = !arguments.has("--no-caption") && !arguments.has("--diagram-only");
+    order.notes = !arguments.has("--no-notes");
     order.tables = !arguments.has("--no-logs");
     order.crop = arguments.has("--crop");
     std::optional<double> strip, hold;
@@ -130,10 +135,12 @@ bool readSeries(const Arguments& arguments, slides::Order& order) {
 }
 
 // One picture has no room for many moments.
-bool checkRoom(const Arguments& arguments, const slides::Order& order) {
+bool checkRoom(const Arguments& arguments, const publish::Order& order) {
     const bool isOne = order.file.format == Format::svg || order.file.format == Format::png;
     const bool isMany = arguments.has("--each") || arguments.has("--from") || arguments.has("--to");
-    if (!isOne || !isMany || order.strip > 0 || slides::isNumbered(order.file.path)) return true;
+    if (!isOne || !isMany || arguments.has("--space-time") || order.strip > 0 ||
+        publish::isNumbered(order.file.path))
+        return true;
     const std::string ending = exporting::endingOf(order.file.format).toStdString();
     return refuse("these are many moments: write -o frame-%03d." + ending +
                   " for a file each, or --strip 4 for one page");
@@ -145,20 +152,23 @@ bool isCsv(const QString& path) {
     return path.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive);
 }
 
-std::optional<slides::Order> readOrder(const Arguments& arguments) {
-    slides::Order order;
+std::optional<publish::Order> readOrder(const Arguments& arguments) {
+    publish::Order order;
     const bool isRead = readFile(arguments, order) && readSize(arguments, order) &&
                         readTheme(arguments, order) && readSeries(arguments, order) &&
                         checkRoom(arguments, order);
     return isRead ? std::optional(order) : std::nullopt;
 }
 
-bool wantsMany(const Arguments& arguments, const slides::Order& order) {
+bool wantsMany(const Arguments& arguments, const publish::Order& order) {
     if (arguments.has("--chart") || arguments.has("--space-time")) return false;
+    // A built-in lesson as a PDF is a handout.
+    if (order.file.format == Format::pdf && !arguments.has("--at") &&
+        builtInLesson(arguments.rest().front()))
+        return true;
     return !exporting::isPicture(order.file.format) || order.strip > 0 ||
-           slides::isNumbered(order.file.path) || arguments.has("--each") ||
-           arguments.has("--from") || arguments.has("--to") ||
-           isStop(arguments.value("--at").value_or(""));
+           publish::isNumbered(order.file.path) || arguments.has("--each") ||
+           arguments.has("--from") || arguments.has("--to");
 }
 
 }  // namespace lockstep::cli

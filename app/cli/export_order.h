@@ -4,16 +4,16 @@
 #include <optional>
 
 #include "cli/arguments.h"
-#include "slides/save.h"
+#include "publish/save.h"
 
 namespace lockstep::cli {
 
 // What the options of `export` say. Nothing, and a line on standard error, if one cannot be
 // understood or does not go with another.
-std::optional<slides::Order> readOrder(const Arguments& arguments);
+std::optional<publish::Order> readOrder(const Arguments& arguments);
 
 // Whether they speak of more than the one moment that a picture is of.
-bool wantsMany(const Arguments& arguments, const slides::Order& order);
+bool wantsMany(const Arguments& arguments, const publish::Order& order);
 
 bool isCsv(const QString& path);
 

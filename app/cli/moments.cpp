@@ -46,7 +46,18 @@ std::optional<PlayedScript> playText(const std::string& name, const std::string&
     return played;
 }
 
-bool isLesson(const std::string& file) { return inSmallLetters(file).ends_with(".md"); }
+std::optional<lesson::LessonFile> builtInLesson(const std::string& id) {
+    std::error_code ignored;
+    if (std::filesystem::exists(id, ignored)) return std::nullopt;
+    for (lesson::LessonFile& file : lesson::embeddedLessonFiles()) {
+        if (file.name == "lessons/" + id + ".md") return std::move(file);
+    }
+    return std::nullopt;
+}
+
+bool isLesson(const std::string& file) {
+    return lesson::hasLessonEnding(file) || builtInLesson(file);
+}
 
 namespace {
 
@@ -145,7 +156,8 @@ bool goTo(const std::string& option, const std::string& text, Timeline& timeline
 }
 
 std::optional<lesson::Lesson> readLesson(const std::string& file) {
-    const auto text = readInput(file);
+    const auto builtIn = builtInLesson(file);
+    const auto text = builtIn ? std::optional(builtIn->text) : readInput(file);
     if (!text) return std::nullopt;
     lesson::Reading reading = lesson::readLesson(file, *text);
     if (reading.faults.empty()) return std::move(reading.lesson);

@@ -7,6 +7,7 @@
 
 #include "catalog/catalog.h"
 #include "kernel/timeline.h"
+#include "lesson/files.h"
 #include "lesson/lesson.h"
 
 namespace lockstep::cli {
@@ -27,6 +28,9 @@ std::shared_ptr<Timeline> openMoment(const NamedMoment& moment, const Catalog& c
 // if there is none such.
 bool goTo(const std::string& option, const std::string& text, Timeline& timeline);
 
+// The built-in lesson with this id, unless there is a file of the same name.
+std::optional<lesson::LessonFile> builtInLesson(const std::string& id);
+// A .md file or a built-in lesson.
 bool isLesson(const std::string& file);
 // Nothing, and a line on standard error, if it cannot be read or has a mistake.
 std::optional<lesson::Lesson> readLesson(const std::string& file);

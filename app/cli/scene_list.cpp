@@ -16,7 +16,7 @@ namespace {
 using lesson::RunPosition;
 using lesson::Stop;
 using slides::Each;
-using slides::Scene;
+using slides::Slide;
 
 const std::string stopWord = "stop ";
 
@@ -42,7 +42,9 @@ bool openLesson(const NamedScenes& asked, const Catalog& catalog, Opened& opened
     std::optional<std::size_t> page;
     if (asked.page && !(page = pageNumbered(*asked.page, *lesson))) return false;
     const auto folder = std::filesystem::absolute(asked.file).parent_path();
-    std::vector<Fault> faults = lesson::loadImages(*lesson, {asked.file, {}, false, folder});
+    std::vector<Fault> faults = lesson::loadImages(
+        *lesson,
+        builtInLesson(asked.file).value_or(lesson::LessonFile{asked.file, {}, false, folder}));
     opened.title = lesson->meta.title;
     opened.stops = lesson::stopsOf(*lesson, catalog, faults);
     if (!faults.empty()) {
@@ -98,13 +100,13 @@ std::size_t endOfStopsTo(const std::vector<Stop>& stops, const Place& place) {
     return static_cast<std::size_t>(stops.rend() - found);
 }
 
-std::vector<Scene> stopsBetween(const Opened& opened, const std::optional<Place>& from,
+std::vector<Slide> stopsBetween(const Opened& opened, const std::optional<Place>& from,
                                 const std::optional<Place>& to) {
     const std::size_t first = from ? firstStopFrom(opened.stops, *from) : 0;
     const std::size_t end = to ? endOfStopsTo(opened.stops, *to) : opened.stops.size();
-    std::vector<Scene> scenes;
+    std::vector<Slide> scenes;
     for (std::size_t i = first; i < end; ++i)
-        scenes.push_back(slides::sceneOf(opened.stops[i]));
+        scenes.push_back(slides::slideOf(opened.stops[i]));
     if (scenes.empty())
         complainOf("export",
                    opened.stops.empty()
@@ -114,7 +116,7 @@ std::vector<Scene> stopsBetween(const Opened& opened, const std::optional<Place>
     return scenes;
 }
 
-std::vector<Scene> stepsBetween(const Opened& opened, Each each, const std::optional<Place>& from,
+std::vector<Slide> stepsBetween(const Opened& opened, Each each, const std::optional<Place>& from,
                                 const std::optional<Place>& to, std::size_t strip) {
     const auto run = from ? from->run : to ? to->run : opened.run;
     if (to && to->run != run) {
@@ -136,11 +138,11 @@ std::vector<Scene> stepsBetween(const Opened& opened, Each each, const std::opti
             chosen.push_back(steps[index]);
         steps = std::move(chosen);
     }
-    if (const std::string error = slides::checkSceneCount(steps.size()); !error.empty()) {
+    if (const std::string error = slides::checkSlideCount(steps.size()); !error.empty()) {
         complainOf("export", error + " with --from and --to");
         return {};
     }
-    return slides::scenesOf(run, steps, end);
+    return slides::slidesOf(run, steps, end);
 }
 
 }  // namespace
@@ -160,8 +162,8 @@ std::optional<SceneList> openScenes(const NamedScenes& asked, const Catalog& cat
         const auto at = placeOf("--at", *asked.at, opened);
         if (!at) return std::nullopt;
         lesson::moveTo(*at->run, at->at);
-        list.scenes = {at->stop ? slides::sceneOf(opened.stops[*at->stop])
-                                : slides::sceneOf(at->run)};
+        list.scenes = {at->stop ? slides::slideOf(opened.stops[*at->stop])
+                                : slides::slideOf(at->run)};
         status = succeeded;
         return list;
     }

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "catalog/catalog.h"
-#include "slides/scenes.h"
+#include "slides/slide.h"
 
 namespace lockstep::cli {
 
@@ -23,7 +23,7 @@ struct NamedScenes {
 
 struct SceneList {
     std::string title;  // of the lesson, or of what the script is about
-    std::vector<slides::Scene> scenes;
+    std::vector<slides::Slide> scenes;
 };
 
 // Nothing, a line on standard error and the exit code in `status`, if there are none.

@@ -141,7 +141,9 @@ constexpr OptionSpec exportOptions[] = {
      .value = "N",
      .summary = "a page of a lesson, counted from 1; usually the last one, and of many moments "
                 "all"},
-    {.name = "--space-time", .summary = "the messages between the servers, through time"},
+    {.name = "--space-time",
+     .summary =
+         "the messages between the servers over time, up to --at or between --from and --to"},
     {.name = "--chart",
      .value = "ID",
      .summary = "a chart; a wrong ID lists the charts that there are"},
@@ -157,7 +159,9 @@ constexpr OptionSpec exportOptions[] = {
      .value = "NAME",
      .summary = "light, dark, projector or print",
      .choice = {Source::words, "light dark projector print"}},
-    {.name = "--no-caption", .summary = "no words about the moment"},
+    {.name = "--diagram-only", .summary = "only the diagram, without a slide's text or a caption"},
+    {.name = "--no-caption", .summary = "the same as --diagram-only"},
+    {.name = "--no-notes", .summary = "leave out the speaker notes, as in a file for students"},
     {.name = "--no-logs", .summary = "no logs or other tables"},
     {.name = "--crop", .summary = "no empty room around the picture"},
     {.name = "--transparent", .summary = "no background"},
@@ -171,7 +175,8 @@ constexpr OptionSpec exportOptions[] = {
 };
 constexpr Example exportExamples[] = {
     {"lockstep export run.lockstep -o run.svg", "the picture where a script ends"},
-    {"lockstep export election.md -o election.pptx", "slides to edit, one for each stop"},
+    {"lockstep export raft/lecture -o raft.pptx", "a built-in lecture as editable slides"},
+    {"lockstep export election.md -o election.pdf --each stop", "your own lesson as a handout"},
     {"lockstep export run.lockstep -o run.html", "a page that steps through the run"},
     {"lockstep export run.lockstep -o run.mp4 --to 200ms", "a film of the first 200 ms"},
     {"lockstep export run.lockstep -o run-%03d.svg --each step", "a file for each step"},
@@ -304,12 +309,17 @@ constexpr CommandSpec commands[] = {
     {.name = "export",
      .run = exportFigure,
      .summary = "save a run as slides, a web page, a film or a picture, or save a chart",
-     .description = "Saves the same picture that the window shows, and needs no display. A picture "
-                    "shows the end of a script or of a lesson's page, or any point before that. "
-                    "Slides, web pages and films have all stops of a run, or its milestones if it "
-                    "has none.",
-     .rest =
-         {"SCRIPT|LESSON.md", 1, 1, "a script or a lesson", {Source::files, ".lockstep .txt .md"}},
+     .description =
+         "Needs no display. Slides, web pages and videos show what the presentation shows: "
+         "every stop of a run, or its milestones if it has no stops. A picture shows the end of a "
+         "script "
+         "or of a lesson's page, or any earlier point. An ID such as raft/lecture names a built-in "
+         "lesson.",
+     .rest = {"SCRIPT|LESSON.md|ID",
+              1,
+              1,
+              "a script, a lesson file or a built-in lesson's id",
+              {Source::files, ".lockstep .txt .md"}},
      .options = exportOptions,
      .examples = exportExamples,
      .alsoCalled = "save draw picture image render plot"},

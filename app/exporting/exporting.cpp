@@ -32,10 +32,10 @@ QByteArray bytesOf(const drawing::Figure& figure, const ExportOptions& options,
     series.title = figure.title;
     series.scale = options.scale * options.larger;
     const auto file = makeSeries(options.format, series);
-    Slide slide;
-    slide.figure = figure;
-    slide.title = figure.title;
-    const QByteArray bytes = file->add(slide) ? file->finish() : QByteArray();
+    Frame frame;
+    frame.figure = figure;
+    frame.title = figure.title;
+    const QByteArray bytes = file->add(frame) ? file->finish() : QByteArray();
     fault = file->fault();
     return bytes;
 }

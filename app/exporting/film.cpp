@@ -7,6 +7,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
+#include "drawing/slide_page.h"
 #include "drawing/tween.h"
 #include "theme/figure_painter.h"
 
@@ -33,12 +34,11 @@ bool hasJump(const Figure& figure, const std::optional<Figure>& before) {
     });
 }
 
-// One cannot read two sentences over each other: the caption does not fade, it is there.
-Figure withCaptionOf(Figure picture, const Figure& now) {
-    const auto isCaption = [](const Mark& mark) { return mark.id == "caption"; };
-    const auto shown = std::find_if(picture.marks.begin(), picture.marks.end(), isCaption);
-    const auto next = std::find_if(now.marks.begin(), now.marks.end(), isCaption);
-    if (shown != picture.marks.end() && next != now.marks.end()) *shown = *next;
+// Two texts that fade into each other are unreadable, so captions and slide text switch at once.
+Figure withTextOf(Figure picture, const Figure& now) {
+    const auto isText = [](const Mark& mark) { return mark.id == "caption" || isSlideText(mark); };
+    std::erase_if(picture.marks, isText);
+    std::copy_if(now.marks.begin(), now.marks.end(), std::back_inserter(picture.marks), isText);
     return picture;
 }
 
@@ -138,9 +138,9 @@ bool Film::showFigure(const Figure& figure, int frames) {
 }
 
 // Frame by frame, while something slides or flies; then one picture for the rest.
-bool Film::play(const Slide& slide, Time from, Time until, double seconds) {
+bool Film::play(const Frame& shot, Time from, Time until, double seconds) {
     const int frames = framesIn(seconds);
-    Figure now = slide.figure;
+    Figure now = shot.figure;
     for (int frame = 0; frame < frames; ++frame) {
         const double passed = static_cast<double>(frame + 1) / frames;
         if (options_.goesOn && !options_.goesOn(passed)) return false;
@@ -150,7 +150,7 @@ bool Film::play(const Slide& slide, Time from, Time until, double seconds) {
         const bool isStill = !isSliding && from == until;
         const int shown = isStill ? frames - frame : 1;
         const Figure picture = isSliding
-                                   ? withCaptionOf(tween(*seen_, now, easeOut(slid_ / slide_)), now)
+                                   ? withTextOf(tween(*seen_, now, easeOut(slid_ / slide_)), now)
                                    : at(now, now.time);
         if (!showFigure(picture, shown)) return false;
         if (isStill) break;
@@ -158,15 +158,15 @@ bool Film::play(const Slide& slide, Time from, Time until, double seconds) {
     return true;
 }
 
-bool Film::add(const Slide& slide) {
-    slide_ = hasJump(slide.figure, seen_) ? longSlide : shortSlide;
+bool Film::add(const Frame& shot) {
+    slide_ = hasJump(shot.figure, seen_) ? longSlide : shortSlide;
     slid_ = 0;
-    const Time start = slide.figure.time;
-    const Time end = std::max(start, slide.until);
-    if (slide.isStop && !play(slide, start, start, options_.hold + (seen_ ? slide_ : 0)))
+    const Time start = shot.figure.time;
+    const Time end = std::max(start, shot.until);
+    if (shot.isStop && !play(shot, start, start, options_.hold + (seen_ ? slide_ : 0)))
         return false;
-    if (slide.seconds > 0 && !play(slide, start, end, slide.seconds)) return false;
-    seen_ = at(slide.figure, slide.seconds > 0 ? end : start);
+    if (shot.seconds > 0 && !play(shot, start, end, shot.seconds)) return false;
+    seen_ = at(shot.figure, shot.seconds > 0 ? end : start);
     return true;
 }
 

@@ -43,14 +43,14 @@ public:
           painter_(theme_, options.scale, evenSides),
           frames_(frames) {}
 
-    bool add(const Slide& slide) final;
+    bool add(const Frame& shot) final;
 
 protected:
     // The picture is shown for so many frames; it differs from the one before in `changed`.
     virtual bool show(const QImage& picture, const QRegion& changed, int frames) = 0;
 
 private:
-    bool play(const Slide& slide, drawing::Time from, drawing::Time until, double seconds);
+    bool play(const Frame& shot, drawing::Time from, drawing::Time until, double seconds);
     bool showFigure(const drawing::Figure& figure, int frames);
     int framesIn(double seconds);
 

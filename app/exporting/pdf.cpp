@@ -14,13 +14,13 @@ public:
           theme_(theme::makeTheme(options.theme)),
           file_(QString::fromStdString(options.title)) {}
 
-    bool add(const Slide& slide) override {
+    bool add(const Frame& frame) override {
         if (options_.goesOn && !options_.goesOn(0)) return false;
-        if (!slide.isStop) return true;
-        return file_.addPage(slide.figure.size, options_.scale, [&](QPainter& painter) {
+        if (!frame.isStop) return true;
+        return file_.addPage(frame.figure.size, options_.scale, [&](QPainter& painter) {
             theme::FigurePainter brush(painter, theme_);
             brush.setOutlines(options_.outlines);
-            brush.paint(slide.figure, !options_.transparent);
+            brush.paint(frame.figure, !options_.transparent);
         });
     }
 

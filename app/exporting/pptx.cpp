@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "drawing/motion.h"
+#include "drawing/slide_page.h"
 #include "drawing/transform.h"
 #include "exporting/formats.h"
 #include "exporting/pptx_geometry.h"
@@ -54,44 +55,22 @@ std::string notesSlide(const std::string& notes) {
            "</p:spTree></p:cSld><p:clrMapOvr><a:masterClrMapping/></p:clrMapOvr></p:notes>";
 }
 
-constexpr int titleId = 2;
-constexpr int pointsId = 3;
-
-// Text to the right of the picture, smaller if it is long.
-std::string pointsBox(const std::vector<std::string>& points) {
-    const Rect place{slideSize.width - pointsWidth, titleHeight, pointsWidth - 40,
-                     slideSize.height - titleHeight - 40};
-    std::string lines;
-    for (const std::string& point : points)
-        lines +=
-            "<a:p><a:pPr><a:spcBef><a:spcPts val=\"1000\"/></a:spcBef></a:pPr><a:r><a:rPr "
-            "lang=\"en-US\" sz=\"2000\" dirty=\"0\"><a:solidFill><a:schemeClr val=\"tx1\"/>"
-            "</a:solidFill><a:latin typeface=\"+mn-lt\"/></a:rPr><a:t>" +
-            escaped(point) + "</a:t></a:r></a:p>";
-    return "<p:sp><p:nvSpPr><p:cNvPr" + attribute("id", std::to_string(pointsId)) +
-           " name=\"!!Points\"/><p:cNvSpPr txBox=\"1\"/><p:nvPr/></p:nvSpPr><p:spPr>" +
-           geometryOf(Box{place, 0}, {}) +
-           "<a:noFill/></p:spPr><p:txBody><a:bodyPr wrap=\"square\" lIns=\"0\" tIns=\"0\" "
-           "rIns=\"0\" bIns=\"0\" anchor=\"ctr\"><a:normAutofit/></a:bodyPr><a:lstStyle/>" +
-           lines + "</p:txBody></p:sp>";
-}
-
 class Pptx final : public Series {
 public:
     explicit Pptx(const SeriesOptions& options)
         : options_(options), theme_(theme::makeTheme(options.theme)) {}
 
-    bool add(const Slide& slide) override {
+    bool add(const Frame& frame) override {
         if (options_.goesOn && !options_.goesOn(0)) return false;
-        if (!slide.isStop) return true;
+        if (!frame.isStop) return true;
         ++count_;
-        const ShapeWriter shapes = shapesOf(slide);
+        const ShapeWriter shapes = shapesOf(frame);
         std::vector<std::string> imagePaths;
         for (const auto& bitmap : shapes.bitmaps())
             imagePaths.push_back(storeImage(bitmap));
-        slides_.push_back({slidePath(count_), slideXml(slide, shapes)});
+        slides_.push_back({slidePath(count_), slideXml(shapes)});
         slides_.push_back(slideRelations(count_, imagePaths));
-        slides_.push_back({notesPath(count_), notesSlide(slide.notes)});
+        slides_.push_back({notesPath(count_), notesSlide(frame.notes)});
         slides_.push_back(notesRelations(count_));
         return true;
     }
@@ -113,28 +92,26 @@ private:
         return found->second;
     }
 
-    // The picture as large as there is room for it, in the middle.
-    ShapeWriter shapesOf(const Slide& slide) const {
-        const Rect room = pictureRoom(options_.hasTitles, options_.hasPoints);
-        const Size size = slide.figure.size;
-        const double scale = std::min(room.width / size.width, room.height / size.height);
-        const Rect place =
-            drawing::around(room.center(), {size.width * scale, size.height * scale});
-        const Figure figure = scaled(at(slide.figure, slide.figure.time), scale);
-        ShapeWriter shapes(theme_, pointsId);
-        for (const std::size_t index : paintingOrder(figure))
-            shapes.add(moved(figure.marks[index], place.corner()));
+    // The figure, as large as fits and centered. The title comes first, for screen readers.
+    ShapeWriter shapesOf(const Frame& frame) const {
+        const Size size = frame.figure.size;
+        const double scale = std::min(slideSize.width / size.width, slideSize.height / size.height);
+        const Point corner{(slideSize.width - size.width * scale) / 2,
+                           (slideSize.height - size.height * scale) / 2};
+        const Figure figure = scaled(at(frame.figure, frame.figure.time), scale);
+        std::vector<std::size_t> order = paintingOrder(figure);
+        std::stable_partition(order.begin(), order.end(), [&](std::size_t index) {
+            return figure.marks[index].id.kind() == slideTitleKind;
+        });
+        ShapeWriter shapes(theme_);
+        for (const std::size_t index : order)
+            shapes.add(moved(figure.marks[index], corner));
         return shapes;
     }
 
-    std::string slideXml(const Slide& slide, const ShapeWriter& shapes) const {
-        std::string xml =
-            std::string(xmlHead) + "<p:sld" + namespaces + "><p:cSld><p:spTree>" + treeHead;
-        if (options_.hasTitles && !slide.title.empty())
-            xml += placeholder(titleId, "Title", "noGrp=\"1\"", "type=\"title\"") +
-                   textBody(slide.title);
-        if (!slide.points.empty()) xml += pointsBox(slide.points);
-        return xml + shapes.xml() +
+    static std::string slideXml(const ShapeWriter& shapes) {
+        return std::string(xmlHead) + "<p:sld" + namespaces + "><p:cSld><p:spTree>" + treeHead +
+               shapes.xml() +
                "</p:spTree></p:cSld><p:clrMapOvr><a:masterClrMapping/></p:clrMapOvr>" + transition +
                "</p:sld>";
     }

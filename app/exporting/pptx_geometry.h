@@ -24,7 +24,7 @@ const char* patternName(drawing::Pattern pattern);
 
 // The font of code, and what it looks like, so that another one can stand in where it is missing.
 inline constexpr const char* codeFont =
-    "<a:latin typeface=\"JetBrains Mono\" panose=\"02000009000000000000\" pitchFamily=\"49\" "
+    "<a:latin typeface=\"Courier New\" panose=\"02070309020205020404\" pitchFamily=\"49\" "
     "charset=\"0\"/>";
 
 }  // namespace lockstep::exporting

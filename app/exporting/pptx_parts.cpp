@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "exporting/pptx_parts.h"
 
+#include "drawing/slide_page.h"
 #include "exporting/pptx_geometry.h"
 #include "exporting/pptx_shapes.h"
 #include "exporting/series.h"
@@ -78,8 +79,8 @@ std::string presentation(std::size_t slides) {
     for (std::size_t i = 0; i < slides; ++i)
         xml += "<p:sldId" + attribute("id", std::to_string(256 + i)) +
                attribute("r:id", "rId" + std::to_string(relationsBeforeSlides + 1 + i)) + "/>";
-    return xml + "</p:sldIdLst><p:sldSz" + attribute("cx", emu(slideSize.width)) +
-           attribute("cy", emu(slideSize.height)) +
+    return xml + "</p:sldIdLst><p:sldSz" + attribute("cx", emu(drawing::slideSize.width)) +
+           attribute("cy", emu(drawing::slideSize.height)) +
            "/><p:notesSz cx=\"6858000\" cy=\"9144000\"/><p:defaultTextStyle><a:defPPr><a:defRPr "
            "lang=\"en-US\"/></a:defPPr></p:defaultTextStyle></p:presentation>";
 }
@@ -115,8 +116,10 @@ std::string themePart(const theme::Theme& theme) {
     for (unsigned i = 0; i < 6; ++i)
         xml += color("accent" + std::to_string(i + 1), Ink::series(i));
     xml += color("hlink", Ink::accent) + color("folHlink", Ink::muted) + "</a:clrScheme>";
+    // The layout is measured in Inter, which few computers have. Arial is everywhere, and it is
+    // narrower, which leaves slack for a substitute font too.
     const std::string font =
-        "<a:latin typeface=\"Inter\" panose=\"02000503000000020004\" pitchFamily=\"34\" "
+        "<a:latin typeface=\"Arial\" panose=\"020B0604020202020204\" pitchFamily=\"34\" "
         "charset=\"0\"/><a:ea typeface=\"\"/><a:cs typeface=\"\"/>";
     xml += "<a:fontScheme name=\"Lockstep\"><a:majorFont>" + font + "</a:majorFont><a:minorFont>" +
            font + "</a:minorFont></a:fontScheme>";
@@ -150,7 +153,7 @@ std::string levelStyle(int size, bool isBold) {
 }
 
 std::string titlePlace() {
-    const drawing::Rect room{40, 14, slideSize.width - 80, titleHeight - 18};
+    const drawing::Rect room{40, 14, drawing::slideSize.width - 80, 86};
     return "<p:sp><p:nvSpPr><p:cNvPr id=\"2\" name=\"Title\"/><p:cNvSpPr><a:spLocks noGrp=\"1\"/>"
            "</p:cNvSpPr><p:nvPr><p:ph type=\"title\"/></p:nvPr></p:nvSpPr><p:spPr>" +
            geometryOf(drawing::Box{room, 0}, {}) +

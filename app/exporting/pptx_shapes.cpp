@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "exporting/pptx_shapes.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cmath>
 #include <optional>
+#include <utility>
 
 #include "drawing/bounds.h"
 #include "drawing/shapes.h"
+#include "drawing/slide_page.h"
 #include "drawing/text_width.h"
 #include "exporting/pptx_geometry.h"
 #include "exporting/pptx_parts.h"
@@ -17,13 +21,13 @@ namespace {
 
 using namespace drawing;
 
-// Of the two bundled fonts: how far a line reaches above and below its baseline, by size.
+// Of Arial and Courier New: how far a line reaches above and below its baseline, by size.
 struct LineHeight {
     double above;
     double below;
 };
 constexpr LineHeight heightOf(Face face) {
-    return face == Face::words ? LineHeight{0.969, 0.242} : LineHeight{1.02, 0.3};
+    return face == Face::words ? LineHeight{0.905, 0.245} : LineHeight{0.833, 0.3};
 }
 
 std::string hundredths(double points) { return std::to_string(std::lround(points * 100)); }
@@ -145,7 +149,20 @@ std::size_t ShapeWriter::mainItem(const std::vector<Item>& items) {
 }
 
 void ShapeWriter::add(const Mark& mark) {
+    if (isSlideText(mark)) return writeParagraph(mark);
     const std::vector<Item> items = itemsOf(mark);
+    const bool isGroup = mark.role == Role::node && items.size() > 1;
+    if (isGroup) {
+        const Rect area = boundsOf(mark);
+        const std::string offset = attribute("x", emu(area.x)) + attribute("y", emu(area.y));
+        const std::string extent =
+            attribute("cx", emu(area.width)) + attribute("cy", emu(area.height));
+        xml_ += fmt::format(
+            "<p:grpSp><p:nvGrpSpPr>{0}<p:cNvGrpSpPr/><p:nvPr/></p:nvGrpSpPr><p:grpSpPr><a:xfrm>"
+            "<a:off{1}/><a:ext{2}/><a:chOff{1}/><a:chExt{2}/></a:xfrm></p:grpSpPr>",
+            propertiesOf(uniqueName("!!" + nameOf(mark) + " group"), mark.description.text), offset,
+            extent);
+    }
     const std::size_t main = mainItem(items);
     for (std::size_t i = 0; i < items.size(); ++i) {
         const Part& part = items[i].part ? *items[i].part : *items[i].words.front();
@@ -155,6 +172,39 @@ void ShapeWriter::add(const Mark& mark) {
         write(items[i], mark.place,
               propertiesOf(uniqueName(name), i == main ? mark.description.text : ""));
     }
+    if (isGroup) xml_ += "</p:grpSp>";
+}
+
+// One text box with the projector's line breaks and spacing. It reaches the edge of the slide,
+// so that a wider font does not wrap.
+void ShapeWriter::writeParagraph(const Mark& mark) {
+    constexpr double leading = 1.22;
+    const Text& first = textIn(mark.parts.front());
+    std::string runs;
+    double baseline = first.at.y;
+    for (const Part& part : mark.parts) {
+        const Text& text = textIn(part);
+        if (std::exchange(baseline, text.at.y) != text.at.y)
+            runs += "<a:br><a:rPr" + attribute("sz", hundredths(text.size * pointsPerPixel)) +
+                    "/></a:br>";
+        runs += runOf(part, text.words);
+    }
+    const bool isTitle = mark.id.kind() == slideTitleKind;
+    const Rect area{0, 0, slideSize.width - mark.place.x,
+                    baseline - first.at.y + first.size * leading};
+    xml_ += fmt::format(
+        "<p:sp><p:nvSpPr><p:cNvPr id=\"{}\" "
+        "name=\"{}\"/>{}</p:nvSpPr><p:spPr>{}<a:noFill/></p:spPr>"
+        "<p:txBody><a:bodyPr wrap=\"square\" lIns=\"0\" tIns=\"0\" rIns=\"0\" bIns=\"0\" "
+        "anchor=\"t\">"
+        "<a:noAutofit/></a:bodyPr><a:lstStyle/><a:p><a:pPr algn=\"l\"><a:lnSpc>"
+        "<a:spcPts val=\"{}\"/></a:lnSpc></a:pPr>{}</a:p></p:txBody></p:sp>",
+        ++id_, uniqueName(isTitle ? "Title" : "Text"),
+        isTitle ? "<p:cNvSpPr><a:spLocks noGrp=\"1\"/></p:cNvSpPr><p:nvPr><p:ph "
+                  "type=\"title\"/></p:nvPr>"
+                : "<p:cNvSpPr txBox=\"1\"/><p:nvPr/>",
+        geometryOf(Box{area, 0}, mark.place), hundredths(first.size * leading * pointsPerPixel),
+        runs);
 }
 
 std::string ShapeWriter::uniqueName(const std::string& name) {
@@ -257,7 +307,7 @@ std::string ShapeWriter::runOf(const Part& words, const std::string& content) co
     std::string xml =
         "<a:r><a:rPr lang=\"en-US\"" +
         attribute("sz", hundredths(std::max(1.0, text.size * drawing::pointsPerPixel)));
-    if (isBold) xml += " b=\"1\"";
+    xml += attribute("b", isBold ? "1" : "0");
     if (text.spacing != 0)
         xml += attribute("spc", hundredths(text.spacing * drawing::pointsPerPixel));
     xml += " dirty=\"0\"><a:solidFill>" + colorOf(words.style.fill, words.style.opacity) +

@@ -18,8 +18,7 @@ namespace lockstep::exporting {
 
 class ShapeWriter {
 public:
-    // Ids and names are unique on a slide; those up to `lastId` are taken.
-    ShapeWriter(const theme::Theme& theme, int lastId) : theme_(theme), id_(lastId) {}
+    explicit ShapeWriter(const theme::Theme& theme) : theme_(theme) {}
 
     // A mark that stands still, in pixels of the slide.
     void add(const drawing::Mark& mark);
@@ -37,6 +36,7 @@ private:
 
     static std::vector<Item> itemsOf(const drawing::Mark& mark);
     static std::size_t mainItem(const std::vector<Item>& items);
+    void writeParagraph(const drawing::Mark& mark);
     void write(const Item& item, drawing::Point place, const std::string& properties);
     void writeLine(const drawing::Part& part, drawing::Point place, const std::string& properties);
     void writePicture(const drawing::Part& part, drawing::Point place,
@@ -51,7 +51,7 @@ private:
     std::string colorOf(const drawing::Paint& paint, double opacity) const;
 
     const theme::Theme& theme_;
-    int id_;
+    int id_ = 1;  // the last one taken on this slide
     std::set<std::string> names_;
     std::string xml_;
     std::vector<std::shared_ptr<const drawing::Bitmap>> bitmaps_;

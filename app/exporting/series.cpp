@@ -22,9 +22,4 @@ bool hasMotion(Format format) {
     return format == Format::html || format == Format::gif || format == Format::mp4;
 }
 
-drawing::Rect pictureRoom(bool hasTitles, bool hasPoints) {
-    const double top = hasTitles ? titleHeight : 0;
-    return {0, top, slideSize.width - (hasPoints ? pointsWidth : 0), slideSize.height - top};
-}
-
 }  // namespace lockstep::exporting

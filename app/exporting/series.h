@@ -15,12 +15,10 @@
 namespace lockstep::exporting {
 
 // A moment as it is shown. At a stop a viewer stays; the others are passed on the way there.
-struct Slide {
+struct Frame {
     drawing::Figure figure;  // its description says all of it in words
     std::string title;       // the moment in a sentence
     std::string notes;       // for who speaks: a paragraph a line
-    // What stands beside the picture, a line each: a question's choices, what to remember.
-    std::vector<std::string> points = {};
     bool isStop = true;
 
     // For what moves: until then the figure's messages fly, and that takes so many seconds.
@@ -32,8 +30,6 @@ struct SeriesOptions {
     theme::Kind theme = theme::Kind::projector;
     std::string title;         // of the whole file
     double scale = 1;          // pixels for each of the figure's
-    bool hasTitles = true;     // above the pictures; a slide without them has more room
-    bool hasPoints = false;    // any slide has some, so that all keep room for them
     bool transparent = false;  // no ground
     bool outlines = false;     // words as outlines
     double hold = 2;           // seconds that a film stays at a stop
@@ -48,7 +44,7 @@ public:
     virtual ~Series() = default;
 
     // False if `goesOn` said so, or if it cannot be made: then there is nothing to finish.
-    virtual bool add(const Slide& slide) = 0;
+    virtual bool add(const Frame& frame) = 0;
     // The file; empty if it cannot be made.
     virtual QByteArray finish() = 0;
     // What this machine lacks for it; else a picture was too large.
@@ -60,12 +56,5 @@ std::unique_ptr<Series> makeSeries(Format format, const SeriesOptions& options);
 
 // Whether what lies between two stops is shown as well.
 bool hasMotion(Format format);
-
-// A slide is as large as PowerPoint's usual one, in pixels of 96 an inch. The title stands above
-// the picture, and the points to its right.
-inline constexpr drawing::Size slideSize{1280, 720};
-inline constexpr double titleHeight = 104;
-inline constexpr double pointsWidth = 400;
-drawing::Rect pictureRoom(bool hasTitles, bool hasPoints);
 
 }  // namespace lockstep::exporting

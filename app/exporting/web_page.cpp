@@ -43,29 +43,22 @@ public:
     explicit WebPage(const SeriesOptions& options)
         : options_(options), theme_(theme::makeTheme(options.theme)), parts_(theme_, false) {}
 
-    bool add(const Slide& slide) override {
+    bool add(const Frame& frame) override {
         if (options_.goesOn && !options_.goesOn(0)) return false;
-        size_ = slide.figure.size;
+        size_ = frame.figure.size;
         std::vector<std::size_t> numbers;
-        for (const std::size_t index : paintingOrder(slide.figure))
-            numbers.push_back(numberOf(slide.figure.marks[index]));
+        for (const std::size_t index : paintingOrder(frame.figure))
+            numbers.push_back(numberOf(frame.figure.marks[index]));
         QJsonObject moment{
             {u"marks"_s, QString::fromStdString(rangesOf(numbers))},
-            {u"time"_s, static_cast<qint64>(slide.figure.time)},
-            {u"until"_s, static_cast<qint64>(std::max(slide.until, slide.figure.time))},
-            {u"seconds"_s, std::round(slide.seconds * 1000) / 1000}};
-        if (slide.isStop) {
-            moment.insert(u"title"_s, QString::fromStdString(slide.title));
-            moment.insert(u"notes"_s, QString::fromStdString(slide.notes));
-            moment.insert(u"description"_s, QString::fromStdString(slide.figure.description.text));
-            QJsonArray points;
-            for (const std::string& point : slide.points) {
-                points.append(QString::fromStdString(point));
-                parts_.noteLetters(Face::words, Weight::regular, point);
-            }
-            if (!points.isEmpty()) moment.insert(u"points"_s, points);
-            parts_.noteLetters(Face::words, Weight::semibold, slide.title);
-            parts_.noteLetters(Face::words, Weight::regular, slide.notes);
+            {u"time"_s, static_cast<qint64>(frame.figure.time)},
+            {u"until"_s, static_cast<qint64>(std::max(frame.until, frame.figure.time))},
+            {u"seconds"_s, std::round(frame.seconds * 1000) / 1000}};
+        if (frame.isStop) {
+            moment.insert(u"title"_s, QString::fromStdString(frame.title));
+            moment.insert(u"notes"_s, QString::fromStdString(frame.notes));
+            moment.insert(u"description"_s, QString::fromStdString(frame.figure.description.text));
+            parts_.noteLetters(Face::words, Weight::regular, frame.notes);
         }
         moments_.append(moment);
         return true;
@@ -84,11 +77,11 @@ public:
             "<meta name=\"generator\" content=\"Lockstep\">\n<link rel=\"icon\" href=\"data:,\">\n"
             "<title>" +
             title + "</title>\n<style>\n" + parts_.fontFaces() + colors() +
-            resource(u":/web/run.css"_s) + "</style>\n</head>\n<body" +
-            (options_.hasPoints ? attribute("class", "pointed") : "") +
-            ">\n<h1 id=\"title\" aria-live=\"polite\"></h1>\n<svg id=\"picture\" role=\"img\"" +
+            resource(u":/web/run.css"_s) +
+            "</style>\n</head>\n<body>\n<p id=\"spoken\" aria-live=\"polite\"></p>\n"
+            "<svg id=\"picture\" role=\"img\"" +
             box +
-            "></svg>\n<ul id=\"points\"></ul>\n<div id=\"notes\" hidden></div>\n<nav><button "
+            "></svg>\n<div id=\"notes\" hidden></div>\n<nav><button "
             "id=\"previous\" type=\"button\" "
             "aria-label=\"Back\">‹</button><span id=\"place\"></span><button id=\"next\" "
             "type=\"button\" aria-label=\"Step\">›</button></nav>\n<div id=\"pages\"></div>\n"

@@ -100,7 +100,7 @@ private:
     void readHistory() {
         last_ = std::min(options_.last.value_or(moment_.step), moment_.history->stepCount());
         const auto rows = static_cast<Step>(spaceTimeRows(options_.size));
-        first_ = last_ > rows ? last_ - rows + 1 : 1;
+        first_ = std::max(last_ > rows ? last_ - rows + 1 : 1, std::min(options_.first, last_));
         if (last_ >= 1) history_ = spaceTimeHistory(moment_, first_, last_);
         if (options_.focus && *options_.focus >= first_ && *options_.focus <= last_) {
             cones_.any = true;
@@ -399,6 +399,10 @@ private:
 
 std::size_t spaceTimeRows(Size size) {
     return static_cast<std::size_t>(std::max(1.0, (size.height - head - foot) / rowHeight));
+}
+
+double spaceTimeHeight(std::size_t rows) {
+    return head + foot + rowHeight * static_cast<double>(rows);
 }
 
 Figure spaceTime(const Moment& moment, const SpaceTimeOptions& options) {

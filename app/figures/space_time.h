@@ -27,10 +27,12 @@ struct SpaceTimeOptions {
     std::set<std::string> hiddenServers = {};
     std::set<std::string> hiddenKinds = {};  // of message: "append"
     StepCut cut = {};                        // may be empty
+    Step first = 1;                          // earlier steps are left out even if they would fit
 };
 
 // How many steps have room in a diagram of this height.
 std::size_t spaceTimeRows(drawing::Size size);
+double spaceTimeHeight(std::size_t rows);
 
 // Marks are "event/41" for a step, "packet/12" for a message in flight and "message/12" for one
 // that has come to its end. Requires a moment with a history.

@@ -1,12 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A run's moments as pictures, slides and films.
+# Slides and their layout, for the presentation and every export. No Qt.
 add_library(lockstep_slides STATIC
-    artist.cpp
-    image_column.cpp
-    save.cpp
-    scenes.cpp
+    renderer.cpp
+    rich_text.cpp
+    slide.cpp
     strip.cpp
+    text_column.cpp
     uses.cpp
     way.cpp)
-target_link_libraries(lockstep_slides
-  PUBLIC lockstep_lesson lockstep_figures lockstep_exporting)
+target_link_libraries(lockstep_slides PUBLIC lockstep_lesson lockstep_figures lockstep_session)

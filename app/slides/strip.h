@@ -10,14 +10,15 @@
 
 namespace lockstep::slides {
 
-// How a page as wide as this is divided: a picture has at least the room that servers with names
-// and roles need.
 struct StripGrid {
     std::size_t columns = 1;
     std::size_t rows = 1;
-    drawing::Size picture;  // the room for each
+    drawing::Size picture;   // the space for each
+    double titleHeight = 0;  // above each picture
 };
-StripGrid gridOf(double width, std::size_t count);
+
+// Divides a page among pictures with these titles. The height is an upper limit; 0 means none.
+StripGrid gridOf(drawing::Size page, const std::vector<std::string>& titles);
 
 struct StripPicture {
     drawing::Figure figure;

@@ -15,10 +15,10 @@ constexpr double enlargedTo(double points) {
 
 Room roomFor(Use use) {
     switch (use) {
-        case Use::slide: return {{1280, 720}, enlargedTo(14), 1.5};
+        case Use::slide: return {{1280, 720}, enlargedTo(18), 1.5};
         case Use::halfSlide: return {{600, 560}, enlargedTo(12), 2};
-        // 3.4 inches, as journals with two columns have them.
-        case Use::column: return {{328, 336}, enlargedTo(7), 300.0 / 96};
+        // 3.4 inches wide and at most 9 high, as in journals with two columns.
+        case Use::column: return {{328, 336}, enlargedTo(7), 300.0 / 96, 9 * 96};
         // 60 by 45 centimetres, read from two steps away.
         case Use::poster: return {{2268, 1701}, enlargedTo(24), 150.0 / 96};
     }

@@ -12,9 +12,10 @@ namespace lockstep::slides {
 enum class Use { slide, halfSlide, column, poster };
 
 struct Room {
-    drawing::Size size;  // in pixels of 96 an inch
-    double larger = 1;   // than on screen its words are
-    double dots = 1;     // of a bitmap, for each of these pixels
+    drawing::Size size;               // in pixels of 96 an inch
+    double larger = 1;                // than on screen its words are
+    double dots = 1;                  // of a bitmap, for each of these pixels
+    double pageHeight = size.height;  // the most that a strip may take
 };
 
 Room roomFor(Use use);

@@ -54,9 +54,10 @@ void paceAsOnAWall(std::vector<Passage>& way) {
 
 }  // namespace
 
-std::vector<Passage> wayBetween(const Scene& from, const Scene& to, std::optional<double> speed) {
+std::vector<Passage> wayBetween(const Slide& from, const Slide& to, std::optional<double> speed) {
     std::vector<Passage> way{{from.at, from.at.time, 0}};
-    const bool leadsThere = from.run == to.run && from.at.branch == to.at.branch && from.at < to.at;
+    const bool leadsThere =
+        from.run == to.run && !to.isTextOnly && from.at.branch == to.at.branch && from.at < to.at;
     if (!leadsThere) return way;
     Timeline& run = *to.run;
     lesson::moveTo(run, to.at);
@@ -66,7 +67,7 @@ std::vector<Passage> wayBetween(const Scene& from, const Scene& to, std::optiona
         way.push_back({{to.at.branch, step, time}, time, 0});
     }
     way.back().until = std::max(to.at.time, way.back().at.time);
-    // The last step is the next scene's, unless time passes after it.
+    // The last step is the next slide's, unless time passes after it.
     if (way.size() > 1 && way.back().until == way.back().at.time) way.pop_back();
     if (speed)
         paceBySpeed(run, way, *speed);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What happens between two scenes, for files that move.
+// What happens between two slides, for files that move.
 #pragma once
 
 #include <optional>
 #include <vector>
 
-#include "slides/scenes.h"
+#include "slides/slide.h"
 
 namespace lockstep::slides {
 
@@ -16,8 +16,8 @@ struct Passage {
     double seconds = 0;
 };
 
-// From one scene to the next, the first passage at the scene itself. Only that, without any time,
+// From one slide to the next, the first passage at the slide itself. Only that, without any time,
 // if the next is of another run or lies before it. Without a speed it takes as long as on a wall.
-std::vector<Passage> wayBetween(const Scene& from, const Scene& to, std::optional<double> speed);
+std::vector<Passage> wayBetween(const Slide& from, const Slide& to, std::optional<double> speed);
 
 }  // namespace lockstep::slides

@@ -110,6 +110,7 @@ QLineEdit:disabled, QSpinBox:disabled, QDoubleSpinBox:disabled, QComboBox:disabl
 QTextBrowser { background: transparent; border: none; padding: 0; font-size: {13.5}; }
 QTextBrowser:focus { border: none; padding: 0; }
 QLabel[isRead="true"], QTextBrowser[isRead="true"] { background: $lit; border-radius: {4}; }
+QComboBox { combobox-popup: 0; }
 QComboBox::drop-down { border: none; width: {20}; }
 QComboBox QAbstractItemView { background: $panel; border: 1px solid $line; outline: none;
     selection-background-color: $accentSoft; selection-color: $text; }

@@ -29,6 +29,6 @@ add_library(lockstep_window STATIC
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp
     widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/topic_picker.cpp)
 target_link_libraries(lockstep_window
-    PUBLIC lockstep_session lockstep_theme lockstep_stage lockstep_charts lockstep_figures lockstep_qt
-    PRIVATE Qt6::DBus lockstep_script lockstep_lesson lockstep_exporting lockstep_slides
+    PUBLIC lockstep_publish lockstep_session lockstep_theme lockstep_stage lockstep_charts lockstep_figures lockstep_qt
+    PRIVATE Qt6::DBus lockstep_script lockstep_lesson lockstep_exporting
             lockstep_resources lockstep_rows)

@@ -40,6 +40,8 @@ bool wantsKey(const QWidget* widget, int key) {
     if (qobject_cast<const QComboBox*>(widget)) return key == Qt::Key_Space || across || along;
     if (qobject_cast<const QAbstractSlider*>(widget)) return across || along;
     if (qobject_cast<const RangeSlider*>(widget)) return across || along || key == Qt::Key_Space;
+    // An open drop-down list selects its entry when it sees the ShortcutOverride event itself.
+    if (qobject_cast<const QComboBox*>(widget->window()->parentWidget())) return false;
     if (qobject_cast<const QAbstractItemView*>(widget)) return along || enter;
     // Reading along in the code is no reason to lose the keys that step.
     if (qobject_cast<const CodeView*>(widget)) return false;

@@ -116,7 +116,9 @@ void MainWindow::build() {
     files_ = std::make_unique<FileActions>(session_, settings_, *lessonPanel_, *banner_, this);
     rows_ = std::make_unique<RowFiles>(session_, look_, settings_, *banner_, this);
     lastRuns_ = std::make_unique<LastRuns>(*this, settings_);
-    presenting_ = std::make_unique<Presenting>(*this);
+    presenting_ = std::make_unique<Presenting>(Presenting::Parts{
+        *this, session_, figures_, look_, settings_, sheets_, *banner_, *lessonPanel_, *files_,
+        *asker_, workspace_->stage(), [this] { return isInWorkspace(); }});
     auto* catchingUp = new CatchingUpNote(look_, pages_);
     catchingUp->follow(files_->opening());
     catchingUp->follow(lastRuns_->keeper().opening());
@@ -135,6 +137,13 @@ void MainWindow::connectParts() {
     connect(learnPage_, &LearnPage::left, this, &MainWindow::goHome);
     connect(lessonPanel_, &LessonPanel::lessonsAsked, this, &MainWindow::showLessons);
     connect(startPage_, &StartPage::playAsked, this, &MainWindow::play);
+    connect(presenting_.get(), &Presenting::workspaceAsked, this, &MainWindow::enterWorkspace);
+    connect(presenting_.get(), &Presenting::topicAsked, this, [this] {
+        chooseTopic(tr("What to step through"), [this](const TopicInterface& topic) {
+            startTopic(topic, false);
+            if (session_.hasRun()) presenting_->presentRun();
+        });
+    });
     connect(startPage_, &StartPage::presentAsked, presenting_.get(), &Presenting::choose);
     connect(startPage_, &StartPage::continueAsked, this, &MainWindow::enterWorkspace);
     connect(startPage_, &StartPage::openAsked, files_.get(), &FileActions::chooseAndOpen);

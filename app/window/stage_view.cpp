@@ -236,15 +236,13 @@ drawing::Size StageView::roomForFigure() const {
     return {wide * grow, high * grow};
 }
 
-std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool caption, bool tables,
-                                                    bool keepsWords) const {
+std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool caption) const {
     if (!session_.hasRun()) return std::nullopt;
     const figures::TopicFigures* topic = figures_.find(session_.topic().id);
     if (!topic) return std::nullopt;
     figures::View view{size, caption};
-    view.tables = tables;
-    view.state = {roomOfPage(*topic), tableFirst_, pointed_, session_.focusServer().toStdString()};
-    if (keepsWords || wallScale_) view.minScale = figures::slideMinScale;
+    view.state = viewState();
+    if (wallScale_) view.minScale = figures::slideMinScale;
     if (session_.withholds(session::Session::Withheld::counts))
         view.hiddenFacts = {drawing::everyFact};
     if (!caption && !wallScale_ && look_.theme().kind == theme::Kind::projector)
@@ -252,12 +250,24 @@ std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool cap
     return figures::buildFigure(*topic, session_.timeline().moment(), view);
 }
 
+figures::ViewState StageView::viewState() const {
+    return {roomOfPage(), tableFirst_, pointed_, session_.focusServer().toStdString()};
+}
+
+slides::Slide StageView::slide() const {
+    slides::Slide slide = slides::slideOf(session_.sharedTimeline(),
+                                          session_.withholds(session::Session::Withheld::counts));
+    slide.state = viewState();
+    return slide;
+}
+
 // The most that any step of the page needs: logs grow into room that is there.
-const std::vector<double>& StageView::roomOfPage(const figures::TopicFigures& topic) const {
-    const auto page = topic.measure ? session_.pageAhead() : nullptr;
+const std::vector<double>& StageView::roomOfPage() const {
+    const figures::TopicFigures* topic = figures_.find(session_.topic().id);
+    const auto page = topic && topic->measure ? session_.pageAhead() : nullptr;
     if (page == measured_) return room_;
     measured_ = page;
-    room_ = page ? figures::spaceNeeded(topic, *page) : std::vector<double>();
+    room_ = page ? figures::spaceNeeded(*topic, *page) : std::vector<double>();
     return room_;
 }
 

@@ -9,6 +9,7 @@
 
 #include "figures/catalog.h"
 #include "session/session.h"
+#include "slides/slide.h"
 #include "stage/stage.h"
 #include "window/look.h"
 
@@ -42,11 +43,11 @@ public:
     // Scrolls a table that is longer than its room, so many columns to the right.
     void scrollTable(int columns);
 
-    // The picture as it is now, for files and slides: with its caption, with logs and other tables.
-    std::optional<drawing::Figure> figureFor(drawing::Size size, bool caption, bool tables = true,
-                                             bool keepsWords = false) const;
+    std::optional<drawing::Figure> figureFor(drawing::Size size, bool caption) const;
+    // The current step as the stage shows it, for an export. Requires a run.
+    slides::Slide slide() const;
     drawing::Size roomForFigure() const;
-    // On a wall all is so many times as large, and the picture is brief where that needs it.
+    // In a presentation, the diagram is this many times as large and may leave out panels.
     void setWallScale(double scale);
 
 protected:
@@ -65,7 +66,8 @@ private:
     void pointAt(const QStringList& markIds);
     QPoint besideMark(const QString& markId) const;
     bool isTaken(const QString& markId) const;
-    const std::vector<double>& roomOfPage(const figures::TopicFigures& topic) const;
+    const std::vector<double>& roomOfPage() const;
+    figures::ViewState viewState() const;
 
     session::Session& session_;
     const Look& look_;

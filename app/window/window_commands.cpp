@@ -244,7 +244,7 @@ void WindowCommands::addFileCommands() {
     add(u"saveRows"_s, tr("Save the rows as …"), {}, [&rows] { rows.chooseAndSave(); });
     add(u"copyText"_s, tr("Copy this run as text"), {u"Ctrl+Shift+T"_s},
         [&files] { files.copyAsText(); });
-    add(u"export"_s, tr("Export …"), {u"Ctrl+E"_s}, [this] { exportPicture(window_); });
+    add(u"export"_s, tr("Export …"), {u"Ctrl+E"_s}, [this] { window_.presenting().exportRun(); });
     add(u"copyImage"_s, tr("Copy the picture"), {u"Ctrl+Shift+C"_s},
         [this] { copyPicture(workspace_.stage(), window_.banner()); });
     beginGroup(tr("Runs and pictures"), false);

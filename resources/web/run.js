@@ -271,20 +271,13 @@
         else leave('prev');
     }
 
-    const pointsOf = (moment) => (moment.points ?? []).map((point) => {
-        const item = document.createElement('li');
-        item.textContent = point;
-        return item;
-    });
-
     function tell(index) {
         const moment = run.moments[index];
         const stop = stops.indexOf(index);
-        get('title').textContent = moment.title;
+        get('spoken').textContent = moment.description;
         get('notes').textContent = moment.notes;
-        get('points').replaceChildren(...pointsOf(moment));
         get('place').textContent = `${stop + 1} / ${stops.length}`;
-        picture.setAttribute('aria-label', moment.description);
+        picture.setAttribute('aria-label', moment.title);
         tellSpeaker(moment, run.moments[stops[stop + 1]]);
     }
 
@@ -344,12 +337,8 @@
         const pages = stops.map((index) => {
             const moment = run.moments[index];
             const page = document.createElement('section');
-            const title = document.createElement('h1');
             const notes = document.createElement('p');
-            const points = document.createElement('ul');
             const figure = picture.cloneNode(false);
-            points.append(...pointsOf(moment));
-            title.textContent = moment.title;
             notes.textContent = moment.notes;
             figure.removeAttribute('id');
             figure.setAttribute('aria-label', moment.description);
@@ -358,7 +347,7 @@
                 draw(shown, moment.time, 1);
                 figure.append(shown.element);
             }
-            page.append(title, figure, points, notes);
+            page.append(figure, notes);
             return page;
         });
         get('pages').replaceChildren(...pages);

@@ -21,7 +21,7 @@ if(LOCKSTEP_BENCH)
   if(TARGET lockstep_window)
     add_executable(bench_window slides_measures.cpp window_main.cpp table.cpp)
     target_link_libraries(bench_window PRIVATE
-      lockstep_slides lockstep_window lockstep_session lockstep_stage lockstep_charts
+      lockstep_publish lockstep_window lockstep_session lockstep_stage lockstep_charts
       lockstep_figures lockstep_balance
       lockstep_catalog lockstep_raft lockstep_resources lockstep_qt Qt6::Test)
   endif()

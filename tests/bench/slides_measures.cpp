@@ -5,13 +5,13 @@
 #include <QFileInfo>
 #include <QTemporaryDir>
 
-#include "slides/save.h"
+#include "publish/save.h"
 
 namespace lockstep::bench {
 namespace {
 
 using namespace Qt::StringLiterals;
-using slides::Scene;
+using slides::Slide;
 
 // Five servers that elect a leader, and some hundred steps after that.
 std::shared_ptr<Timeline> busyRun(const Catalog& catalog) {
@@ -25,13 +25,13 @@ std::shared_ptr<Timeline> busyRun(const Catalog& catalog) {
     return run;
 }
 
-std::vector<Scene> stepsOf(const std::shared_ptr<Timeline>& run, Step first, std::size_t count,
+std::vector<Slide> stepsOf(const std::shared_ptr<Timeline>& run, Step first, std::size_t count,
                            Step pitch) {
-    std::vector<Scene> scenes;
+    std::vector<Slide> scenes;
     for (std::size_t i = 0; i < count; ++i) {
         const Step step = first + pitch * static_cast<Step>(i);
         lesson::moveTo(*run, {run->branch(), step, run->timeAt(step)});
-        scenes.push_back(slides::sceneOf(run));
+        scenes.push_back(slides::slideOf(run));
     }
     return scenes;
 }
@@ -41,14 +41,14 @@ struct Saved {
     double megabytes = 0;
 };
 
-Saved save(const QString& name, const std::vector<Scene>& scenes,
-           const figures::FigureCatalog& figures, slides::Order order = {}) {
+Saved save(const QString& name, const std::vector<Slide>& scenes,
+           const figures::FigureCatalog& figures, publish::Order order = {}) {
     const QTemporaryDir folder;
     order.file.path = folder.filePath(name);
     order.file.format = *exporting::formatOf(name);
     order.file.theme = theme::Kind::projector;
     const double began = processorSeconds();
-    const auto result = slides::save(order, scenes, figures);
+    const auto result = publish::save(order, scenes, figures);
     if (!result) qFatal("%s was not written", qPrintable(name));
     return {processorSeconds() - began,
             static_cast<double>(QFileInfo(order.file.path).size()) / 1e6};
@@ -65,12 +65,12 @@ std::vector<Row> slidesAndFilms(const Catalog& catalog, const figures::FigureCat
     // The election and what follows, as the window plays it: ten seconds.
     const Step elected = run->find("raft.leader_elected", 1);
     lesson::moveTo(*run, {run->branch(), elected, run->timeAt(elected)});
-    Scene first = slides::sceneOf(run);
-    Scene last = first;
+    Slide first = slides::slideOf(run);
+    Slide last = first;
     last.at.time += std::chrono::milliseconds(200);
     run->runUntil(last.at.time);
     last.at.step = run->step();
-    slides::Order film;
+    publish::Order film;
     film.speed = 0.02;
     film.hold = 0;
     film.modules = QCoreApplication::applicationDirPath() + u"/../../app"_s;

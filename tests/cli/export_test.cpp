@@ -163,6 +163,33 @@ TEST(CliExport, DrawsTheSpaceTimeDiagramOfATopicWithMessages) {
     EXPECT_THAT(none.errors, HasSubstr("breaker has none"));
 }
 
+TEST(CliExport, TheSpaceTimeDiagramFollowsStopsRangesAndUses) {
+    const Folder folder;
+    const std::string script = folder.write("a.lockstep", noted);
+    const auto diagram = [&](std::vector<std::string> line) {
+        line.insert(line.begin(), {"export", script, "-o", folder.path("a.svg"), "--space-time"});
+        const Ended written = lockstep(line);
+        EXPECT_EQ(written.status, 0) << written.errors;
+        return contentOf(folder.path("a.svg"));
+    };
+    EXPECT_EQ(diagram({"--at", "stop 2"}), diagram({"--at", "1"}));
+    const std::string range = diagram({"--from", "2", "--to", "4"});
+    for (const int step : {1, 2, 4, 5}) {
+        const bool isDrawn = range.find("\"m-event-" + std::to_string(step) + '"') != range.npos;
+        EXPECT_EQ(isDrawn, step == 2 || step == 4) << step;
+    }
+    EXPECT_THAT(diagram({"--for", "column"}), HasSubstr("width=\"328\""));
+}
+
+TEST(CliExport, TakesABuiltInLessonByItsId) {
+    const Folder folder;
+    const Ended written = lockstep({"export", "raft/lecture", "-o", folder.path("%d.svg"), "--for",
+                                    "slide", "--to", "stop 2"});
+    EXPECT_EQ(written.status, 0) << written.errors;
+    EXPECT_THAT(contentOf(folder.path("2.svg")), HasSubstr("slide-choice"));
+    EXPECT_EQ(lockstep({"export", "raft/nothing", "-o", folder.path("a.pptx")}).status, 2);
+}
+
 TEST(CliExport, WritesAChartAsPictureAndAsNumbers) {
     const Folder folder;
     const std::string script = folder.write("b.lockstep", "topic breaker\nfail\nrun 1 s\nfail\n");

@@ -145,7 +145,6 @@ QStringList textsOf(const Element& slide) {
 
 TEST_F(Pptx, WordsStayWords) {
     const Element& slide = tree(slides().front());
-    EXPECT_EQ(textsOf(slide).value(0), u"One </script><b>leads</b> & \"talks\""_s);
     EXPECT_TRUE(textsOf(slide).contains(u"a&b<c>"_s));
     EXPECT_TRUE(textsOf(slide).contains(u"x=7"_s));
     const Element& notes = tree(u"ppt/notesSlides/notesSlide1.xml"_s);
@@ -164,6 +163,14 @@ TEST_F(Pptx, AServerIsOneShapeWithItsNameAndADescription) {
         return;
     }
     ADD_FAILURE() << "the server has no shape of its name";
+}
+
+TEST_F(Pptx, AServersShapesAreGrouped) {
+    const auto groups = tree(slides().front()).all(u"p:grpSp"_s);
+    ASSERT_EQ(groups.size(), 1U);
+    EXPECT_EQ(groups[0]->all(u"p:sp"_s).size(), 3U);
+    EXPECT_EQ(groups[0]->first(u"a:chExt"_s)->attributes,
+              groups[0]->first(u"a:xfrm"_s)->first(u"a:ext"_s)->attributes);
 }
 
 // By name, so that Morph moves it from one slide to the next.

@@ -55,19 +55,19 @@ Figure laterFigure() {
     return figure;
 }
 
-std::vector<exporting::Slide> sampleSlides() {
-    exporting::Slide first;
+std::vector<exporting::Frame> sampleSlides() {
+    exporting::Frame first;
     first.figure = sampleFigure();
     first.title = "One </script><b>leads</b> & \"talks\"";
     first.notes = "Ask </a:t> the room.\nThen wait.";
     first.until = 900;
     first.seconds = 0.4;
-    exporting::Slide way;
+    exporting::Frame way;
     way.figure = laterFigure();
     way.isStop = false;
     way.until = 1000;
     way.seconds = 0.2;
-    exporting::Slide last;
+    exporting::Frame last;
     last.figure = laterFigure();
     last.figure.time = 1000;
     last.title = "Two";
@@ -78,8 +78,8 @@ QByteArray seriesOf(exporting::Format format, const exporting::SeriesOptions& op
     exporting::SeriesOptions here = options;
     here.modules = QString::fromStdString((buildFolder() / "app").string());
     const auto series = exporting::makeSeries(format, here);
-    for (const exporting::Slide& slide : sampleSlides())
-        EXPECT_TRUE(series->add(slide));
+    for (const exporting::Frame& frame : sampleSlides())
+        EXPECT_TRUE(series->add(frame));
     return series->finish();
 }
 

@@ -17,7 +17,7 @@ drawing::Figure sampleFigure();
 // The same, with the server and the message elsewhere.
 drawing::Figure laterFigure();
 // Two stops with a moment between them, in words that end elements where they are not escaped.
-std::vector<exporting::Slide> sampleSlides();
+std::vector<exporting::Frame> sampleSlides();
 
 QByteArray seriesOf(exporting::Format format, const exporting::SeriesOptions& options = {});
 

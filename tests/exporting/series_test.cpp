@@ -20,8 +20,8 @@ namespace lockstep::testing {
 namespace {
 
 using exporting::Format;
+using exporting::Frame;
 using exporting::SeriesOptions;
-using exporting::Slide;
 using namespace Qt::StringLiterals;
 
 TEST(Series, AreTheSameBytesEachTime) {

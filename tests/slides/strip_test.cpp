@@ -20,11 +20,13 @@ TEST(Strip, TakesMomentsEvenlyWithTheFirstAndTheLast) {
     EXPECT_THAT(spreadOver(5, 1), ElementsAre(4));
 }
 
+const std::vector<std::string> four(4, "A title.");
+
 TEST(Strip, ANarrowPageHasThemBelowEachOther) {
-    EXPECT_EQ(gridOf(1300, 4).columns, 4U);
-    EXPECT_EQ(gridOf(960, 4).columns, 2U) << "three and one would look unfinished";
-    EXPECT_EQ(gridOf(326, 4).columns, 1U);
-    EXPECT_EQ(gridOf(326, 4).rows, 4U);
+    EXPECT_EQ(gridOf({1300, 0}, four).columns, 4U);
+    EXPECT_EQ(gridOf({960, 0}, four).columns, 2U) << "three and one would look unfinished";
+    EXPECT_EQ(gridOf({326, 0}, four).columns, 1U);
+    EXPECT_EQ(gridOf({326, 0}, four).rows, 4U);
 }
 
 TEST(Strip, HasEachPictureOnceWithItsNumberAndWords) {
@@ -37,7 +39,7 @@ TEST(Strip, HasEachPictureOnceWithItsNumberAndWords) {
     server.add("body", drawing::Circle{{}, 20}, drawing::filled(drawing::Ink::text));
     figure.marks = {server};
     figure.time = 5;
-    const StripGrid grid = gridOf(960, 3);
+    const StripGrid grid = gridOf({960, 0}, {"First.", "Then, with more words.", "Last."});
     const drawing::Figure page =
         stripOf({{figure, "First."}, {figure, "Then, with more words."}, {figure, "Last."}}, grid);
     std::set<std::string> ids;
@@ -46,7 +48,7 @@ TEST(Strip, HasEachPictureOnceWithItsNumberAndWords) {
         EXPECT_TRUE(contains({0, 0, page.size.width, page.size.height}, boundsOf(mark)));
         EXPECT_FALSE(mark.flight) << "each moment stands still at its own time";
     }
-    EXPECT_EQ(ids.count("3/server/S1"), 1U);
+    EXPECT_EQ(ids.count("moment/3/server/S1"), 1U);
     EXPECT_EQ(ids.count("moment/3"), 1U);
     EXPECT_NE(page.description.text.find("2: Then, with more words. All is well."),
               std::string::npos);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <QAbstractItemView>
 #include <QClipboard>
 #include <QFile>
 #include <QFileDialog>
@@ -324,6 +325,22 @@ TEST_F(Files, EachMilestoneBecomesASlide) {
     click(dialog->saveButton());
     EXPECT_TRUE(read(u"slides.pptx"_s).startsWith("PK")) << dialog->fault().toStdString();
     EXPECT_EQ(session().timeline().step(), here) << "the run on screen stays where it is";
+}
+
+TEST_F(Files, TheFormatListWorksFromTheKeyboard) {
+    enter();
+    key(Qt::Key_E, Qt::ControlModifier);
+    auto* dialog = window->findChild<window::ExportDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    ASSERT_TRUE(QTest::qWaitForWindowActive(dialog));
+    dialog->formats()->setFocus();
+    QTest::keyClick(dialog->formats(), Qt::Key_Space);
+    QWidget* list = dialog->formats()->view();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return list->isVisible(); }));
+    QTest::keyClick(list, Qt::Key_Home);
+    QTest::keyClick(list, Qt::Key_Return);
+    EXPECT_TRUE(isChosen(dialog->formats(), exporting::Format::pptx));
+    EXPECT_TRUE(dialog->path()->text().endsWith(u".pptx"_s));
 }
 
 TEST_F(Files, ThePictureIsCopiedAndExported) {

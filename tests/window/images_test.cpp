@@ -2,7 +2,7 @@
 // A lesson's images reach the lesson page, the presentation and every export.
 #include <QProcess>
 
-#include "slides/save.h"
+#include "publish/save.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
 #include "window/presenting/presenting.h"
@@ -50,15 +50,15 @@ protected:
     // Exports the lesson's stops, and returns the file's path.
     QString exportAs(const QString& name) {
         std::vector<Fault> faults;
-        std::vector<slides::Scene> scenes;
+        std::vector<slides::Slide> scenes;
         for (const auto& stop :
              lesson::stopsOf(window->lessonPanel().lesson()->lesson, catalog, faults)) {
-            scenes.push_back(slides::sceneOf(stop));
+            scenes.push_back(slides::slideOf(stop));
         }
-        slides::Order order;
+        publish::Order order;
         order.file.path = home.filePath(name);
         order.file.format = exporting::formatOf(name).value_or(exporting::Format::png);
-        EXPECT_EQ(slides::save(order, scenes, figures).error, QString());
+        EXPECT_EQ(publish::save(order, scenes, figures).error, QString());
         return order.file.path;
     }
 
@@ -74,7 +74,7 @@ protected:
         window::Wall& wall = *window->presenting().wall();
         ASSERT_TRUE(QTest::qWaitForWindowActive(&wall));
         EXPECT_GT(imagePixelsIn(wall.grab().toImage()), 5'000);
-        EXPECT_FALSE(wall.words().isCut());
+        EXPECT_FALSE(wall.words().turnPage(1));
     }
 };
 

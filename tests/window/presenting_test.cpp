@@ -2,6 +2,8 @@
 // A lecture, as somebody gives it: with a clicker, and with keys in either window.
 #include <QLabel>
 
+#include "drawing/slide_page.h"
+#include "window/dialogs/export_dialog.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
 #include "window/panels/action_bar.h"
@@ -11,6 +13,7 @@
 #include "window/presenting/wall_cover.h"
 #include "window/presenting/wall_words.h"
 #include "window/runs/run_files.h"
+#include "window/stage_view.h"
 #include "window/widgets/entry_button.h"
 #include "window/widgets/sheet.h"
 
@@ -175,17 +178,75 @@ TEST_F(Presenting, OnOneScreenThePresentersWindowDoesNotCoverThePicture) {
     EXPECT_FALSE(window->presenting().presenter()->isVisible());
 }
 
-TEST_F(Presenting, WordsAreReadFromTheLastRow) {
-    for (const char* lecture : {"raft/lecture", "shard/lecture"}) {
-        give(lecture);
-        for (;; press(Qt::Key_PageDown)) {
-            EXPECT_GE(wall().words().size(), window::slide::smallest);
-            EXPECT_FALSE(wall().words().isCut()) << words();
-            if (!player().next()) break;
+// Every line of text, with its baseline.
+std::vector<std::string> linesOf(const drawing::Figure& figure) {
+    std::vector<std::string> lines;
+    for (const drawing::Mark& mark : figure.marks) {
+        if (!isSlideText(mark)) continue;
+        for (const drawing::Part& part : mark.parts) {
+            const auto& text = std::get<drawing::Text>(part.shape);
+            lines.push_back(text.words + '@' +
+                            std::to_string(std::lround(mark.place.y + text.at.y)));
         }
-        press(Qt::Key_Escape);
-        EXPECT_TRUE(hasEnded());
     }
+    return lines;
+}
+
+TEST_F(Presenting, TheProjectorShowsTheExportedSlide) {
+    give("raft/lecture");
+    wall().showNormal();
+    wall().resize(1280, 720);
+    settle();
+    for (;; press(Qt::Key_PageDown)) {
+        const auto number = static_cast<std::size_t>(player().number());
+        const drawing::Figure exported = wall().figureOf(player().talk().ahead[number]);
+        EXPECT_EQ(linesOf(wall().words().page()), linesOf(exported)) << "stop " << number + 1;
+        if (!player().next()) break;
+        for (const drawing::Mark& mark : wall().view().stage()->figure()->marks) {
+            const drawing::Mark* same = findMark(exported, mark.id.key());
+            ASSERT_NE(same, nullptr) << mark.id.key();
+            EXPECT_LT(distance(mark.place * slides::slideDiagramScale, same->place), 2)
+                << mark.id.key();
+        }
+    }
+}
+
+TEST_F(Presenting, ALongTextContinuesOnTheNextPage) {
+    const QByteArray note = QByteArray("many words ").repeated(120);
+    const auto run = window::openRun("topic raft\nnote \"" + note + "\"\nstep\nnote \"Next.\"\n",
+                                     u"long"_s, catalog);
+    session().adopt(run.timeline, {});
+    window->enterWorkspace();
+    session().goToStart();
+    window->presenting().start();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&wall()));
+    const drawing::Figure first = wall().words().page();
+    press(Qt::Key_PageDown);
+    EXPECT_EQ(player().number(), 0);
+    press(Qt::Key_PageUp);
+    EXPECT_EQ(wall().words().page(), first);
+    while (wall().words().turnPage(1)) {
+    }
+    press(Qt::Key_PageDown);
+    EXPECT_EQ(words(), "Next.");
+}
+
+TEST_F(Presenting, ALectureIsExportedFromThePickerAndWhilePresenting) {
+    const auto saveAs = [&](QWidget& parent, const QString& name) {
+        auto* dialog = parent.findChild<window::ExportDialog*>();
+        ASSERT_NE(dialog, nullptr);
+        EXPECT_TRUE(dialog->path()->text().endsWith(u"lecture.pptx"_s));
+        dialog->path()->setText(home.filePath(name));
+        dialog->saveButton()->click();
+        EXPECT_TRUE(QFile::exists(home.filePath(name)));
+    };
+    window->presenting().choose();
+    window->sheet()->findChild<window::TalkPicker*>()->findChild<QPushButton*>()->click();
+    saveAs(*window, u"picked.pptx"_s);
+    window->sheets().close();
+    give("raft/lecture");
+    press(Qt::Key_E, Qt::ControlModifier);
+    saveAs(wall(), u"presented.html"_s);
 }
 
 TEST_F(Presenting, ThePenIsWipedByTheNextStop) {

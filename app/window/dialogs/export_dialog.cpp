@@ -10,14 +10,11 @@
 #include <QGridLayout>
 #include <cmath>
 
-#include "session/playback.h"
-#include "window/main_window.h"
 #include "window/settings.h"
 #include "window/stage_view.h"
 #include "window/widgets/banner.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/roles.h"
-#include "window/workspace.h"
 
 namespace lockstep::window {
 
@@ -46,9 +43,11 @@ void select(QComboBox* box, const QString& data) {
 
 }  // namespace
 
-ExportDialog::ExportDialog(const Look& look, ExportSource source, const QString& path,
-                           const QStringList& choices, QWidget* parent)
+ExportDialog::ExportDialog(const Look& look, const figures::FigureCatalog& figures,
+                           ExportSource source, const QString& path, const QStringList& choices,
+                           QWidget* parent)
     : QDialog(parent),
+      figures_(figures),
       source_(std::move(source)),
       extent_(new ChoiceBox(look, this)),
       from_(new QSpinBox(this)),
@@ -56,10 +55,11 @@ ExportDialog::ExportDialog(const Look& look, ExportSource source, const QString&
       format_(new ChoiceBox(look, this)),
       use_(new ChoiceBox(look, this)),
       theme_(new ChoiceBox(look, this)),
-      caption_(new QCheckBox(tr("Words about the moment"), this)),
+      caption_(new QCheckBox(tr("Text and captions"), this)),
       tables_(new QCheckBox(tr("Logs and tables"), this)),
-      crop_(new QCheckBox(tr("No empty room around it"), this)),
+      crop_(new QCheckBox(tr("Crop empty space"), this)),
       transparent_(new QCheckBox(tr("Transparent background"), this)),
+      notes_(new QCheckBox(tr("Speaker notes"), this)),
       path_(new QLineEdit(this)),
       fault_(new QLabel(this)),
       size_(new QLabel(this)),
@@ -80,19 +80,21 @@ ExportDialog::ExportDialog(const Look& look, ExportSource source, const QString&
 }
 
 void ExportDialog::fillChoices() {
-    extent_->addItem(tr("This moment"), dataOf(Extent::moment));
+    if (source_.hasRun()) extent_->addItem(tr("This moment"), dataOf(Extent::moment));
     extent_->addItem(tr("Each stop"), dataOf(Extent::stops));
-    extent_->addItem(tr("Each milestone"), dataOf(Extent::milestones));
-    extent_->addItem(tr("Each step"), dataOf(Extent::steps));
+    if (source_.hasRun()) {
+        extent_->addItem(tr("Each milestone"), dataOf(Extent::milestones));
+        extent_->addItem(tr("Each step"), dataOf(Extent::steps));
+    }
     extent_->addItem(tr("Four moments on one page"), dataOf(Extent::strip));
-    format_->addItem(tr("PowerPoint, to edit"), dataOf(Format::pptx));
-    format_->addItem(tr("Web page that steps"), dataOf(Format::html));
-    format_->addItem(tr("Film, MP4"), dataOf(Format::mp4));
-    format_->addItem(tr("Film, GIF"), dataOf(Format::gif));
-    format_->addItem(tr("PDF, for papers"), dataOf(Format::pdf));
-    format_->addItem(tr("SVG, for the web"), dataOf(Format::svg));
-    format_->addItem(tr("SVG, for office programs"), dataOf(Format::svg) + outlined);
-    format_->addItem(tr("PNG, for everything else"), dataOf(Format::png));
+    format_->addItem(tr("PowerPoint"), dataOf(Format::pptx));
+    format_->addItem(tr("Web page"), dataOf(Format::html));
+    format_->addItem(tr("Video (MP4)"), dataOf(Format::mp4));
+    format_->addItem(tr("Video (GIF)"), dataOf(Format::gif));
+    format_->addItem(tr("PDF"), dataOf(Format::pdf));
+    format_->addItem(tr("SVG for the web"), dataOf(Format::svg));
+    format_->addItem(tr("SVG for office programs"), dataOf(Format::svg) + outlined);
+    format_->addItem(tr("PNG"), dataOf(Format::png));
     use_->addItem(tr("A slide"), dataOf(Use::slide));
     use_->addItem(tr("Half a slide"), dataOf(Use::halfSlide));
     use_->addItem(tr("A column of a paper"), dataOf(Use::column));
@@ -109,6 +111,7 @@ void ExportDialog::fillChoices() {
     to_->setPrefix(tr("to step "));
     caption_->setChecked(true);
     tables_->setChecked(true);
+    notes_->setChecked(true);
 }
 
 void ExportDialog::build() {
@@ -147,6 +150,7 @@ void ExportDialog::build() {
     checks->addWidget(tables_, 0, 1);
     checks->addWidget(crop_, 1, 0);
     checks->addWidget(transparent_, 1, 1);
+    checks->addWidget(notes_, 2, 0);
     form->addRow(QString(), checks);
     auto* pathRow = new QHBoxLayout;
     pathRow->setSpacing(8);
@@ -176,7 +180,8 @@ void ExportDialog::build() {
 
 // In the order of choices().
 void ExportDialog::choose(const QStringList& choices) {
-    if (choices.size() != 8) return;
+    if (choices.size() < 8) return;
+    notes_->setChecked(choices.value(8) != u"0"_s);  // 0.3.0 saved only eight
     QComboBox* const boxes[] = {extent_, format_, use_, theme_};
     QCheckBox* const checks[] = {caption_, tables_, crop_, transparent_};
     for (int i = 0; i < 4; ++i) {
@@ -189,7 +194,7 @@ QStringList ExportDialog::choices() const {
     QStringList all;
     for (const QComboBox* box : {extent_, format_, use_, theme_})
         all << box->currentData().toString();
-    for (const QCheckBox* check : {caption_, tables_, crop_, transparent_})
+    for (const QCheckBox* check : {caption_, tables_, crop_, transparent_, notes_})
         all << (check->isChecked() ? u"1"_s : u"0"_s);
     return all;
 }
@@ -214,18 +219,18 @@ void ExportDialog::connectAll() {
 Extent ExportDialog::extent() const { return static_cast<Extent>(extent_->currentData().toInt()); }
 
 // Those between the two steps.
-std::vector<slides::Scene> ExportDialog::scenes() {
-    std::vector<slides::Scene> all = source_.scenes(extent());
-    if (source_.lastStep())
-        std::erase_if(all, [this](const slides::Scene& scene) {
-            const int step = static_cast<int>(scene.at.step);
+std::vector<slides::Slide> ExportDialog::chosenSlides() {
+    std::vector<slides::Slide> all = source_.slidesFor(extent());
+    if (extent() != Extent::moment && source_.lastStep())
+        std::erase_if(all, [this](const slides::Slide& slide) {
+            const int step = static_cast<int>(slide.at.step);
             return step < from_->value() || step > to_->value();
         });
     return all;
 }
 
-slides::Order ExportDialog::order() const {
-    slides::Order order;
+publish::Order ExportDialog::order() const {
+    publish::Order order;
     const int format = format_->currentData().toInt();
     order.file.format = static_cast<Format>(format % outlined);
     order.file.outlines = format >= outlined;
@@ -235,11 +240,13 @@ slides::Order ExportDialog::order() const {
         order.file.path += u'.' + exporting::endingOf(order.file.format);
     order.file.theme = static_cast<theme::Kind>(theme_->currentData().toInt());
     order.file.transparent = transparent_->isChecked();
-    order.use = static_cast<Use>(use_->currentData().toInt());
-    order.caption = caption_->isChecked();
+    if (exporting::isPicture(order.file.format))
+        order.use = static_cast<Use>(use_->currentData().toInt());
+    order.text = caption_->isChecked();
+    order.notes = notes_->isChecked();
     order.tables = tables_->isChecked();
     order.crop = crop_->isChecked();
-    order.title = source_.title().toStdString();
+    order.title = source_.title();
     if (extent() == Extent::strip) order.strip = momentsOnAStrip;
     return order;
 }
@@ -251,10 +258,11 @@ void ExportDialog::formatChosen() {
     const bool isNumbered = isEach && (format == Format::svg || format == Format::png);
     const QFileInfo file(path_->text());
     QString name = file.completeBaseName();
-    if (isNumbered && !slides::isNumbered(name)) name += u"-%03d"_s;
+    if (isNumbered && !publish::isNumbered(name)) name += u"-%03d"_s;
     if (!isNumbered) name.remove(u"-%03d"_s);
     path_->setText(file.dir().filePath(name + u'.' + exporting::endingOf(format)));
     use_->setEnabled(exporting::isPicture(format));
+    notes_->setEnabled(format == Format::pptx || format == Format::html);
     for (QSpinBox* box : {from_, to_})
         box->setVisible(extent() != Extent::moment && source_.lastStep());
     previewTimer_.start();
@@ -274,24 +282,23 @@ void ExportDialog::pathTyped(const QString& path) {
 }
 
 void ExportDialog::showPreview() {
-    const slides::Order asked = order();
-    const slides::Look look = slides::lookFor(asked, false);
-    const auto figure = extent() == Extent::moment
-                            ? source_.now(look.layout)
-                            : slides::preview(asked, scenes(), source_.figures());
-    save_->setEnabled(figure.has_value());
-    if (!figure) {
-        complain(tr("There is no stop here. Choose milestones instead."));
+    const publish::Order asked = order();
+    const std::vector<slides::Slide> chosen = chosenSlides();
+    const publish::Look look = publish::lookFor(asked, chosen.size());
+    save_->setEnabled(!chosen.empty());
+    if (chosen.empty()) {
+        complain(tr("There is nothing to export here. Choose milestones or other steps."));
         return;
     }
     fault_->hide();
     exporting::ExportOptions file = asked.file;
     file.larger = look.larger;
-    preview_->show(*figure, file);
+    const drawing::Figure figure = publish::preview(asked, chosen, figures_);
+    preview_->show(figure, file);
     const double pixels = look.larger * look.scale;
     const QString size = tr("%1 × %2 pixels")
-                             .arg(std::lround(figure->size.width * pixels))
-                             .arg(std::lround(figure->size.height * pixels));
+                             .arg(std::lround(figure.size.width * pixels))
+                             .arg(std::lround(figure.size.height * pixels));
     const bool isSharp = asked.file.format != Format::png && asked.file.format != Format::gif &&
                          asked.file.format != Format::mp4;
     size_->setText(isSharp ? tr("Sharp at any size") : size);
@@ -321,24 +328,15 @@ bool ExportDialog::noteProgress(double done) {
     return !isCancelled_;
 }
 
-exporting::Result ExportDialog::write(const slides::Order& order) {
-    if (extent() == Extent::moment) {
-        const auto figure = source_.now(slides::lookFor(order, false).layout);
-        return figure ? slides::saveFigure(order, *figure) : exporting::Result{};
-    }
-    return slides::save(order, scenes(), source_.figures(),
-                        [this](double done) { return noteProgress(done); });
-}
-
 // A file that is there already is replaced only by a second press.
 void ExportDialog::save() {
-    const slides::Order asked = order();
+    const publish::Order asked = order();
     const QString path = asked.file.path;
     // Of many files the first says whether they are there.
     const QFileInfo file(path);
     const bool isThere =
         file.isFile() ||
-        (slides::isNumbered(path) && file.dir().exists(slides::numberedName(file.fileName(), 1)));
+        (publish::isNumbered(path) && file.dir().exists(publish::numberedName(file.fileName(), 1)));
     if (path != replaces_ && isThere) {
         replaces_ = path;
         complain(tr("There is already a file with this name. Replace it?"));
@@ -349,7 +347,8 @@ void ExportDialog::save() {
     save_->setEnabled(false);
     isCancelled_ = false;
     saving_.start();
-    const exporting::Result result = write(asked);
+    const exporting::Result result = publish::save(
+        asked, chosenSlides(), figures_, [this](double done) { return noteProgress(done); });
     saving_.invalidate();
     progress_->hide();
     save_->setEnabled(true);
@@ -366,29 +365,26 @@ void ExportDialog::reject() {
         QDialog::reject();
 }
 
-void exportPicture(MainWindow& window) {
-    session::Session& session = window.session();
-    if (!session.hasRun()) return;
-    session.playback().pause();
-    Settings& settings = window.settings();
-    const QString name = QString::fromStdString(session.topic().id) + u"-step-"_s +
-                         QString::number(session.timeline().step());
-    // As the last one was saved: a slide wants one format again and again.
+ExportDialog* openExportDialog(ExportSource source, const figures::FigureCatalog& figures,
+                               const Look& look, Settings& settings, QWidget* parent) {
     const QString saved = settings.lastPicture();
     const QFileInfo last(saved);
-    const bool known = !saved.isEmpty() && last.dir().exists();
-    const QDir folder = known ? last.dir() : QDir(settings.lastFolder());
-    const QString ending = known ? last.suffix() : u"svg"_s;
-    auto* dialog =
-        new ExportDialog(window.look(), ExportSource(window), folder.filePath(name + u'.' + ending),
-                         settings.exportChoices(), &window);
+    const bool isKnown = !saved.isEmpty() && last.dir().exists();
+    const QDir folder = isKnown ? last.dir() : QDir(settings.lastFolder());
+    // A whole lecture starts as slides, whatever the last picture was.
+    const QString extension = !source.hasRun() ? u"pptx"_s : isKnown ? last.suffix() : u"svg"_s;
+    const QStringList choices = source.hasRun() ? settings.exportChoices() : QStringList();
+    const QString path =
+        folder.filePath(QString::fromStdString(source.fileName()) + u'.' + extension);
+    auto* dialog = new ExportDialog(look, figures, std::move(source), path, choices, parent);
     dialog->setObjectName(u"export"_s);
-    QObject::connect(dialog, &ExportDialog::saved, &window, [&window, dialog](const QString& path) {
-        window.settings().setLastPicture(path);
-        window.settings().setExportChoices(dialog->choices());
-        window.banner().inform(ExportDialog::tr("Saved as %1.").arg(path));
-    });
+    QObject::connect(dialog, &ExportDialog::saved, dialog,
+                     [&settings, dialog](const QString& file) {
+                         settings.setLastPicture(file);
+                         settings.setExportChoices(dialog->choices());
+                     });
     dialog->open();
+    return dialog;
 }
 
 void copyPicture(const StageView& stage, Banner& banner) {

@@ -14,6 +14,7 @@
 #include <QSpinBox>
 #include <QTimer>
 
+#include "publish/save.h"
 #include "window/dialogs/export_source.h"
 #include "window/dialogs/picture_data.h"
 #include "window/look.h"
@@ -21,7 +22,6 @@
 namespace lockstep::window {
 
 class Banner;
-class MainWindow;
 class Settings;
 class StageView;
 
@@ -30,8 +30,8 @@ class ExportDialog final : public QDialog {
 
 public:
     // `path` is offered; its ending says the format. `choices` are as choices() had them.
-    ExportDialog(const Look& look, ExportSource source, const QString& path,
-                 const QStringList& choices, QWidget* parent);
+    ExportDialog(const Look& look, const figures::FigureCatalog& figures, ExportSource source,
+                 const QString& path, const QStringList& choices, QWidget* parent);
 
     QStringList choices() const;
 
@@ -53,17 +53,17 @@ private:
     void choose(const QStringList& choices);
     void connectAll();
     Extent extent() const;
-    std::vector<slides::Scene> scenes();
-    slides::Order order() const;
+    std::vector<slides::Slide> chosenSlides();
+    publish::Order order() const;
     void formatChosen();
     void pathTyped(const QString& path);
     void showPreview();
     void browse();
     void save();
-    exporting::Result write(const slides::Order& order);
     bool noteProgress(double done);
     void complain(const QString& line);
 
+    const figures::FigureCatalog& figures_;
     ExportSource source_;
     QComboBox* extent_;
     QSpinBox* from_;
@@ -75,6 +75,7 @@ private:
     QCheckBox* tables_;
     QCheckBox* crop_;
     QCheckBox* transparent_;
+    QCheckBox* notes_;
     QLineEdit* path_;
     QLabel* fault_;
     QLabel* size_;
@@ -87,8 +88,9 @@ private:
     QString replaces_;  // the file that the next press may replace
 };
 
-// What is on the stage, into a file that is asked for, or onto the clipboard.
-void exportPicture(MainWindow& window);
+// Opens the dialog with the choices of the last export, and remembers the new ones.
+ExportDialog* openExportDialog(ExportSource source, const figures::FigureCatalog& figures,
+                               const Look& look, Settings& settings, QWidget* parent);
 void copyPicture(const StageView& stage, Banner& banner);
 
 }  // namespace lockstep::window

@@ -1,40 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What can be exported of what is open: the picture on the stage, and the moments of its run. Those
-// are of a copy, so that the run on screen stays where it is.
+// What the export dialog can save: a run's current step, and all the moments of a run or a lesson.
 #pragma once
 
-#include <QString>
 #include <map>
-#include <optional>
-#include <vector>
+#include <memory>
 
-#include "slides/save.h"
+#include "catalog/catalog.h"
+#include "slides/slide.h"
 
 namespace lockstep::window {
-
-class MainWindow;
 
 enum class Extent { moment, stops, milestones, steps, strip };
 
 class ExportSource {
 public:
-    explicit ExportSource(MainWindow& window) : window_(window) {}
+    // Requires one of the two. With a lesson, the stops are the lesson's.
+    ExportSource(const Catalog& catalog, std::optional<slides::Slide> current,
+                 std::optional<lesson::Lesson> lesson)
+        : catalog_(catalog), current_(std::move(current)), lesson_(std::move(lesson)) {}
 
-    // The picture as it is now.
-    std::optional<drawing::Figure> now(const slides::Layout& layout) const;
-    // Worked out when it is asked for first; empty if there are none.
-    const std::vector<slides::Scene>& scenes(Extent extent);
-    // Of the run, to choose a part of it; a lesson is of several runs and has none.
+    bool hasRun() const { return current_.has_value(); }
+    // Computed on first use, from a copy, so that the run on screen stays where it is.
+    const std::vector<slides::Slide>& slidesFor(Extent extent);
+    // For choosing a range of steps. A lesson has several runs, so it has no last step.
     std::optional<Step> lastStep() const;
-    const figures::FigureCatalog& figures() const;
-    // Of the lesson, or of what the run is about.
-    QString title() const;
+    std::string title() const;
+    // Without an extension: "raft-step-12", "raft-lecture".
+    std::string fileName() const;
 
 private:
-    std::vector<slides::Scene> findScenes(Extent extent);
+    std::vector<slides::Slide> findSlides(Extent extent);
 
-    MainWindow& window_;
-    std::map<Extent, std::vector<slides::Scene>> scenes_;
+    const Catalog& catalog_;
+    std::optional<slides::Slide> current_;
+    std::optional<lesson::Lesson> lesson_;
+    std::map<Extent, std::vector<slides::Slide>> slides_;
     std::shared_ptr<Timeline> copy_;
 };
 

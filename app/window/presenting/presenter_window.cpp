@@ -221,7 +221,7 @@ void PresenterWindow::refreshNext() {
     const auto next = static_cast<std::size_t>(player.number()) + 1;
     const auto& ahead = player.talk().ahead;
     const auto figure =
-        next < ahead.size() ? wall_.figureOf(ahead[next]) : std::optional<drawing::Figure>();
+        next < ahead.size() ? std::optional(wall_.figureOf(ahead[next])) : std::nullopt;
     ahead_->setVisible(figure.has_value());
     if (figure) {
         ahead_->setPicture(painted(*figure, wall_.look().theme(), devicePixelRatioF()));

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "session/playback.h"
+#include "window/dialogs/export_dialog.h"
 #include "window/lesson/panel.h"
-#include "window/main_window.h"
 #include "window/next/asker.h"
 #include "window/presenting/awake.h"
 #include "window/presenting/talk_picker.h"
@@ -16,13 +16,12 @@
 #include "window/runs/run_files.h"
 #include "window/stage_view.h"
 #include "window/widgets/banner.h"
-#include "window/workspace.h"
 
 namespace lockstep::window {
 
 using lesson::Stop;
 
-Presenting::Presenting(MainWindow& window) : QObject(&window), window_(window) {
+Presenting::Presenting(Parts parts) : QObject(&parts.window), parts_(std::move(parts)) {
     // What is plugged in or out changes the places of the windows, and nothing else.
     connect(qGuiApp, &QGuiApplication::screenAdded, this, &Presenting::place, Qt::QueuedConnection);
     connect(qGuiApp, &QGuiApplication::screenRemoved, this, &Presenting::place,
@@ -33,24 +32,45 @@ Presenting::~Presenting() { delete wall_; }
 
 // --- What to present ----------------------------------------------------------------------------
 
+std::shared_ptr<const ShelfLesson> Presenting::lessonOnScreen() const {
+    const bool isOnPage = parts_.session.inLesson() && !parts_.session.hasLeftLesson();
+    return isOnPage ? parts_.lessons.lesson() : nullptr;
+}
+
 void Presenting::start() {
     if (wall_) return;
-    if (!window_.isInWorkspace()) return choose();
-    const auto lesson = window_.lessonPanel().lesson();
-    const session::Session& session = window_.session();
-    const bool isOnPage = lesson && session.inLesson() && !session.hasLeftLesson();
-    isOnPage ? presentLesson(*lesson, window_.lessonPanel().pageNumber()) : presentRun();
+    if (!parts_.isRunShown()) return choose();
+    const auto lesson = lessonOnScreen();
+    lesson ? presentLesson(*lesson, parts_.lessons.pageNumber()) : presentRun();
+}
+
+void Presenting::exportRun() {
+    if (!parts_.session.hasRun()) return;
+    parts_.session.playback().pause();
+    const auto lesson = lessonOnScreen();
+    openExport({parts_.session.catalog(), parts_.stage.slide(),
+                lesson ? std::optional(lesson->lesson) : std::nullopt});
+}
+
+void Presenting::openExport(ExportSource source) {
+    // During a presentation, the audience should not have to watch.
+    QWidget* parent = wall_ ? wall_.data() : &parts_.window;
+    if (presenter_ && presenter_->isVisible()) parent = presenter_.get();
+    const ExportDialog* dialog =
+        openExportDialog(std::move(source), parts_.figures, parts_.look, parts_.settings, parent);
+    connect(dialog, &ExportDialog::saved, this,
+            [this](const QString& path) { parts_.banner.inform(tr("Saved as %1.").arg(path)); });
 }
 
 void Presenting::choose() {
     if (wall_) return;
-    auto* picker = new TalkPicker(window_.lessonPanel().shelf(), window_.session(), window_.look());
+    auto* picker = new TalkPicker(parts_.lessons.shelf(), parts_.session, parts_.look);
     // The sheet is gone before something else comes in its place.
     const auto then = [this, picker](auto signal, const std::function<void()>& work) {
         connect(
             picker, signal, this,
             [this, work] {
-                window_.sheets().close();
+                parts_.sheets.close();
                 work();
             },
             Qt::QueuedConnection);
@@ -58,48 +78,48 @@ void Presenting::choose() {
     connect(
         picker, &TalkPicker::lessonChosen, this,
         [this](const QString& id) {
-            window_.sheets().close();
-            if (const auto lesson = window_.lessonPanel().shelf().find(id)) presentLesson(*lesson);
+            parts_.sheets.close();
+            if (const auto lesson = parts_.lessons.shelf().find(id)) presentLesson(*lesson);
         },
         Qt::QueuedConnection);
+    connect(picker, &TalkPicker::exportChosen, this, [this](const QString& id) {
+        if (const auto lecture = parts_.lessons.shelf().find(id))
+            openExport({parts_.session.catalog(), std::nullopt, lecture->lesson});
+    });
     then(&TalkPicker::runChosen, [this] {
-        window_.enterWorkspace();
+        Q_EMIT workspaceAsked();
         presentRun();
     });
-    then(&TalkPicker::topicChosen, [this] {
-        window_.chooseTopic(tr("What to step through"), [this](const TopicInterface& topic) {
-            window_.startTopic(topic, false);
-            if (window_.session().hasRun()) presentRun();
-        });
-    });
+    then(&TalkPicker::topicChosen, [this] { Q_EMIT topicAsked(); });
     then(&TalkPicker::fileChosen, [this] { presentFile(); });
-    window_.sheets().open(tr("What to present"), {}, picker, 900);
+    parts_.sheets.open(tr("What to present"), {}, picker, 900);
     picker->focusFirst();
 }
 
 void Presenting::presentFile() {
-    if (window_.files().chooseAndOpen()) start();
+    if (parts_.files.chooseAndOpen()) start();
 }
 
 void Presenting::presentRun() {
-    const auto& run = window_.session().sharedTimeline();
-    Talk talk{window_.session().runName(), lesson::stopsOf(run), {}};
+    const auto& run = parts_.session.sharedTimeline();
+    Talk talk{parts_.session.runName(), lesson::stopsOf(run), {}};
     // A copy of it shows what comes next.
     if (!talk.stops.empty()) {
-        const OpenedRun copy = openRun(sessionOf(*run), talk.title, window_.catalog());
+        const OpenedRun copy = openRun(sessionOf(*run), talk.title, parts_.session.catalog());
         if (copy.timeline) talk.ahead = lesson::stopsOf(copy.timeline);
     }
-    open(window_.session(), window_.asker(), std::move(talk));
+    open(parts_.session, parts_.asker, std::move(talk));
+    connect(&wall_->commands(), &WallCommands::exportAsked, this, &Presenting::exportRun);
 }
 
 void Presenting::presentLesson(const ShelfLesson& lesson, std::size_t page) {
     std::vector<Fault> faults;
-    const Catalog& catalog = window_.catalog();
+    const Catalog& catalog = parts_.session.catalog();
     Talk talk{QString::fromStdString(lesson.lesson.meta.title),
               lesson::stopsOf(lesson.lesson, catalog, faults),
               lesson::stopsOf(lesson.lesson, catalog, faults)};
     if (!faults.empty()) {
-        window_.banner().complain(
+        parts_.banner.complain(
             QString::fromStdString(lesson::toText({lesson.file.name, faults.front()})));
     }
     if (talk.stops.empty()) return;
@@ -107,17 +127,20 @@ void Presenting::presentLesson(const ShelfLesson& lesson, std::size_t page) {
     while (talk.first + 1 < talk.stops.size() && talk.stops[talk.first].page < page)
         ++talk.first;
     session_ = std::make_unique<session::Session>(catalog);
-    session_->playback().setSpeed(window_.session().playback().speed());
+    session_->playback().setSpeed(parts_.session.playback().speed());
     asker_ = std::make_unique<NextAsker>(*session_, [] { return false; });
     open(*session_, *asker_, std::move(talk));
+    connect(&wall_->commands(), &WallCommands::exportAsked, this, [this, shown = lesson.lesson] {
+        openExport({parts_.session.catalog(), std::nullopt, shown});
+    });
 }
 
 // --- The windows --------------------------------------------------------------------------------
 
 void Presenting::open(session::Session& session, NextAsker& asker, Talk talk) {
-    window_.session().playback().pause();
-    wall_ = new Wall(session, window_.look(), window_.figures(), std::move(talk), asker);
-    presenter_ = std::make_unique<PresenterWindow>(*wall_, session, window_.look());
+    parts_.session.playback().pause();
+    wall_ = new Wall(session, parts_.look, parts_.figures, std::move(talk), asker);
+    presenter_ = std::make_unique<PresenterWindow>(*wall_, session, parts_.look);
     awake_ = std::make_unique<Awake>(nullptr);
     connect(wall_, &Wall::ended, this, &Presenting::finish, Qt::QueuedConnection);
     connect(&wall_->commands(), &WallCommands::notesAsked, this,
@@ -132,7 +155,7 @@ void Presenting::open(session::Session& session, NextAsker& asker, Talk talk) {
 // over the picture: there it comes when it is asked for.
 void Presenting::place() {
     if (!wall_) return;
-    const QScreen* laptop = window_.screen();
+    const QScreen* laptop = parts_.window.screen();
     const QScreen* other = laptop;
     for (const QScreen* screen : QGuiApplication::screens()) {
         if (screen != laptop) other = screen;
@@ -153,8 +176,8 @@ void Presenting::finish() {
     asker_.reset();
     session_.reset();
     awake_.reset();
-    window_.activateWindow();
-    if (window_.isInWorkspace()) window_.workspace().stage().stage()->setFocus();
+    parts_.window.activateWindow();
+    if (parts_.isRunShown()) parts_.stage.stage()->setFocus();
 }
 
 }  // namespace lockstep::window

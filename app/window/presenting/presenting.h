@@ -7,20 +7,40 @@
 #include <memory>
 #include <optional>
 
+#include "window/dialogs/export_source.h"
 #include "window/presenting/presenter_window.h"
 #include "window/presenting/wall.h"
 
 namespace lockstep::window {
 
-class MainWindow;
+class Banner;
+class FileActions;
+class LessonPanel;
 class NextAsker;
+class Settings;
 struct ShelfLesson;
 
 class Presenting final : public QObject {
     Q_OBJECT
 
 public:
-    explicit Presenting(MainWindow& window);
+    // The parts of the main window that a presentation starts from.
+    struct Parts {
+        QWidget& window;
+        session::Session& session;
+        const figures::FigureCatalog& figures;
+        const Look& look;
+        Settings& settings;
+        Sheets& sheets;
+        Banner& banner;
+        LessonPanel& lessons;
+        FileActions& files;
+        NextAsker& asker;
+        StageView& stage;
+        std::function<bool()> isRunShown;
+    };
+
+    explicit Presenting(Parts parts);
     ~Presenting() override;
 
     // What is on screen: the page of a lesson, or a run. Where nothing is, it asks.
@@ -30,18 +50,26 @@ public:
     void presentRun();
     void presentLesson(const ShelfLesson& lesson, std::size_t page = 0);
     void end();
+    // Opens the export dialog for the run or the lesson on screen.
+    void exportRun();
 
     // Null while nothing is presented.
     Wall* wall() const { return wall_; }
     PresenterWindow* presenter() const { return presenter_.get(); }
 
+Q_SIGNALS:
+    void workspaceAsked();
+    void topicAsked();  // to be chosen, started and then presented
+
 private:
+    std::shared_ptr<const ShelfLesson> lessonOnScreen() const;
+    void openExport(ExportSource source);
     void open(session::Session& session, NextAsker& asker, Talk talk);
     void place();
     void finish();
     void presentFile();
 
-    MainWindow& window_;
+    Parts parts_;
     // Of a lecture: the run and the lesson that are open in the window stay as they are.
     std::unique_ptr<session::Session> session_;
     std::unique_ptr<NextAsker> asker_;

@@ -3,6 +3,9 @@
 
 #include <QLabel>
 
+#include <QPushButton>
+#include <utility>
+
 #include "window/learn/words.h"
 #include "window/widgets/entry_button.h"
 #include "window/widgets/roles.h"
@@ -26,12 +29,13 @@ TalkPicker::TalkPicker(const LessonShelf& shelf, const session::Session& session
         connect(add(tr("Your run of %1").arg(topic), tr("From where it stands, step by step")),
                 &QAbstractButton::clicked, this, &TalkPicker::runChosen);
     }
-    addHeading(tr("LECTURES, READY TO GIVE"));
-    for (const auto& lecture : shelf.lectures()) {
-        const lesson::Meta& meta = lecture->lesson.meta;
-        auto* entry = add(QString::fromStdString(meta.title), lineOf(*lecture, {}));
-        connect(entry, &QAbstractButton::clicked, this,
-                [this, id = QString::fromStdString(meta.id)] { Q_EMIT lessonChosen(id); });
+    for (const ShelfCourse& course : shelf.courses()) {
+        bool hasHeading = false;
+        for (const auto& lecture : shelf.lectures()) {
+            if (shelf.courseOf(lecture->lesson) != &course) continue;
+            if (!std::exchange(hasHeading, true)) addHeading(course.name().toUpper());
+            addLecture(*lecture);
+        }
     }
     addHeading(tr("SOMETHING ELSE"));
     connect(add(tr("A topic"), tr("Step through it, and let the room decide")),
@@ -41,6 +45,20 @@ TalkPicker::TalkPicker(const LessonShelf& shelf, const session::Session& session
     for (int column = 0; column < talksInRow; ++column)
         grid_->setColumnStretch(column, 1);
     grid_->setRowStretch(grid_->rowCount(), 1);
+}
+
+void TalkPicker::addLecture(const ShelfLesson& lecture) {
+    const QString id = QString::fromStdString(lecture.lesson.meta.id);
+    const QString title = QString::fromStdString(lecture.lesson.meta.title);
+    auto* entry = new EntryButton(look_, title, lineOf(lecture, {}), this);
+    auto* save = new QPushButton(tr("Export …"), this);
+    save->setAccessibleName(tr("Export %1").arg(title));
+    connect(entry, &QAbstractButton::clicked, this, [this, id] { Q_EMIT lessonChosen(id); });
+    connect(save, &QPushButton::clicked, this, [this, id] { Q_EMIT exportChosen(id); });
+    auto* row = new QHBoxLayout;
+    row->addWidget(entry, 1);
+    row->addWidget(save);
+    grid_->addLayout(row, grid_->rowCount(), 0, 1, talksInRow);
 }
 
 void TalkPicker::addHeading(const QString& words) {

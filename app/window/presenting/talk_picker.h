@@ -25,11 +25,13 @@ public:
 
 Q_SIGNALS:
     void lessonChosen(const QString& id);
+    void exportChosen(const QString& id);
     void runChosen();
     void topicChosen();
     void fileChosen();
 
 private:
+    void addLecture(const ShelfLesson& lecture);
     void addHeading(const QString& words);
     EntryButton* add(const QString& title, const QString& line);
 

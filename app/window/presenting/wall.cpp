@@ -8,8 +8,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "drawing/spoilers.h"
-#include "figures/view.h"
+#include "drawing/slide_page.h"
+#include "publish/save.h"
 #include "session/playback.h"
 #include "theme/style_sheet.h"
 #include "window/action_menus.h"
@@ -31,9 +31,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Of the wall, for pictures and words.
-constexpr int partOfPictures = 66;
-constexpr int partOfWords = 34;
+constexpr int diagramStretch = static_cast<int>(slides::diagramShare * 1024);
+constexpr int textStretch = 1024 - diagramStretch;
 // What is said in passing can be read, and then it is gone.
 constexpr int toldMilliseconds = 7000;
 constexpr double smallestZoom = 0.6;
@@ -89,8 +88,8 @@ void Wall::build() {
         part->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     auto* parts = new QHBoxLayout;
     parts->setSpacing(0);
-    parts->addWidget(pictures_, partOfPictures);
-    parts->addWidget(words_, partOfWords);
+    parts->addWidget(pictures_, diagramStretch);
+    parts->addWidget(words_, textStretch);
     actionLine_ = new ActionLine(session_, look_, content_);
     actionLine_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto* column = columnIn(content_);
@@ -115,15 +114,16 @@ void Wall::fill(const QScreen& screen) {
 
 // Words take the same part of every wall, as on a slide.
 void Wall::applySize() {
-    point_ = std::min(width() / slide::width, height() / slide::height) * zoom_;
-    words_->setPoint(point_);
-    const double scale = slide::smallest * point_ / drawing::size::small;
+    const double pixels =
+        zoom_ * std::min(width() / drawing::slideSize.width, height() / drawing::slideSize.height);
+    words_->setScale(pixels);
+    const double scale = pixels * slides::slideDiagramScale;
     look_.setTextSize(std::floor(scale / look_.theme().textScale() * 10) / 10);
     view_->setWallScale(scale);
     // The picture is seen whole, unless somebody asks for larger words.
     view_->stage()->setTextSize(zoom_ > 1 ? scale : 1);
     constexpr double ofStyle = 13;  // the usual size of words in a window
-    setStyleSheet(theme::styleSheet(look_.theme(), slide::smallest * point_ / ofStyle));
+    setStyleSheet(theme::styleSheet(look_.theme(), scale * drawing::size::small / ofStyle));
 }
 
 void Wall::changeZoom(double by) {
@@ -143,13 +143,12 @@ void Wall::refresh() {
     cover_->setBlack(player_->isBlack());
 }
 
-std::optional<drawing::Figure> Wall::figureOf(const lesson::Stop& stop) const {
-    const figures::TopicFigures* topic = figures_.find(stop.run->topic().info().id);
-    if (!topic) return {};
-    figures::View view{view_->roomForFigure(), false};
-    view.minScale = figures::slideMinScale;
-    if (stop.kind == lesson::Stop::Kind::question) view.hiddenFacts = {drawing::everyFact};
-    return figures::buildFigure(*topic, lesson::momentOf(stop), view);
+drawing::Figure Wall::figureOf(const lesson::Stop& stop) const {
+    const slides::Slide slide = slides::slideOf(stop);
+    slides::Renderer renderer(figures_, {.size = drawing::slideSize, .isSlide = true},
+                              publish::imageDecoder());
+    renderer.prepare({slide});
+    return renderer.draw(slide).front();
 }
 
 void Wall::toggleSpaceTime() {
@@ -182,7 +181,7 @@ void Wall::say(const QString& sentence) {
         look_.color(Ink::ground).name(), look_.color(Ink::text).name(),
         QString::number(margin / 2)));
     told_->setText(sentence);
-    const int wide = width() * partOfPictures / 100 - 2 * margin;
+    const int wide = static_cast<int>(width() * slides::diagramShare) - 2 * margin;
     const int high = told_->heightForWidth(wide);
     told_->setGeometry(margin, height() - high - margin, wide, high);
     told_->show();

@@ -48,8 +48,8 @@ public:
     ActionMenus& menus() { return *menus_; }
     Sheets& sheets() { return *sheets_; }
     Look& look() { return look_; }
-    // The picture of its topic, for a moment, as it is on the wall.
-    std::optional<drawing::Figure> figureOf(const lesson::Stop& stop) const;
+    // A stop's whole slide, for the presenter's preview.
+    drawing::Figure figureOf(const lesson::Stop& stop) const;
 
     void toggleSpaceTime();
     void toggleCharts();
@@ -96,7 +96,6 @@ private:
     QLabel* told_ = nullptr;
     QTimer toldTimer_;
     double zoom_ = 1;
-    double point_ = 1;  // of the slide, in pixels
 };
 
 }  // namespace lockstep::window

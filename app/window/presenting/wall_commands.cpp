@@ -12,6 +12,7 @@
 #include "window/panels/code_panel.h"
 #include "window/presenting/wall.h"
 #include "window/presenting/wall_cover.h"
+#include "window/presenting/wall_words.h"
 #include "window/stage_view.h"
 
 namespace lockstep::window {
@@ -54,8 +55,12 @@ void WallCommands::addShowCommands() {
     StopPlayer& player = wall_.player();
     session::Session& s = session_;
     beginGroup(tr("The show"), false);
-    addOnce(u"forward"_s, tr("On to the next stop"), {u"PgDown"_s}, [&] { player.forward(); });
-    addOnce(u"back"_s, tr("Back to the stop before"), {u"PgUp"_s}, [&] { player.back(); });
+    addOnce(u"forward"_s, tr("On to the next stop"), {u"PgDown"_s}, [this, &player] {
+        if (!wall_.words().turnPage(1)) player.forward();
+    });
+    addOnce(u"back"_s, tr("Back to the stop before"), {u"PgUp"_s}, [this, &player] {
+        if (!wall_.words().turnPage(-1)) player.back();
+    });
     add(u"step"_s, tr("Step"), {u"Right"_s}, [&] { player.step(); });
     add(u"stepBack"_s, tr("Step back"), {u"Left"_s, u","_s}, [&] { player.stepBack(); });
     addOnce(u"play"_s, tr("Play or pause"), {u"Space"_s}, [&] { player.togglePlay(); });
@@ -72,6 +77,7 @@ void WallCommands::addShowCommands() {
     addOnce(u"askNext"_s, tr("Ask the room what comes next"), {u"Q"_s},
             [this] { asker_.toggle(); });
     addOnce(u"notes"_s, tr("The presenter's window"), {u"N"_s}, [this] { Q_EMIT notesAsked(); });
+    addOnce(u"export"_s, tr("Export the slides"), {u"Ctrl+E"_s}, [this] { Q_EMIT exportAsked(); });
     addOnce(u"end"_s, tr("End the show"), {u"Esc"_s, u"F5"_s}, [this] { wall_.escape(); });
 }
 

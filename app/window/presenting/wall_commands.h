@@ -25,6 +25,7 @@ public:
 
 Q_SIGNALS:
     void notesAsked();  // the presenter's window, shown or hidden
+    void exportAsked();
 
 protected:
     // A light that is held ends when its key is let go.

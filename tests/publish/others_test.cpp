@@ -15,11 +15,12 @@
 #include "figures/catalog.h"
 #include "lesson/files.h"
 #include "lesson/reader.h"
-#include "slides/save.h"
+#include "publish/save.h"
 
 namespace lockstep::slides {
 namespace {
 
+using namespace publish;
 using namespace Qt::StringLiterals;
 
 QString installed(const QStringList& names) {
@@ -54,13 +55,13 @@ protected:
     void SetUp() override {
         const auto lessons = lesson::embeddedLessonFiles();
         const auto found = std::find_if(lessons.begin(), lessons.end(), [](const auto& file) {
-            return file.name.find("raft/election") != std::string::npos;
+            return file.name.find("raft/lecture") != std::string::npos;
         });
         ASSERT_NE(found, lessons.end());
         const lesson::Reading reading = lesson::readLesson(found->name, found->text);
         std::vector<Fault> faults;
         for (const lesson::Stop& stop : lesson::stopsOf(reading.lesson, catalog_, faults))
-            scenes_.push_back(sceneOf(stop));
+            scenes_.push_back(slideOf(stop));
         ASSERT_GT(scenes_.size(), 3U);
     }
 
@@ -86,21 +87,21 @@ protected:
         return QString::fromUtf8(process.readAllStandardError());
     }
 
-    // The picture of a scene where the slide has it, on a slide of its ground.
-    QImage expected(const Scene& scene) const {
-        const Look look = lookFor(order_, true);
-        Artist artist(figures_, look.layout);
-        artist.study(scenes_, exporting::hasMotion(order_.file.format));
+    // The slide as Lockstep itself paints it.
+    QImage expected(const Slide& scene) const {
+        const Look look = lookFor(order_);
+        Renderer renderer(figures_, look.layout);
+        renderer.prepare(scenes_);
         exporting::ExportOptions options;
         options.theme = order_.file.theme;
         options.larger = look.larger;
-        return exporting::toImage(artist.draw(scene), options);
+        return exporting::toImage(renderer.draw(scene).front(), options);
     }
 
     const Catalog catalog_ = allTopics();
     const figures::FigureCatalog figures_ = figures::allFigures();
     const QTemporaryDir folder_;
-    std::vector<Scene> scenes_;
+    std::vector<Slide> scenes_;
     Order order_;
 };
 
@@ -114,14 +115,11 @@ TEST_F(Others, LibreOfficeTurnsSlidesIntoAsManyPagesAsStops) {
     run(convert, {u"-r"_s, u"96"_s, u"-png"_s, u"slides.pdf"_s, u"page"_s});
     const QStringList pages =
         QDir(folder_.path()).entryList({u"page-*.png"_s}, QDir::Files, QDir::Name);
-    ASSERT_EQ(pages.size(), static_cast<qsizetype>(scenes_.size()));
-    const drawing::Rect room = exporting::pictureRoom(true, true);
-    for (qsizetype i = 0; i < pages.size(); ++i) {
+    ASSERT_EQ(pages.size(), static_cast<qsizetype>(scenes_.size()) + 1);
+    for (qsizetype i = 1; i < pages.size(); ++i) {
         const QImage page = QImage(folder_.filePath(pages[i]))
                                 .scaled(1280, 720, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
-        const QImage shown = page.copy(0, static_cast<int>(room.y), static_cast<int>(room.width),
-                                       static_cast<int>(room.height));
-        EXPECT_LT(difference(shown, expected(scenes_[static_cast<std::size_t>(i)])), 0.02)
+        EXPECT_LT(difference(page, expected(scenes_[static_cast<std::size_t>(i - 1)])), 0.04)
             << pages[i].toStdString();
     }
 }

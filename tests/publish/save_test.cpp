@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "slides/save.h"
+#include "publish/save.h"
 
 #include <gmock/gmock.h>
 
@@ -20,6 +20,7 @@ namespace {
 
 using exporting::Format;
 using ::testing::HasSubstr;
+using namespace publish;
 using namespace Qt::StringLiterals;
 
 class Save : public ::testing::Test {
@@ -35,7 +36,7 @@ protected:
         script::Listener quiet;
         script::Player(*run_, quiet).play(script->commands);
         for (const lesson::Stop& stop : lesson::stopsOf(run_))
-            stops_.push_back(sceneOf(stop));
+            stops_.push_back(slideOf(stop));
     }
 
     Order orderFor(const QString& name) const {
@@ -53,26 +54,42 @@ protected:
     const figures::FigureCatalog figures_ = figures::allFigures();
     const QTemporaryDir folder_;
     std::shared_ptr<Timeline> run_;
-    std::vector<Scene> stops_;
+    std::vector<Slide> stops_;
 };
 
-TEST_F(Save, AStopHasItsNoteAndWhatTheStepDid) {
-    ASSERT_EQ(stops_.size(), 3U);
-    EXPECT_EQ(stops_[1].title, "S1 asks.");
-    EXPECT_THAT(stops_[1].notes, HasSubstr("S1"));
+TEST_F(Save, ADeckStartsWithATitleSlideAndCanLeaveOutTheNotes) {
+    stops_[1].notes = "Only for the teacher.";
+    Order order = orderFor(u"a.html"_s);
+    order.title = "My election";
+    ASSERT_TRUE(save(order, stops_, figures_));
+    EXPECT_TRUE(read(u"a.html"_s).contains("Only for the teacher."));
+    EXPECT_TRUE(read(u"a.html"_s).contains(">My election</text>"));
+    order.notes = false;
+    order.text = false;
+    ASSERT_TRUE(save(order, stops_, figures_));
+    EXPECT_FALSE(read(u"a.html"_s).contains("Only for the teacher."));
+    EXPECT_FALSE(read(u"a.html"_s).contains("slide-title"));
+}
+
+TEST_F(Save, AStripForAColumnFitsOnAPage) {
+    Order order = orderFor(u"strip.pdf"_s);
+    order.use = Use::column;
+    order.strip = 4;
+    stops_.push_back(stops_.back());
+    EXPECT_LE(preview(order, stops_, figures_).size.height * lookFor(order).larger, 9 * 96 + 1);
 }
 
 TEST_F(Save, NothingChangesItsPlaceBetweenTheMomentsUnlessItMoves) {
-    Artist artist(figures_, {{711, 344}, false, true, false});
-    artist.study(stops_, true);
-    const drawing::Figure first = artist.draw(stops_.front());
-    const drawing::Figure last = artist.draw(stops_.back());
+    Renderer renderer(figures_, {{711, 344}, false, true, false});
+    renderer.prepare(stops_);
+    const drawing::Figure first = renderer.draw(stops_.front()).front();
+    const drawing::Figure last = renderer.draw(stops_.back()).front();
     for (const char* id : {"server/S1", "server/S2", "server/S3"})
         EXPECT_EQ(findMark(first, id)->place, findMark(last, id)->place) << id;
 }
 
 TEST_F(Save, RefusesMoreScenesThanTheLimit) {
-    const std::vector<Scene> scenes(maxScenes + 1, stops_.front());
+    const std::vector<Slide> scenes(maxSlides + 1, stops_.front());
     for (const QString& name : {u"a.pptx"_s, u"a.pdf"_s, u"a.gif"_s, u"a-%03d.svg"_s}) {
         EXPECT_THAT(save(orderFor(name), scenes, figures_).error.toStdString(),
                     HasSubstr("2,001 slides, and the limit is 2,000"));
@@ -84,22 +101,22 @@ TEST_F(Save, RefusesMoreScenesThanTheLimit) {
 }
 
 TEST_F(Save, WithoutLogsThereIsNoTableAndMoreRoom) {
-    Artist with(figures_, {{440, 360}, false, true, false});
-    Artist without(figures_, {{440, 360}, false, false, false});
-    const auto radius = [&](const Artist& artist) {
-        const drawing::Figure figure = artist.draw(stops_.back());
+    Renderer with(figures_, {{440, 360}, false, true, false});
+    Renderer without(figures_, {{440, 360}, false, false, false});
+    const auto radius = [&](Renderer& renderer) {
+        const drawing::Figure figure = renderer.draw(stops_.back()).front();
         return boundsOf(*findMark(figure, "server/S1")).height;
     };
-    EXPECT_EQ(findMark(without.draw(stops_.back()), "log/header"), nullptr);
+    EXPECT_EQ(findMark(without.draw(stops_.back()).front(), "log/header"), nullptr);
     EXPECT_GE(radius(without), radius(with));
 }
 
 TEST_F(Save, ACroppedSeriesHasOneSize) {
-    Artist artist(figures_, {{960, 640}, false, true, true});
-    artist.study(stops_, false);
-    const drawing::Size size = artist.draw(stops_.front()).size;
+    Renderer renderer(figures_, {{960, 640}, false, true, true});
+    renderer.prepare(stops_);
+    const drawing::Size size = renderer.draw(stops_.front()).front().size;
     EXPECT_LT(size.width, 960);
-    EXPECT_EQ(size, artist.draw(stops_.back()).size);
+    EXPECT_EQ(size, renderer.draw(stops_.back()).front().size);
 }
 
 TEST_F(Save, NumbersFilesAsTheirNameSays) {
@@ -135,9 +152,9 @@ TEST_F(Save, AUseDecidesHowLargeAPictureAndItsWordsAre) {
     ASSERT_TRUE(save(order, {stops_.back()}, figures_));
     EXPECT_EQ(QImage(folder_.filePath(u"slide.png"_s)).size(), QSize(1920, 1080));
     // A picture of another size is shown as large there, and so are its words.
-    const Look usual = lookFor(order, false);
+    const Look usual = lookFor(order);
     order.size = drawing::Size{2560, 1440};
-    const Look twice = lookFor(order, false);
+    const Look twice = lookFor(order);
     EXPECT_EQ(twice.larger, 2 * usual.larger);
     EXPECT_EQ(twice.layout.size, usual.layout.size);
 }

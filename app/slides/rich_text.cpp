@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "slides/rich_text.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "drawing/text_width.h"
+#include "kernel/characters.h"
+
+namespace lockstep::slides {
+namespace {
+
+using drawing::Text;
+using lesson::NodeKind;
+
+class LineBreaker {
+public:
+    explicit LineBreaker(double width) : width_(width) {}
+
+    void add(const lesson::Node& node, Text style) {
+        switch (node.kind) {
+            case NodeKind::image: return;
+            case NodeKind::lineBreak: return addText("\n", style);
+            case NodeKind::bullets:
+            case NodeKind::numbers: return addList(node, style);
+            case NodeKind::heading:
+            case NodeKind::strong: style.weight = drawing::Weight::bold; break;
+            // The bundled font has no italics.
+            case NodeKind::emphasis: style.weight = drawing::Weight::semibold; break;
+            case NodeKind::listing:
+            case NodeKind::code: style.face = drawing::Face::code; break;
+            default: break;
+        }
+        addText(node.text, style);
+        for (const lesson::Node& child : node.children)
+            add(child, style);
+        if (node.kind < NodeKind::text) endParagraph();
+    }
+
+    std::vector<std::vector<TextLine>> finish() {
+        endParagraph();
+        return std::move(paragraphs_);
+    }
+
+private:
+    void addList(const lesson::Node& list, const Text& style) {
+        endParagraph();
+        const double outer = indent_;
+        int number = 0;
+        for (const lesson::Node& item : list.children) {
+            addText(list.kind == NodeKind::bullets ? "• " : std::to_string(++number) + ". ", style);
+            indent_ = std::min(x_, width_ / 2);
+            add(item, style);
+            x_ = indent_ = outer;
+        }
+    }
+
+    // A word can change style in the middle, so it is placed only once it is complete.
+    void addText(std::string_view text, Text style) {
+        while (!text.empty()) {
+            style.words = text.substr(0, std::max<std::size_t>(1, firstCharacter(text).length));
+            text.remove_prefix(style.words.size());
+            const bool endsLine = style.words == "\n";
+            if (!endsLine) word_.push_back(style);
+            if (endsLine || style.words == " ") placeWord();
+            if (endsLine) endLine();
+        }
+    }
+
+    // A word wider than the line is broken between characters.
+    void placeWord() {
+        const auto visibleWidth = [](const Text& one) {
+            return one.words == " " ? 0 : drawing::textWidth(one);
+        };
+        double needed = 0;
+        for (const Text& character : word_)
+            needed += visibleWidth(character);
+        if (x_ + needed > width_ && indent_ + needed <= width_) endLine();
+        for (Text& character : word_) {
+            if (visibleWidth(character) > 0 && x_ + visibleWidth(character) > width_) endLine();
+            character.at.x = x_;
+            x_ += drawing::textWidth(character);
+            const bool continuesRun = !line_.empty() && line_.back().face == character.face &&
+                                      line_.back().weight == character.weight;
+            if (continuesRun) {
+                line_.back().words += character.words;
+            } else {
+                line_.push_back(character);
+            }
+        }
+        word_.clear();
+    }
+
+    void endLine() {
+        if (!line_.empty()) lines_.push_back(std::exchange(line_, {}));
+        x_ = indent_;
+    }
+
+    void endParagraph() {
+        placeWord();
+        endLine();
+        if (!lines_.empty()) paragraphs_.push_back(std::exchange(lines_, {}));
+    }
+
+    double width_;
+    double indent_ = 0;
+    double x_ = 0;
+    std::vector<Text> word_;  // one character each
+    TextLine line_;
+    std::vector<TextLine> lines_;
+    std::vector<std::vector<TextLine>> paragraphs_;
+};
+
+}  // namespace
+
+std::vector<std::vector<TextLine>> wrapParagraphs(const std::vector<lesson::Node>& nodes,
+                                                  const Text& style, double width) {
+    LineBreaker breaker(width);
+    for (const lesson::Node& node : nodes)
+        breaker.add(node, style);
+    return breaker.finish();
+}
+
+}  // namespace lockstep::slides

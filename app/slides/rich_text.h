@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Breaks a lesson's formatted text into lines.
+#pragma once
+
+#include "drawing/figure.h"
+#include "lesson/node.h"
+
+namespace lockstep::slides {
+
+// Runs of one style each, from left to right, on the baseline y = 0.
+using TextLine = std::vector<drawing::Text>;
+
+// The lines of each paragraph. `style` has the size and weight of plain text. Images are left out.
+std::vector<std::vector<TextLine>> wrapParagraphs(const std::vector<lesson::Node>& nodes,
+                                                  const drawing::Text& style, double width);
+
+}  // namespace lockstep::slides

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "slides/slide.h"
+
+#include <fmt/core.h>
+
+#include "base/text.h"
+#include "lesson/grader.h"
+#include "lesson/results.h"
+#include "session/narration.h"
+
+namespace lockstep::slides {
+namespace {
+
+using lesson::AskKind;
+using lesson::Stop;
+
+void addPlain(std::vector<Block>& blocks, Block::Kind kind, const std::string& text) {
+    if (text.empty()) return;
+    lesson::Node node;
+    node.text = text;
+    blocks.push_back({kind, {std::move(node)}});
+}
+
+std::string rightAnswer(const lesson::Ask& ask, const lesson::AnswerKey& key) {
+    return text::join(lesson::rightWords(ask, key), ", ");
+}
+
+// Without a key, the choices are still open. Typed and clicked answers have none to show.
+void addChoices(std::vector<Block>& blocks, const lesson::Ask& ask, const lesson::AnswerKey* key) {
+    using enum Block::Kind;
+    if (ask.kind == AskKind::click || ask.kind == AskKind::number) {
+        if (key) addPlain(blocks, answer, rightAnswer(ask, *key));
+        return;
+    }
+    const bool isSorted = key && ask.kind == AskKind::order;
+    for (const std::size_t index : isSorted ? key->order : lesson::shownOrder(ask)) {
+        const auto kind = !key ? choice : isSorted || key->right[index] ? rightChoice : wrongChoice;
+        blocks.push_back({kind, ask.choices[index].text, index});
+    }
+}
+
+std::vector<Block> headingAndQuestion(const Stop& stop, const lesson::AnswerKey* key) {
+    std::vector<Block> blocks;
+    addPlain(blocks, Block::Kind::heading, stop.title);
+    if (!stop.ask) return blocks;
+    blocks.push_back({Block::Kind::lead, stop.ask->text});
+    addChoices(blocks, *stop.ask, key);
+    return blocks;
+}
+
+}  // namespace
+
+Slide slideOf(const Stop& stop) {
+    const bool isEnd = stop.kind == Stop::Kind::end;
+    Slide slide;
+    slide.run = stop.run;
+    slide.isTextOnly = isEnd;
+    slide.at = stop.at;
+    slide.hidesAnswers = stop.kind == Stop::Kind::question;
+    slide.blocksOnTheWay = headingAndQuestion(stop, nullptr);
+    slide.blocks = headingAndQuestion(stop, stop.key ? &*stop.key : nullptr);
+    for (const lesson::Node& node : stop.text)
+        slide.blocks.push_back({isEnd ? Block::Kind::takeaway : Block::Kind::text, {node}});
+    slide.title = lesson::headlineOf(stop);
+    slide.caption =
+        stop.ask && stop.key ? "Answer: " + rightAnswer(*stop.ask, *stop.key) : slide.title;
+    slide.notes = lesson::plainText(stop.notes);
+    return slide;
+}
+
+Slide slideOf(const std::shared_ptr<Timeline>& run, bool hidesAnswers) {
+    const session::Narration narration = session::narrate(*run);
+    Slide slide;
+    slide.run = run;
+    slide.at = lesson::positionOf(*run);
+    slide.hidesAnswers = hidesAnswers;
+    slide.title = narration.what.toStdString();
+    addPlain(slide.blocks, Block::Kind::lead, slide.title);
+    // At the start, the narration only explains the window's controls.
+    if (!hidesAnswers && run->step() > 0) {
+        slide.notes = narration.why.toStdString();
+        addPlain(slide.blocks, Block::Kind::text,
+                 session::withoutCitations(narration.why).toStdString());
+    }
+    slide.blocksOnTheWay = slide.blocks;
+    return slide;
+}
+
+std::vector<Slide> slidesOf(const std::vector<Stop>& stops) {
+    std::vector<Slide> slides;
+    slides.reserve(stops.size());
+    for (const Stop& stop : stops)
+        slides.push_back(slideOf(stop));
+    return slides;
+}
+
+Slide titleSlide(const std::string& title, const std::string& subtitle) {
+    Slide slide;
+    slide.isTextOnly = true;
+    slide.title = title;
+    addPlain(slide.blocks, Block::Kind::lead, title);
+    if (subtitle != title) addPlain(slide.blocks, Block::Kind::heading, subtitle);
+    return slide;
+}
+
+std::string letterOf(std::size_t choice) { return {static_cast<char>('A' + choice)}; }
+
+std::string checkSlideCount(std::size_t count) {
+    if (count <= maxSlides) return {};
+    return fmt::format(
+        "this would export {} slides, and the limit is {}; choose a shorter range of steps",
+        text::grouped(count), text::grouped(maxSlides));
+}
+
+std::optional<Each> eachNamed(std::string_view name) {
+    if (name == "stop") return Each::stop;
+    if (name == "milestone") return Each::milestone;
+    if (name == "step") return Each::step;
+    return std::nullopt;
+}
+
+std::vector<Step> stepsOf(Timeline& run, Each each, const lesson::RunPosition& from,
+                          const lesson::RunPosition& to) {
+    lesson::moveTo(run, to);
+    std::vector<Step> steps{from.step};
+    if (each == Each::milestone) {
+        for (const Mark& mark : run.marks())
+            if (mark.step > steps.back() && mark.step < to.step) steps.push_back(mark.step);
+    } else {
+        for (Step step = from.step + 1; step < to.step; ++step)
+            steps.push_back(step);
+    }
+    if (to.step != from.step) steps.push_back(to.step);
+    return steps;
+}
+
+std::vector<Slide> slidesOf(const std::shared_ptr<Timeline>& run, const std::vector<Step>& steps,
+                            const lesson::RunPosition& to) {
+    std::vector<Slide> slides;
+    for (const Step step : steps) {
+        const bool isLast = step == to.step;
+        lesson::moveTo(*run, isLast ? to : lesson::RunPosition{to.branch, step, run->timeAt(step)});
+        slides.push_back(slideOf(run));
+    }
+    return slides;
+}
+
+}  // namespace lockstep::slides

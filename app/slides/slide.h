@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A slide as a value. The presentation and every export format draw the same one.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "figures/panel.h"
+#include "lesson/stops.h"
+
+namespace lockstep::slides {
+
+// How many in the audience picked a choice.
+struct VoteBar {
+    int count = 0;
+    double fraction = 0;     // of the longest bar
+    bool isOutline = false;  // an earlier round
+};
+
+// A piece of a slide's text.
+struct Block {
+    enum class Kind { heading, lead, text, choice, rightChoice, wrongChoice, answer, takeaway };
+    Kind kind = Kind::text;
+    std::vector<lesson::Node> nodes;
+    std::optional<std::size_t> choice = {};  // its index in the question
+    std::vector<VoteBar> votes = {};
+};
+
+struct Slide {
+    std::shared_ptr<Timeline> run;  // null on a title slide
+    lesson::RunPosition at;
+    bool isTextOnly = false;
+    bool hidesAnswers = false;
+    figures::ViewState state = {};  // if it reserves no space, a series measures its own
+    std::vector<Block> blocks;
+    // Shown while the run is still playing up to this slide, so it gives nothing away.
+    std::vector<Block> blocksOnTheWay;
+    std::string title;    // one sentence, for outlines
+    std::string caption;  // for a diagram without the blocks; if empty, the step's narration
+    std::string notes;    // for the speaker, one paragraph per line
+};
+
+Slide slideOf(const lesson::Stop& stop);
+// The run's current step with its narration.
+Slide slideOf(const std::shared_ptr<Timeline>& run, bool hidesAnswers = false);
+std::vector<Slide> slidesOf(const std::vector<lesson::Stop>& stops);
+Slide titleSlide(const std::string& title, const std::string& subtitle);
+
+// "A" for the first choice.
+std::string letterOf(std::size_t choice);
+
+// The most slides that one export may have, and why this many are refused; empty if they are not.
+inline constexpr std::size_t maxSlides = 2000;
+std::string checkSlideCount(std::size_t count);
+
+enum class Each { stop, milestone, step };
+std::optional<Each> eachNamed(std::string_view name);
+
+// The milestones or the steps between two positions of one branch, including both ends.
+std::vector<Step> stepsOf(Timeline& run, Each each, const lesson::RunPosition& from,
+                          const lesson::RunPosition& to);
+// A slide for each of those steps, which end at `to`.
+std::vector<Slide> slidesOf(const std::shared_ptr<Timeline>& run, const std::vector<Step>& steps,
+                            const lesson::RunPosition& to);
+
+}  // namespace lockstep::slides

@@ -1,0 +1,6 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+lockstep_test(test_publish
+  QT
+  others_test.cpp
+  save_test.cpp
+  LIBS lockstep_publish lockstep_script lockstep_catalog lockstep_qt)
