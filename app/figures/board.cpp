@@ -63,7 +63,7 @@ void addCell(Mark& mark, const std::string& key, const Cell& cell, const Rect& r
 
 void addStrip(Figure& figure, const std::string& title, const std::vector<StripCell>& cells,
               const Rect& area, double width) {
-    Mark& head = addMark(figure, "strip/header", Role::decoration, area.corner());
+    Mark& head = addMark(figure, {"strip", "header"}, Role::decoration, area.corner());
     head.add(heading("title", title, {0, 12}));
     const auto room = static_cast<std::size_t>(std::max(1.0, area.width / width));
     const std::size_t shown = std::min(room, cells.size());

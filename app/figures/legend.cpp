@@ -11,10 +11,10 @@ constexpr double legendEdge = 24;
 constexpr double headingHeight = 34;
 constexpr double mostScale = 1.6;
 
-void addEntry(Figure& figure, const LegendEntry& entry, Point at, const LegendLook& look) {
-    const std::string id = std::string("legend/") + entry.title;
+void addEntry(Figure& figure, const ItemId& id, const LegendEntry& entry, Point at,
+              const LegendLook& look) {
     const Point middle = at + Point{iconWidth / 2, look.rowHeight / 2};
-    Mark& icon = addMark(figure, id + "/icon", Role::decoration, Layer::nodes, middle);
+    Mark& icon = addMark(figure, id.child("icon"), Role::decoration, Layer::nodes, middle);
     entry.icon(icon);
     Mark& text =
         addMark(figure, id, Role::note, Layer::nodes, {at.x + iconWidth + look.gap, middle.y},
@@ -36,13 +36,13 @@ Figure inColumns(const std::vector<LegendSection>& sections, std::size_t columns
         const std::size_t first = flows ? 0 : std::min(i, columns - 1);
         const double x = legendEdge + look.columnWidth * static_cast<double>(first);
         if (!flows) {
-            Mark& title = addMark(figure, std::string("legend/") + section.title, Role::decoration,
-                                  Layer::nodes, {x, heights[first]});
+            Mark& title =
+                addMark(figure, {"legend", i}, Role::decoration, Layer::nodes, {x, heights[first]});
             title.add(heading("title", section.title, {0, 14}));
             heights[first] += headingHeight;
         }
         for (std::size_t at = 0; at < count; ++at)
-            addEntry(figure, section.entries[at],
+            addEntry(figure, {"legend", i, at}, section.entries[at],
                      {x + look.columnWidth * static_cast<double>(at / high),
                       heights[first] + look.rowHeight * static_cast<double>(at % high)},
                      look);
@@ -95,9 +95,8 @@ Figure legendList(const std::vector<LegendEntry>& entries, Size room) {
         const LegendEntry& entry = entries[i];
         const Point at{legendEdge + look.columnWidth * static_cast<double>(i / high),
                        legendEdge + look.rowHeight * (static_cast<double>(i % high) + 0.5)};
-        Mark& mark =
-            addMark(figure, "legend/" + std::to_string(i), Role::note, at + Point{iconWidth / 2, 0},
-                    std::string(entry.title) + ": " + entry.words);
+        Mark& mark = addMark(figure, {"legend", i}, Role::note, at + Point{iconWidth / 2, 0},
+                             std::string(entry.title) + ": " + entry.words);
         entry.icon(mark);
         addTitle(mark, entry.title, {iconWidth / 2 + 14, -4});
         mark.write("words", entry.words, {iconWidth / 2 + 14, 13}, size::label, Weight::regular,
@@ -112,9 +111,9 @@ Figure legendOfCells(const std::vector<LegendCell>& cells, Size room) {
     figure.title = "What the shapes mean";
     for (std::size_t i = 0; i < cells.size(); ++i) {
         const LegendCell& cell = cells[i];
-        Mark& mark = addMark(figure, "legend/" + std::to_string(i), Role::note,
-                             {24, 24 + 34 * static_cast<double>(i)},
-                             std::string(cell.title) + ": " + cell.words);
+        Mark& mark =
+            addMark(figure, {"legend", i}, Role::note, {24, 24 + 34 * static_cast<double>(i)},
+                    std::string(cell.title) + ": " + cell.words);
         addCell(mark, "icon", {cell.sign, cell.ink, cell.ground, true}, {0, 0, iconWidth, 26});
         addTitle(mark, cell.title, {110, 17});
         const double used = textWidth(cell.title, size::body, Weight::semibold);

@@ -16,8 +16,8 @@ void addBand(Figure& figure, const std::string& server, Light light, Point from,
     constexpr double width = 9;
     const bool isPast = light == Light::past;
     const Ink ink = inkIn(light, Ink::none);
-    Mark& mark = addMark(figure, (isPast ? "past/" : "future/") + server, Role::decoration,
-                         Layer::links, {});
+    Mark& mark =
+        addMark(figure, {isPast ? "past" : "future", server}, Role::decoration, Layer::links, {});
     mark.add("ground", segment(from, to), stroked(ink.soft(), width));
     mark.add("light", segment(from, to), stroked(ink, 3, isPast ? Dash::solid : Dash::dashed));
 }

@@ -146,14 +146,14 @@ std::optional<MessageId> lostIn(const Event& event) {
 }
 
 Mark packetMark(MessageId id, const Flight& way, bool isNew) {
-    Mark mark = markAt("packet/" + std::to_string(id), Role::packet, Layer::packets, way.from);
+    Mark mark = markAt({"packet", id}, Role::packet, Layer::packets, way.from);
     mark.lit = isNew;
     mark.flight = way;
     return mark;
 }
 
 Mark lostMark(MessageId id, const Flight& way, Point place) {
-    Mark mark = markAt("lost/" + std::to_string(id), Role::note, Layer::packets, place,
+    Mark mark = markAt({"lost", id}, Role::note, Layer::packets, place,
                        "Message " + std::to_string(id) + " is lost.");
     mark.lit = true;
     mark.add("way", segment(way.from - place, {}), stroked(Ink::no, 1.6, Dash::dashed));
@@ -163,10 +163,8 @@ Mark lostMark(MessageId id, const Flight& way, Point place) {
 }
 
 std::string MessageWords::sentence() const {
-    std::string text = kind + " from " + from + " to " + to;
-    for (std::size_t i = 0; i < fields.size(); ++i)
-        text += (i == 0 ? ": " : ", ") + fields[i];
-    return text + '.';
+    const std::string details = fields.empty() ? "" : ": " + text::join(fields, ", ");
+    return kind + " from " + from + " to " + to + details + '.';
 }
 
 std::string MessageWords::tip(lockstep::Time sent, lockstep::Time due, MessageId id) const {

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/board.h"
 #include "figures/legend.h"
 #include "figures/server_ring.h"
 
 namespace lockstep::figures {
 namespace {
 
-constexpr BoardSizes sizes{{440, 360}, {760, 600}, 8};
 constexpr double serverRadius = 26;
 constexpr double lineHeight = 15;
 constexpr double mostWidth = 168;  // of a card
@@ -39,11 +37,14 @@ Facts factsOfAll(const AnyWorld& world) {
 
 std::string lineOf(const Facts::value_type& fact) { return fact.first + ' ' + fact.second; }
 
+std::string joined(const Facts& facts, std::string_view separator) {
+    std::vector<std::string> lines(facts.size());
+    std::transform(facts.begin(), facts.end(), lines.begin(), lineOf);
+    return text::join(lines, separator);
+}
+
 std::string sentenceOf(const std::string& name, bool up, const Facts& facts) {
-    std::string text = name + (up ? "" : " is down");
-    for (std::size_t i = 0; i < facts.size(); ++i)
-        text += (i == 0 ? ": " : ", ") + lineOf(facts[i]);
-    return text + '.';
+    return name + (up ? "" : " is down") + (facts.empty() ? "" : ": ") + joined(facts, ", ") + '.';
 }
 
 // Many servers leave less room for each.
@@ -111,7 +112,7 @@ void addServer(Figure& figure, const Moment& moment, const ServerRing& ring, Ser
     const ServerRing::Server& server = ring.servers[id.index];
     const Facts facts = factsOf(*moment.after, id);
     const Facts were = factsOf(*moment.before, id);
-    Mark mark = markAt("server/" + server.name, Role::node, Layer::nodes, server.place,
+    Mark mark = markAt({"server", server.name}, Role::node, Layer::nodes, server.place,
                        sentenceOf(server.name, server.up, facts));
     mark.lit = facts != were || moment.before->up(id) != server.up;
     if (mark.lit) mark.add("halo", Circle{{}, ring.rim + 4}, filled(Ink::lit));
@@ -173,40 +174,43 @@ void addTraffic(Figure& figure, const Moment& moment, const ServerRing& ring) {
     addLabels(figure, ring, std::move(labels), until);
 }
 
-// What belongs to no server, on one line above the ring.
-void addWhole(Figure& figure, const Facts& facts, const Rect& area) {
-    if (facts.empty()) return;
-    std::string text;
-    for (const auto& fact : facts)
-        text += (text.empty() ? "" : " · ") + lineOf(fact);
-    Mark& mark = addMark(figure, "facts", Role::note, Layer::labels, area.corner(), text + '.');
-    mark.write("words", elided(text, area.width, size::label, Weight::medium), {0, 12}, size::label,
-               Weight::medium, Ink::muted);
+// The facts that belong to no server, on one line.
+Panel factsPanel(const Facts& facts) {
+    const std::string line = joined(facts, " · ");
+    const auto draw = [line](Figure& figure, const Rect& area) {
+        addMark(figure, "facts", Role::note, Layer::labels, area.corner(), line + '.')
+            .write("words", elided(line, area.width, size::label, Weight::medium), {0, 12},
+                   size::label, Weight::medium, Ink::muted);
+    };
+    return {"facts", {{Dock::top, {200, 16}}}, draw, PanelKind::optional};
 }
 
-Figure plainFigure(const Moment& moment, const FigureOptions& options) {
+Panel clusterPanel(Moment moment) {
+    if (!moment.before) moment.before = moment.after;
+    const auto draw = [moment](Figure& figure, const Rect& area) {
+        const ServerRing ring = ringOf(*moment.after, area);
+        addSides(figure, ring);
+        // A topic that has never sent a message may not have a network at all.
+        if (moment.after->messagesSent() > 0 || ring.partitioned) addLinks(figure, ring);
+        for (std::size_t i = 0; i < ring.size(); ++i)
+            addServer(figure, moment, ring, serverAt(i));
+        addTraffic(figure, moment, ring);
+    };
+    return {"cluster", {{Dock::center, {410, 300}, {720, 490}}}, draw};
+}
+
+Diagram plainDiagram(const Moment& moment, const ViewState&) {
     const AnyWorld& world = *moment.after;
-    Moment here = moment;
-    if (!here.before) here.before = here.after;
-    std::string description;
+    std::vector<std::string> sentences;
     for (std::size_t i = 0; i < world.serverCount(); ++i) {
         const ServerId id = serverAt(i);
-        description += (i == 0 ? "" : " ") +
-                       sentenceOf(world.setup().name(id), world.up(id), factsOf(world, id));
+        sentences.push_back(sentenceOf(world.setup().name(id), world.up(id), factsOf(world, id)));
     }
-    const auto draw = [&](Figure& figure, Rect area) {
-        const Facts facts = factsOfAll(world);
-        addWhole(figure, facts, area);
-        if (!facts.empty()) area = {area.x, area.y + 18, area.width, area.height - 18};
-        const ServerRing ring = ringOf(world, area);
-        addSides(figure, ring);
-        // Where no message was ever sent, there may be no network.
-        if (world.messagesSent() > 0 || ring.partitioned) addLinks(figure, ring);
-        for (std::size_t i = 0; i < ring.size(); ++i)
-            addServer(figure, here, ring, serverAt(i));
-        addTraffic(figure, here, ring);
-    };
-    return board(moment, options, {"Nothing has happened yet.", description}, draw, sizes);
+    Diagram diagram{"Nothing has happened yet.", text::join(sentences, " "), {}};
+    if (const Facts facts = factsOfAll(world); !facts.empty())
+        diagram.panels.push_back(factsPanel(facts));
+    diagram.panels.push_back(clusterPanel(moment));
+    return diagram;
 }
 
 }  // namespace
@@ -215,7 +219,9 @@ TopicFigures plainFigures(std::string topic) {
     const auto server = [](bool up) {
         return [up](Mark& mark) { addServerShape(mark, up, 19, up ? "S1" : "S2"); };
     };
-    const auto legend = [topic, server](Size room) {
+    TopicFigures figures{topic};
+    figures.diagram = plainDiagram;
+    figures.legend = [topic = std::move(topic), server](Size room) {
         return legendOf(topic,
                         {{"",
                           {{"Server", "what it knows is below it", server(true)},
@@ -226,7 +232,7 @@ TopicFigures plainFigures(std::string topic) {
                            {"Partition", "only servers on one side talk", addSideIcon}}}},
                         room, {.mostColumns = 2});
     };
-    return {std::move(topic), plainFigure, legend};
+    return figures;
 }
 
 }  // namespace lockstep::figures

@@ -296,7 +296,7 @@ void addSides(Figure& figure, const ServerRing& ring) {
     const double margin = hullMargin(ring, sides);
     for (std::size_t i = 0; i < sides.size(); ++i) {
         const std::string letter(1, static_cast<char>('A' + i % 26));
-        Mark& mark = addMark(figure, "side/" + letter, Role::decoration, Layer::backdrop, {},
+        Mark& mark = addMark(figure, {"side", letter}, Role::decoration, Layer::backdrop, {},
                              "Side " + letter + " of the partition:");
         int count = 0;
         for (const auto& run : runsOf(ring, sides[i])) {

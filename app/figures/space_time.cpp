@@ -37,8 +37,8 @@ struct Cones {
 
 // What words on an arrow have to know of it.
 struct Arrow {
-    std::string message;  // its mark
-    std::string meant;    // where it is touched
+    ItemId message;
+    ItemId target;  // what a click on the arrow selects
     std::string kind;
     Point from;
     Point to;
@@ -139,7 +139,7 @@ private:
     void addServer(Figure& figure, std::size_t index) const {
         const ServerId server = servers_[index];
         const std::string name = setup_.name(server);
-        Mark mark = markAt("line/" + name, Role::decoration, Layer::links);
+        Mark mark = markAt({"line", name}, Role::decoration, Layer::links);
         const double x = *columnOf(server);
         double from = head - 8;
         std::size_t row = 0;
@@ -165,7 +165,7 @@ private:
         figure.marks.push_back(std::move(mark));
 
         Mark& top =
-            addMark(figure, "server/" + name, Role::node, Layer::nodes, {x, head - 25}, name);
+            addMark(figure, {"server", name}, Role::node, Layer::nodes, {x, head - 25}, name);
         const double wide =
             std::min(column_ - 6, textWidth(name, size::label, Weight::semibold) + 18);
         top.add("plate", Box{around({}, {wide, 24}), 12}, outlined(Ink::panel, Ink::line, 1.2));
@@ -254,9 +254,9 @@ private:
         const Ink ink = lost || isWrong ? Ink::no : inkIn(light, Ink::request);
         const double width = isWrong ? 3.4 : light != Light::none ? 2.6 : 1.6;
         // Below the dots, which are pointed at.
-        Mark& mark = addMark(figure, (flying ? "packet/" : "message/") + std::to_string(line.id),
+        Mark& mark = addMark(figure, {flying ? "packet" : "message", line.id},
                              flying ? Role::packet : Role::decoration, Layer::links);
-        if (!flying) mark.of = "event/" + std::to_string(line.endedAt);
+        if (!flying) mark.of = {"event", line.endedAt};
         mark.tip = tipOf(line);
         mark.description = mark.tip;
         const Point along = to - from;
@@ -272,8 +272,8 @@ private:
             const Point back = along * ((flying ? 0 : 9) / length);
             mark.add("end", arrowHead(to - back, along, 9, 8), tip);
         }
-        arrows_.push_back({mark.id.key(), (mark.of.empty() ? mark.id : mark.of).key(), line.kind,
-                           from, to, opacity});
+        arrows_.push_back(
+            {mark.id, mark.of.empty() ? mark.id : mark.of, line.kind, from, to, opacity});
     }
 
     // The kind of each message on its arrow, where it covers no event and no other words and
@@ -304,9 +304,9 @@ private:
     }
 
     static void addKind(Figure& figure, const Arrow& arrow, const Rect& place) {
-        Mark& mark = addMark(figure, arrow.message + "/kind", Role::decoration, Layer::links,
+        Mark& mark = addMark(figure, arrow.message.child("kind"), Role::decoration, Layer::links,
                              place.center());
-        mark.of = arrow.meant;
+        mark.of = arrow.target;
         mark.add("plate", Box{around({}, {place.width, place.height}), 3}, filled(Ink::ground));
         Part& kind = mark.label("kind", arrow.kind, {}, size::small, Weight::medium, Ink::text);
         kind.style.opacity = arrow.opacity;
@@ -338,10 +338,10 @@ private:
         const SpaceTimeRow& row = history_.rows[index];
         const auto x = row.where ? columnOf(*row.where) : std::nullopt;
         if (row.where && !x) return;
-        Mark& mark = addMark(figure, "event/" + std::to_string(row.step), Role::event, Layer::nodes,
-                             {0, rowAt(row.step)},
-                             "Step " + std::to_string(row.step) + ", " + toMilliseconds(row.time) +
-                                 " ms. " + row.what);
+        Mark& mark =
+            addMark(figure, {"event", row.step}, Role::event, Layer::nodes, {0, rowAt(row.step)},
+                    "Step " + std::to_string(row.step) + ", " + toMilliseconds(row.time) + " ms. " +
+                        row.what);
         mark.lit = isPresent(row.step);
         mark.tip = row.what + "\nstep " + std::to_string(row.step) + ", " +
                    toMilliseconds(row.time) + " ms";

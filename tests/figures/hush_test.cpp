@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/hush.h"
-
 #include <gmock/gmock.h>
 
 #include "figures/catalog.h"
-#include "raft_run.h"
+#include "scripted_picture.h"
 #include "support/lab.h"
 
 namespace lockstep::figures {
@@ -21,32 +19,31 @@ std::vector<std::string> wordsIn(const drawing::Figure& figure) {
     return words;
 }
 
-TEST(Hush, ACountGoesWithItsClause) {
-    EXPECT_EQ(withoutCounts("promised 1 of 2"), "promised");
-    EXPECT_EQ(withoutCounts("term 1 · 1 of 4"), "term 1");
-    EXPECT_EQ(withoutCounts("slot 1: x, 1 of 2 accepted"), "slot 1: x");
-    EXPECT_EQ(withoutCounts("S3 is a candidate in term 1 with 1 of 3 votes. S4 is a follower."),
-              "S3 is a candidate in term 1. S4 is a follower.");
-    EXPECT_EQ(withoutCounts("Nothing is chosen yet: ballot 1.P1 has 1 of 2 acceptors"),
-              "Nothing is chosen yet");
-    EXPECT_EQ(withoutCounts("a follower of S1"), "a follower of S1");
-    EXPECT_EQ(withoutCounts(""), "");
+// Every "1 of 3" in a figure's labels, descriptions and tooltips.
+std::vector<std::string> countsIn(const drawing::Figure& figure) {
+    std::vector<std::string> texts = wordsIn(figure);
+    for (const drawing::Mark& mark : figure.marks)
+        texts.push_back(mark.tip.text);
+    const ::testing::Matcher<std::string> isCount = ::testing::ContainsRegex("[0-9] of [0-9]");
+    std::erase_if(texts, [&](const std::string& text) { return !isCount.Matches(text); });
+    return texts;
 }
 
-// What is left keeps its place, and the dots can still be counted.
-TEST(Hush, APictureOfAnElectionDoesNotSayHowManyVotesItTakes) {
-    testing::RaftRun run(5);
-    run.play({"timeout S3"});
-    const drawing::Figure whole = run.figure({900, 640});
-    EXPECT_THAT(wordsIn(whole), ::testing::Contains("1 of 3 votes"));
-    drawing::Figure hushed = whole;
-    const FigureCatalog figures = allFigures();
-    figures.find("raft")->hush(hushed);
-    EXPECT_THAT(wordsIn(hushed), ::testing::Each(::testing::Not(::testing::HasSubstr(" of 3"))));
-    ASSERT_EQ(hushed.marks.size(), whole.marks.size());
-    for (std::size_t i = 0; i < whole.marks.size(); ++i)
-        EXPECT_EQ(hushed.marks[i].place, whole.marks[i].place);
-    EXPECT_NE(drawing::findMark(hushed, "votes/S3"), nullptr);
+TEST(Hush, RaftAndPaxosHideTheQuorumSizeAndNothingMoves) {
+    for (const char* script :
+         {"topic raft\nservers 5\ntimeout S3", "topic raft\nservers 9\ntimeout S3",
+          "topic paxos\npropose P1 x\nsettle\nprepare P1\nprepare P1\nprepare P1\nprepare P1",
+          "topic paxos\npropose P1 x\ndeliver prepare P1->A1\ndeliver prepare P1->A2\n"
+          "deliver promise A1->P1\ndeliver promise A2->P1\ndeliver accept P1->A1",
+          "topic paxos\nmulti on\npropose P1 a\nsettle\npropose P1 b\nsettle\npropose P1 c"}) {
+        SCOPED_TRACE(script);
+        const lockstep::testing::ScriptedPicture picture(script);
+        EXPECT_THAT(countsIn(picture.figure), ::testing::Not(::testing::IsEmpty()));
+        EXPECT_THAT(countsIn(picture.hushed), ::testing::IsEmpty());
+        ASSERT_EQ(picture.hushed.marks.size(), picture.figure.marks.size());
+        for (std::size_t i = 0; i < picture.figure.marks.size(); ++i)
+            EXPECT_EQ(picture.hushed.marks[i].place, picture.figure.marks[i].place);
+    }
 }
 
 // What a picture says of a run, and what is left while a question is open.

@@ -5,7 +5,7 @@
 
 #include "drawing/figure.h"
 #include "explorer/lock_topic.h"
-#include "figures/catalog.h"
+#include "figures/view.h"
 #include "kernel/timeline.h"
 #include "script/action_text.h"
 
@@ -33,7 +33,7 @@ protected:
         const auto action = resolve(*written, timeline_->world(), why);
         ASSERT_TRUE(action) << command << ": " << why;
         EXPECT_EQ(timeline_->act(*action), "") << command;
-        figure_ = plainFigures("lock").figure(timeline_->moment(), {});
+        figure_ = buildFigure(plainFigures("lock"), timeline_->moment(), {});
     }
 
     const Mark& mark(const std::string& id) const {

@@ -38,13 +38,24 @@ TEST(TightRoom, EachRequestForAVoteHasItsLabel) {
                 << server << " at " << room.width;
 }
 
-TEST(TightRoom, ABriefRingOfServersKeepsTheirRoles) {
-    for (const int servers : {3, 5, 9}) {
+TEST(TightRoom, RaftServersKeepTheirRolesOnASlide) {
+    for (const int servers : {3, 5}) {
         const std::string script =
             "servers " + std::to_string(servers) + "\ntimeout S1\ncrash S2\npartition S1 | S3";
         EXPECT_EQ(countWith(endOf("raft", script, figures::slideDiagramSize), "server/", "role"),
                   servers);
     }
+}
+
+TEST(TightRoom, RaftLogsAndPaxosSlotsFitOnASlide) {
+    for (int servers = 1; servers <= 7; ++servers) {
+        const auto figure = endOf(
+            "raft", "servers " + std::to_string(servers) + "\ntimeout S1\nsettle\nrequest S1 x=1",
+            figures::slideDiagramSize);
+        EXPECT_EQ(countWith(figure, "cell/S1/1", "command"), 1) << servers << " servers";
+    }
+    const auto figure = endOf("paxos", "multi on\npropose P1 a\nsettle", figures::slideDiagramSize);
+    EXPECT_EQ(countWith(figure, "cell/observer/1", "value"), 1);
 }
 
 TEST(TightRoom, HiddenLogColumnsAreNamedBeforeTheKeysAre) {

@@ -126,7 +126,7 @@ TEST(PaxosFigure, RolesOfOneServerLeadToIt) {
     EXPECT_TRUE(drawing::findMark(figure, "server/S3"));
     const drawing::Mark* proposer = drawing::findMark(figure, "role/P1");
     ASSERT_TRUE(proposer);
-    EXPECT_EQ(proposer->of, "server/S1");
+    EXPECT_EQ(proposer->of, drawing::ItemId("server", "S1"));
 }
 
 TEST(PaxosFigure, TheLogShowsItsGap) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Servers around a ring; a question mark at one points to whom it suspects.
 #include "drawing/layout.h"
-#include "figures/board.h"
 #include "figures/legend.h"
 #include "figures/server_ring.h"
 #include "ping/topic.h"
@@ -37,7 +36,7 @@ ServerRing ringOf(const World& world, const Rect& area) {
 void addServer(Figure& figure, const Step& step, const ServerRing& ring,
                ServerId id) {
     const auto& server = ring.servers[id.index];
-    Mark& mark = addMark(figure, "server/" + server.name, Role::node,
+    Mark& mark = addMark(figure, {"server", server.name}, Role::node,
                          Layer::nodes, server.place,
                          server.name + (server.up ? " is up." : " is down."));
     addServerShape(mark, server.up, 26, server.name);
@@ -65,9 +64,11 @@ void addBeats(Figure& figure, const Moment& moment, const ServerRing& ring) {
                 labels);
 }
 
-Figure pingFigure(const Moment& moment, const FigureOptions& options) {
-    const Step step(moment);
-    const auto draw = [&](Figure& figure, const Rect& area) {
+// One panel, with its minimum and preferred sizes. It is drawn after this
+// function has returned, so the lambda captures by value.
+Diagram pingDiagram(const Moment& moment, const ViewState&) {
+    const auto draw = [moment](Figure& figure, const Rect& area) {
+        const Step step(moment);
         const ServerRing ring = ringOf(step.after, area);
         addSides(figure, ring);
         addLinks(figure, ring);
@@ -75,8 +76,11 @@ Figure pingFigure(const Moment& moment, const FigureOptions& options) {
             addServer(figure, step, ring, id);
         addBeats(figure, moment, ring);
     };
-    return board(moment, options,
-                 {"Nobody is suspected yet.", "Who suspects whom."}, draw);
+    const Panel cluster{
+        "cluster", {{Dock::center, {400, 340}, {720, 500}}}, draw};
+    return {"No server is suspected yet.",
+            "Which servers suspect which.",
+            {cluster}};
 }
 
 Figure pingLegend(Size room) {
@@ -95,7 +99,10 @@ Figure pingLegend(Size room) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    catalog.add({"ping", pingFigure, pingLegend});
+    TopicFigures figures{"ping"};
+    figures.diagram = pingDiagram;
+    figures.legend = pingLegend;
+    catalog.add(std::move(figures));
 }
 
 }  // namespace lockstep::figures::ping

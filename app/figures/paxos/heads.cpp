@@ -61,10 +61,10 @@ private:
 
     Mark head(char letter, ServerId server, std::uint16_t number, double x) {
         title_ = protocol::roleName(letter, number);
-        const std::string id = "server/" + scene_.name(server);
+        const ItemId id{"server", scene_.name(server)};
         const bool first = std::none_of(figure_.marks.begin(), figure_.marks.end(),
                                         [&](const Mark& other) { return other.id == id; });
-        Mark mark = markAt(first ? id : "role/" + title_, Role::node, Layer::nodes,
+        Mark mark = markAt(first ? id : ItemId("role", title_), Role::node, Layer::nodes,
                            {x, scene_.heads.y + headRadius + 4});
         if (!first) mark.of = id;
         return mark;
@@ -89,20 +89,14 @@ private:
         if (!phase.empty()) line("phase", phase, Face::words, up ? ink : Ink::down);
         if (!value.empty()) line("value", value, Face::code, Ink::text);
         if (phase.empty() && !up) line("down", "down", Face::words, Ink::down);
-        for (const std::string& note : notesOf(server))
-            line(note.c_str(), note, Face::words, Ink::muted);
+        const auto& cluster = scene_.after.cluster;
+        if (scene_.after.dials.together)
+            line("server", "on " + scene_.name(server), Face::words, Ink::muted);
+        if (cluster.partitioned)
+            line("side", std::string("side ") + sideOf(cluster, server), Face::words, Ink::muted);
+        if (const int slow = cluster.machine(server).slow; slow > 1)
+            line("slow", "slow ×" + std::to_string(slow), Face::words, Ink::muted);
         figure_.marks.push_back(std::move(mark));
-    }
-
-    // What the network does to this server, and which it is where roles share one.
-    std::vector<std::string> notesOf(ServerId server) const {
-        std::vector<std::string> notes;
-        const Machine& machine = scene_.after.cluster.machine(server);
-        if (scene_.after.dials.together) notes.push_back("on " + scene_.name(server));
-        if (scene_.after.cluster.partitioned)
-            notes.push_back(std::string("side ") + sideOf(scene_.after.cluster, server));
-        if (machine.slow > 1) notes.push_back("slow ×" + std::to_string(machine.slow));
-        return notes;
     }
 
     Figure& figure_;
@@ -128,14 +122,14 @@ void addHeads(Figure& figure, const Scene& scene) { Heads(figure, scene).add(); 
 namespace {
 
 void addRowNames(Figure& figure, const Scene& scene) {
-    Mark& mark =
-        addMark(figure, "registers/names", Role::decoration, Layer::nodes, scene.feet.corner());
+    Mark& mark = addMark(figure, {"registers", "names"}, Role::decoration, Layer::nodes,
+                         scene.feet.corner());
     const double half = scene.feet.height / 2;
-    const auto name = [&](const char* text, double y) {
-        mark.label(text, text, {16, y}, size::small, Weight::semibold, Ink::muted, Anchor::start);
+    const auto name = [&](const char* key, const char* text, double y) {
+        mark.label(key, text, {16, y}, size::small, Weight::semibold, Ink::muted, Anchor::start);
     };
-    name("promised", half / 2 + 1);
-    name(scene.after.dials.multi ? "last accepted" : "accepted", half * 1.5 - 1);
+    name("promised", "promised", half / 2 + 1);
+    name("accepted", scene.after.dials.multi ? "last accepted" : "accepted", half * 1.5 - 1);
 }
 
 protocol::Vote lastVote(const protocol::Acceptor& acceptor) {
@@ -149,13 +143,12 @@ void addAcceptor(Figure& figure, const Scene& scene, std::size_t i, double width
     const protocol::Acceptor& was = scene.before.acceptors[i];
     const protocol::Vote vote = lastVote(acceptor);
     const bool up = world.up(acceptor.server);
-    Mark mark = markAt("registers/" + protocol::roleName('A', acceptor.number), Role::note,
+    Mark mark = markAt({"registers", protocol::roleName('A', acceptor.number)}, Role::note,
                        {scene.acceptors[i], scene.feet.y + scene.feet.height / 2},
                        sentenceOf(world, acceptor));
-    mark.of = "server/" + scene.name(acceptor.server);
+    mark.of = {"server", scene.name(acceptor.server)};
     mark.lit = was.promised != acceptor.promised || !(was.accepted == acceptor.accepted);
-    const auto text = [&](const std::string& words) { return words == "none" ? "–" : words; };
-    std::string accepted = text(protocol::textOf(world, vote));
+    std::string accepted = vote.none() ? "–" : protocol::textOf(world, vote);
     if (world.dials.multi && !vote.none()) {
         const std::string slot = std::to_string(acceptor.accepted.last());
         const bool fits =
@@ -163,8 +156,9 @@ void addAcceptor(Figure& figure, const Scene& scene, std::size_t i, double width
         accepted = fits ? "slot " + slot : slot;
     }
     addRegister(mark, around({}, {width, scene.feet.height}),
-                text(protocol::ballotText(acceptor.promised)), inkOf(world, acceptor.promised),
-                accepted, inkOf(world, vote.ballot), mark.lit, up ? 1 : 0.5);
+                acceptor.promised.none() ? "–" : protocol::ballotText(acceptor.promised),
+                inkOf(world, acceptor.promised), accepted, inkOf(world, vote.ballot), mark.lit,
+                up ? 1 : 0.5);
     figure.marks.push_back(std::move(mark));
 }
 
@@ -175,10 +169,10 @@ void addLearner(Figure& figure, const Scene& scene, std::size_t i, double width)
     const Symbol value = learner.learned(1);
     const bool knows = multi ? learner.executed > 0 : value != Symbol::none;
     const bool up = world.up(learner.server);
-    Mark& mark = addMark(figure, "learned/" + protocol::roleName('L', learner.number), Role::note,
+    Mark& mark = addMark(figure, {"learned", protocol::roleName('L', learner.number)}, Role::note,
                          {scene.learners[i], scene.feet.y + scene.feet.height / 2},
                          sentenceOf(world, learner));
-    mark.of = "server/" + scene.name(learner.server);
+    mark.of = {"server", scene.name(learner.server)};
     mark.lit = !(scene.before.learners[i].tallies == learner.tallies);
     const Rect rect = around({}, {width, scene.feet.height});
     if (mark.lit) mark.add("lit", Box{grown(rect, 4), 9}, filled(Ink::lit));
@@ -212,16 +206,23 @@ void addEye(Mark& mark, Point at, Ink ink) {
     mark.add("pupil", Circle{at, 2.8}, filled(ink));
 }
 
-void addObserver(Figure& figure, const Scene& scene) {
-    const ObserverWords now = observerWords(scene.after);
-    const ObserverWords was = observerWords(scene.before);
+}  // namespace
+
+void addObserver(Figure& figure, const StepOf<protocol::World>& step, const Rect& area) {
+    const ObserverWords now = observerWords(step.after);
+    const ObserverWords was = observerWords(step.before);
+    const Phrase full = now.text + now.detail;
     const Ink ink = now.broken ? Ink::no : now.chosen ? Ink::leader : Ink::down;
-    Mark& mark = addMark(figure, "observer", Role::note, scene.observer.corner(), now.text + '.');
-    mark.lit = now.text != was.text;
+    const Rect rect{0, 0, area.width, std::min(area.height, 36.0)};
+    Mark& mark = addMark(figure, "observer", Role::note,
+                         {area.x, area.center().y - rect.height / 2}, full + '.');
+    // With a single slot, the bar also reports each acceptance.
+    mark.lit = now.chosen != was.chosen || now.broken != was.broken ||
+               (!step.after.dials.multi &&
+                !(step.after.ghosts.observer.tallies == step.before.ghosts.observer.tallies));
     mark.tip =
-        now.text +
+        full +
         ".\nAn observer sees each acceptance the moment it happens.\nNo server knows as much.";
-    const Rect rect{0, 0, scene.observer.width, scene.observer.height};
     if (mark.lit) mark.add("lit", Box{grown(rect, 4), 10}, filled(Ink::lit));
     mark.add("bar", Box{rect, 7},
              outlined(now.chosen ? ink.soft() : Ink::panel, ink, 1.6,
@@ -232,13 +233,12 @@ void addObserver(Figure& figure, const Scene& scene) {
     mark.label("who", who, {x, rect.height / 2}, size::small, Weight::semibold, Ink::muted,
                Anchor::start);
     x += textWidth(who, size::small, Weight::semibold) + 12;
-    const std::string said = scene.brief ? now.text.substr(0, now.text.find(':')) : now.text;
-    const std::string text = elided(said, rect.width - x - 12, size::body, Weight::semibold);
-    mark.label("text", text, {x, rect.height / 2}, size::body, Weight::semibold,
-               now.chosen ? ink : Ink::muted, Anchor::start);
+    const double width = rect.width - x - 12;
+    const bool fits = textWidth(full.text, size::body, Weight::semibold) <= width;
+    mark.label("text", fits ? full : elided(now.text, width, size::body, Weight::semibold),
+               {x, rect.height / 2}, size::body, Weight::semibold, now.chosen ? ink : Ink::muted,
+               Anchor::start);
 }
-
-}  // namespace
 
 void addRegister(Mark& mark, const Rect& rect, const std::string& promised, Ink promisedInk,
                  const std::string& accepted, Ink acceptedInk, bool lit, double opacity) {
@@ -273,7 +273,6 @@ void addRegisters(Figure& figure, const Scene& scene) {
         addAcceptor(figure, scene, i, wide);
     for (std::size_t i = 0; i < scene.learners.size(); ++i)
         addLearner(figure, scene, i, narrow);
-    addObserver(figure, scene);
 }
 
 }  // namespace lockstep::figures::paxos

@@ -10,8 +10,8 @@ namespace lockstep::figures::paxos {
 namespace {
 
 constexpr double barWidth = 6;
-constexpr double labelLeft = 16;
-constexpr double nameLeft = 36;
+constexpr double labelLeft = 14;
+constexpr double nameLeft = 33;
 
 std::vector<Rung> rungsOf(const Scene& scene, const Attempt& attempt) {
     const bool multi = scene.after.dials.multi;
@@ -53,21 +53,24 @@ const char* rungName(Rung rung) {
     return "";
 }
 
-std::string rungWords(const Scene& scene, const Attempt& attempt, Rung rung) {
-    const auto of = [](int had, int needed) {
-        return std::to_string(had) + " of " + std::to_string(needed);
-    };
+struct RungLabel {
+    const char* name;
+    std::string detail = {};
+    std::string_view reveals = {};
+};
+
+RungLabel rungLabel(const protocol::World& world, const Attempt& attempt, Rung rung) {
     switch (rung) {
-        case Rung::prepare: return "prepare";
-        case Rung::promise: return "promised " + of(attempt.promises, scene.after.quorum1());
-        case Rung::accept: return "accept " + valueWords(scene.after, attempt.value);
-        case Rung::accepted:
-            // No proposer counts the answers to what was sent by hand.
-            if (scene.brief && attempt.accepts == 0 && !attempt.has(Rung::prepare))
-                return "accepted";
-            return "accepted " + of(attempt.accepts, scene.after.quorum2());
+        case Rung::prepare: return {"prepare"};
+        case Rung::promise:
+            return {"promised", outOf(attempt.promises, world.quorum1()), promisesFact};
+        case Rung::accept: return {"accept", valueWords(world, attempt.value)};
+        case Rung::accepted: break;
     }
-    return "";
+    // No proposer counts the responses to a request that was sent by hand.
+    if (attempt.slot == 0 && attempt.accepts == 0 && !attempt.has(Rung::prepare))
+        return {"accepted"};
+    return {"accepted", outOf(attempt.accepts, world.quorum2()), acceptsFact};
 }
 
 bool isMet(const Scene& scene, const Attempt& attempt, Rung rung) {
@@ -75,16 +78,15 @@ bool isMet(const Scene& scene, const Attempt& attempt, Rung rung) {
     return rung == Rung::accepted && attempt.accepts >= scene.after.quorum2();
 }
 
-std::string idOf(const Attempt& attempt) {
-    std::string id = "attempt/" + protocol::ballotText(attempt.ballot);
-    return attempt.slot == 0 ? id : id + '/' + std::to_string(attempt.slot);
+ItemId idOf(const Attempt& attempt) {
+    const std::string ballot = protocol::ballotText(attempt.ballot);
+    return attempt.slot == 0 ? ItemId("attempt", ballot) : ItemId("attempt", ballot, attempt.slot);
 }
 
 std::string titleOf(const Scene& scene, const Attempt& attempt) {
-    std::string text = "ballot " + protocol::ballotText(attempt.ballot);
-    if (!scene.after.dials.multi) return text;
-    return attempt.slot == 0 ? text + ", for all slots"
-                             : "slot " + std::to_string(attempt.slot) + ", " + text;
+    const std::string ballot = protocol::ballotText(attempt.ballot);
+    if (attempt.slot != 0) return "Slot " + std::to_string(attempt.slot) + ", ballot " + ballot;
+    return "Ballot " + ballot + (scene.after.dials.multi ? ", for all slots" : "");
 }
 
 // A message that arrived, or was lost on its way.
@@ -121,16 +123,13 @@ void addLeg(Mark& mark, const std::string& key, const Leg& leg, Way way, Ink ink
     }
 }
 
-// What a promise reports stands on its arrow, close to the acceptor.
+// What a promise reports is written where its arrow leaves the acceptor.
 void addReport(Mark& mark, const std::string& key, const Leg& leg, Way way, const Scene& scene) {
     if (leg.report.empty() || leg.delivery == Delivery::lost) return;
     const double size = size::small;
     const std::string text = elided(leg.report, scene.pitch - 8, size, Weight::regular, Face::code);
     const double width = textWidth(text, size, Weight::regular, Face::code) + 8;
-    const Point along = unit(way.to - way.from);
-    // A packet that starts here does not cover it.
-    const double away = width / 2 + (leg.delivery == Delivery::flying ? 24 : 8);
-    const Point at = scene.brief ? way.from : way.from + along * away;
+    const Point at = way.from;
     mark.add(key + "-plate", Box{around(at, {width, 16}), 4}, outlined(Ink::panel, Ink::line, 1));
     mark.add(code(key + "-report", text, {at.x, baselineAt(at.y, size)}, size, Ink::text,
                   Anchor::middle));
@@ -150,11 +149,11 @@ public:
 
 private:
     void addLines() {
-        Mark& mark = addMark(figure_, "ladder/lines", Role::decoration, Layer::backdrop);
+        Mark& mark = addMark(figure_, {"ladder", "lines"}, Role::decoration, Layer::backdrop);
         int count = 0;
         const auto line = [&](double x, double to) {
             mark.add("line-" + std::to_string(++count),
-                     segment({x, scene_.ladder.y + (scene_.brief ? 5 : 0)}, {x, to}),
+                     segment({x, scene_.ladder.y + ladderPadding}, {x, to}),
                      stroked(Ink::line, 1.6));
         };
         for (const double x : scene_.proposers)
@@ -166,7 +165,7 @@ private:
     }
 
     void addHint() {
-        Mark& mark = addMark(figure_, "ladder/hint", Role::note, Layer::nodes,
+        Mark& mark = addMark(figure_, {"ladder", "hint"}, Role::note, Layer::nodes,
                              scene_.ladder.center(), "No ballot has begun.");
         const std::string text = isFresh(scene_.after)
                                      ? "No ballot yet: a proposer has to propose a value."
@@ -177,8 +176,8 @@ private:
     }
 
     void addHidden() {
-        Mark& mark =
-            addMark(figure_, "ladder/hidden", Role::note, Layer::nodes, scene_.ladder.corner());
+        Mark& mark = addMark(figure_, {"ladder", "hidden"}, Role::note, Layer::nodes,
+                             scene_.ladder.corner());
         // How many there were in a long run is not looked up.
         const std::string text =
             scene_.hidden == 1 ? "1 older ballot is not shown" : "older ones are not shown";
@@ -205,12 +204,9 @@ private:
         addBar(mark, block, ink);
         const std::string name = protocol::ballotText(attempt.ballot);
         const double left = labelLeft + textWidth(name, size::small, Weight::bold) + 8;
-        // It ends before the columns, where messages of this ballot may start.
-        const double end = scene_.brief ? scene_.acceptors.front() : scene_.labels;
-        const std::string line =
-            elided(shortLineOf(scene_.after, attempt), end - left, size::small);
+        const Phrase line = shortLineOf(scene_.after, attempt);
         const double middle = block.height / 2;
-        if (scene_.brief) plate(mark, line, left, middle);
+        plate(mark, line.text, left, middle);
         mark.label("name", name, {labelLeft, middle}, size::small, Weight::bold, ink,
                    Anchor::start);
         mark.label("line", line, {left, middle}, size::small, Weight::regular, Ink::muted,
@@ -236,38 +232,43 @@ private:
     }
 
     Mark markOf(const Block& block) const {
-        Mark mark = markAt(
-            idOf(*block.attempt), Role::note, Layer::links, {scene_.ladder.x, block.top},
-            titleOf(scene_, *block.attempt) + ": " + lineOf(scene_.after, *block.attempt) + '.');
-        mark.description.text[0] = static_cast<char>(mark.description.text[0] - 'a' + 'A');
-        return mark;
+        const Attempt& attempt = *block.attempt;
+        return markAt(idOf(attempt), Role::note, Layer::links, {scene_.ladder.x, block.top},
+                      titleOf(scene_, attempt) + progressOf(scene_.after, attempt) + '.');
     }
 
+    // "1b promised 1 of 2". A narrow column wraps the detail, and the narrowest drops the phase.
     void addLabel(Mark& mark, const Block& block, Rung rung, Ink ink) {
         const Attempt& attempt = *block.attempt;
         const double y = top(scene_, block, rung) - block.top + scene_.rungHeight / 2;
         const std::string key = rungName(rung);
         const bool met = isMet(scene_, attempt, rung);
         const Weight weight = met ? Weight::semibold : Weight::regular;
-        const auto write = [&](const char* part, const std::string& text, Point at) {
-            mark.label(key + part, elided(text, scene_.labels - at.x - 2, size::small, weight), at,
-                       size::small, weight, met ? Ink::text : Ink::muted, Anchor::start);
-        };
-        const std::string text = rungWords(scene_, attempt, rung);
-        if (!scene_.brief) {
-            mark.label(key, key, {labelLeft, y}, size::small, Weight::bold, ink, Anchor::start);
-            write("-words", text, {nameLeft, y});
-        } else if (textWidth(text, size::small, weight) <= scene_.labels - labelLeft - 2) {
-            write("-words", text, {labelLeft, y});
-        } else {
-            write("-words", text.substr(0, text.find(' ')), {labelLeft, y - 6});
-            write("-more", text.substr(text.find(' ') + 1), {labelLeft, y + 6});
-        }
+        const double right = scene_.labels - 4;
+        const bool hasPhase =
+            nameLeft + textWidth("promised", size::small, Weight::semibold) <= right;
+        const double left = hasPhase ? nameLeft : labelLeft;
+        const RungLabel label = rungLabel(scene_.after, attempt, rung);
+        const double inLine = left + textWidth(std::string(label.name) + ' ', size::small, weight);
+        const bool wraps =
+            !label.detail.empty() && inLine + textWidth(label.detail, size::small, weight) > right;
+        const double firstLine = wraps ? y - 6 : y;
+        const Ink textInk = met ? Ink::text : Ink::muted;
+        if (hasPhase)
+            mark.label(key, key, {labelLeft, firstLine}, size::small, Weight::bold, ink,
+                       Anchor::start);
+        mark.label(key + "-words", label.name, {left, firstLine}, size::small, weight, textInk,
+                   Anchor::start);
+        if (label.detail.empty()) return;
+        mark.label(key + "-detail", elided(label.detail, right - left, size::small, weight),
+                   wraps ? Point{left, y + 6} : Point{inLine, y}, size::small, weight, textInk,
+                   Anchor::start)
+            .reveals = label.reveals;
     }
 
     void addRung(const Block& block, Rung rung, Ink ink) {
         Mark mark =
-            markAt(idOf(*block.attempt) + '/' + rungName(rung), Role::decoration, Layer::links);
+            markAt(idOf(*block.attempt).child(rungName(rung)), Role::decoration, Layer::links);
         const auto& legs = block.attempt->of(rung);
         const bool answer = rung == Rung::promise || rung == Rung::accepted;
         for (std::size_t i = 0; i < legs.size(); ++i) {
@@ -359,8 +360,7 @@ namespace {
 std::ptrdiff_t stackBlocks(Scene& scene) {
     scene.hidden = 0;
     // From the latest back, as many as there is room for: open ones, then lines.
-    const double above = scene.brief ? 2 : 10;
-    double room = scene.ladder.height - above + 2;
+    double room = scene.ladder.height - ladderPadding + 2;
     std::vector<Block> blocks;
     for (std::size_t i = scene.attempts.size(); i > 0; --i) {
         Block block{&scene.attempts[i - 1], true, 0, 0, {}};
@@ -390,7 +390,7 @@ std::ptrdiff_t stackBlocks(Scene& scene) {
         room -= more;
     }
     std::reverse(blocks.begin(), blocks.end());
-    double y = scene.ladder.y + above + (scene.hidden > 0 ? closedHeight : 0);
+    double y = scene.ladder.y + ladderPadding + (scene.hidden > 0 ? closedHeight : 0);
     for (std::size_t i = 0; i < blocks.size(); ++i) {
         blocks[i].top = y;
         y += blocks[i].height + (blocks[i].open ? blockGap : 6);
@@ -441,9 +441,9 @@ void addPackets(Figure& figure, const Scene& scene) {
         if (!scene.way(packet, from, to)) continue;
         const Point along = unit(to - from);
         // A message starts a little on its way, where it can be told apart, and a copy behind it.
-        const bool passesReport =
-            scene.brief && std::holds_alternative<protocol::Promise>(packet.body);
-        Point start = from + along * (passesReport ? 32 : 12);
+        const auto* promise = std::get_if<protocol::Promise>(&packet.body);
+        const bool passesReport = promise && !promise->accepted.empty();
+        Point start = from + along * (passesReport ? std::min(scene.pitch / 2 + 8, 46.0) : 12);
         while (std::find(starts.begin(), starts.end(), start) != starts.end())
             start = start + along * 18;
         starts.push_back(start);

@@ -3,163 +3,111 @@
 // registers at its feet, and apart from all of them what an observer sees chosen.
 #include <algorithm>
 
-#include "figures/board.h"
-#include "figures/brief_board.h"
-#include "figures/caption.h"
-#include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/paxos/scene.h"
 
 namespace lockstep::figures::paxos {
 namespace {
 
-constexpr double margin = 16;
-constexpr double headsHeight = 84;
-constexpr double feetHeight = 48;
-constexpr double observerHeight = 36;
-constexpr double labelsWidth = 138;
-constexpr double registerPitch = 84;  // where "1.P2=blue" is whole
-constexpr double sidePitch = 58;      // where "accepting" is
-constexpr double tableWidth = 240;    // the least of the slot table
-constexpr double tableGap = 24;
-// Below the least size the picture is laid out for it all the same and shown smaller.
-constexpr double leastLadderWidth = 480;
-// In a brief picture the labels reach up to the line of the first proposer.
-constexpr double briefLabels = 72;
-constexpr double briefSide = 56;
-constexpr double briefPitch = 52;
+constexpr double minHeadsHeight = 76;
+constexpr double noteHeight = 14;  // one more line below a head
+constexpr double minFeetHeight = 36;
+constexpr double minLabelsWidth = 70;
+constexpr double maxLabelsWidth = 170;
+constexpr double minSide = 54;        // fits "accepting"
+constexpr double registerPitch = 84;  // fits "1.P2=blue"
 
-double briefColumns(const protocol::World& world) {
-    return briefSide * (static_cast<double>(world.proposers.size() + world.learners.size()) - 0.5) +
-           briefPitch * static_cast<double>(world.acceptors.size());
+// Fits "1.P1=x", or with several slots "1:1.P1=x".
+double minPitch(const protocol::World& world) { return world.dials.multi ? 62 : 52; }
+
+// The proposers' and learners' columns, counted from the first proposer's line.
+double sideColumns(const protocol::World& world) {
+    return static_cast<double>(world.proposers.size() + world.learners.size()) - 0.5;
 }
 
-Size briefSize(const protocol::World& world) {
-    const double rungsMore = 4 * (rungHeightFor(world.acceptors.size()) - rungHeightFor(3));
-    return {std::max(leastBrief.width, margin + briefLabels + briefColumns(world)),
-            leastBrief.height + lowestRung * rungsMore + (world.dials.together ? 14 : 0)};
+double columnsWidth(const protocol::World& world, double pitch) {
+    return minSide * sideColumns(world) + pitch * static_cast<double>(world.acceptors.size());
 }
 
-// Nine of each role need room.
-double leastWidth(const protocol::World& world) {
-    const auto roles = static_cast<double>(world.proposers.size() + world.acceptors.size() +
-                                           world.learners.size());
-    return std::max(leastLadderWidth, labelsWidth + 62 * roles + 30);
+// The minimum holds one open ballot and a line above it. With several slots, a block of the ladder
+// has only one of the two phases.
+Placement ballotsPlacement(const protocol::World& world) {
+    const double rungs = (world.dials.multi ? 2 : 4) * rungHeightFor(world.acceptors.size());
+    const double height = minHeadsHeight + (world.dials.together ? noteHeight : 0) + ladderPadding +
+                          closedHeight + titleHeight + lowestRung * rungs + minFeetHeight + 4;
+    return {Dock::center,
+            {std::max(410.0, minLabelsWidth + columnsWidth(world, minPitch(world))), height},
+            {maxLabelsWidth + columnsWidth(world, registerPitch), height + 190}};
 }
 
-// Room for heads, a whole ballot with a line above it, registers and observer. In a slot a ballot
-// has two rungs, for its phase 1 is shown apart.
-double leastHeight(const protocol::World& world, bool caption) {
-    const double rung = rungHeightFor(world.acceptors.size());
-    const double ballot = world.dials.multi ? 70 + 2 * rung : titleHeight + 24 + 4 * rung;
-    return margin + headsHeight + 14 + ballot + 8 + feetHeight + 12 + observerHeight + 2 +
-           (caption ? captionHeight : 0);
-}
-
-// Where the slot table stands, and from which size on all has its room.
-struct Layout {
-    bool beside = false;  // to the right of the ladder, else below
-    Size least;
-    bool hasTable = false;
-};
-
-// A log of slots has no brief form.
-bool isBrief(const protocol::World& world, const FigureOptions& options) {
-    return options.brief && !world.dials.multi;
-}
-
-Layout layoutFor(const protocol::World& world, const FigureOptions& options) {
-    const Size size = options.size;
-    const std::vector<double>& page = options.room;
-    if (isBrief(world, options)) return {false, briefBoard(options, briefSize(world)).least};
-    Layout below{false, {leastWidth(world), leastHeight(world, options.caption)}};
-    if (!world.dials.multi || !options.tables) return below;
-    const Size table = slotTableSize(world, page, {tableWidth, 0});
-    below.hasTable = true;
-    Layout beside{true, below.least, true};
-    beside.least.width += table.width + tableGap;
-    beside.least.height = std::max(beside.least.height, table.height + 128);
-    below.least.height += table.height + 14;
-    const auto room = [&](const Layout& layout) {
-        return std::min(size.width / layout.least.width, size.height / layout.least.height);
-    };
-    const bool bothFit = room(below) >= 1 && room(beside) >= 1;
-    const bool isWide = size.width > 1.4 * size.height;
-    return (bothFit ? isWide : room(beside) > room(below)) ? beside : below;
-}
-
-void divide(Scene& scene, Rect area, const Layout& layout) {
-    if (layout.hasTable && layout.beside) {
-        const double most = std::min(area.width * 0.4,
-                                     area.width - leastWidth(scene.after) + 2 * margin - tableGap);
-        const Size size =
-            slotTableSize(scene.after, scene.page, {std::max(tableWidth, most), area.height});
-        scene.table = {area.right() - size.width, area.y + 40, size.width, size.height};
-        area.width -= size.width + tableGap;
-    } else if (layout.hasTable) {
-        const Size size = slotTableSize(scene.after, scene.page, {area.width, area.height});
-        scene.table = {area.x + 8, area.bottom() - size.height, size.width, size.height};
-        area.height -= size.height + 14;
-    }
-    scene.observer = {area.x + 4, area.bottom() - observerHeight - 2, area.width - 8,
-                      observerHeight};
-    scene.feet = {area.x, scene.observer.y - feetHeight - 12, area.width, feetHeight};
-    // Which server it is on takes a line more.
-    const double heads = headsHeight + (scene.after.dials.together ? 14 : 0);
-    scene.heads = {area.x, area.y, area.width, heads};
-    scene.ladder = {area.x, area.y + heads, area.width, scene.feet.y - area.y - heads - 8};
-}
-
-void divideBriefly(Scene& scene, const Rect& area) {
+// Divides the panel's height among the heads, the ladder and the registers.
+void placeRows(Scene& scene, const Rect& area) {
     const auto& cluster = scene.after.cluster;
     const bool isSlow =
         std::any_of(scene.after.proposers.begin(), scene.after.proposers.end(),
                     [&](const auto& one) { return cluster.machine(one.server).slow > 1; });
-    double heads = 76;
+    const double spare = area.height - ballotsPlacement(scene.after).minimum.height;
+    const double padding = std::clamp(spare / 12, 0.0, 12.0);
+    double heads = minHeadsHeight + padding;
     for (const bool hasNote : {scene.after.dials.together, cluster.partitioned, isSlow})
-        heads += hasNote ? 14 : 0;
-    scene.observer = {area.x, area.bottom() - 26, area.width, 26};
-    scene.feet = {area.x, scene.observer.y - 44, area.width, 36};
+        heads += hasNote ? noteHeight : 0;
+    const double feet = minFeetHeight + padding;
     scene.heads = {area.x, area.y, area.width, heads};
-    scene.ladder = {area.x, area.y + heads, area.width, scene.feet.y - area.y - heads - 2};
+    scene.feet = {area.x, area.bottom() - feet, area.width, feet};
+    scene.ladder = {area.x, area.y + heads, area.width, area.height - heads - feet - 4};
 }
 
-// Proposers, acceptors and learners from left to right, with a gap between the roles. Where room
-// is short the acceptors keep more of it, for their registers have the longest words.
+// Proposers, acceptors and learners from left to right. Spare width goes first to the labels and
+// the acceptors, whose text is the longest, and then to every column and the gaps between roles.
 void placeColumns(Scene& scene) {
     const protocol::World& world = scene.after;
-    scene.labels = labelsWidth;
     const auto acceptors = static_cast<double>(world.acceptors.size());
-    const auto others = static_cast<double>(world.proposers.size() + world.learners.size());
-    const double gaps = 0.35 * (world.learners.empty() ? 1 : 2);
-    const double room = scene.ladder.width - scene.labels - 4;
-    scene.side = std::min(150.0, room / (others + acceptors + gaps));
-    scene.pitch = scene.side;
-    if (scene.side < registerPitch) {
-        scene.side = std::min(scene.side, sidePitch);
-        scene.pitch = std::min(registerPitch, (room - (others + gaps) * scene.side) / acceptors);
-    }
-    const double gap = scene.brief ? 0 : 0.35 * scene.side;
-    const double used = (others + gaps) * scene.side + acceptors * scene.pitch;
-    double x = scene.ladder.x + scene.labels +
-               std::max(0.0, (scene.ladder.width - scene.labels - used) / 2);
-    if (scene.brief) {
-        const double stretch = (scene.ladder.width - briefLabels) / briefColumns(world);
-        scene.labels = briefLabels;
-        scene.side = briefSide * std::min(stretch, 1.2);
-        scene.pitch = (scene.ladder.width - briefLabels - scene.side * (others - 0.5)) / acceptors;
-        x = scene.ladder.x + briefLabels - scene.side / 2;
-    }
+    const double spare = scene.ladder.width - minLabelsWidth - columnsWidth(world, minPitch(world));
+    scene.labels = std::min(maxLabelsWidth, minLabelsWidth + spare * 0.45);
+    const double width = scene.ladder.width - scene.labels;
+    scene.pitch = std::min(registerPitch, (width - columnsWidth(world, 0)) / acceptors);
+    const double rest = width - columnsWidth(world, scene.pitch);
+    const double shares = sideColumns(world) + acceptors + 1;
+    const double extra = std::min(80.0, rest / shares);
+    scene.side = minSide + extra;
+    scene.pitch += extra;
+    double x = scene.ladder.x + scene.labels + (rest - extra * shares - scene.side) / 2;
     const auto place = [&](std::vector<double>& into, std::size_t count, double pitch) {
         for (std::size_t i = 0; i < count; ++i) {
             into.push_back(x + pitch / 2);
             x += pitch;
         }
-        x += gap;
+        x += extra / 2;
     };
     place(scene.proposers, world.proposers.size(), scene.side);
     place(scene.acceptors, world.acceptors.size(), scene.pitch);
     place(scene.learners, world.learners.size(), scene.side);
+}
+
+Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
+    const auto& world = moment.after->as<protocol::World>();
+    const auto drawBallots = [moment](Figure& figure, const Rect& area) {
+        Scene scene{moment, attemptsOf(moment)};
+        placeRows(scene, area);
+        placeColumns(scene);
+        placeBlocks(scene);
+        addLadder(figure, scene);
+        addHeads(figure, scene);
+        addRegisters(figure, scene);
+        addPackets(figure, scene);
+    };
+    Diagram diagram{isFresh(world) ? "Nothing is proposed yet. Every acceptor is free."
+                                   : "The acceptors have already promised or accepted something.",
+                    describe(world),
+                    {{"ballots", {ballotsPlacement(world)}, drawBallots}}};
+    if (world.dials.multi) diagram.panels.push_back(slotsPanel(moment, view.reserved));
+    // The first row of the slot table also shows what is chosen.
+    diagram.panels.push_back(
+        {"observer",
+         {{Dock::bottom, {360, 26}, {360, 36}}},
+         [moment](Figure& figure, const Rect& area) { addObserver(figure, moment, area); },
+         world.dials.multi ? PanelKind::optional : PanelKind::essential});
+    return diagram;
 }
 
 // Two of three have accepted.
@@ -179,32 +127,13 @@ void emblem(Mark& mark) {
 
 }  // namespace
 
-Figure paxosFigure(const Moment& moment, const FigureOptions& options) {
-    const auto& after = moment.after->as<protocol::World>();
-    const Layout layout = layoutFor(after, options);
-    const BoardSizes sizes{layout.least, {780, 620}, margin / 2};
-    const double need = std::min(options.size.width / layout.least.width,
-                                 options.size.height / layout.least.height);
-    const auto draw = [&](Figure& figure, const Rect& area) {
-        Scene scene{moment, attemptsOf(moment), options.room, isBrief(after, options)};
-        scene.brief ? divideBriefly(scene, widened(area)) : divide(scene, area, layout);
-        placeColumns(scene);
-        placeBlocks(scene);
-        addLadder(figure, scene);
-        addHeads(figure, scene);
-        addRegisters(figure, scene);
-        if (!scene.table.isEmpty()) addSlotTable(figure, scene);
-        addPackets(figure, scene);
-    };
-    const char* quiet = isFresh(after)
-                            ? "Nothing is proposed yet. Every acceptor is free."
-                            : "The acceptors have already promised or accepted something.";
-    return board(moment, options, {quiet, describe(after)}, draw, sizes,
-                 std::min(growthFor(options.size, sizes), need));
-}
-
 void addTo(FigureCatalog& catalog) {
-    catalog.add({"paxos", paxosFigure, legend, {}, measure, dropCounts, emblem});
+    TopicFigures figures{"paxos"};
+    figures.diagram = paxosDiagram;
+    figures.legend = legend;
+    figures.measure = measure;
+    figures.emblem = emblem;
+    catalog.add(std::move(figures));
 }
 
 namespace {
@@ -247,8 +176,9 @@ void addBallots(Mark& mark) {
     for (unsigned i = 0; i < 2; ++i) {
         const double x = -42 + 44.0 * i;
         const Ink ink = Ink::series(i);
-        mark.add(std::string("bar-") + names[i], Box{{x, -12, 6, 24}, 3}, filled(ink));
-        mark.write(names[i], names[i], {x + 10, 4}, size::small, Weight::bold, ink);
+        mark.add("bar-" + std::to_string(i), Box{{x, -12, 6, 24}, 3}, filled(ink));
+        mark.write("name-" + std::to_string(i), names[i], {x + 10, 4}, size::small, Weight::bold,
+                   ink);
     }
 }
 

@@ -23,15 +23,11 @@ struct Block {
 
 struct Scene : StepOf<protocol::World> {
     std::vector<Attempt> attempts = {};
-    std::vector<double> page = {};  // what measure() has of the rest of a lesson's page
-    bool brief = false;
 
     Rect heads = {};
     Rect ladder = {};                    // between heads and feet
     Rect feet = {};                      // the registers
-    Rect observer = {};                  // what is chosen
-    Rect table = {};                     // of slots; empty without `multi`
-    double labels = 0;                   // the width of the column of labels at the left
+    double labels = 0;                   // the width of the labels, up to the first proposer's line
     std::vector<double> proposers = {};  // the columns' middles
     std::vector<double> acceptors = {};
     std::vector<double> learners = {};
@@ -40,8 +36,6 @@ struct Scene : StepOf<protocol::World> {
     std::vector<Block> blocks = {};
     double rungHeight = 0;
     int hidden = 0;  // older attempts without a place
-
-    std::size_t columns() const { return proposers.size() + acceptors.size() + learners.size(); }
 
     // Where a message goes on the ladder; false if its attempt has no place.
     bool way(const Packet<protocol::Message>& packet, Point& from, Point& to) const;
@@ -56,6 +50,7 @@ inline constexpr double headRadius = 20;
 inline constexpr double titleHeight = 20;
 inline constexpr double closedHeight = 20;
 inline constexpr double blockGap = 12;
+inline constexpr double ladderPadding = 4;  // above the first block
 
 // Ballots differ in ink, and are always written as well.
 Ink inkOf(const protocol::World& world, const protocol::Ballot& ballot);
@@ -76,9 +71,9 @@ void addHeads(Figure& figure, const Scene& scene);
 void addLadder(Figure& figure, const Scene& scene);
 void addRegisters(Figure& figure, const Scene& scene);
 void addPackets(Figure& figure, const Scene& scene);
-void addSlotTable(Figure& figure, const Scene& scene);
-// What the table takes of the room it may have, with what is still to come on the page.
-Size slotTableSize(const protocol::World& world, const std::vector<double>& page, Size most);
+void addObserver(Figure& figure, const StepOf<protocol::World>& step, const Rect& area);
+// `reserved` is the largest result of measure() on the page.
+Panel slotsPanel(const Moment& moment, const std::vector<double>& reserved);
 // How many slots there are, and how wide the widest is.
 std::vector<double> measure(const AnyWorld& world);
 
@@ -102,28 +97,36 @@ std::string executedWords(protocol::Slot executed);
 // "Promise from A1 to P1: ballot 1.P1, accepted 1.P1=x."
 MessageWords wordsOf(const protocol::World& world, const FlyingPacket& packet);
 
+// Counts give away the size of a quorum, so they are hidden with these facts.
+inline constexpr std::string_view promisesFact = "PROPOSER.promises";
+inline constexpr std::string_view acceptsFact = "PROPOSER.accepts";
+
+// "1 of 2"
+std::string outOf(int count, int needed);
+
 // "P1 is preparing ballot 2.P1, with 1 of 2 promises."
-std::string sentenceOf(const protocol::World& world, const protocol::Proposer& proposer);
+Phrase sentenceOf(const protocol::World& world, const protocol::Proposer& proposer);
 std::string sentenceOf(const protocol::World& world, const protocol::Acceptor& acceptor);
 std::string sentenceOf(const protocol::World& world, const protocol::Learner& learner);
 
 // "x is chosen: A1 and A2 accepted ballot 1.P1", or how near the nearest is.
 struct ObserverWords {
     std::string text;
-    bool chosen = false;
-    bool broken = false;  // two values are
+    Phrase detail;              // continues the text, where there is space
+    protocol::Slot chosen = 0;  // the number of slots with a chosen value
+    bool broken = false;        // two values are chosen in one slot
 };
 ObserverWords observerWords(const protocol::World& world);
 
-// "1.P1: 2 of 2 promises, refused": an attempt on one line.
-std::string lineOf(const protocol::World& world, const Attempt& attempt);
+// ": 2 of 2 promised, abandoned", to follow the title of an attempt.
+Phrase progressOf(const protocol::World& world, const Attempt& attempt);
 // Only how far it has come: "accepted 1 of 2".
-std::string shortLineOf(const protocol::World& world, const Attempt& attempt);
+Phrase shortLineOf(const protocol::World& world, const Attempt& attempt);
 
 // Whether nobody has promised anything yet.
 bool isFresh(const protocol::World& world);
 
 // The whole state, for the description of a file.
-std::string describe(const protocol::World& world);
+Phrase describe(const protocol::World& world);
 
 }  // namespace lockstep::figures::paxos

@@ -13,8 +13,8 @@ namespace {
 using protocol::Slot;
 
 constexpr double headerHeight = 24;
-constexpr double rowPitch = 32;
-constexpr double cellHeight = 24;
+constexpr double minRowPitch = 18;
+constexpr double maxRowPitch = 32;
 constexpr double nameWidth = 70;
 constexpr double columnGap = 4;
 constexpr double footerHeight = 22;
@@ -43,51 +43,56 @@ double cellWidthFor(const protocol::World& world) {
     return std::min(widest, 74.0);
 }
 
-struct Slots {
-    Slot last = 0;
-    double width = 0;
-};
+// What the table needs for every step of the page.
+struct TableExtent {
+    double rows = 0;
+    double columns = 0;
+    double cellWidth = 0;
 
-Slots slotsOf(const protocol::World& world, const std::vector<double>& page) {
-    Slots slots{lastSlot(world), cellWidthFor(world)};
-    if (page.size() < 2) return slots;
-    return {std::max(slots.last, static_cast<Slot>(page[0])), std::max(slots.width, page[1])};
-}
+    Size size(double shownColumns, double rowPitch) const {
+        return {nameWidth + (cellWidth + columnGap) * shownColumns,
+                headerHeight + rowPitch * rows + footerHeight};
+    }
+};
 
 class Table {
 public:
-    Table(Figure& figure, const Scene& scene)
+    Table(Figure& figure, const Moment& moment, const TableExtent& extent, const Rect& area)
         : figure_(figure),
-          scene_(scene),
-          world_(scene.after),
-          cellWidth_(slotsOf(world_, scene.page).width) {
-        const double room = scene.table.width - nameWidth;
-        columns_ = static_cast<Slot>(std::max(1.0, std::floor(room / pitch())));
+          step_(moment),
+          world_(step_.after),
+          cellWidth_(extent.cellWidth),
+          rowPitch_(std::clamp((area.height - headerHeight - footerHeight) / extent.rows,
+                               minRowPitch, maxRowPitch)),
+          cellHeight_(std::max(15.0, rowPitch_ * 0.75)) {
+        const double fitting = std::floor((area.width - nameWidth + 0.5) / pitch());
+        columns_ = static_cast<Slot>(std::clamp(fitting, 1.0, extent.columns));
+        bounds_ = around(area.center(), extent.size(columns_, rowPitch_));
         // Where not all have room: the last ones, but from the first gap on.
         const Slot last = lastSlot(world_);
-        const Slot gap = scene.before.ghosts.observer.executed + 1;
+        const Slot gap = step_.before.ghosts.observer.executed + 1;
         if (last > columns_) first_ = std::min(last + 1 - columns_, gap);
     }
 
     void add() {
         addHeader();
         std::size_t row = 0;
-        addName(row, "Observer", "", false);
+        addName(row, "observer", "Observer", std::nullopt);
         for (Slot slot = first_; slot < first_ + columns_; ++slot)
             addChosen(row, slot);
         for (const auto& acceptor : world_.acceptors) {
             ++row;
             const bool up = world_.up(acceptor.server);
-            addName(row, protocol::roleName('A', acceptor.number),
-                    "server/" + scene_.name(acceptor.server), !up);
+            const std::string name = protocol::roleName('A', acceptor.number);
+            addName(row, name, name, acceptor.server);
             for (Slot slot = first_; slot < first_ + columns_; ++slot)
                 addAccepted(row, acceptor, slot, up);
         }
         for (const auto& learner : world_.learners) {
             ++row;
             const bool up = world_.up(learner.server);
-            addName(row, protocol::roleName('L', learner.number),
-                    "server/" + scene_.name(learner.server), !up);
+            const std::string name = protocol::roleName('L', learner.number);
+            addName(row, name, name, learner.server);
             for (Slot slot = first_; slot < first_ + columns_; ++slot)
                 addLearned(row, learner, slot, up);
             addExecuted(row, learner);
@@ -100,17 +105,17 @@ private:
     double left(Slot slot) const {
         return nameWidth + pitch() * (static_cast<double>(slot) - static_cast<double>(first_));
     }
-    static double top(std::size_t row) {
-        return headerHeight + rowPitch * static_cast<double>(row);
+    double top(std::size_t row) const {
+        return headerHeight + rowPitch_ * static_cast<double>(row);
     }
 
     void place(Mark&& mark, Point at = {}) {
-        mark.place = scene_.table.corner() + at;
+        mark.place = bounds_.corner() + at;
         figure_.marks.push_back(std::move(mark));
     }
 
     void addHeader() {
-        Mark mark = markAt("slots/header", Role::decoration, Layer::table);
+        Mark mark = markAt({"slots", "header"}, Role::decoration, Layer::table);
         mark.add(heading("title", "SLOTS", {0, 15}));
         for (Slot slot = first_; slot < first_ + columns_; ++slot)
             mark.write("slot-" + std::to_string(slot), std::to_string(slot),
@@ -119,12 +124,14 @@ private:
         place(std::move(mark));
     }
 
-    void addName(std::size_t row, const std::string& name, const std::string& of, bool down) {
-        Mark mark = markAt("slots/" + name, Role::note, {},
-                           of.empty() ? "What is chosen, as an observer sees it."
-                                      : "What " + name + " has, slot by slot.");
-        mark.of = of;
-        mark.label("name", name, {0, cellHeight / 2}, size::label, Weight::semibold,
+    void addName(std::size_t row, const std::string& key, const std::string& name,
+                 std::optional<ServerId> server) {
+        Mark mark = markAt({"slots", key}, Role::note, {},
+                           server ? "What " + name + " has, slot by slot."
+                                  : "What is chosen, as an observer sees it.");
+        if (server) mark.of = {"server", step_.name(*server)};
+        const bool down = server && !world_.up(*server);
+        mark.label("name", name, {0, cellHeight_ / 2}, size::label, Weight::semibold,
                    down ? Ink::down : Ink::text, Anchor::start);
         place(std::move(mark), {0, top(row)});
     }
@@ -141,10 +148,10 @@ private:
 
     void addCell(std::size_t row, const std::string& name, Slot slot, const Cell& cell) {
         Mark mark =
-            markAt("cell/" + name + '/' + std::to_string(slot),
-                   cell.filled || cell.gap ? Role::entry : Role::decoration, {}, cell.description);
+            markAt({"cell", name, slot}, cell.filled || cell.gap ? Role::entry : Role::decoration,
+                   {}, cell.description);
         mark.lit = cell.lit;
-        const Rect rect{0, 0, cellWidth_, cellHeight};
+        const Rect rect{0, 0, cellWidth_, cellHeight_};
         if (cell.lit) mark.add("lit", Box{grown(rect, 3.5), 8}, filled(Ink::lit));
         const Style gap = outlined(Ink::candidate.soft(), Ink::candidate, 1.6, Dash::dashed);
         Style style = cell.filled ? outlined(cell.ink.soft(), cell.ink, 1.6)
@@ -155,7 +162,7 @@ private:
         const std::string text =
             elided(cell.text, cellWidth_ - 6, size::small, Weight::semibold, Face::code);
         if (!text.empty()) {
-            const Point middle{cellWidth_ / 2, baselineAt(cellHeight / 2, size::small)};
+            const Point middle{cellWidth_ / 2, baselineAt(cellHeight_ / 2, size::small)};
             mark.add(code("value", text, middle, size::small, cell.gap ? Ink::candidate : Ink::text,
                           Anchor::middle, Weight::semibold))
                 .style.opacity = cell.opacity;
@@ -165,7 +172,7 @@ private:
 
     void addChosen(std::size_t row, Slot slot) {
         const auto values = world_.chosenIn(slot);
-        const auto were = scene_.before.chosenIn(slot);
+        const auto were = step_.before.chosenIn(slot);
         Cell cell;
         const std::string name = "Slot " + std::to_string(slot);
         if (values.size() > 1) {
@@ -213,7 +220,7 @@ private:
             cell.text = valueWords(world_, vote.value);
             cell.ink = inkOf(world_, vote.ballot);
             cell.filled = true;
-            cell.lit = !(scene_.before.acceptors[acceptor.number].accepted[slot] == vote);
+            cell.lit = !(step_.before.acceptors[acceptor.number].accepted[slot] == vote);
             cell.description = name + " accepted " + cell.text + " in slot " +
                                std::to_string(slot) + ", ballot " +
                                protocol::ballotText(vote.ballot) + '.';
@@ -230,7 +237,7 @@ private:
             cell.text = valueWords(world_, value);
             cell.ink = Ink::leader;
             cell.filled = true;
-            cell.lit = scene_.before.learners[learner.number].learned(slot) != value;
+            cell.lit = step_.before.learners[learner.number].learned(slot) != value;
             cell.description =
                 name + " has learned " + cell.text + " in slot " + std::to_string(slot) + '.';
         }
@@ -242,11 +249,11 @@ private:
         const bool shown = learner.executed + 1 >= first_ && learner.executed < first_ + columns_;
         if (learner.executed == 0 || !shown) return;
         const std::string name = protocol::roleName('L', learner.number);
-        Mark mark = markAt("slots/executed/" + name, Role::note, Layer::front, {},
+        Mark mark = markAt({"slots", "executed", name}, Role::note, Layer::front, {},
                            name + " has executed " + executedWords(learner.executed) + '.');
-        mark.lit = scene_.before.learners[learner.number].executed != learner.executed;
+        mark.lit = step_.before.learners[learner.number].executed != learner.executed;
         const double x = left(learner.executed + 1) - columnGap / 2;
-        mark.add("line", segment({x, -4}, {x, cellHeight + 4}), stroked(Ink::text, 2.4));
+        mark.add("line", segment({x, -4}, {x, cellHeight_ + 4}), stroked(Ink::text, 2.4));
         place(std::move(mark), {0, top(row)});
     }
 
@@ -263,24 +270,27 @@ private:
     }
 
     void addFooter(std::size_t rows) {
-        Mark mark = markAt("slots/footer", Role::note, Layer::table);
+        Mark mark = markAt({"slots", "footer"}, Role::note, Layer::table);
         std::string text = world_.learners.empty() ? "" : "the thick line: executed so far";
         if (const std::string hidden = hiddenWords(); !hidden.empty()) {
             const std::string both = hidden + " · " + text;
-            const bool fits = textWidth(both, size::small) <= scene_.table.width;
+            const bool fits = textWidth(both, size::small) <= bounds_.width;
             text = fits && !text.empty() ? both : hidden;
         }
         if (text.empty()) return;
         mark.description = text + '.';
-        mark.write("words", elided(text, scene_.table.width, size::small), {0, 14}, size::small,
+        mark.write("words", elided(text, bounds_.width, size::small), {0, 14}, size::small,
                    Weight::regular, Ink::muted);
         place(std::move(mark), {0, top(rows) - 2});
     }
 
     Figure& figure_;
-    const Scene& scene_;
+    StepOf<protocol::World> step_;
     const protocol::World& world_;
     double cellWidth_;
+    double rowPitch_;
+    double cellHeight_;
+    Rect bounds_;
     Slot columns_ = 1;
     Slot first_ = 1;
 };
@@ -292,16 +302,25 @@ std::vector<double> measure(const AnyWorld& any) {
     return {static_cast<double>(lastSlot(world)), cellWidthFor(world)};
 }
 
-Size slotTableSize(const protocol::World& world, const std::vector<double>& page, Size most) {
-    const Slots slots = slotsOf(world, page);
-    const auto rows = static_cast<double>(1 + world.acceptors.size() + world.learners.size());
-    const double pitch = slots.width + columnGap;
-    const auto wanted = static_cast<double>(std::max(fewestColumns, slots.last + 1));
-    const double fit = std::max(1.0, std::floor((most.width - nameWidth) / pitch));
-    return {nameWidth + pitch * std::min(wanted, fit),
-            headerHeight + rowPitch * rows + footerHeight};
+Panel slotsPanel(const Moment& moment, const std::vector<double>& reserved) {
+    constexpr double maxWidthBeside = 360;
+    const auto& world = moment.after->as<protocol::World>();
+    std::vector<double> sizes = measure(*moment.after);
+    for (std::size_t i = 0; i < std::min(sizes.size(), reserved.size()); ++i)
+        sizes[i] = std::max(sizes[i], reserved[i]);
+    const TableExtent extent{
+        static_cast<double>(1 + world.acceptors.size() + world.learners.size()),
+        std::max<double>(fewestColumns, sizes[0] + 1), sizes[1]};
+    const Size minimum = extent.size(fewestColumns, minRowPitch);
+    Size preferred = extent.size(extent.columns, maxRowPitch);
+    preferred.width = std::min(preferred.width, maxWidthBeside);
+    const auto draw = [moment, extent](Figure& figure, const Rect& area) {
+        Table(figure, moment, extent, area).add();
+    };
+    return {"slots",
+            {{Dock::right, minimum, preferred}, {Dock::bottom, minimum, preferred}},
+            draw,
+            PanelKind::table};
 }
-
-void addSlotTable(Figure& figure, const Scene& scene) { Table(figure, scene).add(); }
 
 }  // namespace lockstep::figures::paxos

@@ -11,10 +11,6 @@ namespace {
 
 using namespace lockstep::paxos;
 
-std::string count(int had, int needed) {
-    return std::to_string(had) + " of " + std::to_string(needed);
-}
-
 // Those that accepted the ballot, as the acceptors' registers still say.
 ServerSet stillAccepting(const World& world, const Ballot& ballot) {
     ServerSet set;
@@ -26,7 +22,7 @@ ServerSet stillAccepting(const World& world, const Ballot& ballot) {
 
 ObserverWords chosenWords(const World& world, const SmallVector<Symbol, 1>& values) {
     ObserverWords words;
-    words.chosen = true;
+    words.chosen = 1;
     words.broken = values.size() > 1;
     const Vote& chosen = world.ghosts.observer.tallies[1].chosen;
     words.text = valueWords(world, values[0]);
@@ -36,7 +32,8 @@ ObserverWords chosenWords(const World& world, const SmallVector<Symbol, 1>& valu
     }
     words.text += " is chosen, in ballot " + ballotText(chosen.ballot);
     const ServerSet still = stillAccepting(world, chosen.ballot);
-    if (still.size() >= world.quorum2()) words.text += ": " + textOf(world, still) + " accepted it";
+    if (still.size() >= world.quorum2())
+        words.detail = ": " + textOf(world, still) + " accepted it";
     return words;
 }
 
@@ -52,7 +49,7 @@ ObserverWords logWords(const World& world) {
         ++chosen;
         highest = slot;
     }
-    words.chosen = chosen > 0;
+    words.chosen = chosen;
     if (words.broken) {
         words.text = "Two values are chosen in one slot";
     } else if (chosen == 0) {
@@ -61,15 +58,19 @@ ObserverWords logWords(const World& world) {
         words.text = chosen == 1 ? "Slot 1 is chosen"
                                  : "Slots 1 to " + std::to_string(chosen) + " are chosen";
     } else {
-        const std::string which = chosen == 1 ? "Slot " + std::to_string(highest) + " is chosen"
-                                              : std::to_string(chosen) + " slots up to " +
-                                                    std::to_string(highest) + " are chosen";
-        words.text = which + "; the first gap is slot " + std::to_string(observer.executed + 1);
+        words.text = chosen == 1 ? "Slot " + std::to_string(highest) + " is chosen"
+                                 : std::to_string(chosen) + " slots up to " +
+                                       std::to_string(highest) + " are chosen";
+        words.detail = "; the first gap is slot " + std::to_string(observer.executed + 1);
     }
     return words;
 }
 
 }  // namespace
+
+std::string outOf(int count, int needed) {
+    return std::to_string(count) + " of " + std::to_string(needed);
+}
 
 std::string valueWords(const World& world, Symbol value) {
     if (value == Symbol::none) return "–";
@@ -91,7 +92,7 @@ MessageWords wordsOf(const World& world, const FlyingPacket& packet) {
     return words;
 }
 
-std::string sentenceOf(const World& world, const Proposer& proposer) {
+Phrase sentenceOf(const World& world, const Proposer& proposer) {
     const std::string name = roleName('P', proposer.number);
     if (!world.up(proposer.server)) {
         return name + " is down; it remembers that it tried round " +
@@ -103,11 +104,16 @@ std::string sentenceOf(const World& world, const Proposer& proposer) {
             return proposer.ballot.none() ? name + " is idle."
                                           : name + " is idle; it has given up " + ballot + '.';
         case Phase::preparing:
-            return name + " is preparing " + ballot + ", with " +
-                   count(proposer.promises.size(), world.quorum1()) + " promises.";
+            return name + " is preparing " + ballot +
+                   revealing(
+                       promisesFact,
+                       ", with " + outOf(proposer.promises.size(), world.quorum1()) + " promises") +
+                   '.';
         case Phase::accepting:
             return name + " asks to accept " + valueWords(world, proposer.value) + " in " + ballot +
-                   ", and " + count(proposer.accepts.size(), world.quorum2()) + " did.";
+                   revealing(acceptsFact,
+                             ", and " + outOf(proposer.accepts.size(), world.quorum2()) + " did") +
+                   '.';
         case Phase::done:
             if (world.dials.multi) return name + " leads with " + ballot + '.';
             return name + " is done: " + valueWords(world, proposer.value) + " is chosen in " +
@@ -148,32 +154,30 @@ ObserverWords observerWords(const World& world) {
         [](const auto& a, const auto& b) { return a.acceptors.size() < b.acceptors.size(); });
     words.text = "Nothing is chosen yet";
     if (nearest != tally.counts.end())
-        words.text += ": ballot " + ballotText(nearest->ballot) + " has " +
-                      count(nearest->acceptors.size(), world.quorum2()) + " acceptors";
+        words.detail = revealing(
+            acceptsFact, ": ballot " + ballotText(nearest->ballot) + " has " +
+                             outOf(nearest->acceptors.size(), world.quorum2()) + " acceptors");
     return words;
 }
 
-std::string lineOf(const World& world, const Attempt& attempt) {
-    std::string text;
-    if (world.dials.multi && attempt.slot != 0) {
-        text =
-            "slot " + std::to_string(attempt.slot) + ": " + valueWords(world, attempt.value) + ", ";
-        return text + count(attempt.accepts, world.quorum2()) + " accepted";
-    }
-    text = count(attempt.promises, world.quorum1()) + " promised";
-    if (attempt.has(Rung::accept))
-        text += ", " + valueWords(world, attempt.value) + ": " +
-                count(attempt.accepts, world.quorum2()) + " accepted";
+Phrase progressOf(const World& world, const Attempt& attempt) {
+    const std::string value = valueWords(world, attempt.value);
+    const Phrase accepted =
+        revealing(acceptsFact, " (" + outOf(attempt.accepts, world.quorum2()) + " accepted)");
+    if (attempt.slot != 0) return ": " + value + accepted;
+    Phrase text =
+        revealing(promisesFact, ": " + outOf(attempt.promises, world.quorum1()) + " promised");
+    if (attempt.has(Rung::accept)) text += ", proposing " + value + accepted;
     return attempt.abandoned ? text + ", abandoned" : text;
 }
 
-std::string shortLineOf(const World& world, const Attempt& attempt) {
-    const std::string accepted = count(attempt.accepts, world.quorum2());
-    if (world.dials.multi && attempt.slot != 0)
-        return "slot " + std::to_string(attempt.slot) + ": " + accepted;
+Phrase shortLineOf(const World& world, const Attempt& attempt) {
+    const std::string accepted = outOf(attempt.accepts, world.quorum2());
+    if (attempt.slot != 0)
+        return "slot " + std::to_string(attempt.slot) + revealing(acceptsFact, ": " + accepted);
     if (attempt.abandoned) return "abandoned";
-    if (attempt.has(Rung::accept)) return "accepted " + accepted;
-    return "promised " + count(attempt.promises, world.quorum1());
+    if (attempt.has(Rung::accept)) return "accepted" + revealing(acceptsFact, ' ' + accepted);
+    return "promised" + revealing(promisesFact, ' ' + outOf(attempt.promises, world.quorum1()));
 }
 
 bool isFresh(const World& world) {
@@ -181,18 +185,17 @@ bool isFresh(const World& world) {
                        [](const Acceptor& acceptor) { return acceptor.promised.none(); });
 }
 
-std::string describe(const World& world) {
-    std::string text;
-    const auto add = [&](const std::string& sentence) {
-        text += (text.empty() ? "" : " ") + sentence;
-    };
+Phrase describe(const World& world) {
+    Phrase text;
+    const auto add = [&](const Phrase& sentence) { text += (text.empty() ? "" : " ") + sentence; };
     for (const Proposer& proposer : world.proposers)
         add(sentenceOf(world, proposer));
     for (const Acceptor& acceptor : world.acceptors)
         add(sentenceOf(world, acceptor));
     for (const Learner& learner : world.learners)
         add(sentenceOf(world, learner));
-    add(observerWords(world).text + '.');
+    const ObserverWords observer = observerWords(world);
+    add(observer.text + observer.detail + '.');
     for (const FlyingPacket& packet : world.cluster.packets)
         add(wordsOf(world, packet).sentence());
     return text;

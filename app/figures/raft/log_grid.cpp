@@ -75,10 +75,10 @@ double appliedWidthFor(const protocol::World& world) {
 }
 
 // Logs with many terms alone in them (Figure 7) are shown whole if narrower cells and names do it.
-bool showWhole(Grid& grid, const Scene& scene, double widestName, Size most, double usual) {
+bool showWhole(Grid& grid, const Scene& scene, Size most, double usual) {
     constexpr double narrowestBare = 12.5;
     constexpr double narrowestName = 40;
-    const double name = std::max(widestName + 12, narrowestName);
+    const double name = std::max(scene.room.name + 12, narrowestName);
     double room = most.width - name;
     int bare = 0;
     for (Index index = 1; index <= grid.reserved; ++index) {
@@ -96,7 +96,7 @@ bool showWhole(Grid& grid, const Scene& scene, double widestName, Size most, dou
     return true;
 }
 
-}  // namespace
+double nameWidthFor(const Room& room) { return std::clamp(room.name + 18, 50.0, 120.0); }
 
 Index longest(const protocol::World& world) {
     Index last = 0;
@@ -105,10 +105,15 @@ Index longest(const protocol::World& world) {
     return last;
 }
 
-bool hasLeader(const protocol::World& world) {
-    return std::any_of(world.servers.begin(), world.servers.end(), [&](const Server& server) {
-        return world.up(server.id) && server.role == protocol::Role::leader;
-    });
+}  // namespace
+
+const Server* leaderOf(const protocol::World& world) {
+    const Server* leader = nullptr;
+    for (const Server& server : world.servers)
+        if (world.up(server.id) && server.role == protocol::Role::leader &&
+            (!leader || server.currentTerm > leader->currentTerm))
+            leader = &server;
+    return leader;
 }
 
 // The last few entries decide how wide cells are: those are what is shown, and a long log is not
@@ -117,37 +122,33 @@ std::vector<double> measure(const AnyWorld& any) {
     const auto& world = any.as<protocol::World>();
     constexpr Index looked = 40;
     const Index last = longest(world);
+    double name = 0;
+    for (const Server& server : world.servers)
+        name =
+            std::max(name, textWidth(world.setup->name(server.id), size::label, Weight::semibold));
     std::vector<double> numbers{static_cast<double>(world.servers.size()),
                                 world.cluster.partitioned ? 1.0 : 0.0,
-                                hasLeader(world) ? 1.0 : 0.0,
                                 static_cast<double>(last),
                                 cellWidthFor(world, last > looked ? last - looked : 1, last),
-                                appliedWidthFor(world)};
+                                appliedWidthFor(world),
+                                name};
     for (Index index = 1; index <= std::min(last, looked); ++index)
         numbers.push_back(kindOfColumn(world, index));
     return numbers;
 }
 
-Room roomFor(const protocol::World& now, const std::vector<double>& page) {
-    constexpr Index looked = 40;
-    const Index last = longest(now);
-    Room room{now.servers.size(),
-              now.cluster.partitioned,
-              hasLeader(now),
-              last,
-              cellWidthFor(now, last > looked ? last - looked : 1, last),
-              appliedWidthFor(now),
-              {}};
-    constexpr std::size_t fixed = 6;
-    if (page.size() < fixed) return room;
-    room.servers = std::max(room.servers, static_cast<std::size_t>(page[0]));
-    room.parted = room.parted || page[1] > 0;
-    room.led = room.led || page[2] > 0;
-    room.last = std::max(room.last, static_cast<Index>(page[3]));
-    room.cell = std::max(room.cell, page[4]);
-    room.applied = std::max(room.applied, page[5]);
-    room.columns.assign(page.begin() + fixed, page.end());
-    return room;
+Room roomFor(const AnyWorld& now, const std::vector<double>& page) {
+    std::vector<double> sizes = measure(now);
+    sizes.resize(std::max(sizes.size(), page.size()));
+    for (std::size_t i = 0; i < page.size(); ++i)
+        sizes[i] = std::max(sizes[i], page[i]);
+    return {.servers = static_cast<std::size_t>(sizes[0]),
+            .parted = sizes[1] > 0,
+            .last = static_cast<Index>(sizes[2]),
+            .cell = sizes[3],
+            .applied = sizes[4],
+            .name = sizes[5],
+            .columns = std::vector<double>(sizes.begin() + 6, sizes.end())};
 }
 
 // In a cell the servers alone say that it is a configuration.
@@ -156,19 +157,26 @@ std::string cellWords(const protocol::World& world, const protocol::Entry& entry
     return memberWords(world, entry.configuration);
 }
 
+Size fullTableSize(const Scene& scene, double rowPitch) {
+    const Room& room = scene.room;
+    const Index columns = std::max(room.last + 1, fewestColumns);
+    const auto bare =
+        static_cast<double>(std::count(room.columns.begin(), room.columns.end(), bareColumn));
+    const double cells = bare * narrowestCell + (columns - bare) * room.cell + columns * columnGap;
+    // One pixel to spare, so that a rounding error cannot cost a column.
+    return {nameWidthFor(room) + cells + appliedGap + room.applied + 1,
+            headerHeight + rowPitch * static_cast<double>(room.servers) + footerHeight};
+}
+
 Grid gridFor(const Scene& scene, Size most) {
     const protocol::World& world = scene.after;
     Grid grid;
     grid.rows = world.servers.size();
-    const double usualRows = 34 * static_cast<double>(scene.room.servers);
-    const bool isTight = headerHeight + usualRows + 2 * footerHeight > most.height;
-    grid.cellHeight = isTight ? 20 : usualCellHeight;
-    grid.rowPitch = grid.cellHeight + (isTight ? 6 : 8);
-    double widestName = 0;
-    for (const Server& server : world.servers)
-        widestName = std::max(
-            widestName, textWidth(world.setup->name(server.id), size::label, Weight::semibold));
-    grid.nameWidth = std::clamp(widestName + 18, 50.0, 120.0);
+    const double rowSpace = most.height - headerHeight - footerHeight;
+    grid.rowPitch =
+        std::clamp(rowSpace / static_cast<double>(scene.room.servers), minRowPitch, maxRowPitch);
+    grid.cellHeight = grid.rowPitch * 26 / maxRowPitch;
+    grid.nameWidth = nameWidthFor(scene.room);
     grid.last = longest(world);
     grid.reserved = scene.room.last;
     const double usual = scene.room.cell;
@@ -190,7 +198,7 @@ Grid gridFor(const Scene& scene, Size most) {
         left -= pitch(grid.first - 1);
         if (left < 0) break;
     }
-    if (grid.first > 1 && showWhole(grid, scene, widestName, most, usual)) return grid;
+    if (grid.first > 1 && showWhole(grid, scene, most, usual)) return grid;
     // Where there is room for one column only, it is of what there is.
     grid.first = std::min(grid.first, std::max<Index>(grid.last, 1));
     if (scene.firstIndex > 0) grid.first = std::min(grid.first, scene.firstIndex);

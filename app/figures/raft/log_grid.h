@@ -12,7 +12,9 @@
 namespace lockstep::figures::raft {
 
 inline constexpr double headerHeight = 24;
-inline constexpr double footerHeight = 20;
+inline constexpr double footerHeight = 36;  // the word "committed", and the key below it
+inline constexpr double minRowPitch = 22;
+inline constexpr double maxRowPitch = 34;
 inline constexpr double columnGap = 4;
 inline constexpr double appliedGap = 16;
 
@@ -23,7 +25,7 @@ struct Grid {
     double nameWidth = 0;
     std::vector<double> lefts;  // of the columns, and where they end
     double rowPitch = 0;
-    double cellHeight = usualCellHeight;
+    double cellHeight = 0;
     double appliedWidth = 0;  // 0: no room for what is applied
     std::size_t rows = 0;
     protocol::Index last = 0;      // of the longest log
@@ -50,11 +52,14 @@ struct Grid {
     }
 };
 
-protocol::Index longest(const protocol::World& world);
-bool hasLeader(const protocol::World& world);
+// The newest leader that is up, or null.
+const protocol::Server* leaderOf(const protocol::World& world);
 
 // What stands in a cell beside the term.
 std::string cellWords(const protocol::World& world, const protocol::Entry& entry);
+
+// The table's size with every column and this row pitch. It does not change while a page plays.
+Size fullTableSize(const Scene& scene, double rowPitch);
 
 // As many columns as there is room for, the last ones if not all.
 Grid gridFor(const Scene& scene, Size most);

@@ -13,16 +13,9 @@ namespace {
 using protocol::Index;
 using protocol::Server;
 
-constexpr double emptyHeight = 26;
-
-const Server* leaderOf(const protocol::World& world) {
-    const Server* leader = nullptr;
-    for (const Server& server : world.servers)
-        if (world.up(server.id) && server.role == protocol::Role::leader &&
-            (!leader || server.currentTerm > leader->currentTerm))
-            leader = &server;
-    return leader;
-}
+// Beside the cluster, the table shows fewer columns rather than grow wider than this.
+constexpr double maxWidthBeside = 440;
+constexpr double minWidth = 240;
 
 // Which entries lie left and right of what is seen; empty if none do.
 std::string hiddenWords(const Grid& grid) {
@@ -39,23 +32,17 @@ std::string hiddenWords(const Grid& grid) {
     return text + " not shown";
 }
 
-bool hasKeys(const protocol::World& world, const Grid& grid) {
-    return (leaderOf(world) && world.servers.size() > 1) || !hiddenWords(grid).empty();
-}
-
-// The same, with what is still to come.
-bool willHaveKeys(const Scene& scene, const Grid& grid) {
-    return (scene.room.led && scene.room.servers > 1) || grid.columns < grid.reserved;
-}
-
 class Table {
 public:
-    Table(Figure& figure, const Scene& scene)
+    Table(Figure& figure, const Scene& scene, const Rect& area)
         : figure_(figure),
           scene_(scene),
           world_(scene.after),
-          grid_(gridFor(scene, scene.logRoom)),
-          corner_{scene.logs.corner()} {}
+          grid_(gridFor(scene, {area.width, area.height})),
+          corner_(
+              around(area.center(), {grid_.width(), fullTableSize(scene, grid_.rowPitch).height})
+                  .corner()),
+          right_(area.right()) {}
 
     void add() {
         addHeader();
@@ -74,7 +61,7 @@ private:
     }
 
     void addHeader() {
-        Mark mark = markAt("log/header", Role::decoration, Layer::table);
+        Mark mark = markAt({"log", "header"}, Role::decoration, Layer::table);
         mark.add(heading("title", "LOGS", {0, 15}));
         for (Index index = grid_.first; index < grid_.first + grid_.columns; ++index)
             mark.write("index-" + std::to_string(index), std::to_string(index),
@@ -93,11 +80,10 @@ private:
         const ServerId id = serverAt(row);
         const Server& server = world_.server(id);
         const bool isUp = world_.up(id);
-        Mark name = markAt("log/" + scene_.name(id), Role::note, Layer::table);
-        name.of = "server/" + scene_.name(id);
-        const Index count = server.log.lastIndex();
-        name.description = "The log of " + scene_.name(id) + " has " + std::to_string(count) +
-                           (count == 1 ? " entry." : " entries.");
+        Mark name = markAt({"log", scene_.name(id)}, Role::note, Layer::table);
+        name.of = {"server", scene_.name(id)};
+        name.description = "The log of " + scene_.name(id) + " has " +
+                           text::count(server.log.lastIndex(), "entry", "entries") + '.';
         name.write("name",
                    scene_.names.shortened(scene_.name(id), grid_.nameWidth - 12, size::label,
                                           Weight::semibold),
@@ -118,7 +104,7 @@ private:
         const Rect to = grid_.cell(std::min(last, grid_.first + grid_.columns - 1), row);
         const Rect block{0, 0, to.right() - from.x, from.height};
         const std::string name = scene_.name(server.id);
-        Mark mark = markAt("snapshot/" + name, Role::entry, Layer::table);
+        Mark mark = markAt({"snapshot", name}, Role::entry, Layer::table);
         mark.lit = scene_.was(server.id).log.snapshotIndex() != last;
         mark.description = "A snapshot of " + name + " takes the place of its entries up to " +
                            std::to_string(last) + '.';
@@ -143,7 +129,7 @@ private:
     void addCellAt(const Server& server, std::size_t row, Index index) {
         const Rect rect = grid_.cell(index, row);
         const std::string name = scene_.name(server.id);
-        const std::string id = "cell/" + name + '/' + std::to_string(index);
+        const ItemId id{"cell", name, index};
         if (index > server.log.lastIndex()) {
             Mark blank = markAt(id, Role::decoration, Layer::table);
             Style style = stroked(Ink::line, 1.2);
@@ -185,7 +171,7 @@ private:
         for (const Server& server : world_.servers)
             most = std::max(most, server.commitIndex);
         if (most == 0) return;
-        Mark mark = markAt("log/commit", Role::note, Layer::front);
+        Mark mark = markAt({"log", "commit"}, Role::note, Layer::front);
         mark.description = "How far the log is committed, as far as each server knows.";
         Path path;
         double lastX = 0;
@@ -215,7 +201,7 @@ private:
     }
 
     void addApplied() {
-        Mark header = markAt("log/applied", Role::decoration, Layer::table);
+        Mark header = markAt({"log", "applied"}, Role::decoration, Layer::table);
         header.add(heading("title", "APPLIED", {0, 15}));
         place(std::move(header), {grid_.appliedLeft(), 0});
         for (std::size_t row = 0; row < grid_.rows; ++row)
@@ -229,11 +215,11 @@ private:
         if (!world_.up(id)) return;
         const std::string name = scene_.name(id);
         const std::string store = storeWords(world_, id);
-        Mark mark = markAt("log/applied/" + name, Role::note, Layer::table);
-        mark.of = "server/" + name;
-        mark.lit = scene_.before.server(id).lastApplied != server.lastApplied;
-        mark.description = name + " has applied " + std::to_string(server.lastApplied) +
-                           (server.lastApplied == 1 ? " entry" : " entries") +
+        Mark mark = markAt({"log", "applied", name}, Role::note, Layer::table);
+        mark.of = {"server", name};
+        mark.lit = scene_.was(id).lastApplied != server.lastApplied;
+        mark.description = name + " has applied " +
+                           text::count(server.lastApplied, "entry", "entries") +
                            (store.empty() ? "." : ": " + store + '.');
         const Rect room{-5, 0, grid_.appliedWidth + 10, grid_.cellHeight};
         if (mark.lit) mark.add("lit", Box{room, 5}, filled(Ink::lit));
@@ -253,14 +239,14 @@ private:
             const std::string name = scene_.name(id);
             const double line = grid_.top(row) + grid_.cellHeight;
             if (progress.matchIndex > 0 && grid_.shows(progress.matchIndex)) {
-                Mark mark = markAt("log/match/" + name, Role::note, Layer::front);
+                Mark mark = markAt({"log", "match", name}, Role::note, Layer::front);
                 mark.description = scene_.name(leader.id) + " knows that " + name +
                                    " matches up to " + std::to_string(progress.matchIndex) + '.';
                 mark.add("dot", Circle{{}, 3.4}, outlined(Ink::leader, Ink::ground, 1.2));
                 place(std::move(mark), {grid_.middle(progress.matchIndex), line});
             }
             if (!grid_.shows(progress.nextIndex)) continue;
-            Mark mark = markAt("log/next/" + name, Role::note, Layer::front);
+            Mark mark = markAt({"log", "next", name}, Role::note, Layer::front);
             mark.description = scene_.name(leader.id) + " sends entry " +
                                std::to_string(progress.nextIndex) + " to " + name + " next.";
             mark.add("tip", arrowHead({0, 1.5}, {0, -1}, 7.5, 10),
@@ -270,12 +256,11 @@ private:
     }
 
     void addKeys() {
-        if (!hasKeys(world_, grid_)) return;
-        Mark mark = markAt("log/keys", Role::note, Layer::table);
-        const double y = grid_.bottom() + footerHeight + 10;
+        Mark mark = markAt({"log", "keys"}, Role::note, Layer::table);
+        const double y = grid_.bottom() + footerHeight - 6;
         double x = 0;
         const auto fits = [&](const std::string& text, double more = 0) {
-            return corner_.x + x + more + textWidth(text, size::small) < figure_.size.width;
+            return corner_.x + x + more + textWidth(text, size::small) < right_;
         };
         const auto say = [&](const std::string& key, const std::string& text) {
             mark.write(key, text, {x, y}, size::small, Weight::regular, Ink::muted);
@@ -298,7 +283,7 @@ private:
             say("next", fits(whole, hint) ? whole : "next");
         }
         if (!hidden.empty() && fits(hidden)) say("hidden", hidden);
-        place(std::move(mark));
+        if (!mark.parts.empty()) place(std::move(mark));
     }
 
     Figure& figure_;
@@ -306,7 +291,14 @@ private:
     const protocol::World& world_;
     Grid grid_;
     Point corner_;
+    double right_;  // of the panel
 };
+
+void addEmptyNote(Figure& figure, const Rect& area) {
+    const std::string note = "All logs are empty.";
+    addMark(figure, {"log", "empty"}, Role::note, area.center(), note)
+        .label("words", note, {}, size::label, Weight::regular, Ink::muted);
+}
 
 }  // namespace
 
@@ -335,25 +327,16 @@ void addCell(Mark& mark, const CellLook& look, const Rect& rect) {
     text.style.opacity = look.opacity;
 }
 
-Size logTableSize(const Scene& scene, Size most) {
-    if (!scene.hasLogs) return {};
-    if (scene.room.last == 0) return {0, emptyHeight};
-    const Grid grid = gridFor(scene, most);
-    const double joining =
-        grid.rowPitch * static_cast<double>(scene.room.servers - scene.after.servers.size());
-    return {grid.width(),
-            grid.bottom() + joining + footerHeight + (willHaveKeys(scene, grid) ? 16 : 0)};
-}
-
-void addLogTable(Figure& figure, const Scene& scene) {
-    if (!scene.hasLogs) return;
-    if (scene.room.last > 0) return Table(figure, scene).add();
-    Mark mark = markAt("log/empty", Role::note, Layer::table);
-    mark.description = "All logs are empty.";
-    mark.place = {scene.logs.x + scene.logs.width / 2, scene.logs.y};
-    mark.write("words", "All logs are empty.", {0, 16}, size::label, Weight::regular, Ink::muted,
-               Anchor::middle);
-    figure.marks.push_back(std::move(mark));
+Panel logsPanel(const Scene& scene) {
+    if (scene.room.last == 0)
+        return {"logs", {{Dock::bottom, {120, 20}}}, addEmptyNote, PanelKind::table};
+    const Size minimum{minWidth, fullTableSize(scene, minRowPitch).height};
+    Size preferred = fullTableSize(scene, maxRowPitch);
+    preferred.width = std::min(preferred.width, maxWidthBeside);
+    return {"logs",
+            {{Dock::right, minimum, preferred}, {Dock::bottom, minimum, preferred}},
+            [scene](Figure& figure, const Rect& area) { Table(figure, scene, area).add(); },
+            PanelKind::table};
 }
 
 void addSnapshotBlock(Mark& mark, const SnapshotLook& look, const Rect& rect) {
@@ -368,10 +351,10 @@ void addSnapshotBlock(Mark& mark, const SnapshotLook& look, const Rect& rect) {
         mark.add("sheet-" + std::to_string(sheet), Box{box, 5}, style);
     }
     const std::string whole = "snapshot to " + std::to_string(look.last);
-    const std::string brief = "≤" + std::to_string(look.last);
+    const std::string symbol = "≤" + std::to_string(look.last);
     const double room = rect.width - 8;
     const std::string text =
-        textWidth(whole, size::small, Weight::semibold) <= room ? whole : brief;
+        textWidth(whole, size::small, Weight::semibold) <= room ? whole : symbol;
     Part& label =
         mark.label("words", text, rect.center(), size::small, Weight::semibold, Ink::text);
     label.style.opacity = look.opacity;

@@ -2,80 +2,49 @@
 // The picture of Raft: a ring of servers with what flies between them, and their logs.
 #include <algorithm>
 
-#include "figures/board.h"
-#include "figures/brief_board.h"
-#include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/raft/scene.h"
 
 namespace lockstep::figures::raft {
 namespace {
 
-constexpr BoardSizes sizes{{440, 360}, {760, 600}, 8};
-// Smaller circles than the first have no room for a role in words, smaller than the second none
-// for a name: then the whole picture is shown smaller instead.
-constexpr double wordyRadius = 29;
-constexpr double leastRadius = 21;
-constexpr double mostShrinking = 0.5;
-constexpr Size briefRing{leastBrief.width, 270};
+constexpr double minRadius = 20;
+constexpr double roleRadius = 31;  // enough for the role below the name
+constexpr double maxRadius = 44;
 
-// Logs to the right of the ring, or below it.
-void divide(Scene& scene, const Rect& area, bool beside) {
-    if (beside) {
-        scene.logRoom = {area.width * 0.46, area.height};
-        const Size table = logTableSize(scene, scene.logRoom);
-        scene.ring = {area.x, area.y, area.width - table.width - 12, area.height};
-        scene.logs = {area.right() - table.width, area.y + (area.height - table.height) / 2,
-                      table.width, table.height};
-        return;
-    }
-    scene.logRoom = {area.width, area.height * 0.45};
-    const Size below = logTableSize(scene, scene.logRoom);
-    scene.ring = {area.x, area.y, area.width, area.height - below.height - 8};
-    scene.logs = {area.x + (area.width - below.width) / 2, area.bottom() - below.height,
-                  below.width, below.height};
-}
-
-// Servers as large as the ring has room for, with timers and terms around them.
+// Makes the servers as large as the panel allows, with their timers and terms around them.
 void placeServers(Scene& scene) {
     const Rect& ring = scene.ring;
-    const double most = scene.brief ? wordyRadius + 2 : 44;
-    for (double radius = std::clamp(ring.height / 6, 20.0, most); radius >= 20; radius -= 1) {
+    const auto servers = static_cast<double>(scene.room.servers);
+    const double largest = std::min(ring.height / 6, std::max(roleRadius, ring.width / 13));
+    for (auto radius = static_cast<int>(std::clamp(largest, minRadius, maxRadius));
+         radius >= minRadius; --radius) {
         scene.radius = radius;
         const double hull = scene.room.parted ? 12 : 0;
         const double outside = scene.timerRadius() + 6 + hull;
-        const double votes = std::min(70.0, std::max(0.0, ring.width / 2 - 220));
+        const double votes = std::clamp(ring.width / 2 - 220, 0.0, 70.0);
         Rect area{ring.x + outside + votes, ring.y + outside, ring.width - 2 * (outside + votes),
                   ring.height - 2 * outside - 12};
-        const double widest = area.height * (scene.room.servers > 5 ? 2.6 : 1.75);
-        if (area.width > widest) {
-            area.x += (area.width - widest) / 2;
-            area.width = widest;
-        }
+        // The ring stays roughly round, unless a low panel would then crowd the servers.
+        const double widest = std::max(area.height * (servers > 5 ? 2.6 : 1.75), 90 * servers);
+        area = around(area.center(), {std::min(area.width, widest), area.height});
         scene.places = ringPlaces(scene.room.servers, area);
-        // Room between two neighbours for a packet, and for a word at 32 and above.
+        // Neighbors leave room for a packet between them, and large servers also for its label.
         const double gap = radius > 32 ? 92 : 44;
         if (largestRadius(scene.places, gap) >= scene.timerRadius()) return;
     }
 }
 
-// Where everything goes in a figure of this size: the logs beside the ring where there is width
-// for both, else below; the other way round if that leaves the servers more room.
-Scene sceneFor(const Scene& bare, Size size, bool caption) {
-    const Rect whole = boardArea(size, caption, sizes);
-    const Rect area = bare.brief ? widened(whole) : whole;
-    const bool hasTable = logTableSize(bare, {area.width, area.height}).width > 0;
-    const bool isWide = hasTable && area.width > 1.3 * area.height && area.width > 720;
-    const auto laidOut = [&](bool beside) {
-        Scene scene = bare;
-        divide(scene, area, beside);
-        placeServers(scene);
-        return scene;
-    };
-    Scene usual = laidOut(isWide);
-    if (usual.radius >= wordyRadius || !hasTable) return usual;
-    Scene other = laidOut(!isWide);
-    return other.radius > usual.radius ? other : usual;
+// The ring is either wide, to go above the logs, or tall, to go beside them. Up to seven servers
+// fit on a slide together with their logs. While the logs are empty, the ring has the figure to
+// itself and asks for enough space to label every server and message.
+std::vector<Placement> clusterPlacements(const Room& room) {
+    const auto servers = static_cast<double>(std::max<std::size_t>(room.servers, 3));
+    if (room.last == 0)
+        return {{Dock::center, servers > 3 ? Size{415, 335} : Size{360, 280}, {700, 470}}};
+    const Size wide{400, servers > 5 ? 260 : 280 - 20 * servers};
+    const Size tall{servers == 6 || servers == 7 ? 172.0 : 280.0, 350};
+    return {{Dock::center, wide, {560, 340}}, {Dock::center, tall, {460, 470}}};
 }
 
 std::string quietWords(const protocol::World& world) {
@@ -97,6 +66,24 @@ ServerRing ringOf(const Scene& scene) {
     return ring;
 }
 
+void drawCluster(Figure& figure, Scene scene, const Rect& area) {
+    scene.ring = area;
+    placeServers(scene);
+    const ServerRing ring = ringOf(scene);
+    addSides(figure, ring);
+    addLinks(figure, ring);
+    addServers(figure, scene);
+    addTraffic(figure, scene, ring);
+}
+
+Diagram raftDiagram(const Moment& moment, const ViewState& view) {
+    const Scene scene{moment, view.firstColumn, roomFor(*moment.after, view.reserved)};
+    const Panel cluster{
+        "cluster", clusterPlacements(scene.room),
+        [scene](Figure& figure, const Rect& area) { drawCluster(figure, scene, area); }};
+    return {quietWords(scene.after), describe(scene.after), {cluster, logsPanel(scene)}};
+}
+
 }  // namespace
 
 const protocol::Server& Scene::was(ServerId id) const {
@@ -116,17 +103,12 @@ bool Scene::changed(ServerId id) const {
            before.cluster.machine(id).slow != after.cluster.machine(id).slow;
 }
 
-// In a crowd the votes stand here too, and in a brief picture only here.
-std::string Scene::chipWords(ServerId id) const {
+// In a large cluster the vote dots may not fit, so the count is shown here too.
+Phrase Scene::chipWords(ServerId id) const {
     const protocol::Server& server = after.server(id);
-    std::string words = termWords(server.currentTerm);
-    if (after.up(id) && server.role == protocol::Role::candidate) {
-        const int votes = server.votesGranted.size();
-        if (brief)
-            words += " · " + std::to_string(votes) + (votes == 1 ? " vote" : " votes");
-        else if (crowded())
-            words += " · " + voteWords(after, id);
-    }
+    Phrase words = termWords(server.currentTerm);
+    if (crowded() && after.up(id) && server.role == protocol::Role::candidate)
+        words += revealing(votesFact, " · " + voteWords(after, id));
     const auto slow = after.cluster.machine(id).slow;
     if (slow > 1) words += " · slow ×" + std::to_string(slow);
     words += standingWords(after, id);
@@ -135,46 +117,13 @@ std::string Scene::chipWords(ServerId id) const {
 }
 
 Rect Scene::chip(ServerId id) const {
-    const double width = textWidth(chipWords(id), size::small, Weight::semibold) + 18;
+    const double width = textWidth(chipWords(id).text, size::small, Weight::semibold) + 18;
     Rect rect = around(place(id) + Point{0, timerRadius() + 4}, {width, 18});
-    if (brief) rect.x = std::max(ring.x, std::min(rect.x, ring.right() - width));
+    rect.x = std::max(ring.x, std::min(rect.x, ring.right() - width));
     return rect;
 }
 
-Figure raftFigure(const Moment& moment, const FigureOptions& options) {
-    const Room room = roomFor(moment.after->as<protocol::World>(), options.room);
-    const bool hasLogs = options.tables && (!options.brief || room.last > 0);
-    const Scene bare{moment, options.tableFirst, room, hasLogs, options.brief};
-    const auto sceneAt = [&](double growth) {
-        return sceneFor(bare, {options.size.width / growth, options.size.height / growth},
-                        options.caption);
-    };
-    // A high table or many servers need more room than the window has.
-    double growth = growthFor(options.size, options.brief ? briefBoard(options, briefRing) : sizes);
-    const double radius = options.brief ? wordyRadius : leastRadius;
-    const double least = growth * mostShrinking;
-    while (growth > least && sceneAt(growth).radius < radius)
-        growth *= 0.94;
-    const auto draw = [&](Figure& figure, const Rect&) {
-        const Scene scene = sceneAt(growth);
-        const ServerRing ring = ringOf(scene);
-        addSides(figure, ring);
-        addLinks(figure, ring);
-        addServers(figure, scene);
-        addLogTable(figure, scene);
-        addTraffic(figure, scene, ring);
-    };
-    return board(moment, options, {quietWords(bare.after), describe(bare.after)}, draw, sizes,
-                 growth);
-}
-
 namespace {
-
-// How many votes there are can be counted in the picture; how many it takes is for later.
-void hush(Figure& figure) {
-    dropParts(figure, "votes/", {"count", "old-count"});
-    dropCounts(figure);
-}
 
 // One leads, and all others follow.
 void emblem(Mark& mark) {
@@ -195,7 +144,12 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    catalog.add({"raft", raftFigure, legend, {}, measure, hush, emblem});
+    TopicFigures figures{"raft"};
+    figures.diagram = raftDiagram;
+    figures.legend = legend;
+    figures.measure = measure;
+    figures.emblem = emblem;
+    catalog.add(std::move(figures));
 }
 
 namespace {

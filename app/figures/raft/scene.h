@@ -18,25 +18,22 @@ namespace protocol = lockstep::raft;
 struct Room {
     std::size_t servers = 0;
     bool parted = false;               // sides of a partition have outlines
-    bool led = false;                  // a leader knows how far others match, which is explained
     protocol::Index last = 0;          // of the longest log
     double cell = 0;                   // the width of the widest entry
     double applied = 0;                // the same of what is applied
+    double name = 0;                   // the same of the server names
     std::vector<double> columns = {};  // by index: 1 for terms alone, 2 with a command
 };
-Room roomFor(const protocol::World& now, const std::vector<double>& page);
+Room roomFor(const AnyWorld& now, const std::vector<double>& page);
 // The same as numbers, for TopicFigures::measure.
 std::vector<double> measure(const AnyWorld& world);
 
 struct Scene : StepOf<protocol::World> {
     protocol::Index firstIndex = 0;  // wanted at the left of the log table; 0: see its end
     Room room = {};
-    bool hasLogs = true;  // the table of them
-    bool brief = false;
 
-    Rect ring = {};                  // where the servers stand
-    Rect logs = {};                  // where the log table stands
-    Size logRoom = {};               // the most it could have taken
+    // The cluster panel sets these when it is drawn.
+    Rect ring = {};                  // the panel's area
     std::vector<Point> places = {};  // of the servers' centres, in head order
     double radius = 32;              // of a server's circle; the timer runs around it
 
@@ -48,9 +45,9 @@ struct Scene : StepOf<protocol::World> {
     // Whether anything of the server itself changed in this step.
     bool changed(ServerId id) const;
 
-    double timerRadius() const { return radius + (brief ? 7 : 10); }
+    double timerRadius() const { return radius + std::clamp(radius / 4, 7.0, 10.0); }
     Rect chip(ServerId id) const;  // the term below it
-    std::string chipWords(ServerId id) const;
+    Phrase chipWords(ServerId id) const;
     // So many servers that the dots of votes may find no room.
     bool crowded() const { return size() > 6; }
 };
@@ -59,11 +56,7 @@ struct Scene : StepOf<protocol::World> {
 void addServers(Figure& figure, const Scene& scene);
 // Votes, packets and their labels: what must find room between the servers.
 void addTraffic(Figure& figure, const Scene& scene, const ServerRing& ring);
-void addLogTable(Figure& figure, const Scene& scene);
-
-// What the table takes of the room it may have. A table too high gets lower rows; if that does
-// not help it stays higher.
-Size logTableSize(const Scene& scene, Size most);
+Panel logsPanel(const Scene& scene);
 
 Figure legend(Size room);
 
@@ -84,14 +77,17 @@ std::string memberWords(const protocol::World& world, const protocol::Configurat
 // "x=7 y=1": what the entries that it applied have come to; empty if nothing.
 std::string storeWords(const protocol::World& world, ServerId id);
 
-// "vote for me? term 2", "append 2:x=7", "same up to 3".
+// "vote?", "append 2:x=7", "same up to 3".
 std::string labelOf(const protocol::World& world, const protocol::Message& message);
 // "RequestVote from S3 to S1: term 2, last log index 1, last log term 1."
 MessageWords wordsOf(const protocol::World& world, const FlyingPacket& packet);
 
 // "S3 is a candidate in term 2 with 1 of 3 votes."
-std::string sentenceOf(const protocol::World& world, ServerId id);
+Phrase sentenceOf(const protocol::World& world, ServerId id);
 std::string tipOf(const protocol::World& world, ServerId id);
+
+// Vote counts give away the size of a majority, so they are hidden with this fact.
+inline constexpr std::string_view votesFact = "SERVER.votes";
 
 // Whose votes a candidate counts together, and how they stand: "1 of 2", or while two sets of
 // servers vote "3 of 5 new" and "1 of 3 old".
@@ -106,7 +102,7 @@ std::string voteWords(const protocol::World& world, ServerId candidate);
 bool isLearner(const protocol::World& world, ServerId id);
 
 // The whole state, for the description of a file.
-std::string describe(const protocol::World& world);
+Phrase describe(const protocol::World& world);
 
 // The looks that picture and legend share.
 enum class Look { follower, learner, precandidate, candidate, leader, down };
@@ -142,6 +138,5 @@ struct SnapshotLook {
     double opacity = 1;
 };
 void addSnapshotBlock(Mark& mark, const SnapshotLook& look, const Rect& rect);
-inline constexpr double usualCellHeight = 26;
 
 }  // namespace lockstep::figures::raft

@@ -120,8 +120,8 @@ void addChip(Mark& mark, const Scene& scene, ServerId id) {
     mark.add("chip", Box{chip, 9}, outlined(isNew ? Ink::lit : Ink::panel, Ink::line, 1));
     const Ink ink = scene.after.up(id) ? inkOf(server.currentTerm) : Ink::down;
     const double line = baselineAt(chip.center().y, size::small);
-    mark.write("term", scene.chipWords(id), {scene.brief ? chip.center().x : 0, line}, size::small,
-               Weight::semibold, ink, Anchor::middle);
+    mark.write("term", scene.chipWords(id), {chip.center().x, line}, size::small, Weight::semibold,
+               ink, Anchor::middle);
 }
 
 }  // namespace
@@ -129,7 +129,7 @@ void addChip(Mark& mark, const Scene& scene, ServerId id) {
 void addServers(Figure& figure, const Scene& scene) {
     for (std::size_t i = 0; i < scene.size(); ++i) {
         const ServerId id = serverAt(i);
-        Mark& mark = addMark(figure, "server/" + scene.name(id), Role::node, Layer::nodes,
+        Mark& mark = addMark(figure, {"server", scene.name(id)}, Role::node, Layer::nodes,
                              scene.place(id), sentenceOf(scene.after, id));
         mark.lit = scene.changed(id);
         mark.tip = tipOf(scene.after, id);

@@ -25,15 +25,27 @@ int rankOf(const protocol::Message& message) {
     return 1;
 }
 
-FlyingMessage drawn(const protocol::World& world, const FlyingPacket& packet) {
-    const MessageWords words = wordsOf(world, packet);
+// A vote request also names its term if that fits between two neighboring servers.
+std::string labelFitting(const Scene& scene, const protocol::Message& message) {
+    const auto* request = std::get_if<protocol::RequestVote>(&message);
+    if (!request) return labelOf(scene.after, message);
+    const std::string term = termWords(request->term);
+    const std::string full =
+        request->preVote ? "could I win " + term + '?' : "vote for me? " + term;
+    const double gap = 2 * (largestRadius(scene.places, 0) - scene.timerRadius());
+    const bool fits = labelFor({}, full).wish.size.width <= gap;
+    return fits ? full : labelOf(scene.after, message);
+}
+
+FlyingMessage drawn(const Scene& scene, const FlyingPacket& packet) {
+    const MessageWords words = wordsOf(scene.after, packet);
     return {packet.id,
             packet.from,
             packet.to,
             packet.sent,
             packet.due,
             lookOf(packet.body),
-            labelOf(world, packet.body),
+            labelFitting(scene, packet.body),
             words.sentence(),
             words.tip(packet.sent, packet.due, packet.id),
             rankOf(packet.body)};
@@ -107,10 +119,10 @@ void wishForVotes(const Scene& scene, ServerId id, std::vector<Label>& labels) {
                         {outwards * dx * 0.8, dy * 0.8},
                         {-outwards * dx * 0.8, dy * 0.8}};
     const std::string& name = scene.name(id);
-    const std::string text = voteWords(scene.after, id) + what;
-    label.mark = markAt("votes/" + name, Role::decoration, Layer::labels, {},
-                        asks ? text + " for " + name + '.' : name + " has " + text + '.');
-    label.mark.of = "server/" + name;
+    const Phrase tally = revealing(votesFact, ": " + voteWords(scene.after, id));
+    label.mark = markAt({"votes", name}, Role::decoration, Layer::labels, {},
+                        (asks ? "Pre-votes for " : "Votes for ") + name + tally + '.');
+    label.mark.of = {"server", name};
     // The outline of a side may run below it.
     if (scene.after.cluster.partitioned)
         label.mark.add("plate", Box{around({}, size), 5}, filled(Ink::ground));
@@ -125,8 +137,10 @@ void wishForVotes(const Scene& scene, ServerId id, std::vector<Label>& labels) {
             ++i;
         }
         corner.y += heightOf(counts[set]);
-        label.mark.write(key + "count", counts[set].words + what, corner + Point{0, -4},
-                         size::small, Weight::semibold, Ink::muted);
+        label.mark
+            .write(key + "count", counts[set].words + what, corner + Point{0, -4}, size::small,
+                   Weight::semibold, Ink::muted)
+            .reveals = votesFact;
     }
     labels.push_back(std::move(label));
 }
@@ -152,22 +166,18 @@ void addVote(Mark& mark, const std::string& key, Vote vote, Point at) {
 
 void addTraffic(Figure& figure, const Scene& scene, const ServerRing& ring) {
     std::vector<Label> labels;
-    for (std::size_t i = 0; !scene.brief && i < scene.size(); ++i)
+    for (std::size_t i = 0; i < scene.size(); ++i)
         wishForVotes(scene, serverAt(i), labels);
     const auto find = [&](MessageId id) -> std::optional<FlyingMessage> {
         const FlyingPacket* packet = scene.before.cluster.find(id);
         if (!packet) return std::nullopt;
-        return drawn(scene.before, *packet);
+        return drawn(scene, *packet);
     };
     addLostMessages(figure, ring, scene.events, find, labels);
     std::vector<FlyingMessage> messages;
     for (const FlyingPacket& packet : scene.after.cluster.packets) {
-        messages.push_back(drawn(scene.after, packet));
+        messages.push_back(drawn(scene, packet));
         messages.back().isNew = !scene.before.cluster.find(packet.id);
-        // The term stands below the candidate.
-        const auto* request = std::get_if<protocol::RequestVote>(&packet.body);
-        if (scene.brief && request)
-            messages.back().label = request->preVote ? "pre-vote?" : "vote?";
     }
     const drawing::Time until = nextDue(scene.after, figure.time);
     addMessages(figure, ring, messages, until, labels);

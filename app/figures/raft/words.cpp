@@ -8,8 +8,6 @@ using namespace lockstep::raft;
 
 using Role = lockstep::raft::Role;
 
-std::string number(std::uint32_t value) { return std::to_string(value); }
-
 // "S1,S2,S3".
 // Three or more in a row are said by the first and the last: S1–S3,S5.
 std::string serverWords(const World& world, ServerSet servers) {
@@ -29,7 +27,7 @@ std::string serverWords(const World& world, ServerSet servers) {
 }
 
 std::string entryWords(const World& world, Index index, const Entry& entry) {
-    return number(index) + ':' + commandWords(world, entry);
+    return std::to_string(index) + ':' + commandWords(world, entry);
 }
 
 const char* callName(const Message& message) {
@@ -48,33 +46,36 @@ const char* callName(const Message& message) {
 std::vector<std::string> fieldsOf(const World& world, const Message& message) {
     using Fields = std::vector<std::string>;
     Fields fields = std::visit(
-        Overloaded{
-            [](const RequestVote& m) {
-                return Fields{"last log index " + number(m.lastLogIndex),
-                              "last log term " + number(m.lastLogTerm)};
-            },
-            [](const VoteReply& m) { return Fields{m.granted ? "granted" : "denied"}; },
-            [&](const AppendEntries& m) {
-                std::string entries = m.entries.empty() ? "no entries" : "entries";
-                Index index = m.prevLogIndex;
-                for (const Entry& entry : m.entries)
-                    entries += ' ' + entryWords(world, ++index, entry);
-                return Fields{"previous entry " + number(m.prevLogIndex) + " of term " +
-                                  number(m.prevLogTerm),
-                              entries, "leader's commit " + number(m.leaderCommit)};
-            },
-            [](const AppendReply& m) {
-                return Fields{(m.success ? "matches up to " : "no match at ") + number(m.index)};
-            },
-            [](const InstallSnapshot& m) {
-                return Fields{"last included index " + number(m.snapshot->lastIncludedIndex) +
-                              " of term " + number(m.snapshot->lastIncludedTerm)};
-            },
-            [](const SnapshotReply& m) { return Fields{"matches up to " + number(m.index)}; },
-            [](const TimeoutNow&) { return Fields{}; }},
+        Overloaded{[](const RequestVote& m) {
+                       return Fields{"last log index " + std::to_string(m.lastLogIndex),
+                                     "last log term " + std::to_string(m.lastLogTerm)};
+                   },
+                   [](const VoteReply& m) { return Fields{m.granted ? "granted" : "denied"}; },
+                   [&](const AppendEntries& m) {
+                       std::string entries = m.entries.empty() ? "no entries" : "entries";
+                       Index index = m.prevLogIndex;
+                       for (const Entry& entry : m.entries)
+                           entries += ' ' + entryWords(world, ++index, entry);
+                       return Fields{"previous entry " + std::to_string(m.prevLogIndex) +
+                                         " of term " + std::to_string(m.prevLogTerm),
+                                     entries, "leader's commit " + std::to_string(m.leaderCommit)};
+                   },
+                   [](const AppendReply& m) {
+                       return Fields{(m.success ? "matches up to " : "no match at ") +
+                                     std::to_string(m.index)};
+                   },
+                   [](const InstallSnapshot& m) {
+                       return Fields{"last included index " +
+                                     std::to_string(m.snapshot->lastIncludedIndex) + " of term " +
+                                     std::to_string(m.snapshot->lastIncludedTerm)};
+                   },
+                   [](const SnapshotReply& m) {
+                       return Fields{"matches up to " + std::to_string(m.index)};
+                   },
+                   [](const TimeoutNow&) { return Fields{}; }},
         message);
     const Term term = std::visit([](const auto& m) { return m.term; }, message);
-    fields.insert(fields.begin(), "term " + number(term));
+    fields.insert(fields.begin(), "term " + std::to_string(term));
     return fields;
 }
 
@@ -113,7 +114,7 @@ std::string questionWords(const World& world, ServerId id) {
     return " · asked for " + std::string(world.setup->symbols.text(reads[0].key));
 }
 
-std::string termWords(Term term) { return "term " + number(term); }
+std::string termWords(Term term) { return "term " + std::to_string(term); }
 
 std::string memberWords(const World& world, const protocol::Configuration& configuration) {
     std::string words = serverWords(world, configuration.members());
@@ -142,35 +143,33 @@ std::string storeWords(const World& world, ServerId id) {
 
 std::string labelOf(const World& world, const Message& message) {
     return std::visit(
-        Overloaded{[](const RequestVote& m) {
-                       return (m.preVote ? "could I win " : "vote for me? ") + termWords(m.term) +
-                              (m.preVote ? "?" : "");
-                   },
-                   [](const VoteReply& m) {
-                       return std::string(m.preVote ? "pre-vote: " : "vote: ") +
-                              (m.granted ? "yes" : "no");
-                   },
-                   [&](const AppendEntries& m) -> std::string {
-                       if (m.entries.empty()) return "heartbeat";
-                       const Index first = m.prevLogIndex + 1;
-                       if (m.entries.size() == 1) {
-                           const std::string command = commandWords(world, m.entries.front());
-                           return "append " + number(first) +
-                                  (command.empty() ? "" : ":" + command);
-                       }
-                       return "append " + number(first) + " to " +
-                              number(m.prevLogIndex + static_cast<Index>(m.entries.size()));
-                   },
-                   [](const AppendReply& m) -> std::string {
-                       if (!m.success) return "no match at " + number(m.index);
-                       // Up to here its log is the leader's; up to nothing, it only answers.
-                       return m.index == 0 ? "heard you" : "same up to " + number(m.index);
-                   },
-                   [](const InstallSnapshot& m) {
-                       return "snapshot to " + number(m.snapshot->lastIncludedIndex);
-                   },
-                   [](const SnapshotReply& m) { return "same up to " + number(m.index); },
-                   [](const TimeoutNow&) { return std::string("take over"); }},
+        Overloaded{
+            [](const RequestVote& m) { return std::string(m.preVote ? "pre-vote?" : "vote?"); },
+            [](const VoteReply& m) {
+                return std::string(m.preVote ? "pre-vote: " : "vote: ") +
+                       (m.granted ? "yes" : "no");
+            },
+            [&](const AppendEntries& m) -> std::string {
+                if (m.entries.empty()) return "heartbeat";
+                const Index first = m.prevLogIndex + 1;
+                if (m.entries.size() == 1) {
+                    const std::string command = commandWords(world, m.entries.front());
+                    return "append " + std::to_string(first) +
+                           (command.empty() ? "" : ":" + command);
+                }
+                return "append " + std::to_string(first) + " to " +
+                       std::to_string(m.prevLogIndex + static_cast<Index>(m.entries.size()));
+            },
+            [](const AppendReply& m) -> std::string {
+                if (!m.success) return "no match at " + std::to_string(m.index);
+                // Up to here its log is the leader's; up to nothing, it only answers.
+                return m.index == 0 ? "heard you" : "same up to " + std::to_string(m.index);
+            },
+            [](const InstallSnapshot& m) {
+                return "snapshot to " + std::to_string(m.snapshot->lastIncludedIndex);
+            },
+            [](const SnapshotReply& m) { return "same up to " + std::to_string(m.index); },
+            [](const TimeoutNow&) { return std::string("take over"); }},
         message);
 }
 
@@ -199,16 +198,16 @@ std::string voteWords(const World& world, ServerId candidate) {
     return words;
 }
 
-std::string sentenceOf(const World& world, ServerId id) {
+Phrase sentenceOf(const World& world, ServerId id) {
     const Server& server = world.server(id);
-    const std::string name = world.setup->name(id);
+    const std::string& name = world.setup->name(id);
     const std::string term = termWords(server.currentTerm);
     if (!world.up(id)) return name + " is down; it had reached " + term + '.';
-    std::string text = name + " is " + (server.role == Role::leader ? "the " : "a ") +
-                       roleWord(world, id) + " in " + term;
-    if (server.role == Role::leader) text = name + " leads in " + term;
-    if (server.role == Role::candidate) text += " with " + voteWords(world, id) + " votes";
-    return text + '.';
+    if (server.role == Role::leader) return name + " leads in " + term + '.';
+    Phrase sentence = name + " is a " + roleWord(world, id) + " in " + term;
+    if (server.role == Role::candidate)
+        sentence += revealing(votesFact, " with " + voteWords(world, id) + " votes");
+    return sentence + '.';
 }
 
 std::string tipOf(const World& world, ServerId id) {
@@ -216,9 +215,9 @@ std::string tipOf(const World& world, ServerId id) {
     std::string text = world.setup->name(id) + ", " + roleWord(world, id);
     text += '\n' + termWords(server.currentTerm) + ", voted for " +
             (server.votedFor ? world.setup->name(*server.votedFor) : "none");
-    text += "\nlog of " + number(server.log.lastIndex()) +
-            (server.log.lastIndex() == 1 ? " entry" : " entries");
-    if (server.snapshot) text += ", a snapshot of " + number(server.snapshot->lastIncludedIndex);
+    text += "\nlog of " + lockstep::text::count(server.log.lastIndex(), "entry", "entries");
+    if (server.snapshot)
+        text += ", a snapshot of " + std::to_string(server.snapshot->lastIncludedIndex);
     if (!server.configuration.empty())
         text += "\nconfiguration " + serverWords(world, server.configuration.members());
     if (server.configuration.joint())
@@ -226,7 +225,7 @@ std::string tipOf(const World& world, ServerId id) {
     if (!server.configuration.learners().empty())
         text += "\nlearners " + serverWords(world, server.configuration.learners());
     if (!world.up(id)) return text;
-    text += ", committed up to " + number(server.commitIndex);
+    text += ", committed up to " + std::to_string(server.commitIndex);
     if (server.electionTimer.running) {
         const char* const what = server.role != protocol::Role::leader ? "election timeout at "
                                  : server.transferTarget               ? "hands over until "
@@ -249,15 +248,15 @@ std::string tipOf(const World& world, ServerId id) {
     for (std::size_t i = 0; i < server.sessions.size() && i < mostRows; ++i) {
         const auto row = server.sessions[i];
         text += (i == 0 ? "\nsessions " : " ") + std::string(world.setup->symbols.text(row.key)) +
-                " at " + number(row.serial);
+                " at " + std::to_string(row.serial);
     }
     if (world.cluster.machine(id).slow > 1)
-        text += "\nslowed down " + number(world.cluster.machine(id).slow) + " times";
+        text += "\nslowed down " + std::to_string(world.cluster.machine(id).slow) + " times";
     return text;
 }
 
-std::string describe(const World& world) {
-    std::string text;
+Phrase describe(const World& world) {
+    Phrase text;
     for (std::size_t i = 0; i < world.servers.size(); ++i)
         text += (i == 0 ? "" : " ") + sentenceOf(world, serverAt(i));
     for (const FlyingPacket& packet : world.cluster.packets)
