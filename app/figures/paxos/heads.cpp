@@ -75,7 +75,7 @@ private:
         const bool up = scene_.after.up(server);
         if (mark.lit) mark.add("halo", Circle{{}, headRadius + 8}, filled(Ink::lit));
         addHeadShape(mark, look, up ? ink : Ink::down, up, title_);
-        const double most = scene_.side - 2;
+        const double most = scene_.side;
         double y = headRadius + 15;
         const auto line = [&](const char* key, const std::string& text, Face face, Ink paint) {
             const double size = size::small;

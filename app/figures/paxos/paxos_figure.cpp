@@ -35,9 +35,11 @@ Placement ballotsPlacement(const protocol::World& world) {
     const double rungs = (world.dials.multi ? 2 : 4) * rungHeightFor(world.acceptors.size());
     const double height = minHeadsHeight + (world.dials.together ? noteHeight : 0) + ladderPadding +
                           closedHeight + titleHeight + lowestRung * rungs + minFeetHeight + 4;
+    const double width = minLabelsWidth + columnsWidth(world, minPitch(world));
+    // With a single slot there is no table beside the ladder, so its labels can have more space.
     return {Dock::center,
-            {std::max(410.0, minLabelsWidth + columnsWidth(world, minPitch(world))), height},
-            {maxLabelsWidth + columnsWidth(world, registerPitch), height + 190}};
+            {world.dials.multi ? width : std::max(420.0, width), height},
+            {maxLabelsWidth + columnsWidth(world, registerPitch), std::max(470.0, height + 190)}};
 }
 
 // Divides the panel's height among the heads, the ladder and the registers.

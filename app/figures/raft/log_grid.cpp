@@ -89,6 +89,7 @@ bool showWhole(Grid& grid, const Scene& scene, Size most, double usual) {
     }
     if (bare == 0 || room / bare < narrowestBare + columnGap) return false;
     grid.nameWidth = name;
+    grid.appliedWidth = 0;
     grid.first = 1;
     placeColumns(grid, most.width - name + 0.5, grid.reserved, [&](Index index) {
         return isBare(scene, index) ? room / bare : usual + columnGap;

@@ -16,13 +16,13 @@ constexpr double maxRadius = 44;
 void placeServers(Scene& scene) {
     const Rect& ring = scene.ring;
     const auto servers = static_cast<double>(scene.room.servers);
-    const double largest = std::min(ring.height / 6, std::max(roleRadius, ring.width / 13));
+    const double largest = std::min(ring.height / 6, std::max(roleRadius, ring.width / 10 - 10));
     for (auto radius = static_cast<int>(std::clamp(largest, minRadius, maxRadius));
          radius >= minRadius; --radius) {
         scene.radius = radius;
         const double hull = scene.room.parted ? 12 : 0;
         const double outside = scene.timerRadius() + 6 + hull;
-        const double votes = std::clamp(ring.width / 2 - 220, 0.0, 70.0);
+        const double votes = scene.voteMargin();
         Rect area{ring.x + outside + votes, ring.y + outside, ring.width - 2 * (outside + votes),
                   ring.height - 2 * outside - 12};
         // The ring stays roughly round, unless a low panel would then crowd the servers.
@@ -44,7 +44,7 @@ std::vector<Placement> clusterPlacements(const Room& room) {
         return {{Dock::center, servers > 3 ? Size{415, 335} : Size{360, 280}, {700, 470}}};
     const Size wide{400, servers > 5 ? 260 : 280 - 20 * servers};
     const Size tall{servers == 6 || servers == 7 ? 172.0 : 280.0, 350};
-    return {{Dock::center, wide, {560, 340}}, {Dock::center, tall, {460, 470}}};
+    return {{Dock::center, wide, {560, 340}}, {Dock::center, tall, {420, 470}}};
 }
 
 std::string quietWords(const protocol::World& world) {

@@ -46,6 +46,8 @@ struct Scene : StepOf<protocol::World> {
     bool changed(ServerId id) const;
 
     double timerRadius() const { return radius + std::clamp(radius / 4, 7.0, 10.0); }
+    // The space on each side of the ring that is kept for vote tallies.
+    double voteMargin() const { return std::clamp(ring.width / 2 - 220, 0.0, 70.0); }
     Rect chip(ServerId id) const;  // the term below it
     Phrase chipWords(ServerId id) const;
     // So many servers that the dots of votes may find no room.

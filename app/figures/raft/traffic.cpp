@@ -86,10 +86,16 @@ void wishForVotes(const Scene& scene, ServerId id, std::vector<Label>& labels) {
     if (!scene.after.up(id) || !(asks || server.role == protocol::Role::candidate)) return;
     const std::vector<VoteCount> counts = votesOf(scene.after, id);
     const char* const what = asks ? " would vote" : " votes";
+    // Without a margin of its own, a tally does not spell out the majority; the dots show it.
+    const auto textOf = [&](const VoteCount& count) {
+        if (scene.voteMargin() > 0 || counts.size() > 1) return count.words + what;
+        const int votes = (server.votesGranted & count.voters).size();
+        return asks ? std::to_string(votes) + what : text::count(votes, "vote");
+    };
     Size size{0, 0};
     for (const VoteCount& count : counts) {
         const int columns = std::min(count.voters.size(), votesInRow);
-        const double words = textWidth(count.words + what, size::small, Weight::semibold);
+        const double words = textWidth(textOf(count), size::small, Weight::semibold);
         const double dots = votePitch * (columns - 1) + 2 * voteRadius + 1.6;
         size.width = std::max({size.width, dots + 4, words + 4});
         size.height += heightOf(count);
@@ -138,7 +144,7 @@ void wishForVotes(const Scene& scene, ServerId id, std::vector<Label>& labels) {
         }
         corner.y += heightOf(counts[set]);
         label.mark
-            .write(key + "count", counts[set].words + what, corner + Point{0, -4}, size::small,
+            .write(key + "count", textOf(counts[set]), corner + Point{0, -4}, size::small,
                    Weight::semibold, Ink::muted)
             .reveals = votesFact;
     }
