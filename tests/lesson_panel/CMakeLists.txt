@@ -2,6 +2,7 @@
 # The lesson panel as a learner uses it: every page of every lesson.
 if(TARGET lockstep_window)
   lockstep_test(test_lesson_panel
+    layout_test.cpp
     lesson_panel_test.cpp
     report_test.cpp
     trial_words_test.cpp
