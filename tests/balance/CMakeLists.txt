@@ -9,4 +9,4 @@ lockstep_test(test_balance
   health_test.cpp
   random_walk_test.cpp
   scenarios_test.cpp
-  LIBS lockstep_lab lockstep_balance lockstep_ring lockstep_figures_balance)
+  LIBS lockstep_lab lockstep_balance lockstep_ring lockstep_figures)

@@ -8,7 +8,8 @@
 #include "balance/world.h"
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
-#include "figures/balance/balance_figure.h"
+#include "drawing/spoilers.h"
+#include "figures/view.h"
 #include "support/lab.h"
 
 namespace lockstep::balance {
@@ -18,8 +19,9 @@ using drawing::Figure;
 using drawing::Mark;
 using testing::Lab;
 
-Figure figureOf(Lab& lab, drawing::Size size = {960, 640}) {
-    return figures::balance::balanceFigure(lab.timeline().moment(), {size, true});
+Figure figureOf(Lab& lab, const figures::View& view = {}) {
+    static const figures::FigureCatalog catalog = figures::allFigures();
+    return buildFigure(*catalog.find("balance"), lab.timeline().moment(), view);
 }
 
 std::string wordsOf(const Figure& figure, const std::string& id) {
@@ -122,13 +124,33 @@ TEST(BalanceFigure, WhoIsNextInTurnIsNext) {
     }
 }
 
+TEST(BalanceFigure, AnOpenQuestionHidesWhoIsNext) {
+    Lab lab("topic balance\nservers a b c\n");
+    lab.plays("request");
+    EXPECT_EQ(wordsOf(figureOf(lab), "score/b"), "next");
+    EXPECT_THAT(wordsOf(figureOf(lab), "server/a"), ::testing::HasSubstr("100"));
+    const Figure asking = figureOf(lab, {.hiddenFacts = {drawing::everyFact}});
+    EXPECT_EQ(drawing::findMark(asking, "score/b"), nullptr);
+    EXPECT_EQ(wordsOf(asking, "score/a"), "✓ its turn");
+    EXPECT_THAT(wordsOf(asking, "server/a"), ::testing::Not(::testing::HasSubstr("100")));
+}
+
+// The narration names only twelve servers, and seeking replays earlier steps without it.
+TEST(BalanceFigure, EveryScoreIsShownAfterSteppingBack) {
+    Lab lab("topic balance\nservers 14\npolicy least-connections\n");
+    lab.plays("burst 14\nrequest\nrequest");
+    ASSERT_TRUE(lab.timeline().back());
+    EXPECT_EQ(wordsOf(figureOf(lab), "score/S1"), "✓ 1 open");
+    EXPECT_EQ(wordsOf(figureOf(lab), "score/S14"), "1 open");
+}
+
 // A request that failed and went on lies where it is now, and its failure is seen.
 TEST(BalanceFigure, ARequestThatWentOnIsOpenAndAFailure) {
     for (const char* service : {"", "service 1 s\n"}) {
         Lab lab(std::string("topic balance\nservers a b c\nnext-server on\n") + service);
         lab.plays("burst 3\ncrash a");
         const Figure figure = figureOf(lab);
-        EXPECT_EQ(drawing::findMark(figure, "request/1")->of, "server/b");
+        EXPECT_EQ(drawing::findMark(figure, "request/1")->of, drawing::ItemId("server", "b"));
         EXPECT_EQ(drawing::findMark(figure, "request/1/at/a")->description.text,
                   "Request 1 failed at a and went on to another server.");
         lab.plays("crash b");
@@ -145,7 +167,7 @@ TEST(BalanceFigure, ARequestLiesWhereItIs) {
     EXPECT_NE(drawing::findMark(figureOf(lab), "request/1"), nullptr) << "it comes next";
     lab.plays("burst 3");
     Figure figure = figureOf(lab);
-    EXPECT_EQ(drawing::findMark(figure, "request/1")->of, "server/a");
+    EXPECT_EQ(drawing::findMark(figure, "request/1")->of, drawing::ItemId("server", "a"));
     EXPECT_EQ(drawing::findMark(figure, "request/3")->description.text, "Request 3 waits at a.");
     lab.plays("finish 1");
     figure = figureOf(lab);
@@ -175,7 +197,7 @@ TEST(BalanceFigure, OfAThousandServersEachIsACellAsDeepAsItIsBusy) {
         "topic balance\nservers 1000\npolicy random\narrivals 10000\nservice 1 s\n"
         "workers 100\n");
     lab.plays("run 500 ms\ncrash S3\nrequest");
-    const Figure figure = figureOf(lab, {1920, 1080});
+    const Figure figure = figureOf(lab, {.size = {1920, 1080}});
     const World& world = lab.timeline().world().as<World>();
     for (std::uint16_t i = 3; i < 1000; ++i) {
         const std::uint64_t open = world.servers[i].conns;
@@ -190,13 +212,14 @@ TEST(BalanceFigure, OfAThousandServersEachIsACellAsDeepAsItIsBusy) {
 TEST(BalanceFigure, AmongAThousandThePickIsNamedAndACellAnswers) {
     Lab lab("topic balance\nservers 1000\npolicy round-robin\n");
     lab.plays("burst 641\nrequest");
-    const Figure figure = figureOf(lab, {1920, 1080});
+    const Figure figure = figureOf(lab, {.size = {1920, 1080}});
     EXPECT_EQ(wordsOf(figure, "picked-name"), "S642 · 1 open");
     const Mark* cell = drawing::findMark(figure, "server/S7");
     const drawing::Point middle = rectOf(*cell).center();
     EXPECT_EQ(drawing::markAt(figure, middle, figure.time, 6), cell);
     const drawing::Point picked = rectOf(*drawing::findMark(figure, "server/S642")).center();
-    EXPECT_EQ(drawing::markAt(figure, picked, figure.time, 6)->id, "server/S642");
+    EXPECT_EQ(drawing::markAt(figure, picked, figure.time, 6)->id,
+              drawing::ItemId("server", "S642"));
     EXPECT_LT(figure.marks.size(), 1080U) << "requests in flight are not drawn one by one";
 }
 
@@ -212,8 +235,9 @@ TEST(BalanceFigure, IsTidyAtEveryPolicyAndSize) {
                 lab.plays(lines);
                 for (const drawing::Size size :
                      {drawing::Size{370, 480}, {626, 460}, {960, 640}, {1920, 1080}})
-                    expectTidy(figureOf(lab, size), std::string(policy) + ' ' + servers + ' ' +
-                                                        lines + ' ' + std::to_string(size.width));
+                    expectTidy(figureOf(lab, {.size = size}), std::string(policy) + ' ' + servers +
+                                                                  ' ' + lines + ' ' +
+                                                                  std::to_string(size.width));
             }
         }
     }

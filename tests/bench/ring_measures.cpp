@@ -4,6 +4,7 @@
 
 #include "core_measures.h"
 #include "figures/ring/ring_figure.h"
+#include "figures/view.h"
 #include "kernel/adapter.h"
 #include "kernel/timeline.h"
 #include "ring/topic.h"
@@ -68,6 +69,8 @@ Row ringOwnerHashed() {
 Row ringJoin() {
     const TopicOf<ring::Topic> topic;
     const auto timeline = begin(topic, 1000, "1000000");
+    figures::FigureCatalog catalog;
+    figures::ring::addTo(catalog);
     double best = 1e9;
     double drawing = 1e9;
     for (int i = 1; i <= 5; ++i) {
@@ -77,7 +80,8 @@ Row ringJoin() {
         const double began = processorSeconds();
         timeline->act(written->action);
         const double acted = processorSeconds();
-        const auto figure = figures::ring::ringFigure(timeline->moment(), {{1920, 1080}, false, 0});
+        const auto figure =
+            buildFigure(*catalog.find("ring"), timeline->moment(), {{1920, 1080}, false});
         const double drawn = processorSeconds();
         if (figure.marks.empty() || (drawn - began) * 1000 >= best) continue;
         best = (drawn - began) * 1000;

@@ -4,6 +4,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
+#include "drawing/spoilers.h"
 #include "figures/view.h"
 #include "support/lab.h"
 
@@ -149,6 +150,25 @@ TEST(BreakerFigure, TheRingHoldsTheProbes) {
     EXPECT_EQ(findMark(figure, "slot/4"), nullptr);
 }
 
+TEST(BreakerFigure, AnOpenQuestionHidesThresholdsAndCounts) {
+    Lab lab("topic breaker\ntrip count-window 6\nminimum-calls 2\nthreads 4\n");
+    lab.plays("succeed\nsucceed\nfail\ncall");
+    const auto allText = [&](const std::vector<std::string>& hiddenFacts) {
+        figures::View view{{960, 640}, false};
+        view.hiddenFacts = hiddenFacts;
+        const Figure figure =
+            buildFigure(*figures::allFigures().find("breaker"), lab.timeline().moment(), view);
+        std::string all;
+        for (const Mark& one : figure.marks)
+            all += wordsOf(one) + one.description.text + '\n';
+        return all;
+    };
+    for (const char* answer : {"opens at", "1 of 3", "1 of 4 threads", "first call after"}) {
+        EXPECT_THAT(allText({}), ::testing::HasSubstr(answer));
+        EXPECT_THAT(allText({drawing::everyFact}), ::testing::Not(::testing::HasSubstr(answer)));
+    }
+}
+
 TEST(BreakerFigure, NothingLeavesThePicture) {
     const char* const heads[] = {
         "trip consecutive 5\n",
@@ -162,8 +182,8 @@ TEST(BreakerFigure, NothingLeavesThePicture) {
         Lab lab(std::string("topic breaker\n") + head);
         lab.plays("succeed\nfail\nslow\nrun 2 s\nopen\nsucceed\nreset\ncall");
         for (const drawing::Size size :
-             {drawing::Size{652, 470}, drawing::Size{960, 640}, drawing::Size{1366, 768},
-              drawing::Size{1920, 1080}, drawing::Size{700, 1000}})
+             {figures::slideDiagramSize, drawing::Size{652, 470}, drawing::Size{960, 640},
+              drawing::Size{1366, 768}, drawing::Size{1920, 1080}, drawing::Size{700, 1000}})
             expectInside(figureOf(lab, size), std::string(head) + std::to_string(size.width));
     }
 }

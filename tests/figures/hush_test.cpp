@@ -74,31 +74,6 @@ void expectHushed(const Words& words, const std::string& text) {
     EXPECT_THAT(words.hushed, ::testing::Not(says));
 }
 
-TEST(Hush, ARingDoesNotCountItsPoints) {
-    const Words words = wordsOf("ring", "servers 3\nvnodes 5\nkeys 100\n", "add S4");
-    expectHushed(words, "20 points");
-    expectHushed(words, "theory");
-    expectHushed(words, "fullest / mean");
-    EXPECT_THAT(words.hushed, ::testing::Contains("S4"));
-}
-
-TEST(Hush, ARingHasNamesAtItsPointsAndNoOwners) {
-    lockstep::testing::Lab lab("topic ring\nservers a b c\nvnodes 1\nkeys 6\n");
-    const FigureCatalog catalog = allFigures();
-    const TopicFigures& ring = *catalog.find("ring");
-    drawing::Figure figure = ring.figure(lab.timeline().moment(), {{900, 640}, false});
-    ring.hush(figure);
-    const drawing::Mark* key = drawing::findMark(figure, "key/k1");
-    const drawing::Mark* points = drawing::findMark(figure, "points");
-    ASSERT_TRUE(key && points);
-    EXPECT_EQ(key->parts.front().style.fill, drawing::Ink::muted);
-    std::vector<std::string> names;
-    for (const drawing::Part& part : points->parts)
-        if (const auto* text = std::get_if<drawing::Text>(&part.shape))
-            names.push_back(text->words);
-    EXPECT_THAT(names, ::testing::UnorderedElementsAre("a", "b", "c"));
-}
-
 TEST(Hush, RetriesAreLeftToBeCounted) {
     const Words words = wordsOf("retry", "attempts 3\nbase 10 ms\n", "down\ncall\nrun 1 s");
     expectHushed(words, "attempts 3");

@@ -4,8 +4,10 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "drawing/bounds.h"
-#include "figures/ring/ring_figure.h"
+#include "drawing/spoilers.h"
+#include "figures/view.h"
 #include "kernel/adapter.h"
 #include "ring/topic.h"
 #include "script/action_text.h"
@@ -39,8 +41,11 @@ public:
         const auto written = parseAction(line, topic_.info(), timeline_->setup(), fault);
         return timeline_->world().refusal(written->action);
     }
-    Figure figure(drawing::Size size = {960, 640}, bool caption = true) const {
-        return figures::ring::ringFigure(timeline_->moment(), {size, caption});
+    Figure figure(drawing::Size size = {960, 640},
+                  const std::vector<std::string>& hiddenFacts = {}) const {
+        static const figures::FigureCatalog catalog = figures::allFigures();
+        return buildFigure(*catalog.find("ring"), timeline_->moment(),
+                           {.size = size, .hiddenFacts = hiddenFacts});
     }
 
 private:
@@ -99,7 +104,7 @@ TEST(RingFigure, AWeightMovesNothingWhereNoneCounts) {
         const Figure figure = run.figure();
         const Mark* moved = drawing::findMark(figure, "moved/scheme");
         ASSERT_NE(moved, nullptr);
-        EXPECT_NE(moved->description.text.find("0 %, theory 0 %"), std::string::npos)
+        EXPECT_NE(moved->description.text.find("0%, theory 0%"), std::string::npos)
             << moved->description.text;
     }
 }
@@ -149,6 +154,44 @@ TEST(RingFigure, KeysThatMoveSlideFromTheOldOwnerToTheNew) {
     }
     run.play("lookup k1");
     EXPECT_EQ(countOf(run.figure(), "gain/"), 0u);
+}
+
+std::vector<std::string> labelsOf(const Mark& mark) {
+    std::vector<std::string> labels;
+    for (const drawing::Part& part : mark.parts)
+        if (const auto* text = std::get_if<drawing::Text>(&part.shape))
+            labels.push_back(text->words);
+    return labels;
+}
+
+TEST(RingFigure, AnOpenQuestionHidesCountsAndOwners) {
+    RingRun run(3, {{"vnodes", "5"}, {"keys", "100"}});
+    run.play("add S4");
+    const auto allText = [&](const std::vector<std::string>& hiddenFacts) {
+        const Figure figure = run.figure({960, 640}, hiddenFacts);
+        std::string all = figure.description.text;
+        for (const Mark& mark : figure.marks) {
+            if (mark.id == "caption") continue;
+            all += mark.description.text + '\n' + text::join(labelsOf(mark), "\n") + '\n';
+        }
+        return all;
+    };
+    for (const char* answer : {"20 points", "theory", "fullest / mean", " moved", " belongs to "}) {
+        EXPECT_NE(allText({}).find(answer), std::string::npos) << answer;
+        EXPECT_EQ(allText({drawing::everyFact}).find(answer), std::string::npos) << answer;
+    }
+    EXPECT_NE(allText({drawing::everyFact}).find("\nS4\n"), std::string::npos);
+}
+
+TEST(RingFigure, HiddenOwnersLeaveGrayKeysAndNamedPoints) {
+    const RingRun run(3, {{"vnodes", "1"}, {"keys", "6"}});
+    EXPECT_TRUE(labelsOf(*findMark(run.figure(), "points")).empty());
+    const Figure figure = run.figure({960, 640}, {"owner.KEY"});
+    EXPECT_EQ(findMark(figure, "key/k1")->parts.front().style.fill, drawing::Ink::muted);
+    EXPECT_EQ(findMark(figure, "ring")->parts.size(), 1U);
+    std::vector<std::string> names = labelsOf(*findMark(figure, "points"));
+    std::sort(names.begin(), names.end());
+    EXPECT_EQ(names, (std::vector<std::string>{"S1", "S2", "S3"}));
 }
 
 TEST(RingFigure, ANewcomerAmongManyHasItsRow) {

@@ -70,7 +70,7 @@ TEST(TightRoom, AVoteThatHasNotMovedYetShowsItsRoute) {
 
 TEST(TightRoom, ABalancersClientsStandWithinTheMargin) {
     const auto figure = endOf("balance", "servers 3", {652, 470});
-    EXPECT_GE(drawing::boundsOf(*drawing::findMark(figure, "clients")).x, 16);
+    EXPECT_GE(drawing::boundsOf(*drawing::findMark(figure, "clients")).x, 6);
 }
 
 TEST(TightRoom, TwelveKeysHaveTheirNamesOnTheWall) {

@@ -1,160 +1,119 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The picture of a balancer: requests come from the left, the balancer picks, and each server has
 // a lane with what the policy saw of it, what it has in hand, and what became of the rest.
-#include "figures/balance/balance_figure.h"
-
 #include <algorithm>
 #include <cmath>
 
 #include "figures/balance/scene.h"
-#include "figures/board.h"
-#include "figures/brief_board.h"
-#include "figures/hush.h"
 #include "figures/legend.h"
 
 namespace lockstep::figures::balance {
 namespace {
 
-constexpr double headings = 18;
-constexpr double totals = 92;
-constexpr double leastLane = 22;
-constexpr double mostLane = 116;
-constexpr double leftPart = 184;  // clients and balancer
-constexpr double gap = 60;        // between these and the servers
-constexpr double leastForSpread = 250;
-constexpr double wideFrom = 860;
-constexpr double usual = 620;
-// Beside charts the room is narrow: shares are left to them, and words stay readable.
-constexpr Size narrowBoard{476, 470};
-
-void placeLanes(Scene& scene, const Rect& area) {
-    const bool smooth = scene.after.settings.policy == core::Policy::smoothWeightedRoundRobin;
-    Columns& c = scene.columns;
-    // What is left over goes to the way that requests fly, and to their dots.
-    const double spare = std::max(0.0, area.width - (area.width >= wideFrom ? wideFrom : usual));
-    const bool roomy = area.width >= wideFrom;
-    const bool narrow = area.width < usual - 1;
-    c.score = area.x + leftPart + (roomy ? 42 : narrow ? 18 : 32) + spare * 0.25;
-    c.scoreWidth = smooth ? (roomy ? 150 : narrow ? 120 : 136) : (roomy ? 110 : 98);
-    c.box = c.score + c.scoreWidth + 10;
-    c.boxWidth = roomy ? 84 : narrow ? 68 : 76;
-    c.dots = c.box + c.boxWidth + 10;
-    c.countWidth = 50;
-    c.counts = roomy ? area.right() - 3 * c.countWidth : 0;
-    c.shareWidth = roomy ? 140 : narrow ? 0 : smooth ? 96 : 112;
-    c.share = (roomy ? c.counts - 4 : area.right()) - c.shareWidth;
-    c.dotsWidth = c.share - (narrow ? 0 : 12) - c.dots;
-}
-
-constexpr std::size_t mostBriefLanes = 8;
-constexpr double shortScore = 76;
+constexpr double headingHeight = 18;
+constexpr double footerHeight = 14;  // for a note below the lanes
+constexpr double minLane = 22;
+constexpr double maxLane = 116;
+constexpr Size balancerSize{92, 76};
+constexpr double clientsHeight = 68;  // above the balancer
+constexpr double minFanWidth = 22;    // of the links from the balancer to the lanes
+constexpr double minBoxWidth = 80;
+constexpr double minDotsWidth = 68;
+constexpr double columnGap = 8;
+constexpr Size spreadSize{200, 110};
 
 // Turns and counts are short; other policies compare more.
-double briefScoreWidth(core::Policy policy) {
-    if (policy == core::Policy::smoothWeightedRoundRobin) return 124;
-    const bool isShort = policy == core::Policy::random || policy == core::Policy::roundRobin ||
-                         policy == core::Policy::leastConnections ||
-                         policy == core::Policy::twoChoices;
-    return isShort ? shortScore : 98;
+double minScoreWidth(const core::Settings& settings) {
+    using core::Policy;
+    if (settings.policy == Policy::smoothWeightedRoundRobin) return 128;
+    const bool isShort =
+        settings.policy == Policy::random || settings.policy == Policy::roundRobin ||
+        settings.policy == Policy::leastConnections || settings.policy == Policy::twoChoices;
+    return isShort && !settings.slowStart ? 80 : 104;
 }
 
-// Requires: the lanes are placed.
-void narrowToBrief(Scene& scene, const Rect& area) {
-    Columns& c = scene.columns;
-    c = {area.x + 114, briefScoreWidth(scene.after.settings.policy)};
-    c.box = c.score + c.scoreWidth + 8;
-    c.boxWidth = 72;
-    c.dots = c.box + c.boxWidth + 8;
-    c.dotsWidth = area.right() - c.dots;
-    scene.box = {area.x, scene.box.center().y - 38, 90, 76};
-    scene.bottom += 12;
+double minWidth(const core::Settings& settings) {
+    return balancerSize.width + minFanWidth + minScoreWidth(settings) + minBoxWidth + minDotsWidth +
+           2 * columnGap;
 }
 
-void place(Scene& scene, const Rect& area) {
-    const double count = static_cast<double>(scene.size());
-    const double fit = (area.height - headings) / count;
-    const Rect below{area.x, area.y + headings, area.width, area.height - headings};
-    scene.servers = below;
-    scene.bottom = below.bottom();
-    double used = 0;
-    double share = 0.5;
-    if (fit >= leastLane) {
-        scene.lane = std::min(mostLane, std::floor(fit));
-        used = scene.lane * count;
-        scene.servers.y += std::floor((below.height - used) * 0.4);
-        placeLanes(scene, area);
-    } else {
-        scene.servers.x += leftPart + gap;
-        scene.servers.width -= leftPart + gap + rowNameWidth;
-        placeField(scene);
-        used = scene.servers.height;
-        share = used > leastForSpread ? 0.28 : 0.5;
-    }
-    const double height = 84;
-    const double middle = scene.servers.y + used * share;
-    scene.box = {area.x + leftPart - 104, std::max(area.y, middle - height / 2), 104, height};
+// Spare width goes to the shares, then to the counts, and the rest to the links and the requests.
+Columns columnsIn(const Rect& area, const core::Settings& settings) {
+    double spare = area.width - minWidth(settings);
+    const bool hasCounts = spare >= 400;
+    Columns c;
+    c.countWidth = hasCounts ? 50 : 0;
+    c.shareWidth = hasCounts ? 140 : spare >= 150 ? 112 : 0;
+    c.counts = hasCounts ? area.right() - 3 * c.countWidth : 0;
+    c.share = area.right() - 3 * c.countWidth - c.shareWidth;
+    const double dotsEnd = c.share - (c.shareWidth > 0 ? columnGap : 0);
+    spare -= area.right() - dotsEnd;
+    c.score = area.x + balancerSize.width + minFanWidth + spare * 0.35;
+    c.scoreWidth = minScoreWidth(settings) + std::min(spare * 0.12, 24.0);
+    c.box = c.score + c.scoreWidth + columnGap;
+    c.boxWidth = minBoxWidth + std::min(spare * 0.04, 8.0);
+    c.dots = c.box + c.boxWidth + columnGap;
+    c.dotsWidth = dotsEnd - c.dots;
+    return c;
 }
 
-void draw(Figure& figure, Scene& scene, const Rect& area) {
-    const double lookup = lookupHeight(scene);
-    const double high = area.height - totals - lookup + (scene.brief ? 22 : 0);
-    place(scene, {area.x, area.y, area.width, high - 16});
-    if (scene.brief) narrowToBrief(scene, area);
-    addBalancer(figure, scene);
-    if (scene.lane > 0) {
+void placeBalancer(Scene& scene, const Rect& area, double middle) {
+    const double top = std::max(area.y + clientsHeight, middle - balancerSize.height / 2);
+    scene.box = {area.x, top, balancerSize.width, balancerSize.height};
+}
+
+// Each server has a lane if there is room, and a tile otherwise.
+void addServers(Figure& figure, Scene scene, const Rect& area) {
+    const auto count = static_cast<double>(scene.size());
+    scene.servers = {area.x, area.y + headingHeight, area.width,
+                     area.height - headingHeight - footerHeight};
+    scene.bottom = area.bottom();
+    if (scene.servers.height >= minLane * count) {
+        scene.lane = std::min(maxLane, std::floor(scene.servers.height / count));
+        scene.servers.y += std::floor((scene.servers.height - scene.lane * count) * 0.4);
+        scene.columns = columnsIn(area, scene.after.settings);
+        placeBalancer(scene, area, scene.servers.y + scene.lane * count / 2);
+        addBalancer(figure, scene);
         addLanes(figure, scene);
         addScores(figure, scene);
         addUsers(figure, scene);
     } else {
+        const double spreadTop = clientsHeight + balancerSize.height + 28;
+        const bool hasSpread =
+            area.width >= 3 * spreadSize.width && area.height >= spreadTop + spreadSize.height;
+        const double left = (hasSpread ? spreadSize.width : balancerSize.width) + 30;
+        scene.servers.x += left;
+        scene.servers.width -= left + rowNameWidth;
+        placeField(scene);
+        placeBalancer(scene, area, hasSpread ? area.y : scene.servers.center().y);
+        addBalancer(figure, scene);
         addField(figure, scene);
-        const double low = scene.box.bottom() + 28;
-        if (scene.servers.height > leastForSpread)
-            addSpread(figure, scene, {area.x, low, leftPart + 16, scene.servers.bottom() - low});
+        if (hasSpread)
+            addSpread(figure, scene,
+                      {area.x, area.y + spreadTop, spreadSize.width, area.height - spreadTop});
     }
     addRequests(figure, scene);
-    addLookup(figure, scene, {area.x, area.y + high, area.width, lookup});
-    addTotals(figure, scene, {area.x, area.bottom() - totals, area.width, totals});
 }
 
-bool isNarrow(Size size) { return size.width < 600 && size.width < size.height * 1.1; }
-
-std::string description(const core::World& world) {
-    return "A balancer that picks by " + policyName(world.settings.policy) + " among " +
-           std::to_string(world.servers.size()) + " servers; " + std::to_string(world.open) +
-           " requests are open.";
+Panel serversPanel(const Scene& scene) {
+    // Up to twelve servers always get lanes, and up to five get lanes with two lines of text.
+    const auto count = static_cast<double>(std::min<std::size_t>(scene.size(), 12));
+    const double height = headingHeight + footerHeight + std::max(180.0, minLane * count);
+    return {"servers",
+            {{Dock::center, {minWidth(scene.after.settings), height}, {860, 400}}},
+            [scene](Figure& figure, const Rect& area) { addServers(figure, scene, area); }};
 }
 
-}  // namespace
-
-Figure balanceFigure(const Moment& moment, const FigureOptions& options) {
-    Scene scene(moment);
-    scene.brief = options.brief && scene.size() <= mostBriefLanes;
-    BoardSizes sizes = isNarrow(options.size) ? BoardSizes{narrowBoard} : BoardSizes{};
-    if (scene.brief) {
-        const double wider = briefScoreWidth(scene.after.settings.policy) - shortScore;
-        sizes = briefBoard(options,
-                           {leastBrief.width + wider, leastBrief.height + lookupHeight(scene)});
-    }
-    return board(
-        moment, options, {"No request has come yet.", description(scene.after)},
-        [&](Figure& figure, const Rect& area) {
-            draw(figure, scene, scene.brief ? widened(area) : area);
-        },
-        sizes);
-}
-
-namespace {
-
-// Whose turn is next is not said, nor a share in numbers that its bar shows.
-void hush(Figure& figure) {
-    std::erase_if(figure.marks, [](const Mark& mark) {
-        return mark.id.key().rfind("score/", 0) == 0 &&
-               std::any_of(mark.parts.begin(), mark.parts.end(), [](const Part& part) {
-                   const Text* text = std::get_if<Text>(&part.shape);
-                   return text && text->words == "next";
-               });
-    });
-    dropParts(figure, "server/", {"percent"});
+Diagram diagram(const Moment& moment, const ViewState&) {
+    const Scene scene(moment);
+    Diagram result{"No request has arrived yet.",
+                   "A load balancer that uses " + policyName(scene.after.settings.policy) +
+                       ", with " + text::count(scene.size(), "server") + " and " +
+                       text::count(scene.after.open, "open request") + '.',
+                   {serversPanel(scene)}};
+    if (auto lookup = lookupPanel(scene)) result.panels.push_back(std::move(*lookup));
+    result.panels.push_back(picksPanel(scene));
+    return result;
 }
 
 // Three queues, and one of them is long.
@@ -177,21 +136,6 @@ void emblem(Mark& mark) {
              outlined(Ink::leader.soft(), Ink::leader, 2.4));
 }
 
-}  // namespace
-
-void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"balance", balanceFigure, legend, charts(), {}, hush, emblem};
-    figures.pace = 1;
-    figures.opening =
-        "topic balance\n"
-        "servers a b c\n"
-        "arrivals 12\n"
-        "service 50..250 ms\n"
-        "\n"
-        "slow b x4\n";
-    catalog.add(std::move(figures));
-}
-
 Figure legend(Size room) {
     return legendOfCells(
         {{"✓ 3 open", Ink::text, Ink::accent, "The pick", "who was picked, and why"},
@@ -203,7 +147,7 @@ Figure legend(Size room) {
          {"✕", Ink::no, Ink::no, "Lost", "failed, timed out, dropped or rejected"},
          {"▬▬│", Ink::text, Ink::none, "Share", "of the picks; the line is its share by weight"},
          {"a", Ink::text, Ink::series(0), "A server", "looks the same in lane, strip and chart"},
-         {"5 wait", Ink::text, Ink::none, "People",
+         {"5", Ink::text, Ink::none, "People",
           "each waits for an answer of the server in whose ink they are; solid: for long"},
          {"▪ 9", Ink::request.on(), Ink::request, "A cell",
           "one of very many servers; the darker, the more requests"},
@@ -223,6 +167,25 @@ std::vector<ChartSpec> charts() {
             {"active", "Open requests", {"active"}},
             {"lost", "Requests failed and rejected", {"failed", "rejected"}},
             {"open", "All open requests", {"open"}}};
+}
+
+}  // namespace
+
+void addTo(FigureCatalog& catalog) {
+    TopicFigures figures{"balance"};
+    figures.diagram = diagram;
+    figures.legend = legend;
+    figures.charts = charts();
+    figures.emblem = emblem;
+    figures.pace = 1;
+    figures.opening =
+        "topic balance\n"
+        "servers a b c\n"
+        "arrivals 12\n"
+        "service 50..250 ms\n"
+        "\n"
+        "slow b x4\n";
+    catalog.add(std::move(figures));
 }
 
 }  // namespace lockstep::figures::balance

@@ -129,7 +129,7 @@ void addState(Mark& mark, const Scene& scene, ServerId id, const Rect& gauge) {
 Mark tileMark(const Scene& scene, ServerId id, const Shade& shade) {
     const core::Server& server = scene.after.server(id);
     const Rect rect = scene.tileOf(id);
-    Mark mark = markAt("server/" + scene.name(id), Role::node, Layer::nodes, rect.corner(),
+    Mark mark = markAt({"server", scene.name(id)}, Role::node, Layer::nodes, rect.corner(),
                        describe(scene.after, id));
     mark.lit = scene.isPicked(id);
     const bool works = scene.works(id);
@@ -185,7 +185,7 @@ std::string shortly(const Scene& scene, ServerId id) {
 Mark cellMark(const Scene& scene, ServerId id, const Shade& shade) {
     const core::Server& server = scene.after.server(id);
     const Rect rect = scene.tileOf(id);
-    Mark mark = markAt("server/" + scene.name(id), Role::node, Layer::nodes, rect.corner(),
+    Mark mark = markAt({"server", scene.name(id)}, Role::node, Layer::nodes, rect.corner(),
                        shortly(scene, id));
     mark.lit = scene.isPicked(id);
     const Rect whole{0, 0, rect.width, rect.height};
@@ -224,7 +224,7 @@ void addPicked(Figure& figure, const Scene& scene) {
     const ServerId id = scene.picks.back().server;
     const Rect rect = scene.tileOf(id);
     Mark& ring = addMark(figure, "picked", Role::decoration, Layer::labels, rect.corner());
-    ring.of = "server/" + scene.name(id);
+    ring.of = {"server", scene.name(id)};
     ring.lit = true;
     ring.add("ring", Box{grown({0, 0, rect.width, rect.height}, 2), 2}, stroked(Ink::accent, 2.5));
     const std::string text =
@@ -236,7 +236,7 @@ void addPicked(Figure& figure, const Scene& scene) {
                          {std::max(scene.servers.x, std::min(rect.x - width / 2, right - width)),
                           above ? rect.y - 28 : rect.bottom() + 6},
                          scene.name(id) + " was picked.");
-    name.of = ring.of;
+    name.of = {"server", scene.name(id)};
     name.lit = true;
     name.add("plate", Box{{0, 0, width, 22}, 5}, outlined(Ink::panel, Ink::accent, 1.5));
     name.label("text", text, {width / 2, 11}, size::label, Weight::semibold, Ink::text);
@@ -279,7 +279,7 @@ void addBar(Figure& figure, const Rect& area, std::size_t level, std::size_t cou
     const double wide = area.width / static_cast<double>(levels);
     const double room = area.height - top - bottom;
     const double high = room * static_cast<double>(count) / static_cast<double>(most);
-    Mark& mark = addMark(figure, "spread/" + std::to_string(level), Role::decoration,
+    Mark& mark = addMark(figure, {"spread", level}, Role::decoration,
                          {area.x + wide * static_cast<double>(level), area.y + top + room});
     const double least = count > 0 ? std::max(1.5, high) : 0;
     mark.add("bar", Box{{1, -least, wide - 2, least}, 1},

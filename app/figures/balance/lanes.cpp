@@ -8,7 +8,6 @@
 #include "balance/health.h"
 #include "balance/pool.h"
 #include "figures/balance/scene.h"
-#include "figures/board.h"
 
 namespace lockstep::figures::balance {
 namespace {
@@ -41,7 +40,7 @@ class Lane {
 public:
     Lane(const Scene& scene, ServerId id)
         : scene_(scene), id_(id), server_(scene.after.server(id)) {
-        mark_ = markAt("server/" + scene.name(id), Role::node, Layer::nodes,
+        mark_ = markAt({"server", scene.name(id)}, Role::node, Layer::nodes,
                        {scene.columns.box + scene.columns.boxWidth / 2, scene.middle(id)},
                        describe(scene.after, id));
         mark_.lit = changed(scene, id);
@@ -102,25 +101,25 @@ private:
         const double tick = left.x + width * fair;
         mark_.add("fair", segment({tick, left.y - 3}, {tick, left.y + barHeight + 3}),
                   stroked(Ink::text, 1.6));
-        mark_.label("percent", percentOf(server_.picks, scene_.after.picked),
-                    {left.x + scene_.columns.shareWidth, left.y + barHeight / 2}, size::small,
-                    Weight::semibold, Ink::text, Anchor::end);
+        mark_
+            .label("percent", percentOf(server_.picks, scene_.after.picked),
+                   {left.x + scene_.columns.shareWidth, left.y + barHeight / 2}, size::small,
+                   Weight::semibold, Ink::text, Anchor::end)
+            .reveals = "share.SERVER";
     }
 
     void addCounts() {
         const std::uint64_t lost = lostOf(server_);
-        const std::pair<const char*, std::string> cells[] = {
-            {"done", std::to_string(server_.finished)},
-            {"lost", lost == 0 ? "–" : "× " + std::to_string(lost)},
-            {"mean", meanOf(server_)}};
         double x = scene_.columns.counts;
-        for (const auto& [key, text] : cells) {
+        const auto add = [&](const char* key, const std::string& text, bool isBad) {
             x += scene_.columns.countWidth;
-            const bool bad = std::string_view(key) == "lost" && lost > 0;
             mark_.write(key, text, at(x, baselineAt(0, size::label)), size::label,
-                        bad ? Weight::semibold : Weight::regular, bad ? Ink::no : Ink::text,
+                        isBad ? Weight::semibold : Weight::regular, isBad ? Ink::no : Ink::text,
                         Anchor::end);
-        }
+        };
+        add("done", std::to_string(server_.finished), false);
+        add("lost", lost == 0 ? "–" : "× " + std::to_string(lost), lost > 0);
+        add("mean", meanOf(server_), false);
     }
 
     // The same in one line below the share, where there is less room.
@@ -128,9 +127,9 @@ private:
         if (scene_.lane < 38) return;
         std::string text = "✓ " + std::to_string(server_.finished);
         if (lostOf(server_) > 0) text += " · × " + std::to_string(lostOf(server_));
-        if (server_.finished > 0) text += " · " + meanOf(server_);
-        mark_.write("counts", elided(text, scene_.columns.shareWidth, size::small),
-                    at(scene_.columns.share, 15), size::small, Weight::regular,
+        const std::string mean = server_.finished > 0 ? " · " + meanOf(server_) : "";
+        if (textWidth(text + mean, size::small) <= scene_.columns.shareWidth) text += mean;
+        mark_.write("counts", text, at(scene_.columns.share, 15), size::small, Weight::regular,
                     lostOf(server_) > 0 ? Ink::no : Ink::muted);
     }
 
@@ -155,7 +154,7 @@ void addHeadings(Figure& figure, const Scene& scene) {
         hand = settings.workers == 1 ? "WORK" : "WORK ×" + std::to_string(settings.workers);
         hand += settings.queue ? " · QUEUE " + std::to_string(*settings.queue) : " · QUEUE";
     }
-    if (!scene.brief) add("server", "SERVER", columns.box + columns.boxWidth / 2, Anchor::middle);
+    add("server", "SERVER", columns.box + columns.boxWidth / 2, Anchor::middle);
     const double handWidth = textWidth(std::get<Text>(heading("hand", hand, {}).shape));
     if (handWidth <= columns.dotsWidth) add("hand", hand, columns.dots, Anchor::start);
     if (columns.shareWidth > 0)
@@ -163,8 +162,9 @@ void addHeadings(Figure& figure, const Scene& scene) {
     if (columns.counts > 0) {
         double x = columns.counts;
         // What failed at a server may have gone on to another.
-        for (const char* title : {"DONE", settings.nextServer ? "FAILED" : "LOST", "MEAN"})
-            add(title, title, x += columns.countWidth, Anchor::end);
+        add("done", "DONE", x += columns.countWidth, Anchor::end);
+        add("lost", settings.nextServer ? "FAILED" : "LOST", x += columns.countWidth, Anchor::end);
+        add("mean", "MEAN", x + columns.countWidth, Anchor::end);
     }
 }
 
@@ -195,7 +195,7 @@ const char* titleOf(Policy policy) {
         case Policy::weightedLeastConnections: return "OPEN / WEIGHT";
         case Policy::twoChoices: return "DRAWN: OPEN";
         case Policy::ewma: return "LATENCY × OPEN";
-        case Policy::sourceHash: return "HASH MOD SERVERS";
+        case Policy::sourceHash: return "HASH MOD N";
         case Policy::ringHash: return "AFTER THE HASH";
         case Policy::boundedHash: return "OPEN / BOUND";
         case Policy::maglev: return "ENTRIES";
@@ -235,16 +235,6 @@ std::string signedText(std::int64_t value) {
 
 std::string openWords(std::uint32_t open) { return std::to_string(open) + " open"; }
 
-// "1.626948 s" is exact; in a cell three digits do.
-std::string shortened(const std::string& duration) {
-    const std::size_t space = duration.find(' ');
-    const bool isNumber = duration[0] >= '0' && duration[0] <= '9';
-    if (space == std::string::npos) return duration;
-    if (!isNumber) return '?' + duration.substr(space);  // unknown at 10 %
-    const double number = std::stod(duration);
-    return text::decimal(number, number >= 100 ? 0 : number >= 10 ? 1 : 2) + duration.substr(space);
-}
-
 class Scores {
 public:
     explicit Scores(const Scene& scene)
@@ -257,13 +247,13 @@ public:
     std::string cell(ServerId id) const {
         const bool isOnePick = scene_.picks.size() == 1;
         if (!scene_.usable(isOnePick ? scene_.before : scene_.after, id) && !wins(id)) return "out";
-        const auto score = last_ ? last_->scores[id.index] : std::nullopt;
+        const core::Score* score = scene_.score(id);
         const core::Server& server = scene_.after.server(id);
         switch (policy_) {
             case Policy::random: return wins(id) ? "drawn" : "";
             case Policy::roundRobin: return turnWords(id);
             case Policy::weightedRoundRobin:
-                return score ? *score + (*score == "1" ? ", its last" : "") : "";
+                return score ? score->text + (score->value == 1 ? ", its last" : "") : "";
             case Policy::smoothWeightedRoundRobin: return std::to_string(server.currentWeight);
             case Policy::dynamicWeightedRoundRobin:
                 return std::to_string(core::dynamicWeight(server.cost, fastest_)) + " · " +
@@ -271,34 +261,42 @@ public:
             case Policy::leastConnections:
                 return score ? loadWords(*score) : last_ ? "" : openWords(server.conns);
             case Policy::weightedLeastConnections:
-                return (score   ? score->substr(0, score->find(' '))
-                        : last_ ? "–"
-                                : std::to_string(server.conns)) +
-                       " / " + weightNow(id);
+                if (last_ && !score) return "– / " + weightNow(id);
+                return std::to_string(score ? score->value.value_or(0) : server.conns) + " / " +
+                       weightNow(id);
             case Policy::twoChoices:
                 if (last_) return score ? loadWords(*score) : "not drawn";
                 return "";
             case Policy::ewma:
-                if (last_) return score ? shortened(*score) : "not drawn";
+                if (last_) return score ? costWords(*score) : "not drawn";
                 return "";
             case Policy::sourceHash:
                 return std::to_string(
                     placeAmongUsable(scene_, last_ ? scene_.before : scene_.after, id));
             case Policy::ringHash:
-            case Policy::boundedHash: return score ? *score : last_ ? "not reached" : "";
-            case Policy::maglev: return score ? *score : "";
+            case Policy::boundedHash: return score ? score->text : last_ ? "not reached" : "";
+            case Policy::maglev: return score ? score->text : "";
         }
         return {};
     }
 
     bool wins(ServerId id) const { return last_ && last_->server == id; }
+    bool isNext(ServerId id) const {
+        return policy_ == Policy::roundRobin && !wins(id) && nextInTurn(scene_) == id;
+    }
     // A server that the policy looked at and did not take.
-    bool loses(ServerId id) const { return last_ && !wins(id) && last_->scores[id.index]; }
+    bool loses(ServerId id) const { return !wins(id) && scene_.score(id); }
 
 private:
     // "3", or in slow start "3 at 10 %".
-    static std::string loadWords(const std::string& score) {
-        return score.find(' ') == std::string::npos ? score + " open" : score;
+    static std::string loadWords(const core::Score& score) {
+        return score.warmth == 1000 ? score.text + " open" : score.text;
+    }
+
+    static std::string costWords(const core::Score& score) {
+        const std::string cost = score.value ? shortDuration(Duration(*score.value)) : "?";
+        if (score.warmth == 1000) return cost;
+        return cost + " at " + std::to_string(score.warmth / 10) + " %";
     }
 
     // What slow start leaves of its weight.
@@ -310,7 +308,7 @@ private:
 
     std::string turnWords(ServerId id) const {
         if (wins(id)) return "its turn";
-        return nextInTurn(scene_) == id ? "next" : "";
+        return isNext(id) ? "next" : "";
     }
 
     const Scene& scene_;
@@ -326,9 +324,9 @@ void addTitle(Figure& figure, const Scene& scene, const std::string& text) {
 }
 
 Mark cellMark(const Scene& scene, ServerId id, std::string description) {
-    Mark mark = markAt("score/" + scene.name(id), Role::note, Layer::labels,
+    Mark mark = markAt({"score", scene.name(id)}, Role::note, Layer::labels,
                        {scene.columns.score, scene.middle(id)}, std::move(description));
-    mark.of = "server/" + scene.name(id);
+    mark.of = {"server", scene.name(id)};
     return mark;
 }
 
@@ -346,6 +344,7 @@ void addCells(Figure& figure, const Scene& scene) {
         if (wins) text = "✓ " + text;
         Mark mark = cellMark(scene, id, scene.name(id) + ": " + text + '.');
         mark.lit = wins;
+        if (scores.isNext(id)) mark.reveals = "picks";
         const bool plain = !wins && !scores.loses(id);
         const double height = cellHeight(scene);
         mark.add("ground", Box{{0, -height / 2, width, height}, height / 2},
@@ -369,10 +368,9 @@ struct Reckoning {
 Reckoning reckoningOf(const Scene& scene, ServerId id) {
     Reckoning row;
     row.after = scene.after.server(id).currentWeight;
-    if (scene.picks.empty()) return row;
-    const auto& score = scene.picks.back().scores[id.index];
+    const core::Score* score = scene.score(id);
     if (!score) return row;
-    row.sum = std::stoll(*score);
+    row.sum = score->value.value_or(0);
     if (scene.picks.size() == 1) {
         row.before = scene.before.server(id).currentWeight;
         row.gains = *row.sum - *row.before;
@@ -444,11 +442,11 @@ void addReckoning(Figure& figure, const Scene& scene) {
     const bool wrong = scene.after.has(core::Flaw::ownWeight);
     const std::string text = "pays " + signedText(*paid) + (wrong ? ", its own" : ", the total");
     Mark& note = addMark(figure, "paid", Role::note, Layer::labels,
-                         {scene.columns.score + (scene.brief ? 0 : column * 4),
+                         {scene.columns.score,
                           scene.servers.y + scene.lane * static_cast<double>(scene.size()) + 10},
                          "The winner " + text + '.');
     note.write("paid", "the highest wins and " + text, {}, size::small, Weight::medium,
-               wrong ? Ink::no : Ink::muted, scene.brief ? Anchor::start : Anchor::end);
+               wrong ? Ink::no : Ink::muted);
 }
 
 }  // namespace

@@ -6,7 +6,6 @@
 
 #include "balance/serve.h"
 #include "figures/balance/scene.h"
-#include "figures/board.h"
 
 namespace lockstep::figures::balance {
 namespace {
@@ -27,10 +26,8 @@ void addClients(Figure& figure, const Scene& scene) {
     Mark& mark = addMark(figure, "clients", Role::note, Layer::nodes, scene.people(),
                          "Requests come from " + who + ", " + how + '.');
     addPeople(mark, {0, 0});
-    const Point at = scene.brief ? Point{27, -6} : Point{0, 26};
-    const Anchor anchor = scene.brief ? Anchor::start : Anchor::middle;
-    mark.write("who", who, at, size::small, Weight::semibold, Ink::text, anchor);
-    mark.write("how", how, at + Point{0, 14}, size::small, Weight::regular, Ink::muted, anchor);
+    mark.write("who", who, {27, -6}, size::small, Weight::semibold, Ink::text);
+    mark.write("how", how, {27, 8}, size::small, Weight::regular, Ink::muted);
 }
 
 void addBox(Figure& figure, const Scene& scene) {
@@ -46,7 +43,7 @@ void addBox(Figure& figure, const Scene& scene) {
                                       : outlined(Ink::leader.soft(), Ink::leader, 2.5);
     mark.add("body", Box{box, 10}, style);
     std::vector<std::string> lines = wrapped(policy, box.width - 12, size::label, Weight::bold, 3);
-    std::string below = std::to_string(world.picked) + (world.picked == 1 ? " pick" : " picks");
+    std::string below = text::count(world.picked, "pick");
     if (panics) below = "! panic: all";
     if (world.crashed) below = "× crashed";
     const double line = 16;
@@ -65,7 +62,7 @@ void addBox(Figure& figure, const Scene& scene) {
 // Solid to those that may be picked; lit to those that were.
 void addLink(Figure& figure, const Scene& scene, ServerId id) {
     const bool picked = scene.isPicked(id);
-    Mark& mark = addMark(figure, "link/" + (scene.lane > 0 ? scene.name(id) : "the pick"),
+    Mark& mark = addMark(figure, {"link", scene.lane > 0 ? scene.name(id) : "the pick"},
                          Role::decoration, Layer::nodes);
     // Over a field of cells it lies upon them: below them it would not be seen.
     mark.layer = scene.lane > 0 ? Layer::links : Layer::packets;
@@ -87,16 +84,16 @@ void addBalancer(Figure& figure, const Scene& scene) {
         addLink(figure, scene, serverAt(i));
     // Among very many one link swings from pick to pick.
     if (scene.lane == 0 && !scene.picks.empty()) addLink(figure, scene, scene.picks.back().server);
-    Mark& way = addMark(figure, "link/clients", Role::decoration, Layer::links, scene.entrance());
-    way.add("line", segment({}, scene.outwards() * (scene.brief ? 40 : 30)),
-            stroked(Ink::line, 1.4));
+    Mark& way =
+        addMark(figure, {"link", "clients"}, Role::decoration, Layer::links, scene.entrance());
+    way.add("line", segment({}, {0, -40}), stroked(Ink::line, 1.4));
     addClients(figure, scene);
     addBox(figure, scene);
 }
 
 namespace {
 
-std::string idOf(std::uint32_t request) { return "request/" + std::to_string(request); }
+ItemId idOf(std::uint32_t request) { return {"request", request}; }
 
 double radiusIn(const Scene& scene) { return scene.lane >= 24 ? dotRadius : smallDotRadius; }
 double pitchIn(const Scene& scene) { return 2 * radiusIn(scene) + 3; }
@@ -227,7 +224,7 @@ private:
 
     // Workers solid, the queue's dotted.
     void addEmpty(std::size_t used, std::size_t all) {
-        Mark mark = markAt("places/" + scene_.name(id_), Role::decoration, Layer::nodes, place(0));
+        Mark mark = markAt({"places", scene_.name(id_)}, Role::decoration, Layer::nodes, place(0));
         for (std::size_t i = used; i < all; ++i) {
             const bool works = i < scene_.after.settings.workers;
             mark.add("place-" + std::to_string(i), Circle{place(i) - mark.place, radius_ - 1},
@@ -242,7 +239,7 @@ private:
         Mark& mark = addMark(figure_, idOf(request.number), Role::entry, Layer::packets, at,
                              "Request " + std::to_string(request.number) +
                                  (works ? " is open at " : " waits at ") + scene_.name(id_) + '.');
-        mark.of = "server/" + scene_.name(id_);
+        mark.of = {"server", scene_.name(id_)};
         // It is drawn on its way for a while.
         const drawing::Time sent = scene_.after.sentAt(slot).count();
         if (sent + scene_.travel > scene_.time)
@@ -264,7 +261,7 @@ private:
     }
 
     void addMore(std::size_t count, Point at) {
-        Mark& mark = addMark(figure_, "more/" + scene_.name(id_), Role::note, Layer::packets, at,
+        Mark& mark = addMark(figure_, {"more", scene_.name(id_)}, Role::note, Layer::packets, at,
                              std::to_string(count) + " more at " + scene_.name(id_) + '.');
         mark.label("more", "+" + std::to_string(count), {0, 0}, size::small, Weight::semibold,
                    Ink::text, Anchor::start);
@@ -287,7 +284,8 @@ Mark goneMark(const Scene& scene, const Gone& gone, Point place, double radius) 
                                  " was rejected: no server can take it.",
                                  " failed at " + server + " and went on to another server."};
     Mark mark = markAt(
-        idOf(gone.request) + (wentOn ? "/at/" + server : ""), Role::note, Layer::packets, place,
+        wentOn ? ItemId("request", gone.request, "at", server) : idOf(gone.request), Role::note,
+        Layer::packets, place,
         "Request " + std::to_string(gone.request) + fates[static_cast<std::size_t>(gone.fate)]);
     mark.lit = gone.when == scene.time;
     const Ink ink = done ? Ink::yes : Ink::no;
@@ -362,13 +360,13 @@ void addFlights(Figure& figure, const Scene& scene) {
     }
 }
 
-}  // namespace
-
 void addHeld(Figure& figure, const Scene& scene) {
     const auto hands = handsOf(scene.after);
     for (std::size_t i = 0; i < scene.size(); ++i)
         Held(figure, scene, serverAt(i)).add(hands[i]);
 }
+
+}  // namespace
 
 void addRequests(Figure& figure, const Scene& scene) {
     addNext(figure, scene);

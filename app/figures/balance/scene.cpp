@@ -15,36 +15,15 @@ namespace {
 // Nothing further back is drawn.
 constexpr Step mostSteps = 40;
 
-// "a 3, b 1" by server. Names are known, so that one with a comma does no harm.
-std::vector<std::optional<std::string>> scoresIn(const core::World& world, std::string_view text) {
-    // Among more than have lanes nobody sees them.
-    if (world.servers.size() > 64) return {};
-    std::vector<std::optional<std::string>> scores(world.servers.size());
-    while (!text.empty()) {
-        std::size_t end = text.find(", ");
-        const std::string_view one = text.substr(0, end);
-        for (std::size_t i = 0; i < scores.size(); ++i) {
-            const std::string& name = world.setup->name(serverAt(i));
-            const bool names = one.size() > name.size() && one.substr(0, name.size()) == name &&
-                               one[name.size()] == ' ';
-            if (names && !scores[i]) scores[i] = std::string(one.substr(name.size() + 1));
-        }
-        text = end == std::string_view::npos ? std::string_view{} : text.substr(end + 2);
-    }
-    return scores;
-}
-
 ServerId serverIn(const Event& event) {
     return {static_cast<std::uint16_t>(event.fields[1].value)};
 }
 
 std::optional<Pick> pickIn(const core::World& world, const Event& event) {
     if (event.kind != &core::events.picked) return std::nullopt;
-    const auto text = [&](std::size_t field) {
-        return world.setup->symbols.text(static_cast<Symbol>(event.fields[field].value));
-    };
+    const auto client = static_cast<Symbol>(event.fields[3].value);
     return Pick{static_cast<std::uint32_t>(event.fields[0].value), serverIn(event),
-                scoresIn(world, text(2)), std::string(text(3))};
+                std::string(world.setup->symbols.text(client))};
 }
 
 std::optional<Gone> goneIn(const Event& event, drawing::Time when) {
@@ -118,6 +97,13 @@ bool Scene::isPicked(ServerId id) const {
                        [&](const Pick& pick) { return pick.server == id; });
 }
 
+const core::Score* Scene::score(ServerId id) const {
+    if (picks.empty() || !after.scores.value) return nullptr;
+    for (const core::Score& one : *after.scores)
+        if (one.server == id.index) return &one;
+    return nullptr;
+}
+
 bool Scene::usable(const core::World& world, ServerId id) const {
     const bool all = &world == &after ? panics : core::inPanic(world);
     return !world.server(id).down && (all || core::healthy(world, id));
@@ -169,10 +155,10 @@ std::string stateWord(const core::World& world, ServerId id) {
     const core::Server& server = world.server(id);
     if (!world.up(id)) return "crashed";
     if (server.hangs) return "hangs";
-    const std::string health = core::healthText(world, id);
-    if (health == "down") return "taken out";
-    if (health == "checked-down") return "checks fail";
-    if (health != "up") return health;
+    if (server.down) return "taken out";
+    if (server.checkedDown) return "checks fail";
+    if (server.ejected) return "ejected";
+    if (!core::healthy(world, id)) return "failed";
     const auto slow = world.cluster.machine(id).slow;
     if (slow > 1) return "slow ×" + std::to_string(slow);
     const std::int64_t warmth = core::warmth(world, id);
@@ -192,9 +178,8 @@ std::string describe(const core::World& world, ServerId id) {
     std::string text = world.setup->name(id) + (state.empty() ? "" : ", " + state) + ": " +
                        std::to_string(server.conns) + " open";
     if (server.waiting > 0) text += ", " + std::to_string(server.waiting) + " of them waiting";
-    text += "; picked " + std::to_string(server.picks) +
-            (server.picks == 1 ? " time, " : " times, ") + percentOf(server.picks, world.picked) +
-            " of all";
+    text += "; picked " + text::count(server.picks, "time") + ", " +
+            percentOf(server.picks, world.picked) + " of all";
     text += "; " + std::to_string(server.finished) + " done, " + std::to_string(server.failed) +
             " failed, " + std::to_string(server.dropped) + " dropped";
     return text + '.';

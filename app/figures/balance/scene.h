@@ -9,16 +9,16 @@
 
 #include "balance/world.h"
 #include "figures/marks.h"
+#include "figures/panel.h"
 
 namespace lockstep::figures::balance {
 
 namespace core = lockstep::balance;
 
-// A pick of this step: who got which request, and what the policy compared.
+// A pick of this step: which server got which request.
 struct Pick {
     std::uint32_t request = 0;
     ServerId server;
-    std::vector<std::optional<std::string>> scores;  // by server; nothing: it was not looked at
     std::string client;
 };
 
@@ -70,11 +70,12 @@ struct Scene {
     std::size_t across = 1;  // tiles in a row
     bool panics = false;     // the balancer: all servers are used
     Names names;
-    bool brief = false;  // the clients stand above the balancer, and lanes have no shares
 
     std::size_t size() const { return after.servers.size(); }
     const std::string& name(ServerId id) const { return after.setup->name(id); }
     bool isPicked(ServerId id) const;
+    // What the policy saw of a server in this step's last pick; null if it did not look.
+    const core::Score* score(ServerId id) const;
     // A server that may be picked, as the balancer sees it.
     bool usable(const core::World& world, ServerId id) const;
     bool works(ServerId id) const { return after.up(id) && !after.server(id).hangs; }
@@ -89,13 +90,10 @@ struct Scene {
     // Where requests leave the balancer, come back to it, and wait for it.
     Point door() const { return {box.right(), box.center().y - 8}; }
     Point back() const { return {box.right(), box.center().y + 10}; }
-    Point next() const { return entrance() + outwards() * 18; }
-    Point people() const { return entrance() + outwards() * 52; }
-    // Where the way of the clients meets the balancer, and the direction to them.
-    Point entrance() const {
-        return brief ? Point{box.x + 22, box.y} : Point{box.x, box.center().y};
-    }
-    Point outwards() const { return brief ? Point{0, -1} : Point{-1, 0}; }
+    Point next() const { return entrance() - Point{0, 18}; }
+    Point people() const { return entrance() - Point{0, 52}; }
+    // Where the line from the clients meets the balancer.
+    Point entrance() const { return {box.x + 22, box.y}; }
     // Where a link from the balancer ends.
     Point entry(ServerId id) const;
 };
@@ -115,15 +113,11 @@ void addShades(Figure& figure, const Scene& scene);
 void addSpread(Figure& figure, const Scene& scene, const Rect& area);
 void addUsers(Figure& figure, const Scene& scene);
 void addRequests(Figure& figure, const Scene& scene);
-// The requests that lie at servers; `addRequests` has those on their way.
-void addHeld(Figure& figure, const Scene& scene);
-void addLookup(Figure& figure, const Scene& scene, const Rect& area);
-void addTotals(Figure& figure, const Scene& scene, const Rect& area);
 
-// How high the look-up of a policy that hashes is; 0 if there is none to see.
-double lookupHeight(const Scene& scene);
+Panel picksPanel(const Scene& scene);
+// How the ring or Maglev's table led to the server; empty for the other policies.
+std::optional<Panel> lookupPanel(const Scene& scene);
 
-// words.cpp
 std::string policyName(core::Policy policy);
 std::string stateWord(const core::World& world, ServerId id);
 std::string describe(const core::World& world, ServerId id);

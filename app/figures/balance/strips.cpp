@@ -11,25 +11,20 @@ namespace lockstep::figures::balance {
 namespace {
 
 constexpr double leastWidth = 32;
+constexpr Size stripSize{340, 68};
 
-std::string sumsOf(const core::World& world) {
-    const auto number = [](auto value) { return std::to_string(value); };
-    std::string text = number(world.asked) + (world.asked == 1 ? " request" : " requests");
-    text += " · " + number(world.open) + " open · " + number(world.finished) + " done · " +
-            number(world.failed) + " failed · " + number(world.rejected) + " rejected";
+// The most important first, because a narrow panel leaves out the rest.
+std::vector<std::string> totalsOf(const core::World& world) {
+    std::vector<std::string> totals{text::count(world.asked, "request"),
+                                    std::to_string(world.open) + " open",
+                                    std::to_string(world.finished) + " done"};
+    if (world.failed > 0) totals.push_back(std::to_string(world.failed) + " failed");
+    if (world.rejected > 0) totals.push_back(std::to_string(world.rejected) + " rejected");
     for (const int percent : {50, 95, 99}) {
-        const auto time = world.latencies.percentile(percent);
-        if (time) text += " · p" + number(percent) + ' ' + shortDuration(*time);
+        if (const auto time = world.latencies.percentile(percent))
+            totals.push_back('p' + std::to_string(percent) + ' ' + shortDuration(*time));
     }
-    return text;
-}
-
-std::string briefSumsOf(const core::World& world) {
-    std::string text =
-        std::to_string(world.open) + " open · " + std::to_string(world.finished) + " done";
-    if (world.failed > 0) text += " · " + std::to_string(world.failed) + " failed";
-    if (world.rejected > 0) text += " · " + std::to_string(world.rejected) + " rejected";
-    return text;
+    return totals;
 }
 
 // Wide enough for the longest name and the last number.
@@ -53,7 +48,7 @@ std::vector<StripCell> picksOf(const Scene& scene, std::size_t room, double widt
         const std::uint64_t number = world.picked - kept + i;
         const ServerId id{world.picks[number % core::picksKept]};
         StripCell cell;
-        cell.id = "pick/" + std::to_string(number + 1);
+        cell.id = {"pick", number + 1};
         cell.description = "Pick " + std::to_string(number + 1) + " was " + scene.name(id) + '.';
         cell.top = {std::to_string(number + 1), Ink::muted};
         cell.bottom = {nameIn(scene, id, width), Ink::text, Scene::ink(id), true};
@@ -63,34 +58,32 @@ std::vector<StripCell> picksOf(const Scene& scene, std::size_t room, double widt
     return cells;
 }
 
-}  // namespace
-
-void addTotals(Figure& figure, const Scene& scene, const Rect& area) {
-    const std::string text = scene.brief ? briefSumsOf(scene.after) : sumsOf(scene.after);
-    Mark& mark = addMark(figure, "totals", Role::note, Layer::labels, area.corner(), text + '.');
-    // In a brief picture they share a line with the strip's title.
-    mark.write("totals", elided(text, area.width, size::label, Weight::medium),
-               scene.brief ? Point{area.width, 32} : Point{0, 12}, size::label, Weight::medium,
-               Ink::text, scene.brief ? Anchor::end : Anchor::start);
+void addPicks(Figure& figure, const Scene& scene, const Rect& area) {
+    constexpr double titleWidth = 52;
+    std::vector<std::string> totals = totalsOf(scene.after);
+    const auto line = [&] { return text::join(totals, " · "); };
+    Mark& mark = addMark(figure, "totals", Role::note, Layer::labels, area.corner(), line() + '.');
+    while (titleWidth + textWidth(line(), size::small, Weight::medium) > area.width)
+        totals.pop_back();
+    mark.write("totals", line(), {titleWidth, 12}, size::small, Weight::medium, Ink::text);
     const double width = pickWidth(scene);
     const auto room = static_cast<std::size_t>(area.width / width);
-    addStrip(figure, "PICKS", picksOf(scene, room, width), {area.x, area.y + 20, area.width, 66},
-             width);
+    addStrip(figure, "PICKS", picksOf(scene, room, width), area, width);
 }
-
-namespace {
 
 using core::Policy;
 
-constexpr double cellWidth = 52;
+double lookupWidth(const Scene& scene) { return std::max(52.0, pickWidth(scene)); }
 
 bool isRing(Policy policy) { return policy == Policy::ringHash || policy == Policy::boundedHash; }
 
-StripCell cellOf(const Scene& scene, std::size_t number, const std::string& above, ServerId id) {
+StripCell cellOf(const Scene& scene, std::size_t number, const std::string& above, ServerId id,
+                 bool wins) {
     StripCell cell;
-    cell.id = "lookup/" + std::to_string(number);
+    cell.id = {"lookup", number};
     cell.top = {above, Ink::muted};
-    cell.bottom = {nameIn(scene, id, cellWidth), Ink::text, Scene::ink(id), true};
+    cell.bottom = {nameIn(scene, id, lookupWidth(scene)), Ink::text, Scene::ink(id), wins};
+    cell.lit = wins;
     cell.description = scene.name(id) + (above.empty() ? "." : ": " + above + '.');
     return cell;
 }
@@ -103,15 +96,10 @@ std::vector<StripCell> walked(const Scene& scene, const Pick& pick, std::size_t 
     bool found = false;
     for (std::size_t i = 0; i < std::min(room, ring.size()); ++i) {
         const ServerId id = serverAt(ring.points()[at].server);
-        std::string above;
-        if (!found) {
-            found = id == pick.server;
-            const bool usable = scene.usable(scene.before, id);
-            above = found ? "✓" : usable ? "full" : "out";
-        }
-        cells.push_back(cellOf(scene, i, above, id));
-        cells.back().lit = above == "✓";
-        if (!cells.back().lit) cells.back().bottom.bold = false;
+        const bool wins = !found && id == pick.server;
+        const char* skipped = scene.usable(scene.before, id) ? "full" : "out";
+        cells.push_back(cellOf(scene, i, wins ? "✓" : found ? "" : skipped, id, wins));
+        found = found || wins;
         at = at + 1 < ring.size() ? at + 1 : 0;
     }
     return cells;
@@ -127,40 +115,50 @@ std::vector<StripCell> entries(const Scene& scene, const Pick& pick, std::size_t
     std::vector<StripCell> cells;
     for (std::size_t i = 0; i < count; ++i) {
         const std::size_t at = (first + i) % size;
-        cells.push_back(cellOf(scene, i, std::to_string(at), serverAt(lookup.table[at])));
-        cells.back().lit = at == entry;
-        if (!cells.back().lit) cells.back().bottom.bold = false;
+        cells.push_back(
+            cellOf(scene, i, std::to_string(at), serverAt(lookup.table[at]), at == entry));
     }
     return cells;
 }
 
-}  // namespace
-
-double lookupHeight(const Scene& scene) {
-    const Policy policy = scene.after.settings.policy;
-    return isRing(policy) || policy == Policy::maglev ? 84 : 0;
-}
-
 void addLookup(Figure& figure, const Scene& scene, const Rect& area) {
-    if (area.height == 0 || scene.picks.empty() || !scene.after.lookup.value) return;
+    if (scene.picks.empty() || !scene.after.lookup.value) return;
     const Pick& pick = scene.picks.back();
     const bool ring = isRing(scene.after.settings.policy);
     if (ring == scene.after.lookup.value->ring.empty()) return;
+    const double cellWidth = lookupWidth(scene);
     const auto room = static_cast<std::size_t>(area.width / cellWidth);
     const std::string client = pick.client.empty() ? "NOBODY" : "“" + pick.client + "”";
-    Figure strip;
+    const std::size_t header = figure.marks.size();
     if (ring) {
-        addStrip(strip, "ON THE RING FROM THE HASH OF " + client + " ON →",
-                 walked(scene, pick, room), area, cellWidth);
+        addStrip(figure, "THE RING, FROM THE HASH OF " + client + " →", walked(scene, pick, room),
+                 area, cellWidth);
     } else {
         const auto& lookup = *scene.after.lookup.value;
-        addStrip(strip,
+        addStrip(figure,
                  "THE HASH OF " + client + " MOD " + std::to_string(lookup.table.size()) + " = " +
                      std::to_string(core::entryOf(pick.client, lookup)),
                  entries(scene, pick, room), area, cellWidth);
     }
-    strip.marks.front().id = "lookup/header";
-    figure.marks.insert(figure.marks.end(), strip.marks.begin(), strip.marks.end());
+    figure.marks[header].id = {"lookup", "header"};
+}
+
+}  // namespace
+
+Panel picksPanel(const Scene& scene) {
+    return {"picks",
+            {{Dock::bottom, stripSize}},
+            [scene](Figure& figure, const Rect& area) { addPicks(figure, scene, area); },
+            PanelKind::optional};
+}
+
+std::optional<Panel> lookupPanel(const Scene& scene) {
+    const Policy policy = scene.after.settings.policy;
+    if (!isRing(policy) && policy != Policy::maglev) return std::nullopt;
+    return Panel{"lookup",
+                 {{Dock::bottom, stripSize}},
+                 [scene](Figure& figure, const Rect& area) { addLookup(figure, scene, area); },
+                 PanelKind::optional};
 }
 
 }  // namespace lockstep::figures::balance

@@ -54,21 +54,21 @@ void addPerson(Mark& mark, const std::string& key, Point at, const Style& style)
 
 void addUsers(Figure& figure, const Scene& scene) {
     const core::World& world = scene.after;
-    const double left = scene.people().x - (scene.brief ? 22 : 28);
-    const double right = scene.brief ? scene.columns.score : scene.box.right();
-    const double top = scene.box.bottom() + (scene.brief ? 24 : 30);
-    const Rect room{left, top, right - left, scene.bottom - top};
+    const double top = scene.box.bottom() + 26;
+    const Rect room{scene.box.x, top, std::min(scene.columns.score - scene.box.x, 150.0),
+                    scene.bottom - top};
     const auto all = waitingIn(world);
     if (!world.settings.service || all.empty() || room.height < lines) return;
     const auto oldest =
         std::min_element(all.begin(), all.end(),
                          [](const Waiting& a, const Waiting& b) { return a.since < b.since; });
-    const std::string count = std::to_string(all.size()) + (all.size() == 1 ? " waits" : " wait");
+    const std::string count = std::to_string(all.size()) + " waiting";
     const std::string longest = "longest: " + shortTime(world.cluster.now - oldest->since);
     Mark& mark = addMark(figure, "users", Role::note, Layer::nodes, room.corner(),
-                         "Of the clients, " + count + mostWords(scene, all) + "; " + longest + '.');
-    mark.write("count", elided(count + mostWords(scene, all), room.width, size::label), {0, 12},
-               size::label, Weight::semibold, Ink::text);
+                         "Clients: " + count + mostWords(scene, all) + "; " + longest + '.');
+    const std::string detailed = count + mostWords(scene, all);
+    const bool fits = textWidth(detailed, size::label, Weight::semibold) <= room.width;
+    mark.write("count", fits ? detailed : count, {0, 12}, size::label, Weight::semibold, Ink::text);
     mark.write("longest", longest, {0, 27}, size::small, Weight::regular, Ink::muted);
     const auto columns = static_cast<std::size_t>(room.width / across);
     const auto rows = static_cast<std::size_t>((room.height - lines) / down);

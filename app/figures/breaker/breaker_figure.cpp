@@ -4,66 +4,30 @@
 #include <algorithm>
 
 #include "figures/breaker/scene.h"
-#include "figures/brief_board.h"
-#include "figures/hush.h"
 
 namespace lockstep::figures::breaker {
 namespace {
 
-constexpr double pathHeight = 62;
-constexpr double callsHeight = 114;
-constexpr double briefCallsHeight = 84;
+Phrase describe(const core::World& world) {
+    const std::string calls = "; " + text::count(world.passed, "call") + " passed, " +
+                              std::to_string(world.rejected) + " refused.";
+    if (world.guards.size() == 1)
+        return std::string("The breaker is ") + core::stateText(core::shownBreaker(world).state) +
+               calls;
+    const auto open =
+        std::count_if(world.guards.begin(), world.guards.end(),
+                      [](const core::Guard& guard) { return isOpenLike(guard.breaker.state); });
+    return text::count(world.guards.size(), "breaker") +
+           revealing("state.BREAKER", ", " + std::to_string(open) + " of them open") + calls;
+}
 
-Scene sceneOf(const Moment& moment, const Rect& area) {
+Diagram diagram(const Moment& moment, const ViewState&) {
     const AnyWorld& before = moment.before ? *moment.before : *moment.after;
-    const double top = area.y + pathHeight + 8;
-    const double height = area.height - pathHeight - callsHeight - 16;
-    const double side = std::clamp(area.width * 0.36, 200.0, std::max(200.0, height + 10));
-    const double states = std::min(area.width - side - 20, 620.0);
-    const double spare = area.width - side - 20 - states;
-    return {moment,
-            before.as<core::World>(),
-            moment.after->as<core::World>(),
-            {area.x, area.y, area.width, pathHeight},
-            {area.x + spare / 3, top, states, height},
-            {area.right() - side - spare / 3, top, side, height},
-            {area.x, area.bottom() - callsHeight, area.width, callsHeight},
-            failingHosts(moment)};
-}
-
-Scene briefSceneOf(const Moment& moment, const Rect& area) {
-    Scene scene = sceneOf(moment, area);
-    scene.brief = true;
-    scene.calls = {area.x, area.bottom() - briefCallsHeight, area.width, briefCallsHeight};
-    const double top = scene.path.bottom() + 10;
-    scene.states = {area.x, top, area.width, scene.calls.y - top - 14};
-    return scene;
-}
-
-std::string describe(const core::World& world) {
-    std::string text;
-    if (world.guards.size() == 1) {
-        text = std::string("The breaker is ") + core::stateText(core::shownBreaker(world).state);
-    } else {
-        const auto open =
-            std::count_if(world.guards.begin(), world.guards.end(),
-                          [](const core::Guard& guard) { return isOpenLike(guard.breaker.state); });
-        text = std::to_string(open) + " of " + std::to_string(world.guards.size()) +
-               " breakers are open";
-    }
-    return text + "; " + std::to_string(world.passed) + " calls passed and " +
-           std::to_string(world.rejected) + " were refused.";
-}
-
-void draw(Figure& figure, const Scene& scene) {
-    addPath(figure, scene);
-    if (scene.throttles()) {
-        addThrottle(figure, scene);
-    } else {
-        addStates(figure, scene);
-        if (!scene.brief) addWindow(figure, scene);
-    }
-    addCalls(figure, scene);
+    const Scene scene{moment, before.as<core::World>(), moment.after->as<core::World>()};
+    return {"No call has been made yet.",
+            describe(scene.after),
+            {pathPanel(scene), scene.throttles() ? throttlePanel(scene) : statesPanel(scene),
+             scene.throttles() ? refusalPanel(scene) : windowPanel(scene), callsPanel(scene)}};
 }
 
 // The rates with their thresholds and the state behind them; what waits; and what comes of it for
@@ -89,32 +53,6 @@ std::vector<ChartSpec> charts() {
     };
 }
 
-}  // namespace
-
-Figure breakerFigure(const Moment& moment, const FigureOptions& options) {
-    const auto& world = moment.after->as<core::World>();
-    const bool brief = options.brief && world.guards.size() == 1 && !world.around.throttle;
-    return board(
-        moment, options, {"No call has been made yet.", describe(world)},
-        [&](Figure& figure, const Rect& area) {
-            draw(figure, brief ? briefSceneOf(moment, widened(area)) : sceneOf(moment, area));
-        },
-        brief ? briefBoard(options) : BoardSizes{});
-}
-
-namespace {
-
-// When it opens is what one is asked for; what it counts can be seen in the ring.
-void hush(Figure& figure) {
-    dropParts(figure, "rate", {"opens", "slow"});
-    dropParts(figure, "way/", {"words"});
-    // "1 of 4 threads waits" makes no sense without its count.
-    const Mark* threads = findMark(figure, "threads");
-    if (threads && threads->description.text.find(" of ") != std::string::npos)
-        dropParts(figure, "threads", {"words"});
-    dropCounts(figure);
-}
-
 // A switch that is open.
 void emblem(Mark& mark) {
     const Point hinge{-20, 12};
@@ -130,7 +68,11 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"breaker", breakerFigure, legend, charts(), {}, hush, emblem};
+    TopicFigures figures{"breaker"};
+    figures.diagram = diagram;
+    figures.legend = legend;
+    figures.charts = charts();
+    figures.emblem = emblem;
     figures.pace = 0.5;
     figures.opening =
         "topic breaker\n"

@@ -3,6 +3,7 @@
 // which the breaker was asked.
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "breaker/events.h"
@@ -22,18 +23,13 @@ struct Seen {
     bool probe = false;
     std::string word;
     std::string more;
-    std::string sentence;
-    const char* state = "";  // "closed", "open", …; empty: the breaker was not asked
-    Ink ink;
+    Phrase sentence;
+    std::optional<State> state;  // empty if the call never reached a breaker
+    bool throttled = false;      // a throttle decided instead
     Step step = 0;
 };
 
 using Calls = std::map<std::int64_t, Seen>;
-
-void setState(Seen& seen, State state) {
-    seen.state = core::stateText(state);
-    seen.ink = inkOf(state);
-}
 
 // "Call 7 is refused. The breaker is open for another 3.2 s.": the last field tells which refusal
 // it is.
@@ -41,28 +37,25 @@ void refuse(Seen& seen, const Event& event) {
     seen.sign = Sign::refused;
     const Field& last = event.fields[event.fields.size() - 1];
     if (event.fields.size() < 3) {
-        setState(seen, State::forcedOpen);
+        seen.state = State::forcedOpen;
         seen.word = "by hand";
     } else if (last.kind == Field::Kind::duration) {
-        setState(seen, State::open);
+        seen.state = State::open;
         seen.word = "open for";
         seen.more = shortTime(lockstep::Duration(last.value));
     } else {
-        setState(seen, State::halfOpen);
+        seen.state = State::halfOpen;
         seen.word = "probes";
         seen.more = "are out";
     }
 }
 
 void pass(Seen& seen, const core::World& world) {
-    setState(seen, State::closed);
     seen.word = "waits";
-    if (world.around.throttle) {
-        seen.state = "throttled";
-        seen.ink = Ink::follower;
-    } else if (core::shownBreaker(world).state == State::disabled) {
-        setState(seen, State::disabled);
-    }
+    seen.throttled = world.around.throttle.has_value();
+    if (seen.throttled) return;
+    const bool isDisabled = core::shownBreaker(world).state == State::disabled;
+    seen.state = isDisabled ? State::disabled : State::closed;
 }
 
 void end(Seen& seen, Sign sign, const char* word) {
@@ -73,22 +66,21 @@ void end(Seen& seen, Sign sign, const char* word) {
 void note(Seen& seen, const Event& event, const core::World& world) {
     if (event.kind == &core::events.callPassed) pass(seen, world);
     if (event.kind == &core::events.probePassed) {
-        setState(seen, State::halfOpen);
+        seen.state = State::halfOpen;
         seen.probe = true;
         seen.word = "waits";
     }
     if (event.kind == &core::events.refused) refuse(seen, event);
     if (event.kind == &core::events.throttled) {
         end(seen, Sign::refused, "at random");
-        seen.state = "throttled";
-        seen.ink = Ink::follower;
+        seen.throttled = true;
         seen.more = std::to_string(event.fields[3].value) + " %";
     }
     if (event.kind == &core::events.noThread) end(seen, Sign::starved, "no thread");
-    if (event.kind == &core::events.succeeded) end(seen, Sign::good, "well");
+    if (event.kind == &core::events.succeeded) end(seen, Sign::good, "success");
     if (event.kind == &core::events.wasSlow) end(seen, Sign::slow, "slow");
     if (event.kind == &core::events.failed) end(seen, Sign::bad, "failed");
-    if (event.kind == &core::events.gaveUp) end(seen, Sign::bad, "too late");
+    if (event.kind == &core::events.gaveUp) end(seen, Sign::bad, "timeout");
     if (event.kind == &core::events.turnedAway) end(seen, Sign::bad, "turned");
     if (event.kind == &core::events.turnedAway) seen.more = "away";
 }
@@ -96,7 +88,7 @@ void note(Seen& seen, const Event& event, const core::World& world) {
 // The last good answer stands in, whatever became of the call.
 void answerFromStore(Seen& seen) {
     if (seen.sign == Sign::refused) seen.word = "refused";
-    seen.more = "stored";
+    seen.more = "fallback";
 }
 
 bool isOfCall(const Event& event) {
@@ -123,38 +115,29 @@ Calls callsOf(const Scene& scene) {
                 if (!isOfCall(event)) continue;
                 last = &calls[event.fields[0].value];
                 note(*last, event, world);
-                last->sentence = toText(event, *world.setup);
+                const std::string sentence = toText(event, *world.setup);
+                last->sentence = event.kind == &core::events.probePassed
+                                     ? revealing("probes", sentence, "This call is a probe.")
+                                     : sentence;
                 last->step = step;
             }
         });
     return calls;
 }
 
-std::string oneWordOf(const Seen& seen) {
-    if (seen.more == "stored") return seen.more;
-    if (seen.sign == Sign::refused) return "refused";
-    return seen.more.empty() ? seen.word : "failed";
-}
-
 void addCell(Figure& figure, const Scene& scene, std::int64_t number, const Seen& seen, Point at) {
-    const std::string name = std::to_string(number);
-    Mark& mark = addMark(figure, "call/" + name, Role::entry, at, seen.sentence);
+    Mark& mark = addMark(figure, {"call", number}, Role::entry, at, seen.sentence);
     mark.lit = seen.step == scene.moment.step;
     const double middle = cellWidth / 2;
-    if (mark.lit)
-        mark.add("lit", Box{{1, -2, cellWidth - 2, scene.brief ? 65.0 : 76.0}, 7},
-                 filled(Ink::lit));
-    mark.write("number", name, {middle, 10}, size::small, Weight::regular, Ink::muted,
-               Anchor::middle);
+    if (mark.lit) mark.add("lit", Box{{1, -2, cellWidth - 2, 76}, 7}, filled(Ink::lit));
+    mark.write("number", std::to_string(number), {middle, 10}, size::small, Weight::regular,
+               Ink::muted, Anchor::middle);
     addSign(mark, seen.sign, {middle, 29}, signRadius, seen.probe);
     const bool never = seen.sign == Sign::refused || seen.sign == Sign::starved;
-    mark.write("word",
-               elided(scene.brief ? oneWordOf(seen) : seen.word, cellWidth - 1, size::small),
-               {middle, 57}, size::small, never ? Weight::semibold : Weight::regular, Ink::text,
+    mark.write("word", seen.word, {middle, 57}, size::small,
+               never ? Weight::semibold : Weight::regular, Ink::text, Anchor::middle);
+    mark.write("more", seen.more, {middle, 70}, size::small, Weight::regular, Ink::muted,
                Anchor::middle);
-    if (scene.brief) return;
-    mark.write("more", elided(seen.more, cellWidth - 1, size::small), {middle, 70}, size::small,
-               Weight::regular, Ink::muted, Anchor::middle);
 }
 
 // The states in which they were asked, joined where they are the same.
@@ -162,17 +145,18 @@ void addBand(Figure& figure, const std::vector<Calls::const_iterator>& shown, Po
     for (std::size_t i = 0; i < shown.size();) {
         std::size_t end = i + 1;
         const Seen& seen = shown[i]->second;
-        while (end < shown.size() &&
-               std::string_view(shown[end]->second.state) == std::string_view(seen.state))
+        while (end < shown.size() && shown[end]->second.state == seen.state &&
+               shown[end]->second.throttled == seen.throttled)
             ++end;
-        if (seen.state[0] != '\0') {
+        if (seen.state || seen.throttled) {
             const double width = cellWidth * static_cast<double>(end - i) - 3;
-            Mark& mark =
-                addMark(figure, "band/" + std::to_string(shown[i]->first), Role::decoration,
-                        {at.x + cellWidth * static_cast<double>(i), at.y});
-            mark.add("state", Box{{0, 0, width, 17}, 4}, outlined(seen.ink.soft(), seen.ink, 1));
-            mark.label("name", elided(seen.state, width - 4, size::small, Weight::semibold),
-                       {width / 2, 8.5}, size::small, Weight::semibold, Ink::text);
+            const Ink ink = seen.state ? inkOf(*seen.state) : Ink::follower;
+            std::string name = seen.state ? core::stateText(*seen.state) : "throttled";
+            if (seen.state == State::forcedOpen && end == i + 1) name = "forced";
+            Mark& mark = addMark(figure, {"band", shown[i]->first}, Role::decoration,
+                                 {at.x + cellWidth * static_cast<double>(i), at.y});
+            mark.add("state", Box{{0, 0, width, 17}, 4}, outlined(ink.soft(), ink, 1));
+            mark.label("name", name, {width / 2, 8.5}, size::small, Weight::semibold, Ink::text);
         }
         i = end;
     }
@@ -181,22 +165,16 @@ void addBand(Figure& figure, const std::vector<Calls::const_iterator>& shown, Po
 std::string countsOf(const core::World& world) {
     std::string text = std::to_string(world.passed) + " passed · " + std::to_string(world.failed) +
                        " of them failed · " + std::to_string(world.rejected) + " refused";
-    if (world.around.fallback)
-        text += " · " + std::to_string(world.fallbacks) + " answered from the store";
+    if (world.around.fallback) text += " · " + text::count(world.fallbacks, "fallback");
     return text;
 }
 
-}  // namespace
-
-void addCalls(Figure& figure, const Scene& scene) {
-    const Rect& area = scene.calls;
-    if (!scene.brief) {
-        Mark& head =
-            addMark(figure, "calls/header", Role::note, area.corner(), countsOf(scene.after));
-        head.add(heading("title", "CALLS", {0, 10}));
-        head.write("counts", countsOf(scene.after), {52, 10}, size::small, Weight::medium,
-                   Ink::muted);
-    }
+void addCalls(Figure& figure, const Scene& scene, const Rect& area) {
+    const std::string counts = countsOf(scene.after);
+    Mark& head = addMark(figure, {"calls", "header"}, Role::note, area.corner(), counts);
+    head.add(heading("title", "CALLS", {0, 10}));
+    if (52 + textWidth(counts, size::small, Weight::medium) <= area.width)
+        head.write("counts", counts, {52, 10}, size::small, Weight::medium, Ink::muted);
     const Calls calls = callsOf(scene);
     const auto room = static_cast<std::size_t>(std::max(1.0, area.width / cellWidth));
     std::vector<Calls::const_iterator> shown;
@@ -206,8 +184,17 @@ void addCalls(Figure& figure, const Scene& scene) {
         shown.erase(shown.begin(), shown.end() - static_cast<std::ptrdiff_t>(room));
     for (std::size_t i = 0; i < shown.size(); ++i)
         addCell(figure, scene, shown[i]->first, shown[i]->second,
-                {area.x + cellWidth * static_cast<double>(i), area.y + (scene.brief ? 0 : 16)});
-    addBand(figure, shown, {area.x + 1, area.y + (scene.brief ? 66 : 94)});
+                {area.x + cellWidth * static_cast<double>(i), area.y + 16});
+    addBand(figure, shown, {area.x + 1, area.y + 94});
+}
+
+}  // namespace
+
+Panel callsPanel(const Scene& scene) {
+    return {"calls",
+            {{Dock::bottom, {6 * cellWidth, 112}}},
+            [scene](Figure& figure, const Rect& area) { addCalls(figure, scene, area); },
+            PanelKind::optional};
 }
 
 }  // namespace lockstep::figures::breaker

@@ -2,7 +2,6 @@
 // The way of a call: the caller's threads, the switch that lets it pass or not, and the dependency
 // with its hosts. Where the call of this step came to its end is marked.
 #include <algorithm>
-#include <string_view>
 
 #include "breaker/events.h"
 #include "figures/breaker/scene.h"
@@ -13,15 +12,34 @@ namespace {
 constexpr double slotSize = 22;
 constexpr double slotGap = 4;
 constexpr std::size_t mostHosts = 6;
+constexpr double pathHeight = 66;
+constexpr double minCallersWidth = 108;  // four threads
+constexpr double gateWidth = 132;
+
+// Up to three hosts stand in one row, and more in two.
+std::size_t hostColumns(const core::World& world) {
+    const std::size_t shown = std::min(core::hostCount(world), mostHosts);
+    return shown <= 3 ? shown : (shown + 1) / 2;
+}
+
+double minHostsWidth(const core::World& world) {
+    double name = 0;
+    for (std::size_t i = 0; i < std::min(core::hostCount(world), mostHosts); ++i)
+        name = std::max(name,
+                        textWidth(world.setup->name(serverAt(i)), size::label, Weight::semibold));
+    return std::max(132.0, (std::min(name, 80.0) + 36) * static_cast<double>(hostColumns(world)));
+}
 
 class PathPicture {
 public:
-    PathPicture(Figure& figure, const Scene& scene) : figure_(figure), scene_(scene) {
-        const Rect& area = scene.path;
-        const double hosts = area.width * (scene.brief ? 0.31 : 0.28);
-        callers_ = {area.x, area.y, area.width * (scene.brief ? 0.34 : 0.42), area.height};
-        hosts_ = {area.right() - hosts, area.y, hosts, area.height};
-        line_ = area.y + 34;
+    PathPicture(Figure& figure, const Scene& scene, const Rect& area)
+        : figure_(figure), scene_(scene), failing_(failingHosts(scene.moment)) {
+        const double top = area.center().y - pathHeight / 2;
+        const double hosts = std::max(area.width * 0.28, minHostsWidth(scene.after));
+        callers_ = {area.x, top, std::min(area.width * 0.42, area.width - hosts - gateWidth),
+                    pathHeight};
+        hosts_ = {area.right() - hosts, top, hosts, pathHeight};
+        line_ = top + 34;
     }
 
     void draw() {
@@ -39,29 +57,21 @@ private:
         return callers == 1 ? "CALLER" : std::to_string(callers) + " CALLERS";
     }
 
-    std::string threadsWords() const {
+    Phrase threadsWords() const {
         const core::World& world = scene_.after;
-        std::string text = std::to_string(world.calls.size());
-        if (world.around.threads) {
-            text += " of " + std::to_string(*world.around.threads * world.around.callers) +
-                    (world.calls.size() == 1 ? " threads waits" : " threads wait");
-        } else {
-            text += world.calls.size() == 1 ? " call waits" : " calls wait";
-        }
-        if (world.starved > 0) text += " · " + std::to_string(world.starved) + " found none";
-        return text;
+        std::string words = text::count(world.calls.size(), "call") + " waiting";
+        if (world.around.threads)
+            words = std::to_string(world.calls.size()) + " of " + text::count(threads(), "thread") +
+                    " busy";
+        if (world.starved > 0) words += " · " + std::to_string(world.starved) + " found none";
+        return world.around.threads ? revealing("calls", words) : words;
     }
 
     void addCallers() {
         Mark& head = addMark(figure_, "threads", Role::note, callers_.corner(), threadsWords());
         head.add(heading("title", callersTitle(), {0, 12}));
-        const double used = textWidth(callersTitle(), size::small, Weight::semibold) +
-                            static_cast<double>(callersTitle().size()) * 0.8;
-        head.write("words", threadsWords(), scene_.brief ? Point{0, 60} : Point{used + 10, 12},
-                   size::small, Weight::medium, full() ? Ink::no : Ink::muted);
-        if (!scene_.brief)
-            headEnd_ =
-                callers_.x + used + 10 + textWidth(threadsWords(), size::small, Weight::medium);
+        head.write("words", threadsWords(), {0, 62}, size::small, Weight::medium,
+                   full() ? Ink::no : Ink::muted);
         const std::size_t room = static_cast<std::size_t>(callers_.width / (slotSize + slotGap));
         const std::size_t all = threads();
         all > room ? addBar(all) : addSlots(std::max<std::size_t>(all, 1));
@@ -82,7 +92,7 @@ private:
         for (std::size_t i = 0; i < count; ++i) {
             const bool busy = i < scene_.after.calls.size();
             Mark& mark = addMark(
-                figure_, "thread/" + std::to_string(i), Role::entry,
+                figure_, {"thread", i}, Role::entry,
                 {callers_.x + static_cast<double>(i) * (slotSize + slotGap), line_ - slotSize / 2},
                 busy ? threadWords(scene_.after.calls[i]) : "A thread is free.");
             const Rect box{0, 0, slotSize, slotSize};
@@ -110,8 +120,8 @@ private:
         threadsEnd_ = callers_.x + width;
         const double share =
             static_cast<double>(scene_.after.calls.size()) / static_cast<double>(all);
-        Mark& mark =
-            addMark(figure_, "threads/bar", Role::entry, {callers_.x, line_ - 8}, threadsWords());
+        Mark& mark = addMark(figure_, {"threads", "bar"}, Role::entry, {callers_.x, line_ - 8},
+                             threadsWords());
         mark.add("all", Box{{0, 0, width, 16}, 5}, outlined(Ink::ground, Ink::line, 1.4));
         if (share > 0)
             mark.add("busy", Box{{0, 0, std::max(4.0, width * std::min(1.0, share)), 16}, 5},
@@ -131,9 +141,9 @@ private:
         mark.add("out", segment({half + 4, 0}, {right, 0}), stroked(Ink::line, 2));
         mark.add("head", arrowHead({right, 0}, {1, 0}, 9, 8), filled(Ink::line));
         if (scene_.throttles()) {
-            mark.add("dice", Box{around({}, {44, 22}), 6},
+            mark.add("dice", Box{around({}, {50, 22}), 6},
                      outlined(Ink::candidate.soft(), Ink::candidate, 1.6));
-            mark.label("chance", "chance", {0, 0}, size::small, Weight::medium, Ink::text);
+            mark.label("chance", "random", {0, 0}, size::small, Weight::medium, Ink::text);
         } else {
             addSwitch(mark, scene_.breaker().state, {}, 2 * half);
         }
@@ -150,7 +160,7 @@ private:
             shown < all ? std::to_string(shown) + " OF " + std::to_string(all) + " HOSTS"
                         : "DEPENDENCY";
         head.add(heading("title", title, {0, 12}));
-        const std::size_t columns = shown <= 1 ? 1 : shown <= 3 ? shown : (shown + 1) / 2;
+        const std::size_t columns = hostColumns(world);
         const std::size_t rows = shown <= 3 ? 1 : 2;
         const double width = hosts_.width / static_cast<double>(columns);
         const double height = rows == 1 ? 34 : 21;
@@ -161,22 +171,22 @@ private:
                  line_ - 17 + (height + 3) * static_cast<double>(i / columns), width - 5, height});
     }
 
-    std::string hostState(ServerId host) const {
+    Phrase hostState(ServerId host) const {
         const core::World& world = scene_.after;
         if (!core::isUp(world, host)) return "down";
-        if (scene_.failing[host.index]) return "up, calls fail";
+        if (failing_[host.index]) return "up, calls fail";
         if (!world.around.capacity) return "up";
-        return std::to_string(core::callsAt(world, host)) + " of " +
-               std::to_string(*world.around.capacity);
+        return revealing("calls", std::to_string(core::callsAt(world, host)) + " of " +
+                                      std::to_string(*world.around.capacity));
     }
 
     void addHost(ServerId host, const Rect& box) {
         const core::World& world = scene_.after;
         const bool up = core::isUp(world, host);
         const std::string name = world.setup->name(host);
-        const bool fails = scene_.failing[host.index];
-        const std::string state = hostState(host);
-        Mark& mark = addMark(figure_, "server/" + name, Role::node, box.corner(),
+        const bool fails = failing_[host.index];
+        const Phrase state = hostState(host);
+        Mark& mark = addMark(figure_, {"server", name}, Role::node, box.corner(),
                              name + (fails ? " is up, but the last calls to it failed."
                                      : up  ? " is up."
                                            : " is down."));
@@ -187,7 +197,7 @@ private:
             up ? outlined(Ink::panel, ink, 1.6) : outlined(ink.soft(), ink, 1.8, Dash::dashed));
         const double middle = box.height / 2;
         // The sign tells the state too, so where there is little room the name has it.
-        const double stateRoom = textWidth(state, size::small, Weight::medium) + 8;
+        const double stateRoom = textWidth(state.text, size::small, Weight::medium) + 8;
         const double nameRoom = box.width - 26;
         const double nameWidth = textWidth(name, size::label, Weight::semibold);
         const bool tellsState = nameWidth + stateRoom <= nameRoom;
@@ -198,7 +208,7 @@ private:
         addSign(mark, up && !fails ? Sign::good : Sign::bad, {14, middle}, 7);
         mark.label("name", label, {26, middle}, size::label, Weight::semibold, Ink::text,
                    Anchor::start);
-        const bool isBelow = !tellsState && scene_.brief && core::hostCount(world) == 1;
+        const bool isBelow = !tellsState && core::hostCount(world) <= 3 && stateRoom <= box.width;
         if (tellsState || isBelow)
             mark.label("state", state, {box.width - 7, isBelow ? box.height + 9 : middle},
                        size::small, Weight::medium, up && !fails ? Ink::muted : ink, Anchor::end);
@@ -235,22 +245,26 @@ private:
                              "Call " + call + " came as far as here.");
         mark.lit = true;
         addSign(mark, sign, {}, 9);
-        const bool belowHead = x - 14 < headEnd_;
-        mark.write("call", call, {0, belowHead ? 22.0 : -14.0}, size::small, Weight::semibold,
-                   Ink::text, Anchor::middle);
+        mark.write("call", call, {0, -12}, size::small, Weight::semibold, Ink::text,
+                   Anchor::middle);
     }
 
     Figure& figure_;
     const Scene& scene_;
+    std::vector<bool> failing_;
     Rect callers_;
     Rect hosts_;
     double line_ = 0;
     double threadsEnd_ = 0;
-    double headEnd_ = 0;
 };
 
 }  // namespace
 
-void addPath(Figure& figure, const Scene& scene) { PathPicture(figure, scene).draw(); }
+Panel pathPanel(const Scene& scene) {
+    const double width = minCallersWidth + gateWidth + minHostsWidth(scene.after);
+    return {"path", {{Dock::top, {width, pathHeight}}}, [scene](Figure& figure, const Rect& area) {
+                PathPicture(figure, scene, area).draw();
+            }};
+}
 
 }  // namespace lockstep::figures::breaker

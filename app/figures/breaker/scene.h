@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the parts of the breaker's picture share: the moment, where things are, and how an outcome
-// looks.
+// What the parts of the breaker's picture share: the moment, and how an outcome looks.
 #pragma once
 
 #include <string>
@@ -20,12 +19,6 @@ struct Scene {
     const Moment& moment;
     const core::World& before;
     const core::World& after;
-    Rect path;    // the callers, the gate and the hosts
-    Rect states;  // the state machine, or what throttles in its place
-    Rect window;
-    Rect calls;
-    std::vector<bool> failing;  // by host: it is up, and yet its last calls failed
-    bool brief = false;         // without the window
 
     const core::Breaker& breaker() const { return core::shownBreaker(after); }
     bool throttles() const { return after.around.throttle.has_value(); }
@@ -37,14 +30,16 @@ struct Scene {
     core::Tally tally() const { return core::tallyOf(breaker(), after.rules, after.cluster.now); }
 };
 
+// For each host, whether it is up although the last calls to it failed.
 std::vector<bool> failingHosts(const Moment& moment);
 
-// The parts of the picture.
-void addPath(Figure& figure, const Scene& scene);
-void addStates(Figure& figure, const Scene& scene);
-void addThrottle(Figure& figure, const Scene& scene);
-void addWindow(Figure& figure, const Scene& scene);
-void addCalls(Figure& figure, const Scene& scene);
+Panel pathPanel(const Scene& scene);
+Panel statesPanel(const Scene& scene);
+Panel windowPanel(const Scene& scene);
+Panel callsPanel(const Scene& scene);
+// With adaptive throttling, these replace the states and the window.
+Panel throttlePanel(const Scene& scene);
+Panel refusalPanel(const Scene& scene);
 
 Ink inkOf(State state);
 // Closed and disabled let pass; open and forced open do not.

@@ -3,6 +3,7 @@
 // waits. Each breaker is a token, which moves from state to state.
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <optional>
 
 #include "breaker/events.h"
@@ -11,24 +12,45 @@
 namespace lockstep::figures::breaker {
 namespace {
 
-constexpr std::size_t mostNamed = 8;
+constexpr Size minMachine{372, 140};
+constexpr Size preferredMachine{540, 290};
+
+// With several breakers, each is a token below its state. A few carry their names.
+struct TokenGrid {
+    explicit TokenGrid(const Scene& scene) : named(scene.after.guards.size() <= 8) {}
+
+    double depth(std::size_t tokens) const {
+        const std::size_t rows = (tokens + columns - 1) / columns;
+        return rows == 0 ? 0 : 5 + pitch * static_cast<double>(rows);
+    }
+
+    bool named;
+    double pitch = named ? 18 : 7;
+    std::size_t columns = named ? 8 : 20;
+};
+
+const char* idOf(State place) {
+    return place == State::halfOpen ? "half-open" : isOpenLike(place) ? "open" : "closed";
+}
 
 // Where the three stand. Forced open is where open is, disabled where closed is: they let pass
 // what those do, and only the user ends them.
 class Machine {
 public:
-    Machine(Figure& figure, const Scene& scene) : figure_(figure), scene_(scene) {
-        const Rect& area = scene.states;
-        const double height = std::min(area.height, 300.0);
-        const double top =
-            area.y + (area.height - height) / 2 + (scene.brief ? 18 : 30) + capsule_.height / 2;
-        const double inset = scene.brief ? 2 : std::min(24.0, (area.width - 400) / 4);
-        closed_ = {area.x + inset + capsule_.width / 2, top};
-        open_ = {area.right() - inset - capsule_.width / 2, top};
-        half_ = {area.center().x, area.y + (area.height + height) / 2 - capsule_.height / 2 - 4};
-        if (scene.many())
-            half_.y -= 4 + tokenGap() * static_cast<double>(1 + (scene.after.guards.size() - 1) /
-                                                                    tokensInRow());
+    Machine(Figure& figure, const Scene& scene, const Rect& area)
+        : figure_(figure), scene_(scene), grid_(scene) {
+        const double depth = scene.many() ? grid_.depth(scene.after.guards.size()) : 0;
+        area_ = around(area.center(),
+                       {std::min(area.width, 620.0), std::min(area.height, 300 + depth)});
+        slack_ = std::clamp(
+            std::min(area.width - minMachine.width, area.height - minMachine.height - depth) / 80,
+            0.0, 1.0);
+        capsule_ = {spaced(124, 136), spaced(44, 52)};
+        const double top = area_.y + spaced(18, 30) + capsule_.height / 2;
+        const double inset = spaced(scene.many() ? 8 : 2, 24) + capsule_.width / 2;
+        closed_ = {area_.x + inset, top};
+        open_ = {area_.right() - inset, top};
+        half_ = {area_.center().x, area_.bottom() - depth - capsule_.height / 2 - 4};
     }
 
     void draw() {
@@ -40,6 +62,8 @@ public:
     }
 
 private:
+    double spaced(double tight, double roomy) const { return std::lerp(tight, roomy, slack_); }
+
     Point placeOf(State state) const {
         if (state == State::halfOpen) return half_;
         return isOpenLike(state) ? open_ : closed_;
@@ -48,7 +72,6 @@ private:
     // --- Ways ---------------------------------------------------------------
 
     struct Way {
-        const char* id;
         State from;
         State to;
         Point start, control1, control2, end;
@@ -141,14 +164,12 @@ private:
         const Point f = open_ + Point{-34, low + 7};
         const Point g = half_ + Point{-dx - 3, 4};
         const Point h = closed_ + Point{-26, lowClosed + 7};
-        const double bow = scene_.brief ? -14 : -26;
+        const double bow = spaced(-14, -26);
         const double drop = (half_.y - open_.y) * 0.55;
         return {{
-            {"way/closed/open", State::closed, State::open, a, a + Point{30, bow},
-             b + Point{-30, bow}, b, between(a, b, 0.5) + Point{0, scene_.brief ? bow - 3 : bow},
-             Anchor::middle, tripWords()},
-            {"way/open/half-open",
-             State::open,
+            {State::closed, State::open, a, a + Point{30, bow}, b + Point{-30, bow}, b,
+             between(a, b, 0.5) + Point{0, spaced(-17, -26)}, Anchor::middle, tripWords()},
+            {State::open,
              State::halfOpen,
              c,
              c + Point{2, drop},
@@ -157,10 +178,9 @@ private:
              {(d.x + open_.x + dx) / 2 + 4, half_.y + 24},
              Anchor::middle,
              waitWords()},
-            {"way/half-open/open", State::halfOpen, State::open, e, e + Point{2, -drop * 0.6},
-             f + Point{-14, drop * 0.5}, f, e + Point{-8, -8}, Anchor::end, badProbesWords()},
-            {"way/half-open/closed",
-             State::halfOpen,
+            {State::halfOpen, State::open, e, e + Point{2, -drop * 0.6}, f + Point{-14, drop * 0.5},
+             f, e + Point{-8, -8}, Anchor::end, badProbesWords()},
+            {State::halfOpen,
              State::closed,
              g,
              g + Point{-34, 0},
@@ -196,7 +216,7 @@ private:
         for (const Way& way : ways()) {
             const bool lit = wasTaken(way);
             shown = shown || lit;
-            addWay(way, lit);
+            addWay({"way", idOf(way.from), idOf(way.to)}, way, lit);
         }
         // Only the user closes an open breaker.
         if (!now || shown || placeOf(now->first) == placeOf(now->second)) return;
@@ -204,33 +224,37 @@ private:
         const bool down = placeOf(now->first) == closed_;
         const Point from = open_ + Point{-dx - 3, 12};
         const Point to = (down ? half_ : closed_) + Point{dx + 8, 12};
-        addWay({"way/by-hand", now->first, now->second, from, between(from, to, 0.3),
-                between(from, to, 0.7), to, between(from, to, 0.5) + Point{0, 15}, Anchor::middle,
-                "by hand"},
+        addWay({"way", "by-hand"},
+               {now->first, now->second, from, between(from, to, 0.3), between(from, to, 0.7), to,
+                between(from, to, 0.5) + Point{0, 15}, Anchor::middle, "by hand"},
                true);
     }
 
-    void addWay(const Way& way, bool lit) {
-        std::string text = lit ? takenWords(way) : way.words;
-        // What ends the wait is a lecture's question, so the wall tells it only when it happens.
-        if (scene_.brief && !lit && way.to == State::halfOpen) text = "try again";
-        Mark& mark = addMark(figure_, way.id, Role::link, Layer::links, {0, 0}, text);
+    void addWay(const ItemId& id, const Way& way, bool lit) {
+        const std::string text = lit ? takenWords(way) : way.words;
+        const std::string route =
+            std::string("From ") + core::stateText(way.from) + " to " + core::stateText(way.to);
+        Mark& mark = addMark(figure_, id, Role::link, Layer::links, {0, 0},
+                             route + revealing("state", ": " + text) + '.');
         mark.lit = lit;
         const Ink ink = lit ? inkOf(way.to) : Ink::muted;
         mark.add("line", Path{}.moveTo(way.start).curveTo(way.control1, way.control2, way.end),
                  stroked(ink, lit ? 3 : 1.3));
         mark.add("head", arrowHead(way.end, way.end - way.control2, lit ? 14 : 10, lit ? 12 : 8),
                  filled(ink));
-        mark.write("words", text, way.label, scene_.brief ? size::small : size::label,
-                   lit ? Weight::bold : Weight::regular, lit ? Ink::text : Ink::muted, way.anchor);
+        const double fontSize = spaced(size::small, size::label);
+        const Weight weight = lit ? Weight::bold : Weight::regular;
+        const double half = textWidth(text, fontSize, weight) / 2;
+        const Point at{std::clamp(way.label.x, area_.x + half, area_.right() - half), way.label.y};
+        mark.write("words", text, at, fontSize, weight, lit ? Ink::text : Ink::muted, way.anchor)
+            .reveals = "state";
     }
 
     // --- States -------------------------------------------------------------
 
     // The room that many tokens take below their capsule.
     double tokensDepth(State state) const {
-        if (!scene_.many() || countIn(state) == 0) return 0;
-        return 5 + tokenGap() * static_cast<double>(1 + (countIn(state) - 1) / tokensInRow());
+        return scene_.many() ? grid_.depth(countIn(state)) : 0;
     }
 
     std::size_t countIn(State state) const {
@@ -240,28 +264,33 @@ private:
             }));
     }
 
-    // What a closed breaker has counted, where no window shows it.
-    std::string countWords() const {
+    // What a closed breaker has counted so far.
+    Phrase countWords() const {
         const core::Tally tally = scene_.tally();
         const bool inARow = scene_.after.rules.trip == core::Trip::consecutive;
         if ((inARow ? scene_.breaker().failuresInARow : tally.failures) == 0) return "calls pass";
         if (inARow) return whyOpened();
-        return std::to_string(tally.failures) + " of " + std::to_string(tally.calls) + " failed";
+        return revealing(
+            "failures",
+            std::to_string(tally.failures) + " of " + std::to_string(tally.calls) + " failed",
+            "calls pass");
     }
 
-    std::string wordsOf(State state) const {
+    Phrase wordsOf(State state) const {
         if (scene_.many())
-            return std::to_string(countIn(state)) + " of " +
-                   std::to_string(scene_.after.guards.size()) + " breakers";
+            return revealing("state.BREAKER",
+                             std::to_string(countIn(state)) + " of " +
+                                 text::count(scene_.after.guards.size(), "breaker"));
         const core::Breaker& breaker = scene_.breaker();
         const bool now = breaker.state == state;
         switch (state) {
-            case State::closed: return scene_.brief && now ? countWords() : "calls pass";
-            case State::halfOpen:
-                return std::to_string(now ? breaker.probesLetThrough : scene_.after.rules.probes) +
-                       (now ? " of " + std::to_string(scene_.after.rules.probes) + " probes out"
-                        : scene_.after.rules.probes == 1 ? " probe"
-                                                         : " probes");
+            case State::closed: return now ? countWords() : "calls pass";
+            case State::halfOpen: {
+                const std::string probes = text::count(scene_.after.rules.probes, "probe");
+                if (!now) return probes;
+                return revealing(
+                    "probes", std::to_string(breaker.probesLetThrough) + " of " + probes + " out");
+            }
             case State::open:
                 if (!now) return "calls refused";
                 if (breaker.openedAt == core::never) return "for no time at all";
@@ -280,25 +309,25 @@ private:
         const State shown = now ? state : place;
         const std::string name = core::stateText(shown);
         const bool lit = scene_.many() ? countIn(place) > 0 : now;
-        Mark& mark = addMark(figure_, std::string("state/") + core::stateText(place), Role::node,
-                             Layer::nodes, placeOf(place),
-                             name + (now ? ", the state it is in: " : ": ") + wordsOf(shown));
+        Mark& mark =
+            addMark(figure_, {"state", idOf(place)}, Role::node, Layer::nodes, placeOf(place),
+                    name + (now ? " (the current state): " : ": ") + wordsOf(shown));
         mark.lit = taken() && placeOf(taken()->second) == placeOf(place);
         const Ink ink = inkOf(place);
         mark.add("body", Box{around({}, capsule_), capsule_.height / 2},
                  lit ? outlined(ink.soft(), ink, 3) : outlined(Ink::ground, Ink::line, 1.8));
         mark.write("name", name, {0, -3}, size::heading, Weight::bold, lit ? Ink::text : Ink::muted,
                    Anchor::middle);
-        mark.write("words", wordsOf(shown), {0, scene_.brief ? 13.0 : 15.0}, size::small,
-                   Weight::medium, lit ? Ink::text : Ink::muted, Anchor::middle);
+        mark.write("words", wordsOf(shown), {0, spaced(13, 15)}, size::small, Weight::medium,
+                   lit ? Ink::text : Ink::muted, Anchor::middle);
         if (now && state == State::open && scene_.breaker().openedAt != core::never) addWait(mark);
     }
 
     // A clock that runs out as the wait does.
     void addWait(Mark& mark) const {
         const core::Breaker& breaker = scene_.breaker();
-        const Point at{capsule_.width / 2 + (scene_.brief ? -19 : 18), 0};
-        const double radius = scene_.brief ? 8 : 11;
+        const Point at{capsule_.width / 2 - 18, 0};
+        const double radius = spaced(8, 9);
         mark.add("wait-ground", Circle{at, radius}, outlined(Ink::ground, Ink::line, 3));
         mark.add("wait", Arc{at, radius, 0, 360}, stroked(Ink::no, 3)).countdown =
             Countdown{breaker.openedAt.count(),
@@ -308,21 +337,16 @@ private:
 
     // --- Tokens -------------------------------------------------------------
 
-    // A few carry their names, many are specks.
-    bool named() const { return scene_.after.guards.size() <= mostNamed; }
-    double tokenGap() const { return named() ? 18 : 7; }
-    std::size_t tokensInRow() const { return named() ? mostNamed : 20; }
-    double tokenRadius() const { return !scene_.many() ? 5 : named() ? 8 : 3; }
+    double tokenRadius() const { return !scene_.many() ? 5 : grid_.named ? 8 : 3; }
 
     // One stands at the left of its capsule; many in rows below it.
     Point tokenPlace(State state, std::size_t rank) const {
-        if (!scene_.many())
-            return placeOf(state) + Point{-capsule_.width / 2 + (scene_.brief ? 12 : 17), 0};
-        const auto column = static_cast<double>(rank % tokensInRow());
-        const auto row = static_cast<double>(rank / tokensInRow());
-        const double middle = static_cast<double>(tokensInRow() - 1) / 2;
-        return placeOf(state) + Point{tokenGap() * (column - middle),
-                                      capsule_.height / 2 + 5 + tokenRadius() + tokenGap() * row};
+        if (!scene_.many()) return placeOf(state) + Point{-capsule_.width / 2 + spaced(10, 15), 0};
+        const auto column = static_cast<double>(rank % grid_.columns);
+        const auto row = static_cast<double>(rank / grid_.columns);
+        const double middle = static_cast<double>(grid_.columns - 1) / 2;
+        return placeOf(state) + Point{grid_.pitch * (column - middle),
+                                      capsule_.height / 2 + 5 + tokenRadius() + grid_.pitch * row};
     }
 
     void addTokens() {
@@ -331,28 +355,30 @@ private:
             const State state = scene_.after.guards[i].breaker.state;
             const std::size_t index = state == State::halfOpen ? 2 : isOpenLike(state) ? 1 : 0;
             const std::string name = core::nameOf(scene_.after, i);
-            Mark& mark = addMark(figure_, "breaker/" + name, Role::entry, Layer::packets,
+            Mark& mark = addMark(figure_, {"breaker", name}, Role::entry, Layer::packets,
                                  tokenPlace(state, ranks[index]++),
                                  "The breaker of " + name + " is " + core::stateText(state) + ".");
             mark.lit = scene_.before.guards[i].breaker.state != state;
             const bool asked = scene_.many() && i == scene_.after.shown;
             const Ink ink = inkOf(state);
-            const bool hasName = scene_.many() && named();
+            const bool hasName = scene_.many() && grid_.named;
             mark.add("token", Circle{{}, tokenRadius()},
                      outlined(hasName ? ink.soft() : ink,
                               asked     ? Ink::text
                               : hasName ? ink
                                         : Ink::ground,
                               asked || hasName ? 1.6 : 1));
-            if (hasName)
-                mark.label("name", elided(name, 15, size::small), {0, 0}, size::small,
-                           Weight::semibold, Ink::text);
+            if (hasName && textWidth(name, size::small) <= grid_.pitch)
+                mark.label("name", name, {0, 0}, size::small, Weight::semibold, Ink::text);
         }
     }
 
     Figure& figure_;
     const Scene& scene_;
-    Size capsule_ = scene_.brief ? Size{124, 44} : Size{136, 52};
+    TokenGrid grid_;
+    Rect area_;
+    double slack_ = 0;  // from 0 at the minimum size to 1 with plenty of room
+    Size capsule_;
     Point closed_;
     Point open_;
     Point half_;
@@ -360,6 +386,13 @@ private:
 
 }  // namespace
 
-void addStates(Figure& figure, const Scene& scene) { Machine(figure, scene).draw(); }
+Panel statesPanel(const Scene& scene) {
+    const double depth = scene.many() ? TokenGrid(scene).depth(scene.after.guards.size()) : 0;
+    // One row of tokens fits between the upper and the lower states.
+    const double height = minMachine.height + depth + std::max(0.0, depth - 24);
+    return {"states",
+            {{Dock::center, {minMachine.width, height}, preferredMachine}},
+            [scene](Figure& figure, const Rect& area) { Machine(figure, scene, area).draw(); }};
+}
 
 }  // namespace lockstep::figures::breaker

@@ -46,13 +46,13 @@ std::size_t placesOf(const Scene& scene) {
     return std::max<std::size_t>(static_cast<std::size_t>(places), scene.tally().calls);
 }
 
-Ring ringOf(const Scene& scene, const std::vector<core::Outcome>& outcomes) {
+Ring ringOf(const Scene& scene, const Rect& area, const std::vector<core::Outcome>& outcomes) {
     const core::Rules rules = scene.rules();
     Ring ring;
     ring.byTime = rules.trip == core::Trip::timeWindow;
-    ring.middle = scene.window.center() + Point{0, 8};
+    ring.middle = area.center() + Point{0, 8};
     ring.slots = ring.byTime ? slotsByTime(scene, outcomes) : std::min(placesOf(scene), mostSlots);
-    const double room = std::min(scene.window.width, scene.window.height - 18) / 2;
+    const double room = std::min(area.width, area.height - 18) / 2;
     ring.dot = std::clamp(room * 2.3 / static_cast<double>(std::max<std::size_t>(ring.slots, 1)),
                           2.6, std::min(14.0, room * 0.13));
     ring.radius = room - ring.dot - 3;
@@ -61,7 +61,7 @@ Ring ringOf(const Scene& scene, const std::vector<core::Outcome>& outcomes) {
 
 void addSlot(Figure& figure, const Ring& ring, std::size_t slot) {
     Mark& mark =
-        addMark(figure, "slot/" + std::to_string(slot), Role::decoration, Layer::links,
+        addMark(figure, {"slot", slot}, Role::decoration, Layer::links,
                 onCircle(ring.middle, ring.radius,
                          360.0 * static_cast<double>(slot) / static_cast<double>(ring.slots)));
     mark.add("slot", Circle{{}, ring.dot}, stroked(Ink::line, 1.4, Dash::dashed));
@@ -88,7 +88,7 @@ void addOutcomes(Figure& figure, const Scene& scene, const Ring& ring,
         const std::uint64_t number = numberOf(scene, i, outcomes.size());
         const Sign sign = signOf(outcome);
         Mark& mark =
-            addMark(figure, "outcome/" + std::to_string(number), Role::entry, Layer::nodes,
+            addMark(figure, {"outcome", number}, Role::entry, Layer::nodes,
                     onCircle(ring.middle, ring.radius, degreesOf(scene, ring, outcome, number)),
                     sign == Sign::bad    ? "A call failed."
                     : sign == Sign::slow ? "A call was slow."
@@ -114,7 +114,7 @@ void addGauge(Mark& mark, const std::string& key, double radius, double share, d
 
 struct Told {
     std::string large;
-    std::string of;
+    Phrase of;
     std::string opens;
     double share = 0;
     double threshold = 2;
@@ -140,7 +140,9 @@ Told tell(const Scene& scene, const core::Tally& tally) {
                                      ? core::probesNeeded(rules)
                                      : core::callsNeeded(rules);
     told.large = percentOf(tally.failures, tally.calls);
-    told.of = std::to_string(tally.failures) + " of " + std::to_string(tally.calls) + " failed";
+    told.of = revealing("failures", std::to_string(tally.failures) + " of " +
+                                        std::to_string(tally.calls) + ' ') +
+              "failed";
     told.opens = "opens at " + percentOf(rules.failureRate, 1'000'000);
     told.counts = tally.calls >= needed;
     if (!told.counts) told.opens = "counts from " + std::to_string(needed) + " on";
@@ -153,8 +155,8 @@ void addRates(Figure& figure, const Scene& scene, const Ring& ring) {
     const core::Rules& rules = scene.after.rules;
     const core::Tally tally = scene.tally();
     const Told told = tell(scene, tally);
-    Mark mark =
-        markAt("rate", Role::note, ring.middle, told.large + ", " + told.of + "; " + told.opens);
+    Mark& mark = addMark(figure, "rate", Role::note, ring.middle,
+                         told.large + ", " + told.of + revealing("dial.trip", "; " + told.opens));
     const double inner = ring.radius - ring.dot - 9;
     addGauge(mark, "failures", inner, told.share, told.threshold, Ink::no, told.counts);
     const bool slow =
@@ -169,17 +171,14 @@ void addRates(Figure& figure, const Scene& scene, const Ring& ring) {
     mark.write("large", told.large, {0, y}, small ? 19 : 24, Weight::bold, Ink::text,
                Anchor::middle);
     mark.write("of", told.of, {0, y + 17}, size::small, Weight::medium, Ink::text, Anchor::middle);
-    if (small) {
-        figure.marks.push_back(std::move(mark));
-        return;
-    }
-    mark.write("opens", told.opens, {0, y + 32}, size::small, Weight::regular, Ink::muted,
-               Anchor::middle);
-    if (slow)
-        mark.write("slow",
-                   std::to_string(tally.slow) + " slow, at " + percentOf(rules.slowRate, 1'000'000),
-                   {0, y + 47}, size::small, Weight::regular, Ink::muted, Anchor::middle);
-    figure.marks.push_back(std::move(mark));
+    if (small) return;
+    mark.write("opens", revealing("dial.trip", told.opens), {0, y + 32}, size::small,
+               Weight::regular, Ink::muted, Anchor::middle);
+    if (!slow) return;
+    const std::string slowCalls =
+        std::to_string(tally.slow) + " slow, at " + percentOf(rules.slowRate, 1'000'000);
+    mark.write("slow", revealing("slow-rate", slowCalls), {0, y + 47}, size::small, Weight::regular,
+               Ink::muted, Anchor::middle);
 }
 
 std::string titleOf(const Scene& scene) {
@@ -198,16 +197,14 @@ std::string titleOf(const Scene& scene) {
     return {};
 }
 
-}  // namespace
-
-void addWindow(Figure& figure, const Scene& scene) {
+void addWindow(Figure& figure, const Scene& scene, const Rect& area) {
     const std::vector<core::Outcome> outcomes = outcomesOf(scene);
-    const Ring ring = ringOf(scene, outcomes);
-    Mark& head = addMark(figure, "window/header", Role::decoration, scene.window.corner());
+    const Ring ring = ringOf(scene, area, outcomes);
+    Mark& head = addMark(figure, {"window", "header"}, Role::decoration, area.corner());
     head.add(heading("title", titleOf(scene), {0, 12}));
     if (ring.byTime) {
         Mark& circle =
-            addMark(figure, "window/circle", Role::decoration, Layer::backdrop, ring.middle);
+            addMark(figure, {"window", "circle"}, Role::decoration, Layer::backdrop, ring.middle);
         circle.add("circle", Circle{{}, ring.radius}, stroked(Ink::line, 1.4, Dash::dashed));
         circle.add("out", segment({0, -ring.radius - 8}, {0, -ring.radius + 8}),
                    stroked(Ink::muted, 1.6));
@@ -219,11 +216,10 @@ void addWindow(Figure& figure, const Scene& scene) {
     addRates(figure, scene, ring);
 }
 
-namespace {
-
 constexpr double barHeight = 22;
+constexpr double throttleHeight = 156;
 
-void addBar(Figure& figure, const std::string& id, const std::string& title, Point at, double width,
+void addBar(Figure& figure, const ItemId& id, const std::string& title, Point at, double width,
             double share, Ink ink) {
     Mark& mark = addMark(figure, id, Role::note, at, title);
     mark.write("title", title, {0, 12}, size::label, Weight::medium, Ink::text);
@@ -233,9 +229,19 @@ void addBar(Figure& figure, const std::string& id, const std::string& title, Poi
                  outlined(ink.soft(), ink, 1.6));
 }
 
-void addChance(Figure& figure, const Scene& scene, std::uint32_t chance) {
-    const double radius = std::min(scene.window.width, scene.window.height - 24) / 2 - 16;
-    Mark& mark = addMark(figure, "rate", Role::note, scene.window.center() + Point{0, 8},
+auto throttleCounts(const core::World& world) {
+    return world.guards[world.shown].throttle.counts(world.cluster.now, world.around.lately);
+}
+
+// In parts per million.
+std::uint32_t refusalChanceOf(const core::World& world) {
+    return core::refusalChance(throttleCounts(world), world.around.throttle.value_or(0));
+}
+
+void addRefusal(Figure& figure, const Scene& scene, const Rect& area) {
+    const std::uint32_t chance = refusalChanceOf(scene.after);
+    const double radius = std::min(area.width, area.height - 24) / 2 - 16;
+    Mark& mark = addMark(figure, "rate", Role::note, area.center() + Point{0, 8},
                          percentOf(chance, 1'000'000) + " of calls are refused");
     mark.add("ground", Arc{{}, radius, 0, 360}, stroked(Ink::line, 9));
     if (chance > 0)
@@ -246,32 +252,52 @@ void addChance(Figure& figure, const Scene& scene, std::uint32_t chance) {
                Anchor::middle);
 }
 
-}  // namespace
-
-void addThrottle(Figure& figure, const Scene& scene) {
+void addThrottle(Figure& figure, const Scene& scene, const Rect& area) {
     const core::Surroundings& around = scene.after.around;
-    const core::Guard& guard = scene.after.guards[scene.after.shown];
-    const auto counts = guard.throttle.counts(scene.after.cluster.now, around.lately);
-    const double k = static_cast<double>(*around.throttle) / 1e6;
+    const auto counts = throttleCounts(scene.after);
+    const double k = static_cast<double>(around.throttle.value_or(0)) / 1e6;
     const double allowed = k * static_cast<double>(counts.accepts);
     const double most = std::max({1.0, static_cast<double>(counts.requests), allowed});
-    const double width = std::min(scene.states.width - 30, 460.0);
-    Point at{scene.states.x + 4, scene.states.y + 14};
-    Mark& head = addMark(figure, "throttle/header", Role::decoration, at);
+    const double width = std::min(area.width, 460.0);
+    Point at{area.x, area.center().y - throttleHeight / 2};
+    Mark& head = addMark(figure, {"throttle", "header"}, Role::decoration, at);
     head.add(heading("title", "ADAPTIVE THROTTLING, THE LAST " + toText(around.lately), {0, 8}));
-    at.y += 22;
-    addBar(figure, "throttle/requests", std::to_string(counts.requests) + " requests", at, width,
-           static_cast<double>(counts.requests) / most, Ink::request);
-    at.y += 56;
-    addBar(figure, "throttle/accepts",
+    at.y += 18;
+    addBar(figure, {"throttle", "requests"}, std::to_string(counts.requests) + " requests", at,
+           width, static_cast<double>(counts.requests) / most, Ink::request);
+    at.y += 52;
+    addBar(figure, {"throttle", "accepts"},
            text::decimal(k) + " × " + std::to_string(counts.accepts) + " accepted", at, width,
            allowed / most, Ink::leader);
-    Mark& rule = addMark(figure, "throttle/rule", Role::note, at + Point{0, 66});
-    rule.write("rule", "If the first bar is longer, this share is refused at random:", {0, 0},
-               size::small, Weight::regular, Ink::muted);
+    Mark& rule = addMark(figure, {"throttle", "rule"}, Role::note, at + Point{0, 64});
+    rule.write(
+        "rule",
+        "Share of calls refused at random: " + percentOf(refusalChanceOf(scene.after), 1'000'000),
+        {0, 0}, size::small, Weight::regular, Ink::muted);
     rule.add(code("formula", "max(0, (requests − K × accepts) / (requests + 1))", {0, 17},
                   size::small, Ink::text));
-    addChance(figure, scene, core::refusalChance(counts, *around.throttle));
+}
+
+}  // namespace
+
+Panel windowPanel(const Scene& scene) {
+    return {"window",
+            {{Dock::right, {190, 180}, {290, 290}}},
+            [scene](Figure& figure, const Rect& area) { addWindow(figure, scene, area); },
+            PanelKind::optional};
+}
+
+Panel throttlePanel(const Scene& scene) {
+    return {"throttle",
+            {{Dock::center, {330, throttleHeight}, {540, 290}}},
+            [scene](Figure& figure, const Rect& area) { addThrottle(figure, scene, area); }};
+}
+
+Panel refusalPanel(const Scene& scene) {
+    return {"refusal",
+            {{Dock::right, {160, 180}, {290, 290}}},
+            [scene](Figure& figure, const Rect& area) { addRefusal(figure, scene, area); },
+            PanelKind::optional};
 }
 
 }  // namespace lockstep::figures::breaker

@@ -16,9 +16,11 @@ using protocol::ServerIndex;
 
 constexpr std::size_t mostKeysInBoxes = 60;
 constexpr std::size_t mostBoxes = 12;
-constexpr Size leastBox{104, 130};
+constexpr Size leastBox{88, 130};
 constexpr Size mostBox{230, 330};
 constexpr double boxHead = 48;
+constexpr double boxFoot = 12;  // for the count of keys that do not fit
+constexpr double titleHeight = 56;
 constexpr double boxSide = 9;
 constexpr double tileHeight = 26;
 constexpr double tileGap = 6;
@@ -71,20 +73,19 @@ private:
     void place() {
         const Rect& area = scene_.circle;
         const auto count = static_cast<double>(scene_.size());
-        const double fitting =
-            scene_.brief ? count : std::floor((area.width + gap_) / (leastBox.width + gap_));
+        const double fitting = std::floor((area.width + gap_) / (leastBox.width + gap_));
         const double rows = std::ceil(count / std::clamp(fitting, 1.0, count));
         across_ = static_cast<std::size_t>(std::ceil(count / rows));
         const auto columns = static_cast<double>(across_);
         const double width = (area.width - gap_ * (columns - 1)) / columns;
-        const double height = (area.height - head_ - gap_ * (rows - 1)) / rows;
+        const double height = (area.height - titleHeight - gap_ * (rows - 1)) / rows;
         box_ = {std::min(width, mostBox.width), std::min(height, mostBox.height)};
         findTile();
         box_.height = std::min(box_.height, neededHeight());
         const double used = box_.width * columns + gap_ * (columns - 1);
         const double high = box_.height * rows + gap_ * (rows - 1);
         corner_ = {area.x + (area.width - used) / 2,
-                   area.y + head_ + (area.height - head_ - high) * 0.35};
+                   area.y + titleHeight + (area.height - titleHeight - high) * 0.35};
     }
 
     void findTile() {
@@ -105,7 +106,7 @@ private:
         }
         const std::size_t rows = (most + tilesAcross() - 1) / tilesAcross();
         return std::max(leastBox.height,
-                        boxHead + foot_ + 8 + (tileHeight + tileGap) * static_cast<double>(rows));
+                        boxHead + boxFoot + 8 + (tileHeight + tileGap) * static_cast<double>(rows));
     }
 
     Rect boxOf(ServerIndex server) const {
@@ -120,7 +121,7 @@ private:
         return static_cast<std::size_t>(std::max(1.0, room / (tile_ + tileGap)));
     }
     std::size_t tilesInBox() const {
-        const double room = box_.height - boxHead - foot_ - 4;
+        const double room = box_.height - boxHead - boxFoot - 4;
         return tilesAcross() *
                static_cast<std::size_t>(std::max(1.0, room / (tileHeight + tileGap)));
     }
@@ -129,16 +130,19 @@ private:
         const auto& plan = scene_.placement().plan;
         const bool isMod = plan.scheme == Scheme::mod;
         const bool isNumber = isMod && plan.points.hash == protocol::HashKind::number;
-        const std::string rule = schemeRule(scene_.after);
+        std::string title = schemeTitle(scene_.after);
+        if (isMod) title = (isNumber ? "number mod " : "hash mod ") + std::to_string(scene_.size());
         Mark& mark = addMark(figure_, "scheme", Role::note, Layer::labels, scene_.circle.corner(),
                              describe(scene_.after));
-        mark.write("title",
-                   isNumber ? "number" + rule.substr(4)
-                   : isMod  ? rule
-                            : schemeTitle(scene_.after),
-                   {2, 22}, size::title, Weight::bold, Ink::text);
-        mark.write("rule", isMod ? "What is left over names the server." : rule, {2, 42},
-                   size::label, Weight::regular, Ink::muted);
+        mark.write("title", title, {2, 22}, size::title, Weight::bold, Ink::text);
+        mark.write("rule", isMod ? "The remainder selects the server." : schemeRule(scene_.after),
+                   {2, 42}, size::label, Weight::regular, Ink::muted)
+            .reveals = "dial.scheme";
+        if (!scene_.isChange || scene_.after.change->kind == protocol::ChangeKind::otherKeys)
+            return;
+        mark.write("moved", revealing("moved", std::to_string(movedFrom_.size()) + " moved"),
+                   {scene_.circle.width - 2, 22}, size::heading, Weight::bold, Ink::accent,
+                   Anchor::end);
     }
 
     void addBox(ServerIndex server) {
@@ -146,9 +150,9 @@ private:
         const std::string name = scene_.name(server);
         const Ink ink = scene_.ink(server);
         const bool isOwner = server == owner_;
-        Mark& mark = addMark(figure_, "box/" + name, Role::note, Layer::nodes, rect.corner(),
+        Mark& mark = addMark(figure_, {"box", name}, Role::note, Layer::nodes, rect.corner(),
                              describeServer(scene_.after, server));
-        mark.of = "server/" + name;
+        mark.of = {"server", name};
         mark.lit = isOwner;
         mark.add("body", Box{{0, 0, rect.width, rect.height}, 9},
                  outlined(isOwner ? Ink::lit : Ink::panel, ink, isOwner ? 3.5 : 2));
@@ -168,11 +172,11 @@ private:
         const auto moved = movedFrom_.find(key);
         const bool hasMoved = moved != movedFrom_.end();
         Mark& mark =
-            addMark(figure_, "key/" + name, Role::entry, hasMoved ? Layer::packets : Layer::table,
+            addMark(figure_, {"key", name}, Role::entry, hasMoved ? Layer::packets : Layer::table,
                     {box.x + boxSide + column * (tile_ + tileGap),
                      box.y + boxHead + row * (tileHeight + tileGap)},
-                    name + " belongs to " + scene_.name(owner) + '.');
-        mark.of = "server/" + scene_.name(owner);
+                    describeKey(scene_, name, owner));
+        mark.of = {"server", scene_.name(owner)};
         mark.lit = hasMoved;
         const Ink ink = scene_.ink(owner);
         mark.add("tile", Box{{0, 0, tile_, tileHeight}, 5},
@@ -192,9 +196,8 @@ private:
             if (taken[i] <= tilesInBox()) continue;
             const auto server = static_cast<ServerIndex>(i);
             const Rect box = boxOf(server);
-            Mark& mark =
-                addMark(figure_, "more/" + scene_.name(server), Role::note, Layer::labels,
-                        {box.right() - boxSide, scene_.brief ? box.bottom() - 6 : box.y + 20});
+            Mark& mark = addMark(figure_, {"more", scene_.name(server)}, Role::note, Layer::labels,
+                                 {box.right() - boxSide, box.bottom() - 6});
             mark.write("more", "+" + std::to_string(taken[i] - tilesInBox()), {}, size::label,
                        Weight::semibold, Ink::muted, Anchor::end);
         }
@@ -213,9 +216,8 @@ private:
         const double least = area.x + std::min(250.0, std::max(0.0, area.width - width));
         const Point at{std::clamp(wanted, least, std::max(least, area.right() - width)),
                        area.y + 4};
-        Mark& mark = addMark(
-            figure_, "lookup", Role::decoration, Layer::packets, at,
-            isFound ? key + " belongs to " + scene_.name(owner_) + '.' : key + " is looked up.");
+        Mark& mark = addMark(figure_, "lookup", Role::decoration, Layer::packets, at,
+                             isFound ? describeKey(scene_, key, owner_) : key + " is looked up.");
         mark.lit = true;
         mark.add("plate", Box{{0, 0, keyWidth, 28}, 6}, outlined(Ink::panel, Ink::request, 2));
         mark.label("key", key, {keyWidth / 2, 14}, size::heading, Weight::bold, Ink::text);
@@ -232,9 +234,7 @@ private:
 
     Figure& figure_;
     const Scene& scene_;
-    double head_ = scene_.brief ? 52 : 66;
-    double gap_ = scene_.brief ? 6 : 12;
-    double foot_ = scene_.brief ? 12 : 0;  // of a box too narrow to count more keys beside its name
+    double gap_ = std::clamp(scene_.circle.width / 64, 6.0, 12.0);
     std::map<protocol::KeyIndex, Symbol> movedFrom_;
     ServerIndex owner_ = protocol::noServer;  // of the key that is looked up, once it is found
     std::size_t across_ = 1;

@@ -2,7 +2,6 @@
 // The ring itself: the arcs in the servers' inks, their points, and what changed hands.
 #include <algorithm>
 #include <cmath>
-#include <set>
 
 #include "figures/ring/scene.h"
 
@@ -22,9 +21,8 @@ constexpr std::size_t mostHeads = 48;
 constexpr double headRadius = 4.5;
 // A name stands on a stretch of the band that is long enough for it.
 constexpr double nameSize = size::small;
-// Outside there is room for some short ones.
+// With more servers or points than this, there is no room for their names outside.
 constexpr std::size_t mostNamesOutside = 12;
-constexpr double nameRoom = 26;
 
 std::string keyOf(const std::string& server, const Sector& sector) {
     return server + '_' + std::to_string(sector.number);
@@ -51,63 +49,54 @@ std::pair<double, double> withoutTicks(const Scene& scene, const Sector& sector)
     return longest;
 }
 
-// In the band where it is wide enough, else outside, where nothing else is wanted. Those who are
-// named there are returned.
-std::set<protocol::ServerIndex> addNames(Mark& mark, const Scene& scene,
-                                         const std::vector<Sector>& sectors) {
-    std::set<protocol::ServerIndex> named;
-    for (const Sector& sector : sectors) {
-        const std::string name = scene.name(sector.server);
-        const auto [from, to] = withoutTicks(scene, sector);
-        const double length = (to - from) / 360 * 2 * 3.14159265 * scene.radius;
-        const double width = textWidth(name, nameSize, Weight::bold);
-        const bool isInside = width <= 2 * bandHalf - 2;
-        if (length < width + 10 || width > 60) continue;
-        if (!isInside && (scene.brief || scene.isLookup || scene.isChange)) continue;
-        const double out = isInside ? 0 : bandHalf + 8 + width / 2;
-        const Point at = onCircle({}, scene.radius + out, (from + to) / 2);
-        const bool isBack = scene.shade(sector.server) != scene.ink(sector.server);
-        const Ink own = scene.ink(sector.server);
-        const Ink ink = !isInside ? own : isBack ? Ink(Ink::text) : own.on();
-        mark.label("name-" + keyOf(name, sector), name, at, nameSize, Weight::bold, ink);
-        named.insert(sector.server);
-    }
-    return named;
+// A name beside the ring, shortened if it would leave the panel.
+Part outsideLabel(const Scene& scene, std::string key, const std::string& name, double degrees) {
+    const Point outward = onCircle({}, 1, degrees);
+    const Point edge = outward * (scene.radius + outsideGap);
+    const double room = (scene.circle.width - 2 * std::abs(edge.x)) / (1 + std::abs(outward.x));
+    const std::string shown = scene.names.shortened(name, room, nameSize, Weight::bold);
+    const Point middle =
+        edge + Point{outward.x * textWidth(shown, nameSize, Weight::bold) / 2, outward.y * 9};
+    return words(std::move(key), shown, {middle.x, baselineAt(middle.y, nameSize)}, nameSize,
+                 Weight::bold, Ink::text, Anchor::middle);
 }
 
-// Whose arcs are all too short for a name has it outside, at one of the longest: two colours may
-// look alike.
-void addNamesOutside(Mark& mark, const Scene& scene, std::vector<Sector> sectors,
-                     std::set<protocol::ServerIndex> named) {
+// A short name is written on each arc that is long enough. A server that gets none has its name
+// outside, at one of its longest arcs, because two colors may look alike.
+void addServerNames(Mark& mark, const Scene& scene, std::vector<Sector> sectors) {
+    std::vector<bool> named(scene.size());
+    for (const Sector& sector : sectors) {
+        const std::string name = scene.name(sector.server);
+        const double width = textWidth(name, nameSize, Weight::bold);
+        if (width > 2 * bandHalf - 2) continue;
+        const auto [from, to] = withoutTicks(scene, sector);
+        if ((to - from) / 180 * 3.14159265 * scene.radius < width + 10) continue;
+        const Ink own = scene.ink(sector.server);
+        mark.label("name-" + keyOf(name, sector), name, onCircle({}, scene.radius, (from + to) / 2),
+                   nameSize, Weight::bold,
+                   scene.shade(sector.server) == own ? own.on() : Ink::text);
+        named[sector.server] = true;
+    }
     if (scene.isLookup || scene.size() > mostNamesOutside) return;
     std::stable_sort(sectors.begin(), sectors.end(), [](const Sector& a, const Sector& b) {
         return a.to - a.from > b.to - b.from;
     });
-    std::vector<double> taken;
-    const double room = scene.sharesAbreast ? 2 * nameRoom : nameRoom;
-    const double widest = scene.radius > 150 ? 2 * nameRoom : room;
-    const double apart = widest / scene.radius * 180 / 3.14159265;
+    std::vector<Rect> taken;
     for (const Sector& sector : sectors) {
-        const double degrees = std::fmod((sector.from + sector.to) / 2, 360);
-        const bool isFree = std::none_of(taken.begin(), taken.end(), [&](double other) {
-            const double between = std::abs(other - degrees);
-            return std::min(between, 360 - between) < apart;
-        });
-        if (!isFree || !named.insert(sector.server).second) continue;
-        taken.push_back(degrees);
+        if (named[sector.server]) continue;
         const std::string name = scene.name(sector.server);
-        const double edge = scene.radius + bandHalf;
-        // The further from the ring's sides, the more room is beside it.
-        const double free = nameRoom + edge + 15 - std::abs(onCircle({}, edge + 15, degrees).x);
-        const double own = std::clamp(free, room, widest);
-        const std::string shown = scene.names.shortened(name, own, nameSize, Weight::bold);
-        const double width = textWidth(shown, nameSize, Weight::bold);
+        const double degrees = (sector.from + sector.to) / 2;
+        Part label = outsideLabel(scene, "outside-" + name, name, degrees);
+        const Rect rect = grown(textRect(std::get<Text>(label.shape)), 3);
+        const auto covers = [&](const Rect& other) { return overlap(rect, other); };
+        if (std::any_of(taken.begin(), taken.end(), covers)) continue;
+        taken.push_back(rect);
+        named[sector.server] = true;
         mark.add("lead-" + name,
-                 segment(onCircle({}, edge, degrees), onCircle({}, edge + 11, degrees)),
+                 segment(onCircle({}, scene.radius + bandHalf, degrees),
+                         onCircle({}, scene.radius + outsideGap - 2, degrees)),
                  stroked(Ink::text, 1.2));
-        Point at = onCircle({}, edge + 15 + width / 2, degrees);
-        if (scene.brief || width > room) at.y = onCircle({}, edge + 21, degrees).y;
-        mark.label("outside-" + name, shown, at, nameSize, Weight::bold, Ink::text);
+        mark.add(std::move(label));
     }
 }
 
@@ -132,7 +121,13 @@ void addBand(Figure& figure, const Scene& scene) {
         band.add(keyOf(scene.name(sector.server), sector) + '/' + std::to_string(length),
                  bandPiece({}, inner, outer, sector.from, sector.to, pieces), filled(ink));
     }
-    addNamesOutside(band, scene, sectors, addNames(band, scene, sectors));
+    addServerNames(band, scene, sectors);
+    if (hidesOwners(scene)) {
+        for (Part& part : band.parts)
+            part.reveals = "owner.KEY";
+        band.add("unowned", Circle{{}, scene.radius}, stroked(Ink::line, 2 * bandHalf))
+            .standsInFor = "owner.KEY";
+    }
     figure.marks.push_back(std::move(band));
 }
 
@@ -143,14 +138,18 @@ void addTicks(Figure& figure, const Scene& scene) {
     Mark mark = markAt("points", Role::decoration, Layer::nodes, scene.center);
     for (std::size_t i = 0; i < points.size(); ++i) {
         const double degrees = degreesOf(points[i].position);
-        mark.add(scene.name(points[i].server) + '_' + std::to_string(points[i].number),
+        const std::string name = scene.name(points[i].server);
+        const std::string key = name + '_' + std::to_string(points[i].number);
+        mark.add(key,
                  segment(onCircle({}, scene.radius - bandHalf - 3, degrees),
                          onCircle({}, scene.radius + bandHalf + 3, degrees)),
                  stroked(Ink::text, points.size() > 80 ? 1 : 1.6));
         if (points.size() > mostHeads) continue;
-        mark.add("head-" + scene.name(points[i].server) + '_' + std::to_string(points[i].number),
+        mark.add("head-" + key,
                  Circle{onCircle({}, scene.radius + bandHalf + 4, degrees), headRadius},
                  outlined(scene.ink(points[i].server), Ink::text, 1.6));
+        if (hidesOwners(scene))
+            mark.add(outsideLabel(scene, "owner-" + key, name, degrees)).standsInFor = "owner.KEY";
     }
     figure.marks.push_back(std::move(mark));
 }
@@ -180,7 +179,7 @@ void addMovedArcs(Figure& figure, const Scene& scene) {
                  bandPiece({}, inner, inner + 7, from, std::min(to, from + 359.9)),
                  outlined(Ink::lit, Ink::text, 1.2));
     }
-    mark.description = counted(arcs.size(), "arc", "arcs") + " changed hands.";
+    mark.description = counted(arcs.size(), "arc") + " changed hands.";
 }
 
 }  // namespace
@@ -325,37 +324,9 @@ Path bandPiece(Point center, double inner, double outer, double from, double to,
     return path.close();
 }
 
-// While an arc has its owner's ink, and a key too, there is nothing to find out. With few points
-// each has its name instead.
-void hideOwners(Figure& figure) {
-    constexpr std::size_t mostNamed = 12;
-    constexpr std::string_view head = "head-";
-    std::vector<Part> names;
-    for (const Mark& mark : figure.marks) {
-        if (mark.id != "points") continue;
-        for (const Part& part : mark.parts) {
-            if (part.key.rfind(head, 0) != 0) continue;
-            const Point at = std::get<Circle>(part.shape).center;
-            const std::string name =
-                part.key.substr(head.size(), part.key.rfind('_') - head.size());
-            Point middle = at + unit(at) * (8 + textWidth(name, size::small) / 2);
-            middle.y = std::max(middle.y, size::small - mark.place.y);
-            names.push_back(words("owner-" + part.key, name,
-                                  {middle.x, baselineAt(middle.y, size::small)}, size::small,
-                                  Weight::bold, Ink::text, Anchor::middle));
-        }
-    }
-    if (names.empty() || names.size() > mostNamed) return;
-    for (Mark& mark : figure.marks) {
-        if (mark.id == "points") mark.parts.insert(mark.parts.end(), names.begin(), names.end());
-        const bool isRing = mark.id == "ring";
-        if (!isRing && mark.id.key().rfind("key/", 0) != 0) continue;
-        std::erase_if(mark.parts, [](const Part& part) {
-            return std::holds_alternative<Text>(part.shape) || part.key.starts_with("lead-");
-        });
-        for (Part& part : mark.parts)
-            if (isRing || part.key == "dot") part.style.fill = isRing ? Ink::line : Ink::muted;
-    }
+bool hidesOwners(const Scene& scene) {
+    const auto& ring = scene.placement().ring;
+    return !ring.empty() && ring.size() <= mostNamesOutside;
 }
 
 }  // namespace lockstep::figures::ring

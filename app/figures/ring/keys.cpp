@@ -4,6 +4,7 @@
 #include <array>
 #include <set>
 
+#include "drawing/bounds.h"
 #include "drawing/layout.h"
 #include "figures/ring/scene.h"
 
@@ -33,7 +34,7 @@ void addDots(Figure& figure, const Scene& scene) {
         const auto owner = scene.placement().owners[key];
         const std::string name = keys.names.name(key);
         const bool isMoved = moved.count(key) != 0;
-        Mark mark = markAt("key/" + name, Role::entry, isMoved ? Layer::packets : Layer::table);
+        Mark mark = markAt({"key", name}, Role::entry, isMoved ? Layer::packets : Layer::table);
         mark.lit = isMoved;
         const double degrees = scene.degreesOf(keys.hashes[key]);
         // Keys that would lie on each other stand in rows, one further in than the other.
@@ -52,9 +53,12 @@ void addDots(Figure& figure, const Scene& scene) {
         mark.add("dot", Circle{{}, radius},
                  isPicked ? outlined(scene.ink(owner), Ink::text, 1.5)
                           : outlined(scene.shade(owner), Ink::ground, isMoved ? 1.5 : 0.8));
-        mark.description =
-            name + (owner == protocol::noServer ? " has no owner."
-                                                : " belongs to " + scene.name(owner) + '.');
+        if (hidesOwners(scene)) {
+            mark.parts.back().reveals = "owner.KEY";
+            mark.add("unowned", Circle{{}, radius}, outlined(Ink::muted, Ink::ground, 0.8))
+                .standsInFor = "owner.KEY";
+        }
+        mark.description = describeKey(scene, name, owner);
         figure.marks.push_back(std::move(mark));
     }
 }
@@ -66,16 +70,18 @@ void addNames(Figure& figure, const Scene& scene) {
     std::vector<std::string> names;
     KeepClear clear;
     clear.bounds = scene.circle;
-    if (scene.brief) clear.rects.push_back(around(scene.center + Point{0, -4}, {54, 40}));
+    // The count of moved keys appears here, and the names should not jump when it does.
+    clear.rects.push_back(around(scene.center + Point{0, -4}, {54, 40}));
     if (scene.isLookup) clear.rects.push_back(lookupPlate(scene));
     // In a small ring a name could reach the band.
-    for (int degrees = 0; scene.brief && degrees < 360; degrees += 6)
+    for (int degrees = 0; degrees < 360; degrees += 6)
         clear.discs.push_back({scene.at(degrees, 0), bandHalf + 2});
     const std::string lookedUp = scene.isLookup ? scene.name(scene.after.lookedUp) : "";
     for (const Mark& mark : figure.marks) {
-        if (mark.id.key().rfind("key/", 0) != 0) continue;
+        if (mark.id == "scheme") clear.rects.push_back(boundsOf(mark));
+        if (mark.id.kind() != "key") continue;
         clear.discs.push_back({mark.place, 5});
-        const std::string name = mark.id.key().substr(4);
+        const std::string name(mark.id.name());
         if (name == lookedUp) continue;
         const double width = textWidth(name, size::small, Weight::medium) + 2;
         const Point inwards = unit(scene.center - mark.place);
@@ -92,9 +98,9 @@ void addNames(Figure& figure, const Scene& scene) {
     const auto spots = placeLabels(wishes, clear);
     for (std::size_t i = 0; i < spots.size(); ++i) {
         if (!spots[i]) continue;
-        Mark& mark = addMark(figure, "key-name/" + names[i], Role::decoration, Layer::labels,
+        Mark& mark = addMark(figure, {"key-name", names[i]}, Role::decoration, Layer::labels,
                              wishes[i].anchors.front() + spots[i]->first);
-        mark.of = "key/" + names[i];
+        mark.of = {"key", names[i]};
         mark.label("name", names[i], {0, 0}, size::small, Weight::medium, Ink::text);
     }
 }
@@ -139,7 +145,7 @@ void addDensity(Figure& figure, const Scene& scene) {
             if (scene.placement().owners[key] == scene.picked) ++picked[binOf(key)];
     const double most = *std::max_element(all.begin(), all.end());
     Mark mark = markAt("density", Role::decoration, scene.center,
-                       counted(keys.size(), "key", "keys") + ", drawn as how many lie where.");
+                       counted(keys.size(), "key") + ", drawn as how many lie where.");
     const double outer = scene.radius - bandHalf - 4;
     const auto bar = [&](const char* what, std::size_t bin, double count, Ink ink) {
         if (count <= 0) return;

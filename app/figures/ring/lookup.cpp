@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A look-up on the ring: from the key's hash clockwise to the point that was found, on past what
-// does not count, and to each holder in turn. In the middle stands the way in words, a line for
-// each thing it comes to; else the scheme and its rule.
+// A lookup on the ring: from the key's hash clockwise to the point that was found, past skipped
+// points, and to each holder in turn. Also the same route as text, and the title in the ring.
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cmath>
 
@@ -16,7 +17,7 @@ using protocol::Stop;
 using protocol::StopKind;
 
 constexpr double walkOut = bandHalf + 9;    // from the ring's line outwards
-constexpr double badgeOut = bandHalf + 24;  // the numbers of the holders
+constexpr double badgeOut = bandHalf + 21;  // the numbers of the holders
 // Crosses of points that are passed over, and numbers, keep so many pixels between them.
 constexpr double crossApart = 10;
 constexpr double badgeApart = 2 * badgeRadius + 2;
@@ -134,8 +135,7 @@ void addLookup(Figure& figure, const Scene& scene) {
                          key + (stops.empty() ? " has no owner." : " is looked up."));
     mark.lit = true;
     for (const Stop& stop : stops)
-        if (stop.kind == StopKind::owner)
-            mark.description = key + " belongs to " + scene.name(stop.server) + '.';
+        if (stop.kind == StopKind::owner) mark.description = describeKey(scene, key, stop.server);
     if (isWalked(scene))
         mark.add("stem",
                  segment(onCircle({}, scene.radius - bandHalf - 8, start),
@@ -159,26 +159,22 @@ void addLookup(Figure& figure, const Scene& scene) {
 namespace {
 
 using protocol::Scheme;
-using protocol::Stop;
-using protocol::StopKind;
 
 constexpr double lineHeight = 19;
 constexpr double keysDepth = 32;
-constexpr double wayHeight = 126;
 
-// A line of the way: the number of the holder that it finds, or none.
+// A line of the route. One about a server has the server's name before its text.
 struct Line {
-    unsigned holder = 0;
+    unsigned holder = 0;  // from 1, if the server holds a replica
     std::string text;
     protocol::ServerIndex server = protocol::noServer;
     bool passed = false;
 };
 
-// Hundredths of a percent, cut off as the sentences have them.
+// Rounded down, as in the narration.
 std::string percentRound(protocol::Position place) {
     const std::uint64_t hundredths = (place >> 32) * 10'000 >> 32;
-    return std::to_string(hundredths / 100) + '.' +
-           std::to_string(hundredths % 100 + 100).substr(1) + " %";
+    return fmt::format("{}.{:02}%", hundredths / 100, hundredths % 100);
 }
 
 std::string hashLine(const Scene& scene, const std::string& key) {
@@ -201,27 +197,26 @@ std::string hashLine(const Scene& scene, const std::string& key) {
 
 std::string landingText(const Scene& scene, const Stop& stop, const std::string& key) {
     const auto& placement = scene.placement();
-    const std::string server = scene.name(stop.server);
     switch (placement.plan.scheme) {
         case Scheme::ring:
         case Scheme::bounded:
-            return server + ", point " + std::to_string(placement.ring.points()[stop.at].number);
-        case Scheme::maglev: return server + ", entry " + std::to_string(stop.at);
+            return ", point " + std::to_string(placement.ring.points()[stop.at].number);
+        case Scheme::maglev: return ", entry " + std::to_string(stop.at);
         case Scheme::mod:
-        case Scheme::jump: return server + ", number " + std::to_string(stop.server);
+        case Scheme::jump: return ", number " + std::to_string(stop.server);
         case Scheme::rendezvous: {
             const auto score =
                 protocol::rendezvousScore(placement.servers[stop.server].name, key) >> 32;
-            return server + ", score " + std::to_string(score * 1000 >> 32) + " of 1000";
+            return ", score " + std::to_string(score * 1000 >> 32) + " of 1000";
         }
     }
-    return server;
+    return "";
 }
 
 std::string passedText(const Scene& scene, const Stop& stop) {
     const bool table = scene.placement().plan.scheme == Scheme::maglev;
     const std::string what =
-        counted(stop.count, table ? "entry" : "point", table ? "entries" : "points");
+        table ? counted(stop.count, "entry", "entries") : counted(stop.count, "point");
     return what + (stop.kind == StopKind::full ? " of full servers" : " of a holder");
 }
 
@@ -261,53 +256,16 @@ std::vector<Line> linesOf(const Scene& scene, const std::string& key) {
     return lines;
 }
 
-// A line about a server begins with its name.
-std::string withShortName(const Scene& scene, const Line& line, double width) {
-    if (line.server == protocol::noServer) return line.text;
-    const std::string name = scene.name(line.server);
-    const std::string rest = line.text.substr(name.size());
-    const double room = width - textWidth(rest, size::label, Weight::medium);
-    return scene.names.shortened(name, room, size::label, Weight::medium) + rest;
+std::string fullText(const Scene& scene, const Line& line) {
+    return (line.server == protocol::noServer ? "" : scene.name(line.server)) + line.text;
 }
 
-void addLine(Mark& mark, const Scene& scene, const Line& line, std::size_t number, double y,
-             double width) {
-    const std::string id = std::to_string(number);
-    const std::string text =
-        elided(withShortName(scene, line, width - 23), width - 23, size::label, Weight::medium);
-    const Ink ink = line.passed ? Ink::muted : Ink::text;
-    const double left = isWide(scene) ? -width / 2 : 0;
-    if (line.holder != 0) {
-        addBadge(mark, "badge" + id, {left + 8, y}, line.holder, scene.ink(line.server));
-    } else if (line.passed) {
-        mark.add("passed" + id, crossGlyph({left + 8, y}, 5), stroked(Ink::muted, 1.6));
-    }
-    mark.label("line" + id, text, {left + 24, y}, size::label, Weight::medium, ink, Anchor::start);
-}
-
-// In the middle of a large ring, else below the shares.
-Rect wayBox(const Scene& scene) {
-    if (isWide(scene)) return around(scene.center, {1.2 * scene.radius, 1.2 * scene.radius});
-    const Rect& area = scene.shares;
-    return {area.x, area.bottom() - below(scene), area.width, below(scene)};
-}
-
-void addRule(Figure& figure, const Scene& scene) {
-    Mark mark = markAt("scheme", Role::note, Layer::labels, scene.center, describe(scene.after));
-    // Within the keys, which lie inside the band; a small ring has its name alone.
-    const double room = std::min(1.2 * scene.radius, 2 * (scene.radius - bandHalf - keysDepth));
-    mark.write("title", schemeTitle(scene.after), {0, -8},
-               scene.brief ? size::heading : size::title, Weight::bold, Ink::text, Anchor::middle);
-    double y = 12;
-    const auto line = [&](const char* key, const std::string& text) {
-        if (textWidth(text, size::label) > room) return;
-        if (scene.brief && scene.placement().keys->size() <= mostNames) return;
-        mark.write(key, text, {0, y}, size::label, Weight::regular, Ink::muted, Anchor::middle);
-        y += 18;
-    };
-    line("rule", schemeRule(scene.after));
-    line("keys", counted(scene.placement().keys->size(), "key", "keys"));
-    figure.marks.push_back(std::move(mark));
+// The line, or only its server's name; empty if it does not fit and names no server.
+std::string fittedText(const Scene& scene, const Line& line, double width) {
+    const std::string text = fullText(scene, line);
+    if (textWidth(text, size::label, Weight::medium) <= width) return text;
+    if (line.server == protocol::noServer) return "";
+    return scene.names.shortened(scene.name(line.server), width, size::label, Weight::medium);
 }
 
 }  // namespace
@@ -317,53 +275,68 @@ void addBadge(Mark& mark, const std::string& key, Point at, unsigned number, Ink
     mark.label(key + "-number", std::to_string(number), at, size::small, Weight::bold, ink.on());
 }
 
-void addWay(Figure& figure, const Scene& scene) {
+void addRoute(Figure& figure, const Scene& scene, const Rect& area) {
+    constexpr double indent = 22;
     const std::string key = scene.name(scene.after.lookedUp);
     auto lines = linesOf(scene, key);
-    const bool crashes = scene.after.has(protocol::Flaw::emptyRing) &&
-                         protocol::usesRing(scene.placement().plan.scheme);
+    const bool usesRing = protocol::usesRing(scene.placement().plan.scheme);
+    const bool crashes = usesRing && scene.after.has(protocol::Flaw::emptyRing);
     if (scene.size() == 0)
         lines.push_back({0, crashes ? "reads past the end" : "there is no server"});
-    const Rect box = wayBox(scene);
-    const double room = box.width;
-    const bool wide = isWide(scene);
-    const auto fitting = static_cast<std::size_t>(std::max(2.0, box.height / lineHeight - 1));
-    // Where room is scarce, the sentence below the picture says where the key lies.
-    if (!wide && lines.size() > fitting) lines.erase(lines.begin());
+    std::vector<std::string> steps;
+    steps.reserve(lines.size());
+    for (const Line& line : lines)
+        steps.push_back(fullText(scene, line));
+    const std::string route = ": " + text::join(steps, "; ");
+    Mark& mark = addMark(figure, "way", Role::note, Layer::labels, area.corner(),
+                         key + (usesRing ? revealing("trace", route) : route) + '.');
+    mark.lit = true;
+    mark.write("key", elided(key, area.width, size::heading, Weight::bold), {0, 14}, size::heading,
+               Weight::bold, Ink::text);
+
+    const double width = area.width - indent;
+    std::erase_if(lines, [&](const Line& line) { return fittedText(scene, line, width).empty(); });
+    const auto fitting = static_cast<std::size_t>(area.height / lineHeight) - 1;
+    // The hash goes first, because the caption also says where the key lies.
+    if (lines.size() > fitting && lines.front().holder == 0) lines.erase(lines.begin());
     if (lines.size() > fitting) {
         lines.resize(fitting - 1);
         lines.push_back({0, "and so on"});
     }
-    Mark& mark = addMark(figure, "way", Role::note, Layer::labels);
-    // In the middle of the ring around its centre, beside it under the list of servers.
-    mark.place = wide ? box.center() : Point{box.x, box.center().y};
-    mark.lit = true;
-    double width = 0;
-    for (const Line& line : lines)
-        width = std::max(width, textWidth(line.text, size::label, Weight::medium) + 24);
-    width = std::min(width, room);
-    const double height = lineHeight * static_cast<double>(lines.size());
-    double y = wide ? -height / 2 + 2 : 14 - box.height / 2;
-    mark.write("key", elided(key, room, size::heading, Weight::bold), {0, y}, size::heading,
-               Weight::bold, Ink::text, wide ? Anchor::middle : Anchor::start);
-    mark.description = key + ':';
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        y += lineHeight;
-        addLine(mark, scene, lines[i], i, y, width);
-        mark.description += (i == 0 ? " " : "; ") + lines[i].text;
+        const Line& line = lines[i];
+        const std::string id = std::to_string(i);
+        const Point sign{badgeRadius, 10 + lineHeight * static_cast<double>(i + 1)};
+        if (line.holder != 0)
+            addBadge(mark, "badge" + id, sign, line.holder, scene.ink(line.server));
+        if (line.passed) mark.add("passed" + id, crossGlyph(sign, 5), stroked(Ink::muted, 1.6));
+        mark.label("line" + id, fittedText(scene, line, width), {indent, sign.y}, size::label,
+                   Weight::medium, line.passed ? Ink::muted : Ink::text, Anchor::start);
     }
-    mark.description += '.';
-}
-
-bool isWide(const Scene& scene) { return scene.radius >= 170; }
-
-double below(const Scene& scene) {
-    return scene.isLookup && !isWide(scene) ? wayHeight : movedHeight;
 }
 
 void addMiddle(Figure& figure, const Scene& scene) {
-    if (scene.isLookup && !scene.brief) addWay(figure, scene);
-    if (!scene.isLookup || !(isWide(scene) || scene.brief)) addRule(figure, scene);
+    Mark& mark =
+        addMark(figure, "scheme", Role::note, Layer::labels, scene.center, describe(scene.after));
+    mark.write("title", schemeTitle(scene.after), {0, -8},
+               std::clamp(scene.radius / 8, size::heading, size::title), Weight::bold, Ink::text,
+               Anchor::middle);
+    // The keys lie inside the band, and so do their names if they are few.
+    const std::size_t keys = scene.placement().keys->size();
+    const double room = 2 * (scene.radius - bandHalf - keysDepth - (keys <= mostNames ? 44 : 0));
+    double y = 10;
+    const auto addLine = [&](const char* key, const Phrase& text, Weight weight, Ink ink) {
+        mark.write(key, text, {0, y}, size::label, weight, ink, Anchor::middle);
+        y += 18;
+    };
+    if (const std::string rule = schemeRule(scene.after); textWidth(rule, size::label) <= room)
+        addLine("rule", revealing("points.SERVER", rule), Weight::regular, Ink::muted);
+    if (const std::string count = counted(keys, "key"); textWidth(count, size::label) <= room)
+        addLine("keys", count, Weight::regular, Ink::muted);
+    if (scene.isChange && scene.after.change->kind != protocol::ChangeKind::otherKeys)
+        addLine("moved",
+                revealing("moved", text::grouped(scene.after.change->moved.size()) + " moved"),
+                Weight::bold, Ink::accent);
 }
 
 }  // namespace lockstep::figures::ring

@@ -3,9 +3,6 @@
 
 #include <algorithm>
 
-#include "figures/board.h"
-#include "figures/brief_board.h"
-#include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/ring/charts.h"
 #include "figures/ring/scene.h"
@@ -13,101 +10,49 @@
 namespace lockstep::figures::ring {
 namespace {
 
-constexpr BoardSizes sizes{{440, 380}, {760, 600}, 8};
-// What stands outside the band: names, the look-up's walk, arcs that moved.
-constexpr double aroundBand = 44;
+// From the ring's middle line to the panel's edge: for names, the lookup's walk and moved arcs.
+constexpr double ringMargin = 38;
+constexpr double minRadius = 99;       // leaves room for a dozen key names
+constexpr double minBoxesWidth = 378;  // four boxes
 
-// The shares to the right of the ring where there is width for both, else below.
-void divide(Scene& scene, const Rect& area) {
-    if (area.width > 1.15 * area.height) {
-        const double width = std::clamp(area.width * 0.32, 190.0, 320.0);
-        scene.circle = {area.x, area.y, area.width - width - 20, area.height};
-        scene.shares = {area.right() - width, area.y + 8, width, area.height - 16};
-    } else {
-        const double height = std::min(area.height * 0.45, 240.0);
-        scene.circle = {area.x, area.y, area.width, area.height - height - 8};
-        scene.shares = {area.x + 8, area.bottom() - height, area.width - 16, height};
-    }
-    scene.center = scene.circle.center();
-    scene.radius = std::min(scene.circle.width, scene.circle.height) / 2 - aroundBand;
+Panel ringPanel(const Scene& scene) {
+    // Names beside the ring get their full width, up to a limit that grows with the panel.
+    const auto sideMargin = [widest = widestName(scene, size::small)](double limit) {
+        return std::max(ringMargin, outsideGap + std::min(widest, limit) + 1);
+    };
+    const double minSide = sideMargin(64);
+    const double minWidth = hasBoxes(scene) ? minBoxesWidth : 2 * (minRadius + minSide);
+    const auto draw = [=](Figure& figure, const Rect& area) {
+        Scene placed = scene;
+        placed.circle = area;
+        if (hasBoxes(scene)) return addBoxes(figure, placed);
+        placed.center = area.center();
+        const double side = sideMargin(std::max(64.0, area.width / 5));
+        placed.radius = std::min(area.width / 2 - side, area.height / 2 - ringMargin);
+        addCircle(figure, placed);
+        addMiddle(figure, placed);
+        addKeys(figure, placed);
+        addLookup(figure, placed);
+    };
+    return {"ring", {{Dock::center, {minWidth, 2 * (minRadius + ringMargin)}, {500, 500}}}, draw};
 }
 
-// Long names need the room beside the ring, and so do boxes: then the shares stand below.
-void divideBriefly(Scene& scene, const Rect& area) {
-    if (scene.sharesAbreast) {
-        scene.circle = {area.x, area.y, area.width, area.height - 34};
-        scene.shares = {area.x + 4, area.bottom() - 30, area.width - 8, 30};
-    } else {
-        const double height = std::min(area.height, 30 + 38 * static_cast<double>(scene.size()));
-        scene.circle = {area.x, area.y, area.width - 84, area.height};
-        scene.shares = {area.right() - 74, area.center().y - height / 2, 72, height};
-    }
-    scene.center = scene.circle.center();
-    scene.radius = std::min(scene.circle.width, scene.circle.height) / 2 - (aroundBand - 7);
-}
-
-bool hasLongNames(const Scene& scene) {
-    return std::any_of(
-        scene.after.members.begin(), scene.after.members.end(), [&](const auto& member) {
-            return textWidth(scene.name(member.name), size::small, Weight::bold) > 16;
-        });
-}
-
-Names namesOf(const protocol::World& world) {
-    std::vector<std::string> names;
-    for (const auto& member : world.members)
-        names.emplace_back(world.setup->symbols.text(member.name));
-    return Names(std::move(names));
-}
-
-}  // namespace
-
-Figure ringFigure(const Moment& moment, const FigureOptions& options) {
+Diagram diagram(const Moment& moment, const ViewState& view) {
     const auto& after = moment.after->as<protocol::World>();
     const auto& before = moment.before ? moment.before->as<protocol::World>() : after;
     const bool looksUp = before.lookups != after.lookups ||
                          (before.trace != after.trace && after.trace.key != Symbol::none);
     Scene scene{before, after, before.changes != after.changes, looksUp};
-    const bool isAbreast = options.brief && (hasBoxes(scene) || hasLongNames(scene));
-    scene.brief = options.brief && scene.size() <= (isAbreast ? 6U : 9U);
-    scene.sharesAbreast = scene.brief && isAbreast;
-    Size least = leastBrief;
-    if (isAbreast) least.width = std::max(least.width, 96 * static_cast<double>(scene.size()));
-    const auto draw = [&](Figure& figure, const Rect& area) {
-        scene.names = namesOf(after);
-        for (std::size_t i = 0; i < after.members.size(); ++i) {
-            const auto server = static_cast<protocol::ServerIndex>(i);
-            if (scene.name(server) == options.picked) scene.picked = server;
-        }
-        scene.brief ? divideBriefly(scene, widened(area)) : divide(scene, area);
-        if (hasBoxes(scene)) {
-            scene.radius = 0;
-            addBoxes(figure, scene);
-            if (looksUp && !scene.brief) addWay(figure, scene);
-        } else {
-            addCircle(figure, scene);
-            addMiddle(figure, scene);
-            addKeys(figure, scene);
-            addLookup(figure, scene);
-        }
-        addShares(figure, scene);
-    };
-    return board(
-        moment, options,
-        {"Each key belongs to one server. Add one, and see which keys move.", describe(after)},
-        draw, scene.brief ? briefBoard(options, least) : sizes);
-}
-
-namespace {
-
-// How many points there are, how far apart the shares are, and what a change moved beside theory:
-// bars and points themselves can still be compared and counted.
-void hush(Figure& figure) {
-    dropParts(figure, "scheme", {"rule"});
-    dropParts(figure, "shares", {"value"});
-    dropParts(figure, "moved", {"value"});
-    hideOwners(figure);
-    dropSentences(figure, {" point", "moved", "of the keys", "fullest / mean", " belongs to "});
+    std::vector<std::string> names;
+    for (const auto& member : after.members) {
+        if (scene.name(member.name) == view.selectedServer)
+            scene.picked = static_cast<protocol::ServerIndex>(names.size());
+        names.push_back(scene.name(member.name));
+    }
+    scene.names = Names(std::move(names));
+    return {"Each key belongs to one server. Add a server and see which keys move.",
+            describe(after),
+            {ringPanel(scene), sharesPanel(scene), detailsPanel(scene)}};
 }
 
 // A ring in the inks of its owners, with keys on it.
@@ -122,23 +67,6 @@ void emblem(Mark& mark) {
         mark.add("key" + text::decimal(key), Circle{onCircle({}, radius, key), 4.5},
                  outlined(Ink::ground, Ink::text, 2));
 }
-
-}  // namespace
-
-void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"ring", ringFigure, legend, charts(), {}, hush, emblem};
-    figures.pace = 0.02;
-    figures.opening =
-        "topic ring\n"
-        "servers 3\n"
-        "scheme mod\n"
-        "hash number\n"
-        "vnodes 1\n"
-        "keys 12\n";
-    catalog.add(std::move(figures));
-}
-
-namespace {
 
 // A bow of the ring, its centre far below the icon.
 constexpr Point center{0, 70};
@@ -222,25 +150,42 @@ void addShareIcon(Mark& mark) {
     mark.add("fair", segment({2, -8}, {2, 8}), stroked(Ink::text, 1.5));
 }
 
-}  // namespace
-
 Figure legend(Size room) {
     return legendOf("consistent hashing",
                     {{"",
                       {
                           {"Arcs", "belong to the server whose point ends them", addArcsIcon},
                           {"Points", "a server's places on the ring", addPointsIcon},
-                          {"Keys", "at their hashes, in their owners' colours", addSomeKeys},
+                          {"Keys", "at their hashes, in their owners' colors", addSomeKeys},
                           {"Many keys", "how many are where, and how many moved", addDensityIcon},
                           {"Moved key", "got a new owner in this step", addMovedKey},
                           {"Moved arc", "got a new owner in this step", addMovedArc},
                           {"Box", "a server with its keys, where there is no ring", addBoxIcon},
-                          {"Look-up", "from the key clockwise to the next point", addWalkIcon},
+                          {"Lookup", "from the key clockwise to the next point", addWalkIcon},
                           {"Holders", "1 is the owner, 2 a copy; skipped points", addHoldersIcon},
                           {"Share", "a server's keys, and what would be fair", addShareIcon},
                           {"Came, lost", "keys that came, from where, and that left", addGainIcon},
                       }}},
                     room, {.mostColumns = 2});
+}
+
+}  // namespace
+
+void addTo(FigureCatalog& catalog) {
+    TopicFigures figures{"ring"};
+    figures.diagram = diagram;
+    figures.legend = legend;
+    figures.charts = charts();
+    figures.emblem = emblem;
+    figures.pace = 0.02;
+    figures.opening =
+        "topic ring\n"
+        "servers 3\n"
+        "scheme mod\n"
+        "hash number\n"
+        "vnodes 1\n"
+        "keys 12\n";
+    catalog.add(std::move(figures));
 }
 
 }  // namespace lockstep::figures::ring

@@ -3,15 +3,8 @@
 #pragma once
 
 #include "figures/catalog.h"
-#include "figures/marks.h"
 
 namespace lockstep::figures::ring {
-
-// Requires a moment of the topic ring.
-Figure ringFigure(const Moment& moment, const FigureOptions& options);
-
-// What each shape and colour of the picture means.
-Figure legend(Size room);
 
 void addTo(FigureCatalog& catalog);
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "figures/marks.h"
+#include "figures/panel.h"
 #include "ring/world.h"
 
 namespace lockstep::figures::ring {
@@ -17,14 +18,12 @@ struct Scene {
     const protocol::World& after;
     bool isChange = false;  // this step moved keys, or could have
     bool isLookup = false;  // this step looked a key up
-    Rect circle = {};       // where the ring stands
-    Rect shares = {};       // where the list of servers stands
-    Point center = {};
-    double radius = 0;  // of the ring's middle line
     Names names = Names({});
     protocol::ServerIndex picked = protocol::noServer;
-    bool brief = false;
-    bool sharesAbreast = false;  // side by side in one line, as a brief picture has them
+    // Set by the ring panel when it is drawn.
+    Rect circle = {};
+    Point center = {};
+    double radius = 0;  // of the ring's middle line
 
     const protocol::Placement& placement() const { return *after.placement; }
     std::size_t size() const { return after.members.size(); }
@@ -56,27 +55,15 @@ inline constexpr double bandHalf = 11;
 inline constexpr double badgeRadius = 8;
 void addBadge(Mark& mark, const std::string& key, Point at, unsigned number, Ink ink);
 
-// A bar of a share of `most`, with a tick at what would be fair; below 0: no tick.
-struct Bar {
-    double share = 0;
-    double most = 1;
-    double fair = -1;
-    Ink ink;
-};
-inline constexpr double barHeight = 10;
-void addBar(Mark& mark, const Bar& bar, double width, double y);
+// The width of the longest server name in bold.
+double widestName(const Scene& scene, double fontSize);
 
-// A quiet title with a value at its right end.
-void addHeading(Figure& figure, const std::string& id, const std::string& text, Point at,
-                const std::string& right, double width);
+// The first of these texts that fits, or an empty string.
+std::string firstThatFits(const std::vector<std::string>& texts, double width, double fontSize,
+                          Weight weight = Weight::regular);
 
-// Whether the way of a look-up finds room in the middle of the ring.
-bool isWide(const Scene& scene);
-
-// What the last change takes of the room below the shares.
-inline constexpr double movedHeight = 104;
-// And what stands there: the last change, or the way of a look-up.
-double below(const Scene& scene);
+// Names outside the ring begin this far from its middle line.
+inline constexpr double outsideGap = bandHalf + 10;
 
 // Where the name of the key that was looked up stands.
 Rect lookupPlate(const Scene& scene);
@@ -90,24 +77,27 @@ inline constexpr std::size_t mostNames = 16;
 // The parts of the picture.
 void addBoxes(Figure& figure, const Scene& scene);
 void addCircle(Figure& figure, const Scene& scene);
-// Takes out of a picture whose each stretch and each key is.
-void hideOwners(Figure& figure);
 void addMiddle(Figure& figure, const Scene& scene);
-void addWay(Figure& figure, const Scene& scene);
 void addKeys(Figure& figure, const Scene& scene);
 void addLookup(Figure& figure, const Scene& scene);
-void addShares(Figure& figure, const Scene& scene);
-void addMoved(Figure& figure, const Scene& scene);
+// The steps of the lookup as lines of text.
+void addRoute(Figure& figure, const Scene& scene, const Rect& area);
+Panel sharesPanel(const Scene& scene);
+// The route of a lookup, or else what the last change moved.
+Panel detailsPanel(const Scene& scene);
 
-// "0.25" of something as "25 %", "8.3 %".
-std::string percent(double share);
+// With few points, arcs and keys lose their colors while a question is open, and each point shows
+// its server's name instead. Students can then work out the owners.
+bool hidesOwners(const Scene& scene);
+
 // "1 key", "20 keys", "12,000 keys".
-std::string counted(std::uint64_t count, const char* one, const char* many);
+std::string counted(std::uint64_t count, const char* noun, const char* plural = "");
 
-// The whole state in words, and one sentence each for a server and the ring.
-std::string describe(const protocol::World& world);
+// The whole state in words, and one sentence each for a server and a key.
+Phrase describe(const protocol::World& world);
 std::string describeServer(const protocol::World& world, protocol::ServerIndex server);
-// "Ring, 160 points a server", "hash mod 4".
+Phrase describeKey(const Scene& scene, const std::string& key, protocol::ServerIndex owner);
+// "Ring" and "160 points, xxHash64"; "mod N" and "hash mod 4".
 std::string schemeTitle(const protocol::World& world);
 std::string schemeRule(const protocol::World& world);
 

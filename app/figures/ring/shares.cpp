@@ -2,6 +2,7 @@
 // Beside the ring: each server's keys as a bar, with what came to it from whom, and what it lost;
 // below, how many keys the last change moved, beside theory and mod N.
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <numeric>
 
@@ -12,13 +13,70 @@
 namespace lockstep::figures::ring {
 namespace {
 
+using protocol::ChangeKind;
 using protocol::ServerIndex;
 
 constexpr double rowMost = 38;
 constexpr double rowLeast = 28;
 constexpr double leastPiece = 3;
-constexpr double headingHeight = 30;
+constexpr double headingHeight = 24;
 constexpr double columnGap = 14;
+constexpr double barHeight = 10;
+constexpr double minPanelWidth = 80;
+constexpr double preferredPanelWidth = 240;
+
+// A bar for a share of `most`, with a tick at `fair` unless that is negative.
+struct Bar {
+    double share = 0;
+    double most = 1;
+    double fair = -1;
+    Ink ink;
+};
+
+void addBar(Mark& mark, const Bar& bar, double width) {
+    constexpr double y = 4;
+    mark.add("ground", Box{{0, y, width, barHeight}, 3}, filled(Ink::panel));
+    const double length = std::max(bar.share > 0 ? 2.0 : 0.0, width * bar.share / bar.most);
+    if (length > 0) mark.add("bar", Box{{0, y, length, barHeight}, 3}, filled(bar.ink));
+    if (bar.fair < 0) return;
+    const double at = width * std::min(1.0, bar.fair / bar.most);
+    mark.add("fair", segment({at, y - 1}, {at, y + barHeight + 4}), stroked(Ink::text, 1.5));
+}
+
+// A title with a value at its right end: the first of `values` that fits.
+void addHeading(Figure& figure, const ItemId& id, const std::string& title, std::string_view fact,
+                const std::vector<std::string>& values, const Rect& area) {
+    Mark& mark =
+        addMark(figure, id, Role::note, Layer::labels, area.corner(),
+                title + revealing(fact, values.empty() ? "" : ": " + values.front()) + '.');
+    mark.write("title", title, {0, 14}, size::label, Weight::semibold, Ink::muted);
+    const double room = area.width - textWidth(title, size::label, Weight::semibold) - 12;
+    mark.write("value", firstThatFits(values, room, size::small), {area.width, 14}, size::small,
+               Weight::regular, Ink::muted, Anchor::end)
+        .reveals = fact;
+}
+
+// A server's number of keys, with its weight before and its lookups after where they matter.
+std::string loadText(const Scene& scene, ServerIndex server, const std::string& weight,
+                     const std::string& keys) {
+    const auto& member = scene.after.members[server];
+    std::string text = keys;
+    if (member.weight != 1) text = weight + std::to_string(member.weight) + " · " + text;
+    if (member.lookups != 0 && !scene.isChange) text += " · " + counted(member.lookups, "lookup");
+    return text;
+}
+
+std::string shortLoadText(const Scene& scene, ServerIndex server) {
+    return loadText(scene, server, "×", text::grouped(scene.placement().loads[server]));
+}
+
+double minCellWidth(const Scene& scene) {
+    double value = 0;
+    for (std::size_t i = 0; i < scene.size(); ++i)
+        value = std::max(value,
+                         textWidth(shortLoadText(scene, static_cast<ServerIndex>(i)), size::small));
+    return std::max(minPanelWidth, std::min(widestName(scene, size::body), 130.0) + 8 + value);
+}
 
 class Shares {
 public:
@@ -31,31 +89,27 @@ public:
             weights_ += member.weight;
         for (std::size_t i = 0; i < scene.size(); ++i)
             most_ = std::max({most_, placement.loads[i] / keys_, fairShare(i)});
-        if (scene.sharesAbreast)
-            area_.width = (area.width + columnGap) / static_cast<double>(scene.size()) - columnGap;
-        if (scene.isChange && !scene.brief) countFlows();
+        if (scene.isChange) countFlows();
         chooseRows();
     }
 
     void add() {
         const auto& placement = scene_.placement();
-        const std::string spread =
-            scene_.brief || scene_.size() == 0 || placement.keys->size() == 0
-                ? ""
-                : "fullest / mean " + protocol::fractionText(protocol::spreadOf(placement));
-        const double free = area_.width - textWidth(spread, size::small) - 12;
-        const bool isLong = textWidth("Keys per server", size::label, Weight::semibold) <= free;
-        if (!scene_.sharesAbreast)
-            addHeading(figure_, "shares", isLong ? "Keys per server" : "Keys", area_.corner(),
-                       spread, area_.width);
+        std::vector<std::string> spread;
+        if (scene_.size() > 0 && placement.keys->size() > 0)
+            spread = {"fullest / mean " + protocol::fractionText(protocol::spreadOf(placement))};
+        addHeading(figure_, "shares", area_.width >= 210 ? "Keys per server" : "Keys", "spread",
+                   spread, area_);
         for (std::size_t row = 0; row < rows_.size(); ++row)
             figure_.marks.push_back(serverRow(rows_[row], placeOf(row)));
         for (std::size_t row = 0; row < rows_.size(); ++row)
             addGains(rows_[row], placeOf(row));
         if (rows_.size() == scene_.size()) return;
-        const std::string more = std::to_string(scene_.size() - rows_.size()) + " more servers";
-        addHeading(figure_, "more", "and " + more, placeOf(rows_.size()) - Point{0, 12}, "",
-                   area_.width);
+        const std::size_t more = scene_.size() - rows_.size();
+        addMark(figure_, "more", Role::note, Layer::labels, placeOf(rows_.size()),
+                counted(more, "more server") + '.')
+            .write("title", text::grouped(more) + " more", {}, size::label, Weight::semibold,
+                   Ink::muted);
     }
 
 private:
@@ -66,19 +120,24 @@ private:
         }
     }
 
-    // All servers, or as many of the first as there is room for and the one that changed.
+    // Uses as few columns as will hold all servers. If they do not all fit, it shows the first
+    // ones and the one that changed.
     void chooseRows() {
         const double room = area_.height - headingHeight;
-        const auto fitting = static_cast<std::size_t>(std::max(1.0, room / rowLeast));
-        const std::size_t all = scene_.size();
-        const std::size_t shown =
-            scene_.brief || all <= fitting ? all : std::max<std::size_t>(1, fitting - 1);
-        for (std::size_t i = 0; i < shown; ++i)
-            rows_.push_back(static_cast<ServerIndex>(i));
+        const auto all = static_cast<double>(std::max<std::size_t>(1, scene_.size()));
+        const double maxRows = std::max(1.0, std::floor(room / rowLeast + 1e-6));
+        const double maxColumns = std::max(
+            1.0, std::floor((area_.width + columnGap) / (minCellWidth(scene_) + columnGap)));
+        const double columns = std::min(std::ceil(all / maxRows), maxColumns);
+        const double rows = std::min(std::ceil(all / columns), maxRows);
+        columns_ = static_cast<std::size_t>(columns);
+        cellWidth_ = (area_.width + columnGap) / columns - columnGap;
+        rowHeight_ = std::min(room / rows, rowMost);
+        const auto cells = static_cast<std::size_t>(columns * rows);
+        rows_.resize(scene_.size() <= cells ? scene_.size() : std::max<std::size_t>(1, cells - 1));
+        std::iota(rows_.begin(), rows_.end(), ServerIndex{0});
         const auto changed = protocol::memberNamed(scene_.after, scene_.after.change->server);
-        if (changed != protocol::noServer && changed >= shown) rows_.back() = changed;
-        const std::size_t lines = shown < all ? fitting : std::max<std::size_t>(1, shown);
-        rowHeight_ = std::clamp(room / static_cast<double>(lines), rowLeast, rowMost);
+        if (changed != protocol::noServer && changed >= rows_.size()) rows_.back() = changed;
     }
 
     double fairShare(std::size_t server) const {
@@ -88,14 +147,12 @@ private:
     }
 
     Point placeOf(std::size_t row) const {
-        if (scene_.sharesAbreast)
-            return {area_.x + (area_.width + columnGap) *
-                                  static_cast<double>(std::min(row, rows_.size() - 1)),
-                    area_.y + 14};
-        return {area_.x, area_.y + headingHeight + 8 + rowHeight_ * static_cast<double>(row)};
+        const std::size_t line = row / columns_;
+        return {area_.x + (cellWidth_ + columnGap) * static_cast<double>(row % columns_),
+                area_.y + headingHeight + 12 + rowHeight_ * static_cast<double>(line)};
     }
 
-    double widthOf(double keys) const { return area_.width * keys / keys_ / most_; }
+    double widthOf(double keys) const { return cellWidth_ * keys / keys_ / most_; }
 
     std::uint64_t gainOf(ServerIndex server) const {
         const auto found = gained_.find(scene_.after.members[server].name);
@@ -109,25 +166,18 @@ private:
         return found == lost_.end() ? 0 : found->second;
     }
 
-    // What stands at the end of a server's row; a long name is whole beside "×3".
-    std::string valueText(ServerIndex server) const {
-        if (scene_.brief) return std::to_string(scene_.placement().loads[server]);
-        const auto& name = scene_.name(server);
-        const auto room = area_.width - 32 - textWidth(name, size::body, Weight::bold);
-        std::string value = valueText(server, "weight ");
-        if (textWidth(value, size::small) > room) value = valueText(server, "×");
-        return value;
-    }
-
-    std::string valueText(ServerIndex server, const std::string& weight) const {
-        const auto& member = scene_.after.members[server];
-        std::string value = counted(scene_.placement().loads[server], "key", "keys");
-        if (member.weight != 1) value = weight + std::to_string(member.weight) + " · " + value;
-        if (const auto gain = gainOf(server)) value += " +" + std::to_string(gain);
-        if (const auto loss = lossOf(server)) value += " −" + std::to_string(loss);
-        if (member.lookups != 0 && !scene_.isChange)
-            value += " · " + counted(member.lookups, "look-up", "look-ups");
-        return value;
+    // As much about the server's load as fits in this width.
+    std::string valueText(ServerIndex server, double width) const {
+        std::string flow;
+        if (const auto gain = gainOf(server)) flow += " +" + std::to_string(gain);
+        if (const auto loss = lossOf(server)) flow += " −" + std::to_string(loss);
+        const auto load = scene_.placement().loads[server];
+        const std::string keys = counted(load, "key") + flow;
+        const std::string text = firstThatFits(
+            {loadText(scene_, server, "weight ", keys), loadText(scene_, server, "×", keys),
+             loadText(scene_, server, "×", text::grouped(load) + flow)},
+            width, size::small);
+        return text.empty() ? shortLoadText(scene_, server) : text;
     }
 
     // Which copy of the key that is looked up is here, from 1; 0 for none.
@@ -143,21 +193,11 @@ private:
         return 0;
     }
 
-    double leastNameRoom() const {
-        double widest = 0;
-        for (const ServerIndex server : rows_)
-            widest = std::max(widest, textWidth(valueText(server), size::small));
-        return area_.width - widest - besideName();
-    }
-
-    // Between name and value: room for a badge, unless the picture is brief.
-    double besideName() const { return scene_.brief ? 4 : 32; }
-
     Mark serverRow(ServerIndex server, Point at) {
         const auto& placement = scene_.placement();
         const auto& member = scene_.after.members[server];
-        const double width = area_.width;
-        Mark mark = markAt("server/" + scene_.name(server), Role::node, Layer::nodes, at,
+        const double width = cellWidth_;
+        Mark mark = markAt({"server", scene_.name(server)}, Role::node, Layer::nodes, at,
                            describeServer(scene_.after, server));
         const auto was = protocol::memberNamed(scene_.before, member.name);
         const unsigned holder = holderNumber(server);
@@ -165,24 +205,19 @@ private:
                    scene_.before.placement->loads[was] != placement.loads[server];
         if (mark.lit) mark.add("halo", Box{{-6, -14, width + 12, rowLeast}, 6}, filled(Ink::lit));
         const Ink ink = scene_.ink(server);
-        const std::string value = valueText(server);
-        const double own = width - textWidth(value, size::small) - besideName();
-        // Names that have to be short are so alike, whatever stands beside them.
-        const bool isWhole = textWidth(scene_.name(server), size::body, Weight::bold) <= own;
-        const double room = isWhole ? own : leastNameRoom();
+        const double nameRoom = width - textWidth(shortLoadText(scene_, server), size::small) - 7;
         const std::string name =
-            scene_.names.shortened(scene_.name(server), room, size::body, Weight::bold);
+            scene_.names.shortened(scene_.name(server), nameRoom, size::body, Weight::bold);
         mark.write("name", name, {0, 0}, size::body, Weight::bold, ink);
-        if (holder != 0 && !scene_.brief)
-            addBadge(mark, "badge", {textWidth(name, size::body, Weight::bold) + 14, -4}, holder,
-                     ink);
-        // Side by side, a count at the end would seem to be the next server's.
-        const double close =
-            textWidth(name, size::body, Weight::bold) + 8 + textWidth(value, size::small);
-        mark.write("keys", value, {scene_.sharesAbreast ? std::min(close, width) : width, 0},
-                   size::small, Weight::regular, Ink::text, Anchor::end);
+        double used = textWidth(name, size::body, Weight::bold) + 7;
+        if (holder != 0 && used + 2 * badgeRadius <= nameRoom) {
+            addBadge(mark, "badge", {used + badgeRadius, -4}, holder, ink);
+            used += 2 * badgeRadius + 4;
+        }
+        mark.write("keys", valueText(server, width - used), {width, 0}, size::small,
+                   Weight::regular, Ink::text, Anchor::end);
         const double load = placement.loads[server];
-        addBar(mark, {load / keys_, most_, fairShare(server), ink}, width, 4);
+        addBar(mark, {load / keys_, most_, fairShare(server), ink}, width);
         if (const auto loss = lossOf(server)) {
             const double from = widthOf(load);
             const double length = std::max(leastPiece, widthOf(static_cast<double>(loss)));
@@ -203,16 +238,15 @@ private:
             const double width = std::max(leastPiece, widthOf(static_cast<double>(count)));
             right -= width;
             Mark& mark =
-                addMark(figure_, "gain/" + scene_.name(from) + '/' + scene_.name(server),
-                        Role::decoration, Layer::packets, at + Point{std::max(0.0, right), 4});
+                addMark(figure_, {"gain", scene_.name(from), scene_.name(server)}, Role::decoration,
+                        Layer::packets, at + Point{std::max(0.0, right), 4});
             mark.lit = true;
             Point start = endOfBar(from);
-            start.x = std::min(start.x, at.x + area_.width - width);
+            start.x = std::min(start.x, area_.right() - width);
             mark.flight = {start, mark.place, figure_.time, figure_.time};
-            const std::string keys = counted(count, "key", "keys");
-            mark.description = from == Symbol::none ? keys + " came to " + scene_.name(server) + '.'
-                                                    : keys + " moved from " + scene_.name(from) +
-                                                          " to " + scene_.name(server) + '.';
+            const std::string source = from == Symbol::none ? "" : " from " + scene_.name(from);
+            mark.description = revealing("moved", counted(count, "key") + " moved" + source +
+                                                      " to " + scene_.name(server) + '.');
             const Ink ink = from == Symbol::none ? Ink::muted : scene_.ink(from);
             mark.add("keys", Box{{0, 0, width, barHeight}, 2}, outlined(ink, Ink::text, 1.4));
         }
@@ -247,113 +281,88 @@ private:
     double most_ = 1;
     double weights_ = 0;
     double rowHeight_ = rowMost;
+    double cellWidth_ = 0;
+    std::size_t columns_ = 1;
     std::vector<ServerIndex> rows_;
     // How many keys came to a server, by the server they came from; and how many left one.
     std::map<Symbol, std::map<Symbol, std::uint64_t>> gained_;
     std::map<Symbol, std::uint64_t> lost_;
 };
 
-}  // namespace
-
-void addHeading(Figure& figure, const std::string& id, const std::string& text, Point at,
-                const std::string& right, double width) {
-    Mark& mark = addMark(figure, id, Role::note, Layer::labels, at,
-                         text + (right.empty() ? "." : ": " + right + '.'));
-    mark.write("title", text, {0, 14}, size::label, Weight::semibold, Ink::muted);
-    if (!right.empty())
-        mark.write("value", right, {width, 14}, size::small, Weight::regular, Ink::muted,
-                   Anchor::end);
-}
-
-void addBar(Mark& mark, const Bar& bar, double width, double y) {
-    mark.add("ground", Box{{0, y, width, barHeight}, 3}, filled(Ink::panel));
-    const double length = std::max(bar.share > 0 ? 2.0 : 0.0, width * bar.share / bar.most);
-    if (length > 0) mark.add("bar", Box{{0, y, length, barHeight}, 3}, filled(bar.ink));
-    if (bar.fair < 0) return;
-    const double at = width * std::min(1.0, bar.fair / bar.most);
-    mark.add("fair", segment({at, y - 1}, {at, y + barHeight + 4}), stroked(Ink::text, 1.5));
-}
-
-void addShares(Figure& figure, const Scene& scene) {
-    Rect area = scene.shares;
-    if (!scene.brief) area.height -= below(scene);
-    Shares(figure, scene, area).add();
-    if (!scene.isLookup || isWide(scene)) addMoved(figure, scene);
-}
-
-using protocol::ChangeKind;
-
-namespace {
-
-struct Row {
+// The share of all keys that a scheme moved, with a tick at what theory expects.
+struct MovedRow {
     const char* id;
+    const char* fact;
     std::string name;
-    double moved = 0;
-    double expected = -1;
-    Ink ink;
+    Bar bar;
 };
 
-// The count alone: beside the title of the boxes, or in the middle of the ring.
-void addMovedCount(Figure& figure, const Scene& scene) {
-    if (!scene.isChange) return;
-    const std::string text = std::to_string(scene.after.change->moved.size()) + " moved";
-    const bool boxes = hasBoxes(scene);
-    const double line = scene.placement().keys->size() <= mostNames ? 10 : 48;
-    const Point at =
-        boxes ? Point{scene.circle.right(), scene.circle.y + 22} : scene.center + Point{0, line};
-    Mark& mark = addMark(figure, "moved", Role::note, Layer::labels, at, text + '.');
-    mark.lit = true;
-    mark.write("value", text, {}, boxes ? size::heading : size::label, Weight::bold, Ink::accent,
-               boxes ? Anchor::end : Anchor::middle);
+void addMovedRow(Figure& figure, const Scene& scene, const MovedRow& row, Point at, double width) {
+    const std::string share = text::percent(row.bar.share);
+    const std::string full =
+        row.bar.fair < 0 ? share : share + ", theory " + text::percent(row.bar.fair);
+    Mark& mark = addMark(figure, {"moved", row.id}, Role::note, Layer::nodes, at,
+                         row.name + revealing(row.fact, ": " + full + " of the keys") + '.');
+    mark.lit = scene.isChange;
+    mark.write("name", row.name, {0, 0}, size::label, Weight::medium, Ink::text);
+    const double room = width - textWidth(row.name, size::label, Weight::medium) - 6;
+    mark.write("value", firstThatFits({full, share}, room, size::label, Weight::semibold),
+               {width, 0}, size::label, Weight::semibold, Ink::text, Anchor::end)
+        .reveals = row.fact;
+    addBar(mark, row.bar, width);
 }
 
-void addRow(Figure& figure, const Scene& scene, const Row& row, double y) {
-    const Rect& area = scene.shares;
-    Mark& mark = addMark(figure, row.id, Role::note, Layer::nodes, {area.x, y});
-    mark.lit = scene.isChange;
-    std::string value = percent(row.moved);
-    if (row.expected >= 0) value += ", theory " + percent(row.expected);
-    mark.description = row.name + ": " + value + " of the keys.";
-    const double name = textWidth(row.name, size::label, Weight::medium) + 8;
-    const bool fits = name + textWidth(value, size::label, Weight::semibold) <= area.width;
-    const double valueSize = fits ? size::label : size::small;
-    const double room = area.width - textWidth(value, valueSize, Weight::semibold) - 8;
-    mark.write("name", elided(row.name, room, size::label, Weight::medium), {0, 0}, size::label,
-               Weight::medium, Ink::text);
-    mark.write("value", value, {area.width, 0}, valueSize, Weight::semibold, Ink::text,
-               Anchor::end);
-    addBar(mark, {row.moved, 1, row.expected, row.ink}, area.width, 4);
+void addLastChange(Figure& figure, const Scene& scene, const Rect& area) {
+    const auto& change = *scene.after.change;
+    if (change.kind == ChangeKind::none || change.kind == ChangeKind::otherKeys) return;
+    const std::string count = counted(change.moved.size(), "key") + " moved";
+    const std::string arcs =
+        change.arcs.empty() ? "" : ", on " + counted(change.arcs.size(), "arc");
+    addHeading(figure, "moved", "Last change", "moved", {count + arcs, count}, area);
+    const auto shareOf = [&](auto keys) {
+        return static_cast<double>(keys) / std::max<double>(1, change.keyCount);
+    };
+    const bool isResize = change.kind == ChangeKind::added || change.kind == ChangeKind::removed;
+    const bool hasTheory = isResize || change.kind == ChangeKind::reweighted;
+    const protocol::Scheme scheme = scene.after.dials.scheme;
+    addMovedRow(
+        figure, scene,
+        {"scheme",
+         "moved.fraction",
+         scheme == protocol::Scheme::bounded ? "Bounded" : schemeTitle(scene.after),
+         {shareOf(change.moved.size()), 1, hasTheory ? shareOf(change.expected) : -1, Ink::text}},
+        {area.x, area.y + 38}, area.width);
+    if (!isResize || scheme == protocol::Scheme::mod) return;
+    addMovedRow(figure, scene,
+                {"mod", "moved.mod", "mod N", {shareOf(change.movedByMod), 1, -1, Ink::muted}},
+                {area.x, area.y + 74}, area.width);
 }
 
 }  // namespace
 
-void addMoved(Figure& figure, const Scene& scene) {
-    const auto& change = *scene.after.change;
-    if (change.kind == ChangeKind::none || change.kind == ChangeKind::otherKeys) return;
-    if (scene.brief) return addMovedCount(figure, scene);
-    const Rect& area = scene.shares;
-    const double top = area.bottom() - movedHeight + 8;
-    std::string count = counted(change.moved.size(), "key", "keys") + " moved";
-    if (!change.arcs.empty()) {
-        const std::string arcs = ", on " + counted(change.arcs.size(), "arc", "arcs");
-        const double title = textWidth("Last change", size::label, Weight::semibold);
-        if (title + 12 + textWidth(count + arcs, size::small) <= area.width) count += arcs;
-    }
-    addHeading(figure, "moved", "Last change", {area.x, top}, count, area.width);
-    const double all = std::max<double>(1, change.keyCount);
-    const bool members = change.kind == ChangeKind::added || change.kind == ChangeKind::removed;
-    const bool expects = members || change.kind == ChangeKind::reweighted;
-    const bool isBounded = scene.after.dials.scheme == protocol::Scheme::bounded;
-    addRow(figure, scene,
-           {"moved/scheme", isBounded ? "bounded" : schemeTitle(scene.after),
-            static_cast<double>(change.moved.size()) / all,
-            expects ? static_cast<double>(change.expected) / all : -1, Ink::text},
-           top + 38);
-    if (!members || scene.after.dials.scheme == protocol::Scheme::mod) return;
-    addRow(figure, scene,
-           {"moved/mod", "mod N, same keys", static_cast<double>(change.movedByMod) / all, -1,
-            Ink::muted},
-           top + 76);
+Panel sharesPanel(const Scene& scene) {
+    // Room for up to eight servers: in a column beside the ring, or in up to two rows below it.
+    const auto count = static_cast<double>(std::clamp<std::size_t>(scene.size(), 1, 8));
+    const double cell = minCellWidth(scene);
+    const auto grid = [&](double columns) {
+        return Size{(cell + columnGap) * columns - columnGap + 1,
+                    headingHeight + rowLeast * std::ceil(count / columns)};
+    };
+    return {"shares",
+            {{Dock::right, grid(1), {preferredPanelWidth, 340}},
+             {Dock::bottom, grid(std::ceil(count / 2)), {0, 150}},
+             {Dock::bottom, grid(count), {0, 150}}},
+            [scene](Figure& figure, const Rect& area) { Shares(figure, scene, area).add(); }};
+}
+
+Panel detailsPanel(const Scene& scene) {
+    constexpr Size minimum{minPanelWidth, 96};
+    return {"details",
+            {{Dock::right, minimum, {preferredPanelWidth, 140}}, {Dock::bottom, minimum, {0, 120}}},
+            [scene](Figure& figure, const Rect& area) {
+                scene.isLookup ? addRoute(figure, scene, area) : addLastChange(figure, scene, area);
+            },
+            PanelKind::optional};
 }
 
 }  // namespace lockstep::figures::ring

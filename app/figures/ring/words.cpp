@@ -10,13 +10,6 @@ namespace {
 using protocol::HashKind;
 using protocol::Scheme;
 
-std::string number(std::uint64_t value) {
-    std::string text = std::to_string(value);
-    for (int at = static_cast<int>(text.size()) - 3; at > 0; at -= 3)
-        text.insert(static_cast<std::size_t>(at), ",");
-    return text;
-}
-
 const char* hashName(HashKind hash) {
     switch (hash) {
         case HashKind::xxhash64: return "xxHash64";
@@ -28,16 +21,24 @@ const char* hashName(HashKind hash) {
     return "";
 }
 
-std::string decimal(std::int64_t millionths) {
-    return text::decimal(static_cast<double>(millionths) / 1e6, 2);
-}
-
 }  // namespace
 
-std::string percent(double share) { return text::decimal(100 * share, 1) + " %"; }
+double widestName(const Scene& scene, double fontSize) {
+    double widest = 0;
+    for (const auto& member : scene.after.members)
+        widest = std::max(widest, textWidth(scene.name(member.name), fontSize, Weight::bold));
+    return widest;
+}
 
-std::string counted(std::uint64_t count, const char* one, const char* many) {
-    return number(count) + ' ' + (count == 1 ? one : many);
+std::string firstThatFits(const std::vector<std::string>& texts, double width, double fontSize,
+                          Weight weight) {
+    for (const std::string& text : texts)
+        if (textWidth(text, fontSize, weight) <= width) return text;
+    return {};
+}
+
+std::string counted(std::uint64_t count, const char* noun, const char* plural) {
+    return text::grouped(count) + ' ' + text::noun(count, noun, plural);
 }
 
 std::string schemeTitle(const protocol::World& world) {
@@ -58,15 +59,16 @@ std::string schemeRule(const protocol::World& world) {
         case Scheme::ring:
         case Scheme::bounded: {
             const auto& placement = *world.placement;
-            const std::string points = counted(placement.ring.size(), "point", "points");
+            const std::string points = counted(placement.ring.size(), "point");
             if (world.dials.scheme == Scheme::ring)
                 return points + ", " + hashName(world.dials.hash);
-            return points + ", bound " + decimal(world.dials.bound);
+            return points + ", bound " +
+                   text::decimal(static_cast<double>(world.dials.bound) / 1e6);
         }
         case Scheme::mod: return "hash mod " + servers;
         case Scheme::jump: return servers + " buckets";
         case Scheme::rendezvous: return "highest of " + servers + " scores";
-        case Scheme::maglev: return "table of " + number(world.dials.tableSize) + " entries";
+        case Scheme::maglev: return "table of " + text::grouped(world.dials.tableSize) + " entries";
     }
     return "";
 }
@@ -77,26 +79,30 @@ std::string describeServer(const protocol::World& world, protocol::ServerIndex s
     const double all = std::max(1.0, static_cast<double>(placement.keys->size()));
     const double share = placement.loads[server] / all;
     std::string text(world.setup->symbols.text(member.name));
-    text += " holds " + counted(placement.loads[server], "key", "keys") + ", " + percent(share);
-    if (member.weight != 1) text += ", by weight " + number(member.weight);
+    text += " holds " + counted(placement.loads[server], "key") + ", " + text::percent(share);
+    if (member.weight != 1) text += ", by weight " + text::grouped(member.weight);
     if (!placement.capacities.empty())
-        text += ", and may hold " + number(placement.capacities[server]);
-    if (member.lookups != 0)
-        text += ", and answered " + counted(member.lookups, "look-up", "look-ups");
+        text += ", and may hold " + text::grouped(placement.capacities[server]);
+    if (member.lookups != 0) text += ", and answered " + counted(member.lookups, "lookup");
     return text + '.';
 }
 
-std::string describe(const protocol::World& world) {
-    const auto& placement = *world.placement;
-    std::string text = schemeTitle(world) + ": " + schemeRule(world) + ", " +
-                       counted(placement.keys->size(), "key", "keys") + " on " +
-                       counted(world.members.size(), "server", "servers") + '.';
+Phrase describeKey(const Scene& scene, const std::string& key, protocol::ServerIndex owner) {
+    if (owner == protocol::noServer) return key + " has no owner.";
+    return revealing("owner.KEY", key + " belongs to " + scene.name(owner) + '.',
+                     "Key " + key + '.');
+}
+
+Phrase describe(const protocol::World& world) {
+    Phrase text = schemeTitle(world) + ": " + revealing("points.SERVER", schemeRule(world) + ", ") +
+                  counted(world.placement->keys->size(), "key") + " on " +
+                  counted(world.members.size(), "server") + '.';
     const std::size_t shown = std::min<std::size_t>(world.members.size(), 12);
     for (std::size_t i = 0; i < shown; ++i)
         text += ' ' + describeServer(world, static_cast<protocol::ServerIndex>(i));
     if (world.change->kind != protocol::ChangeKind::none)
-        text +=
-            " The last change moved " + counted(world.change->moved.size(), "key", "keys") + '.';
+        text += revealing(
+            "moved", " The last change moved " + counted(world.change->moved.size(), "key") + '.');
     return text;
 }
 

@@ -142,7 +142,7 @@ Pick pickWeightedLeastConnections(Pool& pool) {
 // the same server.
 Pick pickTwoChoices(Pool& pool) {
     const auto best = lowestDrawn(pool, [&](std::uint16_t i) {
-        pool.noteLoad(i, std::to_string(pool.conns(i)));
+        pool.noteLoad(i, std::to_string(pool.conns(i)), pool.conns(i));
         return pool.load(i, 1);
     });
     if (!best) return std::nullopt;
@@ -186,9 +186,10 @@ Pick pickEwma(Pool& pool) {
         const std::int64_t open = pool.conns(i);
         const bool isKnown = average != 0 || open == 0;
         const std::int64_t score = isKnown ? average * (open + 1) : open;
-        if (pool.telling()) {
-            pool.noteLoad(i,
-                          isKnown ? toShortText(Duration(score)) : "unknown");
+        if (!isKnown) {
+            pool.noteLoad(i, "unknown", std::nullopt);
+        } else if (pool.telling()) {
+            pool.noteLoad(i, toShortText(Duration(score)), score);
         }
         return (isKnown ? 0 : unknown) + score * 1000 / pool.warmth(i);
     });

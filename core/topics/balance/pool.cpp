@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "balance/pool.h"
 
+#include "base/text.h"
+
 namespace lockstep::balance {
 namespace {
 
@@ -58,34 +60,31 @@ std::size_t Pool::draw(const SmallVector<std::uint16_t, 16>& servers,
 void Pool::noteConns() {
     if (!telling_) return;
     for (std::uint16_t i = 0; i < size(); ++i) {
-        if (usable(i)) noteLoad(i, std::to_string(conns(i)));
+        if (usable(i)) noteLoad(i, std::to_string(conns(i)), conns(i));
     }
 }
 
-void Pool::noteLoad(std::uint16_t i, const std::string& load) {
+void Pool::noteLoad(std::uint16_t i, const std::string& load,
+                    std::optional<std::int64_t> value) {
     if (!telling_) return;
     const std::int64_t part = warmth(i);
-    note(i, part == 1000 ? load
-                         : load + " at " + std::to_string(part / 10) + " %");
+    const std::string suffix =
+        part == 1000 ? "" : " at " + std::to_string(part / 10) + " %";
+    noted_.push_back({i, load + suffix, value, part});
 }
 
-std::string Pool::scores(ServerId winner) const {
-    std::string text;
-    const auto add = [&](const std::string& words) {
-        if (!text.empty()) text += ", ";
-        text += words;
-    };
-    bool isWhole = true;
+std::string Pool::publishScores(ServerId winner) {
+    std::vector<std::string> named;
     for (std::size_t i = 0; i < noted_.size(); ++i) {
-        const auto& [server, score] = noted_[i];
-        if (i < mostNoted || server == winner.index) {
-            add(world_.setup->name({server}) + ' ' + score);
-        } else {
-            isWhole = false;
-        }
+        const Score& score = noted_[i];
+        if (i < mostNoted || score.server == winner.index)
+            named.push_back(world_.setup->name({score.server}) + ' ' +
+                            score.text);
     }
-    if (!isWhole) add("and so on");
-    return text;
+    if (named.size() < noted_.size()) named.emplace_back("and so on");
+    world_.scores = {
+        std::make_shared<const std::vector<Score>>(std::exchange(noted_, {}))};
+    return text::join(named, ", ");
 }
 
 Pick pickBy(Policy policy, Pool& pool) {

@@ -120,16 +120,18 @@ public:
     // Notes how many requests each has open.
     void noteConns();
     // Notes a load, and how warm a server in slow start is.
-    void noteLoad(std::uint16_t i, const std::string& load);
+    void noteLoad(std::uint16_t i, const std::string& load,
+                  std::optional<std::int64_t> value);
     void scored(std::uint16_t i, std::int64_t score) {
-        if (telling_) note(i, std::to_string(score));
+        if (telling_) noted_.push_back({i, std::to_string(score), score});
     }
     void note(std::uint16_t i, std::string score) {
-        if (telling_) noted_.emplace_back(i, std::move(score));
+        if (telling_) noted_.push_back({i, std::move(score)});
     }
     bool telling() const { return telling_; }
-    // What was compared, in words: the first few, and the winner.
-    std::string scores(ServerId winner) const;
+    // Moves the scores to the world, and returns the first few and the
+    // winner's as text.
+    std::string publishScores(ServerId winner);
 
 private:
     World& world_;
@@ -138,7 +140,7 @@ private:
     bool telling_;
     bool panics_;
     bool warmsUp_;
-    std::vector<std::pair<std::uint16_t, std::string>> noted_;
+    std::vector<Score> noted_;
 };
 
 // A policy: who takes the request. Nothing if no server can.

@@ -252,7 +252,7 @@ std::optional<ServerId> pickFor(World& world, const Request& request,
     if (!tried.servers.empty()) noteGoingOn(world, request, playing);
     if (playing.events) {
         say(playing, events.picked, pick->why, request.number, pick->server,
-            world.setup->symbols.intern(pool.scores(pick->server)),
+            world.setup->symbols.intern(pool.publishScores(pick->server)),
             request.key);
     }
     notePick(world, pool, pick->server);

@@ -200,6 +200,14 @@ struct Ghosts {
     bool operator==(const Ghosts&) const = default;
 };
 
+// What a policy saw of one server when it picked.
+struct Score {
+    std::uint16_t server = 0;
+    std::string text;                        // as the narration says it
+    std::optional<std::int64_t> value = {};  // if it is a single number
+    std::int64_t warmth = 1000;              // in thousandths; see health.h
+};
+
 struct Lookup;  // the ring or table that is looked up in
 
 // A balancer, its servers and the requests, at one moment.
@@ -210,6 +218,8 @@ struct World {
     Turn turn;
     Derived<Lookup> lookup;  // of a policy that hashes
     bool crashed = false;    // the balancer itself
+    // Of the last pick, if its step was narrated. Only diagrams read them.
+    Derived<std::vector<Score>> scores;
 
     requests::Slots<Request> requests;
     std::uint32_t open = 0;
