@@ -21,7 +21,8 @@ std::vector<std::string> totalsOf(const core::World& world) {
     if (world.failed > 0) totals.push_back(std::to_string(world.failed) + " failed");
     if (world.rejected > 0) totals.push_back(std::to_string(world.rejected) + " rejected");
     for (const int percent : {50, 95, 99}) {
-        if (const auto time = world.latencies.percentile(percent))
+        const auto time = world.latencies.percentile(percent);
+        if (time && time->count() > 0)
             totals.push_back('p' + std::to_string(percent) + ' ' + shortDuration(*time));
     }
     return totals;

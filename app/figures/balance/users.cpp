@@ -55,7 +55,7 @@ void addPerson(Mark& mark, const std::string& key, Point at, const Style& style)
 void addUsers(Figure& figure, const Scene& scene) {
     const core::World& world = scene.after;
     const double top = scene.box.bottom() + 26;
-    const Rect room{scene.box.x, top, std::min(scene.columns.score - scene.box.x, 150.0),
+    const Rect room{scene.box.x, top, std::min(scene.columns.score - scene.box.x - 10, 150.0),
                     scene.bottom - top};
     const auto all = waitingIn(world);
     if (!world.settings.service || all.empty() || room.height < lines) return;

@@ -144,7 +144,7 @@ private:
     std::string badProbesWords() const {
         const core::Rules& rules = scene_.after.rules;
         if (rules.trip == core::Trip::consecutive) return "a probe fails";
-        return core::probesNeeded(rules) == 1 ? theProbe() + " goes badly" : "probes go badly";
+        return core::probesNeeded(rules) == 1 ? "bad probe" : "bad probes";
     }
 
     std::string theProbe() const {

@@ -61,6 +61,15 @@ Part outsideLabel(const Scene& scene, std::string key, const std::string& name, 
                  Weight::bold, Ink::text, Anchor::middle);
 }
 
+// Adds the label's rectangle to `taken`, unless it overlaps one of them.
+bool claim(std::vector<Rect>& taken, const Part& label) {
+    const Rect rect = grown(textRect(std::get<Text>(label.shape)), 1);
+    const auto covers = [&](const Rect& other) { return overlap(rect, other); };
+    if (std::any_of(taken.begin(), taken.end(), covers)) return false;
+    taken.push_back(rect);
+    return true;
+}
+
 // A short name is written on each arc that is long enough. A server that gets none has its name
 // outside, at one of its longest arcs, because two colors may look alike.
 void addServerNames(Mark& mark, const Scene& scene, std::vector<Sector> sectors) {
@@ -87,10 +96,7 @@ void addServerNames(Mark& mark, const Scene& scene, std::vector<Sector> sectors)
         const std::string name = scene.name(sector.server);
         const double degrees = (sector.from + sector.to) / 2;
         Part label = outsideLabel(scene, "outside-" + name, name, degrees);
-        const Rect rect = grown(textRect(std::get<Text>(label.shape)), 3);
-        const auto covers = [&](const Rect& other) { return overlap(rect, other); };
-        if (std::any_of(taken.begin(), taken.end(), covers)) continue;
-        taken.push_back(rect);
+        if (!claim(taken, label)) continue;
         named[sector.server] = true;
         mark.add("lead-" + name,
                  segment(onCircle({}, scene.radius + bandHalf, degrees),
@@ -136,6 +142,7 @@ void addTicks(Figure& figure, const Scene& scene) {
     const auto& points = scene.placement().ring.points();
     if (points.empty() || points.size() > mostTicks) return;
     Mark mark = markAt("points", Role::decoration, Layer::nodes, scene.center);
+    std::vector<Rect> taken;
     for (std::size_t i = 0; i < points.size(); ++i) {
         const double degrees = degreesOf(points[i].position);
         const std::string name = scene.name(points[i].server);
@@ -148,8 +155,14 @@ void addTicks(Figure& figure, const Scene& scene) {
         mark.add("head-" + key,
                  Circle{onCircle({}, scene.radius + bandHalf + 4, degrees), headRadius},
                  outlined(scene.ink(points[i].server), Ink::text, 1.6));
-        if (hidesOwners(scene))
-            mark.add(outsideLabel(scene, "owner-" + key, name, degrees)).standsInFor = "owner.KEY";
+        if (!hidesOwners(scene)) continue;
+        // The name moves clockwise to clear a lookup's badge and the names of nearby points.
+        Part label;
+        for (int shift = scene.isLookup ? 10 : 0; shift < 360; shift += 2) {
+            label = outsideLabel(scene, "owner-" + key, name, degrees + shift);
+            if (claim(taken, label)) break;
+        }
+        mark.add(std::move(label)).standsInFor = "owner.KEY";
     }
     figure.marks.push_back(std::move(mark));
 }
