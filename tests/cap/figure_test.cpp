@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "cap/world.h"
+#include "drawing/spoilers.h"
 #include "figures/view.h"
 #include "support/lab.h"
 #include "support/random_history.h"
@@ -21,8 +22,14 @@ class CapFigure : public ::testing::Test {
 protected:
     CapFigure() { figures::cap::addTo(catalog_); }
 
-    drawing::Figure drawn(const Lab& lab) const {
-        return buildFigure(*catalog_.find("cap"), lab.timeline().moment(), {});
+    drawing::Figure drawn(const Lab& lab, const figures::View& view = {}) const {
+        return buildFigure(*catalog_.find("cap"), lab.timeline().moment(), view);
+    }
+
+    drawing::Figure drawnHiding(const Lab& lab, const char* fact) const {
+        figures::View view;
+        view.hiddenFacts = {fact};
+        return drawn(lab, view);
     }
 
     figures::FigureCatalog catalog_;
@@ -36,9 +43,9 @@ TEST_F(CapFigure, MarksWhatNoOrderExplains) {
     EXPECT_EQ(drawing::findMark(figure, "operation/2")->description.text,
               "C2: read x: none, which is stale.");
     EXPECT_THAT(drawing::findMark(figure, "model/linearizable")->description.text,
-                HasSubstr("This run does not."));
+                HasSubstr("violates it"));
     EXPECT_THAT(drawing::findMark(figure, "model/causal")->description.text,
-                HasSubstr("This run keeps it."));
+                HasSubstr("satisfies it"));
 }
 
 TEST_F(CapFigure, AnImportedHistoryHasAnOverviewThatMarksTheViolation) {
@@ -70,10 +77,24 @@ TEST_F(CapFigure, ShowsOfAHistoryFromElsewhereWhatIsWrong) {
 TEST_F(CapFigure, KeepsTheVerdictBackWhileAQuestionIsOpen) {
     Lab lab("topic cap");
     lab.plays("write C1 x=1\nsettle");
-    drawing::Figure figure = drawn(lab);
-    catalog_.find("cap")->hush(figure);
-    EXPECT_THAT(drawing::findMark(figure, "model/linearizable")->description.text,
-                ::testing::Not(HasSubstr("This run")));
+    const drawing::Figure figure = drawnHiding(lab, "linearizable");
+    const drawing::Mark* hidden = drawing::findMark(figure, "model/linearizable");
+    const drawing::Mark* shown = drawing::findMark(figure, "model/causal");
+    EXPECT_THAT(hidden->description.text, ::testing::Not(HasSubstr("satisfies it")));
+    EXPECT_THAT(shown->description.text, HasSubstr("satisfies it"));
+    EXPECT_LT(hidden->parts.size(), shown->parts.size());
+}
+
+TEST_F(CapFigure, TheHistoryReportsAViolationOnASlideWithoutTheModels) {
+    figures::View slide{figures::slideDiagramSize, false};
+    slide.minScale = figures::slideMinScale;
+    Lab lab("topic cap\nmode local");
+    lab.plays("write C1 x=1\nsettle");
+    EXPECT_EQ(drawing::findMark(drawn(lab, slide), "lanes/verdict"), nullptr);
+    lab.plays("read C2 x\nsettle");
+    EXPECT_EQ(drawing::findMark(drawn(lab, slide), "models"), nullptr);
+    EXPECT_NE(drawing::findMark(drawn(lab, slide), "lanes/verdict"), nullptr);
+    EXPECT_EQ(drawing::findMark(drawnHiding(lab, "linearizable"), "lanes/verdict"), nullptr);
 }
 
 TEST_F(CapFigure, DrawsEachLinearizationPointInsideItsBarAndInOrder) {
@@ -100,11 +121,10 @@ TEST_F(CapFigure, DrawsEachLinearizationPointInsideItsBarAndInOrder) {
 TEST_F(CapFigure, HidesTheLinearizationPointsWhileAQuestionIsOpen) {
     Lab lab("topic cap");
     lab.plays("write C1 x=1\nsettle");
-    drawing::Figure figure = drawn(lab);
-    ASSERT_NE(drawing::findMark(figure, "point/1"), nullptr);
-    catalog_.find("cap")->hush(figure);
+    ASSERT_NE(drawing::findMark(drawn(lab), "point/1"), nullptr);
+    const drawing::Figure figure = drawnHiding(lab, drawing::everyFact);
     for (const drawing::Mark& mark : figure.marks)
-        EXPECT_FALSE(mark.id.key().starts_with("point/")) << mark.id.key();
+        EXPECT_NE(mark.id.kind(), "point") << mark.id.key();
     EXPECT_THAT(figure.description.text, ::testing::Not(HasSubstr("linearizable")));
 }
 

@@ -26,7 +26,7 @@ const TopicFigures& clockFigures() {
     return *all.find("clocks");
 }
 
-Figure figureOf(const Lab& lab, const std::string& pointed = {}) {
+Figure figureOf(const Lab& lab, const drawing::ItemId& pointed = {}) {
     View options{{960, 640}, false};
     options.state.hovered = pointed;
     return buildFigure(clockFigures(), lab.timeline().moment(), options);
@@ -43,7 +43,7 @@ drawing::Rect bandOf(const Figure& figure, const std::string& id) {
 
 TEST(ClocksFigure, LightsThePastAndTheFutureOfAnEventAndNothingElse) {
     const Lab lab(chain);
-    const Figure figure = figureOf(lab, "event/B-1");
+    const Figure figure = figureOf(lab, {"event", "B-1"});
     const auto placeOf = [&](const std::string& event) {
         return findMark(figure, "event/" + event)->place.x;
     };
@@ -95,11 +95,11 @@ TEST(ClocksFigure, JavaThreadsAreLabeledWithTheirNames) {
 
 TEST(ClocksFigure, HandsMakeEventsMessagesAndCuts) {
     const Lab lab(chain);
-    EXPECT_EQ(actionFor(lab, {Kind::click, "line/B"}), "event B");
-    EXPECT_EQ(actionFor(lab, {Kind::click, "server/B"}), "") << "a name has its menu";
-    EXPECT_EQ(actionFor(lab, {Kind::pull, "line/C", "event/A-1"}), "send C A");
-    EXPECT_EQ(actionFor(lab, {Kind::pull, "line/C", "server/C"}), "");
-    EXPECT_EQ(actionFor(lab, {Kind::cut, "event/C-1"}), "snapshot A=2 B=2 C=1");
+    EXPECT_EQ(actionFor(lab, {Kind::click, {"line", "B"}}), "event B");
+    EXPECT_EQ(actionFor(lab, {Kind::click, {"server", "B"}}), "") << "a name has its menu";
+    EXPECT_EQ(actionFor(lab, {Kind::pull, {"line", "C"}, {"event", "A-1"}}), "send C A");
+    EXPECT_EQ(actionFor(lab, {Kind::pull, {"line", "C"}, {"server", "C"}}), "");
+    EXPECT_EQ(actionFor(lab, {Kind::cut, {"event", "C-1"}}), "snapshot A=2 B=2 C=1");
     const Figure figure = figureOf(lab);
     const double x = findMark(figure, "event/B-1")->place.x + 5;
     EXPECT_EQ(actionFor(lab, {Kind::line, {}, {}, {{x, 0}, {x, 640}}}), "snapshot A=1 B=1 C=0");

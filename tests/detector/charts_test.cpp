@@ -55,8 +55,15 @@ TEST(DetectorPicture, SaysWhoIsSuspectedAndWhoIsDown) {
     EXPECT_EQ(drawing::findMark(figure, "server/S3")->description.text, "S3 is up, and paused.");
     EXPECT_THAT(drawing::findMark(figure, "verdict/S3/timeout")->description.text,
                 HasSubstr("a false alarm"));
-    EXPECT_THAT(drawing::findMark(figure, "score")->description.text,
-                HasSubstr("1 server suspected"));
+    EXPECT_THAT(drawing::findMark(figure, "score")->description.text, HasSubstr("1 false alarm"));
+}
+
+TEST(DetectorPicture, TheLanesOfBothDetectorsLineUpWithTheirServer) {
+    const Lab lab("topic detector\nservers 4\nrun 5 s");
+    const auto figure = buildFigure(drawn(), lab.timeline().moment(), {});
+    const double y = drawing::findMark(figure, "server/S4")->place.y;
+    EXPECT_NEAR(drawing::findMark(figure, "verdict/S4/timeout")->place.y, y, 0.01);
+    EXPECT_NEAR(drawing::findMark(figure, "verdict/S4/phi")->place.y, y, 0.01);
 }
 
 TEST(DetectorPicture, StaysInItsRoomWhateverTheSize) {

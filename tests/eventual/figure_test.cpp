@@ -34,6 +34,17 @@ TEST(EventualFigure, ACopyShowsWhatItHasAndWhatItRemembersAsRemoved) {
     EXPECT_THAT(wordsIn(figure, "status"), HasSubstr("The copies differ"));
 }
 
+TEST(EventualFigure, HidesWhetherTheReplicasHaveConverged) {
+    const Lab lab("topic eventual\nincrement S1");
+    figures::View view;
+    view.hiddenFacts = {"converged"};
+    const drawing::Figure figure =
+        buildFigure(*figures::allFigures().find("eventual"), lab.timeline().moment(), view);
+    EXPECT_THAT(pictureOf(lab).description.text, HasSubstr("differ"));
+    EXPECT_THAT(figure.description.text, ::testing::Not(HasSubstr("differ")));
+    EXPECT_TRUE(findMark(figure, "status")->parts.empty());
+}
+
 TEST(EventualFigure, AFieldSaysInWhichWaveAnUpdateCame) {
     Lab lab("topic eventual\nservers 25\nlinks grid\nspread flood\nlatency 10 ms\nincrement S13");
     lab.plays("run 20 ms");
@@ -43,6 +54,14 @@ TEST(EventualFigure, AFieldSaysInWhichWaveAnUpdateCame) {
     EXPECT_EQ(findMark(figure, "server/S1")->description.text, "S1 has not heard of it.");
     EXPECT_THAT(wordsIn(figure, "wave/1"), HasSubstr("4"));
     EXPECT_THAT(wordsIn(figure, "wave/2"), HasSubstr("8"));
+}
+
+TEST(EventualFigure, TheWavesCountEveryServerOfALargeCluster) {
+    const Lab lab(
+        "topic eventual\nservers 100\nspread flood\nlatency 10 ms\nincrement S90\nrun 10 ms");
+    const drawing::Figure figure = pictureOf(lab);
+    ASSERT_NE(findMark(figure, "wave/1"), nullptr);
+    EXPECT_EQ(findMark(figure, "wave/1")->description.text, "Wave 1 reached 99 servers.");
 }
 
 // One mark, one name: or a tween takes one for the other.

@@ -99,15 +99,6 @@ TEST(Hush, ARingHasNamesAtItsPointsAndNoOwners) {
     EXPECT_THAT(names, ::testing::UnorderedElementsAre("a", "b", "c"));
 }
 
-TEST(Hush, RetriesAreLeftToBeCounted) {
-    const Words words = wordsOf("retry", "attempts 3\nbase 10 ms\n", "down\ncall\nrun 1 s");
-    expectHushed(words, "attempts 3");
-    expectHushed(words, "At most");
-    EXPECT_THAT(words.hushed, ::testing::Contains("call 1"));
-    expectHushed(wordsOf("retry", "attempts 3\nlayers 2\nbase 10 ms\n", "down\ncall"),
-                 "9 attempts");
-}
-
 TEST(Hush, AClientIsNotToldThatItsDirectoryIsOld) {
     const Words words = wordsOf("shard", "directory slots\n", "move 12182 S3 S1\nsettle");
     expectHushed(words, "out of date");

@@ -10,13 +10,14 @@ namespace {
 
 using testing::Lab;
 
-std::string wordsIn(const Lab& lab, const std::string& id) {
+std::string wordsIn(const Lab& lab, const std::string& id, const figures::View& view = {}) {
     static const figures::FigureCatalog catalog = figures::allFigures();
     const drawing::Figure figure =
-        buildFigure(*catalog.find("retry"), lab.timeline().moment(), {{960, 640}, true});
+        buildFigure(*catalog.find("retry"), lab.timeline().moment(), view);
     const drawing::Mark* mark = findMark(figure, id);
     std::string all;
     if (!mark) return all;
+    all = mark->description.text + '\n';
     for (const drawing::Part& part : mark->parts)
         if (const auto* text = std::get_if<drawing::Text>(&part.shape)) all += text->words + '\n';
     return all;
@@ -25,7 +26,7 @@ std::string wordsIn(const Lab& lab, const std::string& id) {
 TEST(RetryFigure, ACallThatIsAskedForNoRetryIsGivenUp) {
     Lab lab("topic retry\n");
     lab.plays("call\nforbid");
-    EXPECT_THAT(wordsIn(lab, "call/1"), ::testing::HasSubstr("given up"));
+    EXPECT_THAT(wordsIn(lab, "call/1"), ::testing::HasSubstr("× given up"));
 }
 
 // Half a token more decides whether somebody may try again.
@@ -40,6 +41,24 @@ TEST(RetryFigure, ADependencyThatFailsEveryAttemptHasNoCheckMark) {
     EXPECT_THAT(wordsIn(lab, "totals"), ::testing::HasSubstr("✓ up"));
     lab.plays("errors 100 %");
     EXPECT_THAT(wordsIn(lab, "totals"), ::testing::HasSubstr("× up, all attempts fail"));
+}
+
+TEST(RetryFigure, HidesTheCountsButNotTheBarsWhileAQuestionIsOpen) {
+    const auto expectHidden = [](const Lab& lab, const char* fact, const char* id,
+                                 const char* text) {
+        figures::View view;
+        view.hiddenFacts = {fact};
+        EXPECT_THAT(wordsIn(lab, id), ::testing::HasSubstr(text));
+        EXPECT_THAT(wordsIn(lab, id, view), ::testing::Not(::testing::HasSubstr(text)));
+        EXPECT_THAT(wordsIn(lab, "call/1", view), ::testing::HasSubstr("call 1"));
+    };
+    const Lab single("topic retry\nattempts 3\nbase 10 ms\ndown\ncall\nrun 1 s");
+    expectHidden(single, "attempts", "totals", "attempts 3");
+    expectHidden(single, "peak", "crowd", "most 2");
+    expectHidden(Lab("topic retry\nattempts 3\nlayers 2\nbase 10 ms\ndown\ncall"), "attempts",
+                 "layers", "9 attempts");
+    expectHidden(Lab("topic retry\nattempts 3\ncall\nlose\nrun 100 ms\nsucceed"), "duplicates",
+                 "totals", "1 duplicate");
 }
 
 }  // namespace

@@ -1,105 +1,85 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The store and its clients above, to the right what the run keeps, below what was asked and heard.
+// The cluster, with the consistency models and the costs beside it and the history below.
 #include <algorithm>
 #include <cmath>
 
 #include "cap/topic.h"
-#include "figures/board.h"
-#include "figures/brief_board.h"
 #include "figures/cap/imported.h"
 #include "figures/cap/scene.h"
-#include "figures/hush.h"
 #include "figures/legend.h"
 
 namespace lockstep::figures::cap {
 namespace {
 
-constexpr double gap = 18;
-constexpr double leastMap = 200;
-constexpr double briefLane = 24;
-
-// Of a history that happened elsewhere there is no network to see.
-bool isElsewhere(const core::World& world) {
+// An imported history has no cluster to show.
+bool isRecorded(const core::World& world) {
     const core::History& history = world.history;
     if (history.size() == 0) return !world.nemesis.events.empty();
     return history.at(history.size()).isReported;
 }
 
-std::string describe(const core::World& world) {
-    std::string text;
+Phrase describe(const core::World& world) {
+    std::vector<std::string> replicas;
     for (const ServerId id : world.allServers())
-        text += (text.empty() ? "" : " ") + world.setup->name(id) + " has " +
-                textOf(world, world.at(id).copy.rows) + '.';
-    if (world.history.isUndecided())
-        return text + " It is unknown whether the history is linearizable.";
-    return text + (world.history.isLinearizable() ? " The history is linearizable."
-                                                  : " The history is not linearizable.");
+        replicas.push_back(world.setup->name(id) + " has " + textOf(world, world.at(id).copy.rows) +
+                           '.');
+    const char* const verdict =
+        world.history.isUndecided()      ? " It is unknown whether the history is linearizable."
+        : world.history.isLinearizable() ? " The history is linearizable."
+                                         : " The history is not linearizable.";
+    return text::join(replicas, " ") + revealing("linearizable", verdict);
 }
 
-void draw(Figure& figure, const Moment& moment, const Rect& area) {
-    const Step step(moment);
-    const double models = std::clamp(area.width * 0.36, 232.0, 330.0);
-    const auto lanes = static_cast<double>(laneCount(step.after));
-    if (isElsewhere(step.after)) {
-        const Rect left{area.x, area.y, area.width - models - gap, area.height};
-        addLanes(figure, step,
-                 addHistoryOverview(figure, step.after.history, addHint(figure, step.after, left)));
-        addModels(figure, step.after, {area.right() - models, area.y, models, area.height});
-        return;
+Panel modelsPanel(const core::World& world) {
+    return {"models",
+            {{Dock::right, {160, 172}, {310, 230}}},
+            [&world](Figure& figure, const Rect& area) { addModels(figure, world, area); },
+            PanelKind::optional};
+}
+
+std::vector<Panel> recordedPanels(const Step& step) {
+    // The lanes show a shorter history in full.
+    constexpr std::uint32_t minOverviewOperations = 8;
+    std::vector<Panel> panels;
+    if (step.after.history.size() >= minOverviewOperations) {
+        panels.push_back(
+            {"overview", {{Dock::top, {360, 108}}}, [step](Figure& figure, const Rect& area) {
+                 addHistoryOverview(figure, step.after.history, area);
+             }});
     }
-    const double below = std::clamp(20 + 38 * lanes, 80.0, area.height * 0.4);
-    const double above = area.height - below - gap;
-    addNetwork(figure, moment, {area.x, area.y, area.width - models - gap, above}, false);
-    const Rect right{area.right() - models, area.y, models, above};
-    const double map = right.height - priceHeight - gap;
-    const bool hasRoom = map >= leastMap;
-    addModels(figure, step.after, {right.x, right.y, right.width, hasRoom ? map : right.height});
-    if (hasRoom)
-        addPrice(figure, step.after,
-                 {right.x, right.bottom() - priceHeight, right.width, priceHeight});
-    addLanes(figure, step, {area.x, area.bottom() - below, area.width, below});
+    panels.push_back({"history",
+                      {{Dock::center, {360, 220}, {540, 420}}},
+                      [step](Figure& figure, const Rect& area) {
+                          addLanes(figure, step, addHint(figure, step.after, area));
+                      }});
+    panels.push_back(modelsPanel(step.after));
+    return panels;
 }
 
-// Without the price, and of the models only the strongest once it is broken.
-void drawBrief(Figure& figure, const Moment& moment, const Rect& area) {
-    const Step step(moment);
-    const double below = 18 + briefLane * static_cast<double>(step.after.clients.size());
-    const double top = area.bottom() - below;
-    addNetwork(figure, moment, {area.x, area.y, area.width, area.height - below - 10}, true);
-    addLanes(figure, step, {area.x, top, area.width, below});
-    if (step.after.history.isViolated())
-        addLinearizable(figure, step.after, {area.right() - 112, top - 5, 112, 19});
-}
-
-// A column for each server or client, and a lane for each client.
-Size briefRoom(const core::World& world) {
+std::vector<Panel> simulatedPanels(const Moment& moment) {
+    const auto& world = moment.after->as<core::World>();
     const auto servers = static_cast<double>(world.servers.size());
     const auto clients = static_cast<double>(world.clients.size());
-    return {std::max(wallRoom.width, 32 + 70 * servers * std::ceil(clients / servers)),
-            wallRoom.height + briefLane * std::max(0.0, clients - 3)};
+    // Each server has a column that is wide enough for its clients.
+    const double width = std::clamp(64 * servers * std::ceil(clients / servers), 360.0, 500.0);
+    const double lanes = std::clamp(clients, 2.0, 5.0);
+    return {{"cluster",
+             {{Dock::center, {width, 232}, {540, 360}}},
+             [&moment](Figure& figure, const Rect& area) { addNetwork(figure, moment, area); }},
+            {"history",
+             {{Dock::bottom, {360, 20 + 24 * lanes}, {360, 20 + 38 * lanes}}},
+             [&moment](Figure& figure, const Rect& area) { addLanes(figure, moment, area); }},
+            modelsPanel(world),
+            {"costs",
+             {{Dock::right, {190, 108}}},
+             [&world](Figure& figure, const Rect& area) { addCosts(figure, world, area); },
+             PanelKind::optional}};
 }
 
-Figure capFigure(const Moment& moment, const FigureOptions& options) {
+Diagram capDiagram(const Moment& moment, const ViewState&) {
     const auto& world = moment.after->as<core::World>();
-    const bool brief = options.brief && !isElsewhere(world);
-    return board(
-        moment, options,
-        {"Nobody has asked for anything yet. Click on a client to let it write or read.",
-         describe(world)},
-        [&](Figure& figure, const Rect& area) { (brief ? drawBrief : draw)(figure, moment, area); },
-        brief ? sizesToFill(options, briefRoom(world)) : BoardSizes{});
-}
-
-void hush(Figure& figure) {
-    // Only a linearizable history has linearization points.
-    std::erase_if(figure.marks,
-                  [](const Mark& mark) { return mark.id.key().starts_with("point/"); });
-    dropSentences(figure, {"history is linearizable", "history is not linearizable"});
-    // A brief picture has no map, and its one chip would answer by being there.
-    if (!findMark(figure, "models")) dropParts(figure, "model/", {"body", "title"});
-    dropParts(figure, "model/", {"kept", "sign"});
-    for (Mark& mark : figure.marks)
-        if (mark.id.key().starts_with("model/")) mark.description = mark.tip;
+    return {"No requests yet. Click a client to write or read.", describe(world),
+            isRecorded(world) ? recordedPanels(moment) : simulatedPanels(moment)};
 }
 
 std::function<void(Mark&)> bar(BarLook look, const char* text) {
@@ -132,8 +112,8 @@ Figure capLegend(Size room) {
                        {"No order", "explains these together", bar(BarLook::offending, "x: 1")},
                        {"Linearization point", "when it could have taken effect", addPointShape},
                        {"Nemesis", "a fault injected by a Jepsen test", addNemesisIcon},
-                       {"Kept", "by this run so far", chip(true)},
-                       {"Not kept", "some answer breaks it", chip(false)}}}},
+                       {"Satisfied", "by this history so far", chip(true)},
+                       {"Violated", "by at least one response", chip(false)}}}},
                     room);
 }
 
@@ -153,7 +133,10 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"cap", capFigure, capLegend, {}, {}, hush, emblem};
+    TopicFigures figures{"cap"};
+    figures.diagram = capDiagram;
+    figures.legend = capLegend;
+    figures.emblem = emblem;
     figures.isImported = [](const Moment& moment) {
         return beginsWith(moment, core::CapVerb::asked) ||
                beginsWith(moment, core::CapVerb::initial) ||

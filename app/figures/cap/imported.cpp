@@ -112,8 +112,8 @@ void addNemesisBands(Figure& figure, const core::World& world, const Rect& lanes
         const auto rows =
             static_cast<double>(free == rowEnds.end() ? 0 : free - rowEnds.begin() + 1);
         const double height = lanes.height + labelRowHeight * rows;
-        Mark& mark = addMark(figure, "nemesis/" + std::to_string(band.event + 1), Role::note,
-                             Layer::backdrop, {band.left, lanes.y},
+        Mark& mark = addMark(figure, {"nemesis", band.event + 1}, Role::note, Layer::backdrop,
+                             {band.left, lanes.y},
                              "Nemesis: " + name + (band.isOpen ? ", still active." : "."));
         addBandShape(mark, {0, 0, band.right - band.left, height},
                      Ink::series(static_cast<unsigned>(numbers.at(band.fault))), band.isOpen);

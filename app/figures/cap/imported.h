@@ -17,8 +17,8 @@ void addNemesisBands(Figure& figure, const core::World& world, const Rect& lanes
                      PositionAfter xAfter);
 void addNemesisIcon(Mark& mark);
 
-// Draws every operation of a long history as a thin bar at the top of the area. Returns the rest.
-Rect addHistoryOverview(Figure& figure, const core::History& history, const Rect& area);
+// Draws every operation of a nonempty history as a thin bar.
+void addHistoryOverview(Figure& figure, const core::History& history, const Rect& area);
 
 // Draws the advice on the initial value, if there is any, at the top of the area. Returns the rest.
 Rect addHint(Figure& figure, const core::World& world, const Rect& area);

@@ -14,7 +14,7 @@ using core::Outcome;
 
 constexpr double nameWidth = 40;
 constexpr double column = 104;
-constexpr double headHeight = 18;
+constexpr double headHeight = 20;
 // More than the widest diagram can show, and few enough to lay out for every frame.
 constexpr std::uint32_t mostShown = 256;
 
@@ -53,15 +53,7 @@ public:
     }
 
     void draw() {
-        Mark& head = addMark(figure_, "lanes", Role::decoration, area_.corner());
-        const char* const title =
-            area_.width < 400 ? "ASKED AND HEARD" : "WHAT EACH CLIENT ASKED AND HEARD";
-        const char* const undecided = "LINEARIZABILITY UNKNOWN: SEARCH LIMIT REACHED";
-        head.add(heading("title",
-                         history_.isUndecided() ? undecided
-                         : showsAll_            ? title
-                                                : "CANNOT BE PUT IN ORDER",
-                         {0, 9}));
+        addHeading();
         for (std::size_t i = 0; i < clients_.size(); ++i)
             addLane(i);
         const double height = pitch_ * static_cast<double>(clients_.size());
@@ -75,6 +67,22 @@ public:
     }
 
 private:
+    void addHeading() {
+        const char* const title = history_.isUndecided()
+                                      ? "LINEARIZABILITY UNKNOWN: SEARCH LIMIT REACHED"
+                                  : showsAll_ ? "HISTORY"
+                                              : "CONFLICTING OPERATIONS";
+        addMark(figure_, "lanes", Role::decoration, area_.corner())
+            .add(heading("title", title, {0, 9}));
+        if (!history_.isViolated()) return;
+        constexpr Size chip{132, 19};
+        Mark& verdict = addMark(figure_, {"lanes", "verdict"}, Role::note,
+                                {area_.right() - chip.width / 2, area_.y + 7},
+                                "The history is not linearizable.");
+        verdict.reveals = "linearizable";
+        addChipShape(verdict, false, around({}, chip), "not linearizable");
+    }
+
     // An operation begins a column to the right if another one has ended since the last began.
     void setColumns() {
         double at = 0;
@@ -148,7 +156,7 @@ private:
 
     void addLane(std::size_t lane) {
         const std::string name(world_.setup->symbols.text(clients_[lane]));
-        Mark& mark = addMark(figure_, "lane/" + name, Role::decoration, Layer::backdrop,
+        Mark& mark = addMark(figure_, {"lane", name}, Role::decoration, Layer::backdrop,
                              {area_.x, yOf(lane)});
         mark.label("name", name, {0, 0}, size::label, Weight::semibold, Ink::text, Anchor::start);
         mark.add("line", segment({nameWidth - 6, 0}, {area_.width, 0}), stroked(Ink::line, 1));
@@ -158,24 +166,31 @@ private:
         return value == Symbol::none ? "none" : std::string(world_.setup->symbols.text(value));
     }
 
-    // Without the verb where there is no room for it: the look of the bar says that too.
-    std::string fittingWords(const Operation& one, double width) const {
-        const std::string text = wordsOf(one) + (one.missed ? " !" : "");
-        if (textWidth(text, size::small, Weight::medium) <= width - 8) return text;
-        return text.substr(text.find(' ') + 1);
-    }
+    struct OperationText {
+        std::string verb;
+        std::string arguments;
 
-    std::string wordsOf(const Operation& one) const {
+        std::string full() const { return verb + ' ' + arguments; }
+    };
+
+    OperationText wordsOf(const Operation& one) const {
         const std::string key(world_.setup->symbols.text(one.key));
+        const std::string value = valueOf(one.value);
         switch (one.what) {
-            case core::What::write: return "write " + key + '=' + valueOf(one.value);
-            case core::What::append: return "append " + key + '+' + valueOf(one.value);
-            case core::What::cas:
-                return "cas " + key + ' ' + valueOf(one.expected) + "→" + valueOf(one.value);
+            case core::What::write: return {"write", key + '=' + value};
+            case core::What::append: return {"append", key + '+' + value};
+            case core::What::cas: return {"cas", key + ' ' + valueOf(one.expected) + "→" + value};
             case core::What::read: break;
         }
-        return one.outcome == Outcome::ok ? "read " + key + ": " + valueOf(one.value)
-                                          : "read " + key;
+        return {"read", one.outcome == Outcome::ok ? key + ": " + value : key};
+    }
+
+    // The verb is left out if it does not fit, because the arguments' punctuation implies it.
+    std::string fittingWords(const Operation& one, double width) const {
+        OperationText label = wordsOf(one);
+        if (one.missed) label.arguments += " !";
+        const bool fits = textWidth(label.full(), size::small, Weight::medium) <= width - 8;
+        return fits ? label.full() : label.arguments;
     }
 
     BarLook lookOf(std::uint32_t place) const {
@@ -188,7 +203,7 @@ private:
 
     std::string sentenceOf(const Operation& one) const {
         std::string text(world_.setup->symbols.text(one.client));
-        text += ": " + wordsOf(one);
+        text += ": " + wordsOf(one).full();
         if (one.isWaiting()) return text + ", and waits.";
         if (one.outcome != Outcome::ok) return text + ", without an answer to go by.";
         return text + (one.missed ? ", which is stale." : ".");
@@ -204,8 +219,7 @@ private:
         const double right = bars_.back().right;
         if (right - left < 6) return;
         const Point at{left, yOf(static_cast<std::size_t>(lane - clients_.begin()))};
-        Mark& mark = addMark(figure_, "operation/" + std::to_string(place), Role::entry, at,
-                             sentenceOf(one));
+        Mark& mark = addMark(figure_, {"operation", place}, Role::entry, at, sentenceOf(one));
         const auto& before = step_.before.history;
         mark.lit = place > before.size() || before.at(place).outcome != one.outcome;
         const double height = std::min(pitch_ - 4, showsAll_ ? 25.0 : 32.0);
@@ -246,16 +260,6 @@ void addBarShape(Mark& mark, BarLook look, const Rect& rect, const std::string& 
                       ended ? Dash::solid : Dash::dashed));
     mark.label("words", elided(text, rect.width - 8, size::small, Weight::medium), rect.center(),
                size::small, Weight::medium, Ink::text);
-}
-
-std::size_t laneCount(const core::World& world) {
-    std::vector<Symbol> clients;
-    for (const std::uint32_t place : shownOf(world.history)) {
-        const Symbol client = world.history.at(place).client;
-        if (std::find(clients.begin(), clients.end(), client) == clients.end())
-            clients.push_back(client);
-    }
-    return std::max(clients.size(), world.clients.size());
 }
 
 void addLanes(Figure& figure, const Step& step, const Rect& area) {

@@ -25,7 +25,8 @@ struct Entry {
 
 constexpr std::array<Entry, core::modelCount> entries{{
     {Model::linearizable, "linearizable",
-     "One order explains all answers, and keeps what came after what.", 0.5, 0},
+     "The operations appear to take effect one at a time, in an order consistent with real time.",
+     0.5, 0},
     {Model::sequential, "sequential",
      "One order of all operations explains every response and preserves each client's own order.",
      0.5, 1},
@@ -52,26 +53,28 @@ core::Kept judged(const core::World& world) {
 
 void addModel(Figure& figure, const Entry& entry, const core::Kept& kept, const Rect& chip) {
     const auto is = kept[static_cast<std::size_t>(entry.model)];
-    const char* const said = !is   ? " Not decided."
-                             : *is ? " This run keeps it."
-                                   : " This run does not.";
+    const char* const fact = nameOf(entry.model);
+    const char* const verdict = !is   ? " Undecided."
+                                : *is ? " This history satisfies it."
+                                      : " This history violates it.";
     Mark& mark =
-        addMark(figure, std::string("model/") + nameOf(entry.model), Role::note, Layer::nodes,
-                chip.center(), std::string(entry.title) + ": " + entry.meaning + said);
+        addMark(figure, {"model", fact}, Role::note, Layer::nodes, chip.center(),
+                std::string(entry.title) + ": " + entry.meaning + revealing(fact, verdict));
     mark.tip = entry.meaning;
-    addChipShape(mark, is, around({}, {chip.width, chip.height}), entry.title);
+    addChipShape(mark, is, around({}, {chip.width, chip.height}), entry.title, fact);
 }
 
 }  // namespace
 
-// What it says can be left out, and the rest keeps its place.
-void addChipShape(Mark& mark, std::optional<bool> kept, const Rect& rect, const std::string& text) {
+void addChipShape(Mark& mark, std::optional<bool> kept, const Rect& rect, const std::string& text,
+                  std::string_view fact) {
     mark.add("body", Box{rect, 7}, outlined(Ink::panel, Ink::line, 1.2));
     if (kept) {
         const Ink ink = *kept ? Ink::yes : Ink::no;
-        mark.add("kept", Box{rect, 7}, outlined(ink.soft(), ink, 1.6));
+        mark.add("kept", Box{rect, 7}, outlined(ink.soft(), ink, 1.6)).reveals = fact;
         const Point sign{rect.x + 13, rect.center().y};
-        mark.add("sign", *kept ? checkGlyph(sign, 7) : crossGlyph(sign, 7), stroked(ink, 1.9));
+        mark.add("sign", *kept ? checkGlyph(sign, 7) : crossGlyph(sign, 7), stroked(ink, 1.9))
+            .reveals = fact;
     }
     mark.label("title", elided(text, rect.width - 28, size::small, Weight::semibold), rect.center(),
                size::small, Weight::semibold, kept ? Ink::text : Ink::muted);
@@ -79,26 +82,26 @@ void addChipShape(Mark& mark, std::optional<bool> kept, const Rect& rect, const 
 
 void addModels(Figure& figure, const core::World& world, const Rect& area) {
     Mark& head = addMark(figure, "models", Role::decoration, area.corner());
-    head.add(heading("title", "WHAT THIS RUN KEEPS", {0, 9}));
+    head.add(heading("title", "CONSISTENCY MODELS", {0, 9}));
     const core::Kept kept = judged(world);
-    // Where two have no room side by side, all stand below each other.
-    const bool isNarrow = area.width < 2 * (chipWidth + 8);
-    const double pitch = std::min((area.height - titleHeight) / (isNarrow ? 7 : 5), 46.0);
-    const double height = std::min(pitch - (isNarrow ? 4 : 9), 28.0);
+    // The tree becomes a list if two chips do not fit side by side.
+    const bool isList = area.width < 2 * (chipWidth + 8);
+    const double pitch = std::min((area.height - titleHeight) / (isList ? 7 : 5), 46.0);
+    const double height = std::min(pitch - (isList ? 4 : 9), 28.0);
     const double width = std::min(area.width, chipWidth);
     const auto placeOf = [&](const Entry& entry) {
         const auto row = static_cast<double>(&entry - entries.data());
-        if (isNarrow) return Point{area.center().x, area.y + titleHeight + pitch * (row + 0.5)};
+        if (isList) return Point{area.center().x, area.y + titleHeight + pitch * (row + 0.5)};
         return Point{area.x + area.width * entry.x,
                      area.y + titleHeight + pitch * (entry.row + 0.5)};
     };
     // One trunk, and a branch to each of the four that causal includes.
-    Mark& tree = addMark(figure, "models/tree", Role::decoration, Layer::links);
+    Mark& tree = addMark(figure, {"models", "tree"}, Role::decoration, Layer::links);
     tree.add("trunk",
              segment(placeOf(entries.front()), {area.center().x, placeOf(entries.back()).y}),
              stroked(Ink::line, 1.4));
     for (const int row : {3, 4}) {
-        if (isNarrow) break;
+        if (isList) break;
         const double y = area.y + titleHeight + pitch * (row + 0.5);
         tree.add("branch-" + std::to_string(row),
                  segment({area.x + area.width * 0.25, y}, {area.x + area.width * 0.75, y}),
@@ -108,13 +111,9 @@ void addModels(Figure& figure, const core::World& world, const Rect& area) {
         addModel(figure, entry, kept, around(placeOf(entry), {width, height}));
 }
 
-void addLinearizable(Figure& figure, const core::World& world, const Rect& chip) {
-    addModel(figure, entries.front(), judged(world), chip);
-}
-
-void addPrice(Figure& figure, const core::World& world, const Rect& area) {
+void addCosts(Figure& figure, const core::World& world, const Rect& area) {
     Mark& mark = addMark(figure, "price", Role::note, area.corner());
-    mark.add(heading("title", "WHAT IT COSTS", {0, 9}));
+    mark.add(heading("title", "COSTS", {0, 9}));
     const auto count = static_cast<std::int64_t>(std::max(1U, world.answers));
     const std::string time = world.answers == 0 ? "–" : shortTime(Duration(world.waited / count));
     struct Cell {
@@ -125,10 +124,10 @@ void addPrice(Figure& figure, const core::World& world, const Rect& area) {
     const core::History& history = world.history;
     const std::uint32_t lost = core::lostWrites(world);
     const std::array<Cell, 4> cells{
-        {{time, "to an answer", false},
-         {std::to_string(history.unavailable), "without an answer", history.unavailable != 0},
+        {{time, "mean latency", false},
+         {std::to_string(history.unavailable), "unanswered", history.unavailable != 0},
          {std::to_string(history.missed), "stale reads", history.missed != 0},
-         {std::to_string(lost), "writes lost", lost != 0}}};
+         {std::to_string(lost), "lost writes", lost != 0}}};
     const double width = area.width / 2;
     for (std::size_t i = 0; i < cells.size(); ++i) {
         const Cell& cell = cells[i];
@@ -138,7 +137,7 @@ void addPrice(Figure& figure, const core::World& world, const Rect& area) {
                    cell.isBad ? Ink::no : Ink::text);
         mark.write("words-" + key, cell.words, at + Point{0, 16}, size::small, Weight::regular,
                    Ink::muted);
-        mark.description += (i == 0 ? "" : ", ") + cell.number + ' ' + cell.words;
+        mark.description += std::string(i == 0 ? "" : ", ") + cell.words + ": " + cell.number;
     }
     mark.description += '.';
 }

@@ -13,18 +13,16 @@ constexpr double sideMargin = 14;
 
 class Network {
 public:
-    Network(Figure& figure, const Moment& moment, const Rect& area, bool brief)
-        : figure_(figure),
-          moment_(moment),
-          step_(moment),
-          world_(step_.after),
-          area_(area),
-          brief_(brief) {
+    Network(Figure& figure, const Moment& moment, const Rect& area)
+        : figure_(figure), moment_(moment), step_(moment), world_(step_.after), area_(area) {
         // Many servers are smaller, and still apart.
         const double room = area.width / static_cast<double>(world_.servers.size());
-        radius_ = std::min(brief ? 18.0 : 25.0, room / 2 - 5);
-        plateWidth_ = std::min(brief ? 80.0 : 112.0, room - 6);
+        radius_ = std::min(std::clamp(area.height / 14, 18.0, 25.0), room / 2 - 5);
+        plateWidth_ = std::min(std::clamp(room - 36, 80.0, 112.0), room - 6);
         ring_.area = area;
+        ring_.isLinked = [this](std::size_t a, std::size_t b) {
+            return isLinked(serverAt(std::min(a, b)), serverAt(std::max(a, b)));
+        };
         ring_.rim = radius_ + 7;
         ring_.partitioned = world_.cluster.partitioned;
         for (const ServerId id : world_.cluster.servers()) {
@@ -38,7 +36,6 @@ public:
     void draw() {
         addPartition();
         addLinks(figure_, ring_);
-        leaveOutUnused();
         for (const ServerId id : world_.allServers())
             addServer(id);
         for (const core::Client& client : world_.clients)
@@ -47,20 +44,12 @@ public:
     }
 
 private:
-    // Clients do not talk to each other, and with mode local to no other server than their own.
-    void leaveOutUnused() {
-        const bool isLocal = world_.settings.mode == core::Mode::local;
-        std::vector<std::string> unused;
-        for (const core::Client& client : world_.clients) {
-            for (std::uint16_t i = 0; i < client.self.index; ++i) {
-                const bool isServer = world_.isServer({i});
-                if (isServer && (!isLocal || client.home.index == i)) continue;
-                unused.push_back("link/" + ring_.servers[i].name + '-' + step_.name(client.self));
-            }
-        }
-        std::erase_if(figure_.marks, [&](const Mark& mark) {
-            return std::find(unused.begin(), unused.end(), mark.id) != unused.end();
-        });
+    // Servers are numbered before clients. Clients do not talk to each other, and in local mode
+    // each talks only to its own server.
+    bool isLinked(ServerId lower, ServerId higher) const {
+        if (world_.isServer(higher)) return true;
+        if (world_.settings.mode == core::Mode::local) return world_.client(higher).home == lower;
+        return world_.isServer(lower);
     }
 
     double columnOf(ServerId server) const {
@@ -73,8 +62,8 @@ private:
         const auto count = static_cast<double>(world_.servers.size());
         if (world_.isServer(id)) {
             const double turn = count > 1 ? id.index / (count - 1) : 0.5;
-            const double lift = count > 2 ? (brief_ ? 28 : 62) * std::sin(turn * 3.14159265) : 0;
-            return {columnOf(id), area_.y + radius_ + (brief_ ? 66 : 78) - lift};
+            const double arc = count > 2 ? 2 * radius_ + 14 : 0;
+            return {columnOf(id), area_.y + radius_ + 6 + arc * (1 - std::sin(turn * 3.14159265))};
         }
         const core::Client& client = world_.client(id);
         double before = 0;
@@ -91,7 +80,7 @@ private:
 
     std::vector<std::string> linesOf(ServerId id) const {
         std::vector<std::string> lines;
-        const std::size_t mostLines = brief_ ? 2 : 3;
+        const std::size_t mostLines = area_.height < 260 ? 2 : 3;
         const core::Rows& rows = world_.at(id).copy.rows;
         for (const core::Row& row : rows) {
             if (lines.size() + 1 == mostLines && rows.size() > mostLines) {
@@ -107,8 +96,7 @@ private:
         if (!world_.isServer(id)) return around(place + Point{0, 26}, {plateWidth_, 16});
         const auto lines = static_cast<double>(std::max<std::size_t>(1, linesOf(id).size()));
         const double height = rowHeight * lines + 5;
-        const double down = brief_ ? -radius_ - 4 - height : radius_ + 6;
-        return {place.x - plateWidth_ / 2, place.y + down, plateWidth_, height};
+        return {place.x - plateWidth_ / 2, place.y + radius_ + 6, plateWidth_, height};
     }
 
     // So that a side holds a server or a client together with its words.
@@ -145,8 +133,8 @@ private:
         char letter = 'A';
         for (const auto& [side, hulls] : sides) {
             Mark& mark =
-                addMark(figure_, std::string("side/") + letter, Role::decoration, Layer::backdrop,
-                        {}, std::string("Side ") + letter + " of the partition.");
+                addMark(figure_, {"side", std::string(1, letter)}, Role::decoration,
+                        Layer::backdrop, {}, std::string("Side ") + letter + " of the partition.");
             int count = 0;
             for (const auto& places : hulls) {
                 const std::string key = "hull-" + std::to_string(++count);
@@ -162,8 +150,9 @@ private:
         const auto& server = ring_.servers[id.index];
         const std::vector<std::string> lines = linesOf(id);
         Mark& mark =
-            addMark(figure_, "server/" + server.name, Role::node, Layer::nodes, server.place,
-                    server.name + (server.up ? " has " : " is down. It has "));
+            addMark(figure_, {"server", server.name}, Role::node, Layer::nodes, server.place,
+                    server.name + (server.up ? " has " : " is down. It has ") +
+                        (lines.empty() ? "nothing" : text::join(lines, " ")) + '.');
         addServerShape(mark, server.up, radius_, server.name, step_.names);
         mark.lit = step_.before.cluster.up(id) != server.up ||
                    step_.before.at(id).copy != step_.after.at(id).copy;
@@ -171,19 +160,13 @@ private:
         mark.add("plate", Box{plate, 5},
                  outlined(Ink::panel, mark.lit ? Ink::accent : Ink::line, mark.lit ? 1.8 : 1));
         double y = plate.y + 2 + rowHeight / 2;
-        for (const std::string& text : lines) {
-            mark.label("row-" + std::to_string(static_cast<int>(y)),
-                       elided(text, plateWidth_ - 8, size::small, Weight::medium), {0, y},
+        for (std::size_t i = 0; i < lines.size(); ++i, y += rowHeight) {
+            mark.label("row-" + std::to_string(i),
+                       elided(lines[i], plateWidth_ - 8, size::small, Weight::medium), {0, y},
                        size::small, Weight::medium, Ink::text);
-            mark.description += text + ' ';
-            y += rowHeight;
         }
-        if (lines.empty()) {
+        if (lines.empty())
             mark.label("row", "empty", {0, y}, size::small, Weight::regular, Ink::muted);
-            mark.description += "nothing";
-        }
-        if (mark.description.text.ends_with(' ')) mark.description.text.pop_back();
-        mark.description += '.';
         addClock(mark, id, plate);
     }
 
@@ -192,19 +175,21 @@ private:
         const Duration wrong(core::clockOf(world_, id) - world_.cluster.now.count());
         if (wrong.count() == 0) return;
         const std::string text = (wrong.count() > 0 ? "+" : "") + shortTime(wrong);
-        mark.label("clock", "clock " + text, {0, std::max(plate.bottom(), radius_) + 9},
-                   size::small, Weight::medium, Ink::candidate);
+        mark.label("clock", "clock " + text, {0, plate.bottom() + 9}, size::small, Weight::medium,
+                   Ink::candidate);
         mark.description += " Its clock is wrong by " + toText(wrong) + '.';
     }
 
     void addClient(const core::Client& client) {
         const auto& place = ring_.servers[client.self.index];
         const std::uint32_t last = world_.history.lastOf(client.name);
-        std::string state = "quiet";
+        std::string state = "idle";
+        Ink ink = Ink::muted;
         if (client.asked != 0) {
-            state = "waits";
+            state = "waiting";
         } else if (last != 0 && world_.history.at(last).outcome == core::Outcome::unavailable) {
             state = "no answer";
+            ink = Ink::no;
         } else if (last != 0 && !world_.history.at(last).changes()) {
             const Symbol value = world_.history.at(last).value;
             state = "read ";
@@ -212,11 +197,11 @@ private:
         } else if (last != 0) {
             state = "wrote";
         }
-        Mark& mark = addMark(figure_, "server/" + place.name, Role::node, Layer::nodes, place.place,
+        Mark& mark = addMark(figure_, {"server", place.name}, Role::node, Layer::nodes, place.place,
                              place.name + ", a client: " + state + '.');
         addClientShape(mark, place.up, place.name, client.asked != 0, std::min(44.0, plateWidth_));
         mark.label("state", elided(state, plateWidth_, size::small, Weight::medium), {0, 27},
-                   size::small, Weight::medium, state == "no answer" ? Ink::no : Ink::muted);
+                   size::small, Weight::medium, ink);
         const core::Client& before = step_.before.client(client.self);
         mark.lit = before.asked != client.asked;
     }
@@ -232,8 +217,10 @@ private:
                        : std::holds_alternative<core::Sync>(packet.body) ? PacketLook::row
                                                                          : PacketLook::request;
         message.label = view.kind;
-        for (const auto& [name, value] : view.fields)
-            if (name == "row") message.label = value;
+        if (const auto* write = std::get_if<core::Write>(&packet.body))
+            message.label = textOf(world_, write->row);
+        if (const auto* found = std::get_if<core::Found>(&packet.body))
+            message.label = textOf(world_, found->row);
         message.description = words.sentence();
         message.tip = words.tip(packet.sent, packet.due, packet.id);
         message.isNew = !step_.before.cluster.find(packet.id);
@@ -264,7 +251,6 @@ private:
     Step step_;
     const core::World& world_;
     Rect area_;
-    bool brief_;  // copies stand above their servers, out of the short ways of messages
     ServerRing ring_;
     double radius_ = 0;
     double plateWidth_ = 0;
@@ -279,8 +265,8 @@ void addClientShape(Mark& mark, bool up, const std::string& name, bool waits, do
     mark.label("name", name, {}, size::body, Weight::bold, up ? Ink::text : Ink::down);
 }
 
-void addNetwork(Figure& figure, const Moment& moment, const Rect& area, bool brief) {
-    Network(figure, moment, area, brief).draw();
+void addNetwork(Figure& figure, const Moment& moment, const Rect& area) {
+    Network(figure, moment, area).draw();
 }
 
 }  // namespace lockstep::figures::cap

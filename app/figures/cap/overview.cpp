@@ -7,20 +7,17 @@
 
 namespace lockstep::figures::cap {
 
-Rect addHistoryOverview(Figure& figure, const core::History& history, const Rect& area) {
-    // The lanes show a shorter history in full, and a longer one is sampled evenly.
-    constexpr std::uint32_t minOperations = 8;
+void addHistoryOverview(Figure& figure, const core::History& history, const Rect& area) {
+    // A longer history is sampled evenly.
     constexpr std::uint32_t maxBars = 500;
     constexpr double titleHeight = 24;
-    constexpr double rowHeight = 9;
     constexpr double barHeight = 5;
     constexpr std::size_t rowCount = 8;
-    constexpr double height = titleHeight + rowHeight * rowCount + 12;
+    const double rowHeight = (area.height - titleHeight - 12) / rowCount;
     const std::uint32_t count = history.size();
-    if (count < minOperations) return area;
 
-    const std::string title = "Overview: " + std::to_string(count) + " operations" +
-                              (history.isViolated() ? "; × marks the violation" : "");
+    Phrase title = "Overview: " + text::count(count, "operation");
+    if (history.isViolated()) title += "; × marks the violation";
     Mark& mark = addMark(figure, "overview", Role::note, area.corner(), title + '.');
     mark.write("title", title, {0, size::label}, size::label, Weight::semibold, Ink::muted);
     const double pitch = area.width / count;
@@ -47,8 +44,6 @@ Rect addHistoryOverview(Figure& figure, const core::History& history, const Rect
         mark.add("line-" + key, segment({x, titleHeight}, {x, bottom}), stroked(Ink::no, 1));
         mark.add("cross-" + key, crossGlyph({x, bottom + 4}, 6), stroked(Ink::no, 2));
     }
-    constexpr double gapBelow = 12;
-    return {area.x, area.y + height + gapBelow, area.width, area.height - height - gapBelow};
 }
 
 }  // namespace lockstep::figures::cap

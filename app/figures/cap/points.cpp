@@ -13,8 +13,6 @@ constexpr double radius = 4.5;
 constexpr double inset = 6;
 constexpr double widestSpacing = 24;
 constexpr double narrowestSpacing = 0.01;
-// The key has room beside the heading from this width on.
-constexpr double widthForKey = 400;
 
 // Each point goes midway between its earliest and latest possible position, and right of the edge
 // if it can. Empty if the points cannot be this far apart.
@@ -39,8 +37,9 @@ std::vector<double> spread(const std::vector<Bar>& order, double spacing, double
 void addKey(Figure& figure, const Rect& area) {
     const std::string text = "linearization point";
     const double width = textWidth(text, size::small, Weight::regular);
-    Mark& key = addMark(figure, "point/key", Role::decoration,
+    Mark& key = addMark(figure, {"point", "key"}, Role::decoration,
                         {area.right() - width - 2 * radius, area.y + 5});
+    key.reveals = "linearization";
     addPointShape(key);
     key.label("words", text, {2 * radius, 0}, size::small, Weight::regular, Ink::muted,
               Anchor::start);
@@ -75,16 +74,17 @@ void addPoints(Figure& figure, const core::History& history, const std::vector<B
         if (!order[i].isDrawn || positions[i] < edge) continue;
         const Point at{positions[i], order[i].bottom};
         line.steps.empty() ? line.moveTo(at) : line.lineTo(at);
-        addPointShape(addMark(figure, "point/" + std::to_string(order[i].place), Role::note,
-                              Layer::labels, at,
-                              "Linearization point: the operation could have taken effect here."));
+        Mark& point = addMark(figure, {"point", order[i].place}, Role::note, Layer::labels, at,
+                              "Linearization point: the operation could have taken effect here.");
+        point.reveals = "linearization";
+        addPointShape(point);
     }
     if (line.steps.empty()) return;
+    Mark& mark = addMark(figure, {"point", "order"}, Role::decoration, Layer::packets);
+    mark.reveals = "linearization";
     // Faint, because it crosses the labels of the bars.
-    addMark(figure, "point/order", Role::decoration, Layer::packets)
-        .add("line", line, stroked(Ink::text, 1.2))
-        .style.opacity = 0.35;
-    if (area.width >= widthForKey) addKey(figure, area);
+    mark.add("line", line, stroked(Ink::text, 1.2)).style.opacity = 0.35;
+    addKey(figure, area);
 }
 
 }  // namespace lockstep::figures::cap

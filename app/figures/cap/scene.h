@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The three parts of the picture: who reaches whom, what each client asked and heard, and what the
-// history keeps.
+// The panels of the CAP diagram: the cluster, the history, the consistency models and the costs.
 #pragma once
 
 #include "cap/models.h"
@@ -14,7 +13,7 @@ namespace lockstep::figures::cap {
 namespace core = lockstep::cap;
 using Step = StepOf<core::World>;
 
-void addNetwork(Figure& figure, const Moment& moment, const Rect& area, bool brief);
+void addNetwork(Figure& figure, const Moment& moment, const Rect& area);
 
 // A lane for each client, with a bar for each operation from the question to the answer.
 void addLanes(Figure& figure, const Step& step, const Rect& area);
@@ -30,21 +29,18 @@ struct Bar {
 // sorted by place, and nothing is drawn left of `edge`.
 void addPoints(Figure& figure, const core::History& history, const std::vector<Bar>& bars,
                double edge, const Rect& area);
-// How many lanes there are to show.
-std::size_t laneCount(const core::World& world);
 
 void addModels(Figure& figure, const core::World& world, const Rect& area);
-// The strongest model alone.
-void addLinearizable(Figure& figure, const core::World& world, const Rect& chip);
-// What it cost: time, and answers that were old, or never came.
-void addPrice(Figure& figure, const core::World& world, const Rect& area);
-inline constexpr double priceHeight = 112;
+// The average latency, and the counts of timeouts, stale reads and lost writes.
+void addCosts(Figure& figure, const core::World& world, const Rect& area);
 
 // What the legend shows too.
 void addClientShape(Mark& mark, bool up, const std::string& name, bool waits, double width = 44);
 enum class BarLook { write, read, open, unavailable, offending };
 void addBarShape(Mark& mark, BarLook look, const Rect& rect, const std::string& text);
 void addPointShape(Mark& mark);
-void addChipShape(Mark& mark, std::optional<bool> kept, const Rect& rect, const std::string& text);
+// The verdict is left out while `fact` is hidden.
+void addChipShape(Mark& mark, std::optional<bool> kept, const Rect& rect, const std::string& text,
+                  std::string_view fact = {});
 
 }  // namespace lockstep::figures::cap

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Puts the clocks diagram on a board and registers it.
+// The clocks topic has one panel, the space-time diagram.
 #include <algorithm>
 
-#include "figures/board.h"
-#include "figures/brief_board.h"
 #include "figures/clocks/diagram.h"
 #include "figures/clocks/gestures.h"
 #include "figures/clocks/icons.h"
@@ -12,45 +10,40 @@
 namespace lockstep::figures::clocks {
 namespace {
 
-namespace time = lockstep::clocks;
-
-using time::World;
+using lockstep::clocks::World;
 
 std::string describe(const World& world) {
-    std::string text;
+    std::vector<std::string> sentences;
     for (const ServerId id : world.cluster.servers()) {
-        const time::Process& process = world.at(id);
-        text += (text.empty() ? "" : " ") + world.setup->name(id) + " has " +
-                std::to_string(process.events.size()) + " events, Lamport clock " +
-                std::to_string(process.stamps.lamport) + ", vector " +
-                textOf(world, process.stamps.vector) + '.';
+        const auto& process = world.at(id);
+        sentences.push_back(world.setup->name(id) + " has " +
+                            text::count(process.events.size(), "event") + ", Lamport clock " +
+                            std::to_string(process.stamps.lamport) + ", vector " +
+                            textOf(world, process.stamps.vector) + '.');
     }
-    return text;
+    return text::join(sentences, " ");
 }
 
-// Up to five lines keep room for their vectors; more keep their Lamport numbers.
-BoardSizes sizesFor(const World& world, const FigureOptions& options) {
-    const auto count = static_cast<double>(world.processes.size());
-    if (!options.brief || count > 12) return {};
-    const double height = 12 + count * (count <= 5 ? stampsPitch + 1 : 38);
-    return sizesToFill(options, {wallRoom.width, std::max(wallRoom.height, height)});
-}
-
-Figure clocksFigure(const Moment& moment, const FigureOptions& options) {
-    const StepOf<World> step(moment);
-    return board(
-        moment, options,
-        {"Nothing has happened yet. Click on a line to make an event; pull from one line "
-         "to another to send a message.",
-         describe(step.after)},
-        [&](Figure& figure, const Rect& area) { drawDiagram(figure, moment, options, area); },
-        sizesFor(step.after, options));
+Diagram clocksDiagram(const Moment& moment, const ViewState& state) {
+    const auto& world = moment.after->as<World>();
+    // Up to four processes keep room for their timestamps. Even the largest minimum fits a slide.
+    const auto processes = static_cast<double>(world.processes.size());
+    const Size minimum{world.eventCount > 5 ? 420.0 : 372.0,
+                       std::min(processes * (stampsPitch + 1), 356.0)};
+    const auto draw = [&moment, state](Figure& figure, const Rect& area) {
+        drawDiagram(figure, moment, state, area);
+    };
+    return {"No events yet. Click a line to add an event, or drag between lines to send a message.",
+            describe(world),
+            {{"events", {{Dock::center, minimum, {868, 544}}}, draw}}};
 }
 
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures clocks{"clocks", clocksFigure, clocksLegend};
+    TopicFigures clocks{"clocks"};
+    clocks.diagram = clocksDiagram;
+    clocks.legend = clocksLegend;
     clocks.act = actionOf;
     clocks.emblem = emblem;
     clocks.isImported = isImportedLog;

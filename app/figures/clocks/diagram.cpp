@@ -8,7 +8,7 @@
 #include <set>
 
 #include "clocks/cut.h"
-#include "figures/board.h"
+#include "figures/clocks/gestures.h"
 #include "figures/clocks/log_overview.h"
 #include "figures/clocks/process_labels.h"
 #include "figures/light.h"
@@ -27,25 +27,20 @@ constexpr double usualRadius = 15;
 constexpr double leastPitch = 40;
 constexpr double mostPitch = 104;
 constexpr double widestVector = 92;  // longer ones stand in the tip only
-constexpr double clockRoom = 74;     // at the right: what the physical clocks show
+constexpr double clockRoom = 52;     // at the right: what the physical clocks show
 
-class Diagram {
+class EventLines {
 public:
-    Diagram(Figure& figure, const Step& step, const FigureOptions& options, const Rect& area,
-            bool isLog)
+    EventLines(Figure& figure, const Step& step, const ViewState& state, const Rect& area,
+               bool isLog)
         : figure_(figure),
           step_(step),
           world_(step.after),
           area_(area),
-          brief_(options.brief),
-          isLog_(isLog) {
+          isLog_(isLog),
+          pointed_(eventOf(world_, state.hovered)) {
         placeLines();
-        placeColumns(options.tableFirst);
-        const std::string prefix = "event/";
-        if (options.pointed.starts_with(prefix)) {
-            const auto event = eventNamed(world_, options.pointed.substr(prefix.size()));
-            if (event && world_.has(*event)) pointed_ = event;
-        }
+        placeColumns(state.firstColumn);
     }
 
     void draw() {
@@ -114,7 +109,7 @@ private:
         return {columnOf(std::min(place, last_ + 1)), rowOf(id.process)};
     }
     double now() const { return columnOf(std::max(world_.eventCount + 1, first_)); }
-    double end() const { return area_.right() - (brief_ || isLog_ ? 0 : clockRoom) + 6; }
+    double end() const { return area_.right() - (isLog_ ? 0 : clockRoom) + 6; }
 
     // The number of the first event of a process for which something holds, which from there on
     // holds of all; one more than there are if it never does.
@@ -135,8 +130,7 @@ private:
 
     // Tells the stage which column is the first, and that there are more.
     void addGround() {
-        Mark& mark =
-            addMark(figure_, "cell/time/" + std::to_string(first_), Role::decoration, Layer::table);
+        Mark& mark = addMark(figure_, {"cell", "time", first_}, Role::decoration, Layer::table);
         mark.add("area", Box{area_, 0}, filled(Ink::none));
     }
 
@@ -144,8 +138,7 @@ private:
         const std::string& name = step_.name(id);
         const bool up = world_.cluster.up(id);
         const double y = rowOf(id);
-        const std::string count = std::to_string(world_.at(id).events.size());
-        Mark& line = addMark(figure_, "line/" + name, Role::node, Layer::backdrop, {left_, y},
+        Mark& line = addMark(figure_, {"line", name}, Role::node, Layer::backdrop, {left_, y},
                              "The line of " + name + ". A click makes an event.");
         // Unseen, and wide enough for the mouse.
         Style reach = stroked(Ink::ground, std::min(26.0, rowPitch_ * 0.6));
@@ -155,8 +148,9 @@ private:
                  stroked(up ? Ink::muted : Ink::down, 1.8, up ? Dash::solid : Dash::dotted));
         if (pointed_) addLight(id);
 
-        Mark& mark = addMark(figure_, "server/" + name, Role::node, Layer::nodes, {left_ - 14, y},
-                             name + " has " + count + (count == "1" ? " event." : " events."));
+        Mark& mark =
+            addMark(figure_, {"server", name}, Role::node, Layer::nodes, {left_ - 14, y},
+                    name + " has " + text::count(world_.at(id).events.size(), "event") + '.');
         const double room = left_ - 18 - area_.x;
         mark.label("name", names_.shortened(labels_[id.index], room, size::heading, Weight::bold),
                    {0, 0}, size::heading, Weight::bold, up ? Ink::text : Ink::down, Anchor::end);
@@ -164,13 +158,8 @@ private:
         // A log has no physical clocks.
         if (isLog_) return;
         const Duration clock = world_.at(id).clockAt(world_.cluster.now);
-        if (!brief_) {
-            mark.label("clock", shortTime(clock), {end() - left_ + 22, 0}, size::label,
-                       Weight::medium, Ink::muted, Anchor::start);
-        } else if (clock.count() != 0 && hasStamps_) {
-            mark.label("clock", shortTime(clock), {0, 17}, size::small, Weight::medium, Ink::muted,
-                       Anchor::end);
-        }
+        mark.label("clock", shortTime(clock), {area_.right() - mark.place.x, 0}, size::label,
+                   Weight::medium, Ink::muted, Anchor::end);
         mark.tip += "\nphysical clock " + toMilliseconds(clock) + " ms";
     }
 
@@ -270,10 +259,10 @@ private:
             (pointed_ && (arrival.sent == *pointed_ || lightOf(arrival.sent) == Light::future));
         const Light light =
             isOnTheWay ? (lightOf(id) == Light::past ? Light::past : Light::future) : Light::none;
-        Mark& mark = addMark(
-            figure_, "message/" + std::to_string(arrival.message), Role::decoration, Layer::links,
-            {}, nameOf(world_, arrival.sent) + " was received as " + nameOf(world_, id) + '.');
-        mark.of = "event/" + nameOf(world_, id);
+        Mark& mark =
+            addMark(figure_, {"message", arrival.message}, Role::decoration, Layer::links, {},
+                    nameOf(world_, arrival.sent) + " was received as " + nameOf(world_, id) + '.');
+        mark.of = {"event", nameOf(world_, id)};
         const Ink ink = isWrong ? Ink::no : inkIn(light, Ink::request);
         const double width = isWrong ? 3.4 : light != Light::none ? 2.8 : 1.8;
         const double gap = shows(world_.event(arrival.sent)) ? radius_ + 2 : 0;
@@ -295,7 +284,7 @@ private:
         const std::string lamport = std::to_string(event.stamps.lamport);
         const std::string vector = textOf(world_, event.stamps.vector);
         const std::string text(world_.setup->symbols.text(event.text));
-        Mark& mark = addMark(figure_, "event/" + name, Role::event, Layer::nodes, placeOf(id),
+        Mark& mark = addMark(figure_, {"event", name}, Role::event, Layer::nodes, placeOf(id),
                              "Event " + name + (text.empty() ? "" : ", " + text) +
                                  ": Lamport number " + lamport + ", vector " + vector +
                                  ", hybrid time " + textOf(world_, event.stamps.hybrid) + '.');
@@ -344,7 +333,7 @@ private:
         const double whole = distance(from, end);
         const Point to = from + along * std::max(radius_ + 24, whole * 0.72);
         Mark& mark = addMark(
-            figure_, "packet/" + std::to_string(packet.id), Role::packet, Layer::packets, to,
+            figure_, {"packet", packet.id}, Role::packet, Layer::packets, to,
             nameOf(world_, packet.body.sent) + " is on its way to " + step_.name(packet.to) + '.');
         mark.lit = !step_.before.cluster.find(packet.id);
         mark.add("way", segment(from + along * (radius_ + 2) - to, {}),
@@ -359,14 +348,13 @@ private:
         for (const time::Held& held : world_.at(id).held) {
             const std::string sent = nameOf(world_, held.letter.sent);
             Mark& mark =
-                addMark(figure_, "held/" + std::to_string(held.message), Role::note, Layer::front,
-                        {x, rowOf(id)},
+                addMark(figure_, {"held", held.message}, Role::note, Layer::front, {x, rowOf(id)},
                         step_.name(id) + " holds back " + sent + " until what caused it is here.");
             const std::string waits = "waits: " + sent;
             const double width = textWidth(waits, size::small, Weight::semibold) + 16;
             // Without room on the line they pile up above its end.
-            if (x + width / 2 > area_.right() + 12)
-                mark.place = {area_.right() + 12 - width / 2, rowOf(id) - 26 * piled++};
+            if (x + width / 2 > area_.right() + 4)
+                mark.place = {area_.right() + 4 - width / 2, rowOf(id) - 26 * piled++};
             mark.add("plate", Box{around({}, {width, 24}), 6},
                      outlined(Ink::candidate.soft(), Ink::candidate, 1.6, Dash::dashed));
             mark.label("words", waits, {}, size::small, Weight::semibold, Ink::text);
@@ -398,7 +386,6 @@ private:
     std::vector<std::string> labels_ = processLabels(*world_.setup);
     Names names_{labels_};
     Rect area_;
-    bool brief_;
     bool isLog_;
     double left_ = 0;
     double pitch_ = mostPitch;
@@ -418,21 +405,20 @@ private:
 
 // A log that does not fit gets an overview above the enlarged events. With many processes there is
 // room for only one of the two, and the last step, where an imported log opens, has the overview.
-void drawDiagram(Figure& figure, const Moment& moment, const FigureOptions& options,
-                 const Rect& area) {
+void drawDiagram(Figure& figure, const Moment& moment, const ViewState& state, const Rect& area) {
     constexpr double overviewShare = 0.34;
     constexpr double overviewRowHeight = 16;
     const Step step(moment);
     const bool isLog = isImportedLog(moment);
-    Diagram whole(figure, step, options, area, isLog);
+    EventLines whole(figure, step, state, area, isLog);
     if (!isLog || whole.showsAll()) return whole.draw();
     const double top = area.height * overviewShare;
     if (top / static_cast<double>(step.after.processes.size() + 1) < overviewRowHeight) {
         if (moment.step < moment.history->stepCount()) return whole.draw();
         return addLogOverview(figure, step, area, whole.left(), {});
     }
-    Diagram detail(figure, step, options, {area.x, area.y + top, area.width, area.height - top},
-                   true);
+    EventLines detail(figure, step, state, {area.x, area.y + top, area.width, area.height - top},
+                      true);
     addLogOverview(figure, step, {area.x, area.y, area.width, top - 8}, detail.left(),
                    detail.shown());
     detail.draw();

@@ -9,7 +9,7 @@ namespace lockstep::figures::clocks {
 // Process lines that are closer than this have no room for timestamps between them.
 inline constexpr double stampsPitch = 78;
 
-void drawDiagram(drawing::Figure& figure, const Moment& moment, const FigureOptions& options,
+void drawDiagram(drawing::Figure& figure, const Moment& moment, const ViewState& state,
                  const drawing::Rect& area);
 
 }  // namespace lockstep::figures::clocks

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "clocks/world.h"
 #include "figures/marks.h"
 #include "kernel/words.h"
 
@@ -13,13 +12,6 @@ namespace {
 using lockstep::clocks::Counts;
 using lockstep::clocks::EventId;
 using lockstep::clocks::World;
-
-// The event of a mark "event/A-3".
-std::optional<EventId> eventOf(const World& world, const ItemId& mark) {
-    const bool isEvent = mark.kind() == "event";
-    const auto event = isEvent ? eventNamed(world, mark.name()) : std::nullopt;
-    return event && world.has(*event) ? event : std::nullopt;
-}
 
 // The process on whose line a mark stands.
 std::optional<ServerId> processOf(const World& world, const ItemId& mark) {
@@ -62,6 +54,11 @@ Counts cutAlong(const World& world, const Figure& figure, std::vector<Point> pat
 }
 
 }  // namespace
+
+std::optional<EventId> eventOf(const World& world, const ItemId& mark) {
+    const auto event = mark.kind() == "event" ? eventNamed(world, mark.name()) : std::nullopt;
+    return event && world.has(*event) ? event : std::nullopt;
+}
 
 std::string actionOf(const AnyWorld& any, const drawing::Figure& figure, const Gesture& gesture) {
     const World& world = any.as<World>();

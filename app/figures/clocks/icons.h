@@ -6,7 +6,7 @@
 
 namespace lockstep::figures::clocks {
 
-drawing::Figure clocksLegend(Size room);
+drawing::Figure clocksLegend(drawing::Size room);
 void emblem(drawing::Mark& mark);
 
 }  // namespace lockstep::figures::clocks

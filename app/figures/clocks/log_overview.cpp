@@ -29,10 +29,10 @@ public:
         const std::size_t messages = addMessages();
         for (const ServerId id : world_.cluster.servers())
             addProcess(id);
-        const std::string title = "Overview: " + std::to_string(world_.eventCount) + " events, " +
-                                  std::to_string(messages) +
-                                  (messages == 1 ? " message" : " messages");
-        addMark(figure_, "overview/title", Role::note, Layer::labels, area_.corner(), title + '.')
+        const std::string title = "Overview: " + text::count(world_.eventCount, "event") + ", " +
+                                  text::count(messages, "message");
+        addMark(figure_, {"overview", "title"}, Role::note, Layer::labels, area_.corner(),
+                title + '.')
             .write("title", title, {0, size::label}, size::label, Weight::semibold, Ink::muted);
     }
 
@@ -51,9 +51,12 @@ private:
         const double width = std::max(4.0, right - xOf(detail.first - 0.5));
         const std::string label = "Enlarged below: events " + std::to_string(detail.first) + "–" +
                                   std::to_string(detail.last);
-        Mark& mark = addMark(figure_, "overview/detail", Role::note, Layer::backdrop, {}, label);
+        Mark& mark =
+            addMark(figure_, {"overview", "detail"}, Role::note, Layer::backdrop, {}, label);
         mark.add("frame", Box{{right - width, lines_.y, width, lines_.height}, 3},
                  outlined(Ink::accent.soft(), Ink::accent, 1));
+        // The title has the left half of the line.
+        if (textWidth(label, size::label, Weight::medium) > area_.width * 0.45) return;
         mark.write("label", label, {area_.right(), area_.y + size::label}, size::label,
                    Weight::medium, Ink::accent, Anchor::end);
     }
@@ -77,7 +80,7 @@ private:
         Path path;
         for (std::size_t i = 0; i < messages.size(); i += stride)
             path.moveTo(messages[i].first).lineTo(messages[i].second);
-        addMark(figure_, "overview/messages", Role::decoration, Layer::links)
+        addMark(figure_, {"overview", "messages"}, Role::decoration, Layer::links)
             .add("lines", path, stroked(Ink::request, stride > 1 ? 0.5 : 1));
         return messages.size();
     }
@@ -86,10 +89,8 @@ private:
     void addProcess(ServerId id) {
         const std::string& name = step_.name(id);
         const auto& events = world_.at(id).events;
-        Mark& mark =
-            addMark(figure_, "overview/process/" + name, Role::note, Layer::nodes, {0, yOf(id)},
-                    name + ": " + std::to_string(events.size()) +
-                        (events.size() == 1 ? " event." : " events."));
+        Mark& mark = addMark(figure_, {"overview", "process", name}, Role::note, Layer::nodes,
+                             {0, yOf(id)}, name + ": " + text::count(events.size(), "event") + '.');
         mark.add("line", segment({lines_.x, 0}, {lines_.right(), 0}), stroked(Ink::line, 1));
         if (rowHeight_ > size::small) {
             const double room = lines_.x - 18 - area_.x;

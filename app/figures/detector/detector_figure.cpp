@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/board.h"
-#include "figures/brief_board.h"
 #include "figures/detector/scene.h"
 #include "figures/legend.h"
 
@@ -25,24 +23,30 @@ std::string descriptionOf(const World& world) {
     return text;
 }
 
-Figure detectorFigure(const Moment& moment, const FigureOptions& options) {
+Diagram detectorDiagram(const Moment& moment, const ViewState&) {
     const World& world = moment.after->as<World>();
-    const bool brief = options.brief && world.cluster.size() <= 6;
-    const auto draw = [&](Figure& figure, const Rect& area) {
-        const double score = scoreHeight(world, brief);
-        const Rect upper{area.x, area.y, area.width, area.height - score - 8};
-        if (world.isSwim()) {
-            addSwimRing(figure, moment, upper, brief);
-        } else {
-            addLanes(figure, moment, upper, brief);
-        }
-        addScore(figure, world, {area.x, area.bottom() - score, area.width, score}, brief);
+    const auto drawnBy = [&moment](auto add) {
+        return [&moment, add](Figure& figure, const Rect& area) { add(figure, moment, area); };
     };
-    const char* const quiet = world.isSwim() ? "Nobody is suspected. The servers begin to ping "
-                                               "each other."
-                                             : "The first heartbeats are on their way.";
-    return board(moment, options, {quiet, descriptionOf(world)}, draw,
-                 brief ? sizesToFill(options) : BoardSizes{});
+    const Panel score{"score",
+                      {{Dock::bottom, {370, world.isSwim() ? 45.0 : 66.0}}},
+                      drawnBy(addScore),
+                      PanelKind::optional};
+    if (world.isSwim()) {
+        const Size minimum = world.cluster.size() <= 6 ? Size{360, 260} : Size{620, 320};
+        return {"No server is suspected. The servers start to ping each other.",
+                descriptionOf(world),
+                {{"cluster", {{Dock::center, minimum, {868, 480}}}, drawnBy(addSwimRing)}, score}};
+    }
+    const double height = std::max(160.0, 32 * static_cast<double>(world.cluster.size()));
+    return {"The first heartbeats are on their way.",
+            descriptionOf(world),
+            {{"cluster", {{Dock::center, {400, height}, {490, 460}}}, drawnBy(addHeartbeats)},
+             score,
+             {"phi",
+              {{Dock::right, {250, height}, {360, 460}}},
+              drawnBy(addPhi),
+              PanelKind::optional}}};
 }
 
 std::function<void(Mark&)> opinion(bool dead) {
@@ -80,7 +84,7 @@ Figure detectorLegend(Size room) {
                        {"Heartbeat", "it says: I am here",
                         packetIcon(PacketLook::beat, inkOfPacket(PacketLook::beat))}}},
                      {"WHAT OTHERS THINK",
-                      {{"Phi", "climbs with the silence, a dot is a heartbeat", curve},
+                      {{"Silence and phi", "rise until the next heartbeat (a dot)", curve},
                        {"Suspected", "with SWIM, it may still defend itself", opinion(false)},
                        {"Dead", "with SWIM, it did not", opinion(true)}}}},
                     room);
@@ -99,7 +103,11 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"detector", detectorFigure, detectorLegend, charts(), {}, {}, emblem};
+    TopicFigures figures{"detector"};
+    figures.diagram = detectorDiagram;
+    figures.legend = detectorLegend;
+    figures.charts = charts();
+    figures.emblem = emblem;
     figures.pace = 0.5;
     catalog.add(std::move(figures));
 }

@@ -9,23 +9,17 @@ namespace {
 using core::Detector;
 
 constexpr double headHeight = 24;
+constexpr double nameWidth = 32;
 constexpr double verdictWidth = 100;
 constexpr double verdictHeight = 26;
 
-// Where things are: a row for each server but S1.
+// One detector's lanes: a curve and a verdict for each server except S1.
 struct Layout {
-    Rect area;
-    double pitch = 0;
-    double radius = 0;
-    double watcherX = 0;
-    double serverX = 0;
-    Rect curves;  // all lanes together
-    bool brief = false;
-
-    std::vector<Detector> detectors() const {
-        if (brief) return {Detector::timeout};
-        return {Detector::timeout, Detector::phi};
-    }
+    Layout(const World& world, Detector detector, const Rect& area, double left)
+        : by(detector),
+          curves{left, area.y + headHeight, area.right() - verdictWidth - left,
+                 area.height - headHeight},
+          pitch(curves.height / static_cast<double>(world.cluster.size() - 1)) {}
 
     double middleOf(ServerId id) const {
         return curves.y + pitch * (static_cast<double>(id.index) - 0.5);
@@ -34,34 +28,16 @@ struct Layout {
         const double height = std::min(pitch - 10, pitch * 0.82);
         return {curves.x, middleOf(id) - height / 2, curves.width, height};
     }
-    // Of the timeout's verdict, or phi's.
-    Point verdictOf(ServerId id, Detector by) const {
-        const double column = by == Detector::timeout ? 0.5 : 1.5;
-        return {curves.right() + (brief ? 8 : 14) + verdictWidth * column, middleOf(id)};
+    Point verdictOf(ServerId id) const {
+        return {curves.right() + 4 + verdictWidth / 2, middleOf(id)};
     }
+    bool isPhi() const { return by == Detector::phi; }
+    const char* name() const { return isPhi() ? "phi" : "timeout"; }
+
+    Detector by;
+    Rect curves;  // all lanes together
+    double pitch;
 };
-
-Layout layoutIn(const Rect& area, std::size_t servers, bool brief) {
-    Layout layout;
-    layout.area = area;
-    layout.pitch = (area.height - headHeight) / static_cast<double>(servers - 1);
-    layout.brief = brief;
-    layout.radius = std::clamp(layout.pitch * 0.3, brief ? 16.0 : 10.0, brief ? 17.0 : 30.0);
-    layout.watcherX = area.x + (brief ? 14 : 38);
-    layout.serverX = area.x + 0.25 * area.width;
-    const double x = layout.serverX + layout.radius + (brief ? 12 : 20);
-    const double right = area.right() - (brief ? verdictWidth + 4 : 2 * verdictWidth + 16);
-    layout.curves = {x, area.y + headHeight, right - x,
-                     layout.pitch * static_cast<double>(servers - 1)};
-    return layout;
-}
-
-std::vector<Point> placesOf(const Layout& layout, std::size_t servers) {
-    std::vector<Point> places{{layout.watcherX, layout.curves.center().y}};
-    for (std::size_t i = 1; i < servers; ++i)
-        places.push_back({layout.serverX, layout.middleOf(serverAt(i))});
-    return places;
-}
 
 // Only ways to S1 are used: each is drawn as a pair of its own.
 void addWays(Figure& figure, const ServerRing& ring) {
@@ -110,9 +86,6 @@ void addCurve(Mark& mark, const World& world, ServerId id, const Rect& lane, boo
     }
     mark.add("threshold", segment({0, top}, {lane.width, top}),
              stroked(Ink::no, 1.4, Dash::dashed));
-    if (ofSilence && lane.height > 60)
-        mark.write("limit", shortTime(timeoutInForce(world)), {-4, top + 4}, size::small,
-                   Weight::semibold, Ink::no, Anchor::end);
     const auto& heard = world.watch(id).heard;
     if (mark.lit && !heard.empty())
         mark.add("halo", Circle{{x(heard.back().at), ground}, 10}, filled(Ink::lit));
@@ -126,12 +99,19 @@ void addCurve(Mark& mark, const World& world, ServerId id, const Rect& lane, boo
 void addLane(Figure& figure, const Step& step, const Layout& layout, ServerId id) {
     const World& world = step.after;
     const Rect lane = layout.laneOf(id);
+    const std::string& name = step.name(id);
     const std::string phi = text::decimal(core::phiOf(world, id), 1);
-    Mark& mark = addMark(figure, "lane/" + step.name(id), Role::note, lane.corner(),
-                         "Phi of " + step.name(id) + " is " + phi + '.');
-    mark.of = "server/" + step.name(id);
+    Mark& mark = addMark(figure, {layout.isPhi() ? "phi" : "lane", name}, Role::note, lane.corner(),
+                         layout.isPhi() ? "Phi of " + name + " is " + phi + '.'
+                                        : "The time since each heartbeat from " + name + '.');
+    mark.of = {"server", name};
+    // The phi panel has no servers beside its lanes.
+    if (layout.isPhi()) {
+        mark.label("name", step.names.shortened(name, nameWidth - 4, size::small, Weight::semibold),
+                   {-4, lane.height / 2}, size::small, Weight::semibold, Ink::muted, Anchor::end);
+    }
     const core::Watch& watch = world.watch(id);
-    mark.tip = step.name(id) + "\nphi " + phi;
+    mark.tip = name + "\nphi " + phi;
     if (!watch.heard.empty()) {
         const core::Gaps gaps = core::gapsOf(watch, world.settings);
         mark.tip += "\nsilent for " + toText(world.cluster.now - watch.last()) + "\nusual gap " +
@@ -139,22 +119,22 @@ void addLane(Figure& figure, const Step& step, const Layout& layout, ServerId id
                     text::decimal(gaps.deviation / 1000, 0) + " ms";
     }
     mark.lit = watch.heard != step.before.watch(id).heard;
-    addCurve(mark, world, id, lane, layout.brief);
+    addCurve(mark, world, id, lane, !layout.isPhi());
 }
 
 // --- The verdicts -----------------------------------------------------------
 
-void addVerdict(Figure& figure, const Step& step, const Layout& layout, ServerId id, Detector by) {
-    const core::Doubt& doubt = step.after.watch(id).by(by);
+void addVerdict(Figure& figure, const Step& step, const Layout& layout, ServerId id) {
+    const core::Doubt& doubt = step.after.watch(id).by(layout.by);
     const bool wrong = doubt.suspects && step.after.cluster.up(id);
-    const std::string name = by == Detector::timeout ? "timeout" : "phi";
+    const std::string name = layout.name();
     const std::string verdict = doubt.suspects ? "suspected" : "trusted";
-    Mark& mark = addMark(figure, "verdict/" + step.name(id) + '/' + name, Role::entry,
-                         layout.verdictOf(id, by),
-                         "By " + name + ' ' + step.name(id) + " is " + verdict +
-                             (wrong ? ", and it is up: a false alarm." : "."));
-    mark.of = "server/" + step.name(id);
-    mark.lit = doubt.suspects != step.before.watch(id).by(by).suspects;
+    Mark& mark =
+        addMark(figure, {"verdict", step.name(id), name}, Role::entry, layout.verdictOf(id),
+                "By " + name + ' ' + step.name(id) + " is " + verdict +
+                    (wrong ? ", and it is up: a false alarm." : "."));
+    mark.of = {"server", step.name(id)};
+    mark.lit = doubt.suspects != step.before.watch(id).by(layout.by).suspects;
     const Ink ink = doubt.suspects ? Ink::no : Ink::yes;
     const Rect cell = around({}, {verdictWidth - 8, verdictHeight});
     mark.add("cell", Box{cell, 6}, outlined(ink.soft(), ink, mark.lit ? 2.6 : 1.4));
@@ -172,42 +152,51 @@ void addVerdict(Figure& figure, const Step& step, const Layout& layout, ServerId
                    Weight::regular, Ink::no);
 }
 
-void addHead(Figure& figure, const World& world, const Layout& layout) {
-    Mark& head = addMark(figure, "head", Role::decoration, {0, layout.area.y});
-    const std::string threshold = text::decimal(core::thresholdOf(world.settings), 1);
-    head.add(heading("curves", layout.brief ? "SILENCE" : "PHI, AND ITS THRESHOLD OF " + threshold,
-                     {layout.curves.x, 12}));
-    // Close above the first verdicts, however high a lane is.
-    const double y = std::max(12.0, layout.middleOf(ServerId{1}) - layout.area.y - 24);
-    for (const Detector by : layout.detectors()) {
-        const std::string title = layout.brief              ? "VERDICT"
-                                  : by == Detector::timeout ? "TIMEOUT"
-                                                            : "PHI";
-        head.add(heading(title, title, {layout.verdictOf(ServerId{1}, by).x, y}, Anchor::middle));
+void addLanes(Figure& figure, const Step& step, const Layout& layout) {
+    const World& world = step.after;
+    const std::string title =
+        layout.isPhi() ? "PHI (THRESHOLD " + text::decimal(core::thresholdOf(world.settings), 1)
+                       : "SILENCE (LIMIT " + shortTime(timeoutInForce(world));
+    Mark& head = addMark(figure, {"head", layout.name()}, Role::decoration, Point{});
+    head.add(heading("curves", title + ')', {layout.curves.x, layout.curves.y - 12}));
+    // Just above the first verdict, however tall its lane is.
+    head.add(heading("verdicts", layout.isPhi() ? "PHI" : "TIMEOUT",
+                     layout.verdictOf(ServerId{1}) - Point{0, 24}, Anchor::middle));
+    for (const ServerId id : world.cluster.servers()) {
+        if (id == core::watcher) continue;
+        addLane(figure, step, layout, id);
+        addVerdict(figure, step, layout, id);
     }
 }
 
 }  // namespace
 
-void addLanes(Figure& figure, const Moment& moment, const Rect& area, bool brief) {
+void addHeartbeats(Figure& figure, const Moment& moment, const Rect& area) {
     const Step step(moment);
     const std::size_t servers = step.after.cluster.size();
-    const Layout layout = layoutIn(area, servers, brief);
-    const ServerRing ring = ringAt(step.after, placesOf(layout, servers), area, layout.radius);
-    addHead(figure, step.after, layout);
-    // In brief the sides lie close around their servers.
+    const double radius =
+        std::min({0.045 * area.width, 0.45 * area.height / static_cast<double>(servers), 30.0});
+    const double watcherX = area.x + radius + 4;
+    const double serverX = watcherX + 0.25 * area.width;
+    const Layout layout(step.after, Detector::timeout, area, serverX + radius + 14);
+    std::vector<Point> places{{watcherX, layout.curves.center().y}};
+    for (std::size_t i = 1; i < servers; ++i)
+        places.push_back({serverX, layout.middleOf(serverAt(i))});
+    const ServerRing ring = ringAt(step.after, places, area, radius);
+    // Tight outlines keep the sides of a partition clear of the lanes.
     ServerRing sides = ring;
-    if (brief) sides.rim = 10;
+    sides.rim = radius - 8;
     addSides(figure, sides);
     addWays(figure, ring);
-    for (const ServerId id : step.after.cluster.servers()) {
-        addServer(figure, step, ring, id, layout.radius);
-        if (id == core::watcher) continue;
-        addLane(figure, step, layout, id);
-        for (const Detector by : layout.detectors())
-            addVerdict(figure, step, layout, id, by);
-    }
+    for (const ServerId id : step.after.cluster.servers())
+        addServer(figure, step, ring, id, radius);
+    addLanes(figure, step, layout);
     addTraffic(figure, moment, ring);
+}
+
+void addPhi(Figure& figure, const Moment& moment, const Rect& area) {
+    const Step step(moment);
+    addLanes(figure, step, Layout(step.after, Detector::phi, area, area.x + nameWidth));
 }
 
 }  // namespace lockstep::figures::detector

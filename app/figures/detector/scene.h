@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two pictures. With heartbeats S1 stands on the left; each server has a lane in which phi climbs
-// until the next heartbeat, and two verdicts. With SWIM the servers stand in a ring, and signs at
-// each of them say what it thinks of the others.
+// With heartbeats, S1 is on the left, and every other server has a lane for each detector, with a
+// curve and a verdict. With SWIM, the servers form a ring, and badges on each server show what it
+// believes about the others.
 #pragma once
 
 #include <vector>
@@ -17,13 +17,14 @@ namespace core = lockstep::detector;
 using core::World;
 using Step = StepOf<World>;
 
-// In brief there is the timeout alone, and what climbs in a lane is the silence.
-void addLanes(Figure& figure, const Moment& moment, const Rect& area, bool brief);
-void addSwimRing(Figure& figure, const Moment& moment, const Rect& area, bool brief);
+// The servers with the timeout's lanes, and the lanes of the phi detector. In rectangles of the
+// same height, the lanes of the two line up.
+void addHeartbeats(Figure& figure, const Moment& moment, const Rect& area);
+void addPhi(Figure& figure, const Moment& moment, const Rect& area);
+void addSwimRing(Figure& figure, const Moment& moment, const Rect& area);
 
-// How the detectors have done so far.
-double scoreHeight(const World& world, bool brief);
-void addScore(Figure& figure, const World& world, const Rect& area, bool brief);
+// Each detector's mean detection time and false alarms.
+void addScore(Figure& figure, const Moment& moment, const Rect& area);
 
 // The servers at these places, of this radius.
 ServerRing ringAt(const World& world, const std::vector<Point>& places, const Rect& area,

@@ -66,7 +66,7 @@ void addServer(Figure& figure, const Step& step, const ServerRing& ring, ServerI
                double radius) {
     const auto& server = ring.servers[id.index];
     const core::Server& before = step.before.at(id);
-    Mark& mark = addMark(figure, "server/" + server.name, Role::node, Layer::nodes, server.place,
+    Mark& mark = addMark(figure, {"server", server.name}, Role::node, Layer::nodes, server.place,
                          server.name + stateWords(step.after, id));
     mark.lit =
         step.before.cluster.up(id) != server.up || before.pause.running != step.after.paused(id);

@@ -30,8 +30,8 @@ void addOpinions(Figure& figure, const Step& step, const ServerRing& ring, Serve
                  double radius) {
     if (!step.after.cluster.up(id)) return;
     const std::string& name = step.name(id);
-    Mark mark = markAt("opinions/" + name, Role::note, Layer::nodes, ring.servers[id.index].place);
-    mark.of = "server/" + name;
+    Mark mark = markAt({"opinions", name}, Role::note, Layer::nodes, ring.servers[id.index].place);
+    mark.of = {"server", name};
     for (const ServerId other : step.after.cluster.servers()) {
         const core::Member& member = step.after.seen(id, other);
         if (other == id || member.state == State::alive) continue;
@@ -48,20 +48,24 @@ void addOpinions(Figure& figure, const Step& step, const ServerRing& ring, Serve
         mark.label("incarnation", "incarnation " + std::to_string(incarnation), {0, radius + 26},
                    size::small, Weight::medium, Ink::muted);
         mark.description += (mark.description.empty() ? "" : " ") + name +
-                            " has contradicted its death " + std::to_string(incarnation) +
-                            " times.";
+                            " has refuted a suspicion " + text::count(incarnation, "time") + '.';
     }
     if (!mark.parts.empty()) figure.marks.push_back(std::move(mark));
 }
 
 }  // namespace
 
-void addSwimRing(Figure& figure, const Moment& moment, const Rect& area, bool brief) {
+void addSwimRing(Figure& figure, const Moment& moment, const Rect& area) {
     const Step step(moment);
     const std::size_t servers = step.after.cluster.size();
-    const double radius = servers > 9 || brief ? 18 : 26;
-    const Rect inner = brief ? Rect{area.x + 36, area.y + 30, area.width - 72, area.height - 76}
-                             : around(area.center(), {area.width - 190, area.height - 110});
+    const double radius = servers > 9 ? 18 : std::clamp(area.height / 16, 18.0, 26.0);
+    // In a crowded ring, a message to a neighbor overshoots it and needs a wider margin.
+    const bool isCrowded = servers > 6;
+    const double side = std::max(isCrowded ? 95.0 : 42.0, 0.11 * area.width);
+    const double top = std::max(isCrowded ? 55.0 : 30.0, 0.11 * area.height);
+    const double bottom = std::max(top, radius + 32);  // room for the incarnation number
+    const Rect inner{area.x + side, area.y + top, area.width - 2 * side,
+                     area.height - top - bottom};
     ServerRing ring = ringAt(step.after, ringPlaces(servers, inner), area, radius);
     // Messages begin and end outside the signs.
     ring.rim = radius + 2 * signRadius + 12;

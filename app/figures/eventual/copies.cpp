@@ -64,8 +64,8 @@ std::vector<Chip> chipsOf(const Step& step, ServerId id) {
 
 class Copies {
 public:
-    Copies(Figure& figure, const Moment& moment, const Step& step, const Rect& area)
-        : figure_(figure), moment_(moment), step_(step), world_(step.after) {
+    Copies(Figure& figure, const Moment& moment, const Rect& area)
+        : figure_(figure), moment_(moment), step_(moment), world_(step_.after) {
         const std::size_t count = world_.cluster.size();
         const double rows = count == 3 || count == 4 ? 2 : 3;
         const double high = hasItems(world_) ? 10 + rows * (chipHeight + chipGap) : 48;
@@ -83,7 +83,7 @@ public:
             const bool isAbove = rowCount() == 0 && places[i].y < inner.center().y - 1;
             const double down = isAbove ? -plate_.height - rim + 2 : rim - 2;
             ring_.servers.push_back(
-                {step.name(id),
+                {step_.name(id),
                  places[i],
                  {places[i].x - plate_.width / 2, places[i].y + down, plate_.width, plate_.height},
                  machine.up,
@@ -133,7 +133,7 @@ private:
             plate_.height = std::min(plate_.height, (area.height - 4) / rows - radius - rim - 6);
         const double below = rim + plate_.height + 4;
         const double above = rows > 0 || world_.cluster.size() <= 2 ? radius + 6 : below;
-        const double side = plate_.width / 2 + (area.width < 400 ? 0 : 14);
+        const double side = plate_.width / 2 + std::clamp((area.width - 420) / 8, 0.0, 14.0);
         return {area.x + side, area.y + above, area.width - 2 * side, area.height - above - below};
     }
 
@@ -160,11 +160,11 @@ private:
         const auto& server = ring_.servers[id.index];
         const std::string value = core::valueOf(world_, world_.stateOf(id));
         Mark& mark =
-            addMark(figure_, "server/" + server.name, Role::node, Layer::nodes, server.place,
+            addMark(figure_, {"server", server.name}, Role::node, Layer::nodes, server.place,
                     server.name + (server.up ? "" : " is down. It") + " has " +
                         (value.empty() ? "nothing" : value) + '.');
         mark.tip = server.name + "\n" + core::partsOf(world_, world_.stateOf(id)) + "\nseen " +
-                   std::to_string(world_.stateOf(id).seen.size()) + " updates";
+                   text::count(world_.stateOf(id).seen.size(), "update");
         mark.lit = step_.before.stateOf(id) != world_.stateOf(id) ||
                    step_.before.cluster.up(id) != server.up;
         addServerShape(mark, server.up, radius, server.name, step_.names);
@@ -281,7 +281,7 @@ private:
 
     Figure& figure_;
     const Moment& moment_;
-    const Step& step_;
+    Step step_;
     const core::World& world_;
     Size plate_;
     ServerRing ring_;
@@ -304,8 +304,8 @@ void addChip(Mark& mark, const std::string& key, const std::string& word, ChipLo
             stroked(Ink::muted, 1.4));
 }
 
-void addCopies(Figure& figure, const Moment& moment, const Step& step, const Rect& area) {
-    Copies(figure, moment, step, area).draw();
+void addCopies(Figure& figure, const Moment& moment, const Rect& area) {
+    Copies(figure, moment, area).draw();
 }
 
 }  // namespace lockstep::figures::eventual

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "eventual/spread.h"
-#include "figures/brief_board.h"
 #include "figures/eventual/scene.h"
-#include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/server_ring.h"
 
@@ -23,7 +21,8 @@ std::string verdictOf(const core::World& world) {
 void addStatus(Figure& figure, const core::World& world, const Rect& area) {
     const bool isSame = core::isConverged(world);
     const std::string said = verdictOf(world);
-    Mark& mark = addMark(figure, "status", Role::note, Layer::labels, area.corner(), said + '.');
+    Mark& mark = addMark(figure, "status", Role::note, Layer::labels, area.corner(),
+                         revealing("converged", said + '.'));
     const Ink ink = isSame ? Ink::yes : Ink::candidate;
     mark.add("disc", Circle{{9, 11}, 8}, outlined(ink.soft(), ink, 1.6));
     if (isSame) {
@@ -34,17 +33,18 @@ void addStatus(Figure& figure, const core::World& world, const Rect& area) {
         mark.add("sign-3", segment({11.5, 5.5}, {6.5, 16.5}), stroked(ink, 1.4));
     }
     mark.label("words", said, {24, 11}, size::label, Weight::semibold, Ink::text, Anchor::start);
-    std::string cost = std::to_string(world.sent) + (world.sent == 1 ? " message" : " messages");
-    if (world.rounds > 0)
-        cost += " · " + std::to_string(world.rounds) + (world.rounds == 1 ? " round" : " rounds");
+    for (Part& part : mark.parts)
+        part.reveals = "converged";
+    std::string cost = text::count(world.sent, "message");
+    if (world.rounds > 0) cost += " · " + text::count(world.rounds, "round");
     const double room = area.width - 34 - textWidth(said, size::label, Weight::semibold);
     if (world.sent > 0 && textWidth(cost, size::label) <= room)
         mark.label("cost", cost, {area.width, 11}, size::label, Weight::regular, Ink::muted,
                    Anchor::end);
 }
 
-std::string descriptionOf(const core::World& world) {
-    std::string text = verdictOf(world) + '.';
+Phrase descriptionOf(const core::World& world) {
+    Phrase text = revealing("converged", verdictOf(world) + '.');
     if (world.cluster.size() > mostCopies)
         return text + ' ' + std::to_string(world.reached) + " of " +
                std::to_string(world.cluster.size()) + " servers have the newest update.";
@@ -55,29 +55,38 @@ std::string descriptionOf(const core::World& world) {
     return text;
 }
 
-// Two copies need little room, and are shown larger.
-BoardSizes sizesFor(std::size_t servers, const FigureOptions& options) {
-    if (servers > 7 && servers <= mostCopies) return {{780, 540}};
-    if (!options.brief) return servers <= 2 ? BoardSizes{{480, 340}, {600, 420}} : BoardSizes{};
-    if (servers <= 2) return sizesToFill(options, {300, 220});
-    if (servers == 3 || servers > mostCopies) return sizesToFill(options);
-    return servers == 4 ? sizesToFill(options, {480, 380}) : BoardSizes{};
+// Two replicas need little room, so they are enlarged sooner.
+Placement clusterPlacement(std::size_t servers) {
+    if (servers <= 2) return {Dock::center, {340, 170}, {568, 284}};
+    const Size minimum = servers == 3            ? Size{360, 288}
+                         : servers == 4          ? Size{420, 328}
+                         : servers <= 7          ? Size{620, 348}
+                         : servers <= mostCopies ? Size{748, 418}
+                                                 : Size{360, 190};
+    return {Dock::center, minimum, {868, servers <= mostCopies ? 504.0 : 368.0}};
 }
 
-Figure eventualFigure(const Moment& moment, const FigureOptions& options) {
-    const Step step(moment);
-    const auto draw = [&](Figure& figure, const Rect& area) {
-        addStatus(figure, step.after, area);
-        const Rect below{area.x, area.y + statusHeight, area.width, area.height - statusHeight};
-        if (step.after.cluster.size() <= mostCopies)
-            addCopies(figure, moment, step, below);
-        else
-            addField(figure, step, below);
-    };
-    return board(
-        moment, options,
-        {"Everybody has a copy, and nobody has changed anything yet.", descriptionOf(step.after)},
-        draw, sizesFor(step.after.cluster.size(), options));
+Diagram eventualDiagram(const Moment& moment, const ViewState&) {
+    const auto& world = moment.after->as<core::World>();
+    const bool isField = world.cluster.size() > mostCopies;
+    std::vector<Panel> panels{
+        {"status",
+         {{Dock::top, {300, 22}}},
+         [&world](Figure& figure, const Rect& area) { addStatus(figure, world, area); }},
+        {"cluster",
+         {clusterPlacement(world.cluster.size())},
+         [&moment, isField](Figure& figure, const Rect& area) {
+             isField ? addField(figure, moment, area) : addCopies(figure, moment, area);
+         }}};
+    if (isField) {
+        panels.push_back(
+            {"waves",
+             {{Dock::bottom, {300, 84}, {300, 118}}},
+             [&world](Figure& figure, const Rect& area) { addWaves(figure, world, area); },
+             PanelKind::optional});
+    }
+    return {"Every server has a replica. There have been no updates yet.", descriptionOf(world),
+            std::move(panels)};
 }
 
 Figure eventualLegend(Size room) {
@@ -113,11 +122,6 @@ Figure eventualLegend(Size room) {
                     room);
 }
 
-// Whether the copies are the same can be seen; saying so is for later.
-void hush(Figure& figure) {
-    dropParts(figure, "status", {"words", "disc", "sign", "sign-2", "sign-3"});
-}
-
 // Two copies tell each other what they have.
 void emblem(Mark& mark) {
     for (const double side : {-1.0, 1.0}) {
@@ -137,7 +141,11 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"eventual", eventualFigure, eventualLegend, charts(), {}, hush, emblem};
+    TopicFigures figures{"eventual"};
+    figures.diagram = eventualDiagram;
+    figures.legend = eventualLegend;
+    figures.charts = charts();
+    figures.emblem = emblem;
     figures.opening = "topic eventual\ntype set\nadd S1 milk\nadd S2 bread\n";
     catalog.add(std::move(figures));
 }

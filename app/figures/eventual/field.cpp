@@ -16,28 +16,27 @@ constexpr double leastForNumber = 17;
 constexpr double mostCell = 46;
 constexpr std::size_t mostFlying = 1000;
 
+// The number of servers that each wave reached. Wave 0 is always present.
+std::map<std::uint32_t, std::size_t> serversByWave(const core::World& world) {
+    std::map<std::uint32_t, std::size_t> counts{{0, 0}};
+    for (std::size_t i = 0; i < world.cluster.size(); ++i)
+        if (isReached(world, serverAt(i))) ++counts[world.at(serverAt(i)).wave];
+    return counts;
+}
+
 class Field {
 public:
     Field(Figure& figure, const Step& step, const Rect& area)
         : figure_(figure), step_(step), world_(step.after), area_(area) {
         const std::size_t count = world_.cluster.size();
-        const double waves = area.height > 330 ? 118 : 84;
-        room_ = {area.x, area.y + headHeight, area.width, area.height - headHeight - waves};
+        const Rect room{area.x, area.y + headHeight, area.width, area.height - headHeight};
         across_ = world_.settings.links == core::Links::grid ? core::gridWidth(count)
-                                                             : acrossFor(count, room_);
+                                                             : acrossFor(count, room);
         const auto rows = static_cast<double>((count + across_ - 1) / across_);
-        cell_ =
-            std::min({room_.width / static_cast<double>(across_), room_.height / rows, mostCell});
+        cell_ = std::min({room.width / static_cast<double>(across_), room.height / rows, mostCell});
         const double wide = cell_ * static_cast<double>(across_);
-        left_ = room_.x + (room_.width - wide) / 2;
-        top_ = room_.y + (room_.height - cell_ * rows) / 2;
-        waves_ = {area.x, area.bottom() - waves, area.width, waves};
-        for (std::size_t i = 0; i < count; ++i) {
-            if (!isReached(world_, serverAt(i))) continue;
-            const std::uint32_t wave = world_.at(serverAt(i)).wave;
-            ++reached_[wave];
-            last_ = std::max(last_, wave);
-        }
+        left_ = room.x + (room.width - wide) / 2;
+        top_ = room.y + (room.height - cell_ * rows) / 2;
     }
 
     void draw() {
@@ -45,7 +44,6 @@ public:
         for (std::size_t i = 0; i < world_.cluster.size(); ++i)
             addServer(serverAt(i));
         addFlying();
-        addWaves();
     }
 
 private:
@@ -85,7 +83,7 @@ private:
 
     // The first wave darkest.
     Paint shadeOf(std::uint32_t wave) const {
-        const double most = std::max<double>(last_, 1);
+        const double most = std::max<double>(lastWave_, 1);
         return {Ink::request, Ink::request.soft(), std::min(1.0, wave / most)};
     }
 
@@ -96,7 +94,7 @@ private:
         const std::string& name = step_.name(id);
         std::string said = name + (has ? " has the newest update" : " has not heard of it");
         if (has && wave > 0) said += ", since wave " + std::to_string(wave);
-        Mark& mark = addMark(figure_, "server/" + name, Role::node, Layer::nodes, middleOf(id),
+        Mark& mark = addMark(figure_, {"server", name}, Role::node, Layer::nodes, middleOf(id),
                              said + (up ? "." : ", and is down."));
         mark.lit = has && !(isReached(step_.before, id) && step_.before.newest == world_.newest);
         const Rect rect = around({}, {cell_ - 1.5, cell_ - 1.5});
@@ -120,9 +118,9 @@ private:
         const Point aside{cell_ * 0.42, -cell_ * 0.42};  // clear of the cell's number
         for (std::size_t i = first; i < packets.size(); ++i) {
             const auto& packet = packets[i];
-            Mark mark = markAt("packet/" + std::to_string(packet.id), Role::packet, Layer::packets,
-                               middleOf(packet.from),
-                               step_.name(packet.from) + " tells " + step_.name(packet.to) + '.');
+            Mark mark =
+                markAt({"packet", packet.id}, Role::packet, Layer::packets, middleOf(packet.from),
+                       step_.name(packet.from) + " tells " + step_.name(packet.to) + '.');
             mark.lit = !step_.before.cluster.find(packet.id);
             mark.flight = Flight{middleOf(packet.from), middleOf(packet.to), packet.sent.count(),
                                  packet.due.count()};
@@ -131,50 +129,47 @@ private:
         }
     }
 
-    // How many servers each wave came to.
-    void addWaves() {
-        Mark& head = addMark(figure_, "waves", Role::note, waves_.corner(),
-                             "How many servers each wave came to.");
-        head.add(heading("title", "SERVERS REACHED IN EACH WAVE", {0, 16}));
-        const double base = waves_.height - 18;
-        head.add("base", segment({0, base}, {waves_.width, base}), stroked(Ink::line, 1));
-        const double wide = std::clamp(waves_.width / (last_ + 1.0), 16.0, 54.0);
-        const auto shown = static_cast<std::uint32_t>(waves_.width / wide + 0.01);
-        const std::uint32_t first = last_ + 1 > shown ? last_ + 1 - shown : 0;
-        std::size_t most = 1;
-        for (const auto& [wave, count] : reached_)
-            most = std::max(most, count);
-        for (const auto& [wave, count] : reached_) {
-            if (wave < first) continue;
-            const double high = std::max(2.0, (base - 38) * double(count) / double(most));
-            Mark& mark = addMark(
-                figure_, "wave/" + std::to_string(wave), Role::note,
-                {waves_.x + wide * (wave - first), waves_.y + base},
-                "Wave " + std::to_string(wave) + " came to " + std::to_string(count) + " servers.");
-            mark.add("bar", Box{{2, -high, wide - 4, high}, 2}, filled(Ink::request));
-            if (wide >= 22 || count == most)
-                mark.write("count", std::to_string(count), {wide / 2, -high - 4}, size::small,
-                           Weight::semibold, Ink::text, Anchor::middle);
-            mark.write("number", std::to_string(wave), {wide / 2, 14}, size::small, Weight::regular,
-                       Ink::muted, Anchor::middle);
-        }
-    }
-
     Figure& figure_;
     const Step& step_;
     const core::World& world_;
     Rect area_;
-    Rect room_;
-    Rect waves_;
     std::size_t across_ = 1;
     double cell_ = 1;
     double left_ = 0;
     double top_ = 0;
-    std::uint32_t last_ = 0;
-    std::map<std::uint32_t, std::size_t> reached_;
+    std::uint32_t lastWave_ = serversByWave(world_).rbegin()->first;
 };
 
 }  // namespace
+
+void addWaves(Figure& figure, const core::World& world, const Rect& area) {
+    const auto reached = serversByWave(world);
+    const std::uint32_t last = reached.rbegin()->first;
+    Mark& head =
+        addMark(figure, "waves", Role::note, area.corner(), "How many servers each wave reached.");
+    head.add(heading("title", "SERVERS REACHED IN EACH WAVE", {0, 16}));
+    const double base = area.height - 18;
+    head.add("base", segment({0, base}, {area.width, base}), stroked(Ink::line, 1));
+    const double wide = std::clamp(area.width / (last + 1.0), 16.0, 54.0);
+    const auto shown = static_cast<std::uint32_t>(area.width / wide + 0.01);
+    const std::uint32_t first = last + 1 > shown ? last + 1 - shown : 0;
+    std::size_t most = 1;
+    for (const auto& [wave, count] : reached)
+        most = std::max(most, count);
+    for (const auto& [wave, count] : reached) {
+        if (wave < first || count == 0) continue;
+        const double high = std::max(2.0, (base - 38) * double(count) / double(most));
+        Mark& mark = addMark(
+            figure, {"wave", wave}, Role::note, {area.x + wide * (wave - first), area.y + base},
+            "Wave " + std::to_string(wave) + " reached " + text::count(count, "server") + '.');
+        mark.add("bar", Box{{2, -high, wide - 4, high}, 2}, filled(Ink::request));
+        if (wide >= 22 || count == most)
+            mark.write("count", std::to_string(count), {wide / 2, -high - 4}, size::small,
+                       Weight::semibold, Ink::text, Anchor::middle);
+        mark.write("number", std::to_string(wave), {wide / 2, 14}, size::small, Weight::regular,
+                   Ink::muted, Anchor::middle);
+    }
+}
 
 void addField(Figure& figure, const Step& step, const Rect& area) {
     Field(figure, step, area).draw();

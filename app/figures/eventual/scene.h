@@ -4,8 +4,8 @@
 #pragma once
 
 #include "eventual/world.h"
-#include "figures/board.h"
 #include "figures/chart.h"
+#include "figures/marks.h"
 
 namespace lockstep::figures::eventual {
 
@@ -14,15 +14,16 @@ using Step = StepOf<core::World>;
 
 // More than this, and each is a cell of the field.
 inline constexpr std::size_t mostCopies = 9;
-inline constexpr double statusHeight = 26;
 
 // Has this server seen the newest update?
 inline bool isReached(const core::World& world, ServerId id) {
     return world.newest.number > 0 && world.stateOf(id).seen.contains(world.newest);
 }
 
-void addCopies(Figure& figure, const Moment& moment, const Step& step, const Rect& area);
+void addCopies(Figure& figure, const Moment& moment, const Rect& area);
 void addField(Figure& figure, const Step& step, const Rect& area);
+// A bar chart of how many servers each wave of the newest update reached.
+void addWaves(Figure& figure, const core::World& world, const Rect& area);
 
 // An element or a word, with its middle at a point.
 enum class ChipLook { here, fresh, removed };

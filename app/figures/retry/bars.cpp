@@ -27,14 +27,14 @@ Ink inkOf(Bar::End end) {
 double middleOf(const Scene& scene) { return leastMiddle * scene.grow; }
 
 // What came of it, as a shape: colours alone would not say it in print.
-void addGlyph(Mark& mark, const std::string& key, Bar::End end, Point at, Ink ink, bool isLarge) {
+void addGlyph(Mark& mark, const std::string& key, Bar::End end, Point at, Ink ink) {
     switch (end) {
         case Bar::End::underWay: return;
         case Bar::End::success:
-            mark.add("glyph-" + key, checkGlyph(at, isLarge ? 7 : 3.6), stroked(ink, 1.8));
+            mark.add("glyph-" + key, checkGlyph(at, 7), stroked(ink, 1.8));
             return;
         case Bar::End::failure:
-            mark.add("glyph-" + key, crossGlyph(at, isLarge ? 7 : 3.4), stroked(ink, 1.8));
+            mark.add("glyph-" + key, crossGlyph(at, 7), stroked(ink, 1.8));
             return;
         case Bar::End::timeout:
             mark.add("glyph-" + key, Circle{at, 4}, stroked(ink, 1.5));
@@ -72,8 +72,7 @@ void addBar(Mark& mark, const Scene& scene, const Row& row, std::int64_t attempt
         outlined(ink.soft(), bar.lit ? Ink::accent : ink, bar.lit ? 2.5 : 1.3,
                  open ? Dash::dashed : Dash::solid));
     if (to - from >= usualBar - 4)
-        addGlyph(mark, key, bar.end, {from + std::min(7.0, (to - from) / 2), middle}, ink,
-                 scene.brief);
+        addGlyph(mark, key, bar.end, {from + std::min(7.0, (to - from) / 2), middle}, ink);
     // Long enough for its number as well.
     if (to - from > 34)
         mark.write("number-" + key, key, {from + 18, middle + 4}, size::small, Weight::medium,
@@ -86,22 +85,12 @@ void addWait(Mark& mark, const Scene& scene, const std::string& key, Point from,
     mark.add("wait-" + key, segment(from, {to, from.y}),
              stroked(coming ? Ink::candidate : Ink::muted, coming ? 2 : 1.2, Dash::dotted));
     const std::string text = shortTime(length);
-    // Below the bars of a high row the words may be wider than the wait.
-    const bool isBelow = scene.brief && scene.grow >= 2.2;
+    // In a tall row the label goes below the bars, where it may be wider than the wait.
+    const bool isBelow = scene.grow >= 2.4;
     if (textWidth(text, size::small) + (isBelow ? -usualBar : 8) > to - from.x) return;
-    if (isBelow) {
-        const double y = scene.rowHeight() - 12;
-        mark.add("span-" + key,
-                 Path{}
-                     .moveTo({from.x + 1, y - 4})
-                     .lineTo({from.x + 1, y})
-                     .lineTo({to - 1, y})
-                     .lineTo({to - 1, y - 4}),
-                 stroked(Ink::text, 1.2));
-    }
-    mark.write("length-" + key, text, {(from.x + to) / 2, isBelow ? scene.rowHeight() : from.y - 6},
-               size::small, isBelow ? Weight::medium : Weight::regular,
-               isBelow ? Ink::text : Ink::muted, Anchor::middle);
+    mark.write("length-" + key, text,
+               {(from.x + to) / 2, isBelow ? scene.rowHeight() - 2 : from.y - 6}, size::small,
+               Weight::regular, Ink::text, Anchor::middle);
 }
 
 // The wait that is going on, up to where it ends, with a ring that runs out.
@@ -120,14 +109,14 @@ void addComing(Mark& mark, const Scene& scene, const Row& row, double left) {
 
 void addRow(Figure& figure, const Scene& scene, std::int64_t number, const Row& row, Point at) {
     const std::string name = std::to_string(number);
-    Mark& mark = addMark(figure, "call/" + name, Role::node, at,
-                         "Call " + name + " made " + std::to_string(row.bars.size()) + " attempts" +
+    Mark& mark = addMark(figure, {"call", number}, Role::node, at,
+                         "Call " + name + " made " + text::count(row.bars.size(), "attempt") +
                              (row.succeeded ? " and succeeded."
                               : row.gaveUp  ? " and was given up."
                                             : ", and is open."));
     const double middle = middleOf(scene);
-    mark.write("name", "call " + name, {0, middle + (scene.brief ? -2 : 4)}, size::label,
-               Weight::semibold, Ink::text);
+    mark.write("name", "call " + name, {0, middle + (row.succeeded || row.gaveUp ? -2 : 4)},
+               size::label, Weight::semibold, Ink::text);
     const std::pair<const std::int64_t, Bar>* before = nullptr;
     for (const auto& bar : row.bars) {
         mark.lit = mark.lit || bar.second.lit;
@@ -145,15 +134,13 @@ void addRow(Figure& figure, const Scene& scene, std::int64_t number, const Row& 
         mark.add("deadline", segment({x, 1}, {x, 2 * middle - 1}), stroked(Ink::no, 2.5));
     }
     if (row.succeeded || row.gaveUp)
-        mark.write(
-            "end", row.succeeded ? "✓ done" : "× given up",
-            scene.brief ? Point{0, middle + 10} : Point{scene.line.right() - at.x + 18, middle + 4},
-            size::small, Weight::semibold, row.succeeded ? Ink::yes : Ink::no);
+        mark.write("end", row.succeeded ? "✓ done" : "× given up", {0, middle + 10}, size::small,
+                   Weight::semibold, row.succeeded ? Ink::yes : Ink::no);
 }
 
 // Moments that read well: 1, 2 or 5 times a power of ten apart.
-Duration stepOf(Duration span) {
-    const double wanted = static_cast<double>(span.count()) / 5;
+Duration stepOf(Duration span, double width) {
+    const double wanted = static_cast<double>(span.count()) / std::min(width / 80, 5.0);
     const double power = std::pow(10, std::floor(std::log10(std::max(1.0, wanted))));
     for (const double factor : {1.0, 2.0, 5.0, 10.0}) {
         if (factor * power >= wanted) return Duration(static_cast<std::int64_t>(factor * power));
@@ -163,11 +150,11 @@ Duration stepOf(Duration span) {
 
 void addAxis(Figure& figure, const Scene& scene, const Rect& area, double bottom) {
     Mark& axis = addMark(figure, "axis", Role::decoration, Layer::backdrop, {0, area.y});
-    const char* const title = scene.hidden > 0 && !scene.brief ? "LAST CALLS" : "CALLS";
+    const char* const title = "CALLS";
     axis.add(heading("calls", title, {area.x, 12}));
     // The first moments stand clear of the heading.
     const double headEnd = area.x + textWidth(title, size::small, Weight::semibold) + 18;
-    const Duration step = stepOf((scene.last - scene.first) * (scene.brief ? 7 : 5) / 5);
+    const Duration step = stepOf(scene.last - scene.first, scene.line.width);
     std::int64_t tick = scene.first.count() / step.count();
     if (tick * step.count() < scene.first.count()) ++tick;
     for (; tick * step.count() <= scene.last.count(); ++tick) {
@@ -185,51 +172,7 @@ void addAxis(Figure& figure, const Scene& scene, const Rect& area, double bottom
     now.add("line", segment({0, 18}, {0, bottom - area.y}), stroked(Ink::accent, 1.5));
 }
 
-}  // namespace
-
-void addBars(Figure& figure, const Scene& scene, const Rect& area) {
-    if (scene.rows.empty()) {
-        Mark& mark = addMark(figure, "quiet", Role::note, area.corner());
-        mark.write(
-            "words",
-            scene.brief
-                ? "Each call gets a row here, with a bar for each attempt."
-                : "Each call gets a row here, with a bar for each attempt and dots for each wait.",
-            {0, 30}, size::label, Weight::regular, Ink::muted);
-        return;
-    }
-    addAxis(figure, scene, area, area.bottom() - (scene.brief ? 5 * scene.grow : 0));
-    double y = area.y + 22;
-    for (const auto& [number, row] : scene.rows) {
-        addRow(figure, scene, number, row, {area.x, y});
-        y += scene.rowHeight();
-    }
-}
-
-void addSigns(Figure& figure, const Scene& scene, const Rect& area) {
-    if (scene.rows.empty()) return;
-    const std::pair<Bar::End, const char*> signs[] = {{Bar::End::success, "succeeded"},
-                                                      {Bar::End::failure, "failed"},
-                                                      {Bar::End::timeout, "timed out"},
-                                                      {Bar::End::lost, "reply lost"}};
-    Mark mark = markAt("signs", Role::note, {0, area.y},
-                       "A bar is an attempt, and its sign says how it ended.");
-    double x = scene.brief ? area.x : scene.line.x;
-    std::size_t at = 0;
-    for (const auto& [end, text] : signs) {
-        const std::string key = std::to_string(at++);
-        mark.add("ground-" + key, Box{{x, 4, usualBar, 18}, 4},
-                 outlined(inkOf(end).soft(), inkOf(end), 1.3));
-        addGlyph(mark, key, end, {x + usualBar / 2, leastMiddle}, inkOf(end), scene.brief);
-        mark.write("words-" + key, text, {x + usualBar + 6, leastMiddle + 4}, size::small,
-                   Weight::regular, Ink::muted);
-        x += usualBar + 24 + textWidth(text, size::small);
-    }
-    if (x <= area.right()) figure.marks.push_back(std::move(mark));
-}
-
 void addCrowd(Figure& figure, const Scene& scene, const Rect& area) {
-    if (scene.rows.empty()) return;
     constexpr double column = 8;
     const auto columns = static_cast<std::size_t>(std::max(1.0, scene.line.width / column)) + 1;
     std::vector<std::uint32_t> counts(columns);
@@ -239,10 +182,10 @@ void addCrowd(Figure& figure, const Scene& scene, const Rect& area) {
         ++counts[std::min(at, columns - 1)];
     }
     const std::uint32_t most = std::max(1U, *std::max_element(counts.begin(), counts.end()));
-    Mark mark = markAt("crowd", Role::note, {0, area.y},
-                       "At most " + std::to_string(most) +
-                           (most == 1 ? " attempt reaches" : " attempts reach") +
-                           " the dependency at the same time.");
+    Mark mark = markAt(
+        "crowd", Role::note, {0, area.y},
+        revealing("peak", "At most " + text::count(most, "attempt reaches", "attempts reach") +
+                              " the dependency at the same time."));
     mark.add(heading("title", "ATTEMPTS", {area.x, area.height - 18}));
     mark.add(heading("title-2", "AT ONCE", {area.x, area.height - 4}));
     const double ground = area.height - 4;
@@ -256,11 +199,59 @@ void addCrowd(Figure& figure, const Scene& scene, const Rect& area) {
         mark.add("column-" + std::to_string(i), Box{{x, ground - height, column - 2, height}, 1.5},
                  filled(Ink::request));
     }
-    mark.write(
-        "most", "at most " + std::to_string(most),
-        {scene.brief ? area.x : scene.line.right() + 18, ground - tall + (scene.brief ? 4 : 8)},
-        size::small, Weight::semibold, Ink::request);
+    mark.write("most", "at most " + std::to_string(most), {area.x, ground - tall + 6}, size::small,
+               Weight::semibold, Ink::request)
+        .reveals = "peak";
     figure.marks.push_back(std::move(mark));
+}
+
+}  // namespace
+
+void addCalls(Figure& figure, Scene scene, const Rect& area) {
+    constexpr double axisHeight = 22;
+    constexpr double nameWidth = 74;
+    constexpr double minCrowdHeight = 58;
+    constexpr double maxCrowdHeight = 200;
+    if (scene.rows.empty()) {
+        addMark(figure, "quiet", Role::note, area.corner())
+            .write("words", "Each call gets a row here, with a bar for each attempt.", {0, 30},
+                   size::label, Weight::regular, Ink::muted);
+        return;
+    }
+    const bool hasCrowd = area.height >= axisHeight + 3 * leastRow + minCrowdHeight;
+    const double room = area.height - axisHeight - (hasCrowd ? minCrowdHeight : 0);
+    keepRows(scene, static_cast<std::size_t>(std::max(1.0, room / leastRow)));
+    const double rowsHeight = leastRow * static_cast<double>(scene.rows.size());
+    scene.grow = std::clamp((hasCrowd ? 0.8 : 1) * room / rowsHeight, 1.0, 2.8);
+    scene.line = {area.x + nameWidth, area.y, area.width - nameWidth - usualBar, area.height};
+    double y = area.y + axisHeight;
+    addAxis(figure, scene, area, y + (rowsHeight - 5) * scene.grow);
+    for (const auto& [number, row] : scene.rows) {
+        addRow(figure, scene, number, row, {area.x, y});
+        y += scene.rowHeight();
+    }
+    if (hasCrowd)
+        addCrowd(figure, scene,
+                 {area.x, y, area.width, std::min(area.bottom() - y, maxCrowdHeight)});
+}
+
+void addSigns(Figure& figure, const Rect& area) {
+    const std::pair<Bar::End, const char*> signs[] = {{Bar::End::success, "succeeded"},
+                                                      {Bar::End::failure, "failed"},
+                                                      {Bar::End::timeout, "timed out"},
+                                                      {Bar::End::lost, "reply lost"}};
+    Mark& mark = addMark(figure, "signs", Role::note, area.corner(),
+                         "A bar is an attempt, and its symbol shows how it ended.");
+    double x = 0;
+    for (const auto& [end, text] : signs) {
+        const std::string key = std::to_string(static_cast<int>(end));
+        mark.add("ground-" + key, Box{{x, 4, usualBar, 18}, 4},
+                 outlined(inkOf(end).soft(), inkOf(end), 1.3));
+        addGlyph(mark, key, end, {x + usualBar / 2, leastMiddle}, inkOf(end));
+        mark.write("words-" + key, text, {x + usualBar + 6, leastMiddle + 4}, size::small,
+                   Weight::regular, Ink::muted);
+        x += usualBar + 24 + textWidth(text, size::small);
+    }
 }
 
 }  // namespace lockstep::figures::retry

@@ -83,7 +83,8 @@ void addTree(Figure& figure, const Scene& scene, const Rect& area) {
         const std::string text = depth == 0 ? "1 call" : std::to_string(level.count) + " attempts";
         const double left = area.width - right + 12;
         mark.write("count-" + std::to_string(depth), text, {left, level.y + 4}, size::small,
-                   Weight::semibold, Ink::text);
+                   Weight::semibold, Ink::text)
+            .reveals = depth == 0 ? "" : "attempts";
         if (depth == settings.layers)
             mark.write("where", "at the dependency", {left, level.y - 11}, size::small,
                        Weight::regular, Ink::muted);
@@ -97,16 +98,11 @@ struct LoopBox {
     const char* title;
     std::string value;
     std::string words;
+    Point cell;  // the column and row
 };
 
-constexpr double lineStep = 13;
-
-std::vector<std::string> linesOf(const LoopBox& box, double width) {
-    return wrapped(box.words, width - 8, size::small, Weight::regular, 2);
-}
-
 void addLoopBox(Figure& figure, const LoopBox& box, const Rect& rect, bool feeds) {
-    Mark& mark = addMark(figure, std::string("loop/") + box.id, Role::note, rect.corner(),
+    Mark& mark = addMark(figure, {"loop", box.id}, Role::note, rect.corner(),
                          std::string(box.title) + ": " + box.value + ", " + box.words + '.');
     const Ink ink = feeds ? Ink::no : Ink::follower;
     mark.add("body", Box{{0, 0, rect.width, rect.height}, 8},
@@ -115,19 +111,15 @@ void addLoopBox(Figure& figure, const LoopBox& box, const Rect& rect, bool feeds
                Anchor::middle);
     mark.write("value", box.value, {rect.width / 2, 33}, size::heading, Weight::bold,
                feeds ? ink : Ink::text, Anchor::middle);
-    double y = 49;
-    for (const std::string& line : linesOf(box, rect.width)) {
-        mark.write("words-" + std::to_string(static_cast<int>(y)), line, {rect.width / 2, y},
-                   size::small, Weight::regular, Ink::muted, Anchor::middle);
-        y += lineStep;
-    }
+    mark.write("words", box.words, {rect.width / 2, 49}, size::small, Weight::regular, Ink::muted,
+               Anchor::middle);
 }
 
-void addArrows(Figure& figure, const std::vector<Rect>& boxes, bool feeds, bool isRound) {
-    Mark& mark = addMark(figure, "loop/way", Role::decoration, Layer::links, {0, 0});
+void addArrows(Figure& figure, const std::vector<Rect>& boxes, bool feeds) {
+    Mark& mark = addMark(figure, {"loop", "way"}, Role::decoration, Layer::links, {0, 0});
     const Ink ink = feeds ? Ink::no : Ink::line;
     const double width = feeds ? 2.5 : 1.5;
-    for (std::size_t i = 0; i < boxes.size() - (isRound ? 0 : 1); ++i) {
+    for (std::size_t i = 0; i < boxes.size(); ++i) {
         const Point next = boxes[(i + 1) % boxes.size()].center();
         const Point along = unit(next - boxes[i].center());
         const Point edge{along.x * boxes[i].width / 2, along.y * boxes[i].height / 2};
@@ -137,25 +129,11 @@ void addArrows(Figure& figure, const std::vector<Rect>& boxes, bool feeds, bool 
         mark.add("line-" + key, segment(from, to), stroked(ink, width));
         mark.add("head-" + key, arrowHead(to, along, 10, 8), filled(ink));
     }
-    if (isRound) return;
-    // Back to the first, below them all.
-    const Rect& last = boxes.back();
-    const Rect& first = boxes.front();
-    const double low = last.bottom() + 12;
-    Path back;
-    back.moveTo({last.center().x, last.bottom()})
-        .lineTo({last.center().x, low})
-        .lineTo({first.center().x, low})
-        .lineTo({first.center().x, first.bottom() + 8});
-    mark.add("back", back, stroked(ink, width, feeds ? Dash::solid : Dash::dashed));
-    mark.add("back-head", arrowHead({first.center().x, first.bottom() + 6}, {0, -1}, 10, 8),
-             filled(ink));
 }
 
 }  // namespace
 
-void addLoop(Figure& figure, const Scene& scene, const Rect& area) {
-    const core::World& world = scene.world;
+void addLoop(Figure& figure, const core::World& world, const Rect& area) {
     const lockstep::Time now = world.cluster.now;
     const Duration wait = *world.settings.service * world.waiting;
     const Duration patience = *world.settings.timeout;
@@ -163,40 +141,39 @@ void addLoop(Figure& figure, const Scene& scene, const Rect& area) {
     const auto rate = [&](const requests::Rate& one) { return std::to_string(one.at(now)); };
     const std::int64_t capacity =
         1'000'000 / std::max<std::int64_t>(1, world.settings.service->count());
+    // The first four form the loop, clockwise.
     const LoopBox stages[] = {
-        {"queue", "Queue", std::to_string(world.waiting), "attempts wait"},
-        {"wait", "The last one waits", shortTime(wait),
-         (feeds ? "over the timeout of " : "timeout: ") + shortTime(patience)},
-        {"retries", "Retries", rate(world.rates.retries), "a second"},
-        {"load", "Attempts", rate(world.rates.attempts),
-         (scene.brief ? "a second; capacity is " : "a second; it can do ") +
-             std::to_string(capacity)},
-        {"goodput", "Goodput", rate(world.rates.goodput),
-         "of " + rate(world.rates.calls) + " calls a second"}};
-    Mark& head = addMark(figure, "loop", Role::decoration, area.corner());
-    head.add(heading("title",
-                     feeds         ? "THE LOOP FEEDS ITSELF"
-                     : scene.brief ? "AT THE DEPENDENCY"
-                                   : "A CLIENT THAT WAITS TOO LONG ASKS AGAIN",
-                     {0, 12}));
-    const double gap = scene.brief ? 18 : 24;
-    const double columns = scene.brief ? 3 : 5;
-    const double width = (area.width - (columns - 1) * gap) / columns;
-    const bool wraps = std::any_of(std::begin(stages), std::end(stages), [&](const LoopBox& box) {
-        return linesOf(box, width).size() > 1;
-    });
-    const double height = wraps || scene.brief ? 57 + lineStep : 57;
-    // In a brief picture the loop goes round in two rows.
-    const Point round[] = {{0, 0}, {1, 0}, {1, 1}, {0, 1}, {2, 0.5}};
+        {"queue",
+         "Queue",
+         std::to_string(world.waiting),
+         text::noun(world.waiting, "attempt"),
+         {0, 0}},
+        {"wait", "Queueing delay", shortTime(wait), "timeout: " + shortTime(patience), {1, 0}},
+        {"retries", "Retries", rate(world.rates.retries), "per second", {1, 1}},
+        {"load",
+         "Attempts/s",
+         rate(world.rates.attempts),
+         "capacity: " + std::to_string(capacity),
+         {0, 1}},
+        {"goodput",
+         "Goodput",
+         rate(world.rates.goodput),
+         "of " + rate(world.rates.calls) + " calls/s",
+         {2, 0.5}}};
+    addMark(figure, "loop", Role::decoration, area.corner())
+        .add(heading("title", feeds ? "THE LOOP FEEDS ITSELF" : "AT THE DEPENDENCY", {0, 12}));
+    constexpr double height = 57;
+    const double width = std::min(0.3 * area.width, 190.0);
+    const Point pitch{std::min((area.width - width) / 2, 240.0),
+                      std::min(area.height - 22 - height, 110.0)};
     std::vector<Rect> loop;
-    for (std::size_t i = 0; i < 5; ++i) {
-        const Point cell = scene.brief ? round[i] : Point{static_cast<double>(i), 0};
-        const Rect rect{area.x + (width + gap) * cell.x, area.y + 22 + (height + gap) * cell.y,
-                        width, height};
-        if (i < 4) loop.push_back(rect);
-        addLoopBox(figure, stages[i], rect, feeds);
+    for (const LoopBox& box : stages) {
+        const Rect rect{area.x + pitch.x * box.cell.x, area.y + 22 + pitch.y * box.cell.y, width,
+                        height};
+        addLoopBox(figure, box, rect, feeds);
+        if (loop.size() < 4) loop.push_back(rect);
     }
-    addArrows(figure, loop, feeds, scene.brief);
+    addArrows(figure, loop, feeds);
 }
 
 }  // namespace lockstep::figures::retry

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <algorithm>
+#include <numeric>
 
-#include "figures/brief_board.h"
-#include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/retry/scene.h"
 #include "retry/dependency.h"
@@ -11,139 +10,114 @@
 namespace lockstep::figures::retry {
 namespace {
 
-constexpr double headHeight = 42;
-constexpr double crowdHeight = 58;
-
-std::string descriptionOf(const core::World& world) {
-    return std::to_string(world.made) + " calls made " + std::to_string(world.tried) +
-           " attempts; " + std::to_string(world.succeeded) + " succeeded and " +
-           std::to_string(world.gaveUp) + " were given up.";
+std::vector<Phrase> totalsOf(const core::World& world) {
+    return {revealing("calls", "Calls " + std::to_string(world.made)),
+            revealing("attempts", " · attempts " + std::to_string(world.tried)),
+            revealing("goodput", " · succeeded " + std::to_string(world.succeeded)),
+            revealing("gaveup", " · given up " + std::to_string(world.gaveUp))};
 }
 
-std::string healthWords(const core::World& world) {
-    const char* const healths[] = {"answered by hand", "✓ up", "× down", "… hangs", "elsewhere"};
-    const auto health = static_cast<std::size_t>(core::seenHealth(world));
-    const bool allFail =
-        core::seenHealth(world) == core::Health::up && world.settings.errors == 1'000'000;
-    std::string text =
-        std::string("Dependency: ") + (allFail ? "× up, all attempts fail" : healths[health]);
-    if (world.waiting > 0) text += " · " + std::to_string(world.waiting) + " wait";
-    if (world.wasted > 0) text += " · " + std::to_string(world.wasted) + " served in vain";
-    if (world.doneAgain > 0) text += " · ! carried out twice: " + std::to_string(world.doneAgain);
-    return text;
+Phrase descriptionOf(const core::World& world) {
+    const std::vector<Phrase> totals = totalsOf(world);
+    return std::accumulate(totals.begin(), totals.end(), Phrase());
 }
 
-// What is left of the allowance, and what of the one that is being served.
-std::string limitWords(const core::World& world) {
+std::vector<Phrase> healthOf(const core::World& world) {
+    const char* const healths[] = {"answered by hand", "✓ up", "× down", "! hangs", "elsewhere"};
+    const core::Health health = core::seenHealth(world);
+    const bool allFail = health == core::Health::up && world.settings.errors == 1'000'000;
+    std::vector<Phrase> clauses{
+        std::string("Dependency: ") +
+        (allFail ? "× up, all attempts fail" : healths[static_cast<std::size_t>(health)])};
+    if (world.waiting > 0)
+        clauses.push_back(revealing("queue", " · " + std::to_string(world.waiting) + " queued"));
+    if (world.wasted > 0)
+        clauses.push_back(
+            revealing("wasted", " · " + std::to_string(world.wasted) + " served in vain"));
+    if (world.doneAgain > 0 || world.settings.keys)
+        clauses.push_back(
+            revealing("duplicates", " · " + text::count(world.doneAgain, "duplicate")));
+    return clauses;
+}
+
+// As many of the leading clauses as fit on a line.
+Phrase leadingClauses(const std::vector<Phrase>& clauses, double width, double fontSize,
+                      Weight weight) {
+    Phrase line;
+    for (const Phrase& clause : clauses) {
+        if (textWidth(line.text + clause.text, fontSize, weight) > width) break;
+        line += clause;
+    }
+    return line;
+}
+
+// What is left of the retry budget or the throttle; empty if there is neither.
+Phrase limitOf(const core::World& world) {
     const core::Settings& settings = world.settings;
     if (settings.budget)
-        return "Budget: " + std::to_string(world.allowance.budget / core::token) + " retries left";
-    if (settings.throttle)
-        return "Throttle: " +
-               text::decimal(static_cast<double>(world.allowance.throttle) / core::token, 1) +
-               " of " + std::to_string(*settings.throttle) + " tokens";
-    return "";
-}
-
-bool isIll(const core::World& world) {
-    return world.health == core::Health::down || world.health == core::Health::hangs;
+        return revealing(
+            "budget-left",
+            "Budget: " + text::count(world.allowance.budget / core::token, "retry", "retries") +
+                " left");
+    if (!settings.throttle) return {};
+    const double tokens = static_cast<double>(world.allowance.throttle) / core::token;
+    return revealing("tokens", "Throttle: " + text::decimal(tokens, 1) + " of " +
+                                   text::count(*settings.throttle, "token"));
 }
 
 void addTotals(Figure& figure, const core::World& world, const Rect& area) {
-    const std::string text = "Calls " + std::to_string(world.made) + " · attempts " +
-                             std::to_string(world.tried) + " · succeeded " +
-                             std::to_string(world.succeeded) + " · given up " +
-                             std::to_string(world.gaveUp);
-    Mark& mark = addMark(figure, "totals", Role::note, area.corner(), text);
-    mark.write("calls", text, {0, 14}, size::body, Weight::semibold, Ink::text);
-    mark.write("health", healthWords(world), {0, 33}, size::label, Weight::medium,
-               isIll(world) ? Ink::no : Ink::muted);
-    mark.write("limit", limitWords(world), {area.width, 14}, size::label, Weight::medium,
-               Ink::muted, Anchor::end);
-    if (!world.served.running) return;
-    Mark& ring = addMark(figure, "served", Role::decoration, {area.right() - 12, area.y + 30});
-    Part left = part("ring", Arc{{0, 0}, 7, 0, 360}, stroked(Ink::request, 3));
-    left.countdown = Countdown{world.served.started.count(), world.served.due.count()};
-    ring.add("whole", Circle{{0, 0}, 7}, stroked(Ink::line, 1.5));
-    ring.add(std::move(left));
-    ring.write("words", "being served", {-14, 4}, size::small, Weight::regular, Ink::muted,
-               Anchor::end);
-}
-
-void drawScene(Figure& figure, Scene& scene, const Rect& area) {
-    const core::Settings& settings = scene.world.settings;
-    const bool layered = settings.layers > 1;
-    const bool loops = !layered && settings.service && settings.timeout && settings.attempts != 1;
-    const double least = layered ? std::min(190.0, area.height * 0.38) : loops ? 108 : 0;
-    const double room = area.height - headHeight - crowdHeight - least - 30;
-    keepRows(scene, static_cast<std::size_t>(std::max(1.0, room / leastRow)));
-    const double rows = leastRow * static_cast<double>(scene.rows.size());
-    if (!layered && rows > 0) scene.grow = std::clamp(0.6 * room / rows, 1.0, 2.4);
-    const double bars = 22 + scene.rowHeight() * static_cast<double>(scene.rows.size());
-    // What the rows leave free makes the tree larger, or the crowd.
-    const double free = std::max(0.0, area.height - headHeight - bars - crowdHeight - least - 16);
-    const double crowd = crowdHeight + (layered ? std::min(free, 20.0) : std::min(free, 110.0));
-    const double lower = layered ? std::min(least + free - 20, 320.0) : least;
-    scene.line = {area.x + 84, area.y, area.width - 84 - 96, area.height};
-    addTotals(figure, scene.world, area);
-    addBars(figure, scene, {area.x, area.y + headHeight, area.width, bars});
-    addCrowd(figure, scene, {area.x, area.y + headHeight + bars, area.width, crowd});
-    const Rect below{area.x, area.bottom() - lower, area.width, lower};
-    if (layered) addTree(figure, scene, below);
-    if (loops) addLoop(figure, scene, below);
-    constexpr double signs = 26;
-    if (!layered && !loops && free - (crowd - crowdHeight) >= signs + 12)
-        addSigns(figure, scene, {area.x, area.bottom() - signs, area.width, signs});
-}
-
-// The sums in short lines; returns how high they are.
-double addBriefTotals(Figure& figure, const core::World& world, const Rect& area) {
-    const std::string text = "Calls " + std::to_string(world.made) + " · attempts " +
-                             std::to_string(world.tried) + " · succeeded " +
-                             std::to_string(world.succeeded);
-    Mark& mark = addMark(figure, "totals", Role::note, area.corner(), text);
-    mark.write("calls", text, {0, 14}, size::body, Weight::semibold, Ink::text);
-    std::string health = healthWords(world);
-    if (world.settings.keys && world.doneAgain == 0) health += " · nothing carried out twice";
-    while (textWidth(health, size::label, Weight::medium) > area.width)
-        health.erase(health.rfind(" · "));
+    constexpr double ringWidth = 22;
+    const bool isFailing =
+        world.health == core::Health::down || world.health == core::Health::hangs;
+    const Phrase health =
+        leadingClauses(healthOf(world), area.width - ringWidth, size::label, Weight::medium);
+    Mark& mark = addMark(figure, "totals", Role::note, area.corner(), descriptionOf(world));
+    mark.write("calls", leadingClauses(totalsOf(world), area.width, size::body, Weight::semibold),
+               {0, 14}, size::body, Weight::semibold, Ink::text);
     mark.write("health", health, {0, 32}, size::label, Weight::medium,
-               isIll(world) ? Ink::no : Ink::text);
-    const std::string limit = limitWords(world);
-    mark.write("limit", limit, {0, 48}, size::label, Weight::medium, Ink::text);
-    return headHeight + (limit.empty() ? 0 : 14);
+               isFailing ? Ink::no : Ink::text);
+    mark.write("limit", limitOf(world), {0, 49}, size::label, Weight::medium, Ink::text);
+    if (!world.served.running) return;
+    Mark& ring = addMark(figure, "served", Role::decoration, {area.right() - 9, area.y + 28});
+    ring.add("whole", Circle{{0, 0}, 7}, stroked(Ink::line, 1.5));
+    ring.add("ring", Arc{{0, 0}, 7, 0, 360}, stroked(Ink::request, 3)).countdown =
+        Countdown{world.served.started.count(), world.served.due.count()};
+    const std::string label = "being served";
+    if (textWidth(health.text + label, size::label, Weight::medium) + ringWidth < area.width)
+        ring.write("words", label, {-14, 4}, size::small, Weight::regular, Ink::muted, Anchor::end);
 }
 
-// Below the calls there is room for one thing: the tree, the loop, or the crowd.
-void drawBriefly(Figure& figure, Scene& scene, const Rect& area) {
-    const core::Settings& settings = scene.world.settings;
-    const bool layered = settings.layers > 1;
-    const bool loops = !layered && settings.service && settings.timeout && settings.attempts != 1;
-    const double lower = layered || loops ? 180 : 140;
-    const double top = area.y + addBriefTotals(figure, scene.world, area);
-    const Rect below{area.x, area.bottom() - lower, area.width, lower};
-    const double room = below.y - top - 26;
-    keepRows(scene, static_cast<std::size_t>(std::max(1.0, room / leastRow)));
-    const auto rows = static_cast<double>(std::max<std::size_t>(1, scene.rows.size()));
-    scene.grow = std::clamp(room / rows / leastRow, 1.0, 3.6);
-    scene.line = {area.x + 74, area.y, area.width - 74 - 14, area.height};
-    addBars(figure, scene, {area.x, top, area.width, 22 + scene.rowHeight() * rows});
-    if (layered) return addTree(figure, scene, below);
-    if (loops) return addLoop(figure, scene, below);
-    addCrowd(figure, scene, {area.x, below.y, area.width, 100});
-    addSigns(figure, scene, {area.x, area.bottom() - 26, area.width, 26});
+// Below the calls: what multiplies them, or else the legend.
+Panel bottomPanel(const Scene& scene) {
+    const core::World& world = scene.world;
+    const core::Settings& settings = world.settings;
+    if (settings.layers > 1) {
+        return {"layers",
+                {{Dock::bottom, {360, 170}, {360, 270}}},
+                [scene](Figure& figure, const Rect& area) { addTree(figure, scene, area); }};
+    }
+    if (settings.service && settings.timeout && settings.attempts != 1) {
+        return {"loop", {{Dock::bottom, {370, 154}}}, [&world](Figure& figure, const Rect& area) {
+                    addLoop(figure, world, area);
+                }};
+    }
+    return {"legend", {{Dock::bottom, {360, 24}}}, addSigns, PanelKind::optional};
 }
 
-Figure retryFigure(const Moment& moment, const FigureOptions& options) {
-    Scene scene = sceneOf(moment);
-    scene.brief = options.brief;
-    return board(
-        moment, options, {"No call has been made yet.", descriptionOf(scene.world)},
-        [&](Figure& figure, const Rect& area) {
-            scene.brief ? drawBriefly(figure, scene, widened(area))
-                        : drawScene(figure, scene, area);
-        },
-        scene.brief ? briefBoard(options) : BoardSizes{});
+Diagram retryDiagram(const Moment& moment, const ViewState&) {
+    const Scene scene = sceneOf(moment);
+    const core::World& world = scene.world;
+    const Panel bottom = bottomPanel(scene);
+    const double callsHeight = 440 - bottom.placements.front().preferred.height;
+    return {"No call has been made yet.",
+            descriptionOf(world),
+            {{"totals",
+              {{Dock::top, {360, limitOf(world).empty() ? 36.0 : 53.0}}},
+              [&world](Figure& figure, const Rect& area) { addTotals(figure, world, area); }},
+             {"calls",
+              {{Dock::center, {360, 94}, {868, callsHeight}}},
+              [scene](Figure& figure, const Rect& area) { addCalls(figure, scene, area); }},
+             bottom}};
 }
 
 Figure legend(Size room) {
@@ -178,21 +152,6 @@ std::vector<ChartSpec> charts() {
             {"effects", "Calls carried out, and calls that succeeded", {"effects", "goodput"}}};
 }
 
-// The sums. Bars and columns can still be counted, and the loop is there to be read.
-void hush(Figure& figure) {
-    dropParts(figure, "totals", {"calls", "limit"});
-    dropParts(figure, "crowd", {"most"});
-    dropParts(figure, "layers", {"count-1", "count-2", "count-3", "count-4", "count-5"});
-    dropSentences(figure, {"calls made", "Calls ", "At most"});
-    for (Mark& mark : figure.marks) {
-        if (mark.id != "totals") continue;
-        // What the dependency did in vain or twice stands behind how it is.
-        for (Part& part : mark.parts)
-            if (Text* text = std::get_if<Text>(&part.shape))
-                text->words = text->words.substr(0, text->words.find(" · "));
-    }
-}
-
 // Two attempts fail, each wait is longer, and the last one succeeds.
 void emblem(Mark& mark) {
     const double places[] = {-50, -25, 2, 49};
@@ -217,7 +176,11 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"retry", retryFigure, legend, charts(), {}, hush, emblem};
+    TopicFigures figures{"retry"};
+    figures.diagram = retryDiagram;
+    figures.legend = legend;
+    figures.charts = charts();
+    figures.emblem = emblem;
     figures.pace = 0.5;
     figures.opening =
         "topic retry\n"
@@ -280,7 +243,7 @@ void addWaits(Scene& scene) {
 }  // namespace
 
 Scene sceneOf(const Moment& moment) {
-    Scene scene{moment, moment.after->as<core::World>()};
+    Scene scene{moment.after->as<core::World>()};
     if (!moment.history) return scene;
     const Step last = moment.step;
     for (Step step = last > mostSteps ? last - mostSteps : 1; step <= last; ++step) {
@@ -299,10 +262,8 @@ Scene sceneOf(const Moment& moment) {
 }
 
 void keepRows(Scene& scene, std::size_t most) {
-    while (scene.rows.size() > most) {
+    while (scene.rows.size() > most)
         scene.rows.erase(scene.rows.begin());
-        ++scene.hidden;
-    }
     scene.first = lockstep::Time::max();
     scene.last = scene.world.cluster.now;
     for (const auto& [number, row] : scene.rows) {

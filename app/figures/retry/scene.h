@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-#include "figures/board.h"
+#include "figures/marks.h"
 #include "retry/client.h"
 #include "retry/topic.h"
 
@@ -36,16 +36,13 @@ struct Row {
 inline constexpr double leastRow = 27;
 
 struct Scene {
-    const Moment& moment;
     const core::World& world;
     std::map<std::int64_t, Row> rows = {};   // by number of the call
     std::vector<lockstep::Time> tries = {};  // every attempt that was seen
-    std::size_t hidden = 0;                  // calls that were seen, and find no room
     lockstep::Time first{};                  // where the time line begins
     lockstep::Time last{};                   // and ends
     Rect line = {};                          // of the time line, in pixels
     double grow = 1;                         // of a row: a few find more room than many
-    bool brief = false;
 
     double rowHeight() const { return leastRow * grow; }
 
@@ -59,11 +56,11 @@ struct Scene {
 Scene sceneOf(const Moment& moment);
 void keepRows(Scene& scene, std::size_t most);
 
-void addBars(Figure& figure, const Scene& scene, const Rect& area);
-// How the attempts of the rows may have ended, where the rows leave room for it.
-void addSigns(Figure& figure, const Scene& scene, const Rect& area);
-void addCrowd(Figure& figure, const Scene& scene, const Rect& area);
+// The most recent calls that fit and, if there is room below them, a histogram of their attempts.
+void addCalls(Figure& figure, Scene scene, const Rect& area);
+// The legend for the ways in which an attempt can end.
+void addSigns(Figure& figure, const Rect& area);
 void addTree(Figure& figure, const Scene& scene, const Rect& area);
-void addLoop(Figure& figure, const Scene& scene, const Rect& area);
+void addLoop(Figure& figure, const core::World& world, const Rect& area);
 
 }  // namespace lockstep::figures::retry
