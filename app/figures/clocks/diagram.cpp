@@ -305,7 +305,8 @@ private:
         const double side = arrowBelow_.contains({id.process, id.number}) ? -1 : 1;
         double away = radius_ + 12;
         const auto add = [&](const std::string& key, const std::string& text, Face face) {
-            const bool fits = away + 7 < rowPitch_ / 2 && textWidth(text, size::small) < pitch_ + 8;
+            const bool fits =
+                away + 7 < rowPitch_ / 2 && textWidth(text, size::small, Weight::medium) < pitch_;
             if (!fits) return;
             addWords(mark, key, text, side * away, face);
             away += 14;
