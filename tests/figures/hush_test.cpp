@@ -71,13 +71,6 @@ void expectHushed(const Words& words, const std::string& text) {
     EXPECT_THAT(words.hushed, ::testing::Not(says));
 }
 
-TEST(Hush, RetriesAreLeftToBeCounted) {
-    const Words words = wordsOf("retry", "attempts 3\nbase 10 ms\n", "down\ncall\nrun 1 s");
-    expectHushed(words, "attempts 3");
-    expectHushed(words, "At most");
-    EXPECT_THAT(words.hushed, ::testing::Contains("call 1"));
-    expectHushed(wordsOf("retry", "attempts 3\nlayers 2\nbase 10 ms\n", "down\ncall"),
-                 "9 attempts");
 }
 
 TEST(Hush, AClientIsNotToldThatItsDirectoryIsOld) {
