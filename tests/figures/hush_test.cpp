@@ -108,17 +108,5 @@ TEST(Hush, RetriesAreLeftToBeCounted) {
                  "9 attempts");
 }
 
-TEST(Hush, AClientIsNotToldThatItsDirectoryIsOld) {
-    const Words words = wordsOf("shard", "directory slots\n", "move 12182 S3 S1\nsettle");
-    expectHushed(words, "out of date");
-    EXPECT_THAT(words.hushed, ::testing::Contains("Client C1"));
-}
-
-TEST(Hush, ASystemDoesNotSayWhatItsBreakerWillDo) {
-    const Words words = wordsOf("system", "servers a\n", "open");
-    expectHushed(words, "Nothing passes.");
-    EXPECT_THAT(words.hushed, ::testing::Contains("Breaker"));
-}
-
 }  // namespace
 }  // namespace lockstep::figures

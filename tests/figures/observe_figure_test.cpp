@@ -14,6 +14,36 @@ TEST(ObserveFigure, AnOpenQuestionHidesWhoIsSlowAndWhatTheBucketsShow) {
     EXPECT_TRUE(picture.says("p95"));
 }
 
+TEST(ObserveFigure, AFailedResponseIsDrawnAsAnError) {
+    for (const bool fails : {false, true}) {
+        Lab lab(std::string("topic observe\n") + (fails ? "errors stock 100 %\n" : "") + "request");
+        const figures::FigureCatalog catalog = figures::allFigures();
+        bool sawError = false;
+        for (int i = 0; i < 12; ++i) {
+            lab.plays("step");
+            const auto figure = buildFigure(*catalog.find("observe"), lab.timeline().moment(), {});
+            for (const drawing::Mark& mark : figure.marks) {
+                for (const drawing::Part& part : mark.parts)
+                    sawError |= mark.id.kind() == "packet" && part.style.fill == drawing::Ink::no;
+            }
+        }
+        EXPECT_EQ(sawError, fails);
+    }
+}
+
+TEST(ObserveFigure, ASlideShowsTheSubjectOfTheRun) {
+    const figures::View slide{
+        .size = figures::slideDiagramSize, .caption = false, .minScale = figures::slideMinScale};
+    for (const auto& [setting, subject] : {std::pair{"latency 10 ms", "trace"},
+                                           {"offset pay 200 ms", "log"},
+                                           {"buckets 0.1 0.2", "p95"},
+                                           {"threshold 0.1 %", "score"}}) {
+        const ScriptedPicture picture(
+            std::string("topic observe\n") + setting + "\nrequest\nrun 1 s", slide);
+        EXPECT_NE(findMark(picture.figure, subject), nullptr) << setting;
+    }
+}
+
 TEST(ObserveFigure, AWrongClockPutsTheEffectBeforeItsCause) {
     const ScriptedPicture picture(
         "topic observe\nlatency 10 ms\noffset pay -200 ms\nrequest\nrun 1 s");
@@ -46,10 +76,10 @@ TEST(ObserveFigure, ScrollingComesToEverySpanOfALongTrace) {
     for (std::uint32_t at = 1; at < 300; ++at) {
         const ScriptedPicture picture(script,
                                       {.size = {900, 640}, .caption = false, .state = {{}, at}});
-        ASSERT_NE(findMark(picture.figure, "cell/trace/" + std::to_string(at)), nullptr);
+        ASSERT_NE(findMark(picture.figure, drawing::ItemId("cell", "trace", at).key()), nullptr);
         EXPECT_LT(picture.figure.marks.size(), 80U);
         for (const drawing::Mark& mark : picture.figure.marks)
-            if (mark.id.key().starts_with("span/")) seen.insert(mark.id.key());
+            if (mark.id.kind() == "span") seen.insert(mark.id.key());
         if (picture.figure == end.figure) break;
     }
     EXPECT_EQ(seen.size(), 300U);

@@ -23,7 +23,7 @@ TEST(ScaleFigure, ErlangSaysNothingOfConstantServiceTimes) {
     const ScriptedPicture picture(
         "topic scale\nservice-distribution constant\narrivals 9\nrun 9 s");
     EXPECT_FALSE(picture.says("Erlang"));
-    EXPECT_FALSE(picture.says("more come than"));
+    EXPECT_FALSE(picture.says("overloaded"));
 }
 
 TEST(ScaleFigure, ThereAreNoHalfWorkers) {
@@ -33,7 +33,7 @@ TEST(ScaleFigure, ThereAreNoHalfWorkers) {
 TEST(ScaleFigure, AJobWithALongNumberIsNotBlank) {
     const std::string head = "topic scale\nservice-distribution constant\nclients 1\n";
     EXPECT_TRUE(ScriptedPicture(head + "run 200 s").says("\n2001\n", "job/"));
-    EXPECT_TRUE(ScriptedPicture(head + "run 1000 s").says("…001", "job/"));
+    EXPECT_TRUE(ScriptedPicture(head + "run 1000 s").says("\n10001\n", "job/"));
 }
 
 }  // namespace

@@ -48,7 +48,7 @@ TEST(ScalePicture, ShowsJobsWorkersAndMeasures) {
     EXPECT_THAT(drawing::findMark(figure, "worker/1")->description.text,
                 HasSubstr("at work on job 1"));
     EXPECT_TRUE(drawing::findMark(figure, "job/3"));
-    EXPECT_THAT(drawing::findMark(figure, "measure/busy")->description.text, HasSubstr("100 %"));
+    EXPECT_THAT(drawing::findMark(figure, "measure/busy")->description.text, HasSubstr("100%"));
 }
 
 TEST(ScalePicture, StaysInItsRoomWhateverTheSize) {

@@ -8,7 +8,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
-#include "figures/shard/shard_figure.h"
+#include "figures/view.h"
 #include "lab.h"
 
 namespace lockstep::shard {
@@ -18,8 +18,13 @@ using drawing::Figure;
 using drawing::Mark;
 using drawing::Rect;
 
+const figures::TopicFigures& shardFigures() {
+    static const figures::FigureCatalog catalog = figures::allFigures();
+    return *catalog.find("shard");
+}
+
 Figure figureOf(Lab& lab, drawing::Size size = {960, 640}, bool caption = true) {
-    return figures::shard::shardFigure(lab.timeline().moment(), {size, caption});
+    return buildFigure(shardFigures(), lab.timeline().moment(), {size, caption});
 }
 
 std::string textIn(const Figure& figure, const std::string& id, const std::string& key) {
@@ -61,7 +66,7 @@ TEST(ShardFigure, ShowsRowsAtTheirShards) {
     lab.plays("put foo 1\nsettle");
     const Figure figure = figureOf(lab);
     EXPECT_EQ(textIn(figure, "row/foo", "text"), "foo=1");
-    EXPECT_EQ(findMark(figure, "row/foo")->of, "server/S3");
+    EXPECT_EQ(findMark(figure, "row/foo")->of, drawing::ItemId("server", "S3"));
     EXPECT_EQ(textIn(figure, "server/S3", "owned"), "slots 10923 to 16383");
     EXPECT_EQ(textIn(figure, "server/C1", "said"), "✓ foo=1");
     EXPECT_EQ(textIn(figure, "server/C1", "fresh"), "directory is up to date");
@@ -73,7 +78,7 @@ TEST(ShardFigure, SaysWhoIsCutOffFromTheRouter) {
     const Figure figure = figureOf(lab);
     expectWhole(figure, "parted");
     EXPECT_EQ(textIn(figure, "cut-off/S3", "words"), "cut off");
-    EXPECT_EQ(findMark(figure, "cut-off/C1")->of, "server/C1");
+    EXPECT_EQ(findMark(figure, "cut-off/C1")->of, drawing::ItemId("server", "C1"));
     EXPECT_EQ(findMark(figure, "cut-off/S1"), nullptr);
     lab.plays("heal");
     EXPECT_EQ(findMark(figureOf(lab), "cut-off/S3"), nullptr);
@@ -93,20 +98,31 @@ TEST(ShardFigure, ShowsAMoveWithItsRedirects) {
     lab.plays("deliver stored S1->S3\nget foo\ndeliver get C1->S3");
     figure = figureOf(lab);
     const MessageId ask = lab.world().cluster.packets.back().id;
-    EXPECT_EQ(textIn(figure, "packet/" + std::to_string(ask) + "/label", "words"), "ASK S1");
+    EXPECT_EQ(textIn(figure, drawing::ItemId("packet", ask, "label").key(), "words"), "ASK S1");
     lab.plays("settle");
     EXPECT_EQ(textIn(figureOf(lab), "server/C1", "fresh"), "out of date: slot 12182");
+}
+
+TEST(ShardFigure, AnOpenQuestionHidesThatADirectoryIsOutOfDate) {
+    Lab lab;
+    lab.plays("move 12182 S3 S1\nsettle");
+    EXPECT_THAT(findMark(figureOf(lab), "server/C1")->tip.text,
+                ::testing::HasSubstr("out of date"));
+    const Figure hidden = buildFigure(shardFigures(), lab.timeline().moment(),
+                                      {.hiddenFacts = {"cached.CLIENT.KEY"}});
+    EXPECT_EQ(textIn(hidden, "server/C1", "fresh"), "no part");
+    EXPECT_EQ(findMark(hidden, "server/C1")->tip.text, "Client C1\nhas asked nothing");
 }
 
 TEST(ShardFigure, ShowsVotesAndWhatTheRouterWaitsFor) {
     Lab lab;
     lab.plays("put-both foo=1 hello=2\ndeliver prepare R->S3");
     Figure figure = figureOf(lab);
-    EXPECT_EQ(textIn(figure, "server/R", "said"), "voting: S3 … S1 …");
+    EXPECT_EQ(textIn(figure, "server/R", "said"), "voting: S3 ? S1 ?");
     EXPECT_EQ(textIn(figure, "row/foo/promised", "sign"), "held");
     lab.plays("settle\nscan a z\ndeliver scan R->S2\ndeliver rows S2->R");
     figure = figureOf(lab);
-    EXPECT_EQ(textIn(figure, "server/R", "said"), "scan a to z: S1 … S2 ✓ S3 …");
+    EXPECT_EQ(textIn(figure, "server/R", "said"), "scan a to z: S1 ? S2 ✓ S3 ?");
 }
 
 TEST(ShardFigure, WhatLeavesForSeveralAtOneMomentDoesNotLieOnEachOther) {
@@ -161,13 +177,13 @@ TEST(ShardFigure, ShowsWhoLeadsAndWhoFollows) {
     EXPECT_EQ(textIn(figure, "server/S3b", "role"), "follower");
     EXPECT_EQ(textIn(figure, "server/S3", "standing"), "answer waits");
     const MessageId copy = lab.world().cluster.packets.back().id;
-    EXPECT_EQ(textIn(figure, "packet/" + std::to_string(copy) + "/label", "words"),
+    EXPECT_EQ(textIn(figure, drawing::ItemId("packet", copy, "label").key(), "words"),
               "copy 1: foo=1");
     lab.plays("settle\ncrash S3\nrun 1 s");
     figure = figureOf(lab);
     EXPECT_EQ(textIn(figure, "server/S3", "role"), "down");
     EXPECT_EQ(textIn(figure, "server/S3b", "role"), "primary");
-    EXPECT_EQ(findMark(figure, "row/foo")->of, "server/S3b");
+    EXPECT_EQ(findMark(figure, "row/foo")->of, drawing::ItemId("server", "S3b"));
     EXPECT_EQ(textIn(figure, "server/C1", "fresh"), "out of date: who leads S3");
 }
 
@@ -203,7 +219,7 @@ TEST(ShardFigure, ManyRowsAreCountedWhereTheyDoNotFit) {
 
 TEST(ShardFigure, TheLegendIsWhole) {
     for (const drawing::Size size : {drawing::Size{640, 480}, {1366, 768}})
-        expectWhole(figures::shard::legend(size), "legend");
+        expectWhole(shardFigures().legend(size), "legend");
 }
 
 }  // namespace

@@ -13,9 +13,9 @@ using drawing::Figure;
 using drawing::Mark;
 using testing::Lab;
 
-Figure figureOf(Lab& lab, drawing::Size size) {
+Figure figureOf(Lab& lab, const figures::View& view) {
     static const figures::FigureCatalog catalog = figures::allFigures();
-    return buildFigure(*catalog.find("system"), lab.timeline().moment(), {size, true});
+    return buildFigure(*catalog.find("system"), lab.timeline().moment(), view);
 }
 
 std::string wordsOf(const Figure& figure, const std::string& id) {
@@ -50,7 +50,7 @@ TEST(SystemFigure, IsTidyWithOneToTwentyServers) {
             lab.plays(lines);
             for (const drawing::Size size :
                  {drawing::Size{626, 460}, {652, 470}, {960, 640}, {1920, 1080}})
-                expectTidy(figureOf(lab, size),
+                expectTidy(figureOf(lab, {size}),
                            std::string(servers) + ' ' + lines + ' ' + std::to_string(size.width));
         }
     }
@@ -62,17 +62,17 @@ TEST(SystemFigure, IsTidyWithShardsThroughANight) {
         Lab lab("topic system\narrivals 10\nservice 100 ms\ntimeout 1 s\n" + sizes + "\nnight");
         for (int hour = 0; hour < 8; ++hour) {
             lab.plays("run 5 s");
-            expectTidy(figureOf(lab, {626, 460}), sizes);
-            expectTidy(figureOf(lab, {1920, 1080}), sizes);
+            expectTidy(figureOf(lab, {{626, 460}}), sizes);
+            expectTidy(figureOf(lab, {{1920, 1080}}), sizes);
         }
-        EXPECT_THAT(wordsOf(figureOf(lab, {960, 640}), "clock"), ::testing::StartsWith("06:00"));
+        EXPECT_THAT(wordsOf(figureOf(lab, {{960, 640}}), "clock"), ::testing::StartsWith("06:00"));
     }
 }
 
 TEST(SystemFigure, AServersStateIsWholeInASmallRoom) {
     Lab lab("topic system\narrivals 20\nservice 100 ms\n");
     lab.plays("run 1 s\ncrash S2");
-    const Figure figure = figureOf(lab, {652, 470});
+    const Figure figure = figureOf(lab, {{652, 470}});
     EXPECT_THAT(wordsOf(figure, "server/S1"), ::testing::HasSubstr("S1  ✓ up"));
     EXPECT_THAT(wordsOf(figure, "server/S2"), ::testing::HasSubstr("S2  × crashed"));
     EXPECT_THAT(wordsOf(figure, "breaker"), ::testing::HasSubstr("failed in a row: "));
@@ -81,7 +81,25 @@ TEST(SystemFigure, AServersStateIsWholeInASmallRoom) {
 TEST(SystemFigure, AnOpenBreakersWaitRunsOutWhileNothingHappens) {
     Lab lab("topic system\nservers a\nattempts 1\ntrip consecutive 1\nwait 5 s\n");
     lab.plays("crash a\ncall\nrun 1 s");
-    EXPECT_THAT(wordsOf(figureOf(lab, {652, 470}), "breaker"), ::testing::HasSubstr("another 4 s"));
+    EXPECT_THAT(wordsOf(figureOf(lab, {{652, 470}}), "breaker"),
+                ::testing::HasSubstr("another 4 s"));
+}
+
+TEST(SystemFigure, AnOpenQuestionHidesWhatTheBreakerWillDo) {
+    Lab lab("topic system\nservers a\nopen");
+    EXPECT_THAT(wordsOf(figureOf(lab, {}), "breaker"), ::testing::HasSubstr("Nothing passes."));
+    const std::string hidden = wordsOf(figureOf(lab, {.hiddenFacts = {"state"}}), "breaker");
+    EXPECT_THAT(hidden, ::testing::StartsWith("Breaker"));
+    EXPECT_THAT(hidden, ::testing::Not(::testing::ContainsRegex("passes|opened by hand")));
+}
+
+TEST(SystemFigure, EachPanelCanBeShownAlone) {
+    Lab lab("topic system\narrivals 10\nshards 2\nrun 1 s");
+    for (const std::string panel : {"caller", "servers", "orders", "dashboard"}) {
+        const Figure figure = figureOf(lab, {.panels = {panel}});
+        expectTidy(figure, panel);
+        EXPECT_EQ(findMark(figure, "balancer") != nullptr, panel == "servers");
+    }
 }
 
 // What a crash ends is told, and so is what the clients do about it.

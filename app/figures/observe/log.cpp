@@ -31,10 +31,9 @@ void addLog(Figure& figure, const shop::World& world, shop::RequestNumber reques
         const bool isEarly = std::any_of(line, lines.end(), [&](const shop::LogLine& later) {
             return later.span == span.parent;
         });
-        Mark& mark = addMark(figure, "log/" + std::to_string(line->span), Role::note,
-                             {x, area.y + 16}, name);
+        Mark& mark = addMark(figure, {"log", line->span}, Role::note, {x, area.y + 16}, name);
         mark.description += " begins at " + stamp + " by its clock.";
-        mark.of = "server/" + name;
+        mark.of = {"server", name};
         mark.add(
             "plate", Box{{0, 0, pitch - 4, 36}, 6},
             isEarly ? outlined(Ink::no.soft(), Ink::no, 2) : outlined(Ink::panel, Ink::line, 1.2));

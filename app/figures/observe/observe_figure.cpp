@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/brief_board.h"
-#include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/observe/scene.h"
 #include "observe/skew.h"
@@ -30,89 +28,81 @@ shop::RequestNumber shownRequest(const shop::World& world) {
 }
 
 std::string descriptionOf(const shop::World& world) {
-    if (world.isRecorded()) return recordedSummary(world) + '.';
+    if (world.isRecorded()) return text::join(recordedCounts(world), ", ") + '.';
     const shop::Count total = world.tally.total();
     return std::to_string(world.requests.size()) + " requests so far, of which " +
            std::to_string(total.bad) + " failed. The page is " +
            (world.alerts.page.firing ? "firing." : "quiet.");
 }
 
-double bucketCount(const shop::World& world) {
-    return static_cast<double>(world.services[0].shown.buckets().size());
+std::vector<Panel> recordedPanels(const Step& step, shop::RequestNumber request, Panel trace) {
+    trace.placements = {{Dock::center, {400, 220}, {868, 340}}};
+    if (request == 0 || !needsOverview(step.after)) return {std::move(trace)};
+    return {{"summary",
+             {{Dock::top, {372, 16}}},
+             [step](Figure& figure, const Rect& area) { addSummary(figure, step.after, area); }},
+            {"overview",
+             {{Dock::top, {560, 110}, {868, 160}}},
+             [step, request](Figure& figure, const Rect& area) {
+                 addOverview(figure, step, request, area);
+             },
+             PanelKind::optional},
+            std::move(trace)};
 }
 
-Rect stripIn(const Rect& area) {
-    return {area.x, area.bottom() - stripHeight, area.width, stripHeight};
-}
-
-// With `hasStrip` the log stands below the trace, or the score once the alert was tried out.
-void addTrace(Figure& figure, const Step& step, const FigureOptions& options, Rect area,
-              bool hasStrip) {
-    const shop::World& world = step.after;
-    const shop::RequestNumber request = shownRequest(world);
-    if (hasStrip) {
-        if (world.score.incidents > 0) {
-            addScore(figure, world, stripIn(area));
-        } else if (request != 0) {
-            addLog(figure, world, request, stripIn(area));
-        }
-        area.height -= stripHeight + 12;
-    }
-    if (request != 0 && world.isRecorded()) area = addOverview(figure, step, request, area);
-    if (request != 0) return addWaterfall(figure, step, request, area, options.tableFirst);
-    addMark(figure, "trace", Role::note, area.center())
-        .write("quiet",
-               world.isRecorded() ? "Step forward to play the first span."
-                                  : "Buy something, and its trace is here.",
-               {}, size::body, Weight::regular, Ink::muted, Anchor::middle);
-}
-
-void drawWhole(Figure& figure, const Moment& moment, const FigureOptions& options,
-               const Rect& area) {
-    const Step step(moment);
-    const double height = std::clamp(area.height * 0.3, 120.0, 230.0);
-    addShop(figure, step, moment, {area.x, area.y, area.width, height});
-    const double width = std::clamp(area.width * 0.27, 204.0, 250.0);
-    const double top = area.y + height + 22;
-    Rect right{area.right() - width, top, width, area.bottom() - top};
-    addTrace(figure, step, options, {area.x, top, area.width - width - 26, right.height}, true);
-    const double pitch = std::clamp((right.height - 130) / bucketCount(step.after), 13.0, 24.0);
-    right.y = addLatencies(figure, step.after, right, pitch) + 6;
-    addAlerts(figure, step.after, right);
-}
-
-// Below the shop there is room for one thing: the alert or the buckets if the run sets them, and
-// else the trace.
-void drawBrief(Figure& figure, const Moment& moment, const FigureOptions& options,
-               const Rect& area) {
-    const Step step(moment);
-    const shop::World& world = step.after;
-    addShop(figure, step, moment, {area.x, area.y + 6, area.width, 88});
-    const Rect below{area.x, area.y + 102, area.width, area.height - 104};
-    if (world.alerting != shop::AlertSettings{} || world.score.incidents > 0) {
-        addRule(figure, world, {below.x, below.y + 16});
-        addAlerts(figure, world, {below.x, below.y + 56, below.width, 60});
-        addScore(figure, world, stripIn(below));
-    } else if (world.settings.buckets != Symbol::none) {
-        addLatencies(figure, world, below,
-                     std::min(32.0, (below.height - 48) / bucketCount(world)));
-    } else {
-        addTrace(figure, step, options, below, shop::hasClockOffset(world));
-    }
-}
-
-Figure observeFigure(const Moment& moment, const FigureOptions& options) {
+// A slide has room for the services and one subject: the alert or the histogram if the run
+// configures it, and otherwise the trace. The panels of the other subjects are optional.
+std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber request, Panel trace) {
     const auto& world = moment.after->as<shop::World>();
-    const auto draw = [&](Figure& figure, const Rect& area) {
-        if (world.isRecorded()) return addTrace(figure, moment, options, area, false);
-        (options.brief ? drawBrief : drawWhole)(figure, moment, options, area);
+    const bool aboutAlerts = world.alerting != shop::AlertSettings{} || world.score.incidents > 0;
+    const bool aboutBuckets = !aboutAlerts && world.settings.buckets != Symbol::none;
+    const bool aboutTrace = !aboutAlerts && !aboutBuckets;
+    const bool aboutClocks = aboutTrace && shop::hasClockOffset(world);
+    const auto essentialIf = [](bool is) {
+        return is ? PanelKind::essential : PanelKind::optional;
     };
-    BoardSizes sizes = options.brief ? sizesToFill(options) : BoardSizes{};
-    sizes.least.height += 18 * std::max(0.0, bucketCount(world) - (options.brief ? 12 : 7));
-    sizes.usual.height = std::max(sizes.usual.height, sizes.least.height);
-    const char* quiet =
-        world.isRecorded() ? "No span has started yet." : "Nobody has bought anything yet.";
-    return board(moment, options, {quiet, descriptionOf(world)}, draw, sizes);
+    const auto drawWith = [&world](auto* add) {
+        return [&world, add](Figure& figure, const Rect& area) { add(figure, world, area); };
+    };
+    const auto drawShop = [&moment](Figure& figure, const Rect& area) {
+        addShop(figure, moment, area);
+    };
+    const auto drawLog = [&world, request](Figure& figure, const Rect& area) {
+        if (request != 0) addLog(figure, world, request, area);
+    };
+    trace.placements = {{Dock::center, {340, aboutClocks ? 160.0 : 190.0}, {600, 280}}};
+    trace.kind = essentialIf(aboutTrace);
+    const std::vector<Placement> strip{{Dock::center, {340, 66}}};
+    const auto buckets = static_cast<double>(world.services[0].shown.buckets().size());
+    const double bars = 46 + 14 * buckets;
+    return {{"services", {{Dock::top, {372, 96}, {868, 170}}}, drawShop},
+            std::move(trace),
+            {"histogram",
+             {{Dock::right, {220, bars}, {250, 46 + 22 * buckets}},
+              {Dock::center, {340, std::max(200.0, bars)}, {600, 280}}},
+             drawWith(addHistogram),
+             essentialIf(aboutBuckets)},
+            {"alerts",
+             {{Dock::right, {220, 80}}, {Dock::center, {340, 90}, {600, 100}}},
+             drawWith(addAlerts),
+             essentialIf(aboutAlerts)},
+            aboutAlerts ? Panel{"score", strip, drawWith(addScore)}
+                        : Panel{"log", strip, drawLog, essentialIf(aboutClocks)}};
+}
+
+Diagram diagram(const Moment& moment, const ViewState& view) {
+    const Step step(moment);
+    const shop::RequestNumber request = shownRequest(step.after);
+    const std::uint32_t scrolled = view.firstColumn;
+    Panel trace{"trace", {}, [step, request, scrolled](Figure& figure, const Rect& area) {
+                    addWaterfall(figure, step, request, area, scrolled);
+                }};
+    if (step.after.isRecorded()) {
+        return {"No span has started yet.", descriptionOf(step.after),
+                recordedPanels(step, request, std::move(trace))};
+    }
+    return {"No requests yet.", descriptionOf(step.after),
+            simulatedPanels(moment, request, std::move(trace))};
 }
 
 Figure legend(Size room) {
@@ -139,14 +129,6 @@ Figure legend(Size room) {
         room);
 }
 
-// People are asked which span is to blame, and what the buckets make of a percentile.
-void hush(Figure& figure) {
-    dropParts(figure, "span/", {"waited"});
-    dropParts(figure, "server/", {"slow", "slow-ground"});
-    dropParts(figure, "p95", {"shown"});
-    dropSentences(figure, {"shown as"});
-}
-
 std::vector<ChartSpec> charts() {
     return {{"latency", "Latency of the front: true, and from buckets", {"p95", "shown-p95"}},
             {"rate", "Requests", {"rate"}},
@@ -166,7 +148,11 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"observe", observeFigure, legend, charts(), {}, hush, emblem};
+    TopicFigures figures{"observe"};
+    figures.diagram = diagram;
+    figures.legend = legend;
+    figures.charts = charts();
+    figures.emblem = emblem;
     figures.pace = 0.1;
     figures.opening = "topic observe\narrivals 2\n";
     figures.isImported = [](const Moment& moment) {

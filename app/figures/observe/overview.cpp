@@ -21,10 +21,6 @@ struct ServiceTotals {
     Duration longest{};
 };
 
-std::string countOf(std::size_t count, const std::string& noun) {
-    return std::to_string(count) + ' ' + noun + (count == 1 ? "" : "s");
-}
-
 double ratioOf(Duration part, Duration whole) {
     return static_cast<double>(part.count()) /
            static_cast<double>(std::max<std::int64_t>(whole.count(), 1));
@@ -69,15 +65,15 @@ void addServiceTable(Figure& figure, const Step& step, const Rect& area) {
         return 12 + tableRowHeight * static_cast<double>(row + 1);
     };
     if (shown < totals.size()) {
-        head.write("more", "and " + countOf(totals.size() - shown, "more service"),
+        head.write("more", "and " + text::count(totals.size() - shown, "more service"),
                    {0, baseline(shown)}, size::small, Weight::regular, Ink::muted);
     }
     for (std::size_t i = 0; i < shown; ++i) {
         const ServiceTotals& service = totals[i];
         const std::string& name = step.name(service.id);
-        Mark& row = addMark(figure, "service/" + name, Role::note, {area.x, area.y + baseline(i)},
-                            name + " has " + countOf(service.spans, "span") + " and " +
-                                countOf(service.errors, "error") + '.');
+        Mark& row = addMark(figure, {"service", name}, Role::note, {area.x, area.y + baseline(i)},
+                            name + " has " + text::count(service.spans, "span") + " and " +
+                                text::count(service.errors, "error") + '.');
         const auto addNumber = [&](const char* key, std::string text, double right, Ink ink) {
             row.write(key, std::move(text), {right, 0}, size::small, Weight::regular, ink,
                       Anchor::end);
@@ -202,7 +198,7 @@ bool hasSeveralTraces(const shop::World& world) {
 
 }  // namespace
 
-std::string recordedSummary(const shop::World& world) {
+std::vector<std::string> recordedCounts(const shop::World& world) {
     std::size_t traces = 0;
     for (std::size_t i = 0; i < world.requests.size(); ++i) {
         if (world.requests[i].firstSpan != 0) ++traces;
@@ -217,43 +213,39 @@ std::string recordedSummary(const shop::World& world) {
         if (span.details.adjustment != Duration{}) ++adjusted;
     }
     const auto services = static_cast<std::size_t>(std::count(isSeen.begin(), isSeen.end(), true));
-    std::string text = countOf(traces, "trace") + ", " + countOf(world.spans.size(), "span") +
-                       ", " + countOf(services, "service") + ", " + countOf(errors, "error");
-    if (adjusted > 0) text += ", " + countOf(adjusted, "span") + " adjusted for clock skew";
-    return text;
+    std::vector<std::string> counts{text::count(traces, "trace"),
+                                    text::count(world.spans.size(), "span"),
+                                    text::count(services, "service"), text::count(errors, "error")};
+    if (adjusted > 0) counts.push_back(text::count(adjusted, "span") + " adjusted for clock skew");
+    return counts;
 }
 
-Rect addOverview(Figure& figure, const Step& step, shop::RequestNumber highlighted, Rect area) {
+bool needsOverview(const shop::World& world) {
     constexpr std::size_t fewSpans = 16;
-    constexpr double summaryHeight = 28;
+    return world.recorded.size() > fewSpans || hasSeveralTraces(world);
+}
+
+void addSummary(Figure& figure, const shop::World& world, const Rect& area) {
+    std::vector<std::string> counts = recordedCounts(world);
+    const std::string all = text::join(counts, ", ");
+    if (textWidth(all, size::label, Weight::semibold) > area.width) counts.pop_back();
+    addMark(figure, "summary", Role::note, area.corner(), all + '.')
+        .write("counts", text::join(counts, ", "), {0, 12}, size::label, Weight::semibold,
+               Ink::text);
+}
+
+void addOverview(Figure& figure, const Step& step, shop::RequestNumber highlighted,
+                 const Rect& area) {
     constexpr double gap = 22;
-    const shop::World& world = step.after;
-    const bool several = hasSeveralTraces(world);
-    if (!several && world.recorded.size() <= fewSpans) return area;
-    const auto takeTop = [&](double height) {
-        area.y += height;
-        area.height -= height;
-    };
-
-    const std::string summary = recordedSummary(world);
-    Mark& mark = addMark(figure, "summary", Role::note, area.corner(), summary + '.');
-    const std::string brief = summary.substr(0, summary.rfind(','));
-    const bool fits = textWidth(summary, size::label, Weight::semibold) <= area.width;
-    mark.write("counts", fits ? summary : brief, {0, 12}, size::label, Weight::semibold, Ink::text);
-    takeTop(summaryHeight);
-    if (area.width < 560) return area;
-
-    const double height = std::clamp(area.height * 0.3, 110.0, 190.0);
     const double tableWidth = std::clamp(area.width * 0.42, 270.0, 380.0);
-    OverviewChart chart(figure, world, {area.x, area.y, area.width - tableWidth - gap, height});
-    if (several) {
+    OverviewChart chart(figure, step.after,
+                        {area.x, area.y, area.width - tableWidth - gap, area.height});
+    if (hasSeveralTraces(step.after)) {
         chart.drawTraces(highlighted);
     } else {
         chart.drawSpans();
     }
-    addServiceTable(figure, step, {area.right() - tableWidth, area.y, tableWidth, height});
-    takeTop(height + gap / 2);
-    return area;
+    addServiceTable(figure, step, {area.right() - tableWidth, area.y, tableWidth, area.height});
 }
 
 }  // namespace lockstep::figures::observe

@@ -2,7 +2,6 @@
 // The shop above, the trace of one request below, and what its metrics and alerts make of all.
 #pragma once
 
-#include "figures/board.h"
 #include "figures/packets.h"
 #include "observe/world.h"
 
@@ -13,10 +12,10 @@ namespace shop = lockstep::observe;
 using Step = StepOf<shop::World>;
 
 // Who asks whom, and what is on its way.
-void addShop(Figure& figure, const Step& step, const Moment& moment, const Rect& area);
+void addShop(Figure& figure, const Moment& moment, const Rect& area);
 
 // The spans of a request below each other, over its time; what its user waited for is marked.
-// `scrolled` is FigureOptions::tableFirst.
+// `scrolled` is ViewState::firstColumn.
 void addWaterfall(Figure& figure, const Step& step, shop::RequestNumber request, const Rect& area,
                   std::uint32_t scrolled);
 
@@ -27,25 +26,23 @@ std::string spanTime(Duration time);
 inline bool isPlayedThrough(const shop::World& world) {
     return world.isRecorded() && world.begins.empty() && world.ends.empty();
 }
-// "2 traces, 31 spans, 4 services, 1 error", counting the spans that have started.
-std::string recordedSummary(const shop::World& world);
-// Summarizes recorded traces at the top of the area, unless the waterfall shows all there is.
-// Returns the rest of the area.
-Rect addOverview(Figure& figure, const Step& step, shop::RequestNumber highlighted, Rect area);
-
-// Of the log, or of the score.
-inline constexpr double stripHeight = 66;
+// "2 traces", "31 spans", "4 services", "1 error", counting the spans that have started.
+std::vector<std::string> recordedCounts(const shop::World& world);
+// Whether a recording has more to show than a single waterfall.
+bool needsOverview(const shop::World& world);
+void addSummary(Figure& figure, const shop::World& world, const Rect& area);
+// A chart of all the recorded traces, beside a table of the services.
+void addOverview(Figure& figure, const Step& step, shop::RequestNumber highlighted,
+                 const Rect& area);
 
 // The line with which each service began, sorted by the services' own clocks.
 void addLog(Figure& figure, const shop::World& world, shop::RequestNumber request,
             const Rect& area);
 
-// Latencies as the front's metrics keep them, beside the truth. Returns where they end.
-double addLatencies(Figure& figure, const shop::World& world, const Rect& area, double pitch);
-// The error budget, and whether the alerts fire.
+// The front service's latency histogram, with its true and estimated 95th percentile.
+void addHistogram(Figure& figure, const shop::World& world, const Rect& area);
+// The paging rule, the error budget, and whether the alerts are firing.
 void addAlerts(Figure& figure, const shop::World& world, const Rect& area);
-// When the page fires.
-void addRule(Figure& figure, const shop::World& world, Point at);
 // How the alert did when it was tried out.
 void addScore(Figure& figure, const shop::World& world, const Rect& area);
 

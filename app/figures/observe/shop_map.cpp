@@ -6,8 +6,7 @@
 namespace lockstep::figures::observe {
 namespace {
 
-constexpr Size usualCard{118, 50};
-constexpr Size smallCard{74, 36};
+constexpr double badgeHeight = 10;  // above the top row of cards
 
 // Where the services stand, as shares of the area; the users are left of them all.
 constexpr std::array<Point, 5> places{
@@ -19,8 +18,9 @@ public:
     Map(Figure& figure, const Step& step, const Rect& area)
         : figure_(figure),
           step_(step),
-          area_(area),
-          card_(area.height < 120 ? smallCard : usualCard) {}
+          area_{area.x, area.y + badgeHeight, area.width, area.height - badgeHeight},
+          card_{std::clamp(area.width * 0.19, 74.0, 118.0),
+                std::clamp(area_.height * 0.4, 36.0, 50.0)} {}
 
     void draw(const Moment& moment) {
         addUsers();
@@ -51,13 +51,13 @@ private:
 
     void addUsers() {
         const Point front = placeOf({0});
-        const Point at{area_.x + card_.width / 5, front.y};
+        const Point at{area_.x + 22, front.y};
         const auto count = step_.after.requests.size();
         Mark& mark = addMark(figure_, "users", Role::note, Layer::nodes, at,
                              "Users, who have bought " + std::to_string(count) + " times.");
         addPeople(mark, {0, -4});
         mark.lit = count != step_.before.requests.size();
-        Mark& way = addMark(figure_, "way/users", Role::decoration, Layer::links);
+        Mark& way = addMark(figure_, {"way", "users"}, Role::decoration, Layer::links);
         way.add("line", segment(at + Point{24, 0}, {front.x - card_.width / 2 - 4, front.y}),
                 stroked(Ink::line, 1.6));
     }
@@ -65,17 +65,17 @@ private:
     void addWay(ServerId from, ServerId to) {
         const Point a = edgeTowards(placeOf(from), placeOf(to));
         const Point b = edgeTowards(placeOf(to), placeOf(from));
-        const std::string name = step_.name(from) + '-' + step_.name(to);
-        Mark& mark = addMark(figure_, "link/" + name, Role::link, Layer::links, {},
-                             step_.name(from) + " asks " + step_.name(to) + '.');
+        Mark& mark = addMark(figure_, ItemId::link(step_.name(from), step_.name(to)), Role::link,
+                             Layer::links, {}, step_.name(from) + " asks " + step_.name(to) + '.');
         const bool isCut = step_.after.cluster.blocked(from, to);
         mark.add("line", segment(a, b),
                  stroked(isCut ? Ink::no : Ink::line, 1.6, isCut ? Dash::dashed : Dash::solid));
     }
 
-    std::string doingOf(ServerId id) const {
+    // What a service is doing, or nothing if it is idle or down.
+    std::optional<std::string> activityOf(ServerId id) const {
         const shop::World& world = step_.after;
-        if (!world.cluster.up(id)) return "down";
+        if (!world.cluster.up(id)) return std::nullopt;
         int works = 0;
         int waits = 0;
         for (std::size_t i = 0; i < world.visits.size(); ++i) {
@@ -85,18 +85,19 @@ private:
         }
         if (works > 0) return works == 1 ? "works" : "works at " + std::to_string(works);
         if (waits > 0) return waits == 1 ? "waits" : std::to_string(waits) + " wait";
-        return "idle";
+        return std::nullopt;
     }
 
     void addService(ServerId id) {
         const shop::World& world = step_.after;
         const std::string& name = step_.name(id);
-        const std::string doing = doingOf(id);
         const bool up = world.cluster.up(id);
+        const auto activity = activityOf(id);
+        const std::string doing = activity.value_or(up ? "idle" : "down");
         const int slow = world.cluster.machine(id).slow;
-        Mark& mark = addMark(figure_, "server/" + name, Role::node, Layer::nodes, placeOf(id),
+        Mark& mark = addMark(figure_, {"server", name}, Role::node, Layer::nodes, placeOf(id),
                              name + (up ? ": " + doing + '.' : " is down."));
-        const bool busy = up && doing != "idle";
+        const bool busy = activity.has_value();
         const Ink ink = !up ? Ink::down : busy ? Ink::accent : Ink::follower;
         mark.add("card", Box{around({}, card_), 9},
                  outlined(busy ? ink.soft() : Ink::panel, ink, busy ? 2 : 1.4,
@@ -111,12 +112,14 @@ private:
 
     // A badge on the card's upper edge.
     void addSlow(Mark& mark, int times) const {
+        constexpr std::string_view fact = "blame.REQUEST";
         const std::string words = "slow ×" + std::to_string(times);
         const Point at{0, -card_.height / 2 - 4};
         const double width = textWidth(words, size::small, Weight::semibold) + 10;
         mark.add("slow-ground", Box{around(at, {width, 14}), 7},
-                 outlined(Ink::candidate.soft(), Ink::candidate, 1));
-        mark.label("slow", words, at, size::small, Weight::semibold, Ink::text);
+                 outlined(Ink::candidate.soft(), Ink::candidate, 1))
+            .reveals = fact;
+        mark.label("slow", words, at, size::small, Weight::semibold, Ink::text).reveals = fact;
     }
 
     void addMessage(const MessageView& view) {
@@ -127,11 +130,10 @@ private:
         const MessageWords words = wordsOf(view, *step_.after.setup);
         mark.description = words.sentence();
         mark.tip = words.tip(view.sent, view.due, view.id);
-        const bool asks = std::string_view(view.kind) == "call";
-        const bool failed = !asks && words.sentence().find("an error") != std::string::npos;
-        const PacketLook look = asks     ? PacketLook::request
-                                : failed ? PacketLook::no
-                                         : PacketLook::yes;
+        const auto* answer = std::get_if<shop::Answer>(&step_.after.cluster.find(view.id)->body);
+        const PacketLook look = !answer          ? PacketLook::request
+                                : answer->failed ? PacketLook::no
+                                                 : PacketLook::yes;
         addPacketShape(mark, look, inkOfPacket(look), to - from);
         figure_.marks.push_back(std::move(mark));
     }
@@ -144,8 +146,8 @@ private:
 
 }  // namespace
 
-void addShop(Figure& figure, const Step& step, const Moment& moment, const Rect& area) {
-    Map(figure, step, area).draw(moment);
+void addShop(Figure& figure, const Moment& moment, const Rect& area) {
+    Map(figure, Step(moment), area).draw(moment);
 }
 
 }  // namespace lockstep::figures::observe

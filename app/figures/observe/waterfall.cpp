@@ -153,11 +153,10 @@ private:
         const std::size_t at = wanted == 0 ? last : std::min<std::size_t>(wanted, last);
         skipped_ = std::min(hidden, (at - 1) * notch);
         // Its id tells the stage how far the trace is scrolled.
-        Mark& bar =
-            addMark(figure_, "cell/trace/" + std::to_string(at), Role::decoration, Layer::table);
+        Mark& bar = addMark(figure_, {"cell", "trace", at}, Role::decoration, Layer::table);
         bar.add("area", Box{area_, 0}, filled(Ink::none));
         if (hasDigest && at == last) return keepLongest(shown);
-        const Rect track{area_.right() + 4, area_.y + headHeight, 4,
+        const Rect track{area_.right() + 2, area_.y + headHeight, 4,
                          pitch_ * static_cast<double>(shown)};
         const double thumb = std::max(
             18.0, track.height * static_cast<double>(shown) / static_cast<double>(rows_.size()));
@@ -171,7 +170,7 @@ private:
         const std::string words = std::to_string(skipped_ == 0 ? 1 : skipped_ + 2) + "–" +
                                   std::to_string(skipped_ + shown) + " of " +
                                   std::to_string(rows_.size());
-        addMark(figure_, "trace/more", Role::note, {area_.x, area_.bottom()},
+        addMark(figure_, {"trace", "more"}, Role::note, {area_.x, area_.bottom()},
                 "Spans " + words + '.')
             .write("more", elided(words, left_ - area_.x - 16, size::small), {}, size::small,
                    Weight::regular, Ink::muted);
@@ -182,7 +181,7 @@ private:
             "Longest " + std::to_string(shown) + " of " + std::to_string(rows_.size());
         const std::string advice = count + " spans; scroll up for all";
         const bool fits = textWidth(advice, size::small) < left_ - area_.x - 16;
-        addMark(figure_, "trace/more", Role::note, {area_.x, area_.bottom()}, advice + '.')
+        addMark(figure_, {"trace", "more"}, Role::note, {area_.x, area_.bottom()}, advice + '.')
             .write("more", fits ? advice : count, {}, size::small, Weight::regular, Ink::muted);
         rows_ = longestRows(rows_, trace_, shown);
         skipped_ = 0;
@@ -261,7 +260,7 @@ private:
         const double x = area_.x + indentOf(row) - indent + 3;
         Path path;
         path.moveTo({x, yOf(row.parent) + 9}).lineTo({x, yOf(index)}).lineTo({x + 5, yOf(index)});
-        addMark(figure_, "branch/" + std::to_string(row.span), Role::decoration, Layer::links)
+        addMark(figure_, {"branch", row.span}, Role::decoration, Layer::links)
             .add("line", path, stroked(Ink::muted, 1.2));
     }
 
@@ -334,8 +333,8 @@ private:
         const shop::SpanNumber number = row.span;
         const shop::Span& span = world_.span(number);
         const shop::AdjustedSpan& adjusted = trace_[number];
-        Mark& mark = addMark(figure_, "span/" + std::to_string(number), Role::entry,
-                             {0, yOf(index)}, describe(row));
+        Mark& mark =
+            addMark(figure_, {"span", number}, Role::entry, {0, yOf(index)}, describe(row));
         const double begin = area_.x + indentOf(row);
         // A service is named where the trace enters it.
         const bool isWithin = row.depth > 0 && span.name != Symbol::none &&
@@ -354,7 +353,8 @@ private:
             mark.add("cross", crossGlyph({width < 16 ? x - 6 : x + 8, 0}, 7),
                      stroked(Ink::no, 1.8));
         const Path waited = waitedFor(number, 0);
-        if (!waited.steps.empty()) mark.add("waited", waited, stroked(Ink::accent, 4));
+        if (!waited.steps.empty())
+            mark.add("waited", waited, stroked(Ink::accent, 4)).reveals = "critical.REQUEST";
         const std::string took =
             span.details.incomplete ? "no end" : spanTime(adjusted.ended - adjusted.began);
         mark.write("took", took, {x + width + 6, 4}, size::small, Weight::regular, Ink::muted);
@@ -393,7 +393,11 @@ std::string spanTime(Duration time) {
 
 void addWaterfall(Figure& figure, const Step& step, shop::RequestNumber request, const Rect& area,
                   std::uint32_t scrolled) {
-    Waterfall(figure, step, request, area).draw(scrolled);
+    if (request != 0) return Waterfall(figure, step, request, area).draw(scrolled);
+    const char* hint = step.after.isRecorded() ? "Step forward to play the first span."
+                                               : "Send a request to see its trace here.";
+    addMark(figure, "trace", Role::note, area.center())
+        .write("quiet", hint, {}, size::body, Weight::regular, Ink::muted, Anchor::middle);
 }
 
 }  // namespace lockstep::figures::observe

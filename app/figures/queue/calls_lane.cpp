@@ -19,7 +19,7 @@ public:
     }
 
     void draw() {
-        addHead(figure_, "calls", lane_, isNarrow(lane_) ? "CALLS" : "A CHAIN OF CALLS", said());
+        addHead(figure_, "calls", lane_, "CALL CHAIN", summary());
         addPeopleAt(figure_, "callers", lane_, open(), "callers wait for an answer");
         for (std::size_t stage = 0; stage < world_.settings.stages; ++stage)
             addStage(stage);
@@ -37,13 +37,13 @@ private:
         return world_.chain.asked - answers.served - answers.failed;
     }
 
-    std::string said() const {
+    std::vector<std::string> summary() const {
         const core::Answers& answers = world_.chain.answers;
-        std::string text = std::to_string(answers.served) + " answered";
-        if (answers.failed > 0) text += " · " + std::to_string(answers.failed) + " failed";
-        const std::size_t count = answers.latest.size();
-        if (count > 0) text += " · answers took " + shortTime(answers.waited / std::int64_t(count));
-        return text;
+        std::vector<std::string> clauses{std::to_string(answers.served) + " answered"};
+        if (answers.failed > 0) clauses.push_back(std::to_string(answers.failed) + " failed");
+        if (const auto count = static_cast<std::int64_t>(answers.latest.size()); count > 0)
+            clauses.push_back("latency " + shortTime(answers.waited / count));
+        return clauses;
     }
 
     // The threads of a stage, and who waits for one.
@@ -56,14 +56,19 @@ private:
             const bool isDeepest = call.stage == stage;
             const std::string number = std::to_string(call.number);
             if (!isDeepest) {
-                tokens.push_back({call.number, Look::holds,
-                                  "thread/" + number + '/' + std::to_string(stage),
+                tokens.push_back({call.number,
+                                  Look::holds,
+                                  {"thread", call.number, stage},
                                   "A thread waits for call " + number + " to come back."});
             } else if (call.waits) {
-                tokens.push_back({call.number, Look::waits, "call/" + number,
+                tokens.push_back({call.number,
+                                  Look::waits,
+                                  {"call", call.number},
                                   "Call " + number + " waits for a thread."});
             } else {
-                tokens.push_back({call.number, Look::works, "call/" + number,
+                tokens.push_back({call.number,
+                                  Look::works,
+                                  {"call", call.number},
                                   "Call " + number + " is worked on."});
             }
         }
@@ -78,14 +83,15 @@ private:
         const core::Stage& now = world_.chain.stages[stage];
         const Rect box = boxOf(stage);
         std::string state = stateWord(world_, id);
-        if (box.width < 105) state.erase(0, state.find(' ') + 1);
         const bool up = world_.cluster.up(id);
+        const double room = box.width - 22 - textWidth(step_.name(id), size::heading, Weight::bold);
+        if (up && !state.empty() && textWidth(state, size::small, Weight::semibold) > room)
+            state = "×" + std::to_string(world_.cluster.machine(id).slow);
         const std::string busy =
             std::to_string(now.busy) + " of " + std::to_string(world_.settings.threads) + " busy";
-        addArrow(figure_, "way/" + std::to_string(stage), lane_,
-                 {box.x - arrowRoom(lane_), box.center().y});
+        addArrow(figure_, {"way", stage}, lane_, {box.x - arrowRoom(lane_), box.center().y});
         Mark& mark =
-            addMark(figure_, "server/" + step_.name(id), Role::node, Layer::nodes, box.corner(),
+            addMark(figure_, {"server", step_.name(id)}, Role::node, Layer::nodes, box.corner(),
                     step_.name(id) + (up ? " has " + busy + " threads" : " is down") + ", and " +
                         std::to_string(now.waiting) + " calls wait.");
         const bool isFull = now.busy >= world_.settings.threads;
@@ -97,17 +103,16 @@ private:
                    up ? Ink::text : Ink::down);
         mark.write("state", state, {box.width - 9, 17}, size::small, Weight::semibold,
                    up ? Ink::candidate : Ink::down, Anchor::end);
+        std::vector<std::string> load{busy};
+        if (now.waiting > 0) load.push_back(std::to_string(now.waiting) + " wait");
         if (up)
-            mark.write(
-                "busy",
-                clausesWithin(
-                    now.waiting > 0 ? busy + " · " + std::to_string(now.waiting) + " wait" : busy,
-                    box.width - 14, size::small),
-                {9, box.height - 7}, size::small, Weight::regular, isFull ? Ink::no : Ink::muted);
+            mark.write("busy", clausesWithin(load, box.width - 14, size::small),
+                       {9, box.height - 7}, size::small, Weight::regular,
+                       isFull ? Ink::no : Ink::muted);
         addTokens(
             figure_, step_, tokensOf(stage),
             {box.x + 8, box.y + titleHeight, box.width - 16, box.height - titleHeight - footHeight},
-            "stage/" + step_.name(id));
+            {"stage", step_.name(id)});
     }
 
     Figure& figure_;

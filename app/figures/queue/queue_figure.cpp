@@ -1,18 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/brief_board.h"
 #include "figures/legend.h"
 #include "figures/queue/scene.h"
 
 namespace lockstep::figures::queue {
 namespace {
-
-constexpr double laneGap = 12;
-constexpr double mostHeight = 330;  // of a lane alone
-
-Rect alone(const Rect& area) {
-    const double high = std::min(area.height, mostHeight);
-    return {area.x, area.y + (area.height - high) / 3, area.width, high};
-}
 
 std::string descriptionOf(const core::World& world) {
     std::string text;
@@ -27,34 +18,31 @@ std::string descriptionOf(const core::World& world) {
     return text;
 }
 
-// A brief picture has a column for each stage, and a row for each consumer and partition.
-BoardSizes sizesFor(const core::World& world, const FigureOptions& options) {
-    if (!options.brief) return {};
+// A row for each consumer and each partition. More than six consumers take several columns.
+Size minimumQueueSize(const core::World& world) {
     const core::Settings& settings = world.settings;
-    Size room = wallRoom;
-    if (world.runsCalls()) room.width = std::max(room.width, 72 + 104.0 * settings.stages);
-    if (world.runsQueue()) {
-        const auto lines = static_cast<double>(visiblePartitions(world).size());
-        if (lines > 5 || settings.consumers > 6) return {};
-        const double store = 25 + 25 * lines + (settings.receives ? 84 : 0);
-        const double lane = laneHead + std::max(42.0 * settings.consumers, store);
-        room.height = std::max(room.height, 12 + (world.runsCalls() ? 2 * lane + laneGap : lane));
-    }
-    return sizesToFill(options, room);
+    const double partitions = std::min(5.0, static_cast<double>(visiblePartitions(world).size()));
+    const double store = 25 + 25 * partitions + (settings.receives ? 84 : 0);
+    if (settings.consumers > 6) return {620, laneHead + std::max(160.0, store)};
+    return {372, laneHead + std::max({124.0, 42.0 * settings.consumers, store})};
 }
 
-Figure queueFigure(const Moment& moment, const FigureOptions& options) {
+Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     const Step step(moment);
-    const auto draw = [&](Figure& figure, const Rect& area) {
-        const core::World& world = step.after;
-        if (world.settings.style == core::Style::calls) return addCalls(figure, step, alone(area));
-        if (world.settings.style == core::Style::queue) return addQueue(figure, step, alone(area));
-        const double high = (area.height - laneGap) / 2;
-        addCalls(figure, step, {area.x, area.y, area.width, high});
-        addQueue(figure, step, {area.x, area.y + high + laneGap, area.width, high});
+    Diagram diagram{"No requests yet.", descriptionOf(step.after), {}};
+    const auto addLane = [&](const char* name, Size minimum, auto* add) {
+        const auto draw = [step, add](Figure& figure, const Rect& area) {
+            constexpr double maxHeight = 330;
+            add(figure, step,
+                around(area.center(), {area.width, std::min(area.height, maxHeight)}));
+        };
+        diagram.panels.push_back({name, {{Dock::center, minimum, {868, 264}}}, draw});
     };
-    return board(moment, options, {"Nobody has asked for anything yet.", descriptionOf(step.after)},
-                 draw, sizesFor(step.after, options));
+    if (step.after.runsCalls())
+        addLane("calls", {std::clamp(60 + 104.0 * step.after.settings.stages, 372.0, 620.0), 150},
+                addCalls);
+    if (step.after.runsQueue()) addLane("queue", minimumQueueSize(step.after), addQueue);
+    return diagram;
 }
 
 Figure queueLegend(Size room) {
@@ -103,7 +91,11 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"queue", queueFigure, queueLegend, charts(), {}, {}, emblem};
+    TopicFigures figures{"queue"};
+    figures.diagram = diagram;
+    figures.legend = queueLegend;
+    figures.charts = charts();
+    figures.emblem = emblem;
     figures.pace = 0.5;
     figures.opening = "topic queue\narrivals 4\n";
     catalog.add(std::move(figures));

@@ -28,30 +28,30 @@ public:
     }
 
     void draw() {
-        addHead(figure_, "queue", lane_, isNarrow(lane_) ? "QUEUE" : "A QUEUE", said());
+        addHead(figure_, "queue", lane_, "QUEUE", summary());
         addPeopleAt(figure_, "senders", lane_, queue_.blocked.waiting, "senders wait for room");
-        addArrow(figure_, "way/in", lane_, {store_.x - arrowRoom(lane_), store_.center().y});
-        addArrow(figure_, "way/out", lane_, {store_.right(), store_.center().y});
+        addArrow(figure_, {"way", "in"}, lane_, {store_.x - arrowRoom(lane_), store_.center().y});
+        addArrow(figure_, {"way", "out"}, lane_, {store_.right(), store_.center().y});
         addStore();
         if (dead_.height > 0) addDead();
         addConsumers();
     }
 
 private:
-    std::string said() const {
-        std::string text = std::to_string(queue_.done) + " done";
+    std::vector<std::string> summary() const {
+        std::vector<std::string> clauses{std::to_string(queue_.done) + " done"};
         const auto add = [&](std::uint64_t count, const char* what) {
-            if (count > 0) text += " · " + std::to_string(count) + what;
+            if (count > 0) clauses.push_back(std::to_string(count) + what);
         };
-        if (!queue_.inOrder) text += " · out of order";
+        if (!queue_.inOrder) clauses.emplace_back("out of order");
         add(queue_.twice, " done twice");
         add(queue_.lost, " lost");
         add(queue_.answers.failed, " refused");
         if (const core::Number oldest = core::oldestOf(world_))
-            text += " · the oldest is " +
-                    shortTime(world_.cluster.now - core::messageOf(world_, oldest).published) +
-                    " old";
-        return text;
+            clauses.push_back(
+                "the oldest is " +
+                shortTime(world_.cluster.now - core::messageOf(world_, oldest).published) + " old");
+        return clauses;
     }
 
     // Taken by a consumer that is no longer at it.
@@ -68,8 +68,8 @@ private:
     std::vector<Token> tokensOf(std::size_t partition) const {
         std::vector<Token> tokens;
         const auto add = [&](core::Number number, Look look, const char* how) {
-            const std::string name = std::to_string(number);
-            tokens.push_back({number, look, "message/" + name, "Message " + name + how});
+            tokens.push_back(
+                {number, look, {"message", number}, "Message " + std::to_string(number) + how});
         };
         for (const core::Hidden& hidden : queue_.hidden)
             if (isForsaken(hidden) && core::partitionOf(world_, hidden.message) == partition)
@@ -115,7 +115,7 @@ private:
             Rect area{store_.x + 8, store_.y + labelHeight + 4 + high * static_cast<double>(row),
                       store_.width - 16, high - 3};
             if (all > 1) area = addPartition(i, area);
-            addTokens(figure_, step_, tokensOf(i), area, "partition/" + std::to_string(i + 1),
+            addTokens(figure_, step_, tokensOf(i), area, {"partition", i + 1},
                       std::max(queue_.lines[i].waiting, mostListed) - mostListed);
         }
         if (all > shown)
@@ -130,7 +130,7 @@ private:
         const bool isClosed = number >= queue_.partitions;
         const std::string name = "P" + std::to_string(number + 1);
         const std::string label = isClosed ? name + " (closed)" : name;
-        Mark& mark = addMark(figure_, "partition/" + name, Role::note, Layer::labels, area.corner(),
+        Mark& mark = addMark(figure_, {"partition", name}, Role::note, Layer::labels, area.corner(),
                              "Partition " + std::to_string(number + 1) +
                                  (isClosed ? " is closed to new messages." : "."));
         if (number > 0) mark.add("line", segment({0, -2}, {area.width, -2}), stroked(Ink::line, 1));
@@ -142,21 +142,21 @@ private:
 
     void addDead() {
         Mark& mark = addMark(figure_, "dead", Role::note, Layer::nodes, dead_.corner(),
-                             std::to_string(queue_.dead) + " dead letters.");
+                             text::count(queue_.dead, "dead letter") + '.');
         mark.lit = step_.before.queue.dead != queue_.dead;
         mark.add("box", Box{{0, 0, dead_.width, dead_.height}, 8},
                  outlined(Ink::panel, queue_.dead > 0 ? Ink::no : Ink::line, 1.2));
-        mark.add(heading(
-            "title",
-            std::to_string(queue_.dead) + (queue_.dead == 1 ? " DEAD LETTER" : " DEAD LETTERS"),
-            {9, 15}));
+        mark.add(
+            heading("title", text::count(queue_.dead, "DEAD LETTER", "DEAD LETTERS"), {9, 15}));
         std::vector<Token> tokens;
         for (core::Number number = 1; number <= world_.asked && tokens.size() < queue_.dead;
              ++number) {
             if (core::messageOf(world_, number).state != State::dead) continue;
             const std::string name = std::to_string(number);
-            tokens.push_back(
-                {number, Look::dead, "message/" + name, "Message " + name + " is a dead letter."});
+            tokens.push_back({number,
+                              Look::dead,
+                              {"message", number},
+                              "Message " + name + " is a dead letter."});
         }
         addTokens(figure_, step_, tokens,
                   {dead_.x + 8, dead_.y + 20, dead_.width - 16, dead_.height - 24}, "dead");
@@ -193,10 +193,10 @@ private:
         const std::string& name = step_.name(id);
         const std::string state = stateWord(world_, id);
         const bool isOnly = world_.settings.style == core::Style::queue;
-        Mark mark = markAt((isOnly ? "server/" : "consumer/") + name, Role::node, Layer::nodes,
-                           box.corner(),
-                           name + (up ? ": " + doing(consumer) : std::string(" is down")) + '.');
-        if (!isOnly) mark.of = "server/" + name;
+        Mark mark =
+            markAt({isOnly ? "server" : "consumer", name}, Role::node, Layer::nodes, box.corner(),
+                   name + (up ? ": " + doing(consumer) : std::string(" is down")) + '.');
+        if (!isOnly) mark.of = {"server", name};
         const core::Consumer& before = step_.before.queue.consumers[std::min<std::size_t>(
             id.index, step_.before.queue.consumers.size() - 1)];
         mark.lit =
@@ -227,11 +227,12 @@ private:
         const std::string text = tokenText(world_, number);
         const double width = tokenWidth(text);
         const Point place{box.x + left + width / 2, box.center().y};
-        const std::string name = std::to_string(number);
-        // Two may be at the same message.
-        const bool isSecond = findMark(figure_, "message/" + name) != nullptr;
-        Mark& mark = addMark(figure_, "message/" + name + (isSecond ? "/again" : ""), Role::entry,
-                             Layer::packets, place, "Message " + name + " is being done.");
+        // Two consumers may be working on the same message.
+        ItemId id("message", number);
+        while (findMark(figure_, id.key()))
+            id = id.child("again");
+        Mark& mark = addMark(figure_, id, Role::entry, Layer::packets, place,
+                             "Message " + std::to_string(number) + " is being processed.");
         addToken(mark, text, consumer.acknowledged ? Look::settled : Look::works);
         if (!consumer.next.running || consumer.acknowledges || left + width + 26 > box.width)
             return left + width + 10;

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "figures/board.h"
+#include "figures/marks.h"
 #include "queue/queue.h"
 
 namespace lockstep::figures::queue {
@@ -16,15 +16,13 @@ using Step = StepOf<core::World>;
 
 inline constexpr double laneHead = 26;
 
-// In a narrow lane people and arrows stand closer, and fewer words are said.
-inline bool isNarrow(const Rect& lane) { return lane.width < 610; }
-inline double peopleWidth(const Rect& lane) { return isNarrow(lane) ? 40 : 62; }
-inline double arrowRoom(const Rect& lane) { return isNarrow(lane) ? 17 : 26; }
+inline double peopleWidth(const Rect& lane) { return std::clamp(lane.width * 0.1, 40.0, 62.0); }
+inline double arrowRoom(const Rect& lane) { return std::clamp(lane.width * 0.042, 17.0, 26.0); }
 
 // From a point to the right, across `arrowRoom`.
-void addArrow(Figure& figure, const std::string& id, const Rect& lane, Point at);
-// Without as many of its last clauses, each behind " · ", as find no room.
-std::string clausesWithin(std::string text, double width, double size);
+void addArrow(Figure& figure, const ItemId& id, const Rect& lane, Point at);
+// Joins as many clauses as fit, and at least the first.
+std::string clausesWithin(std::vector<std::string> clauses, double width, double size);
 
 // The partitions that accept new messages, and the closed ones that still hold some.
 std::vector<std::uint32_t> visiblePartitions(const core::World& world);
@@ -33,10 +31,10 @@ void addCalls(Figure& figure, const Step& step, const Rect& lane);
 void addQueue(Figure& figure, const Step& step, const Rect& lane);
 
 // The title of a lane at its left, and at its right what it comes to.
-void addHead(Figure& figure, const std::string& id, const Rect& lane, const std::string& title,
-             const std::string& said);
+void addHead(Figure& figure, const ItemId& id, const Rect& lane, const std::string& title,
+             const std::vector<std::string>& summary);
 // Those who ask, at the left of a lane, and how many of them wait.
-void addPeopleAt(Figure& figure, const std::string& id, const Rect& lane, std::uint64_t waiting,
+void addPeopleAt(Figure& figure, const ItemId& id, const Rect& lane, std::uint64_t waiting,
                  const std::string& what);
 
 // --- Tokens -----------------------------------------------------------------
@@ -73,11 +71,11 @@ private:
 struct Token {
     core::Number number = 0;
     Look look = Look::waits;
-    std::string id;           // of its mark
+    ItemId id;                // of its mark
     std::string description;  // a sentence
 };
 void addTokens(Figure& figure, const Step& step, const std::vector<Token>& tokens, const Rect& area,
-               const std::string& id, std::size_t unlisted = 0);
+               const ItemId& id, std::size_t unlisted = 0);
 
 // "down", "slow ×10", or nothing.
 std::string stateWord(const core::World& world, ServerId id);

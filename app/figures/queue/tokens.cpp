@@ -55,18 +55,18 @@ std::optional<Point> Places::next(double width) {
 
 namespace {
 
-void addMore(Figure& figure, const std::string& id, Places places, std::size_t count) {
+void addMore(Figure& figure, const ItemId& id, Places places, std::size_t count) {
     const auto place = places.next(moreWidth);
     if (!place) return;
     const std::string number = std::to_string(count);
-    addMark(figure, id + "/more", Role::note, Layer::packets, *place, number + " more.")
+    addMark(figure, id.child("more"), Role::note, Layer::packets, *place, number + " more.")
         .label("count", '+' + number, {}, size::small, Weight::semibold, Ink::muted);
 }
 
 }  // namespace
 
 void addTokens(Figure& figure, const Step& step, const std::vector<Token>& tokens, const Rect& area,
-               const std::string& id, std::size_t unlisted) {
+               const ItemId& id, std::size_t unlisted) {
     Places places(area);
     for (std::size_t i = 0; i < tokens.size(); ++i) {
         const Token& token = tokens[i];
@@ -94,35 +94,34 @@ std::string stateWord(const core::World& world, ServerId id) {
     return slow > 1 ? "slow ×" + std::to_string(slow) : "";
 }
 
-void addArrow(Figure& figure, const std::string& id, const Rect& lane, Point at) {
+void addArrow(Figure& figure, const ItemId& id, const Rect& lane, Point at) {
     Mark& mark = addMark(figure, id, Role::decoration, Layer::links, at);
     const double tip = arrowRoom(lane) - 7;
     mark.add("line", segment({3, 0}, {tip - 2, 0}), stroked(Ink::muted, 1.8));
     mark.add("tip", arrowHead({tip, 0}, {1, 0}, 9, 9), filled(Ink::muted));
 }
 
-std::string clausesWithin(std::string text, double width, double size) {
-    while (textWidth(text, size, Weight::medium) > width) {
-        const std::size_t last = text.rfind(" · ");
-        if (last == std::string::npos) break;
-        text.erase(last);
-    }
-    return text;
+std::string clausesWithin(std::vector<std::string> clauses, double width, double size) {
+    while (clauses.size() > 1 &&
+           textWidth(text::join(clauses, " · "), size, Weight::medium) > width)
+        clauses.pop_back();
+    return text::join(clauses, " · ");
 }
 
-void addHead(Figure& figure, const std::string& id, const Rect& lane, const std::string& title,
-             const std::string& said) {
-    Mark& mark = addMark(figure, id, Role::note, Layer::labels, lane.corner(), said + '.');
+void addHead(Figure& figure, const ItemId& id, const Rect& lane, const std::string& title,
+             const std::vector<std::string>& summary) {
+    Mark& mark = addMark(figure, id, Role::note, Layer::labels, lane.corner(),
+                         text::join(summary, ", ") + '.');
     mark.add(heading("title", title, {0, 13}));
     const double room = lane.width - textWidth(std::get<Text>(mark.parts.back().shape)) - 10;
-    mark.write("said", clausesWithin(said, room, size::label), {lane.width, 13}, size::label,
+    mark.write("said", clausesWithin(summary, room, size::label), {lane.width, 13}, size::label,
                Weight::medium, Ink::text, Anchor::end);
 }
 
-void addPeopleAt(Figure& figure, const std::string& id, const Rect& lane, std::uint64_t waiting,
+void addPeopleAt(Figure& figure, const ItemId& id, const Rect& lane, std::uint64_t waiting,
                  const std::string& what) {
     Mark& mark = addMark(figure, id, Role::note, Layer::nodes,
-                         {lane.x + (isNarrow(lane) ? 16 : 23), lane.center().y + laneHead / 2},
+                         {lane.x + peopleWidth(lane) / 2 - 2, lane.center().y + laneHead / 2},
                          std::to_string(waiting) + ' ' + what + '.');
     addPeople(mark, {0, -14});
     mark.label("waiting", std::to_string(waiting), {0, 14}, size::heading, Weight::bold,

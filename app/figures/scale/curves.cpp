@@ -47,10 +47,9 @@ void addLaw(Figure& figure, const World& world, const Rect& area) {
                    "Linear scaling, with no contention or coherency cost.");
         plot.curve("law", lawCurve(*fitted, most.x), Ink::accent, Dash::solid,
                    "The law that is nearest to the measurements: contention " +
-                       text::decimal(fitted->contention * 100, 2) + " %, coherency " +
-                       text::decimal(fitted->coherency * 100, 4) + " %.");
-        if (peak <= most.x)
-            plot.upright("peak", peak, Ink::no, "peak at " + text::decimal(peak, 1));
+                       text::percent(fitted->contention, 2) + ", coherency " +
+                       text::percent(fitted->coherency, 4) + '.');
+        if (peak <= most.x) plot.peak(peak);
     }
     plot.dots("measured", measured, Ink::candidate,
               std::to_string(measured.size()) + " measurements.");
@@ -65,20 +64,20 @@ void addWaits(Figure& figure, const World& world, const Rect& area) {
     const double service = static_cast<double>(world.settings.service.count()) / 1e6;
     const double most =
         std::max({12 * service, 1.25 * wait, 1.1 * waitWhenBusy(world, std::min(here, 0.95))});
-    Plot plot(figure, area, {"UTILIZATION", 100, " %"}, {"MEAN WAIT", most, " s"});
+    Plot plot(figure, area, {"UTILIZATION", 100, "%"}, {"MEAN WAIT", most, " s"});
     std::vector<Point> values;
     for (int percent = 0; percent < 1000; ++percent)
         values.push_back({percent / 10.0, waitWhenBusy(world, percent / 1000.0)});
     // As far as the run has come, it stays while a question is open.
     const auto reached = std::clamp<std::ptrdiff_t>(std::lround(here * 1000), 0, 999);
-    plot.curve("erlang/behind", {values.begin(), values.begin() + reached + 1}, Ink::accent,
+    plot.curve({"erlang", "behind"}, {values.begin(), values.begin() + reached + 1}, Ink::accent,
                Dash::solid, "What a job waits in theory, up to how busy the workers are now.");
     plot.curve("erlang", {values.begin() + reached, values.end()}, Ink::accent, Dash::solid,
-               "How long a job waits on average by Erlang C.");
+               "How long a job waits on average by Erlang C.", "predicted.wait");
     if (now.wait)
         plot.dots("here", {{100 * here, wait}}, Ink::candidate,
-                  "Here the workers are busy for " + text::decimal(100 * here, 0) +
-                      " % of the time, and a job waits for " + toText(*now.wait) + '.');
+                  "Here the workers are busy for " + text::percent(here, 0) +
+                      " of the time, and a job waits for " + toText(*now.wait) + '.');
 }
 
 // What a client of a closed loop measures, and what users live through.
@@ -94,7 +93,7 @@ void addPercentiles(Figure& figure, const World& world, const Rect& area) {
         truth.push_back({double(percent), static_cast<double>(other->count()) / 1e6});
         most = std::max({most, 1.1 * measured.back().y, 1.1 * truth.back().y});
     }
-    Plot plot(figure, area, {"PERCENTILE", 100, " %"}, {"LATENCY", most, " s"});
+    Plot plot(figure, area, {"PERCENTILE", 100, "%"}, {"LATENCY", most, " s"});
     plot.curve("truth", truth, Ink::no, Dash::dashed,
                "In truth, with the jobs that the clients meant to send.");
     plot.curve("measured", measured, Ink::accent, Dash::solid, "As the clients measure it.");

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The jobs: in a line from left to right, the first one nearest to the workers, and with those who
 // work on them. A job keeps its mark, so that it is seen to move.
+#include <fmt/core.h>
+
 #include <cmath>
 
 #include "figures/scale/scene.h"
@@ -46,7 +48,7 @@ void addJob(Figure& figure, const Step& step, core::Slot slot, Point at, double 
     const core::Job& job = step.after.jobs[slot];
     const std::string number = std::to_string(job.number);
     const lockstep::Duration age = step.after.cluster.now - job.arrived;
-    Mark& mark = addMark(figure, "job/" + number, Role::entry, Layer::front, at,
+    Mark& mark = addMark(figure, {"job", job.number}, Role::entry, Layer::front, at,
                          "Job " + number + " came " + toText(age) + " ago.");
     mark.lit = job.number > step.before.arrived;
     // Long waits are seen from afar.
@@ -54,9 +56,10 @@ void addJob(Figure& figure, const Step& step, core::Slot slot, Point at, double 
     const Ink ink = old ? Ink::no : Ink::request;
     const Rect box = around({}, {jobSize.width * scale, jobSize.height * scale});
     mark.add("box", Box{box, 4 * scale}, outlined(ink.soft(), ink, mark.lit ? 2.4 : 1.4));
-    // The last digits tell neighbours apart.
-    const std::string shown = number.size() > 4 ? "…" + number.substr(number.size() - 3) : number;
-    if (scale >= 0.95) mark.label("number", shown, {}, size::small, Weight::semibold, Ink::text);
+    // Five digits fit, which is enough to tell neighbors apart.
+    const std::string shown =
+        job.number < 100'000 ? number : fmt::format("{:05}", job.number % 100'000);
+    if (scale >= 0.95) mark.label("number", shown, {}, size::small, Weight::medium, Ink::text);
 }
 
 void addWorker(Figure& figure, const Step& step, const Grid& grid, std::size_t number) {
@@ -64,11 +67,12 @@ void addWorker(Figure& figure, const Step& step, const Grid& grid, std::size_t n
     const bool works = worker.job != core::noSlot;
     const std::string name = std::to_string(number + 1);
     const double radius = grid.radius();
-    Mark& mark = addMark(figure, "worker/" + name, Role::note, Layer::nodes, grid.placeOf(number),
-                         "Worker " + name +
-                             (works ? " is at work on job " +
-                                          std::to_string(step.after.jobs[worker.job].number) + '.'
-                                    : " is free."));
+    Mark& mark = addMark(
+        figure, {"worker", number + 1}, Role::note, Layer::nodes, grid.placeOf(number),
+        "Worker " + name +
+            (works
+                 ? " is at work on job " + std::to_string(step.after.jobs[worker.job].number) + '.'
+                 : " is free."));
     const Ink ink = works ? Ink::leader : Ink::follower;
     mark.add(
         "body", Circle{{}, radius},
@@ -86,7 +90,7 @@ void addWorker(Figure& figure, const Step& step, const Grid& grid, std::size_t n
 
 // From the workers to the left, then in rows below each other.
 void addLine(Figure& figure, const Step& step, const core::Line& line, const Rect& area,
-             const std::string& key) {
+             const ItemId& moreId) {
     const auto columns = static_cast<std::size_t>(std::max(1.0, area.width / jobPitch));
     const auto rows = static_cast<std::size_t>(std::max(1.0, area.height / rowPitch));
     const std::size_t shown = std::min<std::size_t>(line.waiting, columns * rows);
@@ -100,7 +104,7 @@ void addLine(Figure& figure, const Step& step, const core::Line& line, const Rec
     }
     if (line.waiting <= shown) return;
     const std::string words = "and " + std::to_string(line.waiting - shown) + " more";
-    Mark& mark = addMark(figure, "more" + key, Role::note, {area.x, area.bottom() + 12}, words);
+    Mark& mark = addMark(figure, moreId, Role::note, {area.x, area.bottom() + 12}, words);
     mark.write("words", words, {}, size::small, Weight::semibold, Ink::no);
 }
 
@@ -149,14 +153,14 @@ void addJobs(Figure& figure, const Step& step, const Rect& area) {
         const double y = grid.placeOf(i).y;
         if (line.waiting > 0)
             addLine(figure, step, line, {left, y - rowPitch / 2, right - left, rowPitch},
-                    "/" + std::to_string(i + 1));
+                    {"more", i + 1});
     }
     if (!own && world.line.waiting == 0) {
         Mark& way = addMark(figure, "way", Role::decoration, Layer::backdrop, {0, room.center().y});
         way.add("line", segment({left, 0}, {right, 0}), stroked(Ink::muted, 1.6, Dash::dotted));
         way.add("tip", arrowHead({right + 4, 0}, {1, 0}, 10, 10), filled(Ink::muted));
     }
-    addLine(figure, step, world.line, {left, area.y + 40, right - left, area.height - 58}, "");
+    addLine(figure, step, world.line, {left, area.y + 40, right - left, area.height - 58}, "more");
 }
 
 }  // namespace lockstep::figures::scale

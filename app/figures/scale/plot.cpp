@@ -49,8 +49,8 @@ void Plot::addAxes() {
         heading("title-across", across_.title, {plot_.right(), plot_.bottom() + 31}, Anchor::end));
 }
 
-void Plot::curve(const std::string& id, const std::vector<Point>& values, Ink ink, Dash dash,
-                 const std::string& description) {
+void Plot::curve(const ItemId& id, const std::vector<Point>& values, Ink ink, Dash dash,
+                 const std::string& description, std::string_view reveals) {
     Path path;
     bool drawn = false;
     for (const Point& value : values) {
@@ -61,10 +61,11 @@ void Plot::curve(const std::string& id, const std::vector<Point>& values, Ink in
     }
     if (!drawn) return;
     Mark& mark = addMark(figure_, id, Role::note, Layer::links, {}, description);
+    mark.reveals = reveals;
     mark.add("line", path, stroked(ink, 2.2, dash));
 }
 
-void Plot::dots(const std::string& id, const std::vector<Point>& values, Ink ink,
+void Plot::dots(const ItemId& id, const std::vector<Point>& values, Ink ink,
                 const std::string& description) {
     Mark& mark = addMark(figure_, id, Role::note, Layer::nodes, {}, description);
     for (std::size_t i = 0; i < values.size(); ++i)
@@ -72,20 +73,24 @@ void Plot::dots(const std::string& id, const std::vector<Point>& values, Ink ink
                  outlined(ink.soft(), ink, 1.8));
 }
 
-void Plot::note(const std::string& id, Point value, const std::string& words) {
+void Plot::note(const ItemId& id, Point value, const std::string& words) {
     const Point place = at(value.x, value.y);
     const double down = place.y + 50 > plot_.bottom() || value.y > 0.88 * up_.most ? -16 : 22;
     addMark(figure_, id, Role::note, Layer::labels, place, words + '.')
         .label("words", words, {12, down}, size::body, Weight::bold, Ink::text, Anchor::end);
 }
 
-void Plot::upright(const std::string& id, double x, Ink ink, const std::string& words) {
+void Plot::peak(double x) {
     const Point foot = at(x, 0);
-    Mark& mark = addMark(figure_, id, Role::note, Layer::links, {}, words + '.');
+    const Ink ink = Ink::no;
+    const std::string words = "peak at " + text::decimal(x, 1);
+    Mark& mark = addMark(figure_, "peak", Role::note, Layer::links, {},
+                         revealing("peak", words + '.', "The curve is highest here."));
     mark.add("line", segment(foot, {foot.x, plot_.y}), stroked(ink, 1.4, Dash::dashed));
     const bool isRight = foot.x > plot_.center().x;
     mark.label("words", words, {foot.x + (isRight ? -6.0 : 6.0), foot.y - 12}, size::small,
-               Weight::semibold, ink, isRight ? Anchor::end : Anchor::start);
+               Weight::semibold, ink, isRight ? Anchor::end : Anchor::start)
+        .reveals = "peak";
 }
 
 }  // namespace lockstep::figures::scale

@@ -24,14 +24,14 @@ public:
     Point at(double x, double y) const;
 
     // A line through the values; those above the top are cut off.
-    void curve(const std::string& id, const std::vector<Point>& values, Ink ink, Dash dash,
-               const std::string& description);
-    void dots(const std::string& id, const std::vector<Point>& values, Ink ink,
+    void curve(const ItemId& id, const std::vector<Point>& values, Ink ink, Dash dash,
+               const std::string& description, std::string_view reveals = {});
+    void dots(const ItemId& id, const std::vector<Point>& values, Ink ink,
               const std::string& description);
     // Words that end at a point: below it, or above it at the top and at the foot.
-    void note(const std::string& id, Point value, const std::string& words);
-    // An upright line with words at its top.
-    void upright(const std::string& id, double x, Ink ink, const std::string& words);
+    void note(const ItemId& id, Point value, const std::string& words);
+    // A vertical line at the highest point of a curve.
+    void peak(double x);
 
 private:
     void addAxes();

@@ -1,7 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/board.h"
-#include "figures/brief_board.h"
-#include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/scale/scene.h"
 #include "figures/scale/split_job.h"
@@ -17,49 +14,48 @@ std::string descriptionOf(const World& world) {
            std::to_string(world.totals.finished) + " are done.";
 }
 
-bool isSwept(const World& world) { return world.points.empty() && !core::pointsOf(world).empty(); }
-
-bool fitsBriefly(const World& world) {
-    return world.split.isLatest || isSwept(world) ||
-           world.settings.workers <= (world.has(core::Flaw::ownQueues) ? 1U : 10U);
+Size minimumJobsSize(const World& world) {
+    const double workers = world.settings.workers;
+    const double width = workers > 10 ? 600 : 372;
+    if (world.has(core::Flaw::ownQueues))
+        return {width, std::clamp(34 + 28 * workers, 80.0, 160.0)};
+    return {width, workers > 10 ? 140.0 : 80.0};
 }
 
-Figure scaleFigure(const Moment& moment, const FigureOptions& options) {
+Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     const Step step(moment);
     const World& world = step.after;
-    const bool brief = options.brief && fitsBriefly(world);
-    const auto draw = [&](Figure& figure, const Rect& area) {
-        if (world.split.isLatest) return addSplitJob(figure, world.split, area, brief);
-        if (isSwept(world) && (brief || world.arrived == 0)) return addCurve(figure, world, area);
-        // Without a pace, clients measure the truth: their curve has little to say.
-        const bool matters =
-            world.settings.arrivals || world.settings.pace || !world.points.empty();
-        const bool curve = hasCurve(world) && (!brief || matters);
-        const double rest = area.height - tileHeight;
-        const bool only = onlyCurve(world);
-        const double jobs = only ? -12 : curve ? (brief ? 0.32 : 0.44) * rest : rest - 12;
-        if (!only) addJobs(figure, step, {area.x, area.y, area.width, jobs});
-        addTiles(figure, world, {area.x, area.y + jobs + 12, area.width, tileHeight - 4}, brief);
-        if (!curve) return;
-        const double top = area.y + jobs + tileHeight + 18;
-        addCurve(figure, world, {area.x, top, area.width, area.bottom() - top});
+    Diagram diagram{"No job has arrived yet.", descriptionOf(world), {}};
+    const auto addPanel = [&](const char* name, const Placement& placement, auto* add,
+                              const auto& state, PanelKind kind = PanelKind::essential) {
+        const auto draw = [add, state = &state](Figure& figure, const Rect& area) {
+            add(figure, *state, area);
+        };
+        diagram.panels.push_back({name, {placement}, draw, kind});
     };
-    return board(moment, options, {"No job has come yet.", descriptionOf(world)}, draw,
-                 brief ? sizesToFill(options) : BoardSizes{});
-}
-
-// What was measured stays. What theory foretells is what people are asked.
-void hush(Figure& figure) {
-    dropParts(figure, "measure/", {"beside"});
-    dropParts(figure, "peak", {"words"});
-    dropParts(figure, "measure/peak", {"value"});
-    std::erase_if(figure.marks, [](const Mark& mark) { return mark.id == "erlang"; });
-    for (Mark& mark : figure.marks) {
-        if (mark.id == "peak") mark.description = "Here the curve is highest.";
-        if (!mark.id.key().starts_with("measure/") || mark.id == "measure/p99") continue;
-        const std::size_t end = mark.description.text.find(mark.id == "measure/peak" ? ": " : ", ");
-        if (end != std::string::npos) mark.description = mark.description.text.substr(0, end) + '.';
+    if (world.split.isLatest) {
+        addPanel("timeline", {Dock::center, {372, 260}, {868, 476}}, addSplitJob, world.split);
+        addPanel("summary", {Dock::bottom, {372, 50}}, addSummary, world.split);
+        return diagram;
     }
+    const bool hasPoints = !core::pointsOf(world).empty();
+    const bool onlySweep = hasPoints && world.points.empty() && world.arrived == 0;
+    if (!onlySweep && !onlyCurve(world)) {
+        diagram.panels.push_back(
+            {"jobs",
+             {{Dock::center, minimumJobsSize(world), {868, 190}}},
+             [step](Figure& figure, const Rect& area) { addJobs(figure, step, area); }});
+    }
+    // Panels in the center stretch, so the tiles go there only between the other two.
+    const Dock tilesDock = onlyCurve(world)  ? Dock::top
+                           : hasCurve(world) ? Dock::center
+                                             : Dock::bottom;
+    if (!onlySweep) addPanel("metrics", {tilesDock, {372, tileHeight}}, addTiles, world);
+    if (hasCurve(world)) {
+        addPanel("curve", {Dock::center, {372, 150}, {868, 260}}, addCurve, world,
+                 hasPoints ? PanelKind::essential : PanelKind::optional);
+    }
+    return diagram;
 }
 
 Figure scaleLegend(Size room) {
@@ -123,7 +119,11 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"scale", scaleFigure, scaleLegend, charts(), {}, hush, emblem};
+    TopicFigures figures{"scale"};
+    figures.diagram = diagram;
+    figures.legend = scaleLegend;
+    figures.charts = charts();
+    figures.emblem = emblem;
     figures.pace = 0.2;
     figures.opening = "topic scale\nworkers 2\narrivals 18\n";
     figures.isImported = [](const Moment& moment) {

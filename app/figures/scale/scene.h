@@ -18,9 +18,9 @@ using Step = StepOf<World>;
 
 void addJobs(Figure& figure, const Step& step, const Rect& area);
 
-inline constexpr double tileHeight = 74;
-// Four of them, or in brief the two that matter most.
-void addTiles(Figure& figure, const World& world, const Rect& area, bool brief);
+inline constexpr double tileHeight = 70;
+// Four measurements, or the two that matter most if there is no room for four.
+void addTiles(Figure& figure, const World& world, const Rect& area);
 
 // The curve below; nothing where there is none to show.
 bool hasCurve(const World& world);

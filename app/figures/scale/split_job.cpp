@@ -15,7 +15,6 @@ using core::Phase;
 constexpr double referenceHeight = 66;
 constexpr double headingHeight = 22;
 constexpr double axisHeight = 38;
-constexpr double summaryHeight = 50;
 constexpr double nameWidth = 38;
 constexpr double maxLanePitch = 38;
 constexpr double minLabeledPitch = 13;
@@ -104,9 +103,10 @@ template <class Labels>
 void addTasks(Mark& mark, Phase phase, Extent extent, std::uint32_t count, double height,
               Labels labelsOf) {
     if (count == 0) return;
-    const std::string key = core::phaseName(phase);
+    const std::string key = keyOf(phase);
     const double width = (extent.right - extent.left) / count;
-    if (width < minTaskWidth) return addTask(mark, key, extent, height, lookOf(phase), {key});
+    if (width < minTaskWidth)
+        return addTask(mark, key, extent, height, lookOf(phase), {core::phaseName(phase)});
     for (std::uint32_t i = 0; i < count; ++i) {
         const double left = extent.left + width * i;
         addTask(mark, key + '-' + std::to_string(i), {left, left + width}, height, lookOf(phase),
@@ -139,8 +139,8 @@ std::string activityOf(const core::Schedule& schedule, std::uint32_t worker) {
 void addLane(Figure& figure, const core::SplitJob& job, std::uint32_t worker,
              const TimeScale& scale, double y, double pitch) {
     const core::Schedule& schedule = job.schedule;
-    Mark& mark = addMark(figure, "worker/" + std::to_string(worker + 1), Role::note, Layer::nodes,
-                         {0, y}, workerName(worker) + ' ' + activityOf(schedule, worker) + '.');
+    Mark& mark = addMark(figure, {"worker", worker + 1}, Role::note, Layer::nodes, {0, y},
+                         workerName(worker) + ' ' + activityOf(schedule, worker) + '.');
     if (pitch >= minLabeledPitch || worker == 0 || worker + 1 == lanesOf(job)) {
         const bool idle = job.isRunning() && worker >= core::busyWorkers(schedule);
         addName(mark, worker, scale.left - nameWidth / 2, pitch, idle);
@@ -267,19 +267,6 @@ std::string statusOf(const core::SplitJob& job) {
            std::to_string(schedule.workers - 1);
 }
 
-void addSummary(Figure& figure, const core::SplitJob& job, const Rect& area) {
-    const std::string breakdown = breakdownOf(job);
-    Mark& mark = addMark(figure, "summary", Role::note, area.center(), describeSplit(job));
-    mark.add("plate", Box{around({}, {area.width, area.height}), 8},
-             outlined(Ink::panel, Ink::line, 1.2));
-    mark.label("status", statusOf(job), {0, breakdown.empty() ? 0.0 : 10.0}, size::heading,
-               Weight::bold, Ink::text);
-    if (breakdown.empty()) return;
-    const bool fits = textWidth(breakdown, size::label) < area.width - 16;
-    mark.label("breakdown", breakdown, {0, -11}, fits ? size::label : size::small, Weight::regular,
-               Ink::muted);
-}
-
 std::string headingOf(const core::SplitJob& job) {
     const std::uint32_t workers = job.schedule.workers;
     if (workers == 1) return "1 WORKER";
@@ -302,9 +289,22 @@ std::string describeSplit(const core::SplitJob& job) {
     return statusOf(job) + '.' + (breakdown.empty() ? "" : " Time spent: " + breakdown + '.');
 }
 
-void addSplitJob(Figure& figure, const core::SplitJob& job, const Rect& area, bool brief) {
+void addSummary(Figure& figure, const core::SplitJob& job, const Rect& area) {
+    const std::string breakdown = breakdownOf(job);
+    Mark& mark = addMark(figure, "summary", Role::note, area.center(), describeSplit(job));
+    mark.add("plate", Box{around({}, {area.width, area.height}), 8},
+             outlined(Ink::panel, Ink::line, 1.2));
+    mark.label("status", statusOf(job), {0, breakdown.empty() ? 0.0 : 10.0}, size::heading,
+               Weight::bold, Ink::text);
+    if (breakdown.empty()) return;
+    const bool fits = textWidth(breakdown, size::label) < area.width - 16;
+    mark.label("breakdown", breakdown, {0, -11}, fits ? size::label : size::small, Weight::regular,
+               Ink::muted);
+}
+
+void addSplitJob(Figure& figure, const core::SplitJob& job, const Rect& area) {
     const bool alone = job.schedule.workers == 1;
-    const double overview = overviewWidth(job, brief);
+    const double overview = overviewWidth(job, area.width);
     const Duration planned = core::durationOf(job, core::runToEnd(job.schedule));
     const double left = area.x + overview + nameWidth;
     const TimeScale scale{left, area.right() - 12 - left,
@@ -316,7 +316,7 @@ void addSplitJob(Figure& figure, const core::SplitJob& job, const Rect& area, bo
         .add(heading("title", headingOf(job), {0, 8}));
     // Leaves room for the label of the "now" line.
     const double first = top + headingHeight + 6;
-    const double room = area.bottom() - summaryHeight - axisHeight - 4 - first;
+    const double room = area.bottom() - axisHeight - first;
     const double pitch = std::min(maxLanePitch, room / lanesOf(job));
     const double height = pitch * lanesOf(job);
     const Rect lanes{scale.left, first + (room - height) / 2, scale.width, height};
@@ -330,7 +330,6 @@ void addSplitJob(Figure& figure, const core::SplitJob& job, const Rect& area, bo
         addExchangeLabel(figure, job, scale, lanes.y - 7);
         addSaving(figure, job, scale, lanes.y + pitch / 2);
     }
-    addSummary(figure, job, {area.x, area.bottom() - summaryHeight, area.width, summaryHeight});
 }
 
 }  // namespace lockstep::figures::scale

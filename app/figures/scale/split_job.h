@@ -11,12 +11,13 @@ namespace lockstep::figures::scale {
 
 namespace core = lockstep::scale;
 
-void addSplitJob(Figure& figure, const core::SplitJob& job, const Rect& area, bool brief);
+void addSplitJob(Figure& figure, const core::SplitJob& job, const Rect& area);
+void addSummary(Figure& figure, const core::SplitJob& job, const Rect& area);
 std::string describeSplit(const core::SplitJob& job);
 
 // The part to the left of the lanes: the job's phases, or the graph of who has sent a message to
 // whom. It is centered on the area, which is as high as the lanes. A width of 0 means no overview.
-double overviewWidth(const core::SplitJob& job, bool brief);
+double overviewWidth(const core::SplitJob& job, double panelWidth);
 void addOverview(Figure& figure, const core::SplitJob& job, const Rect& area);
 
 Style taskStyle(core::Phase phase);
@@ -28,6 +29,10 @@ inline std::uint32_t lanesOf(const core::SplitJob& job) {
 }
 
 inline std::string workerName(std::uint32_t worker) { return 'W' + std::to_string(worker + 1); }
+
+inline std::string keyOf(core::Phase phase) {
+    return "phase-" + std::to_string(static_cast<int>(phase));
+}
 
 inline Ink inkOf(core::Phase phase) {
     if (phase == core::Phase::serial) return Ink::candidate;

@@ -37,17 +37,17 @@ void addJobCard(Figure& figure, const core::SplitJob& job, const Rect& area) {
                Ink::text);
     double y = titleHeight - height / 2;
     for (const Phase phase : phases) {
-        const std::string name = core::phaseName(phase);
+        const std::string key = keyOf(phase);
         const Ink ink = inkOf(phase);
         const bool started = schedule.phase >= phase;
         const bool running = schedule.phase == phase;
-        mark.add(name, Box{{8, y, width - 16, rowHeight - 6}, 6},
+        mark.add(key, Box{{8, y, width - 16, rowHeight - 6}, 6},
                  outlined(started ? ink.soft() : Ink::panel, ink, running ? 2.6 : 1.2,
                           started ? Dash::solid : Dash::dashed));
-        mark.label(name + "-name", name, {width / 2, y + 12}, size::label, Weight::semibold,
-                   Ink::text);
+        mark.label(key + "-name", core::phaseName(phase), {width / 2, y + 12}, size::label,
+                   Weight::semibold, Ink::text);
         const char* state = started ? "done" : "not started";
-        mark.label(name + "-state", running ? "running" : state, {width / 2, y + 27}, size::small,
+        mark.label(key + "-state", running ? "running" : state, {width / 2, y + 27}, size::small,
                    Weight::regular, Ink::text);
         y += rowHeight;
     }
@@ -100,15 +100,15 @@ void addGraph(Figure& figure, const core::Schedule& schedule, const Rect& area) 
                     nodeRadius,
                     schedule.workers};
     addMessages(figure, schedule, ring);
-    const std::string count = std::to_string(schedule.messagesDelivered) + " messages";
+    const std::string count = text::count(schedule.messagesDelivered, "message");
     Mark& mark = addMark(figure, "messages", Role::note, Layer::nodes, {},
                          "The workers have delivered " + count + '.');
     for (std::uint32_t worker = 0; worker < ring.workers; ++worker) {
-        const std::string key = workerName(worker);
+        const std::string key = "worker-" + std::to_string(worker);
         mark.add(key, Circle{ring.placeOf(worker), nodeRadius},
                  outlined(Ink::follower.soft(), Ink::follower, 1.2));
         if (nodeRadius < 9) continue;
-        mark.label(key + "-name", nodeRadius < 14 ? std::to_string(worker + 1) : key,
+        mark.label(key + "-name", nodeRadius < 14 ? std::to_string(worker + 1) : workerName(worker),
                    ring.placeOf(worker), size::small, Weight::semibold, Ink::text);
     }
     mark.label("count", count, ring.center + Point{0, width / 2 + 14}, size::label,
@@ -117,9 +117,11 @@ void addGraph(Figure& figure, const core::Schedule& schedule, const Rect& area) 
 
 }  // namespace
 
-double overviewWidth(const core::SplitJob& job, bool brief) {
-    if (showsGraph(job)) return brief ? 104 : 164;
-    return brief ? 0 : 140;
+double overviewWidth(const core::SplitJob& job, double panelWidth) {
+    if (showsGraph(job)) return std::clamp(panelWidth * 0.27, 104.0, 164.0);
+    constexpr double cardWidth = 140;
+    constexpr double minLanesWidth = 360;
+    return panelWidth >= cardWidth + minLanesWidth ? cardWidth : 0;
 }
 
 void addOverview(Figure& figure, const core::SplitJob& job, const Rect& area) {

@@ -2,17 +2,40 @@
 // The shards: what each owns, its rows in the order of their keys, and moves between two of them;
 // around the servers of a shard with replicas a frame.
 #include <algorithm>
+#include <array>
 
-#include "figures/board.h"
 #include "figures/shard/scene.h"
 
 namespace lockstep::figures::shard {
 namespace {
 
 constexpr double pad = 8;
-constexpr double shardHead = 66;
+constexpr double shardHead = 70;
 constexpr double replicaHead = 86;
-constexpr double briefHead = 72;
+constexpr double rowPitch = 22;
+
+struct RoleLook {
+    const char* name;
+    Ink ink;
+    bool filled = false;
+    Dash dash = Dash::solid;
+};
+
+RoleLook lookOf(ReplicaRole role) {
+    constexpr std::array<RoleLook, 5> looks{{{"primary", Ink::leader, true},
+                                             {"follower", Ink::follower},
+                                             {"old primary", Ink::candidate, true},
+                                             {"out", Ink::candidate, false, Dash::dashed},
+                                             {"down", Ink::down, false, Dash::dashed}}};
+    return looks[static_cast<std::size_t>(role)];
+}
+
+ReplicaRole replicaRole(const core::World& world, const core::Shard& shard) {
+    if (!world.up(shard.server)) return ReplicaRole::down;
+    if (!shard.leads()) return shard.isMember() ? ReplicaRole::follower : ReplicaRole::out;
+    return shard.gone || core::counts(world, shard) ? ReplicaRole::primary
+                                                    : ReplicaRole::oldPrimary;
+}
 
 const core::Shard* wasOf(const Scene& scene, const core::Shard& shard) {
     return scene.before.shardOn(shard.server);
@@ -24,24 +47,24 @@ void addLine(Mark& mark, const char* key, const std::string& text, double y, dou
     mark.write(key, elided(text, width - 2 * pad, size, weight), {pad, y}, size, weight, ink);
 }
 
-// What a shard owns, in as little room as can be: "from i to before r".
-void addOwned(Mark& mark, const std::string& owned, double width, Ink ink, bool wraps) {
-    const std::string text = owned.rfind("keys ", 0) == 0 ? owned.substr(5) : owned;
-    if (wraps) {
-        auto lines = wrapped(text, width - 2 * pad, size::small, Weight::medium, 2);
-        lines.resize(2);
-        addLine(mark, "owned", lines[0], 36, width, size::small, Weight::medium, ink);
-        addLine(mark, "owned-2", lines[1], 49, width, size::small, Weight::medium, ink);
-        return;
-    }
-    const bool fits = textWidth(text, size::label, Weight::medium) <= width - 2 * pad;
-    addLine(mark, "owned", text, 38, width, fits ? size::label : size::small, Weight::medium, ink);
+// The keys that a shard owns, and below them its status. Together they get three lines.
+void addOwned(Mark& mark, const std::string& owned, Ink ink, const Said& status, double width) {
+    double y = 23;
+    const auto addLines = [&](const std::string& key, const Said& said, double size, Weight weight,
+                              std::size_t maxLines) {
+        const auto lines = wrapped(said.text, width - 2 * pad, size, weight, maxLines);
+        for (std::size_t i = 0; i < lines.size(); ++i) {
+            y += 13.5;
+            mark.write(i == 0 ? key : key + "-2", lines[i], {pad, y}, size, weight, said.ink);
+        }
+        return lines.size();
+    };
+    const std::size_t used =
+        addLines("owned", {owned, ink}, sizeToFit(owned, width - 2 * pad), Weight::medium, 2);
+    if (!status.text.empty()) addLines("standing", status, size::small, Weight::semibold, 3 - used);
 }
 
-double headOf(const Scene& scene) {
-    if (scene.brief) return briefHead;
-    return scene.groups.empty() ? shardHead : replicaHead;
-}
+double headOf(const Scene& scene) { return scene.groups.empty() ? shardHead : replicaHead; }
 
 void addCard(Figure& figure, const Scene& scene, std::size_t index) {
     const core::Shard& shard = scene.after.shards[index];
@@ -52,15 +75,13 @@ void addCard(Figure& figure, const Scene& scene, std::size_t index) {
     const std::string& name = scene.name(shard.server);
     const std::string owned = ownedWords(scene.after, shard);
     const Said standing = standingOf(scene.after, shard);
-    Mark mark = markAt("server/" + name, Role::node, Layer::nodes, card.corner());
+    Mark mark = markAt({"server", name}, Role::node, Layer::nodes, card.corner());
     mark.lit =
         !was || !(*was == shard) || scene.before.up(shard.server) != scene.after.up(shard.server);
     const bool replicated = !scene.groups.empty();
-    const bool isOver = up && shard.leads() && !core::counts(scene.after, shard);
-    const std::string role = isOver ? "old primary" : core::roleText(scene.after, shard);
+    const std::string role = lookOf(replicaRole(scene.after, shard)).name;
     const double head = headOf(scene);
-    const std::string rows =
-        std::to_string(shard.store.live()) + (shard.store.live() == 1 ? " row" : " rows");
+    const std::string rows = text::count(shard.store.live(), "row");
     mark.description = (replicated ? name + ", " + role + " of " + scene.name(shard.id) +
                                          ", which owns " + owned + ", holds "
                                    : name + " owns " + owned + " and holds ") +
@@ -72,8 +93,7 @@ void addCard(Figure& figure, const Scene& scene, std::size_t index) {
     mark.add("card", Box{{0, 0, card.width, card.height}, 8}, outlined(Ink::panel, ink, 1.8, dash));
     mark.add("head", Box{{2, 2, card.width - 4, head - 4}, 6},
              filled(mark.lit ? Ink::lit : ink.soft()));
-    const std::string counts = rows + " · " + std::to_string(shard.requests) +
-                               (shard.requests == 1 ? " request" : " requests");
+    const std::string counts = rows + " · " + text::count(shard.requests, "request");
     // The names are cut alike, however many rows stand beside them.
     const double countsLeast = replicated
                                    ? 0
@@ -85,7 +105,7 @@ void addCard(Figure& figure, const Scene& scene, std::size_t index) {
     const double nameWidth = textWidth(shown, size::heading, Weight::bold);
     addLine(mark, "name", shown, 20, card.width, size::heading, Weight::bold, ink);
     if (replicated) {
-        addRole(mark, role, pad - 2, 36, card.width - 2 * pad + 4);
+        addRole(mark, replicaRole(scene.after, shard), pad - 2, 36, card.width - 2 * pad + 4);
         const bool fits = textWidth(counts, size::small, Weight::medium) <= card.width - 2 * pad;
         addLine(mark, "counts", shard.leads() && fits ? counts : rows, 61, card.width, size::small,
                 Weight::medium, Ink::muted);
@@ -98,9 +118,7 @@ void addCard(Figure& figure, const Scene& scene, std::size_t index) {
     const bool fits = textWidth(counts, size::small, Weight::medium) <= room;
     mark.write("counts", fits ? counts : rows, {card.width - pad, 19}, size::small, Weight::medium,
                Ink::muted, Anchor::end);
-    addOwned(mark, owned, card.width, up ? Ink::text : Ink::down, scene.brief);
-    addLine(mark, "standing", standing.text, scene.brief ? 64 : 56, card.width, size::small,
-            Weight::semibold, standing.ink);
+    addOwned(mark, owned, up ? Ink::text : Ink::down, standing, card.width);
     figure.marks.push_back(std::move(mark));
 }
 
@@ -113,23 +131,23 @@ RowLook lookOf(const core::World& world, const core::Shard& shard, const core::R
 
 // The copy of a row on its way has a name of its own, so that the row itself slides over when it
 // counts there.
-std::string idOf(const Scene& scene, const core::Shard& shard, const core::Row& row) {
-    const std::string id = "row/" + std::string(scene.after.setup->symbols.text(row.key));
+ItemId idOf(const Scene& scene, const core::Shard& shard, const core::Row& row) {
+    const std::string key(scene.after.setup->symbols.text(row.key));
     // The row is where its shard's primary has it; followers have copies of their own.
     if (&shard != core::primaryOf(scene.after, shard.id))
-        return id + '@' + scene.name(shard.server);
+        return {"row", key + '@' + scene.name(shard.server)};
     for (const core::Shard* one : core::primariesOf(scene.after)) {
         const core::Shard& other = *one;
         if (other.server == shard.server) continue;
         const bool there = other.store.find(row.key, scene.after.setup->symbols) != nullptr;
         const bool first = other.server < shard.server && !shard.isOnItsWay(row.key);
-        if (there && (other.isOnItsWay(row.key) || first)) return id + "/copy";
+        if (there && (other.isOnItsWay(row.key) || first)) return {"row", key, "copy"};
     }
-    return id;
+    return {"row", key};
 }
 
 struct Shown {
-    std::string id;
+    ItemId id;
     std::string text;
     RowLook look = RowLook::plain;
     bool isLit = false;
@@ -139,10 +157,10 @@ void addRow(Figure& figure, const Scene& scene, const core::Shard& shard, const 
             const Rect& rect) {
     Mark& mark = addMark(figure, shown.id, Role::entry, rect.corner(),
                          scene.name(shard.server) + " holds " + shown.text + ".");
-    mark.of = "server/" + scene.name(shard.server);
+    mark.of = {"server", scene.name(shard.server)};
     mark.lit = shown.isLit;
     addRowShape(mark, shown.look, inkOf(scene.after, shard.server), {0, 0, rect.width, rect.height},
-                shown.text, scene.brief ? size::small : size::label);
+                shown.text);
     if (shown.isLit)
         mark.add("lit", Box{{-1, -1, rect.width + 2, rect.height + 2}, 5}, stroked(Ink::accent, 2));
 }
@@ -161,8 +179,10 @@ std::vector<Shown> rowsOf(const Scene& scene, const core::Shard& shard) {
         if (shard.store.find(one.key, world.setup->symbols)) continue;
         const std::string key(world.setup->symbols.text(one.key));
         const std::string at = scene.groups.empty() ? "" : '@' + scene.name(shard.server);
-        rows.push_back({"row/" + key + "/promised" + at, scene.brief ? key : key + " promised",
-                        RowLook::held, !was || !was->preparedFor(one.key)});
+        rows.push_back({{"row", key, "promised" + at},
+                        key,
+                        RowLook::held,
+                        !was || !was->preparedFor(one.key)});
     }
     return rows;
 }
@@ -170,7 +190,6 @@ std::vector<Shown> rowsOf(const Scene& scene, const core::Shard& shard) {
 void addRows(Figure& figure, const Scene& scene, std::size_t index) {
     const core::Shard& shard = scene.after.shards[index];
     const Rect& card = scene.shards[index];
-    const double rowPitch = scene.brief ? 22 : 24;
     const double top = card.y + headOf(scene) + 4;
     const double room = card.bottom() - 6 - top;
     const auto most = static_cast<std::size_t>(std::max(0.0, room / rowPitch));
@@ -181,7 +200,7 @@ void addRows(Figure& figure, const Scene& scene, std::size_t index) {
             figure, scene, shard, rows[i],
             {card.x + 6, top + rowPitch * static_cast<double>(i), card.width - 12, rowPitch - 4});
     if (shown == rows.size()) return;
-    Mark& more = addMark(figure, "more/" + scene.name(shard.server), Role::note,
+    Mark& more = addMark(figure, {"more", scene.name(shard.server)}, Role::note,
                          {card.x + pad, top + rowPitch * static_cast<double>(shown)});
     more.write("more",
                elided("and " + std::to_string(rows.size() - shown) + " more", card.width - 2 * pad,
@@ -197,7 +216,7 @@ void addMove(Figure& figure, const Scene& scene, const core::Shard& shard,
     const Ink ink = inkOf(scene.after, move.target);
     const Point along = unit(to - from);
     Mark& mark =
-        addMark(figure, "move/" + scene.name(shard.server) + '-' + scene.name(move.target),
+        addMark(figure, {"move", scene.name(shard.server) + '-' + scene.name(move.target)},
                 Role::decoration, Layer::links, from,
                 scene.name(shard.server) + " hands over to " + scene.name(move.target) + '.');
     const Point way = to - from;
@@ -211,8 +230,7 @@ void addMove(Figure& figure, const Scene& scene, const core::Shard& shard,
 
 }  // namespace
 
-void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const std::string& text,
-                 double textSize) {
+void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const std::string& text) {
     Style style = outlined(ink.soft(), ink, 1);
     Ink letters = Ink::text;
     std::string sign;
@@ -233,10 +251,11 @@ void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const std:
             break;
     }
     mark.add("cell", Box{rect, 4}, style);
-    const double line = baselineAt(rect.center().y, textSize);
     const double signWidth = sign.empty() ? 0 : textWidth(sign, size::small, Weight::semibold) + 6;
     const bool hasSign = !sign.empty() && rect.width > 84;
     const double room = rect.width - 12 - (hasSign ? signWidth : 0);
+    const double textSize = sizeToFit(text, room, Face::code);
+    const double line = baselineAt(rect.center().y, textSize);
     const std::string shown = elided(text, room, textSize, Weight::regular, Face::code);
     mark.add(code("text", shown, {rect.x + 6, line}, textSize, letters));
     if (hasSign)
@@ -254,34 +273,17 @@ void addCards(Figure& figure, const Scene& scene) {
             addMove(figure, scene, *shard, move);
 }
 
-namespace {
-
-struct RoleLook {
-    Ink ink;
-    bool full = false;
-    Dash dash = Dash::solid;
-};
-
-RoleLook lookOf(const std::string& role) {
-    if (role == "primary") return {Ink::leader, true, Dash::solid};
-    if (role == "follower") return {Ink::follower, false, Dash::solid};
-    if (role == "old primary") return {Ink::candidate, true, Dash::solid};
-    if (role == "down") return {Ink::down, false, Dash::dashed};
-    return {Ink::candidate, false, Dash::dashed};
-}
-
-}  // namespace
-
-void addRole(Mark& mark, const std::string& role, double left, double middle, double width) {
+void addRole(Mark& mark, ReplicaRole role, double left, double middle, double width) {
     const RoleLook look = lookOf(role);
     const Point badge{left + 8, middle};
     mark.add("badge", Circle{badge, 7},
-             look.full ? filled(look.ink) : outlined(Ink::panel, look.ink, 1.8, look.dash));
-    if (role == "primary") mark.add("star", star(badge, 4.6), filled(look.ink.on()));
-    if (role != "primary" && role != "follower")
-        mark.add("cross", crossGlyph(badge, 5), stroked(look.full ? look.ink.on() : look.ink, 1.6));
-    const bool narrow = textWidth(role, size::small, Weight::semibold) > width - 18;
-    const std::string text = narrow && role == "old primary" ? "old" : role;
+             look.filled ? filled(look.ink) : outlined(Ink::panel, look.ink, 1.8, look.dash));
+    if (role == ReplicaRole::primary) mark.add("star", star(badge, 4.6), filled(look.ink.on()));
+    if (role != ReplicaRole::primary && role != ReplicaRole::follower)
+        mark.add("cross", crossGlyph(badge, 5),
+                 stroked(look.filled ? look.ink.on() : look.ink, 1.6));
+    const bool fits = textWidth(look.name, size::small, Weight::semibold) <= width - 18;
+    const std::string text = !fits && role == ReplicaRole::oldPrimary ? "old" : look.name;
     mark.label("role", elided(text, width - 18, size::small, Weight::semibold), {left + 18, middle},
                size::small, Weight::semibold, look.ink, Anchor::start);
 }
@@ -297,7 +299,7 @@ void addGroups(Figure& figure, const Scene& scene) {
         const std::string text = name + ": " + ownedWords(scene.after, primary) + epoch;
         const double room = group.width - 16;
         const bool fits = textWidth(text, size::label, Weight::semibold) <= room;
-        Mark& mark = addMark(figure, "shard/" + scene.name(primary.id), Role::decoration,
+        Mark& mark = addMark(figure, {"shard", scene.name(primary.id)}, Role::decoration,
                              Layer::backdrop, group.corner(), text + '.');
         mark.add("frame", Box{{0, 0, group.width, group.height}, 10},
                  outlined(Ink::ground, ink, 1.2));

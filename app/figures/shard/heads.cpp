@@ -4,76 +4,10 @@
 // the arcs of a ring are added up for each shard.
 #include <algorithm>
 
-#include "figures/board.h"
 #include "figures/shard/scene.h"
 #include "shard/hash_slot.h"
 
 namespace lockstep::figures::shard {
-namespace {
-
-constexpr double headPad = 10;
-
-struct Head {
-    std::string name;
-    std::string who;  // "Client"
-    Said said;
-    const core::Directory& directory;
-    bool up = true;
-    bool isLit = false;
-    bool asks = false;  // this client is the one that asks
-};
-
-void addHead(Figure& figure, const Scene& scene, const Rect& box, const Head& head) {
-    const std::string title = head.who + ' ' + head.name;
-    Mark& mark = addMark(figure, "server/" + head.name, Role::node, Layer::nodes, box.corner(),
-                         title + ": " + head.said.text + ".");
-    mark.lit = head.isLit;
-    const Said fresh = freshnessOf(scene.after, head.directory);
-    mark.tip = title + '\n' + head.said.text + '\n' + fresh.text;
-    const Ink edge = head.up ? (head.asks ? Ink::accent : Ink::follower) : Ink::down;
-    const Rect whole{0, 0, box.width, box.height};
-    mark.add("box", Box{whole, 8},
-             outlined(head.isLit ? Ink::lit : Ink::panel, edge, head.asks ? 2.2 : 1.6,
-                      head.up ? Dash::solid : Dash::dashed));
-    const double room = box.width - 2 * headPad;
-    const double nameRoom = room - textWidth(head.who + ' ', size::heading, Weight::bold);
-    const std::string name =
-        scene.names.shortened(head.name, nameRoom, size::heading, Weight::bold);
-    mark.write("name", head.who + ' ' + name, {headPad, 21}, size::heading, Weight::bold,
-               head.up ? Ink::text : Ink::down);
-    const double saidSize = scene.brief ? size::small : size::label;
-    mark.write("said", elided(head.said.text, room, saidSize, Weight::medium), {headPad, 40},
-               saidSize, Weight::medium, head.said.ink);
-    addStrip(mark, scene, head.directory, {headPad, 50, room, 17});
-    if (!scene.brief) {
-        mark.write("fresh", elided(fresh.text, room, size::small, Weight::medium), {headPad, 83},
-                   size::small, Weight::medium, fresh.ink);
-    } else if (fresh.ink == Ink::no) {
-        mark.write("fresh", "out of date", {box.width - headPad, 21}, size::small, Weight::medium,
-                   fresh.ink, Anchor::end);
-    }
-}
-
-}  // namespace
-
-void addHeads(Figure& figure, const Scene& scene) {
-    const core::World& after = scene.after;
-    for (std::size_t i = 0; i < after.clients.size(); ++i) {
-        const core::Client& client = after.clients[i];
-        const std::string& name = scene.name(client.server);
-        const bool changed = !(client == scene.before.clients[i]);
-        const bool several = after.clients.size() > 1;
-        addHead(figure, scene, scene.clients[i],
-                {name, "Client", clientWords(after, client), client.cache, after.up(client.server),
-                 changed, several && client.server == after.asker});
-    }
-    const core::Router& router = after.router;
-    const std::string& name = scene.name(router.server);
-    addHead(figure, scene, scene.router,
-            {name, "Router", routerWords(after), router.directory, after.up(router.server),
-             !(router == scene.before.router), false});
-}
-
 namespace {
 
 struct Block {
@@ -136,9 +70,9 @@ void widen(std::vector<Block>& blocks, double least) {
         if (block.share > least) block.share -= (block.share - least) * lacking / rest;
 }
 
-}  // namespace
-
-void addStrip(Mark& mark, const Scene& scene, const core::Directory& directory, const Rect& rect) {
+// Draws a directory as a bar of the shards that own its pieces.
+void addDirectory(Mark& mark, const Scene& scene, const core::Directory& directory,
+                  const Rect& rect) {
     std::vector<Block> blocks = blocksOf(scene.after, directory);
     widen(blocks, 4 / rect.width);
     double x = rect.x;
@@ -158,6 +92,69 @@ void addStrip(Mark& mark, const Scene& scene, const core::Directory& directory, 
             mark.label(key + "-name", text, piece.center(), size::small, Weight::semibold, ink);
         x += width;
     }
+}
+
+constexpr double headPad = 10;
+
+struct Head {
+    std::string name;
+    std::string who;  // "Client"
+    Said said;
+    const core::Directory& directory;
+    std::string_view directoryFact;
+    bool up = true;
+    bool isLit = false;
+    bool asks = false;  // this client is the one that asks
+};
+
+void addHead(Figure& figure, const Scene& scene, const Rect& box, const Head& head) {
+    const std::string title = head.who + ' ' + head.name;
+    Mark& mark = addMark(figure, {"server", head.name}, Role::node, Layer::nodes, box.corner(),
+                         title + ": " + head.said.text + ".");
+    mark.lit = head.isLit;
+    const auto stale = staleEntries(scene.after, head.directory);
+    std::string fresh = stale ? "out of date: " + *stale : "directory is up to date";
+    mark.tip = title + '\n' + head.said.text + revealing(head.directoryFact, '\n' + fresh);
+    const Ink edge = head.up ? (head.asks ? Ink::accent : Ink::follower) : Ink::down;
+    const Rect whole{0, 0, box.width, box.height};
+    mark.add("box", Box{whole, 8},
+             outlined(head.isLit ? Ink::lit : Ink::panel, edge, head.asks ? 2.2 : 1.6,
+                      head.up ? Dash::solid : Dash::dashed));
+    const double room = box.width - 2 * headPad;
+    const double nameRoom = room - textWidth(head.who + ' ', size::heading, Weight::bold);
+    const std::string name =
+        scene.names.shortened(head.name, nameRoom, size::heading, Weight::bold);
+    mark.write("name", head.who + ' ' + name, {headPad, 20}, size::heading, Weight::bold,
+               head.up ? Ink::text : Ink::down);
+    const double saidSize = sizeToFit(head.said.text, room);
+    mark.write("said", elided(head.said.text, room, saidSize, Weight::medium), {headPad, 38},
+               saidSize, Weight::medium, head.said.ink);
+    addDirectory(mark, scene, head.directory, {headPad, 46, room, 17});
+    if (textWidth(fresh, size::small, Weight::medium) > room)
+        fresh = stale ? "out of date" : "up to date";
+    Part& line = mark.write("fresh", fresh, {headPad, 78}, size::small, Weight::medium,
+                            stale ? Ink::no : Ink::muted);
+    line.reveals = head.directoryFact;
+}
+
+}  // namespace
+
+void addHeads(Figure& figure, const Scene& scene) {
+    const core::World& after = scene.after;
+    for (std::size_t i = 0; i < after.clients.size(); ++i) {
+        const core::Client& client = after.clients[i];
+        const std::string& name = scene.name(client.server);
+        const bool changed = !(client == scene.before.clients[i]);
+        const bool several = after.clients.size() > 1;
+        addHead(figure, scene, scene.clients[i],
+                {name, "Client", clientWords(after, client), client.cache, "cached.CLIENT.KEY",
+                 after.up(client.server), changed, several && client.server == after.asker});
+    }
+    const core::Router& router = after.router;
+    const std::string& name = scene.name(router.server);
+    addHead(figure, scene, scene.router,
+            {name, "Router", routerWords(after), router.directory, "directory.KEY",
+             after.up(router.server), !(router == scene.before.router), false});
 }
 
 }  // namespace lockstep::figures::shard

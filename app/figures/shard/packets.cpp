@@ -79,7 +79,7 @@ Flight wayOf(const Scene& scene, ServerId from, ServerId to, drawing::Time sent,
         return {a, b, sent, due};
     }
     const bool down = scene.isShard(to);
-    const double off = scene.brief ? 14 : 18;
+    constexpr double off = 16;
     a = {portAt(scene, start, to), down ? start.bottom() + off : start.y - off};
     b = {portAt(scene, end, from), down ? end.y - off : end.bottom() + off};
     const Point along = unit(b - a);
@@ -121,7 +121,7 @@ void addRoute(Figure& figure, const Scene& scene, const FlyingPacket& packet, co
         .lineTo(way.from)
         .lineTo(way.to)
         .lineTo(edge(packet.to, way.to));
-    addMark(figure, "route/" + std::to_string(packet.id), Role::decoration, Layer::links)
+    addMark(figure, {"route", packet.id}, Role::decoration, Layer::links)
         .add("line", path, stroked(Ink::muted, 1.2, Dash::dotted));
 }
 
@@ -168,15 +168,14 @@ void addLost(Figure& figure, const Scene& scene, std::vector<Label>& labels) {
 
 KeepClear keepClear(const Figure& figure, const Scene& scene) {
     KeepClear clear;
-    clear.bounds = {4, 4, figure.size.width - 8, figure.size.height - 8};
+    clear.bounds = grown(scene.area, 2);
     clear.anchorRadius = headRadius + 1;
-    for (const Rect& rect : scene.clients)
-        clear.rects.push_back(rect);
+    clear.rects = scene.clients;
     for (const Rect& rect : scene.groups.empty() ? scene.shards : scene.groups)
         clear.rects.push_back(rect);
     clear.rects.push_back(scene.router);
     for (const Mark& mark : figure.marks)
-        if (mark.id.key().starts_with("cut-off/")) clear.rects.push_back(boundsOf(mark));
+        if (mark.id.kind() == "cut-off") clear.rects.push_back(boundsOf(mark));
     return clear;
 }
 

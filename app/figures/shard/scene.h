@@ -2,6 +2,7 @@
 // What the parts of the picture of shards have in common: the moment, and where things are.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,7 +14,7 @@ namespace lockstep::figures::shard {
 namespace core = lockstep::shard;
 
 struct Scene : StepOf<core::World> {
-    bool brief = false;
+    Rect area;
     std::vector<Rect> clients = {};  // boxes, in the clients' order
     Rect router = {};
     std::vector<Rect> shards = {};  // cards of their servers, in the order of World::shards
@@ -30,8 +31,10 @@ struct Scene : StepOf<core::World> {
 // Shards differ in ink, and their names are always written as well.
 Ink inkOf(const core::World& world, ServerId shard);
 
-// A directory as a bar: whose the pieces are. `left` and `width` say where it lies in the mark.
-void addStrip(Mark& mark, const Scene& scene, const core::Directory& directory, const Rect& rect);
+// The label size if the text fits at that size, and otherwise the small size.
+inline double sizeToFit(const std::string& text, double width, Face face = Face::words) {
+    return textWidth(text, size::label, Weight::medium, face) <= width ? size::label : size::small;
+}
 
 // The parts of the picture.
 void addHeads(Figure& figure, const Scene& scene);
@@ -39,14 +42,13 @@ void addGroups(Figure& figure, const Scene& scene);
 void addCards(Figure& figure, const Scene& scene);
 void addPackets(Figure& figure, const Scene& scene);
 
-// What a server is to its shard: a star and the word for its primary, a ring for a follower, a
-// cross for one whose epoch is over, in a dashed ring for one that is out or down.
-void addRole(Mark& mark, const std::string& role, double left, double middle, double width);
+// A badge and a name for a server's role in its shard.
+enum class ReplicaRole { primary, follower, oldPrimary, out, down };
+void addRole(Mark& mark, ReplicaRole role, double left, double middle, double width);
 
 // A cell of a card: a row, and whether it is on its way or held.
 enum class RowLook { plain, onItsWay, arriving, held };
-void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const std::string& text,
-                 double textSize = size::label);
+void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const std::string& text);
 
 // What the picture says in words: labels, and sentences for those who do not see it.
 using FlyingPacket = Packet<core::Message>;
@@ -67,8 +69,8 @@ struct Said {
 Said clientWords(const core::World& world, const core::Client& client);
 Said routerWords(const core::World& world);
 
-// How a directory differs from what is so: "as it is", "out of date: slot 12182".
-Said freshnessOf(const core::World& world, const core::Directory& directory);
+// What a directory has wrong, if anything: "slot 12182", "who leads S3".
+std::optional<std::string> staleEntries(const core::World& world, const core::Directory& directory);
 
 // "slots 0 to 5460", "160 arcs", "keys before i".
 std::string ownedWords(const core::World& world, const core::Shard& shard);

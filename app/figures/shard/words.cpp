@@ -10,14 +10,12 @@ namespace {
 
 using namespace core;
 
-std::string number(std::uint64_t value) { return std::to_string(value); }
-
-std::string text(const World& world, Symbol symbol) {
+std::string symbolText(const World& world, Symbol symbol) {
     return symbol == Symbol::none ? "none" : std::string(world.setup->symbols.text(symbol));
 }
 
 std::string pair(const World& world, Symbol key, Symbol value) {
-    return text(world, key) + "=" + text(world, value);
+    return symbolText(world, key) + "=" + symbolText(world, value);
 }
 
 class Labels {
@@ -26,11 +24,12 @@ public:
 
     std::string operator()(const Request& m) const {
         std::string label = nameOf(m.kind);
-        label += ' ' + (m.kind == Kind::put ? pair(world_, m.key, m.value) : text(world_, m.key));
+        label +=
+            ' ' + (m.kind == Kind::put ? pair(world_, m.key, m.value) : symbolText(world_, m.key));
         return m.asking != 0 ? label + ", sent by ASK" : label;
     }
     std::string operator()(const Reply& m) const {
-        return m.value == Symbol::none ? "no row" : "done: " + text(world_, m.value);
+        return m.value == Symbol::none ? "no row" : "done: " + symbolText(world_, m.value);
     }
     std::string operator()(const Moved& m) const { return "MOVED " + name(m.owner); }
     std::string operator()(const Ask& m) const { return "ASK " + name(m.target); }
@@ -42,16 +41,14 @@ public:
     std::string operator()(const MoveRow& m) const { return "row " + rowWords(world_, m.row); }
     std::string operator()(const Stored&) const { return "stored"; }
     std::string operator()(const HandOver& m) const {
-        return "it is yours, epoch " + number(m.epoch);
+        return "it is yours, epoch " + std::to_string(m.epoch);
     }
     std::string operator()(const Taken&) const { return "taken"; }
     std::string operator()(const News& m) const { return area(m.area) + " → " + name(m.owner); }
     std::string operator()(const Scan& m) const {
-        return "rows " + text(world_, m.from) + " to " + text(world_, m.to) + "?";
+        return "rows " + symbolText(world_, m.from) + " to " + symbolText(world_, m.to) + "?";
     }
-    std::string operator()(const Rows& m) const {
-        return number(m.rows.size()) + (m.rows.size() == 1 ? " row" : " rows");
-    }
+    std::string operator()(const Rows& m) const { return text::count(m.rows.size(), "row"); }
     std::string operator()(const Prepare& m) const {
         return "can you write " + pair(world_, m.key, m.value) + "?";
     }
@@ -59,24 +56,27 @@ public:
     std::string operator()(const Commit& m) const {
         return "commit " + pair(world_, m.key, m.value);
     }
-    std::string operator()(const Abort& m) const { return "abort " + text(world_, m.key); }
+    std::string operator()(const Abort& m) const { return "abort " + symbolText(world_, m.key); }
     std::string operator()(const Done&) const { return "written"; }
     std::string operator()(const Inquire&) const { return "how was it decided?"; }
     std::string operator()(const Copy& m) const {
         if (!m.news) return "do I still lead?";
-        if (m.row == Symbol::none) return "copy " + number(m.number);
+        if (m.row == Symbol::none) return "copy " + std::to_string(m.number);
         const Row* row = m.state->store.find(m.row, world_.setup->symbols);
-        return "copy " + number(m.number) + ": " +
-               (row ? rowWords(world_, *row) : "no " + text(world_, m.row));
+        return "copy " + std::to_string(m.number) + ": " +
+               (row ? rowWords(world_, *row) : "no " + symbolText(world_, m.row));
     }
-    std::string operator()(const Copied& m) const { return "have copy " + number(m.number); }
+    std::string operator()(const Copied& m) const {
+        return "have copy " + std::to_string(m.number);
+    }
     std::string operator()(const Beat&) const { return "beat"; }
     std::string operator()(const Propose& m) const {
         return "let " + primary(m.view) + " lead " + name(m.view.shard) + "? epoch " +
-               number(m.view.epoch);
+               std::to_string(m.view.epoch);
     }
     std::string operator()(const Lead& m) const {
-        return primary(m.view) + " leads " + name(m.view.shard) + ", epoch " + number(m.view.epoch);
+        return primary(m.view) + " leads " + name(m.view.shard) + ", epoch " +
+               std::to_string(m.view.epoch);
     }
     std::string operator()(const Join&) const { return "let me follow"; }
 
@@ -96,9 +96,10 @@ std::size_t rowsToGo(const World& world, const Shard& shard, const Outgoing& mov
 }
 
 std::string scanWords(const World& world, const Gathering& scan) {
-    std::string words = "scan " + text(world, scan.from) + " to " + text(world, scan.to) + ":";
+    std::string words =
+        "scan " + symbolText(world, scan.from) + " to " + symbolText(world, scan.to) + ":";
     for (const auto& part : scan.parts)
-        words += ' ' + world.setup->name(part.shard) + (part.answered ? " ✓" : " …");
+        words += ' ' + world.setup->name(part.shard) + (part.answered ? " ✓" : " ?");
     return words;
 }
 
@@ -107,7 +108,7 @@ std::string pairWords(const World& world, const Transaction& one) {
     std::string words = voting ? "voting:" : "committed, telling:";
     for (const auto& half : one.halves) {
         const bool heard = voting ? half.voted : half.done;
-        words += ' ' + world.setup->name(half.shard) + (heard ? " ✓" : " …");
+        words += ' ' + world.setup->name(half.shard) + (heard ? " ✓" : " ?");
     }
     return words;
 }
@@ -115,7 +116,7 @@ std::string pairWords(const World& world, const Transaction& one) {
 }  // namespace
 
 std::string rowWords(const World& world, const Row& row) {
-    if (!row.live()) return text(world, row.key) + ", deleted";
+    if (!row.live()) return symbolText(world, row.key) + ", deleted";
     return pair(world, row.key, row.value);
 }
 
@@ -135,16 +136,16 @@ Said clientWords(const World& world, const Client& client) {
     if (!world.up(client.server)) return {"× down", Ink::down};
     if (!client.asked.empty()) {
         const Asked& asked = client.asked.back();
-        std::string words = std::string(nameOf(asked.kind)) + ' ' + text(world, asked.key);
+        std::string words = std::string(nameOf(asked.kind)) + ' ' + symbolText(world, asked.key);
         words += asked.again ? ", waits" : " → " + world.setup->name(asked.sentTo);
-        if (client.asked.size() > 1) words += ", " + number(client.asked.size()) + " open";
+        if (client.asked.size() > 1) words += ", " + std::to_string(client.asked.size()) + " open";
         return {words, Ink::request};
     }
     const Answer& last = client.last;
     if (last.error != Answer::Error::none) return {"× " + errorText(world, last), Ink::no};
     if (last.key == Symbol::none) return {"has asked nothing", Ink::muted};
-    if (last.kind == Kind::remove) return {"✓ deleted " + text(world, last.key), Ink::yes};
-    if (last.value == Symbol::none) return {"no row " + text(world, last.key), Ink::text};
+    if (last.kind == Kind::remove) return {"✓ deleted " + symbolText(world, last.key), Ink::yes};
+    if (last.value == Symbol::none) return {"no row " + symbolText(world, last.key), Ink::text};
     return {"✓ " + pair(world, last.key, last.value), Ink::yes};
 }
 
@@ -155,15 +156,15 @@ Said routerWords(const World& world) {
         return {pairWords(world, router.transactions.back()), Ink::candidate};
     if (!router.scans.empty()) return {scanWords(world, router.scans.back()), Ink::candidate};
     if (router.scan == Outcome::done)
-        return {"✓ last scan: " + number(router.found.size()) + " rows in " +
+        return {"✓ last scan: " + text::count(router.found.size(), "row") + " in " +
                     toText(router.scanTook) + ", " + world.setup->name(router.slowest) + " last",
                 Ink::yes};
-    if (router.pair == Outcome::done) return {"✓ last write of two rows: committed", Ink::yes};
-    if (router.pair == Outcome::failed) return {"× last write of two rows: aborted", Ink::no};
-    return {"for scans and writes of two rows", Ink::muted};
+    if (router.pair == Outcome::done) return {"✓ last transaction committed", Ink::yes};
+    if (router.pair == Outcome::failed) return {"× last transaction aborted", Ink::no};
+    return {"runs scans and transactions", Ink::muted};
 }
 
-Said freshnessOf(const World& world, const Directory& directory) {
+std::optional<std::string> staleEntries(const World& world, const Directory& directory) {
     const Directory owners = ownersOf(world);
     std::vector<Span> wrong;
     for (const Piece& piece : owners.pieces()) {
@@ -177,10 +178,10 @@ Said freshnessOf(const World& world, const Directory& directory) {
     }
     for (const View& view : owners.views()) {
         if (directory.primaryOf(view.shard) == view.members.front() || !wrong.empty()) continue;
-        return {"out of date: who leads " + world.setup->name(view.shard), Ink::no};
+        return "who leads " + world.setup->name(view.shard);
     }
-    if (wrong.empty()) return {"directory is up to date", Ink::muted};
-    return {"out of date: " + areaText(world.dials.scheme, Area(std::move(wrong))), Ink::no};
+    if (wrong.empty()) return std::nullopt;
+    return areaText(world.dials.scheme, Area(std::move(wrong)));
 }
 
 std::string ownedWords(const World& world, const Shard& shard) {
@@ -192,15 +193,16 @@ Said standingOf(const World& world, const Shard& shard) {
     if (shard.gone) return {"gone", Ink::down};
     if (!shard.unsaid.empty()) {
         const std::size_t count = shard.unsaid.size();
-        return {count == 1 ? "answer waits" : number(count) + " answers wait", Ink::candidate};
+        return {count == 1 ? "answer waits" : std::to_string(count) + " answers wait",
+                Ink::candidate};
     }
     if (!shard.prepared.empty())
-        return {"has promised " + text(world, shard.prepared.front().key), Ink::candidate};
+        return {"has promised " + symbolText(world, shard.prepared.front().key), Ink::candidate};
     if (!shard.outgoing.empty()) {
         const Outgoing& move = shard.outgoing.front();
         const std::size_t left = rowsToGo(world, shard, move);
         return {areaText(world.dials.scheme, move.area) + " → " + world.setup->name(move.target) +
-                    ", " + number(left) + " to go",
+                    ", " + std::to_string(left) + " to go",
                 Ink::candidate};
     }
     if (!shard.incoming.empty()) {
@@ -211,7 +213,7 @@ Said standingOf(const World& world, const Shard& shard) {
     }
     if (shard.leaving) return {"leaving", Ink::candidate};
     const auto slow = world.cluster.machine(shard.server).slow;
-    if (slow > 1) return {"slow ×" + number(slow), Ink::candidate};
+    if (slow > 1) return {"slow ×" + std::to_string(slow), Ink::candidate};
     return {"", Ink::muted};
 }
 
@@ -224,7 +226,7 @@ std::string describe(const World& world) {
                                            world.setup->name(shard.id) + ","
                                      : "";
         words += world.setup->name(shard.server) + role + " owns " + ownedWords(world, shard) +
-                 " and holds " + number(shard.store.live()) + " rows" +
+                 " and holds " + text::count(shard.store.live(), "row") +
                  (standing.empty() ? "" : "; " + standing) + ". ";
     }
     for (const Client& client : world.clients)

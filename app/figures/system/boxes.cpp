@@ -3,21 +3,22 @@
 #include <algorithm>
 
 #include "balance/health.h"
+#include "drawing/bounds.h"
 #include "figures/breaker/scene.h"
 #include "figures/system/scene.h"
 
 namespace lockstep::figures::system {
 namespace {
 
-// Lines of small words below each other, cut to the box.
-void addLines(Mark& mark, const std::vector<std::string>& lines, const Rect& rect, double top) {
-    double y = top;
-    for (std::size_t i = 0; i < lines.size(); ++i) {
-        mark.write("line-" + std::to_string(static_cast<int>(y)),
-                   elided(lines[i], rect.width - 12, size::small), {rect.width / 2, y}, size::small,
-                   Weight::regular, Ink::muted, Anchor::middle);
-        y += 15;
-    }
+// A centered line of small text in a box.
+Part& addLine(Mark& mark, std::string key, const std::string& text, const Rect& box, double y) {
+    return mark.write(std::move(key), elided(text, box.width - 12, size::small), {box.width / 2, y},
+                      size::small, Weight::regular, Ink::muted, Anchor::middle);
+}
+
+void addLines(Mark& mark, const std::vector<std::string>& lines, const Rect& box) {
+    for (std::size_t i = 0; i < lines.size(); ++i)
+        addLine(mark, "line-" + std::to_string(i), lines[i], box, 41 + 15 * static_cast<double>(i));
 }
 
 std::string backoffWords(const retry::Settings& settings) {
@@ -83,17 +84,15 @@ void addGauge(Mark& mark, const breaker::World& guard, lockstep::Time now, const
     }
     const double full = rect.width * std::min(1.0, share / whole);
     mark.add("gauge-room", Box{rect, 4}, filled(Ink::panel));
-    if (full > 0) mark.add("gauge", Box{{rect.x, rect.y, full, rect.height}, 4}, filled(Ink::no));
+    const Rect bar{rect.x, rect.y, full, rect.height};
+    if (full > 0) mark.add("gauge", Box{bar, 4}, filled(Ink::no)).reveals = "state";
     if (waits) return;
     const double x = rect.x + rect.width * std::min(1.0, threshold / whole);
     mark.add("gauge-threshold", segment({x, rect.y - 3}, {x, rect.bottom() + 3}),
              stroked(Ink::text, 2));
 }
 
-}  // namespace
-
-Mark boxMark(const std::string& id, const Rect& rect, const std::string& title, Ink ink,
-             bool strong) {
+Mark boxMark(const ItemId& id, const Rect& rect, const std::string& title, Ink ink, bool strong) {
     Mark mark = markAt(id, Role::node, Layer::nodes, rect.corner(), title);
     mark.add("body", Box{{0, 0, rect.width, rect.height}, 10},
              strong ? outlined(ink.soft(), ink, 2.5) : outlined(Ink::panel, ink, 1.5));
@@ -102,57 +101,26 @@ Mark boxMark(const std::string& id, const Rect& rect, const std::string& title, 
     return mark;
 }
 
-void addQuiet(Mark& mark, const std::string& text, const Rect& area) {
-    const auto lines = wrapped(text, area.width - 20, size::small, Weight::regular, 4);
-    const double step = 15;
-    const double high = step * static_cast<double>(lines.size());
-    if (high > area.height) return;
-    double y = area.y + (area.height - high) / 2 + 11;
-    for (std::size_t i = 0; i < lines.size(); ++i, y += step)
-        mark.write("quiet-" + std::to_string(i), lines[i], {area.center().x, y}, size::small,
-                   Weight::regular, Ink::muted, Anchor::middle);
-}
-
-void addWay(Figure& figure, const std::string& id, Point from, Point to, bool lit, bool shut) {
-    Mark& mark = addMark(figure, id, Role::link, Layer::links, {0, 0},
-                         shut ? "Refused here." : "Calls that pass go this way.");
-    mark.lit = lit;
-    const Ink ink = shut ? Ink::no : lit ? Ink::accent : Ink::line;
-    const Point direction = unit(to - from);
-    const Point tip = to - direction * 6;
-    const Point stop = between(from, to, 0.5);
-    const double width = lit || shut ? 3 : 1.5;
-    mark.add("line", segment(from, shut ? stop : tip), stroked(ink, width));
-    if (shut) {
-        mark.add("cross", crossGlyph(stop + direction * 5, 6), stroked(ink, 3));
-    } else {
-        mark.add("head", arrowHead(tip, direction, 11, 9), filled(ink));
-    }
-}
-
-void addClients(Figure& figure, const Scene& scene) {
+void addClients(Figure& figure, const Scene& scene, const Rect& rect) {
     const core::World& world = scene.world;
-    const Rect& rect = scene.plan.clients;
     Mark mark = boxMark("clients", rect, "Clients", Ink::follower, false);
-    std::vector<std::string> lines{
-        std::to_string(world.calls()) + (world.calls() == 1 ? " call" : " calls"),
-        std::to_string(world.calls() - world.ended()) + " open",
-        "✓ " + std::to_string(world.answered()) + " done",
-        "× " + std::to_string(world.errors()) + " given up"};
+    std::vector<std::string> lines{text::count(world.calls(), "call"),
+                                   std::to_string(world.calls() - world.ended()) + " open",
+                                   "✓ " + std::to_string(world.answered()) + " done",
+                                   "× " + std::to_string(world.errors()) + " given up"};
     const bool showsDegraded = world.hasFallback() || world.degraded > 0;
     if (showsDegraded) lines.push_back(std::to_string(world.degraded) + " degraded");
-    addLines(mark, lines, rect, 42);
+    addLines(mark, lines, rect);
     // In a short box the extra line takes the icon's place.
     constexpr double heightForBoth = 160;
     if (!showsDegraded || rect.height >= heightForBoth)
         addPeople(mark, {rect.width / 2, rect.height - 26});
-    mark.description = "The clients made " + std::to_string(world.calls()) + " calls.";
+    mark.description = "The clients made " + text::count(world.calls(), "call") + '.';
     figure.marks.push_back(std::move(mark));
 }
 
-void addRetry(Figure& figure, const Scene& scene) {
+void addRetry(Figure& figure, const Scene& scene, const Rect& rect) {
     const retry::World& clients = scene.world.clients;
-    const Rect& rect = scene.retryBox();
     Mark mark = boxMark("retry", rect, "↻ Retry", Ink::candidate, false);
     mark.lit = clients.ghosts.retries != scene.before.clients.ghosts.retries;
     addLines(mark,
@@ -160,9 +128,8 @@ void addRetry(Figure& figure, const Scene& scene) {
                   ? "one attempt"
                   : "up to " + std::to_string(clients.settings.attempts) + " attempts",
               backoffWords(clients.settings), limitWords(clients),
-              std::to_string(clients.ghosts.retries) +
-                  (clients.ghosts.retries == 1 ? " retry so far" : " retries so far")},
-             rect, 40);
+              text::count(clients.ghosts.retries, "retry", "retries") + " so far"},
+             rect);
     if (clients.retries.empty())
         addQuiet(mark, "A call that failed waits here for its next attempt.",
                  {0, gateWords, rect.width, rect.height - gateWords});
@@ -170,19 +137,18 @@ void addRetry(Figure& figure, const Scene& scene) {
     figure.marks.push_back(std::move(mark));
 }
 
-void addBreaker(Figure& figure, const Scene& scene) {
-    if (!scene.world.settings.guarded) return;
+void addBreaker(Figure& figure, const Scene& scene, const Rect& rect) {
     const breaker::World& guard = scene.world.guard;
-    const Rect& rect = scene.breakerBox();
     const breaker::State state = breaker::shownBreaker(guard).state;
     const Ink ink = figures::breaker::inkOf(state);
     Mark mark = boxMark("breaker", rect, "Breaker", ink, true);
     mark.lit = state != breaker::shownBreaker(scene.before.guard).state;
     mark.write("state", breaker::stateText(state), {rect.width / 2, 43}, size::heading,
                Weight::bold, ink, Anchor::middle);
-    addLines(mark, {stateLine(guard, scene.world.cluster.now)}, rect, 62);
+    addLine(mark, "progress", stateLine(guard, scene.world.cluster.now), rect, 62).reveals =
+        "state";
     addGauge(mark, guard, scene.world.cluster.now, {10, 72, rect.width - 20, 8});
-    addLines(mark, {std::to_string(scene.world.refused) + " refused"}, rect, 98);
+    addLine(mark, "refused", std::to_string(scene.world.refused) + " refused", rect, 98);
     // The same switch as in the breaker's own picture.
     figures::breaker::addSwitch(mark, state, {rect.width / 2, rect.height * 0.76},
                                 std::min(rect.width * 0.55, 1.5 * (rect.height * 0.76 - 106)));
@@ -190,16 +156,11 @@ void addBreaker(Figure& figure, const Scene& scene) {
         state == breaker::State::open &&
         breaker::waitEnds(breaker::shownBreaker(guard), guard.rules) <= scene.world.cluster.now;
     addQuiet(mark, hasWaited ? "The next passes." : switchWords(state),
-             {0, rect.height * 0.76 + 8, rect.width, rect.height * 0.24 - 8});
+             {0, rect.height * 0.76 + 8, rect.width, rect.height * 0.24 - 8}, "state");
     mark.description = std::string("The breaker is ") + breaker::stateText(state) +
                        "; it refused " + std::to_string(scene.world.refused) + '.';
     figure.marks.push_back(std::move(mark));
 }
-
-namespace {
-
-constexpr double stripHeight = 92;
-constexpr std::size_t mostInColumn = 7;
 
 // The policy's name, as its dial has it.
 std::string policyName(const core::World& world) {
@@ -219,7 +180,7 @@ struct Look {
 Look lookOf(const core::World& world, ServerId id) {
     const balance::Server& server = world.pool.server(id);
     if (!world.cluster.up(id)) return {Ink::down, "× crashed", true};
-    if (server.hangs) return {Ink::no, "… hangs", false};
+    if (server.hangs) return {Ink::no, "! hangs", false};
     if (!balance::healthy(world.pool, id))
         return {Ink::candidate, std::string("! ") + balance::healthText(world.pool, id), false};
     const int slow = world.cluster.machine(id).slow;
@@ -227,15 +188,14 @@ Look lookOf(const core::World& world, ServerId id) {
     return {Ink::follower, "✓ up", false};
 }
 
-void addServer(Figure& figure, const Scene& scene, ServerId id) {
+void addServer(Figure& figure, const Scene& scene, ServerId id, const Rect& rect) {
     const core::World& world = scene.world;
     const balance::Server& server = world.pool.server(id);
-    const Rect& rect = scene.plan.servers[id.index];
     const std::string name = world.setup->name(id);
     const Look look = lookOf(world, id);
     Mark& mark =
-        addMark(figure, "server/" + name, Role::node, Layer::nodes, rect.corner(),
-                name + ": " + look.words + ", " + std::to_string(server.conns) + " requests open.");
+        addMark(figure, {"server", name}, Role::node, Layer::nodes, rect.corner(),
+                name + ": " + look.words + ", " + text::count(server.conns, "request") + " open.");
     mark.lit = scene.picked[id.index];
     mark.add("body", Box{{0, 0, rect.width, rect.height}, 8},
              outlined(Ink::panel, mark.lit ? Ink::accent : look.ink, mark.lit ? 2.5 : 1.5,
@@ -246,7 +206,7 @@ void addServer(Figure& figure, const Scene& scene, ServerId id) {
     const std::string state =
         Names(*world.setup).shortened(name, room, size::label, Weight::semibold) + words;
     const std::string counts =
-        std::to_string(server.picks) + " picks · " + std::to_string(server.waiting) + " wait";
+        text::count(server.picks, "pick") + " · " + std::to_string(server.waiting) + " wait";
     const double stateWidth = textWidth(state, size::label, Weight::semibold);
     const bool beside = stateWidth + textWidth(counts, size::small) + 32 <= rect.width;
     mark.write("name", elided(state, rect.width - 16, size::label, Weight::semibold), {8, 16},
@@ -258,9 +218,10 @@ void addServer(Figure& figure, const Scene& scene, ServerId id) {
         addQuiet(mark, "no request", {0, serverHead, rect.width, rect.height - serverHead});
 }
 
-void placeServers(Plan& plan, std::size_t count, const Rect& area) {
-    const std::size_t columns = count > mostInColumn ? 2 : 1;
-    const std::size_t rows = (count + columns - 1) / columns;
+std::vector<Rect> placeServers(std::size_t count, const Rect& area) {
+    const std::size_t columns = serverColumns(count);
+    const std::size_t rows = serverRows(count);
+    std::vector<Rect> servers;
     const double room = area.height / static_cast<double>(rows);
     const double tall = std::min(room - 8, 150.0);
     const double step = std::min(room, tall + 16);
@@ -268,88 +229,132 @@ void placeServers(Plan& plan, std::size_t count, const Rect& area) {
     for (std::size_t i = 0; i < count; ++i) {
         const double y = area.center().y + step * (static_cast<double>(i / columns) -
                                                    static_cast<double>(rows - 1) / 2);
-        plan.servers.push_back(
+        servers.push_back(
             {area.x + wide * static_cast<double>(i % columns), y - tall / 2, wide - 8, tall});
     }
+    return servers;
+}
+
+void addBalancer(Figure& figure, const Scene& scene, const Rect& rect) {
+    const auto& pool = scene.world.pool;
+    Mark mark = boxMark("balancer", rect, "Balancer", Ink::leader, true);
+    mark.description = "The balancer has forwarded " + text::count(pool.picked, "request") + '.';
+    addLines(mark,
+             wrapped(policyName(scene.world), rect.width - 12, size::small, Weight::regular, 4),
+             rect);
+    figure.marks.push_back(std::move(mark));
+    // A separate mark, because it changes with every request.
+    Mark& sent = addMark(figure, {"balancer", "count"}, Role::decoration, Layer::labels,
+                         {rect.center().x, rect.y});
+    sent.of = "balancer";
+    sent.write("count", text::count(pool.asked, "request"), {0, rect.height - 10}, size::small,
+               Weight::semibold, Ink::text, Anchor::middle);
+}
+
+// The arrow from the caller panel, which is either to the left of this one or above it.
+void addWayIn(Figure& figure, const Scene& scene, const Rect& balancer, const Rect& area) {
+    const bool breakerIsLast = scene.world.settings.guarded && scene.retryFirst();
+    const Mark* gate = findMark(figure, breakerIsLast ? "breaker" : "retry");
+    if (!gate) return;
+    const Rect last = boundsOf(*gate);
+    if (last.right() < balancer.x) {
+        const double y = balancer.center().y;
+        addWay(figure, "third", {last.right(), y}, {balancer.x, y}, scene.anyPicked());
+        return;
+    }
+    const Point start{last.center().x, last.bottom()};
+    const Point turn{balancer.center().x, (start.y + area.y + 4) / 2};
+    Mark& way = addWay(figure, "third", turn, {turn.x, balancer.y}, scene.anyPicked());
+    way.add("bend", segment(start, {start.x, turn.y}).lineTo(turn), way.parts.front().style);
+}
+
+// Joins the servers to the line that leads down to the order queue. Its place is where that starts.
+void addWayOut(Figure& figure, const std::vector<Rect>& servers, double right, double x) {
+    const Point start{x, servers.front().center().y};
+    Path stubs;
+    for (const Rect& server : servers) {
+        const double y = server.center().y - start.y;
+        stubs.moveTo({right - x, y}).lineTo({0, y});
+    }
+    addMark(figure, {"way", "out"}, Role::decoration, Layer::links, start)
+        .add("stubs", stubs, stroked(Ink::line, 1.5));
 }
 
 }  // namespace
 
-Plan briefPlanOf(const core::World& world, const Rect& area) {
-    constexpr double gap = 14;
-    constexpr double high = 180;
-    Plan plan;
-    plan.clients = {area.x, area.y + 20, 86, high - 40};
-    const double gate = (area.width - plan.clients.width) / 2 - gap;
-    plan.outer = {plan.clients.right() + gap, area.y, gate, high};
-    plan.inner = moved(plan.outer, {gate + gap, 0});
-    const Rect below{area.x + 120, area.y + high + 20, area.width - 120, area.height - high - 20};
-    plan.balancer = around({area.x + 46, below.center().y + 2}, {92, 86});
-    placeServers(plan, world.pool.servers.size(), below);
-    return plan;
+void addQuiet(Mark& mark, const std::string& text, const Rect& area, std::string_view reveals) {
+    const auto lines = wrapped(text, area.width - 20, size::small, Weight::regular, 4);
+    const double step = 15;
+    const double high = step * static_cast<double>(lines.size());
+    if (high > area.height) return;
+    double y = area.y + (area.height - high) / 2 + 11;
+    for (std::size_t i = 0; i < lines.size(); ++i, y += step)
+        mark.write("quiet-" + std::to_string(i), lines[i], {area.center().x, y}, size::small,
+                   Weight::regular, Ink::muted, Anchor::middle)
+            .reveals = reveals;
 }
 
-Plan planOf(const core::World& world, const Rect& area) {
-    Plan plan;
-    plan.load = {area.x, area.bottom() - stripHeight, area.width, stripHeight};
-    double height = area.height - stripHeight - 12;
-    if (world.hasShards()) {
-        const double below = (height - 26) * 0.45;
-        plan.behind = {area.x, area.y + height - below, area.width, below};
-        height -= below + 26;
+Mark& addWay(Figure& figure, std::string_view name, Point from, Point to, bool lit, bool blocked) {
+    Mark& mark = addMark(figure, {"way", name}, Role::link, Layer::links, {0, 0},
+                         blocked ? "Refused here." : "Calls that pass go this way.");
+    mark.lit = lit;
+    const Ink ink = blocked ? Ink::no : lit ? Ink::accent : Ink::line;
+    const Point direction = unit(to - from);
+    const Point tip = to - direction * 6;
+    const Point stop = between(from, to, 0.5);
+    const double width = lit || blocked ? 3 : 1.5;
+    mark.add("line", segment(from, blocked ? stop : tip), stroked(ink, width));
+    if (blocked) {
+        mark.add("cross", crossGlyph(stop + direction * 5, 6), stroked(ink, 3));
+    } else {
+        mark.add("head", arrowHead(tip, direction, 11, 9), filled(ink));
     }
-    const double middle = area.y + height / 2;
-    const double gap = std::max(14.0, area.width * 0.024);
-    const double client = std::max(86.0, area.width * 0.11);
-    const double gate = std::max(118.0, area.width * 0.16);
-    const double balancer = std::max(86.0, area.width * 0.11);
-    const double high = std::min(height, 290.0);
-    plan.clients = around({area.x + client / 2, middle}, {client, high * 0.75});
-    plan.outer = around({plan.clients.right() + gap + gate / 2, middle}, {gate, high});
-    plan.inner = moved(plan.outer, {gate + gap, 0});
-    plan.balancer = around({plan.inner.right() + gap + balancer / 2, middle},
-                           {balancer, std::min(high * 0.5, 130.0)});
-    // The links fan out to the servers.
-    const double left = plan.balancer.right() + gap * 1.6;
-    const double right = area.right() - (world.hasShards() ? 16 : 0);
-    placeServers(plan, world.pool.servers.size(), {left, area.y, right - left, height});
-    return plan;
+    return mark;
 }
 
-void addBalancer(Figure& figure, const Scene& scene) {
-    const Plan& plan = scene.plan;
-    const std::size_t count = plan.servers.size();
-    for (std::size_t i = 0; i < plan.servers.size(); ++i) {
-        const Rect& rect = plan.servers[i];
-        const Point to{rect.x, rect.center().y};
-        // Side by side at the balancer's edge, in the order of the servers.
-        const double share = (static_cast<double>(i) + 1) / (static_cast<double>(count) + 1);
-        const Point from{plan.balancer.right(), plan.balancer.y + plan.balancer.height * share};
-        addWay(figure, "way/" + scene.world.setup->name({static_cast<std::uint16_t>(i)}), from, to,
-               scene.picked[i], false);
+void addCaller(Figure& figure, const Scene& scene, const Rect& area) {
+    const double middle = area.center().y;
+    const double gap = std::max(14.0, area.width * 0.04);
+    const double height = std::min(area.height, 290.0);
+    const double clientsWidth = std::max(86.0, area.width * 0.21);
+    const double gateWidth = (area.width - clientsWidth) / 2 - gap;
+    const Rect clients = around({area.x + clientsWidth / 2, middle}, {clientsWidth, height * 0.77});
+    const Rect outer{clients.right() + gap, middle - height / 2, gateWidth, height};
+    const Rect inner = moved(outer, {gateWidth + gap, 0});
+    const bool retryFirst = scene.retryFirst();
+    const bool refusedSecond = scene.refused && retryFirst;
+    addWay(figure, "first", {clients.right(), middle}, {outer.x, middle},
+           scene.anyPicked() || scene.refused, scene.refused && !retryFirst);
+    addClients(figure, scene, clients);
+    addRetry(figure, scene, retryFirst ? outer : inner);
+    addWaiting(figure, scene, retryFirst ? outer : inner);
+    if (!scene.world.settings.guarded) return;
+    addWay(figure, "second", {outer.right(), middle}, {inner.x, middle},
+           scene.anyPicked() || refusedSecond, refusedSecond);
+    addBreaker(figure, scene, retryFirst ? inner : outer);
+}
+
+void addBackend(Figure& figure, const Scene& scene, const Rect& area) {
+    const double width = std::clamp(area.width * 0.25, 86.0, 110.0);
+    const Rect balancer = around({area.x + 6 + width / 2, area.center().y},
+                                 {width, std::clamp(area.height * 0.5, 90.0, 130.0)});
+    const double left = balancer.right() + std::clamp(area.width * 0.08, 20.0, 36.0);
+    const double right = area.right() - (scene.world.hasShards() ? 16 : 0);
+    const std::size_t count = scene.world.pool.servers.size();
+    const std::vector<Rect> servers =
+        placeServers(count, {left, area.y, right - left, area.height});
+    addWayIn(figure, scene, balancer, area);
+    for (std::size_t i = 0; i < count; ++i) {
+        // The arrows leave the balancer side by side, in the order of the servers.
+        const double share = static_cast<double>(i + 1) / static_cast<double>(count + 1);
+        addWay(figure, scene.world.setup->name(serverAt(i)),
+               {balancer.right(), balancer.y + balancer.height * share},
+               {servers[i].x, servers[i].center().y}, scene.picked[i]);
+        addServer(figure, scene, serverAt(i), servers[i]);
     }
-    const Rect& rect = plan.balancer;
-    Mark mark = boxMark("balancer", rect, "Balancer", Ink::leader, true);
-    mark.description =
-        "The balancer has sent " + std::to_string(scene.world.pool.picked) + " requests on.";
-    const auto lines =
-        wrapped(policyName(scene.world), rect.width - 12, size::small, Weight::regular, 4);
-    double y = 40;
-    for (std::size_t i = 0; i < lines.size(); ++i, y += 14)
-        mark.write("policy-" + std::to_string(i), lines[i], {rect.width / 2, y}, size::small,
-                   Weight::regular, Ink::muted, Anchor::middle);
-    figure.marks.push_back(std::move(mark));
-    // By itself, for it changes with each request.
-    Mark& sent = addMark(figure, "balancer/count", Role::decoration, Layer::labels,
-                         {rect.center().x, rect.y});
-    sent.of = "balancer";
-    sent.write("count", std::to_string(scene.world.pool.asked) + " requests", {0, rect.height - 12},
-               size::small, Weight::semibold, Ink::text, Anchor::middle);
-}
-
-void addServers(Figure& figure, const Scene& scene) {
-    for (std::uint16_t i = 0; i < scene.plan.servers.size(); ++i)
-        addServer(figure, scene, {i});
+    addBalancer(figure, scene, balancer);
+    addRequests(figure, scene, servers);
+    if (scene.world.hasShards()) addWayOut(figure, servers, right, area.right() - 6);
 }
 
 }  // namespace lockstep::figures::system

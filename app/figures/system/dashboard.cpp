@@ -67,7 +67,7 @@ void addCourses(Mark& mark, const Moment& moment, const Tile& tile, const Rect& 
 
 void addTile(Figure& figure, const Moment& moment, const Tile& tile, const Rect& rect) {
     const std::string value = std::to_string(tile.value);
-    Mark& mark = addMark(figure, std::string("dashboard/") + tile.gauge, Role::note, rect.corner(),
+    Mark& mark = addMark(figure, {"dashboard", tile.gauge}, Role::note, rect.corner(),
                          std::string(tile.title) + ": " + value + ' ' + tile.beside + '.');
     mark.add("body", Box{{0, 0, rect.width, rect.height}, 8},
              outlined(Ink::panel, tile.isBad ? Ink::no : Ink::line, tile.isBad ? 2 : 1));
@@ -112,10 +112,9 @@ void addClock(Figure& figure, const core::World& world, const Rect& rect) {
 
 }  // namespace
 
-void addDashboard(Figure& figure, const Scene& scene) {
+void addDashboard(Figure& figure, const Scene& scene, const Rect& area) {
     constexpr double gap = 10;
-    const Rect& area = scene.plan.load;
-    const Rect clock{area.x, area.y, scene.plan.clients.width, area.height};
+    const Rect clock{area.x, area.y, 86, area.height};
     addClock(figure, scene.world, clock);
     const auto tiles = tilesOf(scene.world);
     const double each = (area.width - clock.width) / static_cast<double>(tiles.size());
@@ -126,20 +125,20 @@ void addDashboard(Figure& figure, const Scene& scene) {
     }
 }
 
-void addLoad(Figure& figure, const Scene& scene) {
-    const Rect& area = scene.plan.load;
+void addLoad(Figure& figure, const Scene& scene, const Rect& area) {
     const core::World& world = scene.world;
     const lockstep::Time now = world.cluster.now;
     const retry::Rates& rates = world.clients.rates;
     struct Row {
+        const char* id;
         const char* name;
         std::uint32_t value;
         Ink ink;
     };
-    const Row rows[] = {{"Calls", rates.calls.at(now), Ink::follower},
-                        {"Requests to the servers", world.load.at(now), Ink::request},
-                        {"Retries", rates.retries.at(now), Ink::candidate},
-                        {"Goodput", rates.goodput.at(now), Ink::yes}};
+    const Row rows[] = {{"calls", "Calls", rates.calls.at(now), Ink::follower},
+                        {"requests", "Requests to the servers", world.load.at(now), Ink::request},
+                        {"retries", "Retries", rates.retries.at(now), Ink::candidate},
+                        {"goodput", "Goodput", rates.goodput.at(now), Ink::yes}};
     double most = 10;
     for (const Row& row : rows)
         most = std::max(most, static_cast<double>(row.value));
@@ -150,7 +149,7 @@ void addLoad(Figure& figure, const Scene& scene) {
     double y = area.y + 20;
     for (const Row& row : rows) {
         const std::string number = std::to_string(row.value);
-        Mark& mark = addMark(figure, std::string("load/") + row.name, Role::note, {area.x, y},
+        Mark& mark = addMark(figure, {"load", row.id}, Role::note, {area.x, y},
                              std::string(row.name) + " in the last second: " + number + '.');
         mark.write("name", row.name, {0, 12}, size::label, Weight::medium, Ink::text);
         mark.add("room", Box{{left, 3, width, 11}, 3}, stroked(Ink::line, 1));

@@ -16,9 +16,12 @@ constexpr double headingRoom = 18;
 
 class OrdersDrawing {
 public:
-    OrdersDrawing(Figure& figure, const Scene& scene)
-        : figure_(figure), scene_(scene), world_(scene.world), places_(world_.cluster.size()) {
-        const Rect& area = scene.plan.behind;
+    OrdersDrawing(Figure& figure, const Scene& scene, const Rect& area)
+        : figure_(figure),
+          scene_(scene),
+          world_(scene.world),
+          places_(world_.cluster.size()),
+          top_(area.y) {
         const auto column = [&](double from, double to) {
             return Rect{area.x + area.width * from, area.y + headingRoom, area.width * (to - from),
                         area.height - headingRoom};
@@ -52,7 +55,7 @@ private:
     }
 
     void addHeading(const std::string& id, const char* text, double x) {
-        addMark(figure_, "heading/" + id, Role::decoration, {x, scene_.plan.behind.y})
+        addMark(figure_, {"heading", id}, Role::decoration, {x, top_})
             .add(heading("title", text, {2, 10}));
     }
 
@@ -79,7 +82,7 @@ private:
             const ServerId id = world_.data.shards[i].server;
             places_[id.index] = rect;
             if (i % replicas == 0) continue;
-            addMark(figure_, "copies/" + world_.setup->name(id), Role::decoration, Layer::links,
+            addMark(figure_, {"copies", world_.setup->name(id)}, Role::decoration, Layer::links,
                     {rect.right(), rect.center().y})
                 .add("line", segment({}, {gap, 0}), stroked(Ink::line, 1.5));
         }
@@ -91,14 +94,8 @@ private:
         const queue::Queue& is = world_.orders.queue;
         const queue::Queue& was = scene_.before.orders.queue;
         const double x = queue_.right() - 6;
-        const auto& servers = scene_.plan.servers;
-        const double right = std::max(servers.front().right(), servers[1 % servers.size()].right());
-        Path stubs;
-        for (const Rect& server : servers)
-            stubs.moveTo({right, server.center().y}).lineTo({x, server.center().y});
-        addMark(figure_, "way/out", Role::decoration, Layer::links)
-            .add("stubs", stubs, stroked(Ink::line, 1.5));
-        addWay(figure_, "way/queue", {x, servers.front().center().y}, {x, queue_.y + 2},
+        const Mark* servers = findMark(figure_, ItemId("way", "out").key());
+        addWay(figure_, "queue", {x, servers ? servers->place.y : top_}, {x, queue_.y + 2},
                is.accepted != was.accepted, is.answers.failed != was.answers.failed);
     }
 
@@ -130,10 +127,10 @@ private:
     }
 
     void addOrder(queue::Number message, Point at) {
-        std::string id = "order/" + std::to_string(message);
+        ItemId id("order", message);
         // The queue may have given it to somebody else as well.
-        while (findMark(figure_, id))
-            id += '+';
+        while (findMark(figure_, id.key()))
+            id = id.child("again");
         const bool isPoisoned = world_.orders.isPoisoned(message);
         const Ink ink = isPoisoned ? Ink::no : Ink::request;
         Mark& mark = addMark(figure_, id, Role::entry, Layer::packets, at,
@@ -174,7 +171,7 @@ private:
             state = "× crashed";
             ink = Ink::down;
         }
-        Mark& mark = addMark(figure_, "server/" + name, Role::node, Layer::nodes, rect.corner(),
+        Mark& mark = addMark(figure_, {"server", name}, Role::node, Layer::nodes, rect.corner(),
                              name + ": " + state + '.');
         mark.add("body", Box{{0, 0, rect.width, rect.height}, 8},
                  outlined(isUp && !sign.empty() ? ink.soft() : Ink::panel, ink, 1.5,
@@ -201,9 +198,8 @@ private:
                                              : "idle";
         addMachine(id, "", state, isStuck ? Ink::candidate : Ink::follower);
         const double y = rect.center().y;
-        addWay(figure_, "way/" + name, {queue_.x, y}, {rect.right(), y},
-               message != 0 && message != scene_.before.orders.queue.consumers[id.index].message,
-               false);
+        addWay(figure_, name, {queue_.x, y}, {rect.right(), y},
+               message != 0 && message != scene_.before.orders.queue.consumers[id.index].message);
         if (message != 0) addOrder(message, {rect.right() - 14, y});
         Path links;
         for (const shard::Shard& server : world_.data.shards) {
@@ -211,15 +207,13 @@ private:
             if (server.server == server.id)
                 links.moveTo({rect.x, y}).lineTo({other.right(), other.center().y});
         }
-        addMark(figure_, "writes/" + name, Role::decoration, Layer::links)
+        addMark(figure_, {"writes", name}, Role::decoration, Layer::links)
             .add("lines", links, stroked(Ink::line, 1));
     }
 
     void addShardServer(const shard::Shard& server) {
-        const std::size_t rows = server.store.live();
-        const std::string state = !server.isMember()
-                                      ? "catches up"
-                                      : std::to_string(rows) + (rows == 1 ? " order" : " orders");
+        const std::string state =
+            server.isMember() ? text::count(server.store.live(), "order") : "catches up";
         addMachine(server.server, server.leads() ? "★ " : "", state,
                    server.leads() ? Ink::leader : Ink::follower);
     }
@@ -235,8 +229,8 @@ private:
                              {isLeftwards ? to.right() : to.x, to.center().y},
                              packet.sent.count(),
                              packet.due.count()};
-            Mark& mark = addMark(figure_, "carried/" + std::to_string(packet.id), Role::decoration,
-                                 Layer::packets, way.from);
+            Mark& mark = addMark(figure_, {"carried", packet.id}, Role::decoration, Layer::packets,
+                                 way.from);
             mark.flight = way;
             const bool isBeat = std::holds_alternative<shard::Beat>(packet.body);
             mark.add("dot", Circle{{}, isBeat ? 2.5 : 4},
@@ -251,11 +245,14 @@ private:
     const core::World& world_;
     std::vector<Rect> places_;  // by server; empty: not shown here
     std::vector<ServerId> consumers_;
+    double top_;
     Rect queue_;
 };
 
 }  // namespace
 
-void addOrders(Figure& figure, const Scene& scene) { OrdersDrawing(figure, scene).draw(); }
+void addOrders(Figure& figure, const Scene& scene, const Rect& area) {
+    OrdersDrawing(figure, scene, area).draw();
+}
 
 }  // namespace lockstep::figures::system

@@ -4,10 +4,9 @@
 // place.
 #pragma once
 
-#include <map>
 #include <string>
 
-#include "figures/board.h"
+#include "figures/marks.h"
 #include "system/topic.h"
 
 namespace lockstep::figures::system {
@@ -17,53 +16,41 @@ namespace balance = lockstep::balance;
 namespace breaker = lockstep::breaker;
 namespace retry = lockstep::retry;
 
-// Where everything stands, in pixels of the board.
-struct Plan {
-    Rect clients;
-    Rect outer;  // the gate that a call meets first
-    Rect inner;
-    Rect balancer;
-    std::vector<Rect> servers;
-    Rect behind;  // the queue, its consumers and the shards
-    Rect load;
-};
-
-// What the picture is drawn from. `refused` and `sent` say what this step did.
+// The moment to draw, and what its step did.
 struct Scene {
     const Moment& moment;
     const core::World& before;
     const core::World& world;
-    Plan plan = {};
     bool refused = false;
     std::vector<bool> picked = {};  // by server
 
     bool retryFirst() const { return !world.settings.guarded || world.outside(); }
-    const Rect& retryBox() const { return retryFirst() ? plan.outer : plan.inner; }
-    const Rect& breakerBox() const { return retryFirst() ? plan.inner : plan.outer; }
+    bool anyPicked() const { return std::find(picked.begin(), picked.end(), true) != picked.end(); }
 };
 
-Plan planOf(const core::World& world, const Rect& area);
-// For a wall: balancer and servers in a second row, and no bars.
-Plan briefPlanOf(const core::World& world, const Rect& area);
+// The panels, in the order in which they are drawn. An arrow from one panel to the next is drawn by
+// the later one, if both are shown.
+void addCaller(Figure& figure, const Scene& scene, const Rect& area);
+void addBackend(Figure& figure, const Scene& scene, const Rect& area);
+void addOrders(Figure& figure, const Scene& scene, const Rect& area);
+void addLoad(Figure& figure, const Scene& scene, const Rect& area);
+void addDashboard(Figure& figure, const Scene& scene, const Rect& area);
 
-// A box with words: the clients, the gates.
-Mark boxMark(const std::string& id, const Rect& rect, const std::string& title, Ink ink,
-             bool strong);
-// What a place is for, in its middle, while nothing is there.
-void addQuiet(Mark& mark, const std::string& text, const Rect& area);
-// An arrow from one to the next; lit where this step went along.
-void addWay(Figure& figure, const std::string& id, Point from, Point to, bool lit, bool shut);
+// The open calls, as tokens.
+void addRequests(Figure& figure, const Scene& scene, const std::vector<Rect>& servers);
+void addWaiting(Figure& figure, const Scene& scene, const Rect& retryBox);
 
-void addClients(Figure& figure, const Scene& scene);
-void addRetry(Figure& figure, const Scene& scene);
-void addBreaker(Figure& figure, const Scene& scene);
-void addBalancer(Figure& figure, const Scene& scene);
-void addServers(Figure& figure, const Scene& scene);
-void addTokens(Figure& figure, const Scene& scene);
-void addLoad(Figure& figure, const Scene& scene);
-// Of a system with shards.
-void addOrders(Figure& figure, const Scene& scene);
-void addDashboard(Figure& figure, const Scene& scene);
+// Muted text in the middle of an empty area, if it fits.
+void addQuiet(Mark& mark, const std::string& text, const Rect& area, std::string_view reveals = {});
+// An arrow. It is highlighted if this step used it, and ends in a cross if it is blocked.
+Mark& addWay(Figure& figure, std::string_view name, Point from, Point to, bool lit,
+             bool blocked = false);
+
+// More than seven servers take two columns.
+inline std::size_t serverColumns(std::size_t servers) { return servers > 7 ? 2 : 1; }
+inline std::size_t serverRows(std::size_t servers) {
+    return (servers + serverColumns(servers) - 1) / serverColumns(servers);
+}
 
 // In a gate's box, what is said at its head.
 inline constexpr double gateWords = 96;

@@ -2,8 +2,6 @@
 #include <algorithm>
 
 #include "balance/events.h"
-#include "figures/brief_board.h"
-#include "figures/hush.h"
 #include "figures/legend.h"
 #include "figures/system/scene.h"
 #include "system/events.h"
@@ -45,54 +43,33 @@ std::string descriptionOf(const core::World& world) {
     return text;
 }
 
-void drawScene(Figure& figure, const Scene& scene) {
-    const Plan& plan = scene.plan;
-    const double middle = plan.outer.center().y;
-    const auto& picked = scene.picked;
-    const bool any = std::find(picked.begin(), picked.end(), true) != picked.end();
-    const bool shutFirst = scene.refused && !scene.retryFirst();
-    const bool shutSecond = scene.refused && scene.retryFirst();
-    addWay(figure, "way/first", {plan.clients.right(), middle}, {plan.outer.x, middle},
-           any || scene.refused, shutFirst);
-    if (scene.world.settings.guarded)
-        addWay(figure, "way/second", {plan.outer.right(), middle}, {plan.inner.x, middle},
-               any || shutSecond, shutSecond);
-    const Rect& last = scene.world.settings.guarded ? plan.inner : plan.outer;
-    if (plan.balancer.x > last.x) {
-        addWay(figure, "way/third", {last.right(), middle}, {plan.balancer.x, middle}, any, false);
+Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
+    const Scene scene = sceneOf(moment);
+    const auto drawWith = [&scene](auto* add) {
+        return [scene, add](Figure& figure, const Rect& area) { add(figure, scene, area); };
+    };
+    const std::size_t servers = scene.world.pool.servers.size();
+    const auto rows = static_cast<double>(serverRows(servers));
+    const double width = 110 + 140 * static_cast<double>(serverColumns(servers));
+    const bool hasShards = scene.world.hasShards();
+    const double height = hasShards ? 200 : 430;
+    std::vector<Panel> panels{
+        {"caller", {{Dock::center, {350, 185}, {450, height}}}, drawWith(addCaller)},
+        {"servers",
+         {{Dock::right, {width, std::max(100.0, 28 * rows)}, {width + 130, height}},
+          {Dock::center, {width, std::max(120.0, 42 * rows)}, {width, height}}},
+         drawWith(addBackend)}};
+    if (hasShards) {
+        panels.push_back({"orders", {{Dock::bottom, {730, 155}, {830, 170}}}, drawWith(addOrders)});
+        panels.push_back({"dashboard",
+                          {{Dock::bottom, {730, 92}}},
+                          drawWith(addDashboard),
+                          PanelKind::optional});
     } else {
-        const Point turn{plan.balancer.center().x, last.bottom() + 11};
-        addWay(figure, "way/third", turn, {turn.x, plan.balancer.y}, any, false);
-        Mark& way = figure.marks.back();
-        const Point start{last.center().x, last.bottom()};
-        way.add("bend", segment(start, {start.x, turn.y}).lineTo(turn), way.parts.front().style);
+        panels.push_back(
+            {"load", {{Dock::bottom, {350, 92}}}, drawWith(addLoad), PanelKind::optional});
     }
-    addClients(figure, scene);
-    addRetry(figure, scene);
-    addBreaker(figure, scene);
-    addServers(figure, scene);
-    addBalancer(figure, scene);
-    addTokens(figure, scene);
-    if (plan.load.isEmpty()) return;
-    if (!scene.world.hasShards()) return addLoad(figure, scene);
-    addOrders(figure, scene);
-    addDashboard(figure, scene);
-}
-
-Figure systemFigure(const Moment& moment, const FigureOptions& options) {
-    Scene scene = sceneOf(moment);
-    BoardSizes sizes;
-    const double caption = options.caption ? captionHeight : 0;
-    const bool isBrief = options.brief && scene.world.cluster.size() <= 3;
-    if (isBrief) sizes = briefBoard(options);
-    if (scene.world.hasShards()) sizes = {{760, 490 + caption}, {860, 490 + caption}, 12};
-    return board(
-        moment, options, {"No client has called yet.", descriptionOf(scene.world)},
-        [&](Figure& figure, const Rect& area) {
-            scene.plan = (isBrief ? briefPlanOf : planOf)(scene.world, area);
-            drawScene(figure, scene);
-        },
-        sizes);
+    return {"No client has called yet.", descriptionOf(scene.world), std::move(panels)};
 }
 
 Figure legend(Size room) {
@@ -133,11 +110,6 @@ std::vector<ChartSpec> charts() {
             {"orders", "Open orders", {"orders-open"}}};
 }
 
-// What the breaker is about to do: that its wait is over, or that nothing passes.
-void hush(Figure& figure) {
-    dropParts(figure, "breaker", {"line-62", "gauge", "quiet-0", "quiet-1"});
-}
-
 // A client, a breaker and the servers behind it.
 void emblem(Mark& mark) {
     mark.add("way", segment({-44, 0}, {-6, 0}), stroked(Ink::line, 2.2));
@@ -156,7 +128,11 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"system", systemFigure, legend, charts(), {}, hush, emblem};
+    TopicFigures figures{"system"};
+    figures.diagram = diagram;
+    figures.legend = legend;
+    figures.charts = charts();
+    figures.emblem = emblem;
     figures.pace = 0.5;
     figures.opening =
         "topic system\n"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The open calls, each a token: at the server that has its request, or waiting to try again. A
 // request that nobody waits for any more stays where it is, crossed out.
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <optional>
 
@@ -9,12 +11,16 @@
 namespace lockstep::figures::system {
 namespace {
 
-Mark tokenAt(const std::string& id, Point at, const std::string& number, Ink ink,
-             const std::string& description) {
+Mark tokenAt(const ItemId& id, Point at, Ink ink, const std::string& description) {
     Mark mark = markAt(id, Role::entry, Layer::packets, at, description);
     mark.add("disc", Circle{{0, 0}, tokenRadius}, outlined(ink.soft(), ink, 1.5));
-    // Three digits do not fit; the last two tell neighbours apart.
-    const std::string shown = number.size() > 2 ? number.substr(number.size() - 2) : number;
+    return mark;
+}
+
+Mark callToken(std::uint64_t call, Point at, Ink ink, const std::string& description) {
+    Mark mark = tokenAt({"call", call}, at, ink, description);
+    // Three digits do not fit, and the last two are enough to tell neighbors apart.
+    const std::string shown = call < 100 ? std::to_string(call) : fmt::format("{:02}", call % 100);
     mark.write("number", shown, {0, 4}, size::small, Weight::semibold, Ink::text, Anchor::middle);
     return mark;
 }
@@ -42,7 +48,7 @@ public:
                      rect_.y + top_ + tokenRadius + tokenStep * static_cast<double>(at / columns_)};
     }
     // Says how many more there are, in the last place.
-    void tell(Figure& figure, const std::string& id) const {
+    void tell(Figure& figure, const ItemId& id) const {
         const std::size_t places = columns_ * rows_;
         if (taken_ < places || places == 0) return;
         const std::size_t more = taken_ - places + 1;
@@ -66,21 +72,21 @@ void addRequest(Figure& figure, const Scene& scene, balance::Slot slot, Point at
     const core::World& world = scene.world;
     const core::Journey journey = world.journeys[slot];
     const retry::Attempt& attempt = world.clients.attempts[journey.attempt];
-    const std::string number = std::to_string(attempt.call);
-    const std::string id =
-        (attempt.abandoned ? "vain/" + std::to_string(journey.request) : "call/" + number);
-    Mark mark = tokenAt(
-        id, at, attempt.abandoned ? "" : number, attempt.abandoned ? Ink::down : Ink::request,
+    Mark mark =
         attempt.abandoned
-            ? "A request that its client has given up."
-            : "Attempt " + std::to_string(attempt.number) + " of call " + number + '.');
+            ? tokenAt({"vain", journey.request}, at, Ink::down,
+                      "A request that its client has abandoned.")
+            : callToken(attempt.call, at, Ink::request,
+                        fmt::format("Attempt {} of call {}.", attempt.number, attempt.call));
     if (attempt.abandoned) mark.add("cross", crossGlyph({0, 0}, 4), stroked(Ink::down, 1.8));
     const Timer* served = world.pool.ends.find(slot);
     if (served && !world.pool.requests[slot].waits) addRing(mark, *served);
     figure.marks.push_back(std::move(mark));
 }
 
-void addAtServers(Figure& figure, const Scene& scene) {
+}  // namespace
+
+void addRequests(Figure& figure, const Scene& scene, const std::vector<Rect>& servers) {
     const core::World& world = scene.world;
     std::vector<balance::Slot> slots;
     for (balance::Slot slot = 0; slot < world.journeys.size(); ++slot) {
@@ -93,7 +99,7 @@ void addAtServers(Figure& figure, const Scene& scene) {
         return first.waits != second.waits ? second.waits : first.number < second.number;
     });
     std::vector<Tray> trays;
-    for (const Rect& rect : scene.plan.servers)
+    for (const Rect& rect : servers)
         trays.emplace_back(rect, serverHead,
                            rect.height < serverHead + tokenStep + serverFoot ? 0 : serverFoot);
     for (const balance::Slot slot : slots) {
@@ -101,11 +107,11 @@ void addAtServers(Figure& figure, const Scene& scene) {
         if (place) addRequest(figure, scene, slot, *place);
     }
     for (std::size_t i = 0; i < trays.size(); ++i)
-        trays[i].tell(figure, "more/" + std::to_string(i));
+        trays[i].tell(figure, {"more", i});
 }
 
 // In the retry's box: the calls that wait for their next attempt, the soonest first.
-void addWaiting(Figure& figure, const Scene& scene) {
+void addWaiting(Figure& figure, const Scene& scene, const Rect& retryBox) {
     std::vector<std::pair<Timer, retry::Slot>> waiting;
     scene.world.clients.retries.visit(
         [&](const auto& entry) { waiting.emplace_back(entry.timer, entry.number); });
@@ -114,8 +120,8 @@ void addWaiting(Figure& figure, const Scene& scene) {
         return a.first.due != b.first.due ? a.first.due < b.first.due
                                           : a.first.order < b.first.order;
     });
-    const Rect& box = scene.retryBox();
-    const Rect rect{box.x, box.y + gateWords, box.width, box.height - gateWords};
+    const Rect rect{retryBox.x, retryBox.y + gateWords, retryBox.width,
+                    retryBox.height - gateWords};
     Mark& head = addMark(figure, "waiting", Role::note, {rect.center().x, rect.y},
                          std::to_string(waiting.size()) + " calls wait for their next attempt.");
     head.write("title", std::to_string(waiting.size()) + " back off", {0, 12}, size::small,
@@ -124,20 +130,13 @@ void addWaiting(Figure& figure, const Scene& scene) {
     for (const auto& [timer, slot] : waiting) {
         const auto place = tray.next();
         if (!place) continue;
-        const std::string number = std::to_string(scene.world.clients.calls[slot].number);
-        Mark mark = tokenAt("call/" + number, *place, number, Ink::candidate,
-                            "Call " + number + " waits for its next attempt.");
+        const auto call = scene.world.clients.calls[slot].number;
+        Mark mark = callToken(call, *place, Ink::candidate,
+                              fmt::format("Call {} waits for its next attempt.", call));
         addRing(mark, timer);
         figure.marks.push_back(std::move(mark));
     }
-    tray.tell(figure, "more/waiting");
-}
-
-}  // namespace
-
-void addTokens(Figure& figure, const Scene& scene) {
-    addAtServers(figure, scene);
-    addWaiting(figure, scene);
+    tray.tell(figure, {"more", "waiting"});
 }
 
 }  // namespace lockstep::figures::system
