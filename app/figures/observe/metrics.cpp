@@ -86,7 +86,7 @@ void addAlerts(Figure& figure, const shop::World& world, const Rect& area) {
     const std::string rule = ruleText(world.alerting);
     const double fitting = area.width / textWidth(rule, 1, Weight::semibold);
     addMark(figure, "rule", Role::note, area.corner(), rule + '.')
-        .write("rule", rule, {0, 13}, std::clamp(fitting, size::small, size::heading),
+        .write("rule", rule, {0, 13}, std::clamp(fitting, size::small, size::body),
                Weight::semibold, Ink::text);
     const double y = area.y + 26;
     const double left =

@@ -225,7 +225,7 @@ private:
                                   : request_.failed     ? "failed after "
                                   : world_.isRecorded() ? "root took "
                                                         : "answered after ";
-        head.write("state", state + spanTime(lasted), {area_.width, 12}, size::label,
+        head.write("state", state + spanTime(lasted), {area_.width - 12, 12}, size::label,
                    Weight::semibold, request_.failed ? Ink::no : Ink::text, Anchor::end);
         for (int i = 0; i <= 4; i += area_.right() - left_ < 300 ? 2 : 1) {
             const lockstep::Time at =

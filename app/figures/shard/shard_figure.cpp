@@ -53,8 +53,8 @@ Scene layOut(const StepOf<core::World>& step, const Rect& area) {
 Size minimumSize(const core::World& world) {
     const auto servers = static_cast<double>(world.shards.size());
     const double heads = minRouterWidth + 150 * static_cast<double>(world.clients.size());
-    if (world.dials.replicas > 1) return {std::max(92 * servers, std::min(heads, 620.0)), 370};
-    return {std::min(std::max(124 * servers, heads), 620.0), 342};
+    if (world.dials.replicas > 1) return {std::max(97 * servers, std::min(heads, 620.0)), 370};
+    return {std::min(std::max({372.0, 104 * servers, heads}), 620.0), 342};
 }
 
 // Says of a client or of a shard's server that a partition keeps it from the router.

@@ -156,7 +156,7 @@ Said routerWords(const World& world) {
         return {pairWords(world, router.transactions.back()), Ink::candidate};
     if (!router.scans.empty()) return {scanWords(world, router.scans.back()), Ink::candidate};
     if (router.scan == Outcome::done)
-        return {"✓ last scan: " + text::count(router.found.size(), "row") + " in " +
+        return {"✓ scan: " + text::count(router.found.size(), "row") + ", " +
                     toText(router.scanTook) + ", " + world.setup->name(router.slowest) + " last",
                 Ink::yes};
     if (router.pair == Outcome::done) return {"✓ last transaction committed", Ink::yes};

@@ -50,13 +50,14 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     };
     const std::size_t servers = scene.world.pool.servers.size();
     const auto rows = static_cast<double>(serverRows(servers));
-    const double width = 110 + 140 * static_cast<double>(serverColumns(servers));
     const bool hasShards = scene.world.hasShards();
+    const double width =
+        (hasShards ? 190 : 110) + 140 * static_cast<double>(serverColumns(servers));
     const double height = hasShards ? 200 : 430;
     std::vector<Panel> panels{
         {"caller", {{Dock::center, {350, 185}, {450, height}}}, drawWith(addCaller)},
         {"servers",
-         {{Dock::right, {width, std::max(100.0, 28 * rows)}, {width + 130, height}},
+         {{Dock::right, {width, std::max(100.0, 28 * rows)}, {std::max(width, 380.0), height}},
           {Dock::center, {width, std::max(120.0, 42 * rows)}, {width, height}}},
          drawWith(addBackend)}};
     if (hasShards) {
