@@ -6,6 +6,7 @@
 #include <csignal>
 #include <cstdio>
 
+#include "base/text.h"
 #include "catalog/catalog.h"
 #include "cli/arguments.h"
 #include "cli/console.h"
@@ -32,25 +33,19 @@ void interrupt(int signal) {
     std::signal(signal, SIG_DFL);
 }
 
-std::string grouped(double number) {
-    std::string text = std::to_string(static_cast<std::uint64_t>(number));
-    for (std::size_t at = text.size(); at > 3; at -= 3)
-        text.insert(at - 3, 1, ',');
-    return text;
-}
-
 // A line on the terminal that is written over.
 void show(const explorer::Progress& progress) {
-    const auto number = [](std::uint64_t count) { return grouped(static_cast<double>(count)); };
+    using text::grouped;
+    const std::string rate = grouped(static_cast<std::uint64_t>(progress.rate));
     std::string line = "\r\x1b[K";
     if (progress.states != 0) {
-        line += number(progress.states) + " states, " + grouped(progress.rate) + "/s, depth " +
-                std::to_string(progress.depth) + ", " + number(progress.queue) + " waiting, " +
-                number(progress.memory >> 20) + " MB";
+        line += grouped(progress.states) + " states, " + rate + "/s, depth " +
+                std::to_string(progress.depth) + ", " + grouped(progress.queue) + " waiting, " +
+                grouped(progress.memory >> 20) + " MB";
     } else {
-        line += number(progress.walks) + " walks, " + grouped(progress.rate) + " actions/s";
+        line += grouped(progress.walks) + " walks, " + rate + " actions/s";
     }
-    line += ", " + grouped(progress.seconds) + " s";
+    line += ", " + grouped(static_cast<std::uint64_t>(progress.seconds)) + " s";
     std::fputs(line.c_str(), stderr);
 }
 

@@ -2,6 +2,7 @@
 // lockstep topics [TOPIC] [--json], lockstep lessons [--json], lockstep check [--strict] [PATH…]
 #include <algorithm>
 
+#include "base/text.h"
 #include "catalog/catalog.h"
 #include "cli/arguments.h"
 #include "cli/console.h"
@@ -213,9 +214,7 @@ int checkLessons(const Words& words) {
         complain(lesson::toText(fault));
     Output output;
     if (result.exitCode() == succeeded) {
-        const std::string count = std::to_string(result.lessons);
-        output.write(count + (result.lessons == 1 ? " lesson" : " lessons") +
-                     " played, and all is right\n");
+        output.write(text::count(result.lessons, "lesson") + " played, and all is right\n");
     }
     return output.finish(result.exitCode());
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "base/text.h"
 #include "catalog/catalog.h"
 #include "cli/specs.h"
 #include "kernel/suggestion.h"
@@ -62,14 +63,14 @@ std::string fileCalled(const std::string& word) {
 
 // Options belong behind a command.
 std::string aboutLeadingOption(const std::string& option, const std::vector<std::string>& known) {
-    std::string owners;
+    std::vector<std::string> owners;
     for (const CommandSpec& command : allCommands()) {
-        if (!findOption(command, option)) continue;
-        owners += (owners.empty() ? "" : ", ") + std::string(command.name);
+        if (findOption(command, option)) owners.emplace_back(command.name);
     }
     const std::string start = "there is no option " + script::shown(option);
     if (!owners.empty())
-        return start + " without a command before it; these commands take it: " + owners;
+        return start +
+               " without a command before it; these commands take it: " + text::join(owners, ", ");
     return start + didYouMean(nearWords(option, known), "lockstep --help lists them all");
 }
 
@@ -95,10 +96,7 @@ std::vector<std::string> nearWords(std::string_view word, const std::vector<std:
 
 std::string didYouMean(const std::vector<std::string>& words, std::string_view otherwise) {
     if (words.empty()) return "; " + std::string(otherwise);
-    std::string text = "; did you mean " + words.front();
-    for (std::size_t i = 1; i < words.size(); ++i)
-        text += (i + 1 == words.size() ? " or " : ", ") + words[i];
-    return text + "?";
+    return "; did you mean " + text::list(words, "or") + "?";
 }
 
 std::string aboutUnknownCommand(const std::string& word) {

@@ -3,6 +3,7 @@
 
 #include <cctype>
 
+#include "base/text.h"
 #include "cli/columns.h"
 #include "cli/specs.h"
 #include "kernel/network_dials.h"
@@ -11,14 +12,6 @@ namespace lockstep::cli {
 namespace {
 
 constexpr std::size_t meaningColumn = 30;
-
-// "plain, fast"
-std::string listed(const std::vector<std::string>& words) {
-    std::string text;
-    for (const std::string& word : words)
-        text += (text.empty() ? "" : ", ") + word;
-    return text;
-}
 
 std::string explained(const std::string& name, const std::string& meaning) {
     return row("  " + name, meaning, meaningColumn);
@@ -30,7 +23,7 @@ std::string section(const std::string& title, const std::string& entries) {
 
 // What a dial can be: "1 to 1000", "plain, fast".
 std::string valuesOf(const DialInfo& dial) {
-    std::string values = listed(dial.choices);
+    std::string values = text::join(dial.choices, ", ");
     if (values.empty() && dial.kind != DialKind::text) {
         values = toText(dial, {dial.least.low, dial.least.high}) + " to " +
                  toText(dial, {dial.most.low, dial.most.high});
@@ -62,13 +55,13 @@ std::string actionsOf(const TopicInfo& topic) {
 std::string certainWords(const FactSpec& fact) {
     const bool certain =
         !fact.words.empty() && std::islower(static_cast<unsigned char>(fact.words.front())) != 0;
-    return certain ? " (" + listed(wordsOf(fact.words)) + ")" : "";
+    return certain ? " (" + text::join(wordsOf(fact.words), ", ") + ")" : "";
 }
 
 std::string factsOf(const TopicInfo& topic) {
     std::string text;
     for (const FactSpec& fact : allFacts(topic))
-        text += explained(fact.name, fact.meaning + certainWords(fact));
+        text += explained(fact.name, fact.meaning.text() + certainWords(fact));
     return text;
 }
 

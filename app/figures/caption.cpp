@@ -47,7 +47,7 @@ CaptionWords captionOf(const Moment& moment, const Setup& setup, const std::stri
         caption.what = moment.step == 0 ? quiet : quietStep(moment);
         return caption;
     }
-    const Telling telling = told(toText(*event, setup));
+    const Telling telling = told(*event, setup);
     caption.what = telling.what;
     caption.why = telling.why;
     caption.ink = inkOf(*event);

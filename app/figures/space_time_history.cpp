@@ -68,7 +68,7 @@ private:
         for (std::uint16_t i = 0; i < after.serverCount(); ++i)
             row.up.push_back(after.up({i}));
         if (const Event* event = mainEvent(events)) {
-            row.what = told(toText(*event, setup_)).what;
+            row.what = told(*event, setup_).what;
             row.milestone = event->kind->weight == Weight::milestone;
             row.small = event->kind->weight == Weight::small;
         } else {

@@ -2,6 +2,7 @@
 // A text table as rows: where its header is, and which of its columns count.
 #include <algorithm>
 
+#include "base/text.h"
 #include "rows/columns.h"
 #include "rows/encoding.h"
 #include "rows/header.h"
@@ -25,18 +26,16 @@ std::vector<bool> emptyColumns(const std::vector<Record>& records, std::size_t h
     return isEmpty;
 }
 
-std::string count(std::size_t fields) {
-    return std::to_string(fields) + (fields == 1 ? " field" : " fields");
-}
-
 // Why a line is not a row of the table; empty if it is.
 std::string wrongWidth(const Record& record, std::size_t header, std::size_t used,
                        std::size_t needed) {
     if (record.cells.size() > needed && filledCells(record) <= header) return {};
     if (used == 2) {
-        return "a row has a key and a value; this line has " + count(record.cells.size());
+        return "a row has a key and a value; this line has " +
+               text::count(record.cells.size(), "field");
     }
-    return "the header has " + count(header) + ", and this line " + count(record.cells.size()) +
+    return "the header has " + text::count(header, "field") + ", and this line " +
+           text::count(record.cells.size(), "field") +
            "; put a field that contains a separator or a line end in quotes";
 }
 

@@ -18,12 +18,6 @@ std::vector<std::string> textsOf(const Events& events, const Setup& setup) {
     return texts;
 }
 
-// What happens where two runs part, without the reason.
-std::string firstNew(const std::vector<std::string>& is, const std::vector<std::string>& was) {
-    const auto at = std::mismatch(is.begin(), is.end(), was.begin(), was.end()).first;
-    return at == is.end() ? std::string() : told(*at).what;
-}
-
 }  // namespace
 
 bool hasFlaws(const Timeline& timeline, Step until) {
@@ -56,7 +50,9 @@ Mended mend(const Timeline& broken) {
         const auto was = textsOf(broken.eventsAt(then), broken.setup());
         if (is == was) continue;
         result.differs = now;
-        result.instead = firstNew(is, was);
+        const auto first = std::mismatch(is.begin(), is.end(), was.begin(), was.end()).first;
+        if (first != is.end())
+            result.instead = told(mended.eventsAt(now)[first - is.begin()], mended.setup()).what;
         return result;
     }
     return result;

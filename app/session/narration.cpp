@@ -2,7 +2,6 @@
 #include "session/narration.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 
 namespace lockstep::session {
 
@@ -12,7 +11,7 @@ QString say(const char* text) { return QCoreApplication::translate("Narration", 
 
 }  // namespace
 
-Narration narrate(const Moment& moment) {
+Narration narrate(const Moment& moment, Citations citations) {
     if (moment.step == 0) {
         return {
             say("This is how it begins."),
@@ -23,30 +22,23 @@ Narration narrate(const Moment& moment) {
     }
     const Event* event = mainEvent(*moment.events);
     if (!event) return {QString::fromStdString(quietStep(moment)), {}};
-    const Telling both = told(toText(*event, moment.after->setup()));
+    const Telling both = told(*event, moment.after->setup(), citations);
     return {QString::fromStdString(both.what), QString::fromStdString(both.why),
             static_cast<int>(moment.events->size()) - 1, event};
 }
 
-Narration narrate(const Timeline& timeline) {
-    Narration narration = narrate(timeline.moment());
+Narration narrate(const Timeline& timeline, Citations citations) {
+    Narration narration = narrate(timeline.moment(), citations);
     for (const Break& found : timeline.currentBreaks()) {
         const InvariantSpec& promise =
             timeline.topic().info().invariants[static_cast<std::size_t>(found.invariant)];
-        narration.what = say("A promise is broken: %1")
-                             .arg(QString::fromStdString(told(found.explanation).what));
+        narration.what = say("A promise is broken: %1").arg(QString::fromStdString(found.summary));
         narration.why = QString::fromUtf8(promise.claim);
         narration.others = static_cast<int>(timeline.events().size());
         narration.breaksPromise = true;
         break;
     }
     return narration;
-}
-
-QString withoutCitations(QString sentence) {
-    static const QRegularExpression citation(
-        QStringLiteral(" \\((?:§|dissertation|Figure|section)[^)]*\\)"));
-    return sentence.remove(citation);
 }
 
 }  // namespace lockstep::session

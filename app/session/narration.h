@@ -19,11 +19,8 @@ struct Narration {
 };
 
 using lockstep::mainEvent;
-Narration narrate(const Moment& moment);
+Narration narrate(const Moment& moment, Citations citations = Citations::keep);
 // The step that a run is at; a promise that it breaks goes before its events.
-Narration narrate(const Timeline& timeline);
-
-// Without the sections of papers that it cites, for who reads the sentence and not the paper.
-QString withoutCitations(QString sentence);
+Narration narrate(const Timeline& timeline, Citations citations = Citations::keep);
 
 }  // namespace lockstep::session

@@ -305,8 +305,7 @@ InputPopup::InputPopup(session::Session& session, const Offer& offer, QWidget* p
     const OfferText text = toText(offer_, session_.topic(), session_.timeline().setup());
     const QString title = QString::fromStdString(offer_.label);
     const QString open = QString::fromStdString(text.open);
-    auto* label = new QLabel(
-        QString(title).remove(u" …"_s) + u" – "_s + QString::fromStdString(text.given), this);
+    auto* label = new QLabel(tr("%1 (%2)").arg(title, QString::fromStdString(text.given)), this);
     setRole(label, "small");
     field_->setAccessibleName(tr("%1: %2").arg(title, open));
     field_->setPlaceholderText(open);

@@ -305,12 +305,12 @@ void CompareWindow::refresh(Side& side) const {
     const auto caption =
         figures::captionOf(timeline.moment(), timeline.setup(), "Nothing has happened yet.");
     side.told->setText(QString::fromStdString(caption.what));
-    const int messages = static_cast<int>(timeline.world().messagesSent());
-    side.count->setText(tr("%n message(s) sent", nullptr, messages)
-                            .replace("(s)"_L1, messages == 1 ? QString() : u"s"_s) +
-                        tr(" · step %1 · %2 ms")
-                            .arg(timeline.step())
-                            .arg(QString::fromStdString(toMilliseconds(timeline.time()))));
+    const std::uint32_t messages = timeline.world().messagesSent();
+    side.count->setText(
+        (messages == 1 ? tr("1 message sent") : tr("%1 messages sent").arg(messages)) +
+        tr(" · step %1 · %2 ms")
+            .arg(timeline.step())
+            .arg(QString::fromStdString(toMilliseconds(timeline.time()))));
     QStringList broken;
     const std::uint32_t bits = timeline.brokenSoFar();
     const auto& claims = timeline.topic().info().invariants;

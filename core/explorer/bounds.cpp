@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "base/text.h"
 #include "explorer/spent.h"
 #include "script/text.h"
 
@@ -14,13 +15,6 @@ constexpr std::string_view networkKinds[] = {"loss",    "duplicate", "crash",
                                              "restart", "partition", "heal"};
 static_assert(std::size(networkKinds) == firstVerbSlot);
 
-std::string listOf(const std::vector<std::string>& words) {
-    std::string list;
-    for (const std::string& word : words)
-        list += ' ' + word;
-    return list;
-}
-
 bool readBudget(std::string_view part, const TopicInfo& topic,
                 std::vector<Budget>& budgets, std::string& why) {
     const std::size_t equals = part.find('=');
@@ -28,7 +22,7 @@ bool readBudget(std::string_view part, const TopicInfo& topic,
     const auto kinds = kindsOf(topic);
     if (std::find(kinds.begin(), kinds.end(), kind) == kinds.end()) {
         why = "there is no budget " + script::shown(kind) + " in " + topic.id +
-              "; there are" + listOf(kinds);
+              "; there are " + text::join(kinds, " ");
         return false;
     }
     int count = -1;

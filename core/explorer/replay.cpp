@@ -13,7 +13,7 @@ Told told(const Action& action, const Events& events, const TopicInfo& topic,
     Told step;
     step.line = toText(action, topic, setup);
     for (const Event& event : events) {
-        step.sentences.push_back(lockstep::told(toText(event, setup)).what);
+        step.sentences.push_back(lockstep::told(event, setup).what);
     }
     return step;
 }

@@ -1,31 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "explorer/report_text.h"
 
-#include <cstdio>
+#include <fmt/core.h>
 
+#include "base/text.h"
 #include "explorer/bounds.h"
 #include "explorer/spent.h"
 
 namespace lockstep::explorer {
 namespace {
 
-// 1234567 as people write it: 1,234,567.
-std::string grouped(std::uint64_t number) {
-    std::string text = std::to_string(number);
-    for (std::size_t at = text.size(); at > 3; at -= 3) {
-        text.insert(at - 3, 1, ',');
-    }
-    return text;
-}
-
-std::string counted(std::uint64_t number, const char* noun) {
-    return grouped(number) + ' ' + noun + (number == 1 ? "" : "s");
-}
-
-std::string decimal(double value) {
-    char text[32];
-    std::snprintf(text, sizeof text, "%.1f", value);
-    return text;
+std::string groupedCount(std::uint64_t number, const char* noun) {
+    return text::grouped(number) + ' ' + text::noun(number, noun);
 }
 
 std::string inQuotes(std::string_view text) {
@@ -37,9 +23,7 @@ std::string inQuotes(std::string_view text) {
         } else if (c == '\n') {
             out += "\\n";
         } else if (static_cast<unsigned char>(c) < 0x20) {
-            char escape[8];
-            std::snprintf(escape, sizeof escape, "\\u%04x", c);
-            out += escape;
+            out += fmt::format("\\u{:04x}", static_cast<int>(c));
         } else {
             out += c;
         }
@@ -91,11 +75,11 @@ std::string ReportText::plain(const Result& result) const {
 
 std::string ReportText::nothing(const Result& result) const {
     const std::string deep =
-        counted(static_cast<std::uint64_t>(result.depth), "action");
+        groupedCount(static_cast<std::uint64_t>(result.depth), "action");
     const std::string within =
         "within the budgets (" + toText(topic_, budgets_) + ')';
-    const std::string took = " It took " + decimal(result.seconds) + " s.";
-    const std::string seen = counted(result.states, "state") +
+    const std::string took = fmt::format(" It took {:.1f} s.", result.seconds);
+    const std::string seen = groupedCount(result.states, "state") +
                              (result.bySymmetry ? " (folded by symmetry)" : "");
     const std::string part =
         ", up to " + deep + " deep, " + within + ". Not all states were seen.";
@@ -109,12 +93,14 @@ std::string ReportText::nothing(const Result& result) const {
         case Verdict::memoryEnds:
             return "Nothing found among the first " + seen + part +
                    " The memory allowed is full: " +
-                   decimal(static_cast<double>(result.memory) / (1 << 20)) +
+                   fmt::format("{:.1f}",
+                               static_cast<double>(result.memory) / (1 << 20)) +
                    " MB." + took;
         case Verdict::walksEnd:
-            return "Nothing found on " + counted(result.walks, "random walk") +
-                   " of " + counted(result.transitions, "action") + ' ' +
-                   within + ", the longest of " + grouped(result.depth) +
+            return "Nothing found on " +
+                   groupedCount(result.walks, "random walk") + " of " +
+                   groupedCount(result.transitions, "action") + ' ' + within +
+                   ", the longest of " + text::grouped(result.depth) +
                    ". There may still be a failure: random walks prove "
                    "nothing." +
                    took;
@@ -122,8 +108,8 @@ std::string ReportText::nothing(const Result& result) const {
         case Verdict::cancelled:
             if (result.order == Order::randomWalks) {
                 return "Cancelled. Nothing found on the first " +
-                       counted(result.walks, "random walk") + ' ' + within +
-                       '.' + took;
+                       groupedCount(result.walks, "random walk") + ' ' +
+                       within + '.' + took;
             }
             return (result.verdict == Verdict::cancelled ? "Cancelled. " : "") +
                    ("Nothing found among the first " + seen) + part + took;
@@ -138,7 +124,7 @@ std::string ReportText::found(const Result& result) const {
     const bool shortest = result.order == Order::breadthFirst;
     std::string text =
         shortest ? "# A shortest counterexample, " : "# A counterexample, ";
-    text += counted(static_cast<std::uint64_t>(result.depth), "action") +
+    text += groupedCount(static_cast<std::uint64_t>(result.depth), "action") +
             " long: " + invariant.title + " is broken.\n";
     if (!result.path.empty()) {
         text += "# The last action breaks it, " + result.path.back().line +
@@ -146,9 +132,10 @@ std::string ReportText::found(const Result& result) const {
     }
     text += "# Found ";
     if (result.order == Order::randomWalks) {
-        text += "on random walk " + grouped(result.walks) + ", and shortened,";
+        text += "on random walk " + text::grouped(result.walks) +
+                ", and shortened,";
     } else {
-        text += "among " + counted(result.states, "state");
+        text += "among " + groupedCount(result.states, "state");
         if (result.bySymmetry) text += " (folded by symmetry)";
         if (result.order == Order::depthFirst) {
             text += " depth first, and shortened,";
@@ -192,9 +179,9 @@ std::string ReportText::json(const Result& result) const {
     text += ",\"states\":" + std::to_string(result.states);
     text += ",\"transitions\":" + std::to_string(result.transitions);
     text += ",\"depth\":" + std::to_string(result.depth);
-    text += ",\"seconds\":" + decimal(result.seconds);
-    text +=
-        ",\"memory_mb\":" + decimal(static_cast<double>(result.memory) / 1e6);
+    text += fmt::format(",\"seconds\":{:.1f}", result.seconds);
+    text += fmt::format(",\"memory_mb\":{:.1f}",
+                        static_cast<double>(result.memory) / 1e6);
     text += ",\"budgets\":" + budgetsJson();
     text += ",\"order\":" + inQuotes(name(result.order));
     text += ",\"folded\":";

@@ -32,7 +32,7 @@ struct DeclaredFact {
     const char* name;  // "queue", "queue.SERVER", "SERVER.role"
     FactKind kind;
     const char* words;
-    const char* meaning;
+    FactMeaning meaning;
     Value (*read)(const Of&...);
 };
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "base/text.h"
 #include "kernel/characters.h"
 #include "kernel/setup.h"
 #include "kernel/suggestion.h"
@@ -35,14 +36,6 @@ std::optional<std::int64_t> readMillionths(std::string_view text) {
     const auto parts = parseDuration(std::string(text) + " s");
     if (!parts) return std::nullopt;
     return parts->count();
-}
-
-std::string millionths(std::int64_t value) {
-    std::string text = std::to_string(value / 1'000'000);
-    std::string rest = std::to_string(value % 1'000'000 + 1'000'000);
-    while (rest.size() > 1 && rest.back() == '0')
-        rest.pop_back();
-    return rest.size() > 1 ? text + '.' + rest.substr(1) : text;
 }
 
 std::optional<DialValue> readAmount(const DialInfo& dial,
@@ -184,15 +177,7 @@ bool within(const DialInfo& dial, const DialValue& value) {
 }
 
 std::string percentage(std::int64_t partsPerMillion) {
-    // Ten thousand parts per million are one percent.
-    std::string text = toMilliseconds(Duration(partsPerMillion / 10));
-    if (partsPerMillion % 10 != 0) {
-        if (text.find('.') == std::string::npos) text += '.';
-        while (text.size() - text.find('.') < 4)
-            text += '0';
-        text += std::to_string(partsPerMillion % 10);
-    }
-    return text + " %";
+    return text::fixedPoint(partsPerMillion, 10'000) + " %";
 }
 
 // What a server has for itself.
@@ -202,15 +187,8 @@ std::string ownText(const DialInfo& dial, std::int64_t value) {
         case DialKind::share: return percentage(value);
         case DialKind::option:
             return dial.choices[static_cast<std::size_t>(value)];
-        default: return millionths(value);
+        default: return text::fixedPoint(value, 1'000'000);
     }
-}
-
-std::string allChoices(const DialInfo& dial) {
-    std::string text;
-    for (const std::string& choice : dial.choices)
-        text += (text.empty() ? "" : " or ") + choice;
-    return text;
 }
 
 std::string formOfServer(const DialInfo& dial) {
@@ -218,7 +196,7 @@ std::string formOfServer(const DialInfo& dial) {
                        : dial.kind == DialKind::offset ? "a time"
                                                        : "a percentage";
     const std::string value = dial.kind == DialKind::option
-                                  ? allChoices(dial)
+                                  ? text::join(dial.choices, " or ")
                                   : std::string(what) + " from " +
                                         ownText(dial, dial.least.high) +
                                         " to " + ownText(dial, dial.most.high);
@@ -241,15 +219,17 @@ std::string rightForm(const DialInfo& dial) {
         case DialKind::number:
             return "a whole number from " + std::to_string(dial.least.low) +
                    " to " + std::to_string(dial.most.low);
-        case DialKind::choice: return allChoices(dial);
+        case DialKind::choice: return text::join(dial.choices, " or ");
         case DialKind::decimal:
-            return "a number from " + millionths(dial.least.low) + " to " +
-                   millionths(dial.most.low) +
+            return "a number from " +
+                   text::fixedPoint(dial.least.low, 1'000'000) + " to " +
+                   text::fixedPoint(dial.most.low, 1'000'000) +
                    (dial.defaultText == dial.unset
                         ? std::string()
                         : ", such as " + dial.defaultText);
         case DialKind::amount:
-            return allChoices(dial) + ", such as " + dial.defaultText;
+            return text::join(dial.choices, " or ") + ", such as " +
+                   dial.defaultText;
         case DialKind::factor:
         case DialKind::offset:
         case DialKind::share:
@@ -314,7 +294,7 @@ std::string toText(const DialInfo& dial, const DialValue& value,
         case DialKind::number: return std::to_string(value.low);
         case DialKind::choice:
             return dial.choices[static_cast<std::size_t>(value.low)];
-        case DialKind::decimal: return millionths(value.low);
+        case DialKind::decimal: return text::fixedPoint(value.low, 1'000'000);
         case DialKind::amount: {
             const std::string& choice =
                 dial.choices[static_cast<std::size_t>(value.low)];

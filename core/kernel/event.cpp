@@ -27,6 +27,22 @@ void walk(std::string_view text, Plain plain, Place place) {
     }
 }
 
+// Appends a piece of a template that has no places in it.
+void appendPlain(std::string& text, std::string_view plain,
+                 Citations citations) {
+    while (true) {
+        const std::size_t open = plain.find(" [");
+        const std::size_t close = plain.find(']', open);
+        if (close == std::string_view::npos) break;
+        text += plain.substr(0, open);
+        const auto citation = plain.substr(open + 2, close - open - 2);
+        if (citations == Citations::keep)
+            text.append(" (").append(citation) += ')';
+        plain.remove_prefix(close + 1);
+    }
+    text += plain;
+}
+
 }  // namespace
 
 void addEvent(Events& events, const EventKind& kind, Sentence sentence,
@@ -63,22 +79,32 @@ std::string toText(const Field& field, const Setup& setup) {
 }
 
 std::string toText(const Event& event, const Setup& setup) {
-    std::string text;
-    walk(
-        event.sentence.text, [&](std::string_view plain) { text += plain; },
-        [&](std::string_view, std::size_t index) {
-            if (index < event.fields.size()) {
-                text += toText(event.fields[index], setup);
-            }
-        });
-    return text;
+    Telling telling = told(event, setup);
+    if (!telling.why.empty()) telling.what.append(" ").append(telling.why);
+    return std::move(telling.what);
 }
 
-Telling told(std::string_view text) {
-    const std::size_t end = text.find(". ");
-    if (end == std::string_view::npos) return {std::string(text), {}};
-    return {std::string(text.substr(0, end + 1)),
-            std::string(text.substr(end + 2))};
+Telling told(const Event& event, const Setup& setup, Citations citations) {
+    Telling telling;
+    std::string* current = &telling.what;
+    walk(
+        event.sentence.text,
+        [&](std::string_view plain) {
+            const std::size_t end =
+                current == &telling.what ? plain.find(". ") : plain.npos;
+            if (end != plain.npos) {
+                appendPlain(*current, plain.substr(0, end + 1), citations);
+                plain.remove_prefix(end + 2);
+                current = &telling.why;
+            }
+            appendPlain(*current, plain, citations);
+        },
+        [&](std::string_view, std::size_t index) {
+            if (index < event.fields.size()) {
+                *current += toText(event.fields[index], setup);
+            }
+        });
+    return telling;
 }
 
 std::vector<std::pair<std::string, std::string>> fieldsOf(const Event& event,

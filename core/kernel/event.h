@@ -40,7 +40,8 @@ struct EventKind {
 
 // An English sentence with named places, "{voter} votes for {candidate}.",
 // and the source line that says it. The text is the key for translations.
-// The first sentence tells what happened, the rest why.
+// The first sentence tells what happened, the rest why. Square brackets after
+// a space mark a citation: " [§5.2]" is shown as " (§5.2)", or left out.
 struct Sentence {
     const char* text;
     const char* file;
@@ -106,12 +107,15 @@ std::string toText(const Field& field, const Setup& setup);
 // The sentence with its places filled.
 std::string toText(const Event& event, const Setup& setup);
 
-// Splits a filled text after its first sentence: what happened, and why.
+// An event's first sentence, and the rest. The template is split before it is
+// filled, so the values in it cannot move the boundary.
 struct Telling {
     std::string what;
     std::string why;
 };
-Telling told(std::string_view text);
+enum class Citations : std::uint8_t { keep, omit };
+Telling told(const Event& event, const Setup& setup,
+             Citations citations = Citations::keep);
 
 // Visits the named places in order: name, filled text.
 std::vector<std::pair<std::string, std::string>> fieldsOf(const Event& event,

@@ -37,17 +37,21 @@ std::vector<FactSpec> allFacts(const TopicInfo& topic) {
         {"broken", FactKind::list, invariants,
          "The claims that have been broken so far on this branch."},
         {"flaws", FactKind::list, flaws.value().text(),
-         "The flaws that are on. No star stands for this fact.", true},
+         FactMeaning("The flaws that are on",
+                     ". No star stands for this fact."),
+         true},
         {"dial.NAME", FactKind::text, "",
          "Where the dial NAME stands, as a script writes it.", true},
         {"messages", FactKind::list, "NUMBER",
-         "The messages in flight, 12 13."},
+         FactMeaning("The messages in flight", ", 12 13.")},
         {"message.NUMBER", FactKind::text, "",
          "What message NUMBER is, and from which server to which it goes, "
          "append S1->S3."},
-        {"cuts", FactKind::list, "", "The links that are cut, S1->S2."},
+        {"cuts", FactKind::list, "",
+         FactMeaning("The links that are cut", ", S1->S2.")},
         {"partition", FactKind::text, "",
-         "The groups that do not reach each other, S1 S2 | S3."},
+         FactMeaning("The groups that do not reach each other",
+                     ", S1 S2 | S3.")},
     };
     facts.insert(facts.end(), topic.facts.begin(), topic.facts.end());
     return facts;

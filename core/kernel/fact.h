@@ -29,6 +29,24 @@ enum class FactKind : std::uint8_t {
     stamp,  // numbers that count for themselves: 10.9 is below 10.10
 };
 
+// What a fact means. The label can stand alone; the details complete its
+// sentence in the help: {"SERVER's ballot", ", such as 2.P1."}.
+struct FactMeaning {
+    std::string_view label;
+    std::string_view details;
+
+    constexpr FactMeaning() = default;
+    constexpr FactMeaning(const char* start, const char* rest)
+        : label(start), details(rest) {}
+    // A sentence whose only detail is its final period.
+    constexpr FactMeaning(const char* sentence)
+        : label(sentence), details(".") {
+        label.remove_suffix(1);
+    }
+
+    std::string text() const { return std::string(label).append(details); }
+};
+
 // A fact of a topic: "SERVER.role". Parts in capitals stand for any name.
 // Its meaning has the same words in their order, "What SERVER is.", so that a
 // sentence can be made of it.
@@ -36,7 +54,7 @@ struct FactSpec {
     const char* name;
     FactKind kind;
     std::string words;
-    const char* meaning;
+    FactMeaning meaning;
     bool isSetting = false;  // no star stands for the first part of its name
 
     bool isMeantBy(const Glob& glob) const;

@@ -4,6 +4,8 @@
 #include <array>
 #include <cstdint>
 
+#include "base/text.h"
+
 namespace lockstep {
 namespace {
 
@@ -45,21 +47,6 @@ std::string_view trimmed(std::string_view text) {
         text.remove_prefix(1);
     while (!text.empty() && text.back() == ' ')
         text.remove_suffix(1);
-    return text;
-}
-
-std::string decimal(std::int64_t value, std::int64_t unit, int digits) {
-    std::string text = std::to_string(value / unit);
-    std::int64_t rest = value % unit;
-    if (rest == 0) return text;
-    text += '.';
-    for (int i = 0; i < digits && rest != 0; ++i) {
-        rest *= 10;
-        text += static_cast<char>('0' + rest / unit);
-        rest %= unit;
-    }
-    while (text.back() == '0')
-        text.pop_back();
     return text;
 }
 
@@ -116,8 +103,7 @@ std::optional<Duration> read(Quantity quantity, std::string_view unitName) {
 }  // namespace
 
 std::string toMilliseconds(Duration duration) {
-    if (duration.count() < 0) return '-' + toMilliseconds(-duration);
-    return decimal(duration.count(), 1000, 3);
+    return text::fixedPoint(duration.count(), 1000);
 }
 
 std::string toText(Duration duration) {
@@ -125,8 +111,8 @@ std::string toText(Duration duration) {
     if (value < 0) return '-' + toText(-duration);
     if (value == 0) return "0 ms";
     if (value < 1000) return std::to_string(value) + " us";
-    if (value < 1'000'000) return decimal(value, 1000, 3) + " ms";
-    return decimal(value, 1'000'000, 6) + " s";
+    if (value < 1'000'000) return text::fixedPoint(value, 1000) + " ms";
+    return text::fixedPoint(value, 1'000'000) + " s";
 }
 
 std::string toText(const DurationRange& range) {

@@ -146,7 +146,8 @@ void Timeline::noteBreaks(Branch& branch) {
     world_->check(*before_, verdicts);
     for (const Violation& violation : violations) {
         branch.breaks.push_back({step_, violation.invariant,
-                                 toText(violation.explanation, setup())});
+                                 toText(violation.explanation, setup()),
+                                 told(violation.explanation, setup()).what});
         branch.firstBreaks.try_emplace(violation.invariant, step_);
     }
 }

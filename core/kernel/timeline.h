@@ -34,6 +34,7 @@ struct Break {
     Step step = 0;
     int invariant = 0;
     std::string explanation;
+    std::string summary = {};  // the explanation's first sentence
 };
 
 // Words at a moment, for whoever plays the run again.

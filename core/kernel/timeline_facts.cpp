@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The facts that a run has beside those of its world.
-#include <cstdio>
 
 #include "kernel/timeline.h"
+
+#include <fmt/core.h>
 
 namespace lockstep {
 namespace {
@@ -51,10 +52,7 @@ void Timeline::visitFacts(const Glob& glob, const FactSink& sink) const {
         say("time", Value(time()));
         say("branch", Value(branches_[at(branch_)].info.name));
         if (glob.mayStartWith("digest")) {
-            char text[17];
-            std::snprintf(text, sizeof text, "%016llx",
-                          static_cast<unsigned long long>(world_->digest()));
-            say("digest", Value(text));
+            say("digest", Value(fmt::format("{:016x}", world_->digest())));
         }
         if (glob.mayStartWith("broken")) say("broken", brokenValue());
     }

@@ -54,7 +54,7 @@ std::optional<Coming> milestoneOf(const Events& events, const Due& due,
                                   const Setup& setup) {
     const Event* event = mainEvent(events);
     if (!event || event->kind->weight != Weight::milestone) return {};
-    Telling words = told(toText(*event, setup));
+    Telling words = told(*event, setup);
     return Coming{std::move(words.what), std::move(words.why), *event, due};
 }
 

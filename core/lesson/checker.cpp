@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "base/text.h"
 #include "lesson/course_checker.h"
 #include "lesson/excellence.h"
 #include "lesson/images.h"
@@ -326,10 +327,10 @@ void checkMeta(const LessonFile& file, const Lesson& lesson,
         for (const auto& known : around.catalog.topics()) {
             topics.push_back(known->info().id);
         }
-        faults.add({1, 1},
-                   "there is no topic " + script::shown(topic) +
-                       script::didYouMean(topic, topics,
-                                          "there is " + joinedWithOr(topics)));
+        faults.add({1, 1}, "there is no topic " + script::shown(topic) +
+                               script::didYouMean(
+                                   topic, topics,
+                                   "there is " + text::list(topics, "or")));
     }
     for (const std::string& need : lesson.meta.needs) {
         if (around.lessonIds.count(need) > 0) continue;

@@ -29,13 +29,4 @@ std::string toText(const FileFault& fault) {
     return text + ": " + fault.fault.message;
 }
 
-std::string joinedWithOr(const std::vector<std::string>& words) {
-    std::string text;
-    for (std::size_t at = 0; at < words.size(); ++at) {
-        if (at > 0) text += at + 1 == words.size() ? " or " : ", ";
-        text += words[at];
-    }
-    return text;
-}
-
 }  // namespace lockstep::lesson

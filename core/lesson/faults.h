@@ -52,7 +52,4 @@ struct Origin {
     }
 };
 
-// "needs, minutes or title" for a list of what would be right.
-std::string joinedWithOr(const std::vector<std::string>& words);
-
 }  // namespace lockstep::lesson

@@ -36,10 +36,15 @@ bool isNear(const Field& a, const Field& b) {
     return std::max(a.value, b.value) <= 2 * std::min(a.value, b.value);
 }
 
-// "Call 24 is given up": its first number is a name, not how many.
-bool beginsWithName(const Event& event) {
-    const std::string_view text = event.sentence.text;
-    return text.find('{') == text.find(' ') + 1;
+// Whether the first field identifies something ("Call 24 is given up") rather
+// than counting something.
+bool beginsWithId(const Event& event, const Setup& setup) {
+    constexpr std::string_view ids[] = {
+        "attempt", "call",   "entry",   "first", "index", "job",
+        "message", "number", "request", "round", "slot",  "worker"};
+    const auto fields = fieldsOf(event, setup);
+    return !fields.empty() &&
+           std::count(std::begin(ids), std::end(ids), fields.front().first) > 0;
 }
 
 constexpr EventKind nothing{"", Weight::small};
@@ -47,9 +52,10 @@ constexpr const char* nothingHappens = "Nothing, until somebody acts.";
 
 // Whether two sentences say the same but for numbers that nobody can tell
 // apart without reckoning.
-bool areNear(const Event& a, const Event& b) {
+bool areNear(const Event& a, const Event& b, const Setup& setup) {
     if (a.kind != b.kind || a.where != b.where) return false;
-    if (beginsWithName(a) && a.fields.front() != b.fields.front()) return false;
+    if (beginsWithId(a, setup) && a.fields.front() != b.fields.front())
+        return false;
     return std::equal(a.fields.begin(), a.fields.end(), b.fields.begin(),
                       b.fields.end(), isNear);
 }
@@ -96,7 +102,7 @@ bool OthersFinder::add(const std::string& text, std::string feedback) {
 // What comes in any case says so.
 void OthersFinder::addComing(const Coming& other, std::string feedback) {
     const auto isLike = [&](const Event& event) {
-        return areNear(event, other.event);
+        return areNear(event, other.event, setup_);
     };
     if (std::any_of(events_.begin(), events_.end(), isLike)) return;
     for (const Later& later : later_) {
@@ -180,7 +186,7 @@ std::string OthersFinder::atAnother(ServerId server) const {
         isSaid = true;
     }
     if (!isSaid || !event.atServer) return {};
-    return told(toText(event, setup_)).what;
+    return told(event, setup_).what;
 }
 
 // When it is due, if nothing comes before: of a timer, what the clock says

@@ -105,7 +105,7 @@ std::optional<NextQuestion> askWhatIsNext(const Timeline& timeline) {
         const Due due = *ahead.next();
         ahead.take(due);
         for (const Event& event : ahead.events()) {
-            passed.push_back(told(toText(event, timeline.setup())).what);
+            passed.push_back(told(event, timeline.setup()).what);
         }
         return due;
     };

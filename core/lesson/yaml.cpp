@@ -11,6 +11,7 @@
 #include <sstream>
 #include <utility>
 
+#include "base/text.h"
 #include "script/text.h"
 
 namespace lockstep::lesson {
@@ -343,7 +344,7 @@ std::optional<std::size_t> Fields::oneOf(
     if (written.empty()) return {};
     refuse(*find(name), name,
            "cannot be " + script::shown(written) + "; it is " +
-               joinedWithOr(words));
+               text::list(words, "or"));
     return {};
 }
 
@@ -379,10 +380,10 @@ void Fields::finish() {
     const std::vector<std::string> known(asked.begin(), asked.end());
     for (const YamlField& field : node_.fields) {
         if (asked.contains(field.key)) continue;
-        faults_.add(field.place,
-                    what_ + " has no " + script::shown(field.key) +
-                        script::didYouMean(field.key, known,
-                                           "it has " + joinedWithOr(known)));
+        faults_.add(field.place, what_ + " has no " + script::shown(field.key) +
+                                     script::didYouMean(
+                                         field.key, known,
+                                         "it has " + text::list(known, "or")));
     }
 }
 

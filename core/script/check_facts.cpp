@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "script/text.h"
 
 namespace lockstep::script {
@@ -16,15 +17,6 @@ bool knows(const Timeline& timeline, const Glob& glob) {
     timeline.visitFacts(glob,
                         [&](std::string_view, const Value&) { any = true; });
     return any;
-}
-
-std::string joined(const std::vector<std::string>& parts) {
-    std::string name;
-    for (const std::string& part : parts) {
-        if (!name.empty()) name += '.';
-        name += part;
-    }
-    return name;
 }
 
 bool hasStar(std::string_view part) {
@@ -54,7 +46,7 @@ bool couldKnow(const Timeline& timeline, const Glob& glob) {
         for (std::size_t i = 0; i < parts.size(); ++i) {
             names.push_back(filledIn(parts[i], i < servers, timeline));
         }
-        if (knows(timeline, Glob(joined(names)))) return true;
+        if (knows(timeline, Glob(text::join(names, ".")))) return true;
         if (servers == mostParts) break;
     }
     return false;
@@ -80,7 +72,7 @@ bool couldCome(const Timeline& timeline,
 
 // Whether the parts of a name make one that is known, or could be.
 bool isKnown(const Timeline& timeline, const std::vector<std::string>& parts) {
-    const Glob glob(joined(parts));
+    const Glob glob(text::join(parts, "."));
     return knows(timeline, glob) ||
            (!glob.exact() &&
             (couldKnow(timeline, glob) || couldCome(timeline, parts)));

@@ -6,6 +6,7 @@
 #include <charconv>
 #include <sstream>
 
+#include "base/text.h"
 #include "script/check_facts.h"
 #include "script/text.h"
 
@@ -54,14 +55,6 @@ std::optional<std::string> partOfHundred(std::string_view text) {
 bool isAtMostOne(const std::string& number) {
     return compares(number, Operator::lessOrEqual, "1") &&
            compares(number, Operator::greaterOrEqual, "0");
-}
-
-std::string listed(const std::vector<std::string>& words) {
-    std::string text;
-    for (const std::string& word : words) {
-        text += (text.empty() ? "" : " ") + word;
-    }
-    return text;
 }
 
 }  // namespace
@@ -258,13 +251,13 @@ private:
                 return "is a share, from 0 to 1 or from 0 % to 100 %";
             case FactKind::time: return "is a time, in ms or with a unit";
             case FactKind::word:
-                return "is one of " + listed(wordsOf(fact)) +
+                return "is one of " + text::join(wordsOf(fact), " ") +
                        ", compared with = or !=";
             case FactKind::server: return "is a server, compared with = or !=";
             case FactKind::list:
                 if (fact.words == "NUMBER") return "is a list of numbers";
                 if (fact.words == "SERVER") return "is a list of servers";
-                return "is a list of " + listed(wordsOf(fact));
+                return "is a list of " + text::join(wordsOf(fact), " ");
             case FactKind::stamp:
                 return "is numbers with a point, such as 10.6";
             case FactKind::text: break;

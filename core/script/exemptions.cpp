@@ -3,19 +3,19 @@
 
 #include <algorithm>
 
+#include "base/text.h"
+
 namespace lockstep::script {
 namespace {
 
 // "A", "A and B", "A, B and C".
 std::string titlesOf(const std::vector<Exemption>& exemptions,
                      const TopicInfo& topic) {
-    std::string text;
-    for (std::size_t i = 0; i < exemptions.size(); ++i) {
-        const bool last = i + 1 == exemptions.size();
-        if (i > 0) text += last ? " and " : ", ";
-        text += topic.invariants[exemptions[i].claim].title;
-    }
-    return text;
+    std::vector<std::string> titles;
+    titles.reserve(exemptions.size());
+    for (const Exemption& exemption : exemptions)
+        titles.emplace_back(topic.invariants[exemption.claim].title);
+    return text::list(titles);
 }
 
 }  // namespace

@@ -2,9 +2,10 @@
 #include "script/json.h"
 
 #include <algorithm>
-#include <cstdio>
 
 #include "script/text.h"
+
+#include <fmt/core.h>
 
 namespace lockstep::script {
 
@@ -75,9 +76,7 @@ void JsonWriter::quote(std::string_view value) {
             result_ += '\\';
             result_ += c;
         } else if (byte < 0x20 || byte == 0x7F) {
-            char escape[8];
-            std::snprintf(escape, sizeof escape, "\\u%04x", byte);
-            result_ += escape;
+            result_ += fmt::format("\\u{:04x}", static_cast<int>(byte));
         } else {
             result_ += value.substr(0, length);
         }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "script/action_text.h"
 #include "script/text.h"
 
@@ -15,10 +16,6 @@ std::vector<MessageId> messagesOf(const AnyWorld& world) {
     world.visitMessages(
         [&](const MessageView& message) { ids.push_back(message.id); });
     return ids;
-}
-
-std::string plural(std::uint64_t count, const std::string& noun) {
-    return std::to_string(count) + ' ' + noun + (count == 1 ? "" : "s");
 }
 
 }  // namespace
@@ -55,7 +52,7 @@ Outcome Player::acted(const Command& command) {
     listener_.acted(timeline_);
     if (++steps_ > mostSteps) {
         return refuse(command,
-                      "the script has taken " + plural(mostSteps, "step") +
+                      "the script has taken " + text::count(mostSteps, "step") +
                           ", and no more are allowed; make it shorter");
     }
     return listener_.listens() ? Outcome::done : Outcome::stopped;
@@ -81,7 +78,7 @@ Outcome Player::run(const Command& command, const StepCommand& what) {
 Outcome Player::run(const Command& command, const BackCommand& what) {
     const Step here = timeline_.step();
     if (what.count > here) {
-        return refuse(command, "you can go back " + plural(here, "step") +
+        return refuse(command, "you can go back " + text::count(here, "step") +
                                    " from here, not " +
                                    std::to_string(what.count));
     }
@@ -117,7 +114,7 @@ bool Player::findStep(const GoCommand& what, int& branch, Step& step,
     if (step != 0) return true;
     why = what.event + " did not happen " +
           (what.nth == 1 ? "on this branch"
-                         : plural(what.nth, "time") + " on this branch");
+                         : text::count(what.nth, "time") + " on this branch");
     return false;
 }
 

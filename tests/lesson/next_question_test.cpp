@@ -45,7 +45,7 @@ const Asked runs[] = {
 std::vector<std::string> sentencesOf(const Timeline& run) {
     std::vector<std::string> all;
     for (const Event& event : run.events())
-        all.push_back(told(toText(event, run.setup())).what);
+        all.push_back(told(event, run.setup()).what);
     return all;
 }
 

@@ -6,6 +6,7 @@
 #include <QLabel>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTranslator>
 #include <algorithm>
 
 #include "lesson/reader.h"
@@ -104,6 +105,56 @@ TEST_F(LessonPanelTest, EveryPageOfEveryLessonCanBePlayedToItsEnd) {
         }
         EXPECT_TRUE(kept(id).done);
     }
+}
+
+// Shifts the letters of each string by its own amount, and keeps placeholders such as %n.
+class ScramblingTranslator : public QTranslator {
+public:
+    bool isEmpty() const override { return false; }
+    QString translate(const char*, const char* source, const char*, int) const override {
+        QString result = QString::fromUtf8(source);
+        const int shift = 1 + static_cast<int>(qHash(result) % 25);
+        for (qsizetype i = 0; i < result.size(); ++i) {
+            const int letter = result[i].toLower().unicode() - 'a';
+            if (letter < 0 || letter >= 26 || (i > 0 && result[i - 1] == u'%')) continue;
+            result[i] = QChar('a' + (letter + shift) % 26);
+        }
+        return result;
+    }
+};
+
+TEST_F(LessonPanelTest, ScrambledTranslationsWithholdTheSame) {
+    using Withheld = session::Session::Withheld;
+    const QString id = u"detector/rumours"_s;
+    QString nextLabel;
+    const auto play = [&] {
+        const QTemporaryDir progress;
+        panel_ = std::make_unique<LessonPanel>(session_, look_, progress.path());
+        EXPECT_EQ(panel_->openLesson(id), QString());
+        nextLabel = panel_->nextButton()->text();
+        std::vector<int> levels;
+        const auto record = [&] {
+            levels.push_back(session_.withholds(Withheld::reasons) +
+                             session_.withholds(Withheld::counts) +
+                             session_.withholds(Withheld::lights));
+        };
+        for (auto left = panel_->shelf().find(id)->lesson.pages.size(); left > 0; --left) {
+            finishWatching();
+            for (record(); open(); record())
+                skip(open());
+            panel_->nextButton()->click();
+        }
+        EXPECT_TRUE(kept(id).done);
+        panel_.reset();
+        return levels;
+    };
+    const std::vector<int> levels = play();
+    EXPECT_EQ(*std::max_element(levels.begin(), levels.end()), 3);
+    const QString plainLabel = nextLabel;
+    ScramblingTranslator translator;
+    ASSERT_TRUE(QCoreApplication::installTranslator(&translator));
+    EXPECT_EQ(play(), levels);
+    EXPECT_NE(nextLabel, plainLabel);
 }
 
 TEST_F(LessonPanelTest, AServerThatTheTopicAddsCanBeTheAnswer) {

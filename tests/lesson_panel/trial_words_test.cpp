@@ -52,10 +52,10 @@ TEST(TrialWords, NameWhomEachFactOfEachTopicIsAbout) {
 }
 
 TEST(TrialWords, LeaveOutTheExamplesOfAMeaning) {
-    const FactSpec log{"SERVER.log", FactKind::list, "", "SERVER's entries: 2:1=x:7 is one."};
+    const FactSpec log{"SERVER.log", FactKind::list, "", {"SERVER's entries", ": 2:1=x:7 is one."}};
     EXPECT_EQ(said(log, {"S1"}, "none", "1:1=x:1"),
               "S1's entries: none on the left, 1:1=x:1 on the right.");
-    const FactSpec ballot{"PROPOSER.ballot", FactKind::text, "", "PROPOSER's attempt, 2.P1."};
+    const FactSpec ballot{"PROPOSER.ballot", FactKind::text, "", {"PROPOSER's attempt", ", 2.P1."}};
     EXPECT_EQ(said(ballot, {"P1"}, "none", "2.P1"),
               "P1's attempt: none on the left, 2.P1 on the right.");
 }

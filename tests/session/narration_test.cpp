@@ -69,9 +69,11 @@ TEST_F(NarrationTest, ABrokenPromiseGoesBeforeAllElse) {
 }
 
 TEST_F(NarrationTest, CitationsCanBeLeftOut) {
-    EXPECT_EQ(session::withoutCitations(u"It votes for itself (§5.2). It asks (again)."_s),
-              u"It votes for itself. It asks (again)."_s);
-    EXPECT_EQ(session::withoutCitations(u"It waits (dissertation 9.6)."_s), u"It waits."_s);
+    session.act(u"timeout S1"_s);
+    const Timeline& run = session.timeline();
+    EXPECT_TRUE(session::narrate(run).why.endsWith(u" (§5.2)."_s));
+    EXPECT_EQ(session::narrate(run, Citations::omit).why,
+              session::narrate(run).why.remove(u" (§5.2)"_s));
 }
 
 }  // namespace

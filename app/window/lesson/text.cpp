@@ -7,6 +7,7 @@
 #include <QStyle>
 #include <QTextBlock>
 #include <QWheelEvent>
+#include <algorithm>
 #include <cmath>
 #include <utility>
 
@@ -52,6 +53,12 @@ void resetImageLineHeight(QTextDocument& document) {
         format.setLineHeight(0, QTextBlockFormat::SingleHeight);
         QTextCursor(block).mergeBlockFormat(format);
     }
+}
+
+bool hasLink(const std::vector<Node>& nodes) {
+    return std::any_of(nodes.begin(), nodes.end(), [](const Node& node) {
+        return node.kind == NodeKind::link || hasLink(node.children);
+    });
 }
 
 class HtmlWriter {
@@ -167,11 +174,10 @@ void LessonText::render() {
             .arg(look_.pixels(4));
     document()->setDefaultStyleSheet(rules);
     document()->setDefaultFont(look_.words(13.5));
-    const QString html = htmlOf(nodes_, look_, imageWidth_);
-    setHtml(html);
+    setHtml(htmlOf(nodes_, look_, imageWidth_));
     resetImageLineHeight(*document());
     setAccessibleName(plainOf(nodes_));
-    setFocusPolicy(html.contains(u"<a href"_s) ? Qt::StrongFocus : Qt::TabFocus);
+    setFocusPolicy(hasLink(nodes_) ? Qt::StrongFocus : Qt::TabFocus);
     fit();
 }
 
@@ -273,7 +279,7 @@ QLabel* lessonLabel(const std::vector<Node>& nodes, const Look& look, const Foll
     const auto write = [label, nodes, &look] { label->setText(htmlOf(nodes, look)); };
     write();
     QObject::connect(&look, &Look::changed, label, write);
-    if (label->text().contains(u"<a href"_s)) {
+    if (hasLink(nodes)) {
         label->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
         QObject::connect(label, &QLabel::linkActivated, label,
                          [follow](const QString& url) { window::follow(follow, url); });

@@ -127,21 +127,22 @@ QWidget* TrialView::buildFoot(const QString& remark) {
     difference_->setMinimumHeight(look_.pixels(38));
     difference_->setAlignment(Qt::AlignLeft | Qt::AlignBottom);
     auto* row = new QHBoxLayout;
-    const auto add = [&](const QString& text, const char* role, const QString& tip) {
+    const auto add = [&](const QString& text, const char* role, const QString& name,
+                         const QString& key) {
         auto* button = new QPushButton(text, foot);
         if (role) setRole(button, role);
-        button->setToolTip(tip);
-        button->setAccessibleName(tip.section(u"  "_s, 0, 0));
+        button->setToolTip(name + u"  "_s + key);
+        button->setAccessibleName(name);
         row->addWidget(button);
         return button;
     };
-    again_ = add(tr("Again"), nullptr, tr("From the beginning  Home"));
-    auto* before = add(tr("‹"), "link", tr("Step back in both  ←"));
-    play_ = add({}, "link", tr("Pause, or go on playing  Space"));
-    auto* after = add(tr("›"), "link", tr("Step in both  →"));
+    again_ = add(tr("Again"), nullptr, tr("From the beginning"), tr("Home"));
+    auto* before = add(tr("‹"), "link", tr("Step back in both"), tr("←"));
+    play_ = add({}, "link", tr("Pause, or go on playing"), tr("Space"));
+    auto* after = add(tr("›"), "link", tr("Step in both"), tr("→"));
     count_ = plainLabel({}, "small", nullptr, foot);
     row->addWidget(count_, 1);
-    goOn_ = add(tr("Go on"), "primary", tr("Go on with the lesson  Esc"));
+    goOn_ = add(tr("Go on"), "primary", tr("Go on with the lesson"), tr("Esc"));
     connect(again_, &QPushButton::clicked, this, &TrialView::begin);
     connect(before, &QPushButton::clicked, this, &TrialView::back);
     connect(after, &QPushButton::clicked, this, &TrialView::step);

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/text.h"
 #include "window/widgets/dial_editor.h"
 
 namespace lockstep::window {
@@ -30,13 +31,6 @@ QStringList partsOf(const std::string& value) {
     return QString::fromStdString(value).split(u' ', Qt::SkipEmptyParts);
 }
 
-// "a, b and c"; who got one after the other, some again, is a row.
-QString listed(QStringList names) {
-    if (QStringList(names).removeDuplicates() > 0) return names.join(u' ');
-    const QString last = names.takeLast();
-    return names.isEmpty() ? last : translated("%1 and %2").arg(names.join(u", "_s), last);
-}
-
 // Three digits of a fraction, if they tell it from the other one.
 QString roundedBeside(double number, double other) {
     const auto shortly = [](double value) {
@@ -44,7 +38,7 @@ QString roundedBeside(double number, double other) {
                                       : QString::number(value, 'g', 3);
     };
     const QString few = shortly(number);
-    const bool tells = !few.contains(u'e') && few != shortly(other);
+    const bool tells = std::abs(number) >= 1e-4 && few != shortly(other);  // no exponent
     return tells ? few : QString::number(number, 'f', QLocale::FloatingPointShortest);
 }
 
@@ -62,7 +56,14 @@ QString valueOf(const FactSpec& fact, const std::string& value, const std::strin
         fact.kind == FactKind::number || fact.kind == FactKind::ratio || fact.words == "NUMBER";
     if (counts && number != std::floor(number)) return roundedBeside(number, beside);
     QStringList parts = partsOf(value);
-    if (text.size() <= longestList) return tellsServers(fact) ? listed(parts) : text;
+    if (text.size() <= longestList) {
+        // A list with repeated names is a sequence, and stays as it is.
+        if (!tellsServers(fact) || parts.removeDuplicates() > 0) return text;
+        std::vector<std::string> names;
+        for (const QString& part : parts)
+            names.push_back(part.toStdString());
+        return QString::fromStdString(text::list(names));
+    }
     const QStringList others = partsOf(other);
     qsizetype same = 0;
     while (same + 1 < parts.size() && same < others.size() && parts[same] == others[same])
@@ -79,11 +80,10 @@ QStringList placesIn(const FactSpec& fact) {
     return parts;
 }
 
-// What a fact means for those whom it is about, without the examples and details that follow.
+// The fact's label, with names in place of the placeholders in capitals.
 QString meaningOf(const Contrast& contrast) {
-    static const QRegularExpression examples(u"([:;.] |, \\S*[0-9=>]).*$|\\.$"_s);
     static const QRegularExpression capitals(u"\\b[A-Z]+\\b"_s);
-    const QString form = QString::fromUtf8(contrast.fact.meaning).remove(examples);
+    const QString form = QString::fromStdString(std::string(contrast.fact.meaning.label));
     QStringList places = placesIn(contrast.fact);
     QString meaning;
     qsizetype copied = 0;

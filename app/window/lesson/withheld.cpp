@@ -3,16 +3,26 @@
 
 #include <algorithm>
 
+#include "script/expression.h"
 #include "window/lesson/page.h"
 
 namespace lockstep::window {
 namespace {
 
+bool readsBrokenFact(const lesson::Code& code) {
+    std::vector<Fault> faults;
+    std::string line = code.text;
+    std::erase(line, '\n');
+    const auto expression = script::readExpression(line, 1, faults, script::Asking::forValue);
+    if (!expression) return false;
+    return std::any_of(expression->uses().begin(), expression->uses().end(),
+                       [](const script::FactUse& use) { return use.glob.pattern() == "broken"; });
+}
+
 bool asksWhatIsBroken(const lesson::Ask& ask) {
-    return ask.answer.text == "broken" ||
-           std::any_of(ask.choices.begin(), ask.choices.end(), [](const lesson::Choice& choice) {
-               return choice.when.text.find("broken ") != std::string::npos;
-           });
+    return readsBrokenFact(ask.answer) ||
+           std::any_of(ask.choices.begin(), ask.choices.end(),
+                       [](const lesson::Choice& choice) { return readsBrokenFact(choice.when); });
 }
 
 }  // namespace

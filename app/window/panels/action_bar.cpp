@@ -127,8 +127,7 @@ void ActionBar::rebuild() {
         readOffers();
         for (std::size_t i = 0; i < offers_.size(); ++i) {
             const QString label = QString::fromStdString(offers_[i].label);
-            const bool asks = !offers_[i].open.empty() && !label.endsWith(u'…');
-            QPushButton* button = addButton(asks ? label + u" …"_s : label, label);
+            QPushButton* button = addButton(label, label);
             connect(button, &QPushButton::clicked, this, [this, i, button] {
                 const Offer offer = offers_[i];
                 menus_.perform(offer, button->mapToGlobal(QPoint(0, button->height())));

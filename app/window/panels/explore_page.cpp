@@ -2,9 +2,9 @@
 #include "window/panels/explore_page.h"
 
 #include <QGridLayout>
-#include <QLocale>
 #include <algorithm>
 
+#include "base/text.h"
 #include "script/action_text.h"
 #include "script/exemptions.h"
 #include "window/runs/run_files.h"
@@ -28,7 +28,7 @@ constexpr int megabyteBits = 20;
 constexpr int boundColumns = 3;
 constexpr int pulseMilliseconds = 100;
 
-QString counted(std::uint64_t number) { return QLocale(QLocale::English).toString(number); }
+QString counted(std::uint64_t number) { return QString::fromStdString(text::grouped(number)); }
 
 }  // namespace
 

@@ -77,11 +77,7 @@ QSize NarrationBar::sizeHint() const { return {200, std::max(leastHeight(), mini
 
 void NarrationBar::refresh() {
     if (!session_.hasRun()) return;
-    narration_ = session::narrate(session_.timeline());
-    if (plain_) {
-        narration_.what = session::withoutCitations(narration_.what);
-        narration_.why = session::withoutCitations(narration_.why);
-    }
+    narration_ = session::narrate(session_.timeline(), plain_ ? Citations::omit : Citations::keep);
     if (session_.isAsking()) narration_.why.clear();
     ink_ = inkOf(narration_);
     setAccessibleDescription(narration_.what + u' ' + narration_.why);

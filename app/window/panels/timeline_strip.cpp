@@ -324,7 +324,7 @@ QString TimelineStrip::tipAt(QPointF place) const {
                       .arg(step)
                       .arg(QString::fromStdString(toMilliseconds(timeline.timeAt(step))));
     if (const Event* event = session::mainEvent(timeline.eventsAt(step))) {
-        const Telling both = told(toText(*event, timeline.setup()));
+        const Telling both = told(*event, timeline.setup());
         tip += u'\n' + QString::fromStdString(both.what);
     }
     return tip;

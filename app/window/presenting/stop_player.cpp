@@ -354,7 +354,7 @@ QString StopPlayer::stepInWords() const {
     }
     ahead.take(*due);
     if (const Event* event = mainEvent(ahead.events())) {
-        return QString::fromStdString(told(toText(*event, timeline.setup())).what);
+        return QString::fromStdString(told(*event, timeline.setup()).what);
     }
     return QString::fromStdString(quietStep(due->action, timeline.world()));
 }

@@ -133,10 +133,10 @@ void WallWords::readChoices(const Stop& stop) {
 }
 
 void WallWords::readStep() {
-    const session::Narration narration = session::narrate(session_.timeline());
+    const session::Narration narration = session::narrate(session_.timeline(), Citations::omit);
     lines_.push_back({Part::question, narration.what.toHtmlEscaped()});
     if (narration.why.isEmpty() || session_.isAsking()) return;
-    lines_.push_back({Part::text, session::withoutCitations(narration.why).toHtmlEscaped()});
+    lines_.push_back({Part::text, narration.why.toHtmlEscaped()});
 }
 
 // --- How large ----------------------------------------------------------------------------------

@@ -79,7 +79,9 @@ using enum FactKind;
 
 const std::vector<DeclaredFact<World>> factsOfAll{
     {"picks", list, "SERVER",
-     "The servers that got the requests; the last 1,000 at most.", picksValue},
+     FactMeaning("The servers that got the requests",
+                 "; the last 1,000 at most."),
+     picksValue},
     {"requests", number, "", "All requests so far.", field<&World::asked>},
     {"open", list, "NUMBER", "Requests that are not answered yet.",
      [](const World& world) { return requests::numbersOf(world.requests); }},
@@ -115,7 +117,8 @@ const std::vector<DeclaredFact<World, Seen>> factsOfServer{
     {"queue.SERVER", number, "", "Requests that wait at SERVER.",
      its<&Server::waiting>},
     {"current.SERVER", number, "",
-     "The current weight of SERVER; smooth weighted round robin picks by it.",
+     FactMeaning("The current weight of SERVER",
+                 "; smooth weighted round robin picks by it."),
      its<&Server::currentWeight>},
     {"effective.SERVER", number, "",
      "The weight of SERVER after what failures have cost it.",
@@ -150,8 +153,8 @@ const std::vector<DeclaredFact<World, Seen>> factsOfServer{
     {"mean.SERVER", time, "",
      "How long SERVER's finished requests took on average.", meanOf},
     {"dynamic.SERVER", number, "",
-     "SERVER's weight as its last three answers give it. The fastest server "
-     "has 100.",
+     FactMeaning("SERVER's weight as its last three answers give it",
+                 ". The fastest server has 100."),
      [](const World& world, const Seen& seen) -> Value {
          return dynamicWeight(world.server(seen.id).cost, seen.fastest);
      }},

@@ -8,6 +8,8 @@
 #include "balance/pool.h"
 #include "ring/schemes.h"
 
+#include <fmt/core.h>
+
 namespace lockstep::balance {
 namespace {
 
@@ -64,8 +66,7 @@ bool isThere(const World& world, Kind kind,
 // How far a place is behind another on the ring, as "1.25 %".
 std::string distanceText(ring::Position from, ring::Position to) {
     const std::uint64_t part = ((to - from) >> 32) * 10'000 >> 32;
-    const std::string rest = std::to_string(100 + part % 100);
-    return std::to_string(part / 100) + '.' + rest.substr(1) + " %";
+    return fmt::format("{}.{:02} %", part / 100, part % 100);
 }
 
 // How many requests each may have open, this one counted: so many times its

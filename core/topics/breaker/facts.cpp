@@ -173,7 +173,9 @@ const std::vector<DeclaredFact<World>> factsOfAll{
 // Without a name they are of the breaker asked last, with one of it.
 const std::vector<DeclaredFact<World, Guard>> factsOfAskedLast{
     {"state", word, states,
-     "The breaker's state; of several, the one that was asked last.", stateOf},
+     FactMeaning("The breaker's state",
+                 "; of several, the one that was asked last."),
+     stateOf},
     {"failures", number, "", "Failures in a row, or in the window.",
      failuresOf},
     {"rate", share, "", "The share of calls in the window that failed.",

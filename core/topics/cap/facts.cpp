@@ -216,13 +216,13 @@ FactTable<World> facts() {
     using enum FactKind;
     FactTable<World> table({
         {"history", text, "",
-         "The last 32 operations and their answers, C1 write x=4 ok; C2 read "
-         "x 4.",
+         FactMeaning("The last 32 operations and their answers",
+                     ", C1 write x=4 ok; C2 read x 4."),
          historyOf},
         {"linearizable", word, "yes no unknown",
-         "Whether the operations appear to take effect one at a time, in an "
-         "order consistent with real time; unknown if the search used up its "
-         "step budget.",
+         FactMeaning("Whether the operations appear to take effect one at a "
+                     "time, in an order consistent with real time",
+                     "; unknown if the search used up its step budget."),
          linearizable},
         {"offending", text, "",
          "The operations that prove that the history is not linearizable.",
@@ -243,20 +243,22 @@ FactTable<World> facts() {
     table.addOf<std::uint32_t>(
         withFirstPlace,
         {{"linearization", text, "",
-          "An order in which the operations could have taken effect; none "
-          "unless the history is linearizable.",
+          FactMeaning(
+              "An order in which the operations could have taken effect",
+              "; none unless the history is linearizable."),
           linearization}});
     table.addOf<Kept>(
         withModels,
         {
             {"sequential", word, modelVerdicts,
-             "Whether the history is sequentially consistent: one order of "
-             "all operations explains every response and preserves each "
-             "client's own order.",
+             FactMeaning("Whether the history is sequentially consistent",
+                         ": one order of all operations explains every "
+                         "response and preserves each client's own order."),
              isKept<Model::sequential>},
             {"causal", word, modelVerdicts,
-             "Whether the history is causally consistent: each client sees "
-             "the writes in an order that puts causes before their effects.",
+             FactMeaning("Whether the history is causally consistent",
+                         ": each client sees the writes in an order that puts "
+                         "causes before their effects."),
              isKept<Model::causal>},
             {"writes-follow-reads", word, modelVerdicts,
              "Whether a client that sees a write also sees the writes that "
@@ -276,15 +278,18 @@ FactTable<World> facts() {
     table.addOf<Symbol>(
         eachClient,
         {{"CLIENT.answer", text, "",
-          "What CLIENT heard last: a value, none, ok, waiting or unavailable; "
-          "of a history from elsewhere also failed, refused or unknown.",
+          FactMeaning(
+              "What CLIENT heard last",
+              ": a value, none, ok, waiting or unavailable; of a history from "
+              "elsewhere also failed, refused or unknown."),
           lastAnswer}});
-    table.addOf<Cell>(eachCell, {{"SERVER.kv.KEY", text, "",
-                                  "The value of KEY at SERVER.", valueIn},
-                                 {"SERVER.stamp.KEY", text, "",
-                                  "How new KEY is at SERVER: a count or a time "
-                                  "in ms, and who wrote it.",
-                                  stampIn}});
+    table.addOf<Cell>(
+        eachCell,
+        {{"SERVER.kv.KEY", text, "", "The value of KEY at SERVER.", valueIn},
+         {"SERVER.stamp.KEY", text, "",
+          FactMeaning("How new KEY is at SERVER",
+                      ": a count or a time in ms, and who wrote it."),
+          stampIn}});
     return table;
 }
 

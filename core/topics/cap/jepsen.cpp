@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "base/text.h"
 #include "cap/jepsen_formats.h"
 #include "cap/jepsen_nemesis.h"
 #include "kernel/characters.h"
@@ -69,8 +70,8 @@ public:
                 {{1, 1}, "no client asks for anything in this history"});
         }
         std::string text =
-            "# A Jepsen history: " + counted(operations_, "operation") +
-            " by " + counted(processes_.size(), "client") +
+            "# A Jepsen history: " + text::count(operations_, "operation") +
+            " by " + text::count(processes_.size(), "client") +
             ". C0 is process 0, C1 is process 1, and so on.\ntopic cap\n\n";
         for (const std::string& key : keys_) {
             if (initial.empty()) break;
@@ -81,10 +82,6 @@ public:
     }
 
 private:
-    static std::string counted(std::size_t count, const char* noun) {
-        return std::to_string(count) + ' ' + noun + (count == 1 ? "" : "s");
-    }
-
     std::string linesWithNemesis() const {
         std::vector<std::string> names;
         names.reserve(nemesis_.size());

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "kernel/characters.h"
 #include "kernel/number.h"
 #include "kernel/words.h"
@@ -55,8 +56,7 @@ std::optional<Counts> readCut(const World& world, std::string_view text,
             static_cast<std::uint32_t>(world.at(*process).events.size());
         const auto count = readNumber(word.text.substr(equals + 1), there);
         if (!count) {
-            why = name + " has " + std::to_string(there) +
-                  (there == 1 ? " event" : " events") +
+            why = name + " has " + text::count(there, "event") +
                   "; a cut takes from 0 to all of them";
             return std::nullopt;
         }

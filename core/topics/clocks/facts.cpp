@@ -149,18 +149,20 @@ FactTable<World> facts() {
          {"SERVER.lamport", number, "", "SERVER's Lamport clock.",
           clockOf<&Stamps::lamport>},
          {"SERVER.vector", list, "NUMBER",
-          "SERVER's vector clock: an entry for each process in the head's "
-          "order.",
+          FactMeaning("SERVER's vector clock",
+                      ": an entry for each process in the head's order."),
           clockOf<&Stamps::vector>},
          {"SERVER.hybrid", stamp, "",
-          "SERVER's hybrid clock: milliseconds and a counter, 10.6.",
+          FactMeaning("SERVER's hybrid clock",
+                      ": milliseconds and a counter, 10.6."),
           clockOf<&Stamps::hybrid>},
          {"SERVER.held", list, "NUMBER",
           "The messages that SERVER holds back until their causes arrive.",
           heldBy}});
     facts.addOf(eachEvent,
                 {{"lamport.EVENT", number, "",
-                  "The Lamport number of EVENT. An event is named like A-1.",
+                  FactMeaning("The Lamport number of EVENT",
+                              ". An event is named like A-1."),
                   stampOf<&Stamps::lamport>},
                  {"vector.EVENT", list, "NUMBER", "The vector of EVENT.",
                   stampOf<&Stamps::vector>},
@@ -171,10 +173,11 @@ FactTable<World> facts() {
         {{"past.EVENT", list, "", "The events that happened before EVENT.",
           pastOf},
          {"text.EVENT", text, "", "What a log says of EVENT.", textIn}});
-    facts.addOf(
-        eachAskedPair,
-        {{"order.EVENT.EVENT", word, "before after concurrent same",
-          "How EVENT stands to EVENT: the first to the second.", orderOf}});
+    facts.addOf(eachAskedPair,
+                {{"order.EVENT.EVENT", word, "before after concurrent same",
+                  FactMeaning("How EVENT stands to EVENT",
+                              ": the first to the second."),
+                  orderOf}});
     return facts;
 }
 

@@ -114,8 +114,9 @@ FactTable<World> facts() {
           [](const World& world) -> Value { return suspicionTime(world); }}});
     facts.addOfServers(
         {{"SERVER.phi", number, "",
-          "How unlikely SERVER's silence is: 1 if one gap in ten is longer, 2 "
-          "if one in a hundred is.",
+          FactMeaning(
+              "How unlikely SERVER's silence is",
+              ": 1 if one gap in ten is longer, 2 if one in a hundred is."),
           phiFact},
          {"SERVER.by-timeout", word, "trusted suspected",
           "What the timeout thinks of SERVER.", opinion<Detector::timeout>},
@@ -139,8 +140,8 @@ FactTable<World> facts() {
           }}});
     facts.addOf(eachPair,
                 {{"SERVER.sees.SERVER", word, "alive suspect dead",
-                  "What SERVER thinks of SERVER: the first of the second, with "
-                  "protocol swim.",
+                  FactMeaning("What SERVER thinks of SERVER",
+                              ": the first of the second, with protocol swim."),
                   [](const World& world, const Pair& pair) -> Value {
                       if (!world.isSwim() || !world.cluster.up(pair.by))
                           return {};

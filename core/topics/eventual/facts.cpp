@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <algorithm>
 
+#include "base/text.h"
 #include "eventual/edit.h"
 #include "eventual/spread.h"
 #include "eventual/text.h"
@@ -8,13 +9,6 @@
 
 namespace lockstep::eventual {
 namespace {
-
-std::string joined(const std::vector<std::string>& words) {
-    std::string text;
-    for (const std::string& word : words)
-        text += (text.empty() ? "" : " ") + word;
-    return text;
-}
 
 std::string textOf(const World& world, Symbol word) {
     return std::string(world.setup->symbols.text(word));
@@ -27,7 +21,7 @@ std::string elementsOf(const World& world, const State& state) {
     }
     std::sort(words.begin(), words.end());
     words.erase(std::unique(words.begin(), words.end()), words.end());
-    return joined(words);
+    return text::join(words, " ");
 }
 
 std::string wordsOf(const World& world, const State& state) {
@@ -35,7 +29,7 @@ std::string wordsOf(const World& world, const State& state) {
     for (const Item* item : inOrder(state)) {
         if (!item->removed) words.push_back(textOf(world, item->word));
     }
-    return joined(words);
+    return text::join(words, " ");
 }
 
 std::string partOf(const World& world, const Count& count) {
@@ -112,7 +106,7 @@ std::string partsOf(const World& world, const State& state) {
         parts.push_back(removed + textOf(world, item->word) + ':' +
                         nameOf(world, item->id));
     }
-    return joined(parts);
+    return text::join(parts, " ");
 }
 
 FactTable<World> facts() {
@@ -125,31 +119,35 @@ FactTable<World> facts() {
         {"sent", number, "", "Messages between the servers so far.",
          field<&World::sent>},
         {"rounds", number, "",
-         "Rounds of gossip so far; if updates are flooded, over how many links "
-         "in a row one has come.",
+         FactMeaning("Rounds of gossip so far",
+                     "; if updates are flooded, over how many links in a row "
+                     "one has come."),
          field<&World::rounds>},
         {"reached", number, "", "Servers that have seen the newest update.",
          field<&World::reached>},
     });
-    facts.addOf(eachAskedServer,
-                {{"SERVER.value", list, "",
-                  "What SERVER's copy says: a number, a text, the elements of "
-                  "a set in alphabetical order, or a list.",
-                  valueAt},
-                 {"SERVER.state", list, "",
-                  "What SERVER's copy is made of: what each server has "
-                  "counted, or each element with the update that added it, and "
-                  "a minus if it was removed.",
-                  partsAt},
-                 {"SERVER.seen", number, "",
-                  "How many updates have gone into SERVER's copy.",
-                  [](auto& world, auto& server) -> Value {
-                      return world.stateOf(server).seen.size();
-                  }},
-                 {"SERVER.clock", time, "", "What SERVER's clock shows.",
-                  [](auto& world, auto& server) -> Value {
-                      return clockOf(world, server);
-                  }}});
+    facts.addOf(
+        eachAskedServer,
+        {{"SERVER.value", list, "",
+          FactMeaning("What SERVER's copy says",
+                      ": a number, a text, the elements of a set in "
+                      "alphabetical order, or a list."),
+          valueAt},
+         {"SERVER.state", list, "",
+          FactMeaning(
+              "What SERVER's copy is made of",
+              ": what each server has counted, or each element with the update "
+              "that added it, and a minus if it was removed."),
+          partsAt},
+         {"SERVER.seen", number, "",
+          "How many updates have gone into SERVER's copy.",
+          [](auto& world, auto& server) -> Value {
+              return world.stateOf(server).seen.size();
+          }},
+         {"SERVER.clock", time, "", "What SERVER's clock shows.",
+          [](auto& world, auto& server) -> Value {
+              return clockOf(world, server);
+          }}});
     return facts;
 }
 

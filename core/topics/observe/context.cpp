@@ -6,16 +6,10 @@
 
 #include "kernel/hash.h"
 
+#include <fmt/core.h>
+
 namespace lockstep::observe {
 namespace {
-
-std::string hex(std::uint64_t number) {
-    constexpr std::string_view digits = "0123456789abcdef";
-    std::string text(16, '0');
-    for (std::size_t i = text.size(); i-- > 0; number >>= 4U)
-        text[i] = digits[number & 15U];
-    return text;
-}
 
 std::uint64_t drawn(std::uint64_t seed, std::uint64_t what,
                     std::uint64_t number) {
@@ -35,11 +29,12 @@ bool isZero(std::string_view text) {
 }  // namespace
 
 std::string traceId(std::uint64_t seed, std::uint32_t trace) {
-    return hex(drawn(seed, 1, trace)) + hex(drawn(seed, 2, trace));
+    return fmt::format("{:016x}{:016x}", drawn(seed, 1, trace),
+                       drawn(seed, 2, trace));
 }
 
 std::string spanId(std::uint64_t seed, std::uint32_t span) {
-    return hex(drawn(seed, 3, span));
+    return fmt::format("{:016x}", drawn(seed, 3, span));
 }
 
 std::string traceparent(std::uint64_t seed, std::uint32_t trace,

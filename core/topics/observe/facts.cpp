@@ -180,7 +180,8 @@ FactTable<World> facts() {
              return static_cast<std::uint64_t>(world.requests.size());
          }},
         {"budget", share, "",
-         "What is left of the error budget for 30 days; from 0 to 1.",
+         FactMeaning("What is left of the error budget for 30 days",
+                     "; from 0 to 1."),
          [](const World& world) {
              return requests::fraction(
                  budgetLeft(world.tally, world.cluster.now, world.alerting),
@@ -213,32 +214,33 @@ FactTable<World> facts() {
                         : requests::fraction(world.score.spent, 1'000'000);
          }},
     });
-    facts.addOf(eachAskedRequest,
-                {{"trace.REQUEST", list, "SERVER",
-                  "The services in the trace of request REQUEST: one for each "
-                  "span, in order of start time after clock skew adjustment. "
-                  "A request is named by its number, or last.",
-                  [](const World& world, const RequestNumber& request) {
-                      return listOf(world, traceOf(world, request));
-                  }},
-                 {"critical.REQUEST", list, "SERVER",
-                  "The critical path of request REQUEST: the spans that its "
-                  "user had to wait for.",
-                  waitedFor},
-                 {"blame.REQUEST", server, "",
-                  "The service that request REQUEST waited for longest.",
-                  [](const World& world, const RequestNumber& request) {
-                      const SpanNumber longest =
-                          longestOn(criticalPath(world, request));
-                      return longest == 0 ? Value()
-                                          : Value(nameOf(world, longest));
-                  }},
-                 {"took.REQUEST", time, "",
-                  "How long the user of request REQUEST waited.", tookOf},
-                 {"log.REQUEST", list, "SERVER",
-                  "The services of request REQUEST as their logs sort them: by "
-                  "when they began, each by its own clock.",
-                  logged}});
+    facts.addOf(
+        eachAskedRequest,
+        {{"trace.REQUEST", list, "SERVER",
+          FactMeaning(
+              "The services in the trace of request REQUEST",
+              ": one for each span, in order of start time after clock skew "
+              "adjustment. A request is named by its number, or last."),
+          [](const World& world, const RequestNumber& request) {
+              return listOf(world, traceOf(world, request));
+          }},
+         {"critical.REQUEST", list, "SERVER",
+          FactMeaning("The critical path of request REQUEST",
+                      ": the spans that its user had to wait for."),
+          waitedFor},
+         {"blame.REQUEST", server, "",
+          "The service that request REQUEST waited for longest.",
+          [](const World& world, const RequestNumber& request) {
+              const SpanNumber longest =
+                  longestOn(criticalPath(world, request));
+              return longest == 0 ? Value() : Value(nameOf(world, longest));
+          }},
+         {"took.REQUEST", time, "",
+          "How long the user of request REQUEST waited.", tookOf},
+         {"log.REQUEST", list, "SERVER",
+          FactMeaning("The services of request REQUEST as their logs sort them",
+                      ": by when they began, each by its own clock."),
+          logged}});
     addSkewFacts(facts);
     facts.addOfServers(
         {{"SERVER.rate", number, "",
@@ -253,17 +255,21 @@ FactTable<World> facts() {
     facts.addOf(
         eachPercentile<1>,
         {{"SERVER.PERCENTILE", time, "",
-          "The PERCENTILE of SERVER: the time within which so many percent of "
-          "its requests ended, such as front.p95, or front.p999 for 99.9.",
+          FactMeaning("The PERCENTILE of SERVER",
+                      ": the time within which so many percent of its requests "
+                      "ended, such as front.p95, or front.p999 for 99.9."),
           trueLatency}});
-    facts.addOf(eachPercentile<2>, {{"SERVER.shown.PERCENTILE", time, "",
-                                     "The PERCENTILE of SERVER as its metrics "
-                                     "show it: worked out from buckets.",
-                                     shownLatency}});
-    facts.addOf(eachWindow, {{"burn.WINDOW", ratio, "",
-                              "How many times as fast as allowed the budget "
-                              "was spent in the last WINDOW: 5m, 1h or 3d.",
-                              burn}});
+    facts.addOf(eachPercentile<2>,
+                {{"SERVER.shown.PERCENTILE", time, "",
+                  FactMeaning("The PERCENTILE of SERVER as its metrics show it",
+                              ": worked out from buckets."),
+                  shownLatency}});
+    facts.addOf(eachWindow,
+                {{"burn.WINDOW", ratio, "",
+                  FactMeaning("How many times as fast as allowed the budget "
+                              "was spent in the last WINDOW",
+                              ": 5m, 1h or 3d."),
+                  burn}});
     facts.addOf(eachHeader,
                 {{"context.HEADER", word, "continues starts-anew",
                   "What a service does that gets the traceparent HEADER.",

@@ -4,8 +4,11 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "base/text.h"
 #include "observe/context.h"
 #include "observe/trace.h"
+
+#include <fmt/core.h>
 
 namespace lockstep::observe {
 namespace {
@@ -84,13 +87,7 @@ Json toJson(const World& world, SpanNumber number) {
 
 // Exact to the microsecond, so that different bounds never print the same.
 std::string seconds(Duration time) {
-    constexpr std::int64_t million = 1'000'000;
-    std::string text =
-        std::to_string(time.count() / million) + '.' +
-        std::to_string(million + time.count() % million).substr(1);
-    text.erase(text.find_last_not_of('0') + 1);
-    if (text.back() == '.') text.pop_back();
-    return text;
+    return text::fixedPoint(time.count(), 1'000'000);
 }
 
 // A label's value: a backslash, a quote and a line break are escaped.
@@ -111,21 +108,11 @@ std::string timestamp(Time stamp) {
     const std::int64_t rest =
         total -
         std::chrono::duration_cast<Duration>(day.time_since_epoch()).count();
-    const auto digits = [](std::int64_t number, int width) {
-        std::string text = std::to_string(number);
-        text.insert(0,
-                    static_cast<std::size_t>(
-                        std::max(0, width - static_cast<int>(text.size()))),
-                    '0');
-        return text;
-    };
-    return digits(static_cast<int>(date.year()), 4) + '-' +
-           digits(static_cast<unsigned>(date.month()), 2) + '-' +
-           digits(static_cast<unsigned>(date.day()), 2) + 'T' +
-           digits(rest / 3'600'000'000, 2) + ':' +
-           digits(rest / 60'000'000 % 60, 2) + ':' +
-           digits(rest / 1'000'000 % 60, 2) + '.' +
-           digits(rest % 1'000'000, 6) + 'Z';
+    return fmt::format(
+        "{:04}-{:02}-{:02}T{:02}:{:02}:{:02}.{:06}Z",
+        static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
+        static_cast<unsigned>(date.day()), rest / 3'600'000'000,
+        rest / 60'000'000 % 60, rest / 1'000'000 % 60, rest % 1'000'000);
 }
 
 }  // namespace

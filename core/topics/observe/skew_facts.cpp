@@ -68,9 +68,10 @@ void addSkewFacts(FactTable<World>& facts) {
                   adjustedServices}});
     facts.addOf(visitServicesOfRequest,
                 {{"adjustment.REQUEST.SERVER", FactKind::time, "",
-                  "How far SERVER's span in request REQUEST was shifted to "
-                  "correct clock skew; negative means earlier. If SERVER has "
-                  "several spans, the largest shift.",
+                  FactMeaning("How far SERVER's span in request REQUEST was "
+                              "shifted to correct clock skew",
+                              "; negative means earlier. If SERVER has several "
+                              "spans, the largest shift."),
                   largestAdjustment}});
 }
 

@@ -125,10 +125,12 @@ Value waiting(const World& world, const Proposer& proposer) {
 FactTable<World> facts() {
     using enum FactKind;
     FactTable<World> facts;
-    facts.addOf(theObserver, {{"chosen", list, "",
-                               "The chosen value; for an observer who sees "
-                               "everything. With slots it is a list, 1=a 3=c.",
-                               inAll<Learner, chosen>}});
+    facts.addOf(theObserver,
+                {{"chosen", list, "",
+                  FactMeaning("The chosen value",
+                              "; for an observer who sees everything. With "
+                              "slots it is a list, 1=a 3=c."),
+                  inAll<Learner, chosen>}});
     facts.addOf(eachSlot<Learner, theObserver>,
                 {{"chosen.SLOT", list, "",
                   "The value that is chosen in slot SLOT.", chosen}});
@@ -140,7 +142,7 @@ FactTable<World> facts() {
               return phaseText(proposer.phase);
           }},
          {"PROPOSER.ballot", text, "",
-          "The number of PROPOSER's attempt, 2.P1.",
+          FactMeaning("The number of PROPOSER's attempt", ", 2.P1."),
           [](auto&, auto& proposer) -> Value {
               return ballotText(proposer.ballot);
           }},
@@ -166,24 +168,25 @@ FactTable<World> facts() {
          {"PROPOSER.waiting", list, "",
           "Commands that are not chosen yet, as far as PROPOSER knows.",
           waiting}});
-    facts.addOf(eachAcceptor,
-                {{"ACCEPTOR.promised", text, "",
-                  "The ballot below which ACCEPTOR answers nothing.",
-                  [](auto&, auto& acceptor) -> Value {
-                      return ballotText(acceptor.promised);
-                  }},
-                 {"ACCEPTOR.accepted", text, "",
-                  "The ballot and value that ACCEPTOR accepted last, 2.P1=x. "
-                  "With slots it is a list.",
-                  inAll<Acceptor, accepted>}});
+    facts.addOf(
+        eachAcceptor,
+        {{"ACCEPTOR.promised", text, "",
+          "The ballot below which ACCEPTOR answers nothing.",
+          [](auto&, auto& acceptor) -> Value {
+              return ballotText(acceptor.promised);
+          }},
+         {"ACCEPTOR.accepted", text, "",
+          FactMeaning("The ballot and value that ACCEPTOR accepted last",
+                      ", 2.P1=x. With slots it is a list."),
+          inAll<Acceptor, accepted>}});
     facts.addOf(eachSlot<Acceptor, eachAcceptor>,
                 {{"ACCEPTOR.accepted.SLOT", text, "",
                   "What ACCEPTOR accepted in slot SLOT.", accepted}});
-    facts.addOf(
-        eachLearner,
-        {{"LEARNER.learned", text, "",
-          "The value that LEARNER knows to be chosen. With slots it is a list.",
-          inAll<Learner, learned>}});
+    facts.addOf(eachLearner,
+                {{"LEARNER.learned", text, "",
+                  FactMeaning("The value that LEARNER knows to be chosen",
+                              ". With slots it is a list."),
+                  inAll<Learner, learned>}});
     facts.addOf(
         eachSlot<Learner, eachLearner>,
         {{"LEARNER.learned.SLOT", text, "",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "paxos/text.h"
 
+#include "base/text.h"
 #include "kernel/characters.h"
 #include "kernel/number.h"
 #include "kernel/value.h"
@@ -48,14 +49,10 @@ std::string textOf(const World& world, ServerId acceptor) {
 }
 
 std::string textOf(const World& world, ServerSet acceptors) {
-    std::string text;
-    int left = acceptors.size();
-    for (ServerId server : acceptors) {
-        text += textOf(world, server);
-        --left;
-        if (left > 0) text += left == 1 ? " and " : ", ";
-    }
-    return text;
+    std::vector<std::string> names;
+    for (ServerId server : acceptors)
+        names.push_back(textOf(world, server));
+    return text::list(names);
 }
 
 // [instances]

@@ -154,26 +154,31 @@ FactTable<World> facts() {
     using enum FactKind;
     FactTable<World> facts({
         {"waiting", number, "",
-         "What waits: messages in the queue, or calls for a thread. This and "
-         "the facts below are about the style; of both, about the queue.",
+         FactMeaning(
+             "What waits",
+             ": messages in the queue, or calls for a thread. This and the "
+             "facts below are about the style; of both, about the queue."),
          byStyle<counted<waitingCalls>, counted<waitingMessages>>},
         {"in-flight", number, "", "What somebody is at work on.",
          byStyle<counted<workingCalls>, counted<messagesOut>>},
         {"done", number, "", "Pieces of work that were done.",
          byStyle<counted<answeredCalls>, counted<doneMessages>>},
         {"latency", time, "",
-         "How long those waited who asked, on average, for the last 100 "
-         "answers. A queue answers as soon as it has the message.",
+         FactMeaning("How long those waited who asked, on average, for the "
+                     "last 100 answers",
+                     ". A queue answers as soon as it has the message."),
          byStyle<latency<callers>, latency<senders>>},
         {"available", share, "",
-         "The share of those who were served; of all who asked and have heard.",
+         FactMeaning("The share of those who were served",
+                     "; of all who asked and have heard."),
          byStyle<available<callers>, available<senders>>},
         {"twice", number, "", "Messages that were done more than once.",
          ofQueue<&Queue::twice>},
         {"lost", number, "",
          "Messages that were acknowledged, and will never be done.",
          ofQueue<&Queue::lost>},
-        {"dead", number, "", "Dead letters: messages that were given up.",
+        {"dead", number, "",
+         FactMeaning("Dead letters", ": messages that were given up."),
          ofQueue<&Queue::dead>},
         {"blocked", number, "", "Senders that wait for room in the queue.",
          [](const World& world) -> Value {
@@ -208,8 +213,9 @@ FactTable<World> facts() {
         eachMessage,
         {{"message-state.NUMBER", word,
           "refused blocked waiting out taken done dead lost",
-          "The state of message NUMBER. Facts about single messages are not "
-          "listed among a step's changes.",
+          FactMeaning("The state of message NUMBER",
+                      ". Facts about single messages are not listed among a "
+                      "step's changes."),
           stateOf},
          {"receives.NUMBER", number, "",
           "How often consumers have taken message NUMBER.", receivesOf},

@@ -14,17 +14,17 @@ void refuseRequest(const Server& node, Symbol command, Outbox& out) {
     if (node.transferTarget) {
         out.say(events.requestRefused,
                 "{server} refuses {command}. It is handing over to {target} "
-                "(dissertation 3.10).",
+                "[dissertation 3.10].",
                 node.id, command, *node.transferTarget);
     } else if (node.knownLeader) {
         out.say(events.requestRefused,
                 "{server} refuses {command}. It does not lead; {leader} does, "
-                "as far as it knows (§8).",
+                "as far as it knows [§8].",
                 node.id, command, *node.knownLeader);
     } else {
         out.say(events.requestRefused,
                 "{server} refuses {command}. It does not lead, and knows of no "
-                "leader (§8).",
+                "leader [§8].",
                 node.id, command);
     }
 }
@@ -34,12 +34,12 @@ void answer(const Server& node, const PendingRead& read, Outbox& out) {
     if (value == Symbol::none) {
         out.say(events.readAnswered,
                 "{server} answers that {key} has no value. Its state machine "
-                "has applied the log up to index {index} (dissertation 6.4).",
+                "has applied the log up to index {index} [dissertation 6.4].",
                 node.id, read.key, node.lastApplied);
     } else {
         out.say(events.readAnswered,
                 "{server} answers that {key} is {value}. Its state machine has "
-                "applied the log up to index {index} (dissertation 6.4).",
+                "applied the log up to index {index} [dissertation 6.4].",
                 node.id, read.key, value, node.lastApplied);
     }
     out.answer(read, value);
@@ -78,12 +78,12 @@ void refuseRead(const Server& node, Symbol key, Outbox& out) {
     if (node.knownLeader) {
         out.say(events.readRefused,
                 "{server} does not answer what {key} is. It does not lead; "
-                "{leader} does, as far as it knows (§8).",
+                "{leader} does, as far as it knows [§8].",
                 node.id, key, *node.knownLeader);
     } else {
         out.say(events.readRefused,
                 "{server} does not answer what {key} is. It does not lead, and "
-                "knows of no leader (§8).",
+                "knows of no leader [§8].",
                 node.id, key);
     }
 }
@@ -103,7 +103,7 @@ void request(Server& node, Symbol command, const Ticket& ticket, Outbox& out) {
         !out.has(Flaw::appliesTwice)) {
         out.say(events.requestAnswered,
                 "{server} answers {client} at once. Its command {serial} was "
-                "executed before, and must not be executed twice (§8).",
+                "executed before, and must not be executed twice [§8].",
                 node.id, ticket.client, ticket.serial);
         return;
     }
@@ -113,7 +113,7 @@ void request(Server& node, Symbol command, const Ticket& ticket, Outbox& out) {
     node.log.append(entry);
     out.say(events.requestAccepted,
             "{server} appends {command} at index {index} in term {term}. It is "
-            "committed once a majority stores it (§5.3).",
+            "committed once a majority stores it [§5.3].",
             node.id, command, node.log.lastIndex(), node.currentTerm);
     replicate(node, out);
     advanceCommit(node, out);
@@ -144,7 +144,7 @@ void read(Server& node, Symbol key, Outbox& out) {
     out.say(events.readAsked,
             "{server} is asked what {key} is. It leads, but another may have "
             "been elected since, so it first waits until its followers have "
-            "answered a heartbeat (dissertation 6.4).",
+            "answered a heartbeat [dissertation 6.4].",
             node.id, key);
     if (!certain) openTerm(node, out);
     heartbeat(node, out);

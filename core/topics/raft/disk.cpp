@@ -71,7 +71,7 @@ void loseUnsaved(Server& node, Outbox& out) {
     out.say(events.answerForgotten,
             "{server} loses what it stored before it answered the last "
             "message. That rule is broken on purpose: term, vote and entries "
-            "should be on disk before the answer leaves (Figure 2).",
+            "should be on disk before the answer leaves [Figure 2].",
             node.id);
 }
 

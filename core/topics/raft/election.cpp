@@ -32,13 +32,13 @@ void becomeLeader(Server& node, Outbox& out) {
         out.say(events.leaderElected,
                 "{server} leads term {term}. It has the votes of {votes} of "
                 "{servers} new and {oldVotes} of {oldServers} old servers, a "
-                "majority of each (§6).",
+                "majority of each [§6].",
                 node.id, node.currentTerm, tally.votes, tally.servers,
                 tally.oldVotes, tally.oldServers);
     } else {
         out.say(events.leaderElected,
                 "{server} leads term {term}. It has {votes} of {servers} votes "
-                "and needs {needed} (§5.2).",
+                "and needs {needed} [§5.2].",
                 node.id, node.currentTerm, tally.votes, tally.servers,
                 out.quorum(node.configuration.members()));
     }
@@ -99,18 +99,18 @@ void denyPreVote(const Server& node, const RequestVote& request,
         out.say(events.preVoteDenied,
                 "{voter} would not vote for {candidate}. It is in term {term} "
                 "already, and {candidate} would begin term {asked} "
-                "(dissertation 9.6).",
+                "[dissertation 9.6].",
                 node.id, candidate, node.currentTerm, request.term);
     } else if (hearsLeader(node, out)) {
         out.say(events.preVoteDenied,
                 "{voter} would not vote for {candidate}. Term {term} has a "
                 "leader from which it heard less than an election timeout ago "
-                "(dissertation 9.6).",
+                "[dissertation 9.6].",
                 node.id, candidate, node.currentTerm);
     } else {
         out.say(events.preVoteDenied,
                 "{voter} would not vote for {candidate}. Its own log is more "
-                "up to date: it ends at index {index} of term {term} (§5.4.1).",
+                "up to date: it ends at index {index} of term {term} [§5.4.1].",
                 node.id, candidate, node.log.lastIndex(), node.log.lastTerm());
     }
 }
@@ -128,7 +128,7 @@ void startPreVote(Server& node, Outbox& out) {
     out.say(events.preVoteStarted,
             "{server} asks whether it could win term {term}. Its election "
             "timeout ran out without a word from a leader, but it begins the "
-            "term only if a majority would vote for it (dissertation 9.6).",
+            "term only if a majority would vote for it [dissertation 9.6].",
             node.id, node.currentTerm + 1);
     for (ServerId other : askedBy(node)) {
         out.send(other, RequestVote{node.currentTerm + 1, node.log.lastIndex(),
@@ -152,7 +152,7 @@ void answerPreVote(Server& node, const RequestVote& request, ServerId candidate,
         out.say(events.preVoteGranted,
                 "{voter} would vote for {candidate} in term {term}. It hears "
                 "from no leader, and {candidate}'s log is at least as up to "
-                "date as its own (dissertation 9.6).",
+                "date as its own [dissertation 9.6].",
                 node.id, candidate, request.term);
     } else {
         denyPreVote(node, request, candidate, out);
@@ -190,7 +190,7 @@ void countPreVote(Server& node, const VoteReply& reply, ServerId voter,
         out.say(events.preVoteCounted,
                 "{server} hears that {voter} would vote for it. That makes "
                 "{votes} of {servers} new and {oldVotes} of {oldServers} old "
-                "servers, and it needs a majority of each (§6).",
+                "servers, and it needs a majority of each [§6].",
                 node.id, voter, tally.votes, tally.servers, tally.oldVotes,
                 tally.oldServers);
     } else {
@@ -226,14 +226,14 @@ void checkQuorum(Server& node, Outbox& out) {
                 "{server} steps down. Counting itself, it was in touch with "
                 "{heard} of {servers} new and {oldHeard} of {oldServers} old "
                 "servers during the last election timeout, and a leader needs "
-                "a majority of each (dissertation 6.2).",
+                "a majority of each [dissertation 6.2].",
                 node.id, tally.votes, tally.servers, tally.oldVotes,
                 tally.oldServers);
     } else {
         out.say(events.steppedDown,
                 "{server} steps down. Counting itself, it was in touch with "
                 "{heard} of {servers} servers during the last election "
-                "timeout, and a leader needs {needed} (dissertation 6.2).",
+                "timeout, and a leader needs {needed} [dissertation 6.2].",
                 node.id, tally.votes, tally.servers,
                 out.quorum(node.configuration.members()));
     }
@@ -257,13 +257,13 @@ void startElection(Server& node, Outbox& out, bool transfer) {
     if (transfer) {
         out.say(events.electionStarted,
                 "{server} starts an election for term {term}. Its leader told "
-                "it to take over (dissertation 3.10).",
+                "it to take over [dissertation 3.10].",
                 node.id, node.currentTerm);
     } else {
         out.say(events.electionStarted,
                 "{server} starts an election for term {term}. Its election "
                 "timeout ran out without a word from a leader, so it votes for "
-                "itself and asks the others (§5.2).",
+                "itself and asks the others [§5.2].",
                 node.id, node.currentTerm);
     }
     for (ServerId other : askedBy(node)) {
@@ -297,7 +297,7 @@ void electionTimeout(Server& node, Outbox& out) {
         node.electionTimer.stop();
         out.say(events.timeoutIgnored,
                 "{server} does not start an election. It is not one of the "
-                "servers that vote (dissertation 4.2.2).",
+                "servers that vote [dissertation 4.2.2].",
                 node.id);
         return;
     }
@@ -321,7 +321,7 @@ void receive(Server& node, const RequestVote& request, ServerId candidate,
         out.say(events.voteDenied,
                 "{voter} ignores {candidate}'s request for a vote. It heard "
                 "from its leader less than an election timeout ago "
-                "(dissertation 4.2.3).",
+                "[dissertation 4.2.3].",
                 node.id, candidate);
         return;
     }
@@ -339,7 +339,7 @@ void receive(Server& node, const RequestVote& request, ServerId candidate,
         out.say(events.voteGranted,
                 "{voter} votes for {candidate} in term {term}. Its vote was "
                 "free, and {candidate}'s log is at least as up to date as its "
-                "own (§5.4.1).",
+                "own [§5.4.1].",
                 node.id, candidate, node.currentTerm);
     } else {
         denyVote(node, request, candidate, out);
@@ -392,13 +392,13 @@ void adoptTerm(Server& node, Term term, Outbox& out) {
     if (node.role == Role::follower) {
         out.say(events.termAdopted,
                 "{server} adopts term {term}. The message has a newer term "
-                "than its own, and in a new term it may vote again (§5.1).",
+                "than its own, and in a new term it may vote again [§5.1].",
                 node.id, term);
         return;
     }
     out.say(events.steppedDown,
             "{server} steps down: term {term} has begun. A server that sees a "
-            "newer term than its own becomes a follower (§5.1).",
+            "newer term than its own becomes a follower [§5.1].",
             node.id, term);
     becomeFollower(node, out);
 }
@@ -412,7 +412,7 @@ void becomeFollower(Server& node, Outbox& out) {
     if (!node.reads.empty()) {
         out.say(events.readAbandoned,
                 "{server} leaves reads unanswered. It no longer leads, so "
-                "their clients must ask again (dissertation 6.4).",
+                "their clients must ask again [dissertation 6.4].",
                 node.id);
     }
     forgetLeadership(node);

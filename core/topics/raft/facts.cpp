@@ -192,8 +192,9 @@ FactTable<World> facts() {
               return textOf(world, server.votesGranted);
           }},
          {"SERVER.log", list, "",
-          "SERVER's entries: 2:1=x:7 is the second, of term 1, and sets x to "
-          "7; noop is an empty entry, config has the members.",
+          FactMeaning("SERVER's entries",
+                      ": 2:1=x:7 is the second, of term 1, and sets x to 7; "
+                      "noop is an empty entry, config has the members."),
           log},
          {"SERVER.terms", list, "NUMBER", "The terms of SERVER's entries.",
           terms},
@@ -204,11 +205,12 @@ FactTable<World> facts() {
           "The last entry that SERVER has executed.",
           whileUp<&Server::lastApplied>},
          {"SERVER.snapshot", text, "",
-          "Index and term of the last entry in SERVER's snapshot, 3:1.",
+          FactMeaning("Index and term of the last entry in SERVER's snapshot",
+                      ", 3:1."),
           snapshot},
          {"SERVER.config", list, "SERVER",
-          "The servers that vote, as far as SERVER knows. While it is joint, "
-          "the old set comes first.",
+          FactMeaning("The servers that vote, as far as SERVER knows",
+                      ". While it is joint, the old set comes first."),
           configuration},
          {"SERVER.learners", list, "SERVER",
           "The servers that follow without a vote, as far as SERVER knows.",
@@ -216,9 +218,10 @@ FactTable<World> facts() {
               return textOf(world, server.configuration.learners());
           }},
          {"SERVER.sessions", list, "",
-          "The last command of each client at SERVER, C1:3.", sessions},
-         {"SERVER.read", text, "", "SERVER's last answer to a read, x=7.",
-          lastRead}});
+          FactMeaning("The last command of each client at SERVER", ", C1:3."),
+          sessions},
+         {"SERVER.read", text, "",
+          FactMeaning("SERVER's last answer to a read", ", x=7."), lastRead}});
     facts.addOf(
         eachPeer,
         {{"SERVER.next.SERVER", number, "",

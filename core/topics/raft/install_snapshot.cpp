@@ -30,7 +30,7 @@ void takeSnapshot(Server& node, Outbox& out) {
     out.say(events.snapshotTaken,
             "{server} takes a snapshot up to index {index}. Its state machine "
             "holds the result of all entries up to there, so they are "
-            "discarded (§7).",
+            "discarded [§7].",
             node.id, last);
 }
 // [take-snapshot]
@@ -44,7 +44,7 @@ void sendSnapshot(Server& node, ServerId follower, Outbox& out) {
     peer.sentIndex = node.snapshot->lastIncludedIndex;
     out.say(events.snapshotSent,
             "{server} sends {follower} its snapshot up to index {index}. Its "
-            "log no longer has the entries that {follower} needs next (§7).",
+            "log no longer has the entries that {follower} needs next [§7].",
             node.id, follower, peer.sentIndex);
     out.send(follower, InstallSnapshot{node.currentTerm, node.snapshot,
                                        node.round, stamp(out)});
@@ -71,7 +71,7 @@ void receive(Server& node, const InstallSnapshot& install, ServerId leader,
     if (install.term < node.currentTerm) {
         out.say(events.appendRefused,
                 "{server} refuses {leader}'s snapshot. It is from the older "
-                "term {old}, and {server} is in term {term} (§5.1).",
+                "term {old}, and {server} is in term {term} [§5.1].",
                 node.id, leader, install.term, node.currentTerm);
         out.send(leader, SnapshotReply{node.currentTerm, 0, install.round,
                                        install.sentAt, node.disk});
@@ -85,12 +85,12 @@ void receive(Server& node, const InstallSnapshot& install, ServerId leader,
         useLatestConfiguration(node);
         out.say(events.snapshotInstalled,
                 "{server} starts from {leader}'s snapshot up to index {index}. "
-                "It takes the place of all entries up to there (§7).",
+                "It takes the place of all entries up to there [§7].",
                 node.id, leader, last);
     } else {
         out.say(events.snapshotOld,
                 "{server} learns nothing new from {leader}'s snapshot. It "
-                "knows that its log is committed up to index {index} (§7).",
+                "knows that its log is committed up to index {index} [§7].",
                 node.id, leader, node.commitIndex);
     }
     out.send(leader, SnapshotReply{node.currentTerm, last, install.round,

@@ -30,14 +30,14 @@ bool refuses(const Server& node, const MembershipChange& wanted, Outbox& out) {
     if (underWay && !out.has(Flaw::twoChanges)) {
         out.say(events.changeRefused,
                 "{server} refuses to change the cluster. Another change is "
-                "under way, and has to be committed first (dissertation 4.1).",
+                "under way, and has to be committed first [dissertation 4.1].",
                 node.id);
     } else if (several && out.dials.membership == Membership::single &&
                !out.has(Flaw::twoChanges)) {
         out.say(events.changeRefused,
                 "{server} refuses to change the cluster. Majorities of the old "
                 "and the new set might have no server in common. One server at "
-                "a time is safe, and so is joint consensus (§6).",
+                "a time is safe, and so is joint consensus [§6].",
                 node.id);
     } else if (node.transferTarget) {
         out.say(events.changeRefused,
@@ -79,19 +79,19 @@ void appendConfiguration(Server& node, const Configuration& next, Outbox& out) {
         out.say(events.configurationAppended,
                 "{server} appends the joint configuration of {old} and "
                 "{members} at index {index}. Until it is committed, and the "
-                "new one after it, a majority of each set must agree (§6).",
+                "new one after it, a majority of each set must agree [§6].",
                 node.id, next.old(), next.members(), node.configurationIndex);
     } else if (!next.learners().empty()) {
         out.say(events.configurationAppended,
                 "{server} appends the configuration {members} at index "
                 "{index}, with {learners} as learners. They get the log, but "
-                "have no vote (dissertation 4.2.1).",
+                "have no vote [dissertation 4.2.1].",
                 node.id, next.members(), node.configurationIndex,
                 next.learners());
     } else {
         out.say(events.configurationAppended,
                 "{server} appends the configuration {members} at index "
-                "{index}. It uses it at once, committed or not (§6).",
+                "{index}. It uses it at once, committed or not [§6].",
                 node.id, next.members(), node.configurationIndex);
     }
     replicate(node, out);
@@ -99,7 +99,7 @@ void appendConfiguration(Server& node, const Configuration& next, Outbox& out) {
         out.say(events.steppedDown,
                 "{server} steps down, because the new configuration does not "
                 "include it. That rule is broken on purpose: the others may "
-                "not have it yet (§6).",
+                "not have it yet [§6].",
                 node.id);
         becomeFollower(node, out);
         return;
@@ -116,7 +116,7 @@ void beginRound(Server& node, Outbox& out) {
     out.say(events.catchUpRound,
             "{server} sends {newcomers} its log up to index {index}, round "
             "{round}. A newcomer votes only once it has caught up "
-            "(dissertation 4.2.1).",
+            "[dissertation 4.2.1].",
             node.id, change.newcomers, change.roundEnd, change.round);
     replicate(node, out);
 }
@@ -144,7 +144,7 @@ bool caughtUp(Server& node, Outbox& out) {
             out.say(
                 events.changeRefused,
                 "{server} gives up adding {newcomers}. After {rounds} rounds "
-                "there is still too much to catch up (dissertation 4.2.1).",
+                "there is still too much to catch up [dissertation 4.2.1].",
                 node.id, change.newcomers, mostRounds);
             node.change.reset();
             return false;
@@ -166,7 +166,7 @@ void finishCommitted(Server& node, Outbox& out) {
     } else if (!node.configuration.hasVoter(node.id)) {
         out.say(events.steppedDown,
                 "{server} steps down. The configuration without it is "
-                "committed (§6).",
+                "committed [§6].",
                 node.id);
         becomeFollower(node, out);
         node.knownLeader.reset();
@@ -213,12 +213,12 @@ void changeMembership(Server& node, const MembershipChange& wanted,
         node.peers[id.index] = Progress{};
     if (wanted.learners.empty()) {
         out.say(events.changeAsked,
-                "{server} is asked to change the cluster to {members} (§6).",
+                "{server} is asked to change the cluster to {members} [§6].",
                 node.id, change.target.members());
     } else {
         out.say(events.changeAsked,
                 "{server} is asked to let {learners} follow without a vote "
-                "(dissertation 4.2.1).",
+                "[dissertation 4.2.1].",
                 node.id, wanted.learners);
     }
     continueChange(node, out);
@@ -304,7 +304,7 @@ void transfer(Server& node, ServerId target, Outbox& out) {
     out.say(events.transferStarted,
             "{server} hands over to {target}. It takes no more requests. Once "
             "{target} has its whole log, it tells {target} to start an "
-            "election (dissertation 3.10).",
+            "election [dissertation 3.10].",
             node.id, target);
     replicate(node, out);
     continueTransfer(node, out);
@@ -322,7 +322,7 @@ void continueTransfer(Server& node, Outbox& out) {
 void abandonTransfer(Server& node, Outbox& out) {
     out.say(events.transferAbandoned,
             "{server} stays the leader. {target} has not taken over within an "
-            "election timeout (dissertation 3.10).",
+            "election timeout [dissertation 3.10].",
             node.id, *node.transferTarget);
     node.transferTarget.reset();
     node.electionTimer.stop();

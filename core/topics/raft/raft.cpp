@@ -41,7 +41,7 @@ void readFromDisk(Server& node, Outbox& out) {
     out.say(events.voteForgotten,
             "{server} no longer knows that it voted for {voted} in term "
             "{term}. That rule is broken on purpose: the vote should be on "
-            "disk (Figure 2).",
+            "disk [Figure 2].",
             node.id, *node.votedFor, node.currentTerm);
     node.votedFor.reset();
 }

@@ -85,7 +85,7 @@ void learnMatch(Server& node, const AppendReply& reply, ServerId follower,
     peer.nextIndex = std::max(peer.nextIndex, peer.matchIndex + 1);
     out.say(events.replicated,
             "{follower} stores {server}'s log up to index {index}. {server} "
-            "counts that when it commits (§5.3).",
+            "counts that when it commits [§5.3].",
             follower, node.id, peer.matchIndex);
     advanceCommit(node, out);
 }
@@ -101,7 +101,7 @@ void backUp(Server& node, const AppendReply& reply, ServerId follower,
     peer.nextIndex = std::clamp(back, peer.matchIndex + 1, peer.nextIndex);
     out.say(events.backedUp,
             "{server} goes back to index {index} for {follower}. It is looking "
-            "for the last entry on which the two logs agree (§5.3).",
+            "for the last entry on which the two logs agree [§5.3].",
             node.id, peer.nextIndex, follower);
 }
 // [back-up]
@@ -123,13 +123,13 @@ void sayConfiguration(const Server& node, Outbox& out) {
         out.say(events.configurationTaken,
                 "{server} uses the joint configuration of {old} and {members} "
                 "from now on. A server always uses the latest one in its log, "
-                "committed or not (§6).",
+                "committed or not [§6].",
                 node.id, now.old(), now.members());
     } else {
         out.say(
             events.configurationTaken,
             "{server} uses the configuration {members} from now on. A server "
-            "always uses the latest one in its log, committed or not (§6).",
+            "always uses the latest one in its log, committed or not [§6].",
             node.id, now.members());
     }
 }
@@ -147,7 +147,7 @@ void store(Server& node, const AppendEntries& append, Outbox& out) {
             out.say(events.entriesDeleted,
                     "{server} deletes its entries from index {index} on. Its "
                     "entry there is from term {own}, and the leader's is from "
-                    "term {term} (§5.3).",
+                    "term {term} [§5.3].",
                     node.id, index, node.log.termAt(index), entry.term);
             node.log.deleteFrom(index);
             if (index <= node.configurationIndex) useLatestConfiguration(node);
@@ -164,7 +164,7 @@ void store(Server& node, const AppendEntries& append, Outbox& out) {
             events.entriesDeleted,
             "{server} deletes its entries from index {index} on. The message "
             "does not have them. That rule is broken on purpose: it may be an "
-            "old message (§5.3).",
+            "old message [§5.3].",
             node.id, index + 1);
         node.log.deleteFrom(index + 1);
         if (index < node.configurationIndex) useLatestConfiguration(node);
@@ -197,7 +197,7 @@ void learnCommit(Server& node, const AppendEntries& append, Outbox& out) {
     node.commitIndex = known;
     out.say(events.commitLearned,
             "{server} learns that index {index} is committed. It applies what "
-            "it had not applied yet (§5.3).",
+            "it had not applied yet [§5.3].",
             node.id, node.commitIndex);
     applyCommitted(node, out);
 }
@@ -208,7 +208,7 @@ void refuse(Server& node, AppendReply reply, ServerId leader, Outbox& out) {
     out.say(events.appendRefused,
             "{server} refuses {leader}'s entries. Its log does not have the "
             "leader's entry at index {index}, which comes right before them "
-            "(§5.3).",
+            "[§5.3].",
             node.id, leader, reply.index);
     out.send(leader, reply);
 }
@@ -226,7 +226,7 @@ void heartbeat(Server& node, Outbox& out) {
     }
     out.say(events.heartbeatSent,
             "{server} sends its followers a heartbeat, with the entries that "
-            "each of them still lacks (§5.2).",
+            "each of them still lacks [§5.2].",
             node.id);
     for (ServerId other : followersOf(node))
         sendAppend(node, other, out);
@@ -304,7 +304,7 @@ void followLeader(Server& node, ServerId leader, Outbox& out) {
     if (stood) {
         out.say(events.steppedDown,
                 "{server} gives up its election: {leader} leads term {term} "
-                "(§5.2).",
+                "[§5.2].",
                 node.id, leader, node.currentTerm);
         becomeFollower(node, out);
     }
@@ -325,7 +325,7 @@ void receive(Server& node, const AppendEntries& append, ServerId leader,
     if (append.term < node.currentTerm) {
         out.say(events.appendRefused,
                 "{server} refuses {leader}'s message. It is from the older "
-                "term {old}, and {server} is in term {term} (§5.1).",
+                "term {old}, and {server} is in term {term} [§5.1].",
                 node.id, leader, append.term, node.currentTerm);
         out.send(leader, reply);
         return;
@@ -342,12 +342,12 @@ void receive(Server& node, const AppendEntries& append, ServerId leader,
     if (append.entries.empty()) {
         out.say(events.heartbeatHeard,
                 "{server} hears {leader}'s heartbeat. Its election timer "
-                "starts again (§5.2).",
+                "starts again [§5.2].",
                 node.id, leader);
     } else if (node.log.lastIndex() != before) {
         out.say(events.entriesAppended,
                 "{server} stores the leader's log up to index {index}. Its log "
-                "agrees with {leader}'s up to there (§5.3).",
+                "agrees with {leader}'s up to there [§5.3].",
                 node.id, node.log.lastIndex(), leader);
     }
     learnCommit(node, append, out);
@@ -369,7 +369,7 @@ void advanceCommit(Server& node, Outbox& out) {
         out.say(events.commitWithheld,
                 "Index {index} is stored by a majority, but {server} does not "
                 "commit it. It is from term {old}, and only entries of the "
-                "leader's own term {term} are committed by counting (§5.4.2).",
+                "leader's own term {term} are committed by counting [§5.4.2].",
                 stored, node.id, node.log.termAt(stored), node.currentTerm);
         return;
     }
@@ -378,12 +378,12 @@ void advanceCommit(Server& node, Outbox& out) {
     if (node.configuration.joint()) {
         out.say(events.committed,
                 "Index {index} is committed. {server} leads, and majorities of "
-                "both the old servers and the new ones store it (§6).",
+                "both the old servers and the new ones store it [§6].",
                 node.commitIndex, node.id);
     } else {
         out.say(events.committed,
                 "Index {index} is committed. {server} leads, and at least "
-                "{needed} of {servers} servers store it (§5.3).",
+                "{needed} of {servers} servers store it [§5.3].",
                 node.commitIndex, node.id, out.quorum(members), members.size());
     }
     applyCommitted(node, out);
@@ -402,7 +402,7 @@ void openTerm(Server& node, Outbox& out) {
     out.say(events.termOpened,
             "{server} appends a no-op at index {index}. Until an entry of its "
             "own term is committed, it does not know how far the log is "
-            "committed (dissertation 6.4).",
+            "committed [dissertation 6.4].",
             node.id, node.log.lastIndex());
 }
 
@@ -418,7 +418,7 @@ void applyCommitted(Server& node, Outbox& out) {
         }
         out.say(events.duplicateSkipped,
                 "{server} does not execute index {index} again. The command is "
-                "{client}'s number {serial}, which was executed before (§8).",
+                "{client}'s number {serial}, which was executed before [§8].",
                 node.id, node.lastApplied, entry.client, entry.serial);
     }
 }

@@ -182,7 +182,8 @@ void addFactsOfServers(FactTable<World>& facts) {
             {"points.SERVER", number, "", "SERVER's points on the ring.",
              held<&Holding::points>},
             {"capacity.SERVER", number, "",
-             "The most keys that SERVER may hold; with bounded loads.",
+             FactMeaning("The most keys that SERVER may hold",
+                         "; with bounded loads."),
              held<&Holding::capacity>},
             {"lookups.SERVER", number, "", "Look-ups that ended at SERVER.",
              held<&Holding::lookups>},
@@ -227,7 +228,8 @@ FactTable<World> facts() {
                                     "The server that owns KEY.", ownerOfKey}});
     facts.addOf(eachKey<fewCopies>,
                 {{"owners.KEY", list, "SERVER",
-                  "The servers that have KEY or a copy of it; the owner first.",
+                  FactMeaning("The servers that have KEY or a copy of it",
+                              "; the owner first."),
                   [](const World& world, const std::string& key) {
                       return listOf(world, holdersOf(world, key));
                   }}});

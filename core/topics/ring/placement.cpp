@@ -5,6 +5,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "base/text.h"
 #include "ring/schemes.h"
 
 namespace lockstep::ring {
@@ -271,13 +272,8 @@ double deviationOf(const Placement& placement) {
 }
 
 std::string fractionText(double fraction) {
-    const auto rounded =
-        static_cast<std::uint64_t>(std::floor(fraction * 10'000 + 0.5));
-    std::string text = std::to_string(rounded / 10'000);
-    std::string rest = std::to_string(rounded % 10'000 + 10'000);
-    while (rest.size() > 1 && rest.back() == '0')
-        rest.pop_back();
-    return rest.size() > 1 ? text + '.' + rest.substr(1) : text;
+    const double rounded = std::floor(fraction * 10'000 + 0.5);
+    return text::fixedPoint(static_cast<std::int64_t>(rounded), 10'000);
 }
 
 }  // namespace lockstep::ring

@@ -174,10 +174,10 @@ FactTable<World> facts() {
          "The time that one worker would need, divided by split.time.",
          [](const World& world) { return decimals(speedupOf(world.split)); }},
     });
-    facts.addOf(eachTried,
-                {{"throughput.WORKERS", number, "",
-                  "Jobs a second with WORKERS workers; as a sweep measured it.",
-                  triedThroughput}});
+    facts.addOf(eachTried, {{"throughput.WORKERS", number, "",
+                             FactMeaning("Jobs a second with WORKERS workers",
+                                         "; as a sweep measured it."),
+                             triedThroughput}});
     return facts;
 }
 

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <optional>
 
+#include "base/text.h"
 #include "kernel/characters.h"
 #include "scale/load_test_columns.h"
 #include "scale/points.h"
@@ -49,13 +50,6 @@ std::vector<std::string> splitAtSpaces(const std::string& line) {
     return cells;
 }
 
-std::string joinedCells(const Record& record) {
-    std::string line;
-    for (const std::string& cell : record.cells)
-        line += cell + ' ';
-    return line;
-}
-
 struct SplitText {
     table::Form form;  // a space as the separator stands for any run of blanks
     Records records;
@@ -81,7 +75,7 @@ SplitText splitWith(std::string_view text, table::Form form,
         split.error = error;
     if (!atBlanks) return split;
     for (Record& record : split.records)
-        record.cells = splitAtSpaces(joinedCells(record));
+        record.cells = splitAtSpaces(text::join(record.cells, " "));
     return split;
 }
 

@@ -5,6 +5,8 @@
 #include <charconv>
 #include <cmath>
 
+#include "base/text.h"
+
 namespace lockstep::scale {
 namespace {
 
@@ -18,14 +20,6 @@ std::optional<std::int64_t> millionths(std::string_view text) {
     const bool isNumber = error == std::errc() && stop == end;
     if (!isNumber || !(number >= 0) || number > mostKept) return std::nullopt;
     return static_cast<std::int64_t>(std::floor(number * 1e6 + 0.5));
-}
-
-std::string decimal(std::int64_t value) {
-    std::string text = std::to_string(value / 1'000'000);
-    std::string rest = std::to_string(1'000'000 + value % 1'000'000).substr(1);
-    while (!rest.empty() && rest.back() == '0')
-        rest.pop_back();
-    return rest.empty() ? text : text + '.' + rest;
 }
 
 }  // namespace
@@ -56,12 +50,13 @@ std::optional<std::vector<Point>> readPoints(std::string_view text,
 }
 
 std::string textOf(const std::vector<Point>& points) {
-    std::string text;
+    std::vector<std::string> pairs;
+    pairs.reserve(points.size());
     for (const Point& point : points) {
-        text += (text.empty() ? "" : " ") + decimal(point.load) + ':' +
-                decimal(point.throughput);
+        pairs.push_back(text::fixedPoint(point.load, 1'000'000) + ':' +
+                        text::fixedPoint(point.throughput, 1'000'000));
     }
-    return text;
+    return text::join(pairs, " ");
 }
 
 }  // namespace lockstep::scale

@@ -260,13 +260,15 @@ std::vector<DeclaredFact<World>> factsOfRequests() {
          [](const World& world) {
              return textOf(world, asker(world).last.value);
          }},
-        {"error", text, "", "Why it got no answer: no answer from S2.",
+        {"error", text, "",
+         FactMeaning("Why it got no answer", ": no answer from S2."),
          [](const World& world) -> Value {
              return errorText(world, asker(world).last);
          }},
         {"open", number, "", "Requests that are not answered yet.",
          openRequests},
-        {"salts", list, "", "The keys that are kept as several rows, star:4.",
+        {"salts", list, "",
+         FactMeaning("The keys that are kept as several rows", ", star:4."),
          saltsOf},
         {"redirects", number, "", "Requests that were sent to another shard.",
          field<&World::redirects>},
@@ -274,14 +276,16 @@ std::vector<DeclaredFact<World>> factsOfRequests() {
          "Those of them that were for a single request only.",
          field<&World::asks>},
         {"moved", number, "", "Rows that moved.", field<&World::rowsMoved>},
-        {"moving", list, "", "Moves under way, S3->S1.", movesOf},
+        {"moving", list, "", FactMeaning("Moves under way", ", S3->S1."),
+         movesOf},
         {"shards", list, "SERVER", "The shards there are.",
          [](const World& world) {
              return shardsThat(world,
                                [](const Shard& shard) { return !shard.gone; });
          }},
         {"ranges", list, "",
-         "The first key of each range and the shard that has it, S1 i:S2 r:S3.",
+         FactMeaning("The first key of each range and the shard that has it",
+                     ", S1 i:S2 r:S3."),
          rangesOf},
         {"transaction", word, "voting committing committed aborted",
          "How far the last write over two shards has come.", transactionOf},
@@ -296,7 +300,8 @@ std::vector<DeclaredFact<World>> factsOfRequests() {
 
 std::vector<DeclaredFact<World>> factsOfScans() {
     return {
-        {"scan", list, "", "The rows that the last scan found, x=1 y=2.",
+        {"scan", list, "",
+         FactMeaning("The rows that the last scan found", ", x=1 y=2."),
          rowsFound},
         {"scan.state", word, "waiting done failed",
          "How far the last scan has come.", scanState},
@@ -315,20 +320,22 @@ std::vector<DeclaredFact<World>> factsOfScans() {
 }
 
 void addFactsOfKeys(FactTable<World>& facts) {
-    facts.addOf(eachKey,
-                {{"slot.KEY", number, "", "The slot of KEY.",
-                  [](const World&, const std::string_view& key) -> Value {
-                      return slotOf(key);
-                  }},
-                 {"owner.KEY", server, "", "The shard that KEY belongs to.",
-                  ownerOfKey},
-                 {"value.KEY", text, "",
-                  "The value of KEY; at the shard that serves it.", valueOfKey},
-                 {"directory.KEY", server, "",
-                  "The shard that the router sends KEY to.",
-                  [](const World& world, const std::string_view& key) {
-                      return ownerIn(world, world.router.directory, key);
-                  }}});
+    facts.addOf(
+        eachKey,
+        {{"slot.KEY", number, "", "The slot of KEY.",
+          [](const World&, const std::string_view& key) -> Value {
+              return slotOf(key);
+          }},
+         {"owner.KEY", server, "", "The shard that KEY belongs to.",
+          ownerOfKey},
+         {"value.KEY", text, "",
+          FactMeaning("The value of KEY", "; at the shard that serves it."),
+          valueOfKey},
+         {"directory.KEY", server, "",
+          "The shard that the router sends KEY to.",
+          [](const World& world, const std::string_view& key) {
+              return ownerIn(world, world.router.directory, key);
+          }}});
     facts.addOf(eachCached, {{"cached.CLIENT.KEY", server, "",
                               "The shard that CLIENT sends KEY to.",
                               [](const World& world, const Cached& cached) {
@@ -385,7 +392,8 @@ void addFactsOfShards(FactTable<World>& facts) {
               return nameOf(world, primary.server);
           }},
          {"epoch.SERVER", number, "",
-          "The epoch of shard SERVER; it rises when its servers change.",
+          FactMeaning("The epoch of shard SERVER",
+                      "; it rises when its servers change."),
           [](const World&, const Shard& primary) -> Value {
               return primary.view() ? primary.view()->epoch : 1U;
           }},

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "ring/hashing.h"
 #include "shard/hash_slot.h"
 
@@ -110,10 +111,7 @@ Area common(const Area& a, const Span& b) {
 std::string areaText(Scheme scheme, const Area& area) {
     const auto& spans = area.spans();
     if (spans.empty()) return "nothing";
-    if (scheme == Scheme::ring) {
-        const std::size_t count = spans.size();
-        return std::to_string(count) + (count == 1 ? " arc" : " arcs");
-    }
+    if (scheme == Scheme::ring) return text::count(spans.size(), "arc");
     if (scheme == Scheme::range) {
         std::string text;
         for (const Span& span : spans) {

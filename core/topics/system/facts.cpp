@@ -75,7 +75,8 @@ const std::vector<DeclaredFact<World, queue::Queue>> factsOfOrders{
      "Orders that found the queue full.",
      [](auto&, auto& queue) -> Value { return queue.answers.failed; }},
     {"orders.dead", FactKind::number, "",
-     "Dead letters: orders that were put aside.", ofQueue<&queue::Queue::dead>},
+     FactMeaning("Dead letters", ": orders that were put aside."),
+     ofQueue<&queue::Queue::dead>},
     {"orders.lost", FactKind::number, "",
      "Orders that the queue forgot before their consumer was done.",
      ofQueue<&queue::Queue::lost>},
@@ -85,14 +86,15 @@ const std::vector<DeclaredFact<World, queue::Queue>> factsOfOrders{
          return world.night.isOver() ? "over" : "going";
      }},
     {"night.available", FactKind::share, "",
-     "In the morning: the calls of the night that got a real answer.",
+     FactMeaning("In the morning",
+                 ": the calls of the night that got a real answer."),
      [](auto& world, auto&) {
          const Night& night = world.night;
          return night.isOver() ? requests::fraction(night.answered, night.ended)
                                : Value();
      }},
     {"night.open", FactKind::number, "",
-     "In the morning: the orders that were still open.",
+     FactMeaning("In the morning", ": the orders that were still open."),
      [](auto& world, auto&) {
          return world.night.isOver() ? Value(world.night.left) : Value();
      }},
@@ -140,7 +142,8 @@ FactTable<World> facts() {
         {"shed", number, "", "Attempts that the servers turned away.",
          field<&World::shed>},
         {"degraded", number, "",
-         "Failed calls that the fallback answered. They are not goodput.",
+         FactMeaning("Failed calls that the fallback answered",
+                     ". They are not goodput."),
          field<&World::degraded>},
         {"goodput.important", number, "",
          "Important calls that got a real answer.",
@@ -156,7 +159,8 @@ FactTable<World> facts() {
              return requests::fraction(world.pool.asked, world.calls());
          }},
         {"available", share, "",
-         "The share of calls with a real answer; of all that have ended.",
+         FactMeaning("The share of calls with a real answer",
+                     "; of all that have ended."),
          [](const World& world) {
              return requests::fraction(world.answered(), world.ended());
          }},
