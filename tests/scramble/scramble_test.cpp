@@ -19,8 +19,10 @@
 // - a topic's static Topic::info(), which some figures read directly;
 // - a figure's own literals while it is being drawn. tests/architecture/text_test.cpp bans
 //   searching in those instead.
-// The caption is left out of the figures, because its number of lines depends on the letters'
-// widths; only its ink is compared. Qt's strings are scrambled in tests/lesson_panel.
+// Qt's strings are scrambled in tests/lesson_panel.
+//
+// Not compared: the caption's parts, since its line breaks depend on the letters' widths, and the
+// order in which an `order` question shows its choices, which is shuffled by a hash of their text.
 #include <fmt/core.h>
 #include <gtest/gtest.h>
 
@@ -42,7 +44,8 @@ using drawing::Figure;
 
 // Each choice alone, the right ones together, and each value typed in.
 std::vector<lesson::Answer> answersTo(const lesson::Ask& ask, const lesson::AnswerKey& key) {
-    if (ask.kind == lesson::AskKind::order) return {{key.order, {}}, {shownOrder(ask), {}}};
+    if (ask.kind == lesson::AskKind::order)
+        return {{key.order, {}}, {{key.order.rbegin(), key.order.rend()}, {}}};
     const bool isTyped = ask.kind == lesson::AskKind::number || ask.kind == lesson::AskKind::click;
     std::vector<lesson::Answer> answers{{{}, isTyped ? key.value : ""}};
     for (std::size_t i = 0; i < ask.choices.size(); ++i) {
@@ -60,9 +63,8 @@ std::string behaviorOf(const lesson::Stop& stop) {
     if (!stop.ask || !stop.key) return result;
     using ::testing::PrintToString;
     const lesson::AnswerKey& key = *stop.key;
-    result += fmt::format("key {} {} {} {} shown {}\n", key.value, PrintToString(key.right),
-                          PrintToString(key.comesTrue), PrintToString(key.order),
-                          PrintToString(shownOrder(*stop.ask)));
+    result += fmt::format("key {} {} {} {}\n", key.value, PrintToString(key.right),
+                          PrintToString(key.comesTrue), PrintToString(key.order));
     for (const lesson::Answer& answer : answersTo(*stop.ask, key)) {
         const lesson::Grade graded = grade(*stop.ask, key, answer);
         result += fmt::format("{}: {} {}", toText(answer), graded.right, graded.onlyReasonIsWrong);
@@ -227,6 +229,29 @@ TEST_P(ScrambledText, ChangesNoLessonAndNoFigure) {
                                        "observe", "paxos",   "raft",  "retry",
                                        "ring",    "scale",   "shard", "system"};
     EXPECT_GE(hiddenItems_, hiding.contains(GetParam()) ? 20U : 0U);
+}
+
+TEST(ScrambleTest, SeesEveryKindOfDeclarationBeforeFactsAreHidden) {
+    const Catalog catalog = allTopics();
+    const lesson::LessonFile file = lesson::embeddedLessonFiles().front();
+    std::vector<Fault> faults;
+    const auto stops = stopsOf(lesson::readLesson(file.name, file.text).lesson, catalog, faults);
+    ASSERT_FALSE(stops.empty());
+    const auto draw = [](Figure& figure, const drawing::Rect&) {
+        drawing::Mark& mark = figure.marks.emplace_back();
+        mark.reveals = "mark";
+        mark.tip = drawing::revealing("tip", "3 votes");
+        mark.add("answer", drawing::Circle{}, {}).reveals = "part";
+        mark.add("question", drawing::Circle{}, {}).standsInFor = "stand-in";
+    };
+    figures::TopicFigures topic{"sample"};
+    topic.diagram = [&](const Moment&, const figures::ViewState&) {
+        return figures::Diagram{"", "", {{"panel", {{figures::Dock::center, {100, 100}}}, draw}}};
+    };
+    Figure beforeHiding;
+    buildAndCopy(topic, momentOf(stops.front()), {}, beforeHiding);
+    EXPECT_EQ(declaredFactsOf(beforeHiding),
+              (std::vector<std::string_view>{"mark", "tip", "part", "stand-in"}));
 }
 
 std::vector<std::string> topicIds() {

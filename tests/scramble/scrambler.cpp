@@ -5,7 +5,7 @@ namespace lockstep::testing {
 
 void Scrambler::scramble(std::string& text) {
     for (char& c : text) {
-        if (c > ' ' && c <= '~') c = static_cast<char>('a' + random_() % 26);
+        if (c > ' ' && c <= '~') c = static_cast<char>('a' + random_.below(26));
     }
 }
 

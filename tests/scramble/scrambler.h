@@ -3,12 +3,12 @@
 
 #include <deque>
 #include <map>
-#include <random>
 #include <string>
 
 #include "catalog/catalog.h"
 #include "drawing/figure.h"
 #include "kernel/moment.h"
+#include "kernel/random.h"
 #include "lesson/lesson.h"
 
 namespace lockstep::testing {
@@ -30,7 +30,7 @@ private:
     void scramble(std::vector<lesson::Node>& nodes);
     void scramble(lesson::Ask& ask);
 
-    std::minstd_rand random_{1};
+    Random random_;
     std::deque<std::string> strings_;
     std::map<std::string, std::string> templates_;
 };
