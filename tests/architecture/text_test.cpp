@@ -18,7 +18,7 @@ std::vector<int> linesThatSearchText(std::string_view source) {
         R"((\.|->)(description|tip|words|text|key\(\)|what|why)\s*\.\s*)"
         R"((r?find\w*|starts_with|ends_with|contains|substr|compare|)"
         R"(startsWith|endsWith|indexOf|lastIndexOf|section|split)\(\s*(?!filter))"
-        R"(|(\.|->)(description|tip|words|what|why)(\.text)?\s*[=!]=\s*u?"[^"])");
+        R"(|(\.|->)(description|tip|words|what|why)(\.text)?\s*[=!]=\s*u?"[^"a-z]*[a-z])");
     const std::string code = withoutComments(source);
     std::vector<int> lines;
     for (std::sregex_iterator it(code.begin(), code.end(), search), end; it != end; ++it) {
@@ -37,6 +37,7 @@ TEST(TextIsOutputOnly, TheRuleFindsSearchesAndAllowsOtherUses) {
     EXPECT_THAT(linesThatSearchText("if (mark.tip.text.empty()) mark.tip = mark.description;\n"
                                     "// mark.tip.text.find(\"lost\")\n"
                                     "marks.find(mark.id.key());\n"
+                                    "if (fact.words == \"SERVER\") return;\n"
                                     // The user's own search is a feature.
                                     "row.text.contains(filter_.words);\n"),
                 ::testing::IsEmpty());
