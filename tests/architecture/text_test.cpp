@@ -15,7 +15,7 @@ namespace {
 // The lines that search in a generated text or an id's key, or compare a text with a literal.
 std::vector<int> linesThatSearchText(std::string_view source) {
     static const std::regex search(
-        R"((\.|->)(description|tip|words|text|key\(\)|what|why)\s*\.\s*)"
+        R"((\.|->)(description|tip|words|text|key\(\)|sentence\(\)|what|why)\s*\.\s*)"
         R"((r?find\w*|starts_with|ends_with|contains|substr|compare|)"
         R"(startsWith|endsWith|indexOf|lastIndexOf|section|split)\(\s*(?!filter))"
         R"(|(\.|->)(description|tip|words|what|why)(\.text)?\s*[=!]=\s*u?"[^"a-z]*[a-z])");

@@ -14,7 +14,7 @@
 // Not scrambled:
 // - what scripts can name: ids, facts and their values, servers, scripts and their `note` lines,
 //   and a choice's `value`;
-// - the values that fill an event's places, including literal words;
+// - the values that fill an event's places or a message's fields, including literal words;
 // - refusals and diagnostics, and the templates that lesson::askWhatIsNext reads from a world;
 // - a topic's static Topic::info(), which some figures read directly;
 // - a figure's own literals while it is being drawn. tests/architecture/text_test.cpp bans
