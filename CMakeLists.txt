@@ -10,6 +10,9 @@ option(LOCKSTEP_TESTS "Build the tests" ON)
 option(LOCKSTEP_BENCH "Build the measurements of tests/bench" OFF)
 option(LOCKSTEP_TIDY "Run clang-tidy with the compiler" OFF)
 option(LOCKSTEP_WERROR "Make warnings errors on the pinned compilers" ON)
+include(CMakeDependentOption) # always ON where there is no POSIX
+cmake_dependent_option(LOCKSTEP_PORTABLE
+  "Use standard C++ instead of POSIX and D-Bus" OFF UNIX ON)
 set(LOCKSTEP_SANITIZE "" CACHE STRING "Sanitizers, as in -fsanitize=")
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/core/cmake")

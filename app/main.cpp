@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands run here at once. For a window, a picture or a table the program lockstep-window takes
 // over, with the same arguments: loading Qt takes longer than most commands.
-#include <unistd.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <string>
@@ -11,6 +9,7 @@
 #include "cli/cli.h"
 #include "cli/console.h"
 #include "cli/specs.h"
+#include "platform/platform.h"
 
 namespace lockstep::cli {
 namespace {
@@ -20,8 +19,8 @@ char** arguments = nullptr;
 // Beside this program where it was built, in its own place where it was installed.
 std::filesystem::path windowProgram() {
     std::error_code error;
-    std::filesystem::path self = std::filesystem::read_symlink("/proc/self/exe", error);
-    if (error) self = std::filesystem::canonical(arguments[0], error);
+    std::filesystem::path self = platform::executablePath();
+    if (self.empty()) self = std::filesystem::canonical(arguments[0], error);
     const std::filesystem::path folder = self.parent_path();
     const std::filesystem::path built = folder / "lockstep-window";
     if (std::filesystem::exists(built, error)) return built;
@@ -31,7 +30,7 @@ std::filesystem::path windowProgram() {
 // Returns only if that is not possible.
 int handOver() {
     const std::string program = windowProgram().string();
-    ::execv(program.c_str(), arguments);
+    platform::replaceProcess(program, arguments);
     complain("lockstep: " + program + " cannot be started; install Lockstep again");
     return unreadable;
 }

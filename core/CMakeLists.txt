@@ -7,6 +7,7 @@ lockstep_optimise(2)
 
 add_subdirectory(base)
 add_subdirectory(kernel)
+add_subdirectory(platform)
 add_subdirectory(io)
 add_subdirectory(requests)
 add_subdirectory(table)

@@ -15,10 +15,11 @@ if(LOCKSTEP_SANITIZE)
   set(slowdown 4)
 endif()
 
-# lockstep_test(NAME SOURCES... [QT] [LONG] LIBS libraries...)
+# lockstep_test(NAME SOURCES... [QT] [LONG] [PREFIX text] LIBS libraries...)
 # QT gives the test a QApplication; LONG leaves it to tests/run --long.
+# PREFIX goes before the ctest names, for cases that two executables share.
 function(lockstep_test name)
-  cmake_parse_arguments(arg "QT;LONG" "" "LIBS" ${ARGN})
+  cmake_parse_arguments(arg "QT;LONG" PREFIX "LIBS" ${ARGN})
   if(arg_QT AND LOCKSTEP_CORE_ONLY)
     return()
   endif()
@@ -39,6 +40,7 @@ function(lockstep_test name)
   endif()
   math(EXPR timeout "${timeout} * ${slowdown}")
   gtest_discover_tests(${name}
+    TEST_PREFIX "${arg_PREFIX}"
     DISCOVERY_MODE PRE_TEST
     DISCOVERY_TIMEOUT 60
     PROPERTIES
@@ -53,7 +55,7 @@ foreach(room IN LISTS rooms)
   # Without Qt, the rooms above the figures are not there to be tested.
   set(needsQt FALSE)
   if(IS_DIRECTORY "${PROJECT_SOURCE_DIR}/app/${room}"
-     AND NOT room MATCHES "^(drawing|figures)$")
+     AND NOT room MATCHES "^(drawing|figures|platform|svg)$")
     set(needsQt TRUE)
   endif()
   if(NOT (LOCKSTEP_CORE_ONLY AND needsQt))

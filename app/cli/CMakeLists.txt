@@ -31,7 +31,7 @@ add_library(lockstep_cli STATIC
     specs.cpp
     topic_reference.cpp)
 target_link_libraries(lockstep_cli
-    PUBLIC lockstep_options
+    PUBLIC lockstep_options lockstep_platform
     PRIVATE lockstep_catalog lockstep_script lockstep_lesson lockstep_explorer lockstep_io)
 
 add_library(lockstep_cli_files OBJECT

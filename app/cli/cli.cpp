@@ -2,7 +2,6 @@
 #include "cli/cli.h"
 
 #include <algorithm>
-#include <csignal>
 #include <cstdlib>
 #include <filesystem>
 
@@ -10,6 +9,7 @@
 #include "cli/near_misses.h"
 #include "cli/specs.h"
 #include "kernel/suggestion.h"
+#include "platform/platform.h"
 
 namespace lockstep::cli {
 namespace {
@@ -57,10 +57,7 @@ Call window(std::vector<std::string> files) {
 }  // namespace
 
 Call call(const std::vector<std::string>& arguments) {
-    // A reader that has seen enough closes the pipe; that is no reason to die.
-    std::signal(SIGPIPE, SIG_IGN);
-    // Exceeding ulimit -f then fails the write, so that its temporary file is removed.
-    std::signal(SIGXFSZ, SIG_IGN);
+    platform::ignoreWriteSignals();
     if (arguments.empty()) return window({});
     const char* meant = commandMeantBy(arguments.front());
     const std::string name = meant ? meant : arguments.front();

@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/console.h"
 
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <cstring>
 
 #include "io/atomic_write.h"
+#include "io/read_file.h"
+#include "platform/platform.h"
 #include "script/text.h"
 
 namespace lockstep::cli {
@@ -34,35 +31,16 @@ std::string onOneLine(std::string_view text) {
     return line;
 }
 
-std::optional<std::string> unreadableFile(const std::string& path, const std::string& why) {
-    complain((path == "-" ? "standard input" : path) + ": cannot be read: " + why);
-    return std::nullopt;
-}
-
 // Lines of an old Macintosh end in a carriage return alone.
 std::string withLineFeeds(std::string text) {
     if (text.find('\n') == std::string::npos) std::replace(text.begin(), text.end(), '\r', '\n');
     return text;
 }
 
-// Reads to the end, or to one byte more than a script may have: that is enough to refuse it.
-std::optional<std::string> readAll(int descriptor, const std::string& path) {
-    std::string text;
-    std::array<char, 65'536> piece{};
-    while (text.size() <= script::longestText) {
-        const ssize_t count = ::read(descriptor, piece.data(), piece.size());
-        if (count < 0 && errno == EINTR) continue;
-        if (count < 0) return unreadableFile(path, std::strerror(errno));
-        if (count == 0) return withLineFeeds(std::move(text));
-        text.append(piece.data(), static_cast<std::size_t>(count));
-    }
-    return text;
-}
-
 }  // namespace
 
 bool Output::write(std::string_view text) {
-    if (error_ == 0) error_ = io::writeAll(STDOUT_FILENO, text);
+    if (error_ == 0) error_ = platform::writeStream(stdout, text);
     return error_ == 0;
 }
 
@@ -72,7 +50,7 @@ int Output::finish(int status) const {
     return unreadable;
 }
 
-void complain(std::string_view line) { io::writeAll(STDERR_FILENO, onOneLine(line) + '\n'); }
+void complain(std::string_view line) { platform::writeStream(stderr, onOneLine(line) + '\n'); }
 
 bool complainOf(std::string_view command, std::string_view message) {
     complain("lockstep " + std::string(command) + ": " + std::string(message));
@@ -85,18 +63,11 @@ void complain(const std::string& file, const Fault& fault) {
 }
 
 std::optional<std::string> readInput(const std::string& path) {
-    if (path == "-") return readAll(STDIN_FILENO, path);
-    const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-    if (descriptor < 0) return unreadableFile(path, std::strerror(errno));
-    struct stat about {};
-    std::optional<std::string> text;
-    if (::fstat(descriptor, &about) == 0 && S_ISDIR(about.st_mode)) {
-        text = unreadableFile(path, "it is a folder; name a file");
-    } else {
-        text = readAll(descriptor, path);
-    }
-    ::close(descriptor);
-    return text;
+    // One byte over the limit is enough for the parser to reject the text.
+    io::ReadResult input = io::readFile(path, script::longestText + 1);
+    if (input.error.empty()) return withLineFeeds(std::move(input.bytes));
+    complain((path == "-" ? "standard input" : path) + ": cannot be read: " + input.error);
+    return std::nullopt;
 }
 
 bool writeFile(const std::string& path, std::string_view text) {

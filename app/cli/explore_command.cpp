@@ -1,9 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // lockstep explore [SCRIPT] [--topic T] [--set DIAL=VALUE]… [--flaw F]… [--budget B]… …
-#include <unistd.h>
-
-#include <atomic>
-#include <csignal>
 #include <cstdio>
 
 #include "catalog/catalog.h"
@@ -12,6 +8,7 @@
 #include "cli/moments.h"
 #include "cli/specs.h"
 #include "explorer/report.h"
+#include "platform/platform.h"
 #include "script/text.h"
 #include "script/words.h"
 
@@ -23,14 +20,6 @@ constexpr std::uint64_t mostWalks = 1'000'000'000'000;
 constexpr std::uint64_t mostMegabytes = 1'000'000;
 constexpr std::uint64_t deepest = 1'000'000;
 constexpr std::uint64_t mostThreads = 64;
-
-// Set by Ctrl+C; a second one ends the program.
-std::atomic<bool> interrupted{false};
-
-void interrupt(int signal) {
-    interrupted = true;
-    std::signal(signal, SIG_DFL);
-}
 
 std::string grouped(double number) {
     std::string text = std::to_string(static_cast<std::uint64_t>(number));
@@ -56,12 +45,11 @@ void show(const explorer::Progress& progress) {
 
 explorer::Report exploreWatched(const explorer::Request& request) {
     explorer::Watch watch;
-    watch.cancel = &interrupted;
-    const bool terminal = isatty(STDERR_FILENO) != 0;
+    const platform::StopRequest interrupt;
+    watch.cancel = &interrupt.flag();
+    const bool terminal = platform::isTerminal(stderr);
     if (terminal) watch.progress = show;
-    const auto before = std::signal(SIGINT, interrupt);
     explorer::Report report = explorer::run(request, watch);
-    std::signal(SIGINT, before);
     if (terminal) std::fputs("\r\x1b[K", stderr);
     return report;
 }

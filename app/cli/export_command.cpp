@@ -2,13 +2,9 @@
 // lockstep export SCRIPT|LESSON.md -o OUT …: a picture of a moment, many of them, or a chart.
 #include <QApplication>
 #include <algorithm>
-#include <atomic>
 #include <chrono>
-#include <csignal>
 #include <cstdio>
 #include <filesystem>
-
-#include <unistd.h>
 
 #include "catalog/catalog.h"
 #include "charts/chart_files.h"
@@ -20,6 +16,7 @@
 #include "cli/specs.h"
 #include "figures/catalog.h"
 #include "figures/space_time.h"
+#include "platform/platform.h"
 #include "resources.h"
 #include "script/text.h"
 
@@ -113,18 +110,11 @@ private:
     QApplication application_;
 };
 
-// Ctrl+C ends the work, and leaves what stood there before; a second one ends the program.
-std::atomic<bool> isStopped{false};
-
-void stop(int signal) {
-    isStopped = true;
-    std::signal(signal, SIG_DFL);
-}
-
 int saveWatched(const slides::Order& order, const std::vector<slides::Scene>& scenes) {
     using Clock = std::chrono::steady_clock;
     const figures::FigureCatalog figures = figures::allFigures();
-    const bool terminal = isatty(STDERR_FILENO) != 0;
+    const bool terminal = platform::isTerminal(stderr);
+    const platform::StopRequest interrupt;
     Clock::time_point next = Clock::now() + std::chrono::milliseconds(500);
     bool isShown = false;
     const auto progress = [&](double done) {
@@ -133,11 +123,9 @@ int saveWatched(const slides::Order& order, const std::vector<slides::Scene>& sc
             next += std::chrono::milliseconds(100);
             isShown = true;
         }
-        return !isStopped;
+        return !interrupt.flag();
     };
-    const auto before = std::signal(SIGINT, stop);
     const exporting::Result result = slides::save(order, scenes, figures, progress);
-    std::signal(SIGINT, before);
     if (isShown) std::fputs("\r\x1b[K", stderr);
     return tell(result);
 }

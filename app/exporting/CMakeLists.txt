@@ -8,17 +8,11 @@ find_path(LOCKSTEP_ZIP_INCLUDE zip.h REQUIRED)
 find_library(LOCKSTEP_GIF gif REQUIRED)
 find_path(LOCKSTEP_GIF_INCLUDE gif_lib.h REQUIRED)
 find_package(ZLIB REQUIRED)
-foreach(library avcodec avformat avutil swscale)
-  find_library(LOCKSTEP_${library} ${library} REQUIRED)
-  list(APPEND libav "${LOCKSTEP_${library}}")
-endforeach()
-find_path(LOCKSTEP_LIBAV_INCLUDE libavcodec/avcodec.h REQUIRED)
 
 lockstep_optimise(2)
 add_library(lockstep_exporting STATIC
     exporting.cpp
     film.cpp
-    font_subset.cpp
     gif.cpp
     mp4.cpp
     palette.cpp
@@ -32,22 +26,30 @@ add_library(lockstep_exporting STATIC
     pptx_shapes.cpp
     series.cpp
     svg.cpp
-    svg_parts.cpp
     web_page.cpp
-    xml.cpp
     zip.cpp)
 target_include_directories(lockstep_exporting SYSTEM PRIVATE
   ${LOCKSTEP_HB_INCLUDE} ${LOCKSTEP_ZIP_INCLUDE} ${LOCKSTEP_GIF_INCLUDE})
 target_link_libraries(lockstep_exporting
-  PUBLIC lockstep_theme
+  PUBLIC lockstep_theme lockstep_svg
   PRIVATE lockstep_resources ${LOCKSTEP_HB_SUBSET} ${LOCKSTEP_HB} ${LOCKSTEP_ZIP} ${LOCKSTEP_GIF}
           ZLIB::ZLIB lockstep_io)
 
-# Loaded when a film is asked for; h264.h says why.
+# The MP4 encoder is an optional module that is loaded on demand; h264.h says why.
+foreach(library avcodec avformat avutil swscale)
+  find_library(LOCKSTEP_${library} ${library})
+  find_path(LOCKSTEP_${library}_INCLUDE lib${library}/${library}.h)
+  if(NOT LOCKSTEP_${library} OR NOT LOCKSTEP_${library}_INCLUDE)
+    message(STATUS "lib${library} was not found: building without MP4 export")
+    return()
+  endif()
+  list(APPEND libav "${LOCKSTEP_${library}}")
+endforeach()
 add_library(lockstep_film MODULE h264.cpp)
 set_target_properties(lockstep_film PROPERTIES PREFIX "" OUTPUT_NAME lockstep-film
   AUTOMOC OFF LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/app")
-target_include_directories(lockstep_film SYSTEM PRIVATE ${LOCKSTEP_LIBAV_INCLUDE})
+target_include_directories(lockstep_film SYSTEM PRIVATE ${LOCKSTEP_avcodec_INCLUDE})
 target_link_libraries(lockstep_film PRIVATE lockstep_options ${libav})
 add_dependencies(lockstep_exporting lockstep_film)
-install(TARGETS lockstep_film LIBRARY DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}")
+install(TARGETS lockstep_film LIBRARY DESTINATION
+  "$<IF:$<BOOL:${LOCKSTEP_PORTABLE}>,${CMAKE_INSTALL_BINDIR},${CMAKE_INSTALL_LIBEXECDIR}>")

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "exporting/series.h"
+#include "svg/writer.h"
 
 namespace lockstep::exporting {
 
@@ -11,5 +12,8 @@ std::unique_ptr<Series> makeWebPage(const SeriesOptions& options);
 std::unique_ptr<Series> makePages(const SeriesOptions& options);
 std::unique_ptr<Series> makeGif(const SeriesOptions& options);
 std::unique_ptr<Series> makeMp4(const SeriesOptions& options);
+
+// The bundled fonts for the SVG writer: subsets by HarfBuzz, or with `outlines`, paths by Qt.
+SvgFonts svgFonts(const theme::Theme& theme, bool outlines);
 
 }  // namespace lockstep::exporting

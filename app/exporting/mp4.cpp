@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A film, as slides and players take it.
 #include <QCoreApplication>
+#include <QDir>
 #include <QLibrary>
 
 #include "exporting/film.h"
@@ -16,12 +17,17 @@ std::unique_ptr<H264> begin(const FilmFormat& format, const QString& folder, std
     QLibrary module(folder + u'/' + QLatin1String(h264Module));
     const auto function = reinterpret_cast<BeginH264>(module.resolve(beginH264));
     std::unique_ptr<H264> film(function ? function(format) : nullptr);
-    if (!function)
-        fault = "its part for films cannot be loaded; install Lockstep again (" +
+    if (film) return film;
+    if (function)
+        fault = "libavcodec has no x264 encoder; install a build of FFmpeg that includes it";
+    else if (QDir(folder).entryList({QLatin1String(h264Module) + QLatin1String(".*")}).isEmpty())
+        fault =
+            "this build has no MP4 support; install libavcodec-dev, libavformat-dev and "
+            "libswscale-dev, then configure and build Lockstep again";
+    else
+        fault = "the MP4 encoder cannot be loaded; install FFmpeg's libraries (" +
                 module.errorString().toStdString() + ')';
-    else if (!film)
-        fault = "libavcodec has no x264 here; install the one of your system";
-    return film;
+    return nullptr;
 }
 
 class Mp4 final : public Film {

@@ -10,7 +10,7 @@
 #include "exporting/pptx_geometry.h"
 #include "exporting/pptx_parts.h"
 #include "exporting/pptx_shapes.h"
-#include "exporting/xml.h"
+#include "svg/xml.h"
 
 namespace lockstep::exporting {
 namespace {

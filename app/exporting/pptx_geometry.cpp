@@ -8,7 +8,7 @@
 #include "drawing/shapes.h"
 #include "drawing/text_width.h"
 #include "exporting/pptx_shapes.h"
-#include "exporting/xml.h"
+#include "svg/xml.h"
 
 namespace lockstep::exporting {
 namespace {

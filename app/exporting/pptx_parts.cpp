@@ -4,7 +4,7 @@
 #include "exporting/pptx_geometry.h"
 #include "exporting/pptx_shapes.h"
 #include "exporting/series.h"
-#include "exporting/xml.h"
+#include "svg/xml.h"
 
 namespace lockstep::exporting {
 namespace {

@@ -10,7 +10,7 @@
 #include "drawing/text_width.h"
 #include "exporting/pptx_geometry.h"
 #include "exporting/pptx_parts.h"
-#include "exporting/xml.h"
+#include "svg/xml.h"
 
 namespace lockstep::exporting {
 namespace {

@@ -1,76 +1,77 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// SVG by our own small writer: same figure, same bytes; words stay words, with a subset of their
-// font inside; nothing that needs clipping.
-#include "drawing/motion.h"
-#include "exporting/exporting.h"
-#include "exporting/svg_parts.h"
-#include "exporting/xml.h"
+// Connects the SVG writer to Qt and HarfBuzz.
+#include <hb-subset.h>
+
+#include <memory>
+
+#include "exporting/formats.h"
+#include "theme/figure_painter.h"
 
 namespace lockstep::exporting {
 namespace {
 
-using namespace drawing;
-
-// Ids that any reader takes, each once.
-class Ids {
-public:
-    std::string operator()(const std::string& markId) {
-        std::string id = "m-";
-        for (const char letter : markId) {
-            const bool isPlain = (letter >= '0' && letter <= '9') ||
-                                 (letter >= 'a' && letter <= 'z') ||
-                                 (letter >= 'A' && letter <= 'Z') || letter == '_';
-            id += isPlain ? letter : '-';
-        }
-        while (!taken_.insert(id).second)
-            id += '-';
-        return id;
+template <auto destroy>
+struct Destroyer {
+    template <class T>
+    void operator()(T* object) const {
+        destroy(object);
     }
-
-private:
-    std::set<std::string> taken_;
 };
 
-std::string groupOf(const Mark& mark, const std::string& id, SvgParts& parts) {
-    std::string group = "<g" + attribute("id", id);
-    if (mark.place != Point{})
-        group += attribute("transform", "translate(" + svgPoint(mark.place) + ')');
-    group += ">";
-    if (!mark.description.empty()) group += "<title>" + escaped(mark.description.text) + "</title>";
-    for (const Part& part : mark.parts)
-        group += parts.elementOf(part);
-    return group + "</g>\n";
+using Blob = std::unique_ptr<hb_blob_t, Destroyer<hb_blob_destroy>>;
+using FontFace = std::unique_ptr<hb_face_t, Destroyer<hb_face_destroy>>;
+using SubsetInput = std::unique_ptr<hb_subset_input_t, Destroyer<hb_subset_input_destroy>>;
+
+std::string fontSubset(drawing::Face face, drawing::Weight weight,
+                       const std::set<char32_t>& letters) {
+    const QByteArray font = theme::fontFile(face, weight);
+    if (font.isEmpty()) return {};
+    const Blob bytes(hb_blob_create(font.constData(), static_cast<unsigned>(font.size()),
+                                    HB_MEMORY_MODE_READONLY, nullptr, nullptr));
+    const FontFace whole(hb_face_create(bytes.get(), 0));
+    const SubsetInput input(hb_subset_input_create_or_fail());
+    if (!input) return {};
+    hb_set_t* wanted = hb_subset_input_unicode_set(input.get());
+    for (const char32_t letter : letters)
+        hb_set_add(wanted, letter);
+    hb_subset_input_set_flags(input.get(), HB_SUBSET_FLAGS_NO_HINTING);
+    const FontFace part(hb_subset_or_fail(whole.get(), input.get()));
+    if (!part) return {};
+    const Blob result(hb_face_reference_blob(part.get()));
+    unsigned length = 0;
+    const char* data = hb_blob_get_data(result.get(), &length);
+    return {data, length};
+}
+
+drawing::Path fromQtPath(const QPainterPath& path) {
+    const auto point = [&](int i) {
+        return drawing::Point{path.elementAt(i).x, path.elementAt(i).y};
+    };
+    drawing::Path result;
+    for (int i = 0; i < path.elementCount(); ++i) {
+        if (path.elementAt(i).isMoveTo()) result.moveTo(point(i));
+        if (path.elementAt(i).isLineTo()) result.lineTo(point(i));
+        if (path.elementAt(i).isCurveTo()) result.curveTo(point(i), point(i + 1), point(i + 2));
+    }
+    return result;
 }
 
 }  // namespace
 
-QByteArray toSvg(const Figure& figure, const ExportOptions& options) {
-    const theme::Theme theme = theme::makeTheme(options.theme);
-    SvgParts parts(theme, options.outlines);
-    const std::string width = svgNumber(figure.size.width);
-    const std::string height = svgNumber(figure.size.height);
-    std::string body;
-    if (!options.transparent)
-        body = "<rect" + attribute("width", width) + attribute("height", height) +
-               attribute("fill", theme.color(Ink::ground).name().toStdString()) + "/>\n";
-    Ids ids;
-    for (const std::size_t index : paintingOrder(figure)) {
-        const Mark mark = drawing::at(figure.marks[index], figure.time);
-        body += groupOf(mark, ids(mark.id.key()), parts);
-    }
+SvgFonts svgFonts(const theme::Theme& theme, bool outlines) {
+    SvgFonts fonts{fontSubset, {}};
+    if (outlines)
+        fonts.outlines = [theme](const drawing::Text& text) {
+            return fromQtPath(theme::outlinesOf(text, theme));
+        };
+    return fonts;
+}
 
-    std::string svg =
-        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-        "<svg xmlns=\"http://www.w3.org/2000/svg\"";
-    svg += attribute("width", svgNumber(figure.size.width * options.scale * options.larger));
-    svg += attribute("height", svgNumber(figure.size.height * options.scale * options.larger));
-    svg += attribute("viewBox", "0 0 " + width + ' ' + height);
-    svg += " role=\"img\" aria-labelledby=\"title desc\">\n";
-    svg += "<title id=\"title\">" + escaped(figure.title) + "</title>\n";
-    svg += "<desc id=\"desc\">" + escaped(figure.description.text) + "</desc>\n";
-    const std::string fonts = parts.fontFaces();
-    if (!fonts.empty()) svg += "<style>\n" + fonts + "</style>\n";
-    return QByteArray::fromStdString(svg + body + "</svg>\n");
+QByteArray toSvg(const drawing::Figure& figure, const ExportOptions& options) {
+    const theme::Theme theme = theme::makeTheme(options.theme);
+    return QByteArray::fromStdString(
+        svgDocument(figure, {theme.kind}, svgFonts(theme, options.outlines),
+                    options.scale * options.larger, options.transparent));
 }
 
 }  // namespace lockstep::exporting

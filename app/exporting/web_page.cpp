@@ -8,9 +8,8 @@
 #include <unordered_map>
 
 #include "exporting/formats.h"
-#include "exporting/svg_parts.h"
-#include "exporting/xml.h"
 #include "resources.h"
+#include "svg/xml.h"
 
 namespace lockstep::exporting {
 namespace {
@@ -41,7 +40,9 @@ std::string rangesOf(const std::vector<std::size_t>& numbers) {
 class WebPage final : public Series {
 public:
     explicit WebPage(const SeriesOptions& options)
-        : options_(options), theme_(theme::makeTheme(options.theme)), parts_(theme_, false) {}
+        : options_(options),
+          theme_(theme::makeTheme(options.theme)),
+          parts_({theme_.kind}, svgFonts(theme_, false)) {}
 
     bool add(const Slide& slide) override {
         if (options_.goesOn && !options_.goesOn(0)) return false;

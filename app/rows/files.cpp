@@ -1,15 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Files with rows: which kind they are, and how they are written.
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
-#include <array>
-#include <cerrno>
-#include <cstring>
+#include <filesystem>
 #include <unordered_map>
 
 #include "io/atomic_write.h"
+#include "io/read_file.h"
 #include "rows/readers.h"
 #include "table/csv.h"
 #include "table/records.h"
@@ -22,42 +17,6 @@ namespace {
 // A table may have many columns besides the two that count.
 constexpr std::size_t mostBytes = std::size_t{64} * 1024 * 1024;
 
-// Closes what it opened; standard input stays open.
-class Source {
-public:
-    explicit Source(const std::string& file)
-        : descriptor_(file == "-" ? STDIN_FILENO : ::open(file.c_str(), O_RDONLY | O_CLOEXEC)) {}
-    ~Source() {
-        if (descriptor_ > STDIN_FILENO) ::close(descriptor_);
-    }
-    Source(const Source&) = delete;
-    Source& operator=(const Source&) = delete;
-
-    bool isOpen() const { return descriptor_ >= 0; }
-    bool isFolder() const { return S_ISDIR(mode()); }
-    bool isFile() const { return S_ISREG(mode()); }
-    // Reads on until there are so many bytes, or no more.
-    bool read(std::string& bytes, std::size_t most) const {
-        std::array<char, std::size_t{64} * 1024> piece{};
-        while (bytes.size() < most) {
-            const std::size_t wanted = std::min(piece.size(), most - bytes.size());
-            const ssize_t count = ::read(descriptor_, piece.data(), wanted);
-            if (count < 0 && errno == EINTR) continue;
-            if (count < 0) return false;
-            if (count == 0) return true;
-            bytes.append(piece.data(), static_cast<std::size_t>(count));
-        }
-        return true;
-    }
-
-private:
-    mode_t mode() const {
-        struct stat about {};
-        return ::fstat(descriptor_, &about) == 0 ? about.st_mode : 0;
-    }
-    int descriptor_;
-};
-
 // What spreadsheets save by themselves is no text; empty if it is none of these.
 std::string workbook(std::string_view bytes) {
     const bool zipped = bytes.substr(0, 4) == "PK\x03\x04";
@@ -68,24 +27,16 @@ std::string workbook(std::string_view bytes) {
 
 std::optional<std::vector<FileRow>> readAny(const std::string& file, const Choice& choice,
                                             RowFault& fault, Question& question) {
-    const Source source(file);
-    std::string bytes;
-    constexpr std::size_t enoughToTell = 16;
-    if (!source.isOpen() || source.isFolder() || !source.read(bytes, enoughToTell)) {
-        fault.message = "it cannot be read: " + (source.isOpen() && source.isFolder()
-                                                     ? std::string("it is a folder; name a file")
-                                                     : std::string(std::strerror(errno)));
-        return std::nullopt;
-    }
-    const bool database = isSqlite(bytes);
-    if (database && source.isFile() && file != "-")
+    // SQLite reads a regular file itself, whatever its size. A pipe can be read only once.
+    constexpr std::size_t sqliteHeader = 16;
+    std::error_code ignored;
+    const bool isFile = file != "-" && std::filesystem::is_regular_file(file, ignored);
+    if (isFile && isSqlite(io::readFile(file, sqliteHeader).bytes))
         return readSqlite(file, choice, fault, question);
-    fault.message = workbook(bytes);
+    auto [bytes, error] = io::readFile(file, mostBytes + 1);
+    fault.message = error.empty() ? workbook(bytes) : "it cannot be read: " + error;
     if (!fault.message.empty()) return std::nullopt;
-    if (!source.read(bytes, mostBytes + 1)) {
-        fault.message = std::string("it cannot be read: ") + std::strerror(errno);
-        return std::nullopt;
-    }
+    const bool database = isSqlite(bytes);
     if (bytes.size() > mostBytes) {
         fault.message = "it is larger than 64 MB, which is too much for a run; load a part of it";
         return std::nullopt;

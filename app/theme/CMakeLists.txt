@@ -1,10 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Inks to looks: colours, fonts, the painter of figures, and the widgets' style.
+# Inks to colors, which need no Qt; then fonts, the figure painter and the widget style.
+add_library(lockstep_palette STATIC palette.cpp)
+target_link_libraries(lockstep_palette PUBLIC lockstep_drawing)
+if(LOCKSTEP_CORE_ONLY)
+  return()
+endif()
+
 add_library(lockstep_theme STATIC
     bitmaps.cpp
     figure_painter.cpp
     fonts.cpp
     style_sheet.cpp
     theme.cpp)
-target_link_libraries(lockstep_theme PUBLIC lockstep_drawing lockstep_qt
+target_link_libraries(lockstep_theme PUBLIC lockstep_palette lockstep_qt
                                      PRIVATE lockstep_resources)

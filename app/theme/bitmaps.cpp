@@ -45,9 +45,4 @@ std::shared_ptr<const drawing::Bitmap> scaledBitmap(const std::string& file, QSi
         drawing::Bitmap{encoded.data().toStdString(), format, {size.width(), size.height()}});
 }
 
-std::string dataUrl(const drawing::Bitmap& bitmap) {
-    return "data:image/" + bitmap.format + ";base64," +
-           QByteArray::fromStdString(bitmap.file).toBase64().toStdString();
-}
-
 }  // namespace lockstep::theme

@@ -14,7 +14,5 @@ namespace lockstep::theme {
 QImage decodeImage(const std::string& file, QSize limit);
 // The same as a file again, ready to be embedded in another.
 std::shared_ptr<const drawing::Bitmap> scaledBitmap(const std::string& file, QSize limit);
-// "data:image/png;base64,…"
-std::string dataUrl(const drawing::Bitmap& bitmap);
 
 }  // namespace lockstep::theme

@@ -9,6 +9,7 @@
 #include <cmath>
 
 #include "resources.h"
+#include "theme/palette.h"
 
 namespace lockstep::theme {
 
@@ -116,9 +117,7 @@ void loadFonts() {
     Q_UNUSED(loaded);
 }
 
-QString familyName(Face face) { return face == Face::words ? u"Inter"_s : u"JetBrains Mono"_s; }
-
-int weightNumber(Weight weight) { return 400 + 100 * static_cast<int>(weight); }
+QString familyName(Face face) { return QString::fromLatin1(fontFamily(face)); }
 
 QByteArray fontFile(Face face, Weight weight) {
     initResources();

@@ -34,8 +34,6 @@ private:
 void loadFonts();
 
 QString familyName(drawing::Face face);
-// The CSS and OpenType number of a weight: 400, 500, 600, 700.
-int weightNumber(drawing::Weight weight);
 // The font file's bytes, for embedding; empty if it cannot be read. Code has two weights.
 QByteArray fontFile(drawing::Face face, drawing::Weight weight);
 

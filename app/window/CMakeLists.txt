@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The main window, the presenter's windows, and their panels.
 add_library(lockstep_window STATIC
-    action_menus.cpp areas.cpp columns.cpp commands.cpp comparison.cpp desktop_motion.cpp
-    focus_keys.cpp leave_signals.cpp look.cpp main_window.cpp run.cpp settings.cpp stage_view.cpp
+    action_menus.cpp areas.cpp columns.cpp commands.cpp comparison.cpp
+    focus_keys.cpp look.cpp main_window.cpp run.cpp settings.cpp stage_view.cpp
     start_page.cpp window_commands.cpp workspace.cpp workspace_columns.cpp
     dialogs/export_dialog.cpp dialogs/export_source.cpp dialogs/help_pages.cpp
     dialogs/picture_data.cpp
@@ -19,7 +19,7 @@ add_library(lockstep_window STATIC
     panels/rule_finder.cpp
     panels/session_panel.cpp panels/space_time_view.cpp panels/status_line.cpp
     panels/task_bar.cpp panels/timeline_strip.cpp panels/transport_bar.cpp
-    presenting/awake.cpp presenting/presenter_window.cpp presenting/presenting.cpp
+    presenting/presenter_window.cpp presenting/presenting.cpp
     presenting/stop_player.cpp presenting/talk_picker.cpp presenting/wall.cpp
     presenting/wall_commands.cpp presenting/wall_cover.cpp presenting/wall_words.cpp
     review/beliefs.cpp review/book.cpp review/page.cpp
@@ -30,5 +30,5 @@ add_library(lockstep_window STATIC
     widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/topic_picker.cpp)
 target_link_libraries(lockstep_window
     PUBLIC lockstep_session lockstep_theme lockstep_stage lockstep_charts lockstep_figures lockstep_qt
-    PRIVATE Qt6::DBus lockstep_script lockstep_lesson lockstep_exporting lockstep_slides
-            lockstep_resources lockstep_rows)
+    PRIVATE lockstep_desktop lockstep_script lockstep_lesson lockstep_exporting lockstep_slides
+            lockstep_resources lockstep_rows lockstep_platform)

@@ -9,10 +9,10 @@
 #include <QTimer>
 #include <algorithm>
 
+#include "platform/desktop.h"
 #include "session/first_run.h"
 #include "session/playback.h"
 #include "theme/style_sheet.h"
-#include "window/desktop_motion.h"
 #include "window/learn/learn_page.h"
 #include "window/lesson/page.h"
 #include "window/lesson/panel.h"
@@ -22,6 +22,7 @@
 #include "window/panels/header_bar.h"
 #include "window/panels/narration_bar.h"
 #include "window/presenting/presenting.h"
+#include "window/quit_on_signal.h"
 #include "window/review/beliefs.h"
 #include "window/review/book.h"
 #include "window/review/page.h"
@@ -67,12 +68,7 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
     workspace_->tabs()->setCurrentIndex(settings_.tab());
     goHome();
     focusKeys_ = std::make_unique<FocusKeys>(*this);
-    // Without a session there is no desktop to ask, and asking would start one.
-    if (qEnvironmentVariableIsSet("DBUS_SESSION_BUS_ADDRESS")) {
-        auto* desktop = new DesktopMotion(this);
-        connect(desktop, &DesktopMotion::told, &look_, &Look::setDesktopMotion);
-        desktop->ask();
-    }
+    platform::watchReducedMotion(&look_, [this](bool reduced) { look_.setDesktopMotion(reduced); });
     // Once the window has been painted, and nobody waits.
     constexpr int idleMilliseconds = 500;
     QTimer::singleShot(idleMilliseconds, &look_, [this] { look_.warmFonts(); });
@@ -168,11 +164,7 @@ void MainWindow::connectParts() {
     workspace_->stage().setClickTaker(
         [this](const QString& markId) { return lessonPanel_->takeClick(markId); });
     connect(&look_, &Look::changed, this, &MainWindow::applyLook);
-    connect(&leaving_, &LeaveSignals::left, this, [this] {
-        close();
-        // A dialog that is open would hold the program back.
-        QApplication::quit();
-    });
+    quitOnSignal(this);
     auto* looks = new QTimer(this);
     constexpr int keptEvery = 15'000;
     connect(looks, &QTimer::timeout, this, &MainWindow::keepSettings);

@@ -13,7 +13,6 @@
 #include "window/action_menus.h"
 #include "window/comparison.h"
 #include "window/focus_keys.h"
-#include "window/leave_signals.h"
 #include "window/look.h"
 #include "window/runs/last_runs.h"
 #include "window/runs/row_files.h"
@@ -110,7 +109,6 @@ private:
     Settings settings_;
     Look look_;
     session::Session session_;
-    LeaveSignals leaving_;
     Sheets sheets_;
     ActionMenus menus_;
     Comparison comparison_;

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "io/atomic_write.h"
 
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include <atomic>
 #include <cerrno>
 #include <charconv>
 #include <cstring>
 #include <deque>
 #include <filesystem>
+
+#include "platform/platform.h"
 
 namespace lockstep::io {
 namespace {
@@ -21,12 +19,9 @@ namespace fs = std::filesystem;
 struct Target {
     fs::path path;
     int descriptor = -1;  // set for /dev/stdout and /dev/fd/N
-    bool exists = false;
-    struct stat status {};
+    fs::file_status status;
 
-    bool isStream() const {
-        return descriptor >= 0 || (exists && !S_ISREG(status.st_mode));
-    }
+    bool isStream() const { return descriptor >= 0 || fs::is_other(status); }
 };
 
 fs::path folderOf(const fs::path& path) {
@@ -64,38 +59,22 @@ Target resolve(const std::string& path) {
 std::string inspect(Target& target) {
     if (target.path.empty()) return "the file name is empty";
     if (target.descriptor >= 0) return {};
-    target.exists = ::stat(target.path.c_str(), &target.status) == 0;
-    if (!target.exists && errno != ENOENT) return std::strerror(errno);
-    if (target.exists) {
-        if (S_ISDIR(target.status.st_mode)) return "it is a folder";
-        if (target.isStream()) return {};
-        // The mode is checked too, because access() lets root write anything.
-        const bool isReadOnly = (target.status.st_mode & 0222) == 0 ||
-                                ::access(target.path.c_str(), W_OK) != 0;
-        if (isReadOnly) return "it is read-only";
+    std::error_code error;
+    target.status = fs::status(target.path, error);
+    if (error && error != std::errc::no_such_file_or_directory)
+        return error.message();
+    if (fs::is_directory(target.status)) return "it is a folder";
+    if (target.isStream()) return {};
+    if (fs::exists(target.status)) {
+        // The mode is checked too, because root may write anything.
+        const fs::perms write = target.status.permissions() & fs::perms{0222};
+        if (write == fs::perms::none || !platform::isWritable(target.path))
+            return "it is read-only";
     }
     const std::string folder = folderOf(target.path).string();
-    if (::access(folder.c_str(), W_OK | X_OK) == 0) return {};
-    return errno == ENOENT ? "there is no folder " + folder
-                           : "the folder " + folder + " is read-only";
-}
-
-int writeToStream(const Target& target, std::string_view bytes) {
-    if (target.descriptor >= 0) return writeAll(target.descriptor, bytes);
-    const int descriptor = ::open(target.path.c_str(), O_WRONLY | O_CLOEXEC);
-    if (descriptor < 0) return errno;
-    const int error = writeAll(descriptor, bytes);
-    return ::close(descriptor) != 0 && error == 0 ? errno : error;
-}
-
-// Some file systems, such as FAT, have no owners or modes, and only root may
-// give a file away. Neither is a reason to fail the write.
-void copyPermissions(int descriptor, const struct stat& from) {
-    if (::fchown(descriptor, from.st_uid, from.st_gid) != 0) {
-        [[maybe_unused]] const int ignored =
-            ::fchown(descriptor, static_cast<uid_t>(-1), from.st_gid);
-    }
-    ::fchmod(descriptor, from.st_mode & 07777);
+    if (platform::isWritable(folder)) return {};
+    return fs::exists(folder, error) ? "the folder " + folder + " is read-only"
+                                     : "there is no folder " + folder;
 }
 
 // A write in two phases, each of which returns 0 or errno. The temporary file
@@ -105,46 +84,37 @@ public:
     PendingWrite(Target target, std::string_view bytes)
         : target_(std::move(target)), bytes_(bytes) {}
     ~PendingWrite() {
-        if (!temporary_.empty()) ::unlink(temporary_.c_str());
+        std::error_code ignored;
+        if (!temporary_.empty()) fs::remove(temporary_, ignored);
     }
     PendingWrite(const PendingWrite&) = delete;
     PendingWrite& operator=(const PendingWrite&) = delete;
 
     int prepare() {
         if (target_.isStream()) return 0;
-        const int descriptor = createTemporary();
-        if (descriptor < 0) return errno;
-        int error = writeAll(descriptor, bytes_);
-        if (target_.exists) copyPermissions(descriptor, target_.status);
-        if (error == 0 && ::fsync(descriptor) != 0 && errno != EINVAL)
-            error = errno;
-        return ::close(descriptor) != 0 && error == 0 ? errno : error;
-    }
-
-    int commit() {
-        if (target_.isStream()) return writeToStream(target_, bytes_);
-        if (::rename(temporary_.c_str(), target_.path.c_str()) != 0)
-            return errno;
-        temporary_.clear();
-        return 0;
-    }
-
-private:
-    // Unlike mkstemp(), this lets the umask set the mode of a new file.
-    int createTemporary() {
         static std::atomic<unsigned> counter{0};
-        const mode_t mode = target_.exists ? 0600 : 0666;
         for (;;) {
-            fs::path path = folderOf(target_.path) /
-                            (".lockstep-" + std::to_string(::getpid()) + '-' +
-                             std::to_string(counter++) + ".tmp");
-            const int descriptor = ::open(
-                path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
-            if (descriptor >= 0) temporary_ = std::move(path);
-            if (descriptor >= 0 || errno != EEXIST) return descriptor;
+            const fs::path path =
+                folderOf(target_.path) /
+                (".lockstep-" + std::to_string(counter++) + ".tmp");
+            const int error =
+                platform::writeNewFile(path, bytes_, target_.path);
+            if (error == 0) temporary_ = path;
+            if (error != EEXIST) return error;
         }
     }
 
+    int commit() {
+        if (target_.isStream())
+            return platform::writeDevice(target_.path, target_.descriptor,
+                                         bytes_);
+        std::error_code error;
+        fs::rename(temporary_, target_.path, error);
+        if (!error) temporary_.clear();
+        return error.default_error_condition().value();
+    }
+
+private:
     Target target_;
     std::string_view bytes_;
     fs::path temporary_;
@@ -183,16 +153,6 @@ std::optional<WriteError> checkWritable(const std::string& path) {
     const std::string reason = inspect(target);
     if (reason.empty()) return std::nullopt;
     return WriteError{path, reason};
-}
-
-int writeAll(int descriptor, std::string_view bytes) {
-    while (!bytes.empty()) {
-        const ssize_t written = ::write(descriptor, bytes.data(), bytes.size());
-        if (written < 0 && errno == EINTR) continue;
-        if (written < 0) return errno;
-        bytes.remove_prefix(static_cast<std::size_t>(written));
-    }
-    return 0;
 }
 
 }  // namespace lockstep::io

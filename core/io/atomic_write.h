@@ -38,7 +38,4 @@ struct FileContents {
 // Finds the errors that can be known in advance, before slow work begins.
 [[nodiscard]] std::optional<WriteError> checkWritable(const std::string& path);
 
-// Writes to an open file descriptor. Returns 0, or errno on failure.
-int writeAll(int descriptor, std::string_view bytes);
-
 }  // namespace lockstep::io

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <fstream>
 #include <iterator>
 #include <regex>
@@ -107,8 +108,7 @@ TEST(Walls, CoreKnowsNoQt) {
 
 TEST(Walls, CoreKnowsNothingOfTheApp) {
     const Complaints wrong = badIncludes("core", "core knows nothing of app", [](auto& include) {
-        const std::string folder = firstFolder(include);
-        return isAppRoom(folder) && !isCoreRoom(folder);
+        return std::filesystem::is_regular_file(sourceFolder() / "app" / include);
     });
     EXPECT_TRUE(wrong.empty()) << wrong;
 }
@@ -168,6 +168,53 @@ TEST(Walls, DrawingAndFiguresKnowNoQt) {
         EXPECT_TRUE(badIncludes(room, why, isQt).empty()) << badIncludes(room, why, isQt);
         EXPECT_TRUE(badLinks(room, why, isQtLibrary).empty()) << badLinks(room, why, isQtLibrary);
     }
+}
+
+TEST(Walls, TheSvgWriterAndThePaletteUseNoQt) {
+    Complaints wrong;
+    for (const SourceFile& file : sourceTree()) {
+        if (!file.isUnder("app/svg") && !file.path.starts_with("app/theme/palette.")) continue;
+        for (const Include& include : includesOf(file.text)) {
+            const std::string folder = firstFolder(include.path);
+            const bool isPlain = !isAppRoom(folder) || folder == "svg" || folder == "drawing" ||
+                                 include.path == "theme/palette.h";
+            if (isQt(include.path) || !isPlain)
+                wrong.add(file.path, include.line, "includes " + include.path + ", which needs Qt");
+        }
+    }
+    EXPECT_TRUE(wrong.empty()) << wrong;
+}
+
+// Standard C++ headers have no extension, so any .h file that belongs neither to Lockstep nor to
+// one of its libraries is a system header.
+bool isSystemHeader(const std::string& include) {
+    static const std::regex library(
+        R"((fmt|yaml-cpp|libav\w+|libswscale)/.*|)"
+        R"((cmark-gfm.*|gif_lib|hb-subset|md5|sqlite3|xxhash|zip|zlib)\.h)");
+    if (include.find("DBus") != std::string::npos || include.ends_with("_dbus.h")) return true;
+    if (!include.ends_with(".h")) return false;
+    for (const char* root : {"core", "core/topics", "app", "resources"})
+        if (std::filesystem::exists(sourceFolder() / root / include)) return false;
+    return !std::regex_match(include, library);
+}
+
+TEST(Walls, OnlyThePlatformModuleIncludesPosixOrDBusHeaders) {
+    for (const char* header : {"unistd.h", "sys/stat.h", "dlfcn.h", "QDBusMessage"})
+        EXPECT_TRUE(isSystemHeader(header)) << header;
+    Complaints wrong;
+    for (const SourceFile& file : sourceTree()) {
+        if (!file.isCpp() || !(file.isUnder("core") || file.isUnder("app"))) continue;
+        if (file.path == "core/platform/posix.cpp" ||
+            file.path.starts_with("app/platform/desktop_dbus."))
+            continue;
+        for (const Include& include : includesOf(file.text)) {
+            // <csignal> is standard, but it also declares POSIX signals.
+            const bool isSignals = include.path == "csignal" && !file.isUnder("core/platform");
+            if (isSignals || isSystemHeader(include.path))
+                wrong.add(file.path, include.line, "includes " + include.path + ": use platform/");
+        }
+    }
+    EXPECT_TRUE(wrong.empty()) << wrong;
 }
 
 TEST(Walls, DrawingAndFiguresKnowNoColour) {

@@ -18,3 +18,4 @@ lockstep_test(test_cli
   topics_test.cpp
   LIBS lockstep_options lockstep_catalog)
 add_dependencies(test_cli lockstep lockstep-window)
+target_compile_definitions(test_cli PRIVATE LOCKSTEP_HAS_MP4=$<TARGET_EXISTS:lockstep_film>)

@@ -107,6 +107,12 @@ TEST(CliExport, WritesSlidesPagesAndFilms) {
         EXPECT_EQ(written.errors, "");
         EXPECT_THAT(contentOf(folder.path(name)), StartsWith(start));
     }
+}
+
+TEST(CliExport, WritesMp4) {
+    if (!LOCKSTEP_HAS_MP4) GTEST_SKIP() << "built without libav";
+    const Folder folder;
+    const std::string script = folder.write("a.lockstep", noted);
     const std::string film = folder.path("a.mp4");
     EXPECT_EQ(lockstep({"export", script, "-o", film, "--at", "stop 2", "--hold", "0.1"}).status,
               0);

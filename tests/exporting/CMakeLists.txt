@@ -6,3 +6,4 @@ lockstep_test(test_exporting
   samples.cpp
   series_test.cpp
   LIBS lockstep_exporting lockstep_qt ${LOCKSTEP_ZIP})
+target_compile_definitions(test_exporting PRIVATE LOCKSTEP_HAS_MP4=$<TARGET_EXISTS:lockstep_film>)

@@ -104,7 +104,19 @@ TEST(Gif, ShowsEachFrameForFourHundredthsAtLeast) {
     EXPECT_NEAR(shown.green(), server.green(), 8);
 }
 
+TEST(Mp4, SaysWhatToInstallWithoutTheEncoder) {
+    const QTemporaryDir empty;
+    SeriesOptions options;
+    options.modules = empty.path();
+    const auto series = exporting::makeSeries(Format::mp4, options);
+    Slide slide;
+    slide.figure = sample();
+    EXPECT_FALSE(series->add(slide));
+    EXPECT_THAT(series->fault(), ::testing::HasSubstr("install libavcodec-dev"));
+}
+
 TEST(Mp4, IsAFilmThatPlayersTake) {
+    if (!LOCKSTEP_HAS_MP4) GTEST_SKIP() << "built without libav";
     SeriesOptions options;
     options.scale = 0.99;  // 297 by 198: the width is odd
     const QByteArray film = seriesOf(Format::mp4, options);

@@ -18,7 +18,7 @@ protected:
     Theme theme_ = makeTheme(GetParam());
 
     void expectContrast(Ink ink, Ink ground, double least) {
-        EXPECT_GE(contrast(theme_.color(ink), theme_.color(ground)), least)
+        EXPECT_GE(contrast(theme_.rgba(ink), theme_.rgba(ground)), least)
             << nameOf(ink) << " on " << nameOf(ground) << " in "
             << theme::nameOf(GetParam()).toStdString();
     }

@@ -29,7 +29,7 @@ if(TARGET lockstep_window)
     topics_test.cpp
     trial_test.cpp
     QT LIBS lockstep_window lockstep_session lockstep_lesson lockstep_catalog lockstep_figures
-            lockstep_exporting Qt6::DBus Qt6::Test)
+            lockstep_exporting Qt6::Test)
   lockstep_test(test_window_data images_test.cpp imported_runs_test.cpp released_data_test.cpp
     QT LIBS lockstep_window lockstep_lesson lockstep_catalog lockstep_script lockstep_slides Qt6::Test)
   lockstep_test(test_every_lesson every_lesson_test.cpp learner.cpp learner.h

@@ -3,8 +3,8 @@
 #include <csignal>
 #include <filesystem>
 
+#include "platform/platform.h"
 #include "support/paths.h"
-#include "window/desktop_motion.h"
 #include "window/learn/learn_page.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
@@ -69,17 +69,6 @@ TEST_F(Starting, MotionFollowsTheDesktopUntilSomebodyChooses) {
     EXPECT_TRUE(look.reducedMotion());
     look.setReducedMotion(false);
     EXPECT_FALSE(look.reducedMotion());
-    const QVariant off(false);
-    EXPECT_EQ(
-        window::wantsLittleMotion(u"org.gnome.desktop.interface"_s, u"enable-animations"_s, off),
-        true);
-    EXPECT_EQ(window::wantsLittleMotion(u"org.kde.kdeglobals.KDE"_s, u"AnimationDurationFactor"_s,
-                                        u"0.5"_s),
-              false);
-    EXPECT_EQ(window::wantsLittleMotion(u"org.freedesktop.appearance"_s, u"reduced-motion"_s, 1U),
-              true);
-    EXPECT_FALSE(window::wantsLittleMotion(u"org.freedesktop.appearance"_s, u"color-scheme"_s, 1U)
-                     .has_value());
 }
 
 TEST_F(Starting, NothingIsCutWhereWordsAreLarge) {
@@ -185,7 +174,7 @@ TEST_F(Starting, ALogoutKeepsTheSessionAsClosingDoes) {
     enter();
     elect();
     const std::uint64_t place = digest();
-    for (const int sign : {SIGTERM, SIGHUP, SIGINT}) {
+    for (const int sign : platform::quitSignals()) {
         ASSERT_TRUE(window->isVisible());
         std::raise(sign);
         EXPECT_TRUE(QTest::qWaitFor([&] { return !window->isVisible(); }));

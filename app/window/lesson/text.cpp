@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "lesson/images.h"
+#include "svg/xml.h"
 #include "theme/bitmaps.h"
 #include "window/widgets/roles.h"
 
@@ -120,7 +121,7 @@ private:
         const auto bitmap = node.image ? theme::scaledBitmap(*node.image, limit) : nullptr;
         if (!bitmap) return wrap(u"i"_s, node);
         html_ += u"<img src=\"%1\" width=\"%2\" alt=\"%3\">"_s.arg(
-            QString::fromStdString(theme::dataUrl(*bitmap)),
+            QString::fromStdString(exporting::dataUrl("image/" + bitmap->format, bitmap->file)),
             QString::number(std::ceil(bitmap->size.width / ratio)), escaped(node.text));
     }
 

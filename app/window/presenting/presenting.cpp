@@ -5,11 +5,11 @@
 #include <QScreen>
 #include <utility>
 
+#include "platform/desktop.h"
 #include "session/playback.h"
 #include "window/lesson/panel.h"
 #include "window/main_window.h"
 #include "window/next/asker.h"
-#include "window/presenting/awake.h"
 #include "window/presenting/talk_picker.h"
 #include "window/presenting/wall_commands.h"
 #include "window/presenting/wall_cover.h"
@@ -118,7 +118,7 @@ void Presenting::open(session::Session& session, NextAsker& asker, Talk talk) {
     window_.session().playback().pause();
     wall_ = new Wall(session, window_.look(), window_.figures(), std::move(talk), asker);
     presenter_ = std::make_unique<PresenterWindow>(*wall_, session, window_.look());
-    awake_ = std::make_unique<Awake>(nullptr);
+    awake_ = platform::keepScreenAwake();
     connect(wall_, &Wall::ended, this, &Presenting::finish, Qt::QueuedConnection);
     connect(&wall_->commands(), &WallCommands::notesAsked, this,
             [this] { presenter_->setVisible(!presenter_->isVisible()); });

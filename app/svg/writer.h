@@ -1,22 +1,35 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Parts as elements of SVG, for pictures and for web pages. Remembers the letters that it wrote, so
-// that the fonts inside the file have no others.
+// The SVG writer. Text stays text, and nothing needs clipping, which some viewers ignore.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
 #include <utility>
 
 #include "drawing/figure.h"
-#include "theme/theme.h"
+#include "theme/palette.h"
 
 namespace lockstep::exporting {
 
+// What the writer needs from a font library. With neither function, text names its font only.
+struct SvgFonts {
+    // An OpenType font with just these characters, to embed in the file; empty if there is none.
+    std::function<std::string(drawing::Face, drawing::Weight, const std::set<char32_t>&)> subset;
+    // If set, text is written as these paths instead.
+    std::function<drawing::Path(const drawing::Text&)> outlines;
+};
+
+// A figure as an SVG file that is `scale` times its size. The same input gives the same bytes.
+std::string svgDocument(const drawing::Figure& figure, theme::Palette palette,
+                        const SvgFonts& fonts = {}, double scale = 1, bool transparent = false);
+
+// Writes parts as SVG elements, and remembers their characters so that fonts can be subset.
 class SvgParts {
 public:
-    // With outlines, words are shapes instead of text.
-    SvgParts(const theme::Theme& theme, bool outlines) : theme_(theme), outlines_(outlines) {}
+    SvgParts(theme::Palette palette, SvgFonts fonts)
+        : palette_(palette), fonts_(std::move(fonts)) {}
 
     // One element, or two if a pattern lies over it; nothing for what is not seen. `more` are
     // attributes of the first.
@@ -34,13 +47,15 @@ private:
     std::string textOf(const drawing::Text& text, const std::string& attributes);
     void addPaint(std::string& out, const char* name, const drawing::Paint& paint) const;
 
-    const theme::Theme& theme_;
-    bool outlines_;
+    theme::Palette palette_;
+    SvgFonts fonts_;
     std::map<std::pair<drawing::Face, drawing::Weight>, std::set<char32_t>> letters_;
 };
 
 // With two decimals at most: a hundredth of a pixel is enough.
 std::string svgNumber(double value);
 std::string svgPoint(drawing::Point point);
+
+drawing::Path arcCurves(const drawing::Arc& arc);
 
 }  // namespace lockstep::exporting

@@ -1,17 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "exporting/svg_parts.h"
-
-#include <QPainterPath>
-#include <QString>
+#include "svg/writer.h"
 
 #include "base/text.h"
 #include "drawing/dashes.h"
 #include "drawing/hatch.h"
+#include "drawing/motion.h"
 #include "drawing/shapes.h"
-#include "exporting/font_subset.h"
-#include "exporting/xml.h"
-#include "theme/bitmaps.h"
-#include "theme/figure_painter.h"
+#include "svg/xml.h"
 
 namespace lockstep::exporting {
 namespace {
@@ -33,19 +28,6 @@ std::string pathData(const Path& path) {
     return data;
 }
 
-std::string pathData(const QPainterPath& path) {
-    std::string data;
-    for (int i = 0; i < path.elementCount(); ++i) {
-        const QPainterPath::Element& element = path.elementAt(i);
-        const char* command = " ";
-        if (element.isMoveTo()) command = "M";
-        if (element.isLineTo()) command = "L";
-        if (element.isCurveTo()) command = "C";
-        data += command + svgPoint({element.x, element.y});
-    }
-    return data;
-}
-
 std::string boxAttributes(const Rect& rect) {
     return attribute("x", svgNumber(rect.x)) + attribute("y", svgNumber(rect.y)) +
            attribute("width", svgNumber(rect.width)) + attribute("height", svgNumber(rect.height));
@@ -55,7 +37,39 @@ std::string boxAttributes(const Rect& rect) {
 std::string imageElement(const Part& part, const std::string& attributes) {
     return "<image" + boxAttributes(std::get<Box>(part.shape).rect) + attributes +
            attribute("xmlns:xlink", "http://www.w3.org/1999/xlink") +
-           attribute("xlink:href", theme::dataUrl(*part.bitmap)) + "/>";
+           attribute("xlink:href", dataUrl("image/" + part.bitmap->format, part.bitmap->file)) +
+           "/>";
+}
+
+// Ids that any reader takes, each once.
+class Ids {
+public:
+    std::string operator()(const std::string& markId) {
+        std::string id = "m-";
+        for (const char letter : markId) {
+            const bool isPlain = (letter >= '0' && letter <= '9') ||
+                                 (letter >= 'a' && letter <= 'z') ||
+                                 (letter >= 'A' && letter <= 'Z') || letter == '_';
+            id += isPlain ? letter : '-';
+        }
+        while (!taken_.insert(id).second)
+            id += '-';
+        return id;
+    }
+
+private:
+    std::set<std::string> taken_;
+};
+
+std::string groupOf(const Mark& mark, const std::string& id, SvgParts& parts) {
+    std::string group = "<g" + attribute("id", id);
+    if (mark.place != Point{})
+        group += attribute("transform", "translate(" + svgPoint(mark.place) + ')');
+    group += ">";
+    if (!mark.description.empty()) group += "<title>" + escaped(mark.description.text) + "</title>";
+    for (const Part& part : mark.parts)
+        group += parts.elementOf(part);
+    return group + "</g>\n";
 }
 
 }  // namespace
@@ -64,10 +78,10 @@ std::string svgNumber(double value) { return text::decimal(value, 2); }
 std::string svgPoint(Point point) { return svgNumber(point.x) + ' ' + svgNumber(point.y); }
 
 void SvgParts::addPaint(std::string& out, const char* name, const Paint& paint) const {
-    const QColor color = theme_.color(paint);
-    out += attribute(name, paint ? color.name().toStdString() : "none");
-    if (paint && color.alpha() < 255)
-        out += attribute(std::string(name) + "-opacity", svgNumber(color.alphaF()));
+    const theme::Color color = palette_.rgba(paint);
+    out += attribute(name, paint ? color.hex() : "none");
+    if (paint && color.alpha < 255)
+        out += attribute(std::string(name) + "-opacity", svgNumber(color.alpha / 255.0));
 }
 
 std::string SvgParts::styleOf(const Part& part) const {
@@ -93,7 +107,7 @@ std::string SvgParts::elementOf(const Part& part, const std::string& more) {
     const Text* text = std::get_if<Text>(&part.shape);
     std::string element = text ? textOf(*text, attributes) : shapeOf(part.shape, attributes);
 
-    const Pattern pattern = theme_.pattern(part.style.fill.ink);
+    const Pattern pattern = palette_.pattern(part.style.fill.ink);
     if (pattern == Pattern::plain) return element;
     Part lines;
     lines.shape = hatch(part.shape, pattern, patternGap);
@@ -113,13 +127,13 @@ std::string SvgParts::shapeOf(const Shape& shape, const std::string& attributes)
     if (const Path* path = std::get_if<Path>(&shape))
         return "<path" + attribute("d", pathData(*path)) + attributes + "/>";
     if (const Arc* arc = std::get_if<Arc>(&shape); arc && arc->sweep != 0)
-        return "<path" + attribute("d", pathData(theme::pathOf(*arc))) + attributes + "/>";
+        return "<path" + attribute("d", pathData(arcCurves(*arc))) + attributes + "/>";
     return {};
 }
 
 std::string SvgParts::textOf(const Text& text, const std::string& attributes) {
-    if (outlines_)
-        return "<path" + attribute("d", pathData(theme::outlinesOf(text, theme_))) + attributes +
+    if (fonts_.outlines)
+        return "<path" + attribute("d", pathData(fonts_.outlines(text))) + attributes +
                attribute("aria-label", escaped(text.words)) + "/>";
     noteLetters(text.face, text.weight, text.words);
     const bool isCode = text.face == Face::code;
@@ -137,23 +151,53 @@ std::string SvgParts::textOf(const Text& text, const std::string& attributes) {
 }
 
 void SvgParts::noteLetters(Face face, Weight weight, const std::string& words) {
-    for (const char32_t letter : QString::fromStdString(words).toStdU32String())
+    for (const char32_t letter : decodeUtf8(words))
         letters_[{face, weight}].insert(letter);
 }
 
 std::string SvgParts::fontFaces() const {
+    if (!fonts_.subset) return {};
     std::string faces;
     for (const auto& [key, letters] : letters_) {
         const auto [face, weight] = key;
-        const QByteArray font = fontSubset(theme::fontFile(face, weight), letters);
-        if (font.isEmpty()) continue;
-        faces += "@font-face{font-family:\"" + theme::familyName(face).toStdString() +
-                 "\";font-weight:" + std::to_string(theme::weightNumber(weight)) +
-                 ";src:url(data:font/otf;base64," + font.toBase64().toStdString() + ")}\n";
+        const std::string font = fonts_.subset(face, weight, letters);
+        if (font.empty()) continue;
+        faces += std::string("@font-face{font-family:\"") + theme::fontFamily(face) +
+                 "\";font-weight:" + std::to_string(theme::weightNumber(weight)) + ";src:url(" +
+                 dataUrl("font/otf", font) + ")}\n";
     }
     // The fonts inside join no letters to signs; one that a viewer takes instead may not either.
     if (!faces.empty()) faces += "text{font-variant-ligatures:none}\n";
     return faces;
+}
+
+std::string svgDocument(const Figure& figure, theme::Palette palette, const SvgFonts& fonts,
+                        double scale, bool transparent) {
+    SvgParts parts(palette, fonts);
+    const std::string width = svgNumber(figure.size.width);
+    const std::string height = svgNumber(figure.size.height);
+    std::string body;
+    if (!transparent)
+        body = "<rect" + attribute("width", width) + attribute("height", height) +
+               attribute("fill", palette.rgba(Ink::ground).hex()) + "/>\n";
+    Ids ids;
+    for (const std::size_t index : paintingOrder(figure)) {
+        const Mark mark = drawing::at(figure.marks[index], figure.time);
+        body += groupOf(mark, ids(mark.id.key()), parts);
+    }
+
+    std::string svg =
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+        "<svg xmlns=\"http://www.w3.org/2000/svg\"";
+    svg += attribute("width", svgNumber(figure.size.width * scale));
+    svg += attribute("height", svgNumber(figure.size.height * scale));
+    svg += attribute("viewBox", "0 0 " + width + ' ' + height);
+    svg += " role=\"img\" aria-labelledby=\"title desc\">\n";
+    svg += "<title id=\"title\">" + escaped(figure.title) + "</title>\n";
+    svg += "<desc id=\"desc\">" + escaped(figure.description.text) + "</desc>\n";
+    const std::string faces = parts.fontFaces();
+    if (!faces.empty()) svg += "<style>\n" + faces + "</style>\n";
+    return svg + body + "</svg>\n";
 }
 
 }  // namespace lockstep::exporting

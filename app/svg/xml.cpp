@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "svg/xml.h"
+
+#include <algorithm>
+
+#include "kernel/characters.h"
+
+namespace lockstep::exporting {
+
+std::u32string decodeUtf8(std::string_view text) {
+    std::u32string codes;
+    while (!text.empty()) {
+        const auto [code, length] = firstCharacter(text);
+        codes += length == 0 ? U'\uFFFD' : code;
+        text.remove_prefix(std::max<std::size_t>(length, 1));
+    }
+    return codes;
+}
+
+std::string escaped(std::string_view words) {
+    std::string result;
+    for (const char32_t code : decodeUtf8(words)) {
+        switch (code) {
+            case '&': result += "&amp;"; break;
+            case '<': result += "&lt;"; break;
+            case '>': result += "&gt;"; break;
+            case '"': result += "&quot;"; break;
+            case '\n':
+            case '\t': result += ' '; break;
+            default:
+                if (code >= 0x20 && code != 0xFFFE && code != 0xFFFF) result += inUtf8(code);
+        }
+    }
+    return result;
+}
+
+std::string dataUrl(const std::string& mediaType, std::string_view bytes) {
+    constexpr std::string_view digits =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    std::string url = "data:" + mediaType + ";base64,";
+    for (std::size_t at = 0; at < bytes.size(); at += 3) {
+        const std::string_view group = bytes.substr(at, 3);
+        unsigned bits = 0;
+        for (std::size_t i = 0; i < 3; ++i)
+            bits = bits << 8 | (i < group.size() ? static_cast<unsigned char>(group[i]) : 0U);
+        for (std::size_t i = 0; i < 4; ++i)
+            url += i <= group.size() ? digits[(bits >> (18 - 6 * i)) & 63] : '=';
+    }
+    return url;
+}
+
+std::string attribute(std::string_view name, std::string_view value) {
+    std::string text(" ");
+    text.append(name).append("=\"").append(value).append("\"");
+    return text;
+}
+
+}  // namespace lockstep::exporting
