@@ -110,7 +110,7 @@ TEST(Mp4, SaysWhatToInstallWithoutTheEncoder) {
     options.modules = empty.path();
     const auto series = exporting::makeSeries(Format::mp4, options);
     Slide slide;
-    slide.figure = sample();
+    slide.figure = sampleFigure();
     EXPECT_FALSE(series->add(slide));
     EXPECT_THAT(series->fault(), ::testing::HasSubstr("install libavcodec-dev"));
 }
