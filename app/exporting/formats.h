@@ -13,7 +13,7 @@ std::unique_ptr<Series> makePages(const SeriesOptions& options);
 std::unique_ptr<Series> makeGif(const SeriesOptions& options);
 std::unique_ptr<Series> makeMp4(const SeriesOptions& options);
 
-// The bundled fonts for the SVG writer: subsets by HarfBuzz, or with `outlines`, paths by Qt.
-SvgFonts svgFonts(const theme::Theme& theme, bool outlines);
+// Font subsets from HarfBuzz, and arcs and (if asked for) text outlines from Qt.
+SvgHooks qtSvgHooks(const theme::Theme& theme, bool outlines);
 
 }  // namespace lockstep::exporting

@@ -58,19 +58,21 @@ drawing::Path fromQtPath(const QPainterPath& path) {
 
 }  // namespace
 
-SvgFonts svgFonts(const theme::Theme& theme, bool outlines) {
-    SvgFonts fonts{fontSubset, {}};
+SvgHooks qtSvgHooks(const theme::Theme& theme, bool outlines) {
+    SvgHooks hooks;
+    hooks.subset = fontSubset;
+    hooks.arcCurves = [](const drawing::Arc& arc) { return fromQtPath(theme::pathOf(arc)); };
     if (outlines)
-        fonts.outlines = [theme](const drawing::Text& text) {
+        hooks.outlines = [theme](const drawing::Text& text) {
             return fromQtPath(theme::outlinesOf(text, theme));
         };
-    return fonts;
+    return hooks;
 }
 
 QByteArray toSvg(const drawing::Figure& figure, const ExportOptions& options) {
     const theme::Theme theme = theme::makeTheme(options.theme);
     return QByteArray::fromStdString(
-        svgDocument(figure, {theme.kind}, svgFonts(theme, options.outlines),
+        svgDocument(figure, {theme.kind}, qtSvgHooks(theme, options.outlines),
                     options.scale * options.larger, options.transparent));
 }
 

@@ -42,7 +42,7 @@ public:
     explicit WebPage(const SeriesOptions& options)
         : options_(options),
           theme_(theme::makeTheme(options.theme)),
-          parts_({theme_.kind}, svgFonts(theme_, false)) {}
+          parts_({theme_.kind}, qtSvgHooks(theme_, false)) {}
 
     bool add(const Slide& slide) override {
         if (options_.goesOn && !options_.goesOn(0)) return false;

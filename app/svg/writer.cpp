@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "svg/writer.h"
 
+#include <algorithm>
+
 #include "base/text.h"
 #include "drawing/dashes.h"
 #include "drawing/hatch.h"
@@ -26,6 +28,17 @@ std::string pathData(const Path& path) {
             case Verb::close: data += 'Z'; break;
         }
     return data;
+}
+
+// In two halves, because one SVG arc command cannot draw a full circle.
+std::string pathData(const Arc& arc) {
+    const double sweep = std::clamp(arc.sweep, -360.0, 360.0);
+    const auto point = [&](double fraction) {
+        return svgPoint(onCircle(arc.center, arc.radius, arc.start + sweep * fraction));
+    };
+    const std::string half =
+        'A' + svgPoint({arc.radius, arc.radius}) + (sweep > 0 ? " 0 0 1 " : " 0 0 0 ");
+    return 'M' + point(0) + half + point(0.5) + half + point(1);
 }
 
 std::string boxAttributes(const Rect& rect) {
@@ -127,13 +140,16 @@ std::string SvgParts::shapeOf(const Shape& shape, const std::string& attributes)
     if (const Path* path = std::get_if<Path>(&shape))
         return "<path" + attribute("d", pathData(*path)) + attributes + "/>";
     if (const Arc* arc = std::get_if<Arc>(&shape); arc && arc->sweep != 0)
-        return "<path" + attribute("d", pathData(arcCurves(*arc))) + attributes + "/>";
+        return "<path" +
+               attribute("d",
+                         hooks_.arcCurves ? pathData(hooks_.arcCurves(*arc)) : pathData(*arc)) +
+               attributes + "/>";
     return {};
 }
 
 std::string SvgParts::textOf(const Text& text, const std::string& attributes) {
-    if (fonts_.outlines)
-        return "<path" + attribute("d", pathData(fonts_.outlines(text))) + attributes +
+    if (hooks_.outlines)
+        return "<path" + attribute("d", pathData(hooks_.outlines(text))) + attributes +
                attribute("aria-label", escaped(text.words)) + "/>";
     noteLetters(text.face, text.weight, text.words);
     const bool isCode = text.face == Face::code;
@@ -156,11 +172,11 @@ void SvgParts::noteLetters(Face face, Weight weight, const std::string& words) {
 }
 
 std::string SvgParts::fontFaces() const {
-    if (!fonts_.subset) return {};
+    if (!hooks_.subset) return {};
     std::string faces;
     for (const auto& [key, letters] : letters_) {
         const auto [face, weight] = key;
-        const std::string font = fonts_.subset(face, weight, letters);
+        const std::string font = hooks_.subset(face, weight, letters);
         if (font.empty()) continue;
         faces += std::string("@font-face{font-family:\"") + theme::fontFamily(face) +
                  "\";font-weight:" + std::to_string(theme::weightNumber(weight)) + ";src:url(" +
@@ -171,9 +187,9 @@ std::string SvgParts::fontFaces() const {
     return faces;
 }
 
-std::string svgDocument(const Figure& figure, theme::Palette palette, const SvgFonts& fonts,
+std::string svgDocument(const Figure& figure, theme::Palette palette, const SvgHooks& hooks,
                         double scale, bool transparent) {
-    SvgParts parts(palette, fonts);
+    SvgParts parts(palette, hooks);
     const std::string width = svgNumber(figure.size.width);
     const std::string height = svgNumber(figure.size.height);
     std::string body;

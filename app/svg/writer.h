@@ -13,23 +13,25 @@
 
 namespace lockstep::exporting {
 
-// What the writer needs from a font library. With neither function, text names its font only.
-struct SvgFonts {
+// What a toolkit can add to an SVG file. Each function is optional.
+struct SvgHooks {
     // An OpenType font with just these characters, to embed in the file; empty if there is none.
     std::function<std::string(drawing::Face, drawing::Weight, const std::set<char32_t>&)> subset;
     // If set, text is written as these paths instead.
     std::function<drawing::Path(const drawing::Text&)> outlines;
+    // If set, arcs are written as these curves, exactly as the toolkit paints them.
+    std::function<drawing::Path(const drawing::Arc&)> arcCurves;
 };
 
 // A figure as an SVG file that is `scale` times its size. The same input gives the same bytes.
 std::string svgDocument(const drawing::Figure& figure, theme::Palette palette,
-                        const SvgFonts& fonts = {}, double scale = 1, bool transparent = false);
+                        const SvgHooks& hooks = {}, double scale = 1, bool transparent = false);
 
 // Writes parts as SVG elements, and remembers their characters so that fonts can be subset.
 class SvgParts {
 public:
-    SvgParts(theme::Palette palette, SvgFonts fonts)
-        : palette_(palette), fonts_(std::move(fonts)) {}
+    SvgParts(theme::Palette palette, SvgHooks hooks)
+        : palette_(palette), hooks_(std::move(hooks)) {}
 
     // One element, or two if a pattern lies over it; nothing for what is not seen. `more` are
     // attributes of the first.
@@ -48,14 +50,12 @@ private:
     void addPaint(std::string& out, const char* name, const drawing::Paint& paint) const;
 
     theme::Palette palette_;
-    SvgFonts fonts_;
+    SvgHooks hooks_;
     std::map<std::pair<drawing::Face, drawing::Weight>, std::set<char32_t>> letters_;
 };
 
 // With two decimals at most: a hundredth of a pixel is enough.
 std::string svgNumber(double value);
 std::string svgPoint(drawing::Point point);
-
-drawing::Path arcCurves(const drawing::Arc& arc);
 
 }  // namespace lockstep::exporting

@@ -15,8 +15,6 @@
 
 #include "samples.h"
 #include "support/file_size_limit.h"
-#include "svg/writer.h"
-#include "theme/figure_painter.h"
 
 namespace lockstep::exporting {
 namespace {
@@ -83,27 +81,6 @@ TEST(Svg, TurnsTextIntoOutlinesWhenAsked) {
     EXPECT_FALSE(svg.contains(u"<text"_s));
     EXPECT_FALSE(svg.contains(u"@font-face"_s));
     EXPECT_TRUE(svg.contains(u"aria-label=\"x=7\""_s));
-}
-
-TEST(Svg, DrawsArcsWithTheSameCurvesAsQt) {
-    for (const double start : {-200.0, 0.0, 0.3, 47.0, 90.0, 269.5, 400.0}) {
-        for (const double sweep : {-360.0, -100.0, 0.7, 43.0, 90.0, 230.0, 360.0, 500.0}) {
-            SCOPED_TRACE(std::to_string(start) + " + " + std::to_string(sweep));
-            const drawing::Arc arc{{20, -7}, 150, start, sweep};
-            std::vector<drawing::Point> points;
-            for (const drawing::PathStep& step : exporting::arcCurves(arc).steps) {
-                if (step.verb == drawing::Verb::curve)
-                    points.insert(points.end(), {step.control1, step.control2});
-                points.push_back(step.to);
-            }
-            const QPainterPath expected = theme::pathOf(arc);
-            ASSERT_EQ(static_cast<int>(points.size()), expected.elementCount());
-            for (int i = 0; i < expected.elementCount(); ++i) {
-                EXPECT_NEAR(points[i].x, expected.elementAt(i).x, 1e-6) << i;
-                EXPECT_NEAR(points[i].y, expected.elementAt(i).y, 1e-6) << i;
-            }
-        }
-    }
 }
 
 TEST(Svg, LetsTheGroundShineThroughWhenAsked) {

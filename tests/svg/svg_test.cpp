@@ -26,26 +26,28 @@ TEST(PlainSvg, NeedsNoFontLibrary) {
     const std::string svg = svgDocument(labeledArc(), {theme::Kind::dark}, {}, 2);
     EXPECT_THAT(svg, HasSubstr(R"(width="200" height="100" viewBox="0 0 100 50")"));
     EXPECT_THAT(svg, HasSubstr(R"(<rect width="100" height="50" fill="#14181f"/>)"));
-    EXPECT_THAT(svg, HasSubstr(R"(d="M0 -10C5.52 -10 10 -5.52 10 0")"));
+    EXPECT_THAT(svg, HasSubstr(R"(d="M0 -10A10 10 0 0 1 7.07 -7.07A10 10 0 0 1 10 0")"));
     EXPECT_THAT(svg, HasSubstr(R"(stroke="#3ccfa0" stroke-opacity="0.5")"));
     EXPECT_THAT(svg, HasSubstr(">é&lt;</text>"));
     EXPECT_THAT(svg, Not(HasSubstr("@font-face")));
 }
 
 TEST(PlainSvg, EmbedsTheSubsetThatTheCallerSupplies) {
-    SvgFonts fonts;
-    fonts.subset = [](Face, Weight, const std::set<char32_t>& letters) {
+    SvgHooks hooks;
+    hooks.subset = [](Face, Weight, const std::set<char32_t>& letters) {
         EXPECT_EQ(letters, (std::set<char32_t>{U'<', U'é'}));
         return "foo";
     };
-    EXPECT_THAT(svgDocument(labeledArc(), {}, fonts),
+    EXPECT_THAT(svgDocument(labeledArc(), {}, hooks),
                 HasSubstr("\"Inter\";font-weight:700;src:url(data:font/otf;base64,Zm9v)"));
 }
 
-TEST(PlainSvg, UsesTheOutlinesThatTheCallerSupplies) {
-    SvgFonts fonts;
-    fonts.outlines = [](const Text&) { return segment({1, 2}, {3, 4}); };
-    const std::string svg = svgDocument(labeledArc(), {}, fonts);
+TEST(PlainSvg, UsesThePathsThatTheCallerSupplies) {
+    SvgHooks hooks;
+    hooks.outlines = [](const Text&) { return segment({1, 2}, {3, 4}); };
+    hooks.arcCurves = [](const Arc&) { return segment({5, 6}, {7, 8}); };
+    const std::string svg = svgDocument(labeledArc(), {}, hooks);
+    EXPECT_THAT(svg, HasSubstr(R"(d="M5 6L7 8")"));
     EXPECT_THAT(svg, HasSubstr(R"(d="M1 2L3 4")"));
     EXPECT_THAT(svg, Not(HasSubstr("<text")));
 }
