@@ -1,9 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // lockstep explore [SCRIPT] [--topic T] [--set DIAL=VALUE]… [--flaw F]… [--budget B]… …
-#include <unistd.h>
-
-#include <atomic>
-#include <csignal>
 #include <cstdio>
 
 #include "base/text.h"
@@ -13,6 +9,7 @@
 #include "cli/moments.h"
 #include "cli/specs.h"
 #include "explorer/report.h"
+#include "platform/platform.h"
 #include "script/text.h"
 #include "script/words.h"
 
@@ -25,13 +22,6 @@ constexpr std::uint64_t mostMegabytes = 1'000'000;
 constexpr std::uint64_t deepest = 1'000'000;
 constexpr std::uint64_t mostThreads = 64;
 
-// Set by Ctrl+C; a second one ends the program.
-std::atomic<bool> interrupted{false};
-
-void interrupt(int signal) {
-    interrupted = true;
-    std::signal(signal, SIG_DFL);
-}
 
 // A line on the terminal that is written over.
 void show(const explorer::Progress& progress) {
@@ -51,12 +41,11 @@ void show(const explorer::Progress& progress) {
 
 explorer::Report exploreWatched(const explorer::Request& request) {
     explorer::Watch watch;
-    watch.cancel = &interrupted;
-    const bool terminal = isatty(STDERR_FILENO) != 0;
+    const platform::StopRequest interrupt;
+    watch.cancel = &interrupt.flag();
+    const bool terminal = platform::isTerminal(stderr);
     if (terminal) watch.progress = show;
-    const auto before = std::signal(SIGINT, interrupt);
     explorer::Report report = explorer::run(request, watch);
-    std::signal(SIGINT, before);
     if (terminal) std::fputs("\r\x1b[K", stderr);
     return report;
 }

@@ -4,13 +4,9 @@
 
 #include <QApplication>
 #include <algorithm>
-#include <atomic>
 #include <chrono>
-#include <csignal>
 #include <cstdio>
 #include <filesystem>
-
-#include <unistd.h>
 
 #include "base/text.h"
 #include "catalog/catalog.h"
@@ -24,6 +20,7 @@
 #include "drawing/transform.h"
 #include "figures/catalog.h"
 #include "figures/space_time.h"
+#include "platform/platform.h"
 #include "resources.h"
 #include "script/text.h"
 
@@ -130,18 +127,11 @@ private:
     QApplication application_;
 };
 
-// Ctrl+C ends the work, and leaves what stood there before; a second one ends the program.
-std::atomic<bool> isStopped{false};
-
-void stop(int signal) {
-    isStopped = true;
-    std::signal(signal, SIG_DFL);
-}
-
 int saveWatched(const publish::Order& order, const std::vector<slides::Slide>& scenes) {
     using Clock = std::chrono::steady_clock;
     const figures::FigureCatalog figures = figures::allFigures();
-    const bool terminal = isatty(STDERR_FILENO) != 0;
+    const bool terminal = platform::isTerminal(stderr);
+    const platform::StopRequest interrupt;
     Clock::time_point next = Clock::now() + std::chrono::milliseconds(500);
     bool isShown = false;
     const auto progress = [&](double done) {
@@ -150,11 +140,9 @@ int saveWatched(const publish::Order& order, const std::vector<slides::Slide>& s
             next += std::chrono::milliseconds(100);
             isShown = true;
         }
-        return !isStopped;
+        return !interrupt.flag();
     };
-    const auto before = std::signal(SIGINT, stop);
     const exporting::Result result = publish::save(order, scenes, figures, progress);
-    std::signal(SIGINT, before);
     if (isShown) std::fputs("\r\x1b[K", stderr);
     return tell(result);
 }
