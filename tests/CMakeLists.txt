@@ -53,7 +53,7 @@ foreach(room IN LISTS rooms)
   # Without Qt, the rooms above the figures are not there to be tested.
   set(needsQt FALSE)
   if(IS_DIRECTORY "${PROJECT_SOURCE_DIR}/app/${room}"
-     AND NOT room MATCHES "^(drawing|figures)$")
+     AND NOT room MATCHES "^(drawing|figures|session)$")
     set(needsQt TRUE)
   endif()
   if(NOT (LOCKSTEP_CORE_ONLY AND needsQt))

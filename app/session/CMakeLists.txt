@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The one mutable heart: timeline, lesson and playback as a QObject.
+# The state behind any front end: the run, playback, lesson flow and autosave. No Qt.
 add_library(lockstep_session STATIC
+    autosave.cpp
     fact_table.cpp
     first_run.cpp
-    folder_lock.cpp
-    frozen_text.cpp
+    lesson_flow.cpp
     mend.cpp
+    narration.cpp
     playback.cpp
-    session.cpp
-    narration.cpp)
-target_link_libraries(lockstep_session PUBLIC lockstep_catalog lockstep_kernel lockstep_qt)
+    run.cpp)
+target_link_libraries(lockstep_session PUBLIC lockstep_catalog lockstep_script lockstep_kernel)

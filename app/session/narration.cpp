@@ -1,31 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/narration.h"
 
-#include <QCoreApplication>
-#include <QRegularExpression>
+#include <string_view>
 
 namespace lockstep::session {
-
-namespace {
-
-QString say(const char* text) { return QCoreApplication::translate("Narration", text); }
-
-}  // namespace
 
 Narration narrate(const Moment& moment) {
     if (moment.step == 0) {
         return {
-            say("This is how it begins."),
+            "This is how it begins.",
             moment.after->next()
-                ? say("Take a step, press play, or click in the picture to see what you can do.")
-                : say("Nothing happens by itself here: click in the picture to see what you can "
-                      "do.")};
+                ? "Take a step, press play, or click in the picture to see what you can do."
+                : "Nothing happens by itself here: click in the picture to see what you can do."};
     }
     const Event* event = mainEvent(*moment.events);
-    if (!event) return {QString::fromStdString(quietStep(moment)), {}};
+    if (!event) return {quietStep(moment), {}};
     const Telling both = told(toText(*event, moment.after->setup()));
-    return {QString::fromStdString(both.what), QString::fromStdString(both.why),
-            static_cast<int>(moment.events->size()) - 1, event};
+    return {both.what, both.why, static_cast<int>(moment.events->size()) - 1, event};
 }
 
 Narration narrate(const Timeline& timeline) {
@@ -33,9 +24,8 @@ Narration narrate(const Timeline& timeline) {
     for (const Break& found : timeline.currentBreaks()) {
         const InvariantSpec& promise =
             timeline.topic().info().invariants[static_cast<std::size_t>(found.invariant)];
-        narration.what = say("A promise is broken: %1")
-                             .arg(QString::fromStdString(told(found.explanation).what));
-        narration.why = QString::fromUtf8(promise.claim);
+        narration.what = "A promise is broken: " + told(found.explanation).what;
+        narration.why = promise.claim;
         narration.others = static_cast<int>(timeline.events().size());
         narration.breaksPromise = true;
         break;
@@ -43,10 +33,16 @@ Narration narrate(const Timeline& timeline) {
     return narration;
 }
 
-QString withoutCitations(QString sentence) {
-    static const QRegularExpression citation(
-        QStringLiteral(" \\((?:§|dissertation|Figure|section)[^)]*\\)"));
-    return sentence.remove(citation);
+std::string withoutCitations(std::string sentence) {
+    for (const std::string_view opening : {" (§", " (dissertation", " (Figure", " (section"}) {
+        for (auto at = sentence.find(opening); at != std::string::npos;
+             at = sentence.find(opening, at)) {
+            const auto end = sentence.find(')', at);
+            if (end == std::string::npos) break;
+            sentence.erase(at, end + 1 - at);
+        }
+    }
+    return sentence;
 }
 
 }  // namespace lockstep::session

@@ -2,8 +2,7 @@
 // What a step's events come to in words: the one that matters most, and why.
 #pragma once
 
-#include <QString>
-#include <optional>
+#include <string>
 
 #include "kernel/step_words.h"
 #include "kernel/timeline.h"
@@ -11,8 +10,8 @@
 namespace lockstep::session {
 
 struct Narration {
-    QString what;                  // one sentence
-    QString why;                   // the rest; may be empty
+    std::string what;              // one sentence
+    std::string why;               // the rest; may be empty
     int others = 0;                // further events of the step that are not told here
     const Event* event = nullptr;  // of the moment's events; null at the start
     bool breaksPromise = false;    // that is what matters most
@@ -24,6 +23,6 @@ Narration narrate(const Moment& moment);
 Narration narrate(const Timeline& timeline);
 
 // Without the sections of papers that it cites, for who reads the sentence and not the paper.
-QString withoutCitations(QString sentence);
+std::string withoutCitations(std::string sentence);
 
 }  // namespace lockstep::session

@@ -5,15 +5,12 @@
 #include <array>
 #include <cmath>
 
-#include "session/session.h"
+#include "base/text.h"
 
 namespace lockstep::session {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
-constexpr int frameMilliseconds = 16;
 constexpr int stepsAFrame = 400;
 // No one waits longer than this for a timer while nothing is in flight.
 constexpr double longestWait = 1.6;
@@ -28,44 +25,38 @@ bool anythingInFlight(const AnyWorld& world) {
 
 }  // namespace
 
-Playback::Playback(Session& session) : session_(session) {
-    timer_.setTimerType(Qt::PreciseTimer);
-    timer_.setInterval(frameMilliseconds);
-    connect(&timer_, &QTimer::timeout, this, &Playback::tick);
+Playback::Playback(Run& run) : run_(run) {
+    run_.interrupted.subscribe([this] { pause(); });
+    run_.shownTimeReset.subscribe([this] { resetPace(); });
 }
 
 void Playback::play() {
-    if (isPlaying() || !session_.hasRun()) return;
-    if (!target_ && session_.holdsBack()) return;
-    if (!session_.canStep()) {
-        session_.tellNothingIsDue();
-        return;
-    }
-    clock_.start();
-    timer_.start();
-    Q_EMIT session_.playbackChanged();
+    if (playing_ || !run_.hasTimeline()) return;
+    if ((!target_ && run_.holdsBack()) || !run_.checkCanStep()) return;
+    playing_ = true;
+    changed.notify();
 }
 
 void Playback::pause() {
-    if (!isPlaying()) return;
-    stop();
-    Q_EMIT session_.playbackChanged();
+    if (!playing_) return;
+    playing_ = false;
+    target_.reset();
+    resetPace();
+    changed.notify();
 }
 
-void Playback::stop() {
-    timer_.stop();
-    target_.reset();
+void Playback::resetPace() {
     gliding_ = false;
     rest_ = 0;
 }
 
 void Playback::playTo(Step step, double seconds) {
     pause();
-    const Timeline& timeline = session_.timeline();
+    const Timeline& timeline = run_.timeline();
     if (step <= timeline.step()) return;
     const auto length = (timeline.timeAt(step) - timeline.time()).count();
     if (length <= 0) {  // by hand: no time passes, so there is nothing to watch
-        session_.goTo(step);
+        run_.goTo(step);
         return;
     }
     target_ = step;
@@ -77,7 +68,7 @@ void Playback::setSpeed(double speed) {
     speed = std::clamp(speed, slowest, fastest);
     if (speed == speed_) return;
     speed_ = speed;
-    Q_EMIT session_.playbackChanged();
+    changed.notify();
 }
 
 void Playback::faster() {
@@ -90,28 +81,11 @@ void Playback::slower() {
     setSpeed(next == usualSpeeds.begin() ? slowest : *std::prev(next));
 }
 
-void Playback::settle() {
-    shown_ = session_.hasRun() ? session_.timeline().time() : Time{};
-    gliding_ = false;
-    rest_ = 0;
-}
-
-void Playback::showTime(Time time) {
-    shown_ = std::max(shown_, time);
-    if (const auto next = session_.nextTime()) shown_ = std::min(shown_, *next);
-    Q_EMIT session_.timeShown(shown_);
-}
-
-void Playback::tick() {
-    // A window that was busy does not make the run jump.
-    advance(std::min(static_cast<double>(clock_.restart()) / 1000.0, 0.1));
-}
-
 // The speed for now: faster where nothing is in flight and the next thing is far off.
 double Playback::paceTowards(std::optional<Time> next) {
     const double speed = target_ ? targetSpeed_ : speed_;
-    const Time stepTime = session_.timeline().time();
-    if (!next || target_ || anythingInFlight(session_.timeline().world())) {
+    const Time stepTime = run_.timeline().time();
+    if (!next || target_ || anythingInFlight(run_.timeline().world())) {
         gliding_ = false;
         return speed;
     }
@@ -121,44 +95,41 @@ double Playback::paceTowards(std::optional<Time> next) {
 }
 
 void Playback::advance(double seconds) {
-    if (!session_.hasRun()) return;
-    const auto next = session_.nextTime();
+    if (!run_.hasTimeline()) return;
+    const auto next = run_.nextTime();
     if (!next) {
         pause();
-        Q_EMIT session_.told(tr("Nothing more happens by itself."));
+        message.notify("Nothing more happens by itself.");
         return;
     }
     const double moved = seconds * 1e6 * paceTowards(next) + rest_;
     rest_ = moved - std::floor(moved);
-    Time until = shown_ + Time(static_cast<Time::rep>(moved));
+    Time until = run_.shownTime() + Time(static_cast<Time::rep>(moved));
     // A glide ends at what it goes to: from there on the speed counts again.
     if (gliding_) until = std::min(until, *next);
-    if (target_ && session_.timeline().timeAt(*target_) <= until) {
-        const Step step = *target_;
-        pause();
-        session_.goTo(step);
+    if (target_ && run_.timeline().timeAt(*target_) <= until) {
+        run_.goTo(*target_);  // which also pauses
         return;
     }
-    if (until >= *next) session_.advance(until, stepsAFrame);
-    shown_ = session_.timeline().time();
-    showTime(until);
+    if (until >= *next) run_.advance(until, stepsAFrame, !target_);
+    run_.showTime(until);
 }
 
-QString speedText(double speed) {
-    if (speed >= 0.995) return QString::number(std::round(speed * 10) / 10);
+std::string speedText(double speed) {
+    if (speed >= 0.995) return text::decimal(speed, 1);
     const double part = 1 / speed;
     const double rounded = part >= 100 ? std::round(part / 10) * 10 : std::round(part);
-    return u"1/"_s + QString::number(rounded);
+    return "1/" + text::decimal(rounded, 0);
 }
 
-QString speedMeaning(double speed) {
+std::string speedMeaning(double speed) {
     const auto microseconds = static_cast<std::int64_t>(std::llround(speed * 1e6));
     // Two digits are enough to tell speeds apart.
     std::int64_t unit = 1;
     while (microseconds / unit >= 100)
         unit *= 10;
     const Duration rounded((microseconds + unit / 2) / unit * unit);
-    return Playback::tr("1 s here = %1").arg(QString::fromStdString(toText(rounded)));
+    return "1 s here = " + toText(rounded);
 }
 
 double speedToPlace(double speed) {

@@ -61,7 +61,7 @@ public:
             stage_.setFocus();
             stage_.setFocusedMark(id_);
         } else if (action == pressAction()) {
-            Q_EMIT stage_.activated(id_, rect().center());
+            stage_.activate(id_, rect().center());
         }
     }
     QStringList keyBindingsForAction(const QString& action) const override {

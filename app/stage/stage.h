@@ -83,6 +83,8 @@ public:
 
     // The marks that can be touched, in reading order, for screen readers and the keyboard.
     std::vector<const drawing::Mark*> touchableMarks() const;
+    // Does what a click on the mark does.
+    void activate(const QString& markId, QPoint at) { Q_EMIT activated(markId, at); }
 
 Q_SIGNALS:
     // A click, or Enter on the focused mark.

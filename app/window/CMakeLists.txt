@@ -3,6 +3,7 @@
 add_library(lockstep_window STATIC
     action_menus.cpp areas.cpp columns.cpp commands.cpp comparison.cpp desktop_motion.cpp
     focus_keys.cpp leave_signals.cpp look.cpp main_window.cpp run.cpp settings.cpp stage_view.cpp
+    folder_lock.cpp session.cpp side_by_side.cpp
     start_page.cpp window_commands.cpp workspace.cpp workspace_columns.cpp
     dialogs/export_dialog.cpp dialogs/export_source.cpp dialogs/help_pages.cpp
     dialogs/picture_data.cpp

@@ -73,7 +73,7 @@ MarkMeaning meaningOf(const drawing::ItemId& item, const Setup& setup) {
     return {};
 }
 
-ActionMenus::ActionMenus(session::Session& session, const Look& look, QWidget* window)
+ActionMenus::ActionMenus(Session& session, const Look& look, QWidget* window)
     : QObject(window), session_(session), look_(look), window_(window) {}
 
 QString ActionMenus::titleOf(const MarkMeaning& meaning) const {
@@ -189,7 +189,7 @@ QString ActionMenus::healRefusal() const {
 void ActionMenus::heal() {
     const QString refusal = healRefusal();
     if (refusal.isEmpty()) return perform(Action{Verb::healAll, {}, {}, 0, 0});
-    Q_EMIT session_.told(tr("Nothing to heal: %1.").arg(refusal));
+    session_.tell(tr("Nothing to heal: %1.").arg(refusal));
 }
 
 std::optional<Action> ActionMenus::cutInTwo() const {
@@ -229,7 +229,7 @@ void ActionMenus::popUpWorld(QPoint at) {
     if (!session_.hasRun()) return;
     const auto offers = offersAtWorld(session_.timeline().world(), session_.topic());
     if (offers.empty()) {
-        Q_EMIT session_.told(tr("All actions here belong to a server: press 1 to 9."));
+        session_.tell(tr("All actions here belong to a server: press 1 to 9."));
         return;
     }
     QMenu* menu = newMenu();
@@ -245,7 +245,7 @@ void ActionMenus::popUpWorld(QPoint at) {
 
 void ActionMenus::perform(const Action& action) {
     const QString why = session_.act(action);
-    if (!why.isEmpty()) Q_EMIT session_.told(why);
+    if (!why.isEmpty()) session_.tell(why);
 }
 
 void ActionMenus::perform(const Offer& offer, QPoint at) {
@@ -293,7 +293,7 @@ void ActionMenus::popUp(const drawing::ItemId& item, const QStringList& selected
 
 // --- Asking for what is left open ---------------------------------------------------------------
 
-InputPopup::InputPopup(session::Session& session, const Offer& offer, QWidget* parent)
+InputPopup::InputPopup(Session& session, const Offer& offer, QWidget* parent)
     : QFrame(parent, Qt::Popup),
       session_(session),
       offer_(offer),

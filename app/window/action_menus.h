@@ -14,8 +14,8 @@
 
 #include "drawing/item_id.h"
 #include "kernel/offers.h"
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -33,7 +33,7 @@ class ActionMenus final : public QObject {
     Q_OBJECT
 
 public:
-    ActionMenus(session::Session& session, const Look& look, QWidget* window);
+    ActionMenus(Session& session, const Look& look, QWidget* window);
 
     // The menu for a mark, with what is selected in mind; null if the mark has none.
     QMenu* menuFor(const drawing::ItemId& item, const QStringList& selectedServers, QPoint at = {});
@@ -65,7 +65,7 @@ private:
     QMenu* newMenu();
     QString titleOf(const MarkMeaning& meaning) const;
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     QWidget* window_;
 };
@@ -75,7 +75,7 @@ class InputPopup final : public QFrame {
     Q_OBJECT
 
 public:
-    InputPopup(session::Session& session, const Offer& offer, QWidget* parent);
+    InputPopup(Session& session, const Offer& offer, QWidget* parent);
 
     void openAt(QPoint globalPosition);
     QLineEdit* field() { return field_; }
@@ -85,7 +85,7 @@ private:
     void perform();
     void complain(const QString& why);
 
-    session::Session& session_;
+    Session& session_;
     Offer offer_;
     std::optional<Action> action_;  // with what was typed, if it can be done
     QLineEdit* field_;

@@ -3,32 +3,10 @@
 
 #include <QApplication>
 #include <algorithm>
-#include <vector>
-
-#include "window/learn/learn_page.h"
-#include "window/main_window.h"
-#include "window/panels/header_bar.h"
-#include "window/review/page.h"
-#include "window/start_page.h"
-#include "window/workspace.h"
 
 namespace lockstep::window {
 
 namespace {
-
-std::vector<QWidget*> areasOf(MainWindow& window) {
-    std::vector<QWidget*> areas{&window.header()};
-    if (window.isInWorkspace()) {
-        for (QWidget* area : window.workspace().areas())
-            areas.push_back(area);
-        return areas;
-    }
-    if (window.learnPage().isVisible()) areas.push_back(window.learnPage().search());
-    for (QWidget* page : std::initializer_list<QWidget*>{
-             &window.startPage(), window.learnPage().shown(), &window.reviewPage()})
-        if (page->isVisible()) areas.push_back(page);
-    return areas;
-}
 
 bool isIn(const QWidget* area, const QWidget* widget) {
     return widget && (widget == area || area->isAncestorOf(widget));
@@ -51,8 +29,8 @@ QWidget* stopIn(QWidget* area) {
 
 }  // namespace
 
-void goToArea(MainWindow& window, int by) {
-    const std::vector<QWidget*> areas = areasOf(window);
+void goToArea(const std::vector<QWidget*>& areas, int by,
+              const std::function<void(QWidget*)>& reveal) {
     const auto count = static_cast<int>(areas.size());
     const auto here = std::find_if(areas.begin(), areas.end(), [](const QWidget* area) {
         return isIn(area, QApplication::focusWidget());
@@ -61,7 +39,7 @@ void goToArea(MainWindow& window, int by) {
     for (int tried = 0; tried < count; ++tried) {
         at = (at + by + count) % count;
         QWidget* area = areas[static_cast<std::size_t>(at)];
-        if (window.isInWorkspace()) window.workspace().bringForward(area);
+        reveal(area);
         if (QWidget* stop = stopIn(area)) return stop->setFocus(Qt::TabFocusReason);
     }
 }

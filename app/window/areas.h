@@ -3,11 +3,15 @@
 // would take dozens of presses.
 #pragma once
 
+#include <QWidget>
+#include <functional>
+#include <vector>
+
 namespace lockstep::window {
 
-class MainWindow;
-
-// To the next one, or with -1 to the one before. Each has the keyboard where it had it last.
-void goToArea(MainWindow& window, int by);
+// Moves the focus to the next area, or to the previous one if `by` is -1. `reveal` is called first
+// for each area that is tried, since it may be behind a tab.
+void goToArea(const std::vector<QWidget*>& areas, int by,
+              const std::function<void(QWidget*)>& reveal);
 
 }  // namespace lockstep::window

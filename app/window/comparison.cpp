@@ -4,26 +4,21 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QKeyEvent>
-#include <QPainter>
+#include <QLineEdit>
 #include <QScreen>
-#include <QSplitter>
 #include <algorithm>
 
-#include "figures/caption.h"
-#include "session/playback.h"
+#include "base/text.h"
 #include "theme/style_sheet.h"
 #include "window/panels/header_bar.h"
 #include "window/runs/run_files.h"
-#include "window/stage_view.h"
 #include "window/widgets/dial_editor.h"
-#include "window/widgets/icons.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 #include "window/widgets/sheet.h"
 
 namespace lockstep::window {
 
-using drawing::Ink;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -34,7 +29,7 @@ struct Variation {
 };
 
 // All that one switch or one choice makes of the scenario.
-std::vector<Variation> variationsOf(const session::Session& session) {
+std::vector<Variation> variationsOf(const Session& session) {
     std::vector<Variation> all;
     const Scenario& now = session.timeline().setup().scenario;
     const TopicInfo& topic = session.topic();
@@ -59,8 +54,6 @@ std::vector<Variation> variationsOf(const session::Session& session) {
     return all;
 }
 
-// Slow enough to look from one side to the other.
-constexpr int playEvery = 700;
 constexpr int titleHeight = 40;
 
 // What cannot be done in one world only.
@@ -101,7 +94,7 @@ QWidget* Comparison::makeChoice() {
             std::shared_ptr<Timeline> other =
                 script::replayIn(session_.timeline(), variation.scenario, skipped, faults);
             if (!other) {
-                Q_EMIT session_.told(QString::fromStdString(faults.front().message));
+                session_.tell(QString::fromStdString(faults.front().message));
                 return;
             }
             const QString left =
@@ -137,7 +130,7 @@ void Comparison::compareWithScript() {
     if (opened.fault.isEmpty()) return;
     // What is wrong is said on the line that the sheet covers.
     sheets_.close();
-    Q_EMIT session_.told(opened.fault);
+    session_.tell(opened.fault);
 }
 
 void Comparison::compareWith(std::shared_ptr<Timeline> other, const QString& title) {
@@ -148,211 +141,128 @@ void Comparison::compareWith(std::shared_ptr<Timeline> other, const QString& tit
     std::shared_ptr<Timeline> mine = script::replayIn(
         session_.timeline(), session_.timeline().setup().scenario, skipped, faults);
     if (window_) window_->close();
-    window_ = new CompareWindow(session_.catalog(), figures_, look_,
-                                {std::move(mine), tr("As it ran")}, {std::move(other), title});
+    auto look = std::make_unique<Look>();
+    look->setChoice(look_.choice());
+    look->setTextSize(look_.textSize());
+    look->setReducedMotion(look_.reducedMotion());
+    window_ = new CompareWindow(session_.catalog(), figures_, std::move(look),
+                                {std::move(mine), std::move(other)}, title);
     window_->show();
 }
 
 CompareWindow::CompareWindow(const Catalog& catalog, const figures::FigureCatalog& figures,
-                             const Look& windowLook, Run left, Run right) {
-    look_.setChoice(windowLook.choice());
-    look_.setTextSize(windowLook.textSize());
-    look_.setReducedMotion(windowLook.reducedMotion());
+                             std::unique_ptr<Look> look,
+                             const std::array<std::shared_ptr<Timeline>, 2>& runs,
+                             const QString& rightTitle)
+    : SideBySide(catalog, figures, *look, runs, nullptr), ownLook_(std::move(look)) {
     setWindowTitle(tr("Side by side – Lockstep"));
     setAttribute(Qt::WA_DeleteOnClose);
-    difference_ = script::firstDifference(*left.timeline, *right.timeline);
-    for (Side& side : sides_)
-        side.session = std::make_unique<session::Session>(catalog);
-    auto* columns = new QSplitter(Qt::Horizontal, this);
-    columns->setChildrenCollapsible(false);
-    columns->setHandleWidth(1);
-    columns->addWidget(buildSide(0, std::move(left), figures));
-    columns->addWidget(buildSide(1, std::move(right), figures));
-    columns->setSizes({1000, 1000});
-    setFocusPolicy(Qt::StrongFocus);
-    auto* layout = columnIn(this);
-    layout->addWidget(columns, 1);
-    layout->addWidget(buildFoot());
-    player_.setInterval(playEvery);
-    connect(&player_, &QTimer::timeout, this, [this] {
-        if (!step()) togglePlay();
+    for (std::size_t side = 0; side < runs.size(); ++side) {
+        addHeader(side, side == 0 ? tr("Original run") : rightTitle, "heading");
+        counts_[side] = addHeader(side, {}, "muted");
+        invariants_[side] = addHeader(side, {}, "body");
+        connect(&session(side), &Session::moved, this, [this, side] { refreshHeader(side); });
+    }
+    toDifference_ =
+        addButton(tr("First difference"), nullptr, tr("Go to the first difference"), u"D"_s);
+    connect(toDifference_, &QPushButton::clicked, this, &CompareWindow::goToDifference);
+    auto* action = new QLineEdit(this);
+    action->setPlaceholderText(tr("An action for both runs, such as crash S1"));
+    action->setAccessibleName(tr("An action for both runs"));
+    connect(action, &QLineEdit::returnPressed, this, [this, action] {
+        act(action->text());
+        action->clear();
     });
+    controls_->addWidget(action, 1);
     connect(&look_, &Look::changed, this, &CompareWindow::applyLook);
     applyLook();
-    goToStart();
+    findDifference();
+    goTo(0);
     // Two pictures want room; a small screen has to hold them, with the title.
     const QSize room = screen()->availableGeometry().size() - QSize(0, titleHeight);
     resize(QSize(look_.pixels(1280), look_.pixels(760)).expandedTo(room * 0.9).boundedTo(room));
 }
 
-CompareWindow::~CompareWindow() = default;
-
-QWidget* CompareWindow::buildSide(int number, Run run, const figures::FigureCatalog& figures) {
-    Side& side = sides_[at(number)];
-    side.session->adopt(std::move(run.timeline), {});
-    auto* box = new QWidget(this);
-    side.title = makeLabel(run.title, "heading", box);
-    side.count = makeLabel({}, "muted", box);
-    side.broken = makeLabel({}, "body", box);
-    side.told = makeLabel({}, "body", box);
-    side.told->setMinimumHeight(look_.pixels(40));
-    side.stage = new StageView(*side.session, look_, figures, nullptr, box);
-    const int edge = look_.pixels(18);
-    auto* column = columnIn(box, {edge, look_.pixels(12), edge, look_.pixels(8)}, -1);
-    column->addWidget(side.title);
-    column->addWidget(side.count);
-    column->addWidget(side.broken);
-    column->addWidget(side.stage, 1);
-    column->addWidget(side.told);
-    return box;
+bool CompareWindow::isAtEnd() const {
+    return !session(0).run().canStep() && !session(1).run().canStep();
 }
 
-QWidget* CompareWindow::buildFoot() {
-    auto* foot = new QWidget(this);
-    setRole(foot, "panel");
-    auto* row = new QHBoxLayout;
-    const auto button = [&](const QString& words, const QString& tip, auto work) {
-        auto* made = new QPushButton(words, foot);
-        made->setToolTip(tip);
-        connect(made, &QPushButton::clicked, this, work);
-        row->addWidget(made);
-        return made;
-    };
-    QPushButton* start = button({}, tr("To the start  Home"), [this] { goToStart(); });
-    const auto drawIcon = [this, start] {
-        start->setIcon(iconFor(Sign::toPrevious, look_, Ink::text));
-    };
-    drawIcon();
-    connect(&look_, &Look::changed, start, drawIcon);
-    start->setAccessibleName(tr("To the start"));
-    button(tr("‹ Step"), tr("Step back in both  ←"), [this] { back(); });
-    play_ = button(tr("▶ Play"), tr("Play or pause  Space"), [this] { togglePlay(); });
-    setRole(button(tr("Step ›"), tr("The next thing that happens on either side  →"),
-                   [this] { step(); }),
-            "primary");
-    toDifference_ = button(tr("First difference"), tr("Where the two runs begin to differ  D"),
-                           [this] { goToDifference(); });
-    action_ = new QLineEdit(foot);
-    action_->setPlaceholderText(tr("An action for both, such as crash S1"));
-    action_->setAccessibleName(tr("An action for both"));
-    connect(action_, &QLineEdit::returnPressed, this, [this] {
-        act(action_->text());
-        action_->clear();
-    });
-    row->addWidget(action_, 1);
-    verdict_ = makeLabel({}, "body", foot);
-    const int side = look_.pixels(18);
-    auto* column = columnIn(foot, {side, look_.pixels(10), side, look_.pixels(12)}, -1);
-    column->addWidget(verdict_);
-    column->addLayout(row);
-    return foot;
+void CompareWindow::stepForward() {
+    const Time left = session(0).run().nextTime().value_or(Time::max());
+    const Time right = session(1).run().nextTime().value_or(Time::max());
+    if (left <= right) session(0).run().step();
+    if (right <= left) session(1).run().step();
+    setDifference(describeDifference());
 }
 
-bool CompareWindow::step() {
-    const auto left = session(0).nextTime();
-    const auto right = session(1).nextTime();
-    if (!left && !right) return false;
-    const bool leftFirst = left && (!right || *left <= *right);
-    const bool rightFirst = right && (!left || *right <= *left);
-    if (leftFirst) session(0).step();
-    if (rightFirst) session(1).step();
-    refresh();
-    return true;
-}
-
-bool CompareWindow::back() {
-    const auto last = [this](int side) {
+bool CompareWindow::stepBack() {
+    const auto timeOfLastStep = [this](std::size_t side) {
         const Timeline& timeline = session(side).timeline();
         return timeline.step() == 0 ? Time{-1} : timeline.timeAt(timeline.step());
     };
-    const Time left = last(0);
-    const Time right = last(1);
+    const Time left = timeOfLastStep(0);
+    const Time right = timeOfLastStep(1);
     if (left < Time{} && right < Time{}) return false;
-    if (left >= right) session(0).back();
-    if (right >= left) session(1).back();
-    refresh();
+    if (left >= right) session(0).run().back();
+    if (right >= left) session(1).run().back();
+    setDifference(describeDifference());
     return true;
 }
 
-void CompareWindow::goToStart() {
-    for (Side& side : sides_)
-        side.session->goToStart();
-    refresh();
+void CompareWindow::goTo(Step step) {
+    session(0).run().goTo(step);
+    session(1).run().goTo(step);
+    setDifference(describeDifference());
 }
 
 void CompareWindow::goToDifference() {
-    if (!difference_) return;
-    for (Side& side : sides_) {
-        side.session->goTo(std::min(difference_->step, side.session->timeline().stepCount()));
-    }
-    refresh();
-}
-
-void CompareWindow::togglePlay() {
-    player_.isActive() ? player_.stop() : player_.start();
-    play_->setText(player_.isActive() ? tr("Pause") : tr("▶ Play"));
+    if (firstDifference_) goTo(firstDifference_->step);
 }
 
 void CompareWindow::act(const QString& line) {
     const QString refusal = bothRefusals(session(0).act(line), session(1).act(line));
-    difference_ = script::firstDifference(session(0).timeline(), session(1).timeline());
-    refresh();
-    if (!refusal.isEmpty()) verdict_->setText(refusal);
+    findDifference();
+    setDifference(refusal.isEmpty() ? describeDifference() : refusal);
 }
 
-void CompareWindow::refresh(Side& side) const {
-    const Timeline& timeline = side.session->timeline();
-    const auto caption =
-        figures::captionOf(timeline.moment(), timeline.setup(), "Nothing has happened yet.");
-    side.told->setText(QString::fromStdString(caption.what));
-    const int messages = static_cast<int>(timeline.world().messagesSent());
-    side.count->setText(tr("%n message(s) sent", nullptr, messages)
-                            .replace("(s)"_L1, messages == 1 ? QString() : u"s"_s) +
-                        tr(" · step %1 · %2 ms")
-                            .arg(timeline.step())
-                            .arg(QString::fromStdString(toMilliseconds(timeline.time()))));
+void CompareWindow::findDifference() {
+    firstDifference_ = script::firstDifference(session(0).timeline(), session(1).timeline());
+    toDifference_->setEnabled(firstDifference_ && session(0).topic().id == session(1).topic().id);
+}
+
+void CompareWindow::refreshHeader(std::size_t side) {
+    const Timeline& timeline = session(side).timeline();
+    counts_[side]->setText(
+        tr("%1 sent · step %2 · %3 ms")
+            .arg(QString::fromStdString(text::count(timeline.world().messagesSent(), "message")))
+            .arg(timeline.step())
+            .arg(QString::fromStdString(toMilliseconds(timeline.time()))));
     QStringList broken;
     const std::uint32_t bits = timeline.brokenSoFar();
-    const auto& claims = timeline.topic().info().invariants;
-    for (std::size_t i = 0; i < claims.size(); ++i) {
-        if ((bits >> i & 1U) != 0) broken << QString::fromUtf8(claims[i].title);
+    const auto& invariants = timeline.topic().info().invariants;
+    for (std::size_t i = 0; i < invariants.size(); ++i) {
+        if ((bits >> i & 1U) != 0) broken << QString::fromUtf8(invariants[i].title);
     }
-    setState(side.broken, broken.isEmpty() ? "yes" : "no");
-    side.broken->setText(broken.isEmpty() ? u"✓ "_s + wordsOfClaims(timeline)
-                                          : tr("✕ Broken: %1").arg(broken.join(u", "_s)));
+    setState(invariants_[side], broken.isEmpty() ? "yes" : "no");
+    invariants_[side]->setText(broken.isEmpty() ? u"✓ "_s + wordsOfClaims(timeline)
+                                                : tr("✕ Violated: %1").arg(broken.join(u", "_s)));
 }
 
-void CompareWindow::refresh() {
-    for (Side& side : sides_)
-        refresh(side);
-    toDifference_->setEnabled(difference_.has_value());
-    if (!difference_) {
-        verdict_->setText(tr("So far the two runs are the same."));
-        return;
-    }
+QString CompareWindow::describeDifference() const {
+    if (!firstDifference_) return tr("So far the two runs are the same.");
     if (session(0).topic().id != session(1).topic().id) {
-        toDifference_->setEnabled(false);
-        verdict_->setText(tr("%1 on the left, %2 on the right.")
-                              .arg(QString::fromStdString(session(0).topic().title),
-                                   QString::fromStdString(session(1).topic().title)));
-        return;
+        return tr("%1 on the left, %2 on the right.")
+            .arg(QString::fromStdString(session(0).topic().title),
+                 QString::fromStdString(session(1).topic().title));
     }
-    QStringList facts;
-    for (const std::string& name : difference_->facts)
-        facts << QString::fromStdString(name);
-    const QString where = tr("They begin to differ at step %1").arg(difference_->step);
-    const QString left = QString::fromStdString(difference_->left);
-    const QString right = QString::fromStdString(difference_->right);
-    if (left != right) {
-        verdict_->setText(tr("%1: %2 on the left, %3 on the right.").arg(where, left, right));
-    } else if (!facts.isEmpty()) {
-        verdict_->setText(
-            tr("%1, %2: then %3.")
-                .arg(where, left,
-                     facts.join(u", "_s) + (facts.size() == 1 ? tr(" differs") : tr(" differ"))));
-    } else {
-        verdict_->setText(where + u'.');
-    }
+    const QString where = tr("They begin to differ at step %1").arg(firstDifference_->step);
+    const QString left = QString::fromStdString(firstDifference_->left);
+    const QString right = QString::fromStdString(firstDifference_->right);
+    if (left != right) return tr("%1: %2 on the left, %3 on the right.").arg(where, left, right);
+    const auto& facts = firstDifference_->facts;
+    if (facts.empty()) return where + u'.';
+    return (facts.size() == 1 ? tr("%1, %2: then %3 differs.") : tr("%1, %2: then %3 differ."))
+        .arg(where, left, QString::fromStdString(text::join(facts, ", ")));
 }
 
 void CompareWindow::applyLook() {
@@ -362,16 +272,8 @@ void CompareWindow::applyLook() {
 
 void CompareWindow::keyPressEvent(QKeyEvent* event) {
     switch (event->key()) {
-        case Qt::Key_Right:
-        case Qt::Key_Period:
-        case Qt::Key_PageDown: step(); return;
-        case Qt::Key_Left:
-        case Qt::Key_Comma:
-        case Qt::Key_PageUp: back(); return;
-        case Qt::Key_Home: goToStart(); return;
-        case Qt::Key_Space: togglePlay(); return;
         case Qt::Key_D: goToDifference(); return;
-        case Qt::Key_T: look_.setChoice(look_.nextChoice()); return;
+        case Qt::Key_T: ownLook_->setChoice(look_.nextChoice()); return;
         case Qt::Key_Escape: close(); return;
         default: QWidget::keyPressEvent(event);
     }
@@ -380,12 +282,8 @@ void CompareWindow::keyPressEvent(QKeyEvent* event) {
 void CompareWindow::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     // The pictures are laid out once the columns have their widths.
-    QTimer::singleShot(0, this, [this] { goToStart(); });
+    QTimer::singleShot(0, this, [this] { goTo(0); });
     setFocus();
-}
-
-void CompareWindow::paintEvent(QPaintEvent*) {
-    QPainter(this).fillRect(rect(), look_.color(Ink::ground));
 }
 
 }  // namespace lockstep::window

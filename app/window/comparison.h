@@ -3,86 +3,59 @@
 // otherwise, another script) and shows both.
 #pragma once
 
-#include <QLabel>
-#include <QLineEdit>
 #include <QObject>
 #include <QPointer>
-#include <QPushButton>
-#include <QTimer>
-#include <QWidget>
 #include <array>
 #include <memory>
 #include <optional>
 
-#include "figures/catalog.h"
 #include "script/beside.h"
-#include "session/session.h"
-#include "window/look.h"
+#include "window/side_by_side.h"
 
 namespace lockstep::window {
 
 class Sheets;
-class StageView;
 
-// Two runs side by side, stepped together: whichever has the next thing to happen goes first. It
-// counts the messages of both and knows where they first differ.
-class CompareWindow final : public QWidget {
+// Two live runs in a window of their own. Whichever run has the earlier next step goes first. The
+// window counts each run's messages and knows where the runs first differ.
+class CompareWindow final : public SideBySide {
     Q_OBJECT
 
 public:
-    struct Run {
-        std::shared_ptr<Timeline> timeline;
-        QString title;
-    };
-
+    // The window has its own look, so that its theme can change independently.
     CompareWindow(const Catalog& catalog, const figures::FigureCatalog& figures,
-                  const Look& windowLook, Run left, Run right);
-    ~CompareWindow() override;
+                  std::unique_ptr<Look> look, const std::array<std::shared_ptr<Timeline>, 2>& runs,
+                  const QString& rightTitle);
 
-    session::Session& session(int side) { return *sides_[at(side)].session; }
-    QString count(int side) const { return sides_[at(side)].count->text(); }
-    QString verdict() const { return verdict_->text(); }
+    QString count(std::size_t side) const { return counts_[side]->text(); }
     QPushButton* toDifference() { return toDifference_; }
-    QLineEdit* actionLine() { return action_; }
 
-    bool step();
-    bool back();
-    void goToStart();
-    void goToDifference();
-    void togglePlay();
-    // The same action in both worlds; what one of them refuses is said.
+    void restart() override { goTo(0); }
+    bool isAtEnd() const override;
+    // Performs the action in both runs, and reports it if either refuses.
     void act(const QString& line);
 
 protected:
+    void stepForward() override;
+    bool stepBack() override;
+    // Slow enough to look from one side to the other.
+    int millisecondsPerStep() const override { return 700; }
     void keyPressEvent(QKeyEvent* event) override;
-    void paintEvent(QPaintEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:
-    struct Side {
-        std::unique_ptr<session::Session> session;
-        QLabel* title = nullptr;
-        QLabel* count = nullptr;
-        QLabel* broken = nullptr;
-        QLabel* told = nullptr;
-        StageView* stage = nullptr;
-    };
-
-    static std::size_t at(int side) { return static_cast<std::size_t>(side); }
-    QWidget* buildSide(int side, Run run, const figures::FigureCatalog& figures);
-    QWidget* buildFoot();
-    void refresh();
-    void refresh(Side& side) const;
+    void goTo(Step step);
+    void goToDifference();
+    void refreshHeader(std::size_t side);
+    void findDifference();
+    QString describeDifference() const;
     void applyLook();
 
-    Look look_;
-    std::array<Side, 2> sides_;
-    std::optional<script::Difference> difference_;
-    QLabel* verdict_ = nullptr;
-    QPushButton* play_ = nullptr;
+    std::unique_ptr<Look> ownLook_;
+    std::array<QLabel*, 2> counts_{};
+    std::array<QLabel*, 2> invariants_{};
+    std::optional<script::Difference> firstDifference_;
     QPushButton* toDifference_ = nullptr;
-    QLineEdit* action_ = nullptr;
-    QTimer player_;
 };
 
 class Comparison final : public QObject {
@@ -90,7 +63,7 @@ class Comparison final : public QObject {
 
 public:
     // The choice is a sheet of the main window's.
-    Comparison(session::Session& session, const figures::FigureCatalog& figures, const Look& look,
+    Comparison(Session& session, const figures::FigureCatalog& figures, const Look& look,
                Sheets& sheets)
         : session_(session), figures_(figures), look_(look), sheets_(sheets) {}
     ~Comparison() override { delete window_; }
@@ -104,7 +77,7 @@ private:
     void compareWithScript();
     void compareWith(std::shared_ptr<Timeline> other, const QString& title);
 
-    session::Session& session_;
+    Session& session_;
     const figures::FigureCatalog& figures_;
     const Look& look_;
     Sheets& sheets_;

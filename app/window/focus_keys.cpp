@@ -10,17 +10,16 @@
 #include <QLineEdit>
 #include <QTextEdit>
 #include <QTimer>
+#include <algorithm>
 
 #include "window/lesson/choice.h"
 #include "window/lesson/page.h"
-#include "window/lesson/panel.h"
 #include "window/lesson/text.h"
-#include "window/main_window.h"
 #include "window/panels/code_panel.h"
 #include "window/panels/dials_panel.h"
-#include "window/review/page.h"
 #include "window/stage_view.h"
 #include "window/widgets/dial_editor.h"
+#include "window/widgets/sheet.h"
 #include "window/workspace.h"
 
 namespace lockstep::window {
@@ -57,7 +56,10 @@ bool leavesSpace(const QObject* clicked) {
 
 }  // namespace
 
-FocusKeys::FocusKeys(MainWindow& window) : window_(window) { qApp->installEventFilter(this); }
+FocusKeys::FocusKeys(const Sheets& sheets, Workspace& workspace, std::vector<LessonPage*> pages)
+    : sheets_(sheets), workspace_(workspace), pages_(std::move(pages)) {
+    qApp->installEventFilter(this);
+}
 
 bool FocusKeys::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::FocusIn && watched->isWidgetType()) {
@@ -69,8 +71,8 @@ bool FocusKeys::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride && listens) {
         auto* key = static_cast<QKeyEvent*>(event);
         const bool plain = (key->modifiers() & ~Qt::KeypadModifier) == Qt::NoModifier;
-        const bool plays = key->key() == Qt::Key_Space && !window_.sheet() && watched == clicked_ &&
-                           leavesSpace(watched);
+        const bool plays = key->key() == Qt::Key_Space && !sheets_.current() &&
+                           watched == clicked_ && leavesSpace(watched);
         if (plain && !plays && wantsKey(static_cast<QWidget*>(watched), key->key())) {
             event->accept();
             return true;
@@ -83,13 +85,14 @@ bool FocusKeys::eventFilter(QObject* watched, QEvent* event) {
         const bool enter = key == Qt::Key_Return || key == Qt::Key_Enter;
         // Whoever has set a dial steps on.
         auto* field = qobject_cast<QLineEdit*>(watched);
-        if (enter && field && window_.workspace().dials().isAncestorOf(field)) {
-            QWidget* stage = window_.workspace().stage().stage();
+        if (enter && field && workspace_.dials().isAncestorOf(field)) {
+            QWidget* stage = workspace_.stage().stage();
             QTimer::singleShot(0, stage, [stage] { stage->setFocus(); });
         }
-        if (enter && button && button->window() == &window_) {
-            const bool isConfirmed = window_.lessonPanel().page().confirm(*button) ||
-                                     window_.reviewPage().page().confirm(*button);
+        if (enter && button && button->window() == workspace_.window()) {
+            const bool isConfirmed =
+                std::any_of(pages_.begin(), pages_.end(),
+                            [button](LessonPage* page) { return page->confirm(*button); });
             if (!isConfirmed) button->click();
             return true;
         }

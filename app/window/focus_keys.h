@@ -3,22 +3,26 @@
 #pragma once
 
 #include <QObject>
+#include <vector>
 
 namespace lockstep::window {
 
-class MainWindow;
+class LessonPage;
+class Sheets;
+class Workspace;
 
 class FocusKeys final : public QObject {
 public:
-    // Listens to the whole application; the window says what is covered, and has the lesson and the
-    // dials, for which some keys mean more.
-    explicit FocusKeys(MainWindow& window);
+    // Filters the events of the whole application. Enter confirms an answer on one of the `pages`.
+    FocusKeys(const Sheets& sheets, Workspace& workspace, std::vector<LessonPage*> pages);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    MainWindow& window_;
+    const Sheets& sheets_;
+    Workspace& workspace_;
+    std::vector<LessonPage*> pages_;
     const QObject* clicked_ = nullptr;  // has the keyboard by the mouse; only compared
 };
 

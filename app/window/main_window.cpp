@@ -10,8 +10,8 @@
 #include <algorithm>
 
 #include "session/first_run.h"
-#include "session/playback.h"
 #include "theme/style_sheet.h"
+#include "window/areas.h"
 #include "window/desktop_motion.h"
 #include "window/learn/learn_page.h"
 #include "window/lesson/page.h"
@@ -66,7 +66,8 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
     workspace_->setRightShown(settings_.panelShown(u"right"_s));
     workspace_->tabs()->setCurrentIndex(settings_.tab());
     goHome();
-    focusKeys_ = std::make_unique<FocusKeys>(*this);
+    focusKeys_ = std::make_unique<FocusKeys>(
+        sheets_, *workspace_, std::vector{&lessonPanel_->page(), &reviewPage_->page()});
     // Without a session there is no desktop to ask, and asking would start one.
     if (qEnvironmentVariableIsSet("DBUS_SESSION_BUS_ADDRESS")) {
         auto* desktop = new DesktopMotion(this);
@@ -96,8 +97,7 @@ void MainWindow::build() {
     trials_ = new Trials(session_, figures_, look_, lessonPanel_->page(), workspace_);
     // One question at a time: those of a lesson's page come first.
     const auto isLessonBusy = [this] {
-        return session_.inLesson() && !session_.hasLeftLesson() &&
-               !lessonPanel_->page().isComplete();
+        return session_.lesson().isOnPage() && !lessonPanel_->page().isComplete();
     };
     asker_ = new NextAsker(session_, isLessonBusy, this);
     workspace_->addBelowPicture(new NextCard(*asker_, session_, look_));
@@ -115,12 +115,14 @@ void MainWindow::build() {
 
     files_ = std::make_unique<FileActions>(session_, settings_, *lessonPanel_, *banner_, this);
     rows_ = std::make_unique<RowFiles>(session_, look_, settings_, *banner_, this);
-    lastRuns_ = std::make_unique<LastRuns>(*this, settings_);
+    lastRuns_ = std::make_unique<LastRuns>(session_, look_, settings_, *files_, *lessonPanel_,
+                                           *workspace_, *startPage_, *banner_);
     presenting_ = std::make_unique<Presenting>(*this);
     auto* catchingUp = new CatchingUpNote(look_, pages_);
     catchingUp->follow(files_->opening());
     catchingUp->follow(lastRuns_->keeper().opening());
     commands_ = std::make_unique<WindowCommands>(*this);
+    lastRuns_->setShortcut(commands_->keysOf(u"bringBack"_s));
 }
 
 void MainWindow::connectParts() {
@@ -140,25 +142,27 @@ void MainWindow::connectParts() {
     connect(startPage_, &StartPage::openAsked, files_.get(), &FileActions::chooseAndOpen);
     connect(startPage_, &StartPage::fileAsked, files_.get(), &FileActions::open);
     connect(files_.get(), &FileActions::opened, this, &MainWindow::enterWorkspace);
+    connect(lastRuns_.get(), &LastRuns::restored, this, &MainWindow::enterWorkspace);
     connect(&sheets_, &Sheets::changed, this, &MainWindow::enableCommands);
     connect(&workspace_->narration(), &NarrationBar::othersAsked, this,
             [this] { workspace_->showTab(Workspace::Tab::log); });
-    connect(&session_, &session::Session::runChanged, this, &MainWindow::takePace);
-    connect(&session_, &session::Session::playbackChanged, this, [this] {
+    connect(&session_, &Session::runChanged, this, &MainWindow::takePace);
+    connect(&session_, &Session::playbackChanged, this, [this] {
         if (!pacedFor_.isEmpty()) settings_.setSpeed(pacedFor_, session_.playback().speed());
     });
-    connect(&session_, &session::Session::told, this,
+    connect(&session_, &Session::told, this,
             [this](const QString& sentence) { announce(*this, sentence); });
-    connect(&session_, &session::Session::lessonChanged, this, [this] {
-        if (session_.inLesson() && !session_.hasLeftLesson()) workspace_->showLesson();
+    connect(&session_, &Session::lessonChanged, this, [this] {
+        if (session_.lesson().isOnPage()) workspace_->showLesson();
     });
-    connect(&session_, &session::Session::selectionForgotten, workspace_->stage().stage(),
+    connect(&session_, &Session::selectionForgotten, workspace_->stage().stage(),
             &stage::Stage::clearSelection);
     connect(lessonPanel_, &LessonPanel::codeAsked, workspace_, &Workspace::showCode);
     connect(trials_, &Trials::changed, this, &MainWindow::enableCommands);
     connect(trials_, &Trials::finished, lessonPanel_, &LessonPanel::focusPage);
     connect(&lessonPanel_->page(), &LessonPage::progressed, review_, &ReviewBook::noticeSoon);
     connect(reviewPage_, &ReviewPage::ended, this, [this] { showLessons(); });
+    connect(reviewPage_, &ReviewPage::beliefsAsked, this, [this] { showBeliefs(); });
     for (const LessonPage* page : {&lessonPanel_->page(), &reviewPage_->page()})
         connect(page, &LessonPage::beliefAsked, this, &MainWindow::showBeliefs);
     connect(lessonPanel_, &LessonPanel::toolsChanged, workspace_, &Workspace::showTools);
@@ -208,9 +212,9 @@ void MainWindow::enterWorkspace() {
     if (!session_.hasRun()) return;
     pages_->setCurrentWidget(workspace_);
     header_->setRunShown(true);
-    if (session_.inLesson() && !session_.hasLeftLesson()) {
+    if (session_.lesson().isOnPage()) {
         workspace_->showLesson();
-    } else if (!session_.inLesson()) {
+    } else if (!session_.lesson().isOpen()) {
         if (!workspace_->showsImport()) {
             workspace_->showDials();
             workspace_->setLeftShown(settings_.panelShown(u"left"_s));
@@ -219,6 +223,21 @@ void MainWindow::enterWorkspace() {
     }
     enableCommands();
     workspace_->stage().stage()->setFocus();
+}
+
+void MainWindow::moveFocus(int by) {
+    std::vector<QWidget*> areas{header_};
+    if (isInWorkspace()) {
+        for (QWidget* area : workspace_->areas())
+            areas.push_back(area);
+    }
+    if (learnPage_->isVisible()) areas.push_back(learnPage_->search());
+    for (QWidget* page :
+         std::initializer_list<QWidget*>{startPage_, learnPage_->shown(), reviewPage_})
+        if (page->isVisible()) areas.push_back(page);
+    goToArea(areas, by, [this](QWidget* area) {
+        if (isInWorkspace()) workspace_->bringForward(area);
+    });
 }
 
 void MainWindow::enableCommands() {
@@ -255,9 +274,9 @@ void MainWindow::showBeliefs(const QString& first) {
         sheets_.close();
         OpenedRun run = openRun(script.toUtf8(), title, catalog_);
         if (!run.timeline) return banner_->complain(run.fault);
-        session_.adopt(std::move(run.timeline), {});
+        session_.run().adopt(std::move(run.timeline), {});
         enterWorkspace();
-        session_.goToStart();
+        session_.run().goToStart();
         // As long as its steps can be told apart, and nobody waits.
         const Step steps = session_.timeline().stepCount();
         session_.playback().playTo(steps, std::clamp(steps * 0.55, 2.0, 10.0));
@@ -276,18 +295,18 @@ void MainWindow::startTopic(const TopicInterface& topic, bool playing) {
         OpenedRun run = openRun(QByteArray::fromStdString(drawn->opening),
                                 QString::fromStdString(topic.info().title), catalog_);
         if (!run.timeline) return banner_->complain(run.fault);
-        session_.adopt(std::move(run.timeline), {});
+        session_.run().adopt(std::move(run.timeline), {});
     } else {
         Scenario scenario;
         scenario.topic = topic.info().id;
         scenario.seed = session::firstRunOf(topic).seed;
-        const QString why = session_.start(scenario);
+        const QString why = QString::fromStdString(session_.run().start(scenario));
         if (!why.isEmpty()) return banner_->complain(why);
     }
     enterWorkspace();
     workspace_->showDials();
     workspace_->showPicture();
-    if (playing && session_.canStep()) session_.playback().play();
+    if (playing && session_.run().canStep()) session_.playback().play();
 }
 
 // Each topic is played as fast as suits it, or as it was last time.

@@ -9,7 +9,6 @@
 
 #include "catalog/catalog.h"
 #include "figures/catalog.h"
-#include "session/session.h"
 #include "window/action_menus.h"
 #include "window/comparison.h"
 #include "window/focus_keys.h"
@@ -18,6 +17,7 @@
 #include "window/runs/last_runs.h"
 #include "window/runs/row_files.h"
 #include "window/runs/run_files.h"
+#include "window/session.h"
 #include "window/settings.h"
 #include "window/widgets/sheet.h"
 #include "window/window_commands.h"
@@ -62,7 +62,7 @@ public:
     const figures::FigureCatalog& figures() const { return figures_; }
     Settings& settings() { return settings_; }
     Look& look() { return look_; }
-    session::Session& session() { return session_; }
+    Session& session() { return session_; }
     ActionMenus& menus() { return menus_; }
     FileActions& files() { return *files_; }
     RowFiles& rows() { return *rows_; }
@@ -76,6 +76,8 @@ public:
     // A run is on screen, and not the start page, the lessons or the review.
     bool isInWorkspace() const;
     void goHome();
+    // To the next part of the window, or to the previous one if `by` is -1.
+    void moveFocus(int by);
     void enterWorkspace();
     void startTopic(const TopicInterface& topic, bool playing = true);
     void play();
@@ -109,7 +111,7 @@ private:
     const figures::FigureCatalog& figures_;
     Settings settings_;
     Look look_;
-    session::Session session_;
+    Session session_;
     LeaveSignals leaving_;
     Sheets sheets_;
     ActionMenus menus_;

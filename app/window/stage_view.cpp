@@ -7,7 +7,6 @@
 
 #include "drawing/spoilers.h"
 #include "figures/view.h"
-#include "session/playback.h"
 #include "window/action_menus.h"
 #include "window/widgets/roles.h"
 
@@ -17,9 +16,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString keyOfServer(const QString& name) {
-    return QString::fromStdString(drawing::ItemId("server", name.toStdString()).key());
-}
 // A picture for a smaller room than this would be unreadable: it is scaled instead.
 constexpr double narrowest = 420;
 constexpr double lowest = 320;
@@ -44,8 +40,8 @@ std::uint32_t firstColumnOf(const drawing::Figure& figure) {
 
 }  // namespace
 
-StageView::StageView(session::Session& session, const Look& look,
-                     const figures::FigureCatalog& figures, ActionMenus* menus, QWidget* parent)
+StageView::StageView(Session& session, const Look& look, const figures::FigureCatalog& figures,
+                     ActionMenus* menus, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
@@ -55,20 +51,20 @@ StageView::StageView(session::Session& session, const Look& look,
     stage_->setAccessibleName(tr("Stage"));
     columnIn(this)->addWidget(stage_);
     stage_->viewport()->installEventFilter(this);
-    connect(&session_, &session::Session::moved, this, &StageView::moved);
-    connect(&session_, &session::Session::timeShown, this,
+    connect(&session_, &Session::moved, this, &StageView::moved);
+    connect(&session_, &Session::timeShown, this,
             [this](Time time) { stage_->setTime(time.count()); });
-    connect(&session_, &session::Session::pointed, this, &StageView::pointAt);
-    connect(&session_, &session::Session::askingChanged, this, [this] { rebuild(false); });
-    connect(&session_, &session::Session::focusChanged, this, [this] { rebuild(false); });
-    connect(&session_, &session::Session::runChanged, this, [this] {
+    connect(&session_, &Session::pointed, this, &StageView::pointAt);
+    connect(&session_, &Session::askingChanged, this, [this] { rebuild(false); });
+    connect(&session_, &Session::focusChanged, this, [this] { rebuild(false); });
+    connect(&session_, &Session::runChanged, this, [this] {
         tableFirst_ = 0;
         pointed_ = {};
         stage_->setDiagram(diagram() != nullptr, true);
         stage_->highlight({});
         stage_->setKnife(false);
         // Each page of a lesson begins with nothing selected, and is seen whole.
-        if (!session_.inLesson() || session_.hasLeftLesson()) return;
+        if (!session_.lesson().isOnPage()) return;
         stage_->clearSelection();
         stage_->setFocusedMark({});
         stage_->zoomToFit();
@@ -141,7 +137,7 @@ bool StageView::perform(const figures::Gesture& gesture) {
     const std::string line = topic->act(session_.timeline().world(), *stage_->figure(), gesture);
     if (line.empty()) return false;
     const QString why = session_.act(QString::fromStdString(line));
-    if (!why.isEmpty()) Q_EMIT session_.told(why);
+    if (!why.isEmpty()) session_.tell(why);
     return true;
 }
 
@@ -177,7 +173,7 @@ void StageView::openServer(int index) {
     const Setup& setup = session_.timeline().setup();
     const std::size_t count = session_.timeline().world().serverCount();
     if (index < 0 || index >= static_cast<int>(count)) {
-        Q_EMIT session_.told(tr("There is no server %1 here.").arg(index + 1));
+        session_.tell(tr("There is no server %1 here.").arg(index + 1));
         return;
     }
     const QString name =
@@ -192,7 +188,7 @@ void StageView::openMenuOfSelection() {
     QString mark = stage_->focusedMark();
     if (mark.isEmpty() && !selected.isEmpty()) mark = keyOfServer(selected.front());
     if (mark.isEmpty()) {
-        Q_EMIT session_.told(
+        session_.tell(
             tr("Nothing is selected: click a server, a link or a message, or go "
                "to one with Tab."));
         return;
@@ -206,7 +202,7 @@ void StageView::partSelection() {
     QStringList one = selectedServers();
     if (one.isEmpty() && !session_.focusServer().isEmpty()) one << session_.focusServer();
     if (const auto parted = menus_->partedFromTheRest(one)) return menus_->perform(*parted);
-    Q_EMIT session_.told(
+    session_.tell(
         tr("Select the servers of one side first: drag around them, or Ctrl and "
            "click."));
 }
@@ -245,7 +241,7 @@ std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool cap
     view.tables = tables;
     view.state = {roomOfPage(*topic), tableFirst_, pointed_, session_.focusServer().toStdString()};
     if (keepsWords || wallScale_) view.minScale = figures::slideMinScale;
-    if (session_.withholds(session::Session::Withheld::counts))
+    if (session_.lesson().withholds(session::Withheld::counts))
         view.hiddenFacts = {drawing::everyFact};
     if (!caption && !wallScale_ && look_.theme().kind == theme::Kind::projector)
         view.enlargeTextTo = leastWords(*stage_, size);
@@ -254,16 +250,16 @@ std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool cap
 
 // The most that any step of the page needs: logs grow into room that is there.
 const std::vector<double>& StageView::roomOfPage(const figures::TopicFigures& topic) const {
-    const auto page = topic.measure ? session_.pageAhead() : nullptr;
+    const auto page = topic.measure ? session_.lesson().pageAhead() : nullptr;
     if (page == measured_) return room_;
     measured_ = page;
     room_ = page ? figures::spaceNeeded(topic, *page) : std::vector<double>();
     return room_;
 }
 
-void StageView::moved(session::Session::Move move) {
+void StageView::moved(session::Move move) {
     stale_ = true;
-    if (isVisible()) rebuild(move == session::Session::Move::step);
+    if (isVisible()) rebuild(move == session::Move::step);
 }
 
 void StageView::rebuild(bool tween) {
@@ -273,7 +269,7 @@ void StageView::rebuild(bool tween) {
     stale_ = false;
     stage_->setTableScrolls(tableFirst_ > 0 || firstColumnOf(*figure) > 1);
     stage_->show(std::make_shared<const drawing::Figure>(std::move(*figure)), tween);
-    const Time shown = session_.playback().shown();
+    const Time shown = session_.run().shownTime();
     if (shown > session_.timeline().time()) stage_->setTime(shown.count());
 }
 

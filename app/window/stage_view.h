@@ -8,20 +8,24 @@
 #include <memory>
 
 #include "figures/catalog.h"
-#include "session/session.h"
 #include "stage/stage.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
 class ActionMenus;
+
+// The name by which a Stage knows an item.
+inline QString keyOf(const drawing::ItemId& item) { return QString::fromStdString(item.key()); }
+inline QString keyOfServer(const QString& name) { return keyOf({"server", name.toStdString()}); }
 
 class StageView final : public QWidget {
     Q_OBJECT
 
 public:
     // Without menus the stage is to be looked at, and takes answers only.
-    StageView(session::Session& session, const Look& look, const figures::FigureCatalog& figures,
+    StageView(Session& session, const Look& look, const figures::FigureCatalog& figures,
               ActionMenus* menus, QWidget* parent = nullptr);
 
     stage::Stage* stage() { return stage_; }
@@ -60,14 +64,14 @@ private:
     bool perform(const figures::Gesture& gesture);
     void light(const QString& markId);
     void applyLook();
-    void moved(session::Session::Move move);
+    void moved(session::Move move);
     void rebuild(bool tween);
     void pointAt(const QStringList& markIds);
     QPoint besideMark(const QString& markId) const;
     bool isTaken(const QString& markId) const;
     const std::vector<double>& roomOfPage(const figures::TopicFigures& topic) const;
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     const figures::FigureCatalog& figures_;
     ActionMenus* menus_;
@@ -80,7 +84,7 @@ private:
     drawing::ItemId pointed_;       // the same
     // The room that a lesson's page needs, and the page that it was measured on.
     mutable std::vector<double> room_;
-    mutable session::Session::PlayedPage measured_;
+    mutable session::LessonFlow::PlayedPage measured_;
 };
 
 }  // namespace lockstep::window

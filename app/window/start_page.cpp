@@ -9,7 +9,6 @@
 
 #include "session/first_run.h"
 #include "session/narration.h"
-#include "session/playback.h"
 #include "window/lesson/flow_layout.h"
 #include "window/stage_view.h"
 #include "window/widgets/button_frame.h"
@@ -54,7 +53,7 @@ void fillList(QWidget* list, const QString& heading, const Entries& entries, Add
 
 StartPage::StartPage(const Catalog& catalog, const figures::FigureCatalog& figures,
                      const Look& look, QWidget* parent)
-    : QWidget(parent), look_(look), demo_(std::make_unique<session::Session>(catalog)) {
+    : QWidget(parent), look_(look), demo_(std::make_unique<Session>(catalog)) {
     for (const TopicInterface* topic : topicsByGroup(catalog)) {
         const session::FirstRun first = session::firstRunOf(*topic);
         if (first.livesByItself) demoTopics_.emplace_back(topic, first.seed);
@@ -168,10 +167,11 @@ void StartPage::buildDemo(QWidget* side) {
     column->addWidget(demoView_, 1);
     column->addWidget(narration_);
     column->addWidget(stop_, 0, Qt::AlignHCenter);
-    connect(demo_.get(), &session::Session::moved, this, [this] {
+    connect(demo_.get(), &Session::moved, this, [this] {
         const session::Narration told = session::narrate(demo_->timeline().moment());
         // Heartbeats go by without a word.
-        if (told.event && told.event->kind->weight != Weight::small) narration_->setText(told.what);
+        if (told.event && told.event->kind->weight != Weight::small)
+            narration_->setText(QString::fromStdString(told.what));
     });
 }
 
@@ -214,12 +214,12 @@ void StartPage::beginDemo() {
     scenario.topic = topic->info().id;
     scenario.seed = seed + shown_ / demoTopics_.size();
     ++shown_;
-    if (!demo_->start(scenario).isEmpty()) return;
+    if (!demo_->run().start(scenario).empty()) return;
     narration_->setText(tr("%1, twenty-five times slower than in reality.")
                             .arg(QString::fromStdString(topic->info().title)));
     demo_->playback().setSpeed(demoSpeed);
     // Standing still, it shows more than how it begins.
-    demoTimer_.isActive() ? demo_->playback().play() : void(demo_->nextMilestone());
+    demoTimer_.isActive() ? demo_->playback().play() : void(demo_->run().nextMilestone());
 }
 
 void StartPage::setLiving(bool living) {

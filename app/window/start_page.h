@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "figures/catalog.h"
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -70,7 +70,7 @@ public:
         QString when;
     };
     void setLastRuns(const std::vector<LastRun>& runs);
-    const session::Session& demo() const { return *demo_; }
+    const Session& demo() const { return *demo_; }
     // Lets the small cluster live, or stands it still.
     QPushButton* stopButton() { return stop_; }
 
@@ -101,7 +101,7 @@ private:
     void setLiving(bool living);
 
     const Look& look_;
-    std::unique_ptr<session::Session> demo_;
+    std::unique_ptr<Session> demo_;
     StageView* demoView_ = nullptr;
     QLabel* narration_ = nullptr;
     QPushButton* stop_ = nullptr;

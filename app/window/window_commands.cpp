@@ -3,9 +3,7 @@
 
 #include <algorithm>
 
-#include "session/playback.h"
 #include "window/action_menus.h"
-#include "window/areas.h"
 #include "window/comparison.h"
 #include "window/dialogs/export_dialog.h"
 #include "window/dialogs/help_pages.h"
@@ -54,17 +52,18 @@ WindowCommands::WindowCommands(MainWindow& window)
 }
 
 void WindowCommands::addRunCommands() {
-    session::Session& s = session_;
+    Session& s = session_;
     beginGroup(tr("Run"), true);
     add(u"play"_s, tr("Play or pause"), {u"Space"_s}, [&s] { s.playback().toggle(); });
-    add(u"step"_s, tr("Step"), {u"Right"_s, u"."_s, u"PgDown"_s}, [&s] { s.step(); });
+    add(u"step"_s, tr("Step"), {u"Right"_s, u"."_s, u"PgDown"_s}, [&s] { s.run().step(); });
     add(u"back"_s, tr("Step back, undo"), {u"Left"_s, u","_s, u"Ctrl+Z"_s, u"PgUp"_s},
-        [&s] { s.back(); });
-    add(u"next"_s, tr("Next milestone"), {u"]"_s, u"Ctrl+Right"_s}, [&s] { s.nextMilestone(); });
+        [&s] { s.run().back(); });
+    add(u"next"_s, tr("Next milestone"), {u"]"_s, u"Ctrl+Right"_s},
+        [&s] { s.run().nextMilestone(); });
     add(u"previous"_s, tr("Previous milestone"), {u"["_s, u"Ctrl+Left"_s},
-        [&s] { s.previousMilestone(); });
-    add(u"start"_s, tr("To the start"), {u"Home"_s}, [&s] { s.goToStart(); });
-    add(u"end"_s, tr("To the end"), {u"End"_s}, [&s] { s.goToTip(); });
+        [&s] { s.run().previousMilestone(); });
+    add(u"start"_s, tr("To the start"), {u"Home"_s}, [&s] { s.run().goToStart(); });
+    add(u"end"_s, tr("To the end"), {u"End"_s}, [&s] { s.run().goToTip(); });
     add(u"faster"_s, tr("Faster"), {u"+"_s, u"="_s}, [&s] { s.playback().faster(); });
     add(u"slower"_s, tr("Slower"), {u"-"_s}, [&s] { s.playback().slower(); });
     add(u"branches"_s, tr("Branches"), {u"B"_s}, [this] { workspace_.status().openBranches(); });
@@ -88,7 +87,7 @@ void WindowCommands::addActCommands() {
     add(u"knife"_s, tr("Draw a partition"), {u"K"_s}, [this, &stage] {
         stage.stage()->setKnife(!stage.stage()->hasKnife());
         if (!stage.stage()->hasKnife()) return;
-        Q_EMIT session_.told(tr("Drag a line between the servers to separate them."));
+        session_.tell(tr("Drag a line between the servers to separate them."));
     });
     add(u"part"_s, tr("Cut the selected servers off"), {u"X"_s},
         [&stage] { stage.partSelection(); });
@@ -139,9 +138,9 @@ void WindowCommands::addViewCommands() {
 
 void WindowCommands::addLookCommands() {
     beginGroup(tr("View"), false);
-    add(u"nextArea"_s, tr("Next part of the window"), {u"F6"_s}, [this] { goToArea(window_, 1); });
+    add(u"nextArea"_s, tr("Next part of the window"), {u"F6"_s}, [this] { window_.moveFocus(1); });
     add(u"previousArea"_s, tr("Previous part of the window"), {u"Shift+F6"_s},
-        [this] { goToArea(window_, -1); });
+        [this] { window_.moveFocus(-1); });
     add(u"larger"_s, tr("Larger text"), {u"Ctrl++"_s, u"Ctrl+="_s},
         [this] { changeTextSize(0.1); });
     add(u"smaller"_s, tr("Smaller text"), {u"Ctrl+-"_s}, [this] { changeTextSize(-0.1); });
@@ -204,21 +203,21 @@ void WindowCommands::addLessonCommands() {
 }
 
 QString WindowCommands::switchRefusal() const {
-    return session_.inLesson() ? QString() : tr("no lesson is open");
+    return session_.lesson().isOpen() ? QString() : tr("no lesson is open");
 }
 
 void WindowCommands::switchLessonAndOwnRun() {
     if (const QString why = switchRefusal(); !why.isEmpty()) {
-        Q_EMIT session_.told(why.left(1).toUpper() + why.mid(1) + u'.');
+        session_.tell(why.left(1).toUpper() + why.mid(1) + u'.');
         return;
     }
     const bool onPage = lessons_.isAncestorOf(window_.focusWidget());
-    if (!session_.hasLeftLesson() && onPage && session_.hasOwnRun()) {
-        session_.resumeOwnRun();
+    if (!session_.lesson().hasLeft() && onPage && session_.lesson().hasOwnRun()) {
+        session_.lesson().resumeOwnRun();
         return;
     }
     // From the stage, where a goal was reached, to what comes next.
-    if (session_.hasLeftLesson()) session_.returnToLesson();
+    if (session_.lesson().hasLeft()) session_.lesson().returnToPage();
     workspace_.showLesson();
     lessons_.focusPage();
 }
@@ -266,7 +265,7 @@ void WindowCommands::addRefusals() {
                                const std::function<bool()>& possible) {
         refuse(ids, [why, possible] { return possible() ? QString() : why; });
     };
-    session::Session& s = session_;
+    Session& s = session_;
     unless(tr("this is the start"), {u"back"_s, u"previous"_s, u"start"_s},
            [&s] { return s.timeline().step() > 0; });
     unless(tr("this is the end"), {u"end"_s}, [&s] { return !s.timeline().atTip(); });
@@ -304,7 +303,7 @@ void WindowCommands::toggleProtocol() {
     };
     links.goTo = [this](Step step) {
         sheets_.close();
-        session_.goTo(step);
+        session_.run().goTo(step);
     };
     window::toggleProtocol(sheets_, session_, links);
 }
@@ -312,14 +311,14 @@ void WindowCommands::toggleProtocol() {
 void WindowCommands::openSearch(bool atOnce) {
     const QString refusal = ExplorePage::refusal(session_);
     if (!refusal.isEmpty()) {
-        Q_EMIT session_.told(refusal);
+        session_.tell(refusal);
         return;
     }
     session_.playback().pause();
     auto* page = new ExplorePage(session_, look_);
     connect(page, &ExplorePage::found, this, [this](const std::shared_ptr<Timeline>& run) {
         sheets_.close();
-        session_.adopt(run, {});
+        session_.run().adopt(run, {});
         window_.enterWorkspace();
     });
     sheets_.open(tr("Break a rule, find the failure"), {}, page, 720)->focusFirst();

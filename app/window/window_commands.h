@@ -3,10 +3,10 @@
 // some of it opens.
 #pragma once
 
-#include "session/session.h"
 #include "theme/theme.h"
 #include "window/commands.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -41,7 +41,7 @@ private:
     void openSearch(bool atOnce);
 
     MainWindow& window_;
-    session::Session& session_;
+    Session& session_;
     Look& look_;
     Workspace& workspace_;
     LessonPanel& lessons_;

@@ -57,8 +57,8 @@ QWidget* inOneColumn(std::initializer_list<QWidget*> parts, QWidget* parent) {
 
 }  // namespace
 
-Workspace::Workspace(session::Session& session, const Look& look,
-                     const figures::FigureCatalog& figures, ActionMenus& menus, QWidget* parent)
+Workspace::Workspace(Session& session, const Look& look, const figures::FigureCatalog& figures,
+                     ActionMenus& menus, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
@@ -75,13 +75,13 @@ Workspace::Workspace(session::Session& session, const Look& look,
         columns_->setTitle(left_, left_->currentWidget() == dials_ ? tr("Dials") : tr("Lesson"));
     });
     connect(columns_->splitter(), &QSplitter::splitterMoved, this, [this] { dragged_ = true; });
-    connect(&session_, &session::Session::moved, this, [this] {
+    connect(&session_, &Session::moved, this, [this] {
         if (isVisible()) narration_->readAloud();
     });
     connect(&look_, &Look::changed, this, &Workspace::layOut);
-    connect(&session_, &session::Session::runChanged, this, &Workspace::applyImportLayout);
-    connect(&session_, &session::Session::runChanged, this, &Workspace::noticeLesson);
-    connect(&session_, &session::Session::lessonChanged, this, &Workspace::noticeLesson);
+    connect(&session_, &Session::runChanged, this, &Workspace::applyImportLayout);
+    connect(&session_, &Session::runChanged, this, &Workspace::noticeLesson);
+    connect(&session_, &Session::lessonChanged, this, &Workspace::noticeLesson);
 }
 
 QWidget* Workspace::buildLeft() {
@@ -108,7 +108,7 @@ QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, ActionMen
     charts_ = new ChartsPanel(session_, look_, figures, pictures_);
     charts_->hide();
     pictures_->addWidget(charts_);
-    connect(&session_, &session::Session::runChanged, this, &Workspace::showPictures);
+    connect(&session_, &Session::runChanged, this, &Workspace::showPictures);
     failure_ = new FailureBar(session_, look_, centre);
     actionBar_ = new ActionBar(session_, look_, menus, centre);
     taskBar_ = new TaskBar(session_, look_, menus, centre);
@@ -218,10 +218,10 @@ void Workspace::showTools(const std::vector<lesson::Tool>& tools, bool open) {
 
 // The lesson's run is known by its page being on it; acting there does not change the face.
 void Workspace::noticeLesson() {
-    if (session_.inLesson() && !session_.hasLeftLesson()) {
-        if (lessonRun_.lock() != session_.sharedTimeline() && lessonCodeBox_)
+    if (session_.lesson().isOnPage()) {
+        if (lessonRun_.lock() != session_.run().sharedTimeline() && lessonCodeBox_)
             lessonCodeBox_->hide();
-        lessonRun_ = session_.sharedTimeline();
+        lessonRun_ = session_.run().sharedTimeline();
         openedAt_ = {};
     }
     applyFace();
@@ -230,7 +230,7 @@ void Workspace::noticeLesson() {
 void Workspace::applyFace() {
     const auto run = lessonRun_.lock();
     const bool isLesson = !workshopOpen_ && lesson_ && left_->currentWidget() == lesson_ && run &&
-                          run == session_.sharedTimeline();
+                          run == session_.run().sharedTimeline();
     const Face face = isLesson ? Face::lesson : Face::workshop;
     if (face == face_) return;
     face_ = face;
@@ -252,7 +252,7 @@ void Workspace::openWorkshop() {
     if (workshopOpen_) return;
     workshopOpen_ = true;
     if (session_.hasRun())
-        openedAt_ = {session_.sharedTimeline(), session_.timeline().branch(),
+        openedAt_ = {session_.run().sharedTimeline(), session_.timeline().branch(),
                      session_.timeline().step()};
     applyFace();
 }
@@ -260,13 +260,13 @@ void Workspace::openWorkshop() {
 void Workspace::closeWorkshop() {
     workshopOpen_ = false;
     const Place place = std::exchange(openedAt_, {});
-    if (session_.hasLeftLesson()) {
-        session_.returnToLesson();
-    } else if (place.run.lock() == session_.sharedTimeline() && !taskBar_->isOpen()) {
+    if (session_.lesson().hasLeft()) {
+        session_.lesson().returnToPage();
+    } else if (place.run.lock() == session_.run().sharedTimeline() && !taskBar_->isOpen()) {
         // What was done for a goal stays; who only looked around is back where they were.
         const Timeline& run = session_.timeline();
         if (run.branch() != place.branch || run.step() != place.step)
-            session_.goTo(place.branch, place.step);
+            session_.run().goTo(place.branch, place.step);
     }
     showLesson();
 }

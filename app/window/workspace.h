@@ -13,8 +13,8 @@
 
 #include "figures/catalog.h"
 #include "lesson/tools.h"
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -46,7 +46,7 @@ class Workspace final : public QWidget {
 public:
     enum class Tab { code, state, log, charts };  // charts: where they are one
 
-    Workspace(session::Session& session, const Look& look, const figures::FigureCatalog& figures,
+    Workspace(Session& session, const Look& look, const figures::FigureCatalog& figures,
               ActionMenus& menus, QWidget* parent = nullptr);
 
     // The lesson's face as long as its page and its run are on screen. All that it leaves out opens
@@ -153,7 +153,7 @@ private:
     void shareFoot();
     bool areChartsATab() const;
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     const figures::FigureCatalog& figures_;
     Columns* columns_;

@@ -29,7 +29,7 @@ Workspace::Layout Workspace::userLayout() const {
 void Workspace::applyImportLayout() {
     const figures::TopicFigures* topic =
         session_.hasRun() ? figures_.find(session_.topic().id) : nullptr;
-    const bool isImport = topic && topic->isImported && !session_.inLesson() &&
+    const bool isImport = topic && topic->isImported && !session_.lesson().isOpen() &&
                           topic->isImported(session_.timeline().moment());
     if (isImport) actionBar_->hide();
     if (isImport == showsImport()) return;
@@ -66,7 +66,7 @@ bool Workspace::showsDials() const {
 
 void Workspace::toggleDials() {
     if (!showsDials()) return showDials();
-    session_.inLesson() ? showLesson() : setLeftShown(false);
+    session_.lesson().isOpen() ? showLesson() : setLeftShown(false);
 }
 
 void Workspace::toggleLeft() { setLeftShown(!columns_->isInSight(left_)); }
@@ -101,7 +101,7 @@ void Workspace::setRightShown(bool shown) {
 
 void Workspace::setSpaceTimeShown(bool shown) {
     if (shown && session_.hasRun() && !session_.topic().network) {
-        Q_EMIT session_.told(
+        session_.tell(
             tr("This topic sends no messages, so there is nothing to draw between servers."));
         return;
     }
@@ -134,7 +134,7 @@ void Workspace::sharePictures() {
 
 void Workspace::setChartsShown(bool shown) {
     if (shown && session_.hasRun() && session_.topic().gauges.empty()) {
-        Q_EMIT session_.told(tr("This topic has no charts, because it has no numbers to follow."));
+        session_.tell(tr("This topic has no charts, because it has no numbers to follow."));
         return;
     }
     if (shown && face_ == Face::lesson) openWorkshop();

@@ -24,8 +24,8 @@ std::string branchWord(const std::string& name) {
 // clock does next anyway is a step, all else was done by hand.
 class Recorder {
 public:
-    explicit Recorder(const Timeline& timeline)
-        : timeline_(timeline), world_(timeline.start().clone()) {}
+    Recorder(const TopicInfo& topic, std::unique_ptr<AnyWorld> start)
+        : topic_(topic), world_(std::move(start)) {}
 
     void step(const TimedAction& timed) {
         const auto due = world_->next();
@@ -91,10 +91,10 @@ private:
             action.verb == Verb::setDial || action.verb == Verb::setFlaw;
         // As the first line, a dial would belong to the head.
         if (headWord && !anyCommand_) line("go 0");
-        line(toText(action, timeline_.topic().info(), timeline_.setup()));
+        line(toText(action, topic_, world_->setup()));
     }
 
-    const Timeline& timeline_;
+    const TopicInfo& topic_;
     std::unique_ptr<AnyWorld> world_;
     std::string text_;
     Step steps_ = 0;
@@ -136,10 +136,101 @@ void openBranch(Recorder& recorder, const std::string& parent, Step fork,
     recorder.line("branch " + branchWord(name));
 }
 
-void goToPresentStep(const Timeline& timeline, Recorder& recorder) {
-    recorder.line("go " + std::to_string(timeline.step()));
-    const Time idled = timeline.time() - timeline.timeAt(timeline.step());
-    if (idled > Time{}) recorder.line("idle " + toText(idled));
+// A copy of everything that a saved session needs from a timeline.
+class SessionWriter {
+public:
+    explicit SessionWriter(const Timeline& timeline);
+    std::string write(std::unique_ptr<AnyWorld> start) const;
+
+private:
+    void goToPresentStep(Recorder& recorder) const {
+        recorder.line("go " + std::to_string(step_));
+        if (time_ > stepTime_)
+            recorder.line("idle " + toText(time_ - stepTime_));
+    }
+
+    const TopicInfo& topic_;
+    std::string opening_;
+    std::string lastLine_;
+    std::vector<BranchInfo> branches_;
+    std::vector<ActionList> actions_;  // by branch, from its fork on
+    std::map<std::pair<int, Step>, std::vector<Note>> notes_;
+    std::size_t current_;
+    Step step_;
+    Time stepTime_;
+    Time time_;
+    bool atTip_;
+};
+
+SessionWriter::SessionWriter(const Timeline& timeline)
+    : topic_(timeline.topic().info()),
+      opening_(opening(timeline)),
+      lastLine_(lastLine(timeline)),
+      branches_(timeline.branches()),
+      actions_(branches_.size()),
+      current_(static_cast<std::size_t>(timeline.branch())),
+      step_(timeline.step()),
+      stepTime_(timeline.timeAt(step_)),
+      time_(timeline.time()),
+      atTip_(timeline.atTip()) {
+    for (std::size_t i = 0; i < branches_.size(); ++i) {
+        const int number = static_cast<int>(i);
+        for (Step step = branches_[i].fork; step <= branches_[i].tip; ++step) {
+            auto notes = timeline.notesOn(number, step);
+            if (!notes.empty()) notes_[{number, step}] = std::move(notes);
+            if (step == branches_[i].fork) continue;
+            const TimedAction timed = timeline.recordedOn(number, step);
+            actions_[i].add(timed.action, timed.time);
+        }
+    }
+}
+
+std::string SessionWriter::write(std::unique_ptr<AnyWorld> start) const {
+    const auto names = branchNames(branches_);
+    Recorder recorder(topic_, std::move(start));
+    // The worlds at which later branches begin.
+    std::vector<std::unique_ptr<AnyWorld>> starts(branches_.size());
+    std::multimap<std::pair<int, Step>, std::size_t> forks;
+    for (std::size_t i = 1; i < branches_.size(); ++i) {
+        forks.emplace(std::pair(branches_[i].parent, branches_[i].fork), i);
+    }
+    for (std::size_t i = 0; i < branches_.size(); ++i) {
+        const BranchInfo& branch = branches_[i];
+        const int number = static_cast<int>(i);
+        const Time end = i == current_ && atTip_ ? time_ : branch.tipTime;
+        const auto notesAfter = [&](Step step) {
+            const auto found = notes_.find({number, step});
+            if (found == notes_.end()) return;
+            const bool isLast = step == branch.tip;
+            recorder.notes(found->second,
+                           isLast ? end : actions_[i][step - branch.fork].time);
+        };
+        if (i > 0) {
+            const auto parent = static_cast<std::size_t>(branch.parent);
+            openBranch(recorder, names[parent], branch.fork, names[i]);
+            // At a tip, `go` finds the clock where it was left.
+            if (branch.fork == branches_[parent].tip) {
+                starts[i]->setNow(branches_[parent].tipTime);
+            }
+            recorder.moveTo(std::move(starts[i]));
+            notesAfter(branch.fork);
+        }
+        for (Step step = i == 0 ? 0 : branch.fork + 1; step <= branch.tip;
+             ++step) {
+            if (step > 0) recorder.step(actions_[i][step - branch.fork - 1]);
+            const auto [from, to] = forks.equal_range({number, step});
+            for (auto fork = from; fork != to; ++fork) {
+                starts[fork->second] = recorder.world().clone();
+            }
+            notesAfter(step);
+        }
+        recorder.passTime(end);
+    }
+    if (current_ + 1 != branches_.size()) {
+        recorder.line("go " + branchWord(names[current_]));
+    }
+    if (!atTip_) goToPresentStep(recorder);
+    return opening_ + recorder.result() + lastLine_;
 }
 
 }  // namespace
@@ -179,7 +270,7 @@ std::string writeHead(const Scenario& scenario) {
 
 std::string writeRecording(const Timeline& timeline) {
     const int branch = timeline.branch();
-    Recorder recorder(timeline);
+    Recorder recorder(timeline.topic().info(), timeline.start().clone());
     for (Step step = 0; step <= timeline.step(); ++step) {
         if (step > 0) recorder.step(timeline.recordedOn(branch, step));
         const Time next = step == timeline.step()
@@ -192,53 +283,26 @@ std::string writeRecording(const Timeline& timeline) {
 }
 
 std::string writeSession(const Timeline& timeline) {
-    const auto branches = timeline.branches();
-    const auto names = branchNames(branches);
-    Recorder recorder(timeline);
-    // The worlds at which later branches begin.
-    std::vector<std::unique_ptr<AnyWorld>> starts(branches.size());
-    std::multimap<std::pair<int, Step>, std::size_t> forks;
-    for (std::size_t i = 1; i < branches.size(); ++i) {
-        forks.emplace(std::pair(branches[i].parent, branches[i].fork), i);
-    }
-    const auto current = static_cast<std::size_t>(timeline.branch());
-    for (std::size_t i = 0; i < branches.size(); ++i) {
-        const BranchInfo& branch = branches[i];
-        const int number = static_cast<int>(i);
-        const bool standsThere = i == current && timeline.atTip();
-        const Time end = standsThere ? timeline.time() : branch.tipTime;
-        const auto notesAfter = [&](Step step) {
-            const Time next = step == branch.tip
-                                  ? end
-                                  : timeline.recordedOn(number, step + 1).time;
-            recorder.notes(timeline.notesOn(number, step), next);
-        };
-        if (i > 0) {
-            const auto parent = static_cast<std::size_t>(branch.parent);
-            openBranch(recorder, names[parent], branch.fork, names[i]);
-            // At a tip, `go` finds the clock where it was left.
-            if (branch.fork == branches[parent].tip) {
-                starts[i]->setNow(branches[parent].tipTime);
-            }
-            recorder.moveTo(std::move(starts[i]));
-            notesAfter(branch.fork);
-        }
-        for (Step step = i == 0 ? 0 : branch.fork + 1; step <= branch.tip;
-             ++step) {
-            if (step > 0) recorder.step(timeline.recordedOn(number, step));
-            const auto [from, to] = forks.equal_range({number, step});
-            for (auto fork = from; fork != to; ++fork) {
-                starts[fork->second] = recorder.world().clone();
-            }
-            notesAfter(step);
-        }
-        recorder.passTime(end);
-    }
-    if (current + 1 != branches.size()) {
-        recorder.line("go " + branchWord(names[current]));
-    }
-    if (!timeline.atTip()) goToPresentStep(timeline, recorder);
-    return opening(timeline) + recorder.result() + lastLine(timeline);
+    return SessionWriter(timeline).write(timeline.start().clone());
+}
+
+std::function<std::string()> snapshotSession(const Timeline& timeline) {
+    // Replaying adds to the symbol table, which is not thread-safe. The
+    // snapshot therefore builds its own world, with the same symbol numbers.
+    const Symbols& symbols = timeline.setup().symbols;
+    std::vector<std::string> texts;
+    texts.reserve(symbols.size());
+    for (std::size_t i = 0; i < symbols.size(); ++i)
+        texts.emplace_back(symbols.text(static_cast<Symbol>(i)));
+    return [writer = std::make_shared<const SessionWriter>(timeline),
+            topic = &timeline.topic(), scenario = timeline.setup().scenario,
+            texts = std::move(texts)] {
+        std::vector<Fault> faults;  // none: this scenario has started before
+        auto start = topic->start(scenario, faults);
+        for (const std::string& text : texts)
+            start->setup().symbols.intern(text);
+        return writer->write(std::move(start));
+    };
 }
 
 }  // namespace lockstep::script

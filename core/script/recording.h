@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <functional>
 #include <string>
 
 #include "kernel/timeline.h"
@@ -21,5 +22,10 @@ std::string writeRecording(const Timeline& timeline);
 // All branches of a timeline, as a script that opens each of them and ends
 // where the timeline stands.
 std::string writeSession(const Timeline& timeline);
+
+// Copies the recorded actions, and returns a function that writes what
+// writeSession() would write now. Writing replays the run, which is slow. The
+// function shares only the topic with the timeline, so any thread can call it.
+std::function<std::string()> snapshotSession(const Timeline& timeline);
 
 }  // namespace lockstep::script

@@ -170,6 +170,44 @@ TEST(Walls, DrawingAndFiguresKnowNoQt) {
     }
 }
 
+TEST(Walls, SessionDoesNotDependOnQt) {
+    const std::string why = "every front end shares the session";
+    const Complaints includes = badIncludes(
+        "app/session", why, [](auto& path) { return isQt(path) || firstFolder(path) == "window"; });
+    EXPECT_TRUE(includes.empty()) << includes;
+    const Complaints links = badLinks("app/session", why, isQtLibrary);
+    EXPECT_TRUE(links.empty()) << links;
+}
+
+TEST(Walls, NoWidgetDependsOnTheMainWindow) {
+    const std::set<std::string> allowed = {"app/window/main_window.cpp", "app/window/run.cpp",
+                                           "app/window/window_commands.cpp"};
+    Complaints wrong;
+    for (const SourceFile& file : sourceTree()) {
+        if (!file.isUnder("app") || !file.isCpp() || allowed.count(file.path) != 0) continue;
+        for (const Include& include : includesOf(file.text)) {
+            if (include.path == "window/main_window.h")
+                wrong.add(file.path, include.line, "includes main_window.h: pass in what it needs");
+        }
+    }
+    EXPECT_TRUE(wrong.empty()) << wrong;
+}
+
+TEST(Walls, AClassEmitsOnlyItsOwnSignals) {
+    static const std::regex foreign(R"(Q_EMIT (?!this->)\w+(\(\))?(\.|->))");
+    Complaints wrong;
+    for (const SourceFile& file : sourceTree()) {
+        if (!file.isUnder("app") || !file.isCpp()) continue;
+        int number = 0;
+        for (const std::string& line : linesOf(file.text)) {
+            ++number;
+            if (line.find("Q_EMIT") != std::string::npos && std::regex_search(line, foreign))
+                wrong.add(file.path, number, "emits another object's signal");
+        }
+    }
+    EXPECT_TRUE(wrong.empty()) << wrong;
+}
+
 TEST(Walls, DrawingAndFiguresKnowNoColour) {
     static const std::regex colour(
         R"(#[0-9a-fA-F]{6}\b|0x(ff)?[0-9a-fA-F]{6}\b|\b[rR][gG][bB]a?\(|\b[cC]olou?r\b)");

@@ -15,11 +15,11 @@
 #include "kernel/simulate.h"
 #include "raft/raft.h"
 #include "resources.h"
-#include "session/session.h"
 #include "slides_measures.h"
 #include "stage/stage.h"
 #include "table.h"
 #include "window/main_window.h"
+#include "window/session.h"
 
 namespace lockstep::bench {
 namespace {
@@ -75,7 +75,7 @@ Row firstSteps(window::MainWindow& window, const TopicInterface& raft) {
     // The run as it begins is on screen, and whoever looks at it has not read it yet.
     QTest::qWait(1500);
     const auto times = timesOf(10, [&](int) {
-        window.session().step();
+        window.session().run().step();
         QApplication::processEvents();
     });
     return {"Window: first step to painted, worst of 10",
@@ -88,7 +88,7 @@ Row firstSteps(window::MainWindow& window, const TopicInterface& raft) {
 
 Row stepToPainted(window::MainWindow& window) {
     const auto times = timesOf(200, [&](int) {
-        window.session().step();
+        window.session().run().step();
         // Paints what the step has changed.
         QApplication::processEvents();
     });

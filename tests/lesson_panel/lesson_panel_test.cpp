@@ -9,7 +9,6 @@
 #include <algorithm>
 
 #include "lesson/reader.h"
-#include "session/playback.h"
 #include "window/lesson/page.h"
 #include "window/lesson/report.h"
 
@@ -42,7 +41,7 @@ protected:
     // Lets what is being watched come to its end at once.
     void finishWatching() {
         for (int turn = 0; turn < 200 && page().isWatching(); ++turn) {
-            session_.goToTip();
+            session_.run().goToTip();
             QTest::qWait(5);
         }
         EXPECT_FALSE(page().isWatching());
@@ -77,7 +76,7 @@ protected:
 
     QTemporaryDir folder_;
     Catalog catalog_ = allTopics();
-    session::Session session_{catalog_};
+    window::Session session_{catalog_};
     Look look_;
     std::unique_ptr<LessonPanel> panel_;
 };
@@ -135,18 +134,18 @@ TEST_F(LessonPanelTest, TheOutcomeIsHiddenUntilTheQuestionIsAnswered) {
 TEST_F(LessonPanelTest, SteppingOnAsksForAnAnswerFirstAndThenSkips) {
     panel_->openLesson(u"raft/election"_s);
     QString said;
-    QObject::connect(&session_, &session::Session::told, panel_.get(),
+    QObject::connect(&session_, &window::Session::told, panel_.get(),
                      [&](const QString& sentence) { said = sentence; });
-    EXPECT_FALSE(session_.step());
+    EXPECT_FALSE(session_.run().step());
     EXPECT_EQ(session_.timeline().stepCount(), 0U);
     EXPECT_TRUE(said.startsWith(u"Answer first?"_s));
     EXPECT_TRUE(open()->isReminded());
-    EXPECT_FALSE(session_.step());
+    EXPECT_FALSE(session_.run().step());
     EXPECT_TRUE(page().isWatching());
     finishWatching();
     EXPECT_EQ(kept(u"raft/election"_s).answers.begin()->second.state, AnswerState::skipped);
     // What was asked is over: stepping is free again.
-    EXPECT_TRUE(session_.step());
+    EXPECT_TRUE(session_.run().step());
 }
 
 TEST_F(LessonPanelTest, PlayingAndMilestonesAreHeldBackAsWell) {
@@ -155,14 +154,14 @@ TEST_F(LessonPanelTest, PlayingAndMilestonesAreHeldBackAsWell) {
     EXPECT_FALSE(session_.playback().isPlaying());
     EXPECT_TRUE(open()->isReminded());
     EXPECT_EQ(session_.timeline().stepCount(), 0U);
-    session_.nextMilestone();
+    session_.run().nextMilestone();
     EXPECT_TRUE(page().isWatching());
 }
 
 TEST_F(LessonPanelTest, SteppingOnWithAnAnswerGivesIt) {
     panel_->openLesson(u"raft/election"_s);
     panel_->takeClick(u"server/S3"_s);
-    session_.step();
+    session_.run().step();
     finishWatching();
     EXPECT_EQ(kept(u"raft/election"_s).answers.begin()->second.state, AnswerState::right);
 }
@@ -170,8 +169,8 @@ TEST_F(LessonPanelTest, SteppingOnWithAnAnswerGivesIt) {
 TEST_F(LessonPanelTest, WhoHasLeftTheLessonIsNotHeldBack) {
     panel_->openLesson(u"raft/election"_s);
     session_.act(u"crash S1"_s);
-    ASSERT_TRUE(session_.hasLeftLesson());
-    EXPECT_TRUE(session_.step());
+    ASSERT_TRUE(session_.lesson().hasLeft());
+    EXPECT_TRUE(session_.run().step());
 }
 
 TEST_F(LessonPanelTest, TheLessonsStandInTheOrderOfReading) {
@@ -207,7 +206,7 @@ TEST_F(LessonPanelTest, ItEndsWithAReportThatHasTheSeed) {
     panel_->report().nextButton()->click();
     QCoreApplication::processEvents();
     EXPECT_FALSE(panel_->showsReport());
-    EXPECT_EQ(session_.lessonTitle(), u"How long to wait"_s);
+    EXPECT_EQ(QString::fromStdString(session_.lesson().title()), u"How long to wait"_s);
 }
 
 TEST_F(LessonPanelTest, WhatWasMissedIsTriedAgainFromTheEnd) {
@@ -349,7 +348,7 @@ run until leaders != none
 TEST_F(LessonPanelTest, WhatWasPointedAtAndChosenStaysBehindWithItsPage) {
     panel_->openLesson(u"raft/election"_s);
     QStringList pointed;
-    QObject::connect(&session_, &session::Session::pointed, panel_.get(),
+    QObject::connect(&session_, &window::Session::pointed, panel_.get(),
                      [&](const QStringList& marks) { pointed = marks; });
     session_.pointAt({u"server/S1"_s});
     session_.setFocusServer(u"S1"_s);
@@ -375,7 +374,7 @@ TEST_F(LessonPanelTest, ANoteIsKeptWithEachLetter) {
 
 TEST_F(LessonPanelTest, TwoWindowsKeepEachOthersAnswers) {
     panel_->openLesson(u"raft/election"_s);
-    session::Session otherSession(catalog_);
+    window::Session otherSession(catalog_);
     LessonPanel other(otherSession, look_, folder_.path());
     other.openLesson(u"raft/election"_s);
     other.nextButton()->click();
@@ -395,9 +394,9 @@ TEST_F(LessonPanelTest, OneMayLeaveToPlayAndReturn) {
     panel_->openLesson(u"raft/election"_s);
     session_.act(u"crash S1"_s);
     session_.act(u"crash S2"_s);
-    EXPECT_TRUE(session_.hasLeftLesson());
-    session_.returnToLesson();
-    EXPECT_FALSE(session_.hasLeftLesson());
+    EXPECT_TRUE(session_.lesson().hasLeft());
+    session_.lesson().returnToPage();
+    EXPECT_FALSE(session_.lesson().hasLeft());
     EXPECT_EQ(session_.timeline().step(), 0U);
     // And without returning: answering brings one back by itself.
     session_.act(u"crash S3"_s);
@@ -413,9 +412,9 @@ TEST_F(LessonPanelTest, AGoalIsReachedOnTheStage) {
     LessonGoalCard* goal = page().goals().front();
     EXPECT_FALSE(goal->isReached());
     EXPECT_EQ(session_.act(u"timeout S2"_s), QString());
-    EXPECT_FALSE(session_.hasLeftLesson());
+    EXPECT_FALSE(session_.lesson().hasLeft());
     for (int step = 0; step < 30 && !goal->isReached(); ++step)
-        session_.step();
+        session_.run().step();
     EXPECT_TRUE(goal->isReached());
     EXPECT_EQ(kept(u"raft/election"_s).goals.size(), 1U);
 }
@@ -425,7 +424,7 @@ TEST_F(LessonPanelTest, AGoalIsSeenAtEachStepOfALongCommand) {
     playToGoal(u"raft/election"_s);
     EXPECT_EQ(session_.act(u"timeout S2"_s), QString());
     const Step before = session_.timeline().step();
-    session_.change([](Timeline& timeline) {
+    session_.run().change([](Timeline& timeline) {
         timeline.runUntil(timeline.time() + Duration(200'000));
         EXPECT_EQ(timeline.act({Verb::crash, ServerId{1}, {}, 0, 0}), "");
     });
@@ -451,7 +450,7 @@ TEST_F(LessonPanelTest, ActingForAGoalAboveAQuestionIsNotLeaving) {
     EXPECT_EQ(session_.act(u"refused given-up"_s), QString());
     EXPECT_EQ(session_.act(u"call"_s), QString());
     EXPECT_TRUE(page().goals().front()->isReached());
-    EXPECT_FALSE(session_.hasLeftLesson());
+    EXPECT_FALSE(session_.lesson().hasLeft());
 }
 
 TEST_F(LessonPanelTest, AFaultyFileIsToldWithItsPlace) {

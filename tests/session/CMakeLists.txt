@@ -1,11 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-if(TARGET lockstep_session)
-  lockstep_test(test_session
-    folder_lock_test.cpp
-    frozen_text_test.cpp
-    mending_test.cpp
-    playback_test.cpp
-    session_test.cpp
-    narration_test.cpp
-    QT LIBS lockstep_session lockstep_catalog)
-endif()
+lockstep_test(test_session
+  autosave_test.cpp
+  lesson_flow_test.cpp
+  mending_test.cpp
+  narration_test.cpp
+  playback_test.cpp
+  run_test.cpp
+  LIBS lockstep_session)

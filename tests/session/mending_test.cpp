@@ -2,14 +2,10 @@
 // Mending a rule: the same run with every rule in force, and what is said of it.
 #include <gmock/gmock.h>
 
-#include <QSignalSpy>
-
 #include "session/running.h"
 
 namespace lockstep::testing {
 namespace {
-
-using namespace Qt::StringLiterals;
 
 class Mending : public Running {
 protected:
@@ -19,21 +15,21 @@ protected:
         scenario.servers = numberedServers(servers);
         scenario.seed = seed;
         scenario.flaws = {flaw};
-        ASSERT_EQ(session.start(scenario), QString());
+        ASSERT_EQ(run.start(scenario), "");
     }
     void play(std::initializer_list<const char*> lines) {
         for (const char* line : lines)
-            ASSERT_EQ(session.act(QString::fromLatin1(line)), QString()) << line;
+            ASSERT_EQ(run.act(line), "") << line;
     }
     // Mends, and what is said then.
     std::string mended() {
-        QSignalSpy told(&session, &session::Session::told);
-        session.mendRules();
-        EXPECT_TRUE(session.timeline().breaks().empty());
-        EXPECT_EQ(session.timeline().world().flaws().bits(), 0U);
-        return told.isEmpty() ? std::string() : told.last().first().toString().toStdString();
+        messages.clear();
+        run.mendRules();
+        EXPECT_TRUE(run.timeline().breaks().empty());
+        EXPECT_EQ(run.timeline().world().flaws().bits(), 0U);
+        return messages.empty() ? std::string() : messages.back();
     }
-    bool isBroken() { return !session.timeline().breaks().empty(); }
+    bool isBroken() { return !run.timeline().breaks().empty(); }
 };
 
 TEST_F(Mending, SaysWhatHappensInstead) {
@@ -44,7 +40,7 @@ TEST_F(Mending, SaysWhatHappensInstead) {
           "deliver request-vote S3->S2", "deliver vote S2->S3"});
     ASSERT_TRUE(isBroken());
     EXPECT_EQ(mended(), "The rule holds again. S2 denies S3 its vote.");
-    EXPECT_EQ(session.timeline().step(), 12U);
+    EXPECT_EQ(run.timeline().step(), 12U);
     EXPECT_EQ(fact("S3.role"), "candidate");
 }
 
@@ -53,7 +49,7 @@ TEST_F(Mending, SaysThatAStepDoesLess) {
     play({"timeout S1", "crash S1", "restart S1"});
     ASSERT_TRUE(isBroken());
     EXPECT_EQ(mended(), "The rule holds again: this step now does less.");
-    EXPECT_EQ(session.timeline().step(), 3U);
+    EXPECT_EQ(run.timeline().step(), 3U);
     EXPECT_EQ(fact("S1.voted"), "S1");
 }
 
@@ -62,7 +58,7 @@ TEST_F(Mending, LeavesOutTheStepThatBreaksTheRule) {
     play({"timeout S1", "flaw counts-no-votes on", "timeout S2"});
     EXPECT_EQ(fact("S2.role"), "leader");
     EXPECT_EQ(mended(), "The rule holds again: this step now does less.");
-    EXPECT_EQ(session.timeline().step(), 2U);
+    EXPECT_EQ(run.timeline().step(), 2U);
     EXPECT_EQ(fact("S2.role"), "candidate");
 }
 
@@ -71,12 +67,12 @@ TEST_F(Mending, SaysWhatDoesNotHappenNow) {
     int found = 0;
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         begin(5, "redraws-timeouts", seed);
-        session.step();
+        run.step();
         const std::string said = mended();
         if (said.find("same steps") != std::string::npos) continue;
         EXPECT_THAT(said, ::testing::EndsWith("\xE2\x80\x9D does not happen now."));
         EXPECT_THAT(said, ::testing::HasSubstr("\xE2\x80\x9Ctimeout S"));
-        EXPECT_EQ(session.timeline().step(), 0U);
+        EXPECT_EQ(run.timeline().step(), 0U);
         ++found;
     }
     EXPECT_GT(found, 0);
@@ -86,7 +82,7 @@ TEST_F(Mending, SaysThatTheSameStepsBreakNothing) {
     begin(3, "commits-old-term");
     play({"timeout S1", "deliver request-vote S1->S2"});
     EXPECT_EQ(mended(), "The rule holds again: the same steps now break nothing.");
-    EXPECT_EQ(session.timeline().step(), 2U);
+    EXPECT_EQ(run.timeline().step(), 2U);
 }
 
 }  // namespace

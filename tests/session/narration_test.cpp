@@ -8,45 +8,43 @@
 namespace lockstep::testing {
 namespace {
 
-using namespace Qt::StringLiterals;
 using NarrationTest = Running;
 
 TEST_F(NarrationTest, TheStartSaysWhatCanBeDone) {
-    const session::Narration narration = session::narrate(session.timeline().moment());
-    EXPECT_FALSE(narration.what.isEmpty());
-    EXPECT_FALSE(narration.why.isEmpty());
+    const session::Narration narration = session::narrate(run.timeline().moment());
+    EXPECT_FALSE(narration.what.empty());
+    EXPECT_FALSE(narration.why.empty());
     EXPECT_EQ(narration.event, nullptr);
 }
 
 TEST_F(NarrationTest, TheMilestoneIsWhatTheStepIsAbout) {
     elect();
-    const session::Narration narration = session::narrate(session.timeline().moment());
+    const session::Narration narration = session::narrate(run.timeline().moment());
     ASSERT_NE(narration.event, nullptr);
     EXPECT_STREQ(narration.event->kind->id, "raft.leader_elected");
-    EXPECT_TRUE(narration.what.contains(u"leads term 1"_s)) << narration.what.toStdString();
-    EXPECT_FALSE(narration.why.isEmpty());
+    EXPECT_THAT(narration.what, ::testing::HasSubstr("leads term 1"));
+    EXPECT_FALSE(narration.why.empty());
     EXPECT_GT(narration.others, 0);
 }
 
 TEST_F(NarrationTest, AVoteSaysMoreThanTheTermAdoptedForIt) {
-    ASSERT_EQ(session.act(u"timeout S3"_s), QString());
-    ASSERT_EQ(session.act(u"deliver request-vote S3->S1"_s), QString());
-    const session::Narration narration = session::narrate(session.timeline().moment());
+    ASSERT_EQ(run.act("timeout S3"), "");
+    ASSERT_EQ(run.act("deliver request-vote S3->S1"), "");
+    const session::Narration narration = session::narrate(run.timeline().moment());
     EXPECT_STREQ(narration.event->kind->id, "raft.vote_granted");
-    EXPECT_EQ(session.timeline().setup().name(narration.event->where), "S1");
+    EXPECT_EQ(run.timeline().setup().name(narration.event->where), "S1");
 }
 
 TEST_F(NarrationTest, AStepWithoutAnEventStillSaysWhatHappened) {
     elect();
-    const QString line = u"request %1 x=1"_s;
     for (const char* name : {"S1", "S2", "S3", "S4", "S5"})
-        session.act(line.arg(QString::fromLatin1(name)));
+        run.act(std::string("request ") + name + " x=1");
     bool any = false;
-    while (session.timeline().step() < 400 && session.step()) {
-        if (!session.timeline().events().empty()) continue;
+    while (run.timeline().step() < 400 && run.step()) {
+        if (!run.timeline().events().empty()) continue;
         any = true;
-        const QString what = session::narrate(session.timeline().moment()).what;
-        EXPECT_TRUE(what.contains(u"receives"_s)) << what.toStdString();
+        const std::string what = session::narrate(run.timeline().moment()).what;
+        EXPECT_THAT(what, ::testing::HasSubstr("receives"));
     }
     EXPECT_TRUE(any);
 }
@@ -58,20 +56,19 @@ TEST_F(NarrationTest, ABrokenPromiseGoesBeforeAllElse) {
           "deliver request-vote S1->S3", "deliver vote S2->S1", "deliver vote S3->S1", "crash S2",
           "restart S2", "crash S3", "restart S3", "timeout S4", "deliver request-vote S4->S2",
           "deliver request-vote S4->S3", "deliver vote S2->S4", "deliver vote S3->S4"})
-        ASSERT_EQ(session.act(QString::fromLatin1(line)), QString()) << line;
-    const session::Narration narration = session::narrate(session.timeline());
+        ASSERT_EQ(run.act(line), "") << line;
+    const session::Narration narration = session::narrate(run.timeline());
     EXPECT_TRUE(narration.breaksPromise);
-    EXPECT_TRUE(narration.what.startsWith(u"A promise is broken: "_s))
-        << narration.what.toStdString();
-    EXPECT_FALSE(narration.why.isEmpty());
-    session.back();
-    EXPECT_FALSE(session::narrate(session.timeline()).breaksPromise);
+    EXPECT_THAT(narration.what, ::testing::StartsWith("A promise is broken: "));
+    EXPECT_FALSE(narration.why.empty());
+    run.back();
+    EXPECT_FALSE(session::narrate(run.timeline()).breaksPromise);
 }
 
 TEST_F(NarrationTest, CitationsCanBeLeftOut) {
-    EXPECT_EQ(session::withoutCitations(u"It votes for itself (§5.2). It asks (again)."_s),
-              u"It votes for itself. It asks (again)."_s);
-    EXPECT_EQ(session::withoutCitations(u"It waits (dissertation 9.6)."_s), u"It waits."_s);
+    EXPECT_EQ(session::withoutCitations("It votes for itself (§5.2). It asks (again)."),
+              "It votes for itself. It asks (again).");
+    EXPECT_EQ(session::withoutCitations("It waits (dissertation 9.6)."), "It waits.");
 }
 
 }  // namespace

@@ -10,6 +10,7 @@ if(TARGET lockstep_window)
     diagram_test.cpp
     counter_topic.h
     files_test.cpp
+    folder_lock_test.cpp
     kept_runs_test.cpp
     keys_test.cpp
     learning_test.cpp

@@ -249,15 +249,15 @@ TEST_F(Acting, ADialTurnedIsAStepThatCanBeUndone) {
     ASSERT_NE(latency, nullptr);
     latency->type(u"1..2 ms"_s);
     EXPECT_EQ(step(), 1u);
-    EXPECT_EQ(session().presentScenario().dials.front().value, "1..2 ms");
-    session().back();
-    EXPECT_TRUE(session().presentScenario().dials.empty());
+    EXPECT_EQ(session().run().presentScenario().dials.front().value, "1..2 ms");
+    session().run().back();
+    EXPECT_TRUE(session().run().presentScenario().dials.empty());
     latency->type(u"soon"_s);
     EXPECT_EQ(step(), 0u);
 }
 
 TEST_F(Acting, ServersAndSeedStartTheRunAgain) {
-    session().step();
+    session().run().step();
     workspace().dials().servers()->setValue(3);
     EXPECT_EQ(step(), 0u);
     EXPECT_EQ(session().timeline().setup().serverCount(), 3u);
@@ -296,18 +296,18 @@ TEST_F(Acting, ABrokenRuleTurnsItsLightRedAndAClickGoesThere) {
     ASSERT_NE(red, lights.end());
     EXPECT_TRUE((*red)->toolTip().contains(u"Broken at step"_s));
     const Step broken = (*red)->brokenAt();
-    session().step();
-    session().step();
+    session().run().step();
+    session().run().step();
     click(*red);
     EXPECT_EQ(step(), broken);
-    session().goTo(0);
+    session().run().goTo(0);
     EXPECT_FALSE((*red)->isBroken());
 }
 
 TEST_F(Acting, AClaimThatIsNotMadeHereHasAGreyLightThatSaysWhy) {
     Scenario scenario;
     scenario.topic = "ring";
-    ASSERT_EQ(session().start(scenario), QString());
+    ASSERT_EQ(session().run().start(scenario), "");
     const auto* lights = window->header().lights();
     const auto* toNewcomer = lights->lights()[0];
     EXPECT_TRUE(toNewcomer->isMade());
@@ -319,7 +319,7 @@ TEST_F(Acting, AClaimThatIsNotMadeHereHasAGreyLightThatSaysWhy) {
     EXPECT_TRUE(toNewcomer->toolTip().contains(u"Does not apply here, because"_s));
     EXPECT_TRUE(toNewcomer->accessibleName().endsWith(u"does not apply here"_s));
     EXPECT_TRUE(toNewcomer->accessibleDescription().contains(u"md5-ketama"_s));
-    session().goTo(0);
+    session().run().goTo(0);
     EXPECT_TRUE(toNewcomer->isMade());
     EXPECT_TRUE(toNewcomer->accessibleName().endsWith(u"holds"_s));
 }

@@ -21,7 +21,7 @@ protected:
     void SetUp() override {
         OpenedWindow::SetUp();
         enter();
-        session().goToStart();
+        session().run().goToStart();
     }
 
     NextAsker& asker() { return window->asker(); }
@@ -110,7 +110,7 @@ TEST_F(Asking, PlayingStopsThereToo) {
 
 TEST_F(Asking, TheNextMilestoneIsAskedForAndNotShown) {
     elect();
-    session().goToStart();
+    session().run().goToStart();
     type('q');
     type(']');
     EXPECT_EQ(asker().state(), State::asking);
@@ -134,14 +134,14 @@ TEST_F(Asking, WorksInALessonOnceItsPageHasNoQuestionLeft) {
     type('q');
     auto& page = window->lessonPanel().page();
     for (int i = 0; i < 400 && !page.isComplete(); ++i) {
-        session().step();
+        session().run().step();
         EXPECT_NE(asker().state(), State::asking);
         page.endWatching();
         if (!page.asks().empty() && !page.isComplete()) Q_EMIT page.asks().back()->skipped();
     }
     ASSERT_TRUE(page.isComplete());
     for (int i = 0; i < 400 && asker().state() != State::asking; ++i)
-        session().step();
+        session().run().step();
     EXPECT_EQ(asker().state(), State::asking) << "on one's own it is asked";
 }
 

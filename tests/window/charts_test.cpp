@@ -15,7 +15,7 @@ protected:
     void open(const char* topic) {
         Scenario scenario;
         scenario.topic = topic;
-        ASSERT_EQ(session().start(scenario), QString());
+        ASSERT_EQ(session().run().start(scenario), "");
     }
     void SetUp() override {
         OpenedWindow::SetUp();
@@ -24,7 +24,7 @@ protected:
     }
     void callTwice() {
         session().act(u"fail"_s);
-        session().change([](Timeline& timeline) { timeline.runUntil(Time{2'000'000}); });
+        session().run().change([](Timeline& timeline) { timeline.runUntil(Time{2'000'000}); });
         session().act(u"succeed"_s);
     }
     window::ChartsPanel& panel() { return workspace().charts(); }
@@ -78,9 +78,9 @@ TEST_F(ChartsBeside, TheyFollowTheTimelineBothWays) {
     callTwice();
     const double end = panel().view(0)->chart().present;
     EXPECT_EQ(end, 2000);
-    session().back();
+    session().run().back();
     EXPECT_LT(panel().view(0)->chart().present, 2001);
-    session().goToStart();
+    session().run().goToStart();
     EXPECT_EQ(panel().view(0)->chart().present, 0);
     EXPECT_EQ(panel().view(0)->chart().until, 2000) << "what lies ahead stays";
 }

@@ -13,7 +13,7 @@ protected:
     void SetUp() override {
         OpenedWindow::SetUp();
         enter();
-        session().restart([](Scenario& scenario) {
+        session().run().restart([](Scenario& scenario) {
             scenario.servers = numberedServers(3);
             scenario.seed = 5;
         });
@@ -42,9 +42,9 @@ TEST_F(Comparing, AFlawIsOneKeyAndOneClickAway) {
     auto& compare = *window->comparison().window();
     EXPECT_TRUE(compare.isVisible());
     EXPECT_EQ(compare.session(0).timeline().step(), 0u);
-    EXPECT_TRUE(compare.verdict().startsWith(u"They begin to differ at step 4, restart S2"_s))
-        << compare.verdict().toStdString();
-    EXPECT_TRUE(compare.verdict().contains(u"S2.voted"_s));
+    EXPECT_TRUE(compare.difference().startsWith(u"They begin to differ at step 4, restart S2"_s))
+        << compare.difference().toStdString();
+    EXPECT_TRUE(compare.difference().contains(u"S2.voted"_s));
 }
 
 TEST_F(Comparing, TheThemeIsOneKeyAwayHereToo) {
@@ -104,7 +104,8 @@ TEST_F(Comparing, AnActionHappensInBothAndARefusalIsSaid) {
     EXPECT_FALSE(compare.session(0).timeline().world().up({2}));
     EXPECT_FALSE(compare.session(1).timeline().world().up({2}));
     compare.act(u"crash S3"_s);
-    EXPECT_TRUE(compare.verdict().contains(u"S3 is down"_s)) << compare.verdict().toStdString();
+    EXPECT_TRUE(compare.difference().contains(u"S3 is down"_s))
+        << compare.difference().toStdString();
 }
 
 TEST_F(Comparing, TheRunItselfStaysWhereItWas) {

@@ -96,7 +96,7 @@ TEST_F(Files, ASavedRunOpensToTheSameState) {
     session().act(u"crash S2"_s);
     const std::uint64_t saved = digest();
     ASSERT_TRUE(window->files().saveAs(path(u"mine.lockstep"_s)));
-    session().goTo(0);
+    session().run().goTo(0);
     ASSERT_TRUE(window->files().open(path(u"mine.lockstep"_s)));
     EXPECT_EQ(digest(), saved);
     EXPECT_FALSE(window->isOnStartPage());
@@ -113,7 +113,7 @@ TEST_F(Files, RowsComeFromAFileAndGoIntoOne) {
     for (const QString& name : {u"saved.csv"_s, u"saved.sqlite"_s}) {
         pickSoon(path(name));
         window->commands().find(u"saveRows"_s)->trigger();
-        session().goTo(0);
+        session().run().goTo(0);
         EXPECT_NE(fact("value.foo"), "1");
         ASSERT_TRUE(window->rows().load(path(name))) << window->banner().text().toStdString();
         EXPECT_EQ(fact("value.foo"), "1");
@@ -354,7 +354,7 @@ TEST_F(Files, TheNextPictureIsOfferedAsTheLastWasSaved) {
     click(dialog()->saveButton());
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     ASSERT_EQ(dialog(), nullptr);
-    session().step();
+    session().run().step();
     key(Qt::Key_E, Qt::ControlModifier);
     ASSERT_NE(dialog(), nullptr);
     EXPECT_EQ(dialog()->path()->text(), path(u"slides/raft-step-1.png"_s));

@@ -8,7 +8,6 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "session/playback.h"
 #include "window/runs/last_runs.h"
 #include "window/runs/run_files.h"
 
@@ -29,12 +28,12 @@ struct Place {
         Scenario scenario;
         scenario.topic = topic;
         scenario.seed = seed;
-        ASSERT_EQ(session.start(scenario), QString());
+        ASSERT_EQ(session.run().start(scenario), "");
     }
     std::uint64_t digest() const { return session.timeline().world().digest(); }
 
-    session::Session session;
-    RunKeeper::Surroundings around;
+    window::Session session;
+    RunKeeper::Context around;
     RunKeeper keeper;
 };
 
@@ -78,7 +77,7 @@ protected:
     void SetUp() override {
         auto before = open();
         before->start(3);
-        before->session.change([](Timeline& run) { run.runUntil(Time{4'000'000'000}); });
+        before->session.run().change([](Timeline& run) { run.runUntil(Time{4'000'000'000}); });
         left = before->digest();
         before->keeper.keepNow();
         before.reset();
@@ -125,11 +124,11 @@ TEST_F(KeptRunsTest, ARunIsThereAfterTheNextStartWithItsBranches) {
         auto place = open();
         place->start(3);
         for (int i = 0; i < 6; ++i)
-            ASSERT_TRUE(place->session.step());
-        place->session.goTo(2);
+            ASSERT_TRUE(place->session.run().step());
+        place->session.run().goTo(2);
         ASSERT_EQ(place->session.act(u"crash S2"_s), QString());
         left = place->digest();
-        ASSERT_EQ(place->session.restart([](Scenario& scenario) { scenario.seed = 9; }), QString());
+        ASSERT_EQ(place->session.run().restart([](Scenario& scenario) { scenario.seed = 9; }), "");
         place->keeper.keepNow();
     }
     auto place = openAgain();
@@ -144,7 +143,7 @@ TEST_F(KeptRunsTest, WhatHadNotBegunIsNotKept) {
     QSignalSpy left(&place->keeper, &RunKeeper::left);
     place->start(1);
     place->start(2);
-    ASSERT_EQ(place->session.restart([](Scenario& scenario) { scenario.seed = 9; }), QString());
+    ASSERT_EQ(place->session.run().restart([](Scenario& scenario) { scenario.seed = 9; }), "");
     EXPECT_EQ(left.count(), 0);
     EXPECT_TRUE(place->keeper.runs().empty());
     EXPECT_FALSE(place->keeper.bringBackLast());
@@ -168,10 +167,10 @@ TEST_F(KeptRunsTest, ALongRunIsKeptAsItWasAtThatMoment) {
     auto place = open();
     place->start(3);
     constexpr int steps = 60'000;
-    place->session.advance(std::chrono::hours(1), steps);
+    place->session.run().advance(std::chrono::hours(1), steps);
     const std::uint64_t digest = place->digest();
     place->keeper.keep();
-    place->session.advance(std::chrono::hours(1), steps);
+    place->session.run().advance(std::chrono::hours(1), steps);
     place.reset();
     place = openAgain();
     ASSERT_TRUE(place->session.hasRun());
@@ -250,13 +249,13 @@ TEST_F(KeptRunsTest, OfTooManyTheWorkOfHandsStaysLongest) {
     for (int number = 0; number < 40; ++number)
         add(number, number % 8 == 0);
     const std::vector<KeptRun> left = runs.list();
-    EXPECT_EQ(left.size(), KeptRuns::mostRuns);
+    EXPECT_EQ(left.size(), session::Autosave::maxRuns);
     EXPECT_EQ(left.front().seed, 39u);
     EXPECT_EQ(left.back().seed, 0u);
     EXPECT_EQ(
         std::count_if(left.begin(), left.end(), [](const KeptRun& run) { return run.byHand; }), 5);
     // The latest few are there whatever they are.
-    for (std::size_t i = 0; i < KeptRuns::latestRuns; ++i)
+    for (std::size_t i = 0; i < session::Autosave::protectedRuns; ++i)
         EXPECT_EQ(left[i].seed, 39 - i);
 }
 
@@ -265,7 +264,7 @@ TEST_F(KeptRunsTest, TheSameRunByTheClockIsKeptOnce) {
     for (int times = 1; times <= 3; ++times) {
         place->start(7);
         for (int i = 0; i < 3 * times; ++i)
-            ASSERT_TRUE(place->session.step());
+            ASSERT_TRUE(place->session.run().step());
     }
     place->start(8);
     ASSERT_EQ(place->keeper.runs().size(), 1u);
@@ -297,7 +296,7 @@ TEST(KeptRunWords, ARunSaysWhatItIs) {
     run.steps = 41;
     EXPECT_EQ(window::inWords(run, catalog), u"Raft, 5 servers, step 41"_s);
     run.steps = 120;
-    run.file.path = u"/lectures/third.lockstep"_s;
+    run.file.path = "/lectures/third.lockstep";
     EXPECT_EQ(window::inWords(run, catalog), u"third, Raft, 5 servers, step 41 of 120"_s);
     const QDateTime now(QDate(2026, 3, 5), QTime(14, 30));
     EXPECT_EQ(window::whenInWords(now.addSecs(-3600), now), u"13:30"_s);
@@ -314,7 +313,7 @@ TEST(KeptRunWords, WhatIsWrittenIsReadAgain) {
     run.steps = 4;
     run.byHand = true;
     run.when = QDateTime(QDate(2026, 3, 5), QTime(14, 30, 1, 250), Qt::UTC);
-    run.file = {u"/a folder/two\nlines & more.lockstep"_s, "0123"};
+    run.file = {"/a folder/two\nlines & more.lockstep", "0123"};
     run.lesson = u"raft/election"_s;
     run.inLesson = true;
     const QByteArray text = window::writeKept(run);

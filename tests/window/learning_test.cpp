@@ -58,9 +58,9 @@ TEST_F(Learning, EnterStartsTheFirstLesson) {
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
     QApplication::processEvents();
     EXPECT_TRUE(window->isInWorkspace());
-    EXPECT_TRUE(session().inLesson());
+    EXPECT_TRUE(session().lesson().isOpen());
     EXPECT_EQ(window->lessonPanel().shelf().lessons().front()->lesson.meta.title,
-              session().lessonTitle().toStdString());
+              session().lesson().title());
 }
 
 TEST_F(Learning, ACourseOpensToItsLessonsAndBack) {
@@ -94,7 +94,7 @@ TEST_F(Learning, ArrowsGoFromCardToCardAsTheyStand) {
     EXPECT_GT(below->y(), cards[1]->y());
     QTest::keyClick(below, Qt::Key_Return);
     QApplication::processEvents();
-    EXPECT_EQ(session().lessonTitle(), below->words().title);
+    EXPECT_EQ(QString::fromStdString(session().lesson().title()), below->words().title);
 }
 
 TEST_F(Learning, LessonsInTheColumnLeadsToTheCourseOneIsIn) {

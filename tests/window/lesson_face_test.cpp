@@ -99,7 +99,7 @@ TEST_F(LessonFace, TheWorkshopOpensAndLeadsBackToTheSamePlace) {
     EXPECT_TRUE(workspace().tabs()->isVisible());
     EXPECT_TRUE(workspace().transport().isVisible());
     EXPECT_TRUE(lessons().isVisible());
-    session().goToStart();
+    session().run().goToStart();
     session().act(u"crash S1"_s);
     ASSERT_NE(digest(), place);
     click(workspace().status().lessonButton());
@@ -109,7 +109,7 @@ TEST_F(LessonFace, TheWorkshopOpensAndLeadsBackToTheSamePlace) {
     workspace().stage().stage()->setFocus();
     type('o');
     EXPECT_EQ(workspace().face(), Face::workshop);
-    session().back();
+    session().run().back();
     type('o');
     EXPECT_EQ(workspace().face(), Face::lesson);
     EXPECT_EQ(digest(), place);
@@ -120,9 +120,9 @@ TEST_F(LessonFace, ARunOfOnesOwnHasTheWorkshop) {
     EXPECT_EQ(workspace().face(), Face::workshop);
     learn(u"raft/election"_s);
     ASSERT_EQ(workspace().face(), Face::lesson);
-    session().resumeOwnRun();
+    session().lesson().resumeOwnRun();
     EXPECT_EQ(workspace().face(), Face::workshop);
-    session().returnToLesson();
+    session().lesson().returnToPage();
     EXPECT_EQ(workspace().face(), Face::lesson);
     workspace().showTab(window::Workspace::Tab::log);
     EXPECT_EQ(workspace().face(), Face::workshop) << "who asks for the log gets it";
@@ -131,15 +131,15 @@ TEST_F(LessonFace, ARunOfOnesOwnHasTheWorkshop) {
 TEST_F(LessonFace, WhatAnswersAnOpenQuestionComesWithTheOutcome) {
     learn(u"raft/election"_s);
     turnTo(u"How many votes?"_s);
-    ASSERT_TRUE(session().isAsking());
+    ASSERT_TRUE(session().lesson().isAsking());
     const auto counts = [](const QStringList& words) {
         return words.filter(QRegularExpression(u"[0-9] of [0-9]"_s));
     };
     EXPECT_EQ(counts(wordsOnStage()), QStringList());
     EXPECT_EQ(workspace().narration().why(), QString());
     Q_EMIT page().asks().back()->skipped();
-    EXPECT_FALSE(session().isAsking());
-    session().step();
+    EXPECT_FALSE(session().lesson().isAsking());
+    session().run().step();
     EXPECT_NE(counts(wordsOnStage()), QStringList());
     EXPECT_FALSE(workspace().status().text().contains(u"past"_s));
 }
@@ -171,7 +171,7 @@ TEST_F(LessonFace, WhatATaskAsksForIsAtHand) {
     ASSERT_NE(bar.button(u"S2"_s), nullptr);
     click(bar.button(u"S2"_s));
     EXPECT_EQ(fact("S2.role"), "candidate");
-    EXPECT_FALSE(session().hasLeftLesson());
+    EXPECT_FALSE(session().lesson().hasLeft());
     // Or with a click in the picture.
     click(bar.button(u"Crash a server"_s));
     Q_EMIT workspace().stage().stage()->activated(u"server/S4"_s, {});
@@ -216,7 +216,7 @@ TEST_F(LessonFace, AQuestionBelowAGoalHidesNothingFromIt) {
     turnTo(u"On your own"_s);
     ASSERT_EQ(page().asks().size(), 1U);
     EXPECT_FALSE(page().asks().front()->isSettled());
-    EXPECT_FALSE(session().isAsking());
+    EXPECT_FALSE(session().lesson().isAsking());
 }
 
 TEST_F(LessonFace, WhatIsSaidInPassingIsSeen) {
@@ -233,7 +233,7 @@ TEST_F(LessonFace, ThePictureLeadsAndTheQuestionFollows) {
     EXPECT_TRUE(page().isWatching());
     EXPECT_TRUE(page().asks().empty());
     for (int turn = 0; turn < 200 && page().isWatching(); ++turn) {
-        session().goToTip();
+        session().run().goToTip();
         QTest::qWait(5);
     }
     EXPECT_FALSE(page().asks().empty());
@@ -253,16 +253,16 @@ TEST_F(LessonFace, NoLightTellsWhichRuleIsBrokenWhileThatIsAsked) {
 }
 
 TEST_F(LessonFace, TheOutcomeStaysInSightUnderAQuestionAboutIt) {
-    using Withheld = session::Session::Withheld;
+    using Withheld = session::Withheld;
     learn(u"raft/election"_s);
     window->lessonPanel().nextButton()->click();
     page().endWatching();
-    EXPECT_TRUE(session().withholds(Withheld::counts));
+    EXPECT_TRUE(session().lesson().withholds(Withheld::counts));
     Q_EMIT page().asks().front()->skipped();
     page().endWatching();
     ASSERT_EQ(page().asks().size(), 2U);
-    EXPECT_TRUE(session().isAsking());
-    EXPECT_FALSE(session().withholds(Withheld::counts));
+    EXPECT_TRUE(session().lesson().isAsking());
+    EXPECT_FALSE(session().lesson().withholds(Withheld::counts));
 }
 
 TEST_F(LessonFace, ALightIsThereOnceItsPromiseIsBroken) {
@@ -271,7 +271,7 @@ TEST_F(LessonFace, ALightIsThereOnceItsPromiseIsBroken) {
         EXPECT_FALSE(light->isVisible());
     turnTo(u"A forgotten vote"_s);
     Q_EMIT page().asks().front()->skipped();
-    session().goToTip();
+    session().run().goToTip();
     int broken = 0;
     for (const auto* light : window->header().lights()->lights()) {
         if (light->isVisible()) ++broken;

@@ -125,7 +125,7 @@ protected:
 
     void watch() {
         for (int turn = 0; turn < 400 && page().isWatching(); ++turn) {
-            session().goToTip();
+            session().run().goToTip();
             QTest::qWait(5);
         }
         QTest::qWait(60);
@@ -152,7 +152,7 @@ TEST_F(ALessonByKeyboard, FromTheFirstPageToTheReport) {
     window->startPage().learnDoor()->setFocus();
     press(Qt::Key_Return);
     press(Qt::Key_Return);  // "Start here"
-    ASSERT_TRUE(session().inLesson());
+    ASSERT_TRUE(session().lesson().isOpen());
     const std::size_t pages = lessons().shelf().lessons().front()->lesson.pages.size();
     int answered = 0;
     for (std::size_t at = 0; at < pages; ++at) {
@@ -211,20 +211,20 @@ TEST_F(Listening, ABrokenPromiseIsReadAloud) {
     window->enterWorkspace();
     while (session().timeline().breaks().empty() && !lessons().showsReport()) {
         if (!page().asks().empty()) Q_EMIT page().asks().back()->skipped();
-        session().goToTip();
+        session().run().goToTip();
         if (session().timeline().breaks().empty()) lessons().nextButton()->click();
     }
     const Step broken = session().timeline().breaks().front().step;
-    session().goTo(broken - 1);
+    session().run().goTo(broken - 1);
     said();
-    session().goTo(broken);
+    session().run().goTo(broken);
     EXPECT_TRUE(said().contains(u"A promise is broken"_s));
 }
 
 TEST_F(Listening, WhatIsSaidInPassingIsReadAloud) {
     enter();
     said();
-    Q_EMIT session().told(u"Nothing is due."_s);
+    session().tell(u"Nothing is due."_s);
     EXPECT_EQ(said(), u"Nothing is due."_s);
 }
 

@@ -11,7 +11,6 @@
 
 #include "catalog/catalog.h"
 #include "figures/catalog.h"
-#include "session/playback.h"
 #include "window/action_menus.h"
 #include "window/main_window.h"
 #include "window/stage_view.h"
@@ -50,7 +49,7 @@ protected:
             QApplication::processEvents();
     }
 
-    session::Session& session() { return window->session(); }
+    window::Session& session() { return window->session(); }
     window::Workspace& workspace() { return window->workspace(); }
 
     void key(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier) {
@@ -63,12 +62,12 @@ protected:
     Step step() { return session().timeline().step(); }
     std::uint64_t digest() { return session().timeline().world().digest(); }
     std::string fact(const char* name) {
-        const session::FactRow* row = session().facts().find(name);
+        const session::FactRow* row = session().run().facts()->find(name);
         return row ? row->value : "no such fact";
     }
     void elect() {
         while (session().timeline().find("raft.leader_elected", 1) == 0) {
-            ASSERT_TRUE(session().step());
+            ASSERT_TRUE(session().run().step());
         }
     }
     QString leader() {

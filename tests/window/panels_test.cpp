@@ -81,7 +81,7 @@ TEST_F(Panels, EscapeEndsASearchAndTheKeysStepAgain) {
 TEST_F(Panels, TheLogFollowsABranch) {
     elect();
     workspace().showTab(window::Workspace::Tab::log);
-    session().goTo(2);
+    session().run().goTo(2);
     session().act(u"crash S1"_s);
     window::LogModel& model = workspace().log().model();
     EXPECT_EQ(model.row(model.rowCount() - 1).step, 3u);
@@ -152,7 +152,7 @@ TEST_F(Panels, ACrashAtTheStartIsNoRule) {
     session().act(u"crash S2"_s);
     EXPECT_EQ(workspace().code().ruleNames().front(), u"start-election"_s);
     EXPECT_TRUE(workspace().code().litLines().isEmpty());
-    session().goToStart();
+    session().run().goToStart();
     EXPECT_EQ(file(), u"No rule has run yet"_s);
 }
 

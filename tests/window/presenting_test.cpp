@@ -74,7 +74,7 @@ TEST_F(Presenting, PageDownGoesFromStopToStop) {
 
 TEST_F(Presenting, TheRunThatIsOpenStaysAsItWas) {
     enter();
-    session().step();
+    session().run().step();
     const std::uint64_t before = digest();
     give("paxos/lecture");
     press(Qt::Key_PageDown);
@@ -113,9 +113,9 @@ TEST_F(Presenting, AScriptStopsAtItsNotes) {
         "topic raft\nservers 3\nnote \"Three servers.\"\ntimeout S1\nsettle\n"
         "note \"S1 leads.\"\n",
         u"lecture"_s, catalog);
-    session().adopt(run.timeline, {});
+    session().run().adopt(run.timeline, {});
     window->enterWorkspace();
-    session().goToStart();
+    session().run().goToStart();
     window->presenting().start();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&wall()));
     EXPECT_EQ(words(), "Three servers.");

@@ -77,10 +77,10 @@ TEST_F(Reviewing, KeepsBackWhatWouldAnswerItsQuestion) {
     today = today.addDays(1);
     window->showReview();
     page().page().endWatching();
-    EXPECT_TRUE(page().session().isAsking());
+    EXPECT_TRUE(page().session().lesson().isAsking());
     Q_EMIT page().page().asks().front()->skipped();
     page().page().endWatching();
-    EXPECT_FALSE(page().session().isAsking());
+    EXPECT_FALSE(page().session().lesson().isAsking());
 }
 
 TEST_F(Reviewing, ItsWordsGrowWithItsOwnColumn) {

@@ -129,7 +129,7 @@ TEST_P(InARoom, ALessonIsWholeAndItsPictureToo) {
     window->enterWorkspace();
     expectWhole("question");
     Q_EMIT window->lessonPanel().page().asks().back()->skipped();
-    session().goToTip();
+    session().run().goToTip();
     QTest::qWait(60);
     expectWhole("answer");
     workspace().showPicture();

@@ -134,7 +134,7 @@ TEST_F(Searching, EachRuleThatKeepsAPromiseIsFoundBroken) {
         if (!spec.safety) continue;
         Scenario fresh;
         fresh.topic = "raft";
-        ASSERT_EQ(session().start(fresh), QString());
+        ASSERT_EQ(session().run().start(fresh), "");
         type('e');
         ASSERT_NE(page(), nullptr) << spec.name;
         click(page()->flaw(flaw(spec.name)));

@@ -17,7 +17,7 @@ protected:
         enter();
         elect();
         for (int i = 0; i < 40; ++i)
-            session().step();
+            session().run().step();
     }
 
     window::SpaceTimeView& view() { return workspace().spaceTime(); }
@@ -68,7 +68,7 @@ TEST_F(SpaceTimePanel, TheWheelGoesToEarlierStepsAndBack) {
 TEST_F(SpaceTimePanel, ACutIsDrawnWithTheMouseAndMovedByKey) {
     type('s');
     QString said;
-    QObject::connect(&session(), &session::Session::told,
+    QObject::connect(&session(), &window::Session::told,
                      [&](const QString& words) { said = words; });
     const double middle = view().stage()->figure()->size.height / 2;
     Q_EMIT view().stage()->lineDrawn({{0, middle}, {400, middle}});

@@ -150,7 +150,7 @@ TEST_F(Starting, LearnShowsTheLessons) {
 
 TEST_F(Starting, HomeOffersToGoOn) {
     enter();
-    session().step();
+    session().run().step();
     const std::uint64_t place = digest();
     click(window->header().homeButton());
     ASSERT_TRUE(window->isOnStartPage());
@@ -169,7 +169,7 @@ TEST_F(Starting, WithoutARunKeysThatNeedOneDoNothing) {
 TEST_F(Starting, TheSessionIsRestoredWithItsBranches) {
     enter();
     elect();
-    session().goTo(2);
+    session().run().goTo(2);
     ASSERT_EQ(session().act(u"crash S1"_s), QString());
     const std::uint64_t place = digest();
     window->close();
@@ -266,8 +266,8 @@ TEST_F(Starting, ALessonAndTheRunBeforeItAreThereAgain) {
     window.reset();
     open();
     ASSERT_TRUE(window->lastRuns().restore());
-    EXPECT_TRUE(session().inLesson());
-    EXPECT_FALSE(session().hasLeftLesson());
+    EXPECT_TRUE(session().lesson().isOpen());
+    EXPECT_FALSE(session().lesson().hasLeft());
     EXPECT_EQ(window->lessonPanel().pageNumber(), page);
     type('u');
     EXPECT_EQ(digest(), place);
@@ -277,7 +277,7 @@ TEST_F(Starting, ALessonAndTheRunBeforeItAreThereAgain) {
     open();
     ASSERT_TRUE(window->lastRuns().restore());
     EXPECT_EQ(digest(), place);
-    EXPECT_TRUE(session().hasLeftLesson());
+    EXPECT_TRUE(session().lesson().hasLeft());
 }
 
 // The folder and the settings of somebody who had played with release 0.2.

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <QSignalSpy>
+
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
 #include "window/panels/code_panel.h"
@@ -49,7 +51,7 @@ TEST_F(Stepping, AfterAClickOnAButtonTheSpaceBarPlays) {
 TEST_F(Stepping, EveryKeyBackIsExact) {
     std::vector<std::uint64_t> digests{digest()};
     for (int i = 0; i < 5; ++i) {
-        session().step();
+        session().run().step();
         digests.push_back(digest());
     }
     key(Qt::Key_Left);
@@ -131,7 +133,7 @@ TEST_F(Stepping, ABandOfTheStripSaysWhatItMeans) {
 TEST_F(Stepping, ActingInThePastOpensABranchAndBothAreKept) {
     elect();
     const Step tip = step();
-    session().goTo(3);
+    session().run().goTo(3);
     ASSERT_EQ(session().act(u"crash S1"_s), QString());
     EXPECT_TRUE(workspace().status().branchButton()->isVisible());
     EXPECT_TRUE(workspace().status().text().contains(u"branch 2"_s));
@@ -148,9 +150,9 @@ TEST_F(Stepping, NothingMovesWhenABranchOpensOrNumbersGrow) {
     QApplication::processEvents();
     const QRect stage = workspace().stage().geometry();
     const QPoint place = workspace().stage().mapTo(window.get(), QPoint());
-    session().goTo(3);
+    session().run().goTo(3);
     session().act(u"crash S1"_s);
-    session().change([](Timeline& timeline) { timeline.runUntil(Time{40'000'000}); });
+    session().run().change([](Timeline& timeline) { timeline.runUntil(Time{40'000'000}); });
     QApplication::processEvents();
     EXPECT_TRUE(workspace().status().branchButton()->isVisible());
     EXPECT_GT(step(), 1000u);
@@ -181,7 +183,7 @@ TEST_F(Stepping, NarrationCodeAndFactsFollow) {
 }
 
 TEST_F(Stepping, RGoesToTheLessonAndBackToTheOwnRun) {
-    session().step();
+    session().run().step();
     const std::uint64_t own = digest();
     ASSERT_EQ(window->lessonPanel().openLesson(u"raft/timeouts"_s), QString());
     window->enterWorkspace();
@@ -189,14 +191,25 @@ TEST_F(Stepping, RGoesToTheLessonAndBackToTheOwnRun) {
     EXPECT_NE(lesson, own);
     workspace().stage().stage()->setFocus();
     type('r');
-    EXPECT_FALSE(session().hasLeftLesson());
+    EXPECT_FALSE(session().lesson().hasLeft());
     EXPECT_TRUE(window->lessonPanel().isAncestorOf(QApplication::focusWidget()));
     type('r');
-    EXPECT_TRUE(session().hasLeftLesson());
+    EXPECT_TRUE(session().lesson().hasLeft());
     EXPECT_EQ(digest(), own);
     type('r');
-    EXPECT_FALSE(session().hasLeftLesson());
+    EXPECT_FALSE(session().lesson().hasLeft());
     EXPECT_EQ(digest(), lesson);
+}
+
+TEST_F(Stepping, OpeningALessonPageClearsTheSelection) {
+    session().setFocusServer(u"S2"_s);
+    QSignalSpy pointed(&session(), &window::Session::pointed);
+    QSignalSpy forgotten(&session(), &window::Session::selectionForgotten);
+    session().lesson().openPage("A page", session().run().sharedTimeline());
+    EXPECT_EQ(session().focusServer(), QString());
+    ASSERT_EQ(pointed.count(), 1);
+    EXPECT_TRUE(pointed.front().front().toStringList().isEmpty());
+    EXPECT_EQ(forgotten.count(), 1);
 }
 
 }  // namespace

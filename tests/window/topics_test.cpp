@@ -69,7 +69,7 @@ TEST_F(Topics, WhatHappensToNoServerHasButtons) {
     EXPECT_TRUE(button(u"Take one away"_s)->isEnabled());
     click(button(u"Take one away"_s));
     EXPECT_EQ(fact("count"), "1");
-    session().back();
+    session().run().back();
     EXPECT_EQ(fact("count"), "2");
 }
 

@@ -145,7 +145,7 @@ TEST_F(Trying, TheLessonsOwnRunIsNotTouched) {
     EXPECT_EQ(digest(), before);
     EXPECT_EQ(step(), stood);
     EXPECT_EQ(session().timeline().stepCount(), count);
-    EXPECT_FALSE(session().hasLeftLesson());
+    EXPECT_FALSE(session().lesson().hasLeft());
 }
 
 TEST_F(Trying, ItHasTheWholeWidthAndKeepsTheKeyboard) {
@@ -202,7 +202,7 @@ TEST_F(Trying, ItPlaysByItselfToItsEnd) {
     view()->togglePlay();
     ASSERT_TRUE(QTest::qWaitFor([this] { return view()->isAtEnd(); }, 20'000));
     EXPECT_FALSE(view()->isPlaying());
-    view()->againButton()->click();
+    view()->restartButton()->click();
     EXPECT_TRUE(view()->isPlaying());
     EXPECT_FALSE(view()->isAtEnd());
 }

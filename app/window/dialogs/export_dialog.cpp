@@ -10,7 +10,6 @@
 #include <QGridLayout>
 #include <cmath>
 
-#include "session/playback.h"
 #include "window/main_window.h"
 #include "window/settings.h"
 #include "window/stage_view.h"
@@ -367,7 +366,7 @@ void ExportDialog::reject() {
 }
 
 void exportPicture(MainWindow& window) {
-    session::Session& session = window.session();
+    Session& session = window.session();
     if (!session.hasRun()) return;
     session.playback().pause();
     Settings& settings = window.settings();

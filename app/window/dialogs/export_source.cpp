@@ -36,9 +36,9 @@ const std::vector<slides::Scene>& ExportSource::scenes(Extent extent) {
 }
 
 std::vector<slides::Scene> ExportSource::findScenes(Extent extent) {
-    const session::Session& session = window_.session();
+    const Session& session = window_.session();
     const auto lesson = window_.lessonPanel().lesson();
-    const bool isOnPage = lesson && session.inLesson() && !session.hasLeftLesson();
+    const bool isOnPage = lesson && session.lesson().isOnPage();
     const bool wantsStops = extent == Extent::stops || extent == Extent::strip;
     if (isOnPage && wantsStops) {
         std::vector<Fault> faults;
@@ -61,8 +61,8 @@ std::vector<slides::Scene> ExportSource::findScenes(Extent extent) {
 }
 
 std::optional<Step> ExportSource::lastStep() const {
-    const session::Session& session = window_.session();
-    const bool isOnPage = session.inLesson() && !session.hasLeftLesson();
+    const Session& session = window_.session();
+    const bool isOnPage = session.lesson().isOnPage();
     return isOnPage ? std::nullopt : std::optional(session.timeline().stepCount());
 }
 
@@ -70,7 +70,7 @@ const figures::FigureCatalog& ExportSource::figures() const { return window_.fig
 
 QString ExportSource::title() const {
     const auto lesson = window_.lessonPanel().lesson();
-    const bool isLesson = lesson && window_.session().inLesson();
+    const bool isLesson = lesson && window_.session().lesson().isOpen();
     return QString::fromStdString(isLesson ? lesson->lesson.meta.title
                                            : window_.session().topic().title);
 }

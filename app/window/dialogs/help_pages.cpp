@@ -101,7 +101,7 @@ QWidget* makeKeyList(const Look& look, const Commands& commands, int columns, co
     return page;
 }
 
-QWidget* makeProtocolPage(const session::Session& session, const ProtocolLinks& links) {
+QWidget* makeProtocolPage(const Session& session, const ProtocolLinks& links) {
     auto* page = new QWidget;
     auto* layout = columnIn(page, {0, 0, 12, 0}, 10);
     layout->addWidget(makeLabel(QString::fromStdString(session.topic().summary), "muted", page));
@@ -167,7 +167,7 @@ void FigureWidget::paintEvent(QPaintEvent*) {
 }
 
 void toggleLegend(Sheets& sheets, const Look& look, const figures::FigureCatalog& figures,
-                  const session::Session& session) {
+                  const Session& session) {
     const QString title = inHelp("Legend");
     if (sheets.close(title)) return;
     const figures::TopicFigures* topic = figures.find(session.topic().id);
@@ -179,7 +179,7 @@ void toggleLegend(Sheets& sheets, const Look& look, const figures::FigureCatalog
                 static_cast<int>(wide) + 64);
 }
 
-void toggleProtocol(Sheets& sheets, const session::Session& session, const ProtocolLinks& links) {
+void toggleProtocol(Sheets& sheets, const Session& session, const ProtocolLinks& links) {
     const QString title =
         inHelp("%1 on one page").arg(QString::fromStdString(session.topic().title));
     if (sheets.close(title)) return;

@@ -9,9 +9,9 @@
 
 #include "drawing/figure.h"
 #include "figures/catalog.h"
-#include "session/session.h"
 #include "window/commands.h"
 #include "window/look.h"
+#include "window/session.h"
 #include "window/widgets/sheet.h"
 
 namespace lockstep::window {
@@ -45,11 +45,11 @@ struct ProtocolLinks {
     std::function<void(const QString& code)> showCode;
     std::function<void(Step step)> goTo;
 };
-QWidget* makeProtocolPage(const session::Session& session, const ProtocolLinks& links);
+QWidget* makeProtocolPage(const Session& session, const ProtocolLinks& links);
 
 // Opens the sheet, or closes it if it is the one that is open.
 void toggleLegend(Sheets& sheets, const Look& look, const figures::FigureCatalog& figures,
-                  const session::Session& session);
-void toggleProtocol(Sheets& sheets, const session::Session& session, const ProtocolLinks& links);
+                  const Session& session);
+void toggleProtocol(Sheets& sheets, const Session& session, const ProtocolLinks& links);
 
 }  // namespace lockstep::window

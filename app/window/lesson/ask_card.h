@@ -54,6 +54,7 @@ public:
     bool isSettled() const { return settled_; }
     QPushButton* primary() { return primary_; }
     void focusFirst();
+    void skip() { Q_EMIT skipped(); }
 
 Q_SIGNALS:
     void answered();

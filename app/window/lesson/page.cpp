@@ -5,7 +5,6 @@
 
 #include "lesson/results.h"
 #include "lesson/stopwatch.h"
-#include "session/playback.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/roles.h"
 
@@ -13,7 +12,6 @@ namespace lockstep::window {
 
 using lesson::AskRole;
 using lesson::PagePlayer;
-using session::Session;
 using namespace Qt::StringLiterals;
 
 LessonPage::LessonPage(Session& session, const Look& look, FollowLink follow, QWidget* parent)
@@ -61,18 +59,12 @@ void LessonPage::open(std::shared_ptr<const ShelfLesson> lesson, std::size_t pag
     auto run = lesson::openPage(lesson_->lesson, number_, session_.catalog(), faults);
     showFaults(faults);
     if (!run) return;
-    session_.openLessonRun(QString::fromStdString(lesson_->lesson.meta.title), run);
-    QString notes;
-    for (const lesson::Piece& piece : this->page().pieces) {
-        const auto* part = std::get_if<lesson::Notes>(&piece);
-        if (part) notes += htmlOf(part->nodes, look_);
-    }
-    session_.setTeacherNotes(notes);
+    session_.lesson().openPage(lesson_->lesson.meta.title, run);
     // Each move of the page's own is made here, and the session tells of it as of any other.
     player_ = std::make_unique<PagePlayer>(lesson_->lesson, number_, std::move(run), progress,
                                            [this](const std::function<void()>& work) {
                                                session_.playback().pause();
-                                               session_.change([&](Timeline&) { work(); });
+                                               session_.run().change([&](Timeline&) { work(); });
                                            });
     if (showsScenes_ && !look_.reducedMotion()) player_->showScenes();
     playOn();
@@ -97,7 +89,7 @@ void LessonPage::playOn() {
         showResult();
     }
     // The session tells of it, and what is to be watched begins.
-    if (player_->isHome()) session_.holdLessonPlace();
+    if (player_->isHome()) session_.lesson().holdPosition();
     if (!isComplete()) return;
     auto* again = new QPushButton(tr("Begin this page again"), this);
     setRole(again, "link");
@@ -143,7 +135,7 @@ void LessonPage::addAsk(const lesson::Ask& ask) {
     connect(card, &LessonAskCard::skipped, this, [this] { answer({}); });
     connect(card, &LessonAskCard::beliefAsked, this, &LessonPage::beliefAsked);
     connect(card, &LessonAskCard::skipToEnd, this, [this] {
-        if (const auto* seen = watched()) session_.goTo(seen->end.branch, seen->end.step);
+        if (const auto* seen = watched()) session_.run().goTo(seen->end.branch, seen->end.step);
     });
     connect(card, &LessonAskCard::watchAgain, this, [this, at = asks_.size()] {
         if (const auto& recording = player_->questions()[at].recording) replay(*recording);
@@ -159,7 +151,7 @@ void LessonPage::addAsk(const lesson::Ask& ask) {
             });
     asks_.push_back(card);
     if (!waiting()) return card->restore(question.given);
-    session_.setQuestionWaits(hasOutcome);
+    session_.lesson().setQuestionWaits(hasOutcome);
     Q_EMIT grew(card);
 }
 
@@ -169,7 +161,7 @@ void LessonPage::addGoal(const lesson::Goal& goal) {
     goals_.push_back(card);
     if (player_->goals().back().isReached) card->setReached();
     // From here on the learner is meant to act, which is not leaving the lesson.
-    session_.setLearnerActs(true);
+    session_.lesson().setLearnerActs(true);
     connect(card, &LessonGoalCard::startOver, this, [this] {
         returnToPage();
         player_->goHome();
@@ -186,7 +178,7 @@ LessonAskCard* LessonPage::waiting() const {
 
 void LessonPage::answer(const lesson::GivenAnswer& given) {
     if (!waiting()) return;
-    session_.setQuestionWaits(false);
+    session_.lesson().setQuestionWaits(false);
     returnToPage();
     player_->answer(given);
     playOn();
@@ -231,9 +223,9 @@ void LessonPage::stepOverQuestion() {
     LessonAskCard* card = waiting();
     if (!card) return;
     if (card->primary()->isEnabled()) return card->primary()->click();
-    if (card->isReminded()) return Q_EMIT card->skipped();
+    if (card->isReminded()) return card->skip();
     card->remind();
-    Q_EMIT session_.told(tr("Answer first? Stepping again skips the question."));
+    session_.tell(tr("Answer first? Stepping again skips the question."));
     Q_EMIT grew(card);
 }
 
@@ -259,15 +251,14 @@ void LessonPage::focusFirst() {
 
 // Whether the session is where the page plays, and not where the learner went meanwhile.
 bool LessonPage::isHere() const {
-    return session_.inLesson() && !session_.hasLeftLesson() &&
-           &session_.timeline() == &player_->run();
+    return session_.lesson().isOnPage() && &session_.timeline() == &player_->run();
 }
 
 // What the learner did meanwhile stays as a branch.
 void LessonPage::returnToPage() {
     stepper_.stop();
     replay_.reset();
-    if (!isHere()) session_.returnToLesson();
+    if (!isHere()) session_.lesson().returnToPage();
 }
 
 // What is being watched; null if nothing is.
@@ -279,7 +270,7 @@ const lesson::Recording* LessonPage::watched() const {
 void LessonPage::replay(const lesson::Recording& recording) {
     if (isIn(PagePlayer::State::watching)) return;
     returnToPage();
-    session_.goTo(recording.end.branch, recording.start);
+    session_.run().goTo(recording.end.branch, recording.start);
     replay_ = recording;
     startWatching();
 }
@@ -304,7 +295,7 @@ void LessonPage::stepOn() {
     const bool isOnTheWay = recording && isHere() && run.branch() == recording->end.branch &&
                             run.step() >= recording->start && run.step() < recording->end.step;
     if (!isOnTheWay) return stepper_.stop();
-    session_.step();
+    session_.run().step();
 }
 
 // The run was moved: by the learner, by the playback or by the page. What follows from it depends

@@ -12,10 +12,10 @@
 
 #include "lesson/page_player.h"
 #include "lesson/run.h"
-#include "session/session.h"
 #include "window/lesson/ask_card.h"
 #include "window/lesson/goal_card.h"
 #include "window/lesson/shelf.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -32,8 +32,7 @@ public:
         QString rightAnswer;
     };
 
-    LessonPage(session::Session& session, const Look& look, FollowLink follow,
-               QWidget* parent = nullptr);
+    LessonPage(Session& session, const Look& look, FollowLink follow, QWidget* parent = nullptr);
 
     // Begins the page, or goes on where its answers end. The progress is read and written here;
     // it must outlive the page's play.
@@ -100,7 +99,7 @@ private:
     void finishWatching();
     void moved();
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     FollowLink follow_;
     QVBoxLayout* column_;

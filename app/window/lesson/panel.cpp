@@ -23,7 +23,6 @@
 namespace lockstep::window {
 
 using lesson::LinkKind;
-using session::Session;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -102,7 +101,7 @@ void LessonPanel::build() {
     connect(report_, &LessonReport::allAsked, this, &LessonPanel::showLessons,
             Qt::QueuedConnection);
     connect(report_, &LessonReport::pieceAsked, this, &LessonPanel::tryAgain);
-    connect(report_, &LessonReport::told, &session_, &Session::told);
+    connect(report_, &LessonReport::told, &session_, &Session::tell);
     connect(pageView_, &LessonPage::progressed, this, [this] {
         keep();
         refresh();
@@ -150,7 +149,7 @@ QWidget* LessonPanel::buildLeftNote() {
     text->setWordWrap(true);
     return_ = new QPushButton(tr("Return"), leftNote_);
     return_->setToolTip(tr("Go back to where you left it. What you did is kept as a branch."));
-    connect(return_, &QPushButton::clicked, &session_, &Session::returnToLesson);
+    connect(return_, &QPushButton::clicked, this, [this] { session_.lesson().returnToPage(); });
     row->addWidget(text, 1);
     row->addWidget(return_);
     leftNote_->hide();
@@ -287,7 +286,7 @@ void LessonPanel::tryAgain(std::size_t page, std::size_t piece) {
 
 // Played by itself, so that pictures know what they will have to show. What a goal leads to counts.
 void LessonPanel::lookAhead() {
-    session_.setPageAhead([lesson = lesson_, page = page_, &catalog = session_.catalog()] {
+    session_.lesson().setPageAhead([lesson = lesson_, page = page_, &catalog = session_.catalog()] {
         std::vector<Fault> faults;
         const auto run = lesson::openPage(lesson->lesson, page, catalog, faults);
         if (!run) return run;
@@ -344,7 +343,7 @@ void LessonPanel::noticeQuestion() {
     const auto& asks = pageView_->asks();
     const bool isOpen = !asks.empty() && !asks.back()->isSettled();
     const bool isWatching = pageView_->isWatching();
-    session_.setAsking(withheldOn(*pageView_));
+    session_.lesson().setWithheld(withheldOn(*pageView_));
     sceneNote_->setVisible(isWatching && !isOpen);
     if (std::exchange(wasWatching_, isWatching) != isWatching) Q_EMIT watching(isWatching);
 }
@@ -352,7 +351,7 @@ void LessonPanel::noticeQuestion() {
 void LessonPanel::refresh() {
     noticeQuestion();
     Q_EMIT toolsChanged(tools_, lesson_ && !pageView_->goals().empty());
-    leftNote_->setVisible(lesson_ != nullptr && session_.hasLeftLesson());
+    leftNote_->setVisible(lesson_ != nullptr && session_.lesson().hasLeft());
     if (!lesson_) return;
     const auto pages = static_cast<int>(lesson_->lesson.pages.size());
     const int number = static_cast<int>(page_) + 1;
@@ -380,7 +379,7 @@ void LessonPanel::keep() {
     const QString why = shelf_.keep(*lesson_, kept_, progress_);
     if (why.isEmpty() || toldThatItCannotKeep_) return;
     toldThatItCannotKeep_ = true;
-    Q_EMIT session_.told(why);
+    session_.tell(why);
 }
 
 bool LessonPanel::takeClick(const QString& markId) {

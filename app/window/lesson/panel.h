@@ -16,10 +16,10 @@
 #include <vector>
 
 #include "lesson/tools.h"
-#include "session/session.h"
 #include "window/lesson/shelf.h"
 #include "window/lesson/text.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -30,9 +30,9 @@ class LessonPanel final : public QWidget {
     Q_OBJECT
 
 public:
-    LessonPanel(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    LessonPanel(Session& session, const Look& look, QWidget* parent = nullptr);
     // With a folder of its own for the progress, for tests.
-    LessonPanel(session::Session& session, const Look& look, const QString& progressFolder,
+    LessonPanel(Session& session, const Look& look, const QString& progressFolder,
                 QWidget* parent = nullptr);
     ~LessonPanel() override;
 
@@ -104,7 +104,7 @@ private:
     void scrollToNews();
     void orderKeys();
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     LessonShelf shelf_;
     std::shared_ptr<const ShelfLesson> lesson_;

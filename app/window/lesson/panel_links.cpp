@@ -19,12 +19,12 @@ void LessonPanel::follow(LinkKind kind, const QString& target) {
     if (!session_.hasRun()) return;
     if (kind == LinkKind::act) {
         const QString why = session_.act(target);
-        if (!why.isEmpty()) Q_EMIT session_.told(why);
+        if (!why.isEmpty()) session_.tell(why);
     } else if (kind == LinkKind::show) {
         std::string why;
         const std::string mark = lesson::markOf(target.toStdString(), session_.timeline(), why);
         if (mark.empty()) {
-            Q_EMIT session_.told(QString::fromStdString(why));
+            session_.tell(QString::fromStdString(why));
         } else {
             session_.pointAt({QString::fromStdString(mark)});
         }
@@ -34,7 +34,7 @@ void LessonPanel::follow(LinkKind kind, const QString& target) {
 void LessonPanel::showTerm(const QString& word) {
     const lesson::Term* term = shelf_.glossary().find(word.toStdString());
     if (!term) {
-        Q_EMIT session_.told(tr("The glossary has no word %1.").arg(word));
+        session_.tell(tr("The glossary has no word %1.").arg(word));
         return;
     }
     const QString name = QString::fromStdString(term->word);

@@ -11,7 +11,7 @@
 
 #include "lesson/images.h"
 #include "lesson/reader.h"
-#include "session/folder_lock.h"
+#include "window/folder_lock.h"
 
 namespace lockstep::window {
 
@@ -147,7 +147,7 @@ std::filesystem::file_time_type LessonShelf::lastOpened(const ShelfLesson& lesso
 
 QString LessonShelf::keep(const ShelfLesson& lesson, lesson::Progress& before,
                           lesson::Progress& progress) const {
-    const session::FolderLock turn(QString::fromStdWString(store_.folder().wstring()));
+    const FolderLock turn(QString::fromStdWString(store_.folder().wstring()));
     std::string why;
     if (store_.save(lesson.outline, before, progress, why)) before = progress;
     return QString::fromStdString(why);

@@ -2,26 +2,19 @@
 #include "window/lesson/trial_view.h"
 
 #include <QKeyEvent>
-#include <QPainter>
 #include <QShortcut>
 #include <algorithm>
+#include <array>
 
 #include "lesson/results.h"
-#include "session/narration.h"
-#include "session/playback.h"
 #include "window/lesson/text.h"
 #include "window/lesson/trial_words.h"
 #include "window/stage_view.h"
-#include "window/widgets/announce.h"
-#include "window/widgets/icons.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
 
-using drawing::Ink;
 using lesson::Contrast;
-using session::Session;
-using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -29,7 +22,6 @@ namespace {
 constexpr int longestLook = 1300;
 constexpr int shortestLook = 750;
 constexpr int longestPlay = 14'000;
-constexpr int frameMilliseconds = 16;
 // More than two sentences are not read.
 constexpr std::size_t mostSentences = 2;
 
@@ -47,232 +39,110 @@ QStringList brokenOnlyIn(const Timeline& run, const Timeline& other) {
 }  // namespace
 
 TrialView::TrialView(const Catalog& catalog, const figures::FigureCatalog& figures,
-                     const Look& look, const QString& question, World asItIs, World ifSo,
-                     QWidget* place)
-    : QWidget(place),
-      look_(look),
-      expected_(std::move(ifSo.trial.facts)),
+                     const Look& look, const QString& question, const World& asItIs,
+                     const World& ifSo, QWidget* place)
+    : SideBySide(catalog, figures, look, {asItIs.trial.run, ifSo.trial.run}, place),
+      expected_(ifSo.trial.facts),
       pictures_(lesson::inStep(*asItIs.trial.run, *ifSo.trial.run,
                                {asItIs.trial.start, ifSo.trial.start})) {
-    setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(
         tr("Two worlds side by side. On the left, as it is: %1. On the right, put to the test: %2.")
             .arg(asItIs.answer, ifSo.answer));
-    sides_[0].run = std::move(asItIs.trial.run);
-    sides_[1].run = std::move(ifSo.trial.run);
-    for (Side& side : sides_) {
-        side.session = std::make_unique<Session>(catalog);
-        side.session->adopt(side.run, {});
-    }
-    // Both pictures are as high, however long the answers are.
-    worlds_ = new QGridLayout;
-    worlds_->setSpacing(1);
-    worlds_->setRowStretch(1, 1);
-    buildSide(0, tr("As it is"), asItIs.answer,
-              settingsOf(*sides_[0].run, asItIs.trial.start, stepOf(0, 0)), figures);
-    buildSide(1, tr("Put to the test"), ifSo.answer,
-              settingsOf(*sides_[1].run, ifSo.trial.start, stepOf(1, 0)), figures);
-    auto* column = columnIn(this);
+    buildHeader(0, tr("As it is"), asItIs);
+    buildHeader(1, tr("Put to the test"), ifSo);
     auto* asked = new QWidget(this);
     setRole(asked, "panel");
     columnIn(asked, {look_.pixels(20), look_.pixels(8), look_.pixels(20), look_.pixels(8)})
         ->addWidget(plainLabel(question, "body", nullptr, asked));
-    column->addWidget(asked);
-    column->addSpacing(1);
-    column->addLayout(worlds_, 1);
-    column->addWidget(buildFoot(ifSo.remark));
-    frames_.setTimerType(Qt::PreciseTimer);
-    connect(&frames_, &QTimer::timeout, this, &TrialView::tick);
-    addKeys();
+    column_->insertWidget(0, asked);
+    column_->insertSpacing(1, 1);
+    if (!ifSo.remark.isEmpty())
+        footer_->insertWidget(1, plainLabel(ifSo.remark, "body", nullptr, this));
+    count_ = plainLabel({}, "small", nullptr, this);
+    controls_->addWidget(count_, 1);
+    goOn_ = addButton(tr("Continue"), "primary", tr("Continue the lesson"), tr("Esc"));
+    connect(goOn_, &QPushButton::clicked, this, &TrialView::finished);
+    connect(new QShortcut(QKeySequence(Qt::Key_End), this), &QShortcut::activated, this,
+            &TrialView::skipToEnd);
     place->installEventFilter(this);
     setGeometry(place->rect());
 }
 
-TrialView::~TrialView() = default;
-
-void TrialView::buildSide(int number, const QString& title, const QString& answer,
-                          const QString& settings, const figures::FigureCatalog& figures) {
-    Side& side = sides_[at(number)];
-    auto* head = new QWidget(this);
-    setRole(head, "panel");
-    const int edge = look_.pixels(20);
-    auto* words = columnIn(head, {edge, look_.pixels(12), edge, look_.pixels(10)}, look_.pixels(2));
-    QLabel* name = plainLabel(title.toUpper(), "caps", number == 0 ? nullptr : "accent", head);
-    name->setAccessibleName(title);
-    words->addWidget(name);
-    words->addWidget(plainLabel(answer, "heading", nullptr, head));
-    if (!settings.isEmpty()) words->addWidget(plainLabel(settings, "small", nullptr, head));
-    words->addStretch(1);
-    side.stage = new StageView(*side.session, look_, figures, nullptr, this);
-    auto* told = new QWidget(this);
-    setRole(told, "panel");
-    side.what = plainLabel({}, "heading", nullptr, told);
-    side.why = plainLabel({}, "small", nullptr, told);
-    auto* lines = columnIn(told, {edge, look_.pixels(10), edge, 0}, look_.pixels(2));
-    lines->addWidget(side.what);
-    lines->addWidget(side.why);
-    lines->addStretch(1);
-    // One line of what, two of why: no sentence moves the pictures.
-    told->setMinimumHeight(look_.pixels(68));
-    worlds_->addWidget(head, 0, number);
-    worlds_->addWidget(side.stage, 1, number);
-    worlds_->addWidget(told, 2, number);
-    worlds_->setColumnStretch(number, 1);
-}
-
-QWidget* TrialView::buildFoot(const QString& remark) {
-    auto* foot = new QWidget(this);
-    setRole(foot, "panel");
-    difference_ = plainLabel({}, "heading", nullptr, foot);
-    difference_->setMinimumHeight(look_.pixels(38));
-    difference_->setAlignment(Qt::AlignLeft | Qt::AlignBottom);
-    auto* row = new QHBoxLayout;
-    const auto add = [&](const QString& text, const char* role, const QString& tip) {
-        auto* button = new QPushButton(text, foot);
-        if (role) setRole(button, role);
-        button->setToolTip(tip);
-        button->setAccessibleName(tip.section(u"  "_s, 0, 0));
-        row->addWidget(button);
-        return button;
-    };
-    again_ = add(tr("Again"), nullptr, tr("From the beginning  Home"));
-    auto* before = add(tr("‹"), "link", tr("Step back in both  ←"));
-    play_ = add({}, "link", tr("Pause, or go on playing  Space"));
-    auto* after = add(tr("›"), "link", tr("Step in both  →"));
-    count_ = plainLabel({}, "small", nullptr, foot);
-    row->addWidget(count_, 1);
-    goOn_ = add(tr("Go on"), "primary", tr("Go on with the lesson  Esc"));
-    connect(again_, &QPushButton::clicked, this, &TrialView::begin);
-    connect(before, &QPushButton::clicked, this, &TrialView::back);
-    connect(after, &QPushButton::clicked, this, &TrialView::step);
-    connect(play_, &QPushButton::clicked, this, &TrialView::togglePlay);
-    connect(goOn_, &QPushButton::clicked, this, &TrialView::finished);
-    connect(&look_, &Look::changed, this, &TrialView::refreshPlayButton);
-    const int edge = look_.pixels(20);
-    auto* column = columnIn(foot, {edge, look_.pixels(4), edge, look_.pixels(12)}, look_.pixels(4));
-    column->addWidget(difference_);
-    if (!remark.isEmpty()) column->addWidget(plainLabel(remark, "body", nullptr, foot));
-    column->addLayout(row);
-    return foot;
-}
-
-// The keys that step a run step both of these, wherever the keyboard is.
-void TrialView::addKeys() {
-    const auto add = [this](std::initializer_list<QKeySequence> keys, auto work) {
-        for (const QKeySequence& key : keys) {
-            connect(new QShortcut(key, this), &QShortcut::activated, this, work);
-        }
-    };
-    add({Qt::Key_Right, Qt::Key_Period, Qt::Key_PageDown}, &TrialView::step);
-    add({Qt::Key_Left, Qt::Key_Comma, Qt::Key_PageUp}, &TrialView::back);
-    add({Qt::Key_Home}, &TrialView::begin);
-    add({Qt::Key_End}, &TrialView::skipToEnd);
-    add({Qt::Key_Space}, &TrialView::togglePlay);
+void TrialView::buildHeader(std::size_t side, const QString& title, const World& world) {
+    addHeader(side, title.toUpper(), "caps", side == 0 ? nullptr : "accent")
+        ->setAccessibleName(title);
+    addHeader(side, world.answer, "heading");
+    const QString settings = settingsOf(*world.trial.run, world.trial.start, stepOf(side, 0));
+    if (!settings.isEmpty()) addHeader(side, settings, "small");
 }
 
 // --- Playing ------------------------------------------------------------------------------------
 
-Step TrialView::stepOf(int side, std::size_t picture) const {
+Step TrialView::stepOf(std::size_t side, std::size_t picture) const {
     return side == 0 ? pictures_[picture].left : pictures_[picture].right;
 }
 
-void TrialView::begin() {
+void TrialView::restart() {
     showPicture(0);
-    isAtEnd() ? arrive() : play();
+    setPlaying(true);
+    if (isAtEnd()) playbackEnded();
 }
 
 void TrialView::skipToEnd() {
     showPicture(pictures_.size() - 1);
-    arrive();
+    setPlaying(false);
+    playbackEnded();
 }
 
-void TrialView::play() {
-    sincePicture_.start();
-    frames_.start(frameMilliseconds);
-    refreshPlayButton();
-}
-
-void TrialView::pause() {
-    frames_.stop();
-    refreshPlayButton();
-}
-
-void TrialView::togglePlay() {
-    if (isAtEnd()) return begin();
-    isPlaying() ? pause() : play();
-}
-
-bool TrialView::step() {
-    pause();
-    if (isAtEnd()) return false;
-    showPicture(picture_ + 1);
-    return true;
-}
-
-bool TrialView::back() {
-    pause();
+bool TrialView::stepBack() {
     if (picture_ == 0) return false;
     showPicture(picture_ - 1);
     return true;
 }
 
-void TrialView::tick() {
-    const int look =
-        std::clamp(longestPlay / static_cast<int>(pictures_.size()), shortestLook, longestLook);
-    const double part = static_cast<double>(sincePicture_.elapsed()) / look;
-    if (part < 1) return glide(part);
-    showPicture(picture_ + 1);
-    sincePicture_.start();
-    if (isAtEnd()) arrive();
+int TrialView::millisecondsPerStep() const {
+    return std::clamp(longestPlay / static_cast<int>(pictures_.size()), shortestLook, longestLook);
 }
 
-// Whoever has watched goes on with one key, and hears what came of it.
-void TrialView::arrive() {
-    pause();
+// One key then continues the lesson, and a screen reader announces the result.
+void TrialView::playbackEnded() {
     if (hasFocus()) goOn_->setFocus();
 }
 
-// Messages fly on between two pictures, where time passes.
-void TrialView::glide(double part) {
+// Keeps messages flying between two steps.
+void TrialView::animate(double fraction) {
     if (look_.reducedMotion()) return;
-    for (int side = 0; side < 2; ++side) {
-        const Timeline& run = *sides_[at(side)].run;
-        const Step next = stepOf(side, picture_ + 1);
-        if (next == run.step()) continue;
-        const Time way = run.timeAt(next) - run.time();
-        const auto gone = static_cast<double>(way.count()) * part;
-        if (way.count() <= 0) continue;
-        sides_[at(side)].stage->stage()->setTime(run.time().count() +
-                                                 static_cast<drawing::Time>(gone));
+    for (std::size_t side = 0; side < 2; ++side) {
+        const Timeline& run = session(side).timeline();
+        const Time gap = run.timeAt(stepOf(side, picture_ + 1)) - run.time();
+        if (gap <= Time{}) continue;
+        const auto elapsed =
+            static_cast<drawing::Time>(static_cast<double>(gap.count()) * fraction);
+        stage(side).stage()->setTime(run.time().count() + elapsed);
     }
 }
 
 void TrialView::showPicture(std::size_t picture) {
     picture_ = picture;
-    for (int side = 0; side < 2; ++side) {
-        Session& session = this->session(side);
-        const Step now = session.timeline().step();
+    for (std::size_t side = 0; side < 2; ++side) {
+        session::Run& run = session(side).run();
+        const Step now = run.timeline().step();
         const Step next = stepOf(side, picture);
         if (next == now + 1) {
-            session.step();
+            run.step();
         } else if (next != now) {
-            session.goTo(next);
+            run.goTo(next);
         }
         if (picture > 0 && !isAtEnd()) continue;
         // Time may have passed there without a step.
-        session.change([](Timeline& timeline) { timeline.resume(); }, Session::Move::step);
+        run.change([](Timeline& timeline) { timeline.resume(); }, session::Move::step);
     }
     refresh();
 }
 
 void TrialView::refresh() {
-    const Timeline& left = *sides_[0].run;
-    const Timeline& right = *sides_[1].run;
-    for (const Side& side : sides_) {
-        const session::Narration told = session::narrate(side.run->moment());
-        side.what->setText(told.what);
-        side.why->setText(told.why);
-    }
+    const Timeline& left = session(0).timeline();
+    const Timeline& right = session(1).timeline();
     QStringList sentences;
     for (const QString& claim : brokenOnlyIn(right, left))
         sentences << tr("On the right this no longer holds: %1").arg(claim);
@@ -288,32 +158,19 @@ void TrialView::refresh() {
         for (const bool isRight : {false, true})
             lit[isRight ? 1 : 0] << serversIn(contrast, isRight);
     }
-    for (std::size_t side = 0; side < sides_.size(); ++side)
-        sides_[side].stage->stage()->setSelection(lit[side]);
-    tell(sentences.isEmpty() ? whereFactsAgree() : sentences.join(u'\n'));
+    for (std::size_t side = 0; side < lit.size(); ++side)
+        stage(side).stage()->setSelection(lit[side]);
+    setDifference(sentences.isEmpty() ? whereFactsAgree() : sentences.join(u'\n'));
+    goOn_->setAccessibleDescription(difference());
     count_->setText(tr("%1 of %2").arg(picture_ + 1).arg(pictures_.size()));
-}
-
-void TrialView::refreshPlayButton() {
-    play_->setIcon(iconFor(isPlaying() ? Sign::pause : Sign::play, look_, Ink::accent));
 }
 
 // A picture shows more than its facts say, such as the lines of a log.
 QString TrialView::whereFactsAgree() const {
-    const auto figureOf = [](const Side& side) { return side.stage->figureFor({640, 480}, false); };
-    const auto left = figureOf(sides_[0]);
-    const auto right = figureOf(sides_[1]);
+    const auto left = stage(0).figureFor({640, 480}, false);
+    const auto right = stage(1).figureFor({640, 480}, false);
     if (left && right && left->marks != right->marks) return tr("Compare the two pictures.");
     return isAtEnd() ? tr("Both end the same.") : tr("So far both are the same.");
-}
-
-// It is read aloud when it changes, and once more where the learner goes on.
-void TrialView::tell(const QString& difference) {
-    if (difference == difference_->text()) return;
-    difference_->setText(difference);
-    goOn_->setAccessibleDescription(difference);
-    setAccessibleDescription(difference);
-    announce(*this, difference);
 }
 
 // --- In its place -------------------------------------------------------------------------------
@@ -342,10 +199,6 @@ bool TrialView::focusNextPrevChild(bool next) {
 void TrialView::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Escape) return Q_EMIT finished();
     QWidget::keyPressEvent(event);
-}
-
-void TrialView::paintEvent(QPaintEvent*) {
-    QPainter(this).fillRect(rect(), look_.color(Ink::line));
 }
 
 // --- From the lesson's page ---------------------------------------------------------------------
@@ -382,7 +235,7 @@ void Trials::open(const LessonPage::Attempt& attempt) {
     view_->show();
     view_->raise();
     view_->setFocus();
-    view_->begin();
+    view_->restart();
     Q_EMIT changed();
 }
 

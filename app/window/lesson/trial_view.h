@@ -3,29 +3,18 @@
 // runs of their own, so that the lesson's is not touched.
 #pragma once
 
-#include <QElapsedTimer>
-#include <QGridLayout>
-#include <QLabel>
 #include <QPointer>
-#include <QPushButton>
-#include <QTimer>
-#include <QWidget>
-#include <array>
-#include <memory>
 #include <vector>
 
-#include "figures/catalog.h"
 #include "lesson/side_by_side.h"
 #include "lesson/trial.h"
-#include "session/session.h"
 #include "window/lesson/page.h"
+#include "window/side_by_side.h"
 
 namespace lockstep::window {
 
-class StageView;
-
 // Plays both from picture to picture, says below what differs and rings it in the pictures.
-class TrialView final : public QWidget {
+class TrialView final : public SideBySide {
     Q_OBJECT
 
 public:
@@ -35,75 +24,42 @@ public:
         QString remark;       // what the lesson says to it
     };
 
-    // Covers `place` until it is gone.
+    // Covers `place`, with the actual outcome on the left and the answer's on the right.
     TrialView(const Catalog& catalog, const figures::FigureCatalog& figures, const Look& look,
-              const QString& question, World asItIs, World ifSo, QWidget* place);
-    ~TrialView() override;
+              const QString& question, const World& asItIs, const World& ifSo, QWidget* place);
 
-    // 0: as it is; 1: the answer's.
-    session::Session& session(int side) { return *sides_[at(side)].session; }
-    StageView& stage(int side) { return *sides_[at(side)].stage; }
-    QString difference() const { return difference_->text(); }
-    QPushButton* againButton() { return again_; }
     QPushButton* goOnButton() { return goOn_; }
-
-    void begin();
-    void skipToEnd();
-    bool step();
-    bool back();
-    void togglePlay();
-    bool isPlaying() const { return frames_.isActive(); }
-    bool isAtEnd() const { return picture_ + 1 == pictures_.size(); }
+    // Plays from the beginning.
+    void restart() override;
+    bool isAtEnd() const override { return picture_ + 1 == pictures_.size(); }
 
 Q_SIGNALS:
     // The learner has seen enough.
     void finished();
 
 protected:
+    void stepForward() override { showPicture(picture_ + 1); }
+    bool stepBack() override;
+    int millisecondsPerStep() const override;
+    void animate(double fraction) override;
+    void playbackEnded() override;
     bool eventFilter(QObject* watched, QEvent* event) override;
     bool focusNextPrevChild(bool next) override;
     void keyPressEvent(QKeyEvent* event) override;
-    void paintEvent(QPaintEvent* event) override;
 
 private:
-    struct Side {
-        std::shared_ptr<Timeline> run;
-        std::unique_ptr<session::Session> session;
-        StageView* stage = nullptr;
-        QLabel* what = nullptr;  // happened last, and why
-        QLabel* why = nullptr;
-    };
-
-    static std::size_t at(int side) { return static_cast<std::size_t>(side); }
-    Step stepOf(int side, std::size_t picture) const;
-    void buildSide(int side, const QString& title, const QString& answer, const QString& settings,
-                   const figures::FigureCatalog& figures);
-    QWidget* buildFoot(const QString& remark);
-    void addKeys();
-    void play();
-    void pause();
-    void tick();
-    void arrive();
-    void glide(double part);
+    Step stepOf(std::size_t side, std::size_t picture) const;
+    void buildHeader(std::size_t side, const QString& title, const World& world);
+    void skipToEnd();
     void showPicture(std::size_t picture);
     void refresh();
-    void refreshPlayButton();
     QString whereFactsAgree() const;
-    void tell(const QString& difference);
 
-    const Look& look_;
-    std::array<Side, 2> sides_;
     std::vector<std::string> expected_;  // facts that the lesson wants to be seen
     std::vector<lesson::StepPair> pictures_;
     std::size_t picture_ = 0;
-    QGridLayout* worlds_ = nullptr;
-    QLabel* difference_ = nullptr;
     QLabel* count_ = nullptr;
-    QPushButton* again_ = nullptr;
-    QPushButton* play_ = nullptr;
     QPushButton* goOn_ = nullptr;
-    QTimer frames_;
-    QElapsedTimer sincePicture_;
 };
 
 // Opens what a lesson's page asks to be tried, and closes it when the lesson goes on.
@@ -111,7 +67,7 @@ class Trials final : public QObject {
     Q_OBJECT
 
 public:
-    Trials(session::Session& session, const figures::FigureCatalog& figures, const Look& look,
+    Trials(Session& session, const figures::FigureCatalog& figures, const Look& look,
            LessonPage& page, QWidget* place);
 
     // Null if nothing is tried.
@@ -126,7 +82,7 @@ Q_SIGNALS:
     void finished();
 
 private:
-    session::Session& session_;
+    Session& session_;
     const figures::FigureCatalog& figures_;
     const Look& look_;
     QWidget* place_;

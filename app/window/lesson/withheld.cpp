@@ -17,8 +17,8 @@ bool asksWhatIsBroken(const lesson::Ask& ask) {
 
 }  // namespace
 
-session::Session::Withheld withheldOn(const LessonPage& page) {
-    using Withheld = session::Session::Withheld;
+session::Withheld withheldOn(const LessonPage& page) {
+    using Withheld = session::Withheld;
     const auto& asks = page.asks();
     if (asks.empty() || asks.back()->isSettled() || page.isWatching()) return Withheld::nothing;
     const lesson::Ask& ask = asks.back()->ask();

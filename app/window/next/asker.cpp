@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/next/asker.h"
 
-#include "session/playback.h"
-
 namespace lockstep::window {
-
-using session::Session;
 
 namespace {
 
@@ -21,9 +17,9 @@ NextAsker::NextAsker(Session& session, std::function<bool()> isBusy, QObject* pa
         forget();
     });
     // Who goes elsewhere or acts has other things in mind.
-    connect(&session_, &Session::moved, this, [this](Session::Move move) {
+    connect(&session_, &Session::moved, this, [this](session::Move move) {
         const bool isElsewhere = state_ == State::asking && here() != place_;
-        const bool isJump = state_ == State::answered && move == Session::Move::jump;
+        const bool isJump = state_ == State::answered && move == session::Move::jump;
         if (!isPlayingOn_ && (isElsewhere || isJump)) forget();
     });
 }
@@ -35,7 +31,7 @@ void NextAsker::setOn(bool on) {
     passed_.clear();
     right_ = 0;
     answered_ = 0;
-    session_.playback().setAsker(on ? [this] { return holdsBack(); } : std::function<bool()>());
+    session_.run().setAsker(on ? [this] { return holdsBack(); } : std::function<bool()>());
     Q_EMIT changed();
 }
 
@@ -79,9 +75,9 @@ bool NextAsker::holdsBack() {
 
 // Right after a step all timers look alike. Some time passes, until they can be told apart.
 void NextAsker::showWhatIsNear() {
-    const auto next = session_.nextTime();
+    const auto next = session_.run().nextTime();
     const Time now = session_.timeline().time();
-    if (next) session_.playback().showTime(now + (*next - now) * 3 / 4);
+    if (next) session_.run().showTime(now + (*next - now) * 3 / 4);
 }
 
 void NextAsker::stepOver() {
@@ -108,7 +104,7 @@ void NextAsker::playOn() {
     state_ = State::answered;
     isPlayingOn_ = true;
     for (Step step = 0; step < question_->steps; ++step)
-        session_.step();
+        session_.run().step();
     isPlayingOn_ = false;
     Q_EMIT changed();
 }

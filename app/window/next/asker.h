@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "lesson/next_question.h"
-#include "session/session.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -27,7 +27,7 @@ public:
     };
 
     // It keeps quiet while `isBusy`: something else asks or is shown.
-    NextAsker(session::Session& session, std::function<bool()> isBusy, QObject* parent = nullptr);
+    NextAsker(Session& session, std::function<bool()> isBusy, QObject* parent = nullptr);
 
     bool isOn() const { return state_ != State::off; }
     void setOn(bool on);
@@ -62,7 +62,7 @@ private:
     void forget();
     Place here() const;
 
-    session::Session& session_;
+    Session& session_;
     std::function<bool()> isBusy_;
     State state_ = State::off;
     std::optional<lesson::NextQuestion> question_;

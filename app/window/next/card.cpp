@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "session/narration.h"
-#include "session/playback.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/roles.h"
 
@@ -15,8 +14,8 @@ using drawing::Ink;
 using State = NextAsker::State;
 using namespace Qt::StringLiterals;
 
-NextCard::NextCard(NextAsker& asker, session::Session& session, const Look& look,
-                   double enlargement, QWidget* parent)
+NextCard::NextCard(NextAsker& asker, Session& session, const Look& look, double enlargement,
+                   QWidget* parent)
     : QFrame(parent),
       asker_(asker),
       session_(session),
@@ -178,7 +177,8 @@ void NextCard::addResult() {
     if (state) setState(first, state);
     words->addWidget(first);
     // What comes is told below, with its reason, if it has one.
-    const bool isTold = feedbackOf(right) == session::narrate(session_.timeline().moment()).why;
+    const bool isTold =
+        feedbackOf(right).toStdString() == session::narrate(session_.timeline().moment()).why;
     if (!isTold) words->addWidget(makeLabel(feedbackOf(right), "body", content_));
     on_ = new QPushButton(tr("Play on"), content_);
     setRole(on_, "primary");

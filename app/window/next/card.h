@@ -20,7 +20,7 @@ class NextCard final : public QFrame {
 public:
     // `enlargement` of the words: 1 in the window, more on the wall. It hides while the asker is
     // off.
-    NextCard(NextAsker& asker, session::Session& session, const Look& look, double enlargement = 1,
+    NextCard(NextAsker& asker, Session& session, const Look& look, double enlargement = 1,
              QWidget* parent = nullptr);
 
     // What stands on it, for tests.
@@ -38,7 +38,7 @@ private:
     void addButtons();
 
     NextAsker& asker_;
-    session::Session& session_;
+    Session& session_;
     const Look& windowLook_;
     Look look_;
     double enlargement_;

@@ -22,8 +22,7 @@ constexpr int mostMessages = 60;
 
 }  // namespace
 
-ActionBar::ActionBar(session::Session& session, const Look& look, ActionMenus& menus,
-                     QWidget* parent)
+ActionBar::ActionBar(Session& session, const Look& look, ActionMenus& menus, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
@@ -39,8 +38,8 @@ ActionBar::ActionBar(session::Session& session, const Look& look, ActionMenus& m
     more_->setToolTip(tr("All actions that do not belong to one server  W"));
     connect(more_, &QPushButton::clicked, this,
             [this] { menus_.popUpWorld(more_->mapToGlobal(QPoint(0, more_->height()))); });
-    connect(&session_, &session::Session::runChanged, this, &ActionBar::rebuild);
-    connect(&session_, &session::Session::moved, this, &ActionBar::refresh);
+    connect(&session_, &Session::runChanged, this, &ActionBar::rebuild);
+    connect(&session_, &Session::moved, this, &ActionBar::refresh);
     connect(&look_, &Look::changed, this, &ActionBar::applyLook);
     applyLook();
     rebuild();
@@ -165,7 +164,7 @@ QPushButton* ActionBar::button(const QString& label) const {
     return nullptr;
 }
 
-ActionLine::ActionLine(session::Session& session, const Look& look, QWidget* parent)
+ActionLine::ActionLine(Session& session, const Look& look, QWidget* parent)
     : QFrame(parent),
       session_(session),
       look_(look),
@@ -192,7 +191,7 @@ ActionLine::ActionLine(session::Session& session, const Look& look, QWidget* par
     layout->addWidget(answer_, 1);
     connect(field_, &QLineEdit::returnPressed, this, &ActionLine::perform);
     // In another run neither what was typed nor what was answered means anything.
-    connect(&session_, &session::Session::runChanged, this, [this] {
+    connect(&session_, &Session::runChanged, this, [this] {
         field_->clear();
         if (isVisible()) refresh();
     });

@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "kernel/offers.h"
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -25,7 +25,7 @@ class ActionLine final : public QFrame {
     Q_OBJECT
 
 public:
-    ActionLine(session::Session& session, const Look& look, QWidget* parent);
+    ActionLine(Session& session, const Look& look, QWidget* parent);
 
     void open();
     QLineEdit* field() { return field_; }
@@ -40,7 +40,7 @@ private:
     void perform();
     QStringList possibleLines() const;
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     QLineEdit* field_;
     QLabel* answer_;
@@ -53,8 +53,7 @@ class ActionBar final : public QWidget {
     Q_OBJECT
 
 public:
-    ActionBar(session::Session& session, const Look& look, ActionMenus& menus,
-              QWidget* parent = nullptr);
+    ActionBar(Session& session, const Look& look, ActionMenus& menus, QWidget* parent = nullptr);
 
     // The button with this label; null if there is none.
     QPushButton* button(const QString& label) const;
@@ -72,7 +71,7 @@ private:
     void refresh();
     void applyLook();
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     ActionMenus& menus_;
     std::vector<Offer> offers_;

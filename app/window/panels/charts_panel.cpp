@@ -13,8 +13,8 @@ namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
 
-ChartsPanel::ChartsPanel(session::Session& session, const Look& look,
-                         const figures::FigureCatalog& figures, QWidget* parent)
+ChartsPanel::ChartsPanel(Session& session, const Look& look, const figures::FigureCatalog& figures,
+                         QWidget* parent)
     : QWidget(parent), session_(session), look_(look), figures_(figures), list_(new QWidget(this)) {
     new QVBoxLayout(list_);
     list_->layout()->setContentsMargins(look_.pixels(8), look_.pixels(4), look_.pixels(8),
@@ -25,8 +25,8 @@ ChartsPanel::ChartsPanel(session::Session& session, const Look& look,
     area->setWidget(list_);
     area->setAccessibleName(tr("Charts"));
     columnIn(this)->addWidget(area);
-    connect(&session_, &session::Session::runChanged, this, &ChartsPanel::rebuild);
-    connect(&session_, &session::Session::moved, this, &ChartsPanel::refresh);
+    connect(&session_, &Session::runChanged, this, &ChartsPanel::rebuild);
+    connect(&session_, &Session::moved, this, &ChartsPanel::refresh);
     connect(&look_, &Look::changed, this, &ChartsPanel::refresh);
 }
 
@@ -83,7 +83,7 @@ void ChartsPanel::goTo(double milliseconds) {
         const Step middle = low + (high - low + 1) / 2;
         timeline.timeAt(middle) <= wanted ? low = middle : high = middle - 1;
     }
-    session_.goTo(low);
+    session_.run().goTo(low);
 }
 
 QString ChartsPanel::save(std::size_t index, const QString& path) const {
@@ -111,7 +111,7 @@ void ChartsPanel::askAndSave(std::size_t index) {
         tr("Pictures and numbers (*.svg *.pdf *.png *.csv)"));
     if (path.isEmpty()) return;
     const QString why = save(index, path);
-    Q_EMIT session_.told(why.isEmpty() ? tr("Saved %1.").arg(path) : why);
+    session_.tell(why.isEmpty() ? tr("Saved %1.").arg(path) : why);
 }
 
 void ChartsPanel::showEvent(QShowEvent* event) {

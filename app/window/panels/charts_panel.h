@@ -11,8 +11,8 @@
 
 #include "charts/chart_view.h"
 #include "figures/catalog.h"
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -20,7 +20,7 @@ class ChartsPanel final : public QWidget {
     Q_OBJECT
 
 public:
-    ChartsPanel(session::Session& session, const Look& look, const figures::FigureCatalog& figures,
+    ChartsPanel(Session& session, const Look& look, const figures::FigureCatalog& figures,
                 QWidget* parent = nullptr);
 
     std::size_t count() const { return views_.size(); }
@@ -39,7 +39,7 @@ private:
     void askAndSave(std::size_t index);
     void goTo(double milliseconds);
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     const figures::FigureCatalog& figures_;
     QWidget* list_;

@@ -91,7 +91,7 @@ int hangOf(const QString& line, int columns) {
 
 }  // namespace
 
-CodePanel::CodePanel(session::Session& session, const Look& look, QWidget* parent)
+CodePanel::CodePanel(Session& session, const Look& look, QWidget* parent)
     : SessionPanel(session, look, parent),
       file_(new PathLabel(this)),
       section_(new QLabel(this)),
@@ -109,7 +109,7 @@ CodePanel::CodePanel(session::Session& session, const Look& look, QWidget* paren
     layout->addWidget(view_, 1);
 
     // A new run has gone through no rule yet.
-    connect(&session_, &session::Session::runChanged, this, [this] { shown_.clear(); });
+    connect(&session_, &Session::runChanged, this, [this] { shown_.clear(); });
 }
 
 void CodePanel::refresh() {

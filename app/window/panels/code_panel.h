@@ -62,7 +62,7 @@ class CodePanel final : public SessionPanel {
     Q_OBJECT
 
 public:
-    CodePanel(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    CodePanel(Session& session, const Look& look, QWidget* parent = nullptr);
 
     // A rule by its link, "raft/election#grant-vote", with the lines lit that it went through last;
     // stays until the next step. False if there is no such rule.

@@ -12,7 +12,7 @@ namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
 
-DialsPanel::DialsPanel(session::Session& session, const Look& look, QWidget* parent)
+DialsPanel::DialsPanel(Session& session, const Look& look, QWidget* parent)
     : SessionPanel(session, look, parent) {
     auto* inner = new QWidget(this);
     auto* column = columnIn(inner, {20, 16, 16, 16}, 10);
@@ -126,17 +126,17 @@ void DialsPanel::turn(std::size_t index, DialValue value) {
         const auto number = static_cast<std::uint32_t>(index);
         return complain(session_.act(Action{Verb::setDial, {}, {}, number, symbol}));
     }
-    complain(session_.restart([&](Scenario& scenario) {
+    restart([&](Scenario& scenario) {
         std::erase_if(scenario.dials,
                       [&](const Setting& setting) { return setting.name == dial.name; });
         scenario.dials.push_back({dial.name, text, {}, {}});
-    }));
+    });
 }
 
 void DialsPanel::refresh() {
     if (builtFor_ != &session_.topic()) rebuild();
     fault_->hide();
-    back_->setVisible(session_.inLesson());
+    back_->setVisible(session_.lesson().isOpen());
     const Scenario& scenario = session_.timeline().setup().scenario;
     const QSignalBlocker quiet(servers_);
     servers_->setRange(session_.topic().fewestServers, session_.topic().mostServers);
@@ -157,15 +157,19 @@ DialEditor* DialsPanel::editor(const QString& dial) {
     return nullptr;
 }
 
+void DialsPanel::restart(const std::function<void(Scenario&)>& change) {
+    complain(QString::fromStdString(session_.run().restart(change)));
+}
+
 void DialsPanel::complain(const QString& why) {
     fault_->setText(why);
     fault_->setVisible(!why.isEmpty());
-    if (!why.isEmpty()) Q_EMIT session_.told(why);
+    if (!why.isEmpty()) session_.tell(why);
 }
 
 void DialsPanel::changeServers() {
     const int wanted = servers_->value();
-    complain(session_.restart([wanted](Scenario& scenario) {
+    restart([wanted](Scenario& scenario) {
         // Names that were given stay as far as they go.
         const auto numbered = numberedServers(wanted);
         const auto kept = std::min(scenario.servers.size(), numbered.size());
@@ -173,7 +177,7 @@ void DialsPanel::changeServers() {
         scenario.servers.insert(scenario.servers.end(),
                                 numbered.begin() + static_cast<std::ptrdiff_t>(kept),
                                 numbered.end());
-    }));
+    });
 }
 
 void DialsPanel::changeSeed() {
@@ -186,12 +190,12 @@ void DialsPanel::changeSeed() {
         return;
     }
     if (wanted == session_.timeline().setup().scenario.seed) return;
-    complain(session_.restart([wanted](Scenario& scenario) { scenario.seed = wanted; }));
+    restart([wanted](Scenario& scenario) { scenario.seed = wanted; });
 }
 
 void DialsPanel::drawSeed() {
     const std::uint64_t drawn = QRandomGenerator::global()->bounded(1u, 10'000u);
-    complain(session_.restart([drawn](Scenario& scenario) { scenario.seed = drawn; }));
+    restart([drawn](Scenario& scenario) { scenario.seed = drawn; });
 }
 
 }  // namespace lockstep::window

@@ -21,7 +21,7 @@ class DialsPanel final : public SessionPanel {
     Q_OBJECT
 
 public:
-    DialsPanel(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    DialsPanel(Session& session, const Look& look, QWidget* parent = nullptr);
 
     QSpinBox* servers() { return servers_; }
     QLineEdit* seed() { return seed_; }
@@ -42,6 +42,7 @@ private:
     void changeServers();
     void changeSeed();
     void drawSeed();
+    void restart(const std::function<void(Scenario&)>& change);
     void complain(const QString& why);
 
     QPushButton* back_ = nullptr;

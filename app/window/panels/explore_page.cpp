@@ -76,13 +76,13 @@ void Search::end(const std::shared_ptr<explorer::Result>& result) {
     Q_EMIT finished();
 }
 
-QString ExplorePage::refusal(const session::Session& session) {
+QString ExplorePage::refusal(const Session& session) {
     const TopicInfo& topic = session.topic();
     if (session.catalog().findExplorable(topic.id)) return {};
     return tr("There is no search for %1.").arg(QString::fromStdString(topic.title));
 }
 
-ExplorePage::ExplorePage(session::Session& session, const Look& look, QWidget* parent)
+ExplorePage::ExplorePage(Session& session, const Look& look, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
@@ -148,7 +148,7 @@ QWidget* ExplorePage::buildBounds() {
     };
     const TopicInfo& topic = session_.topic();
     // Where dials say who there is, they say how many.
-    if (!session_.presentScenario().derivedServers) {
+    if (!session_.run().presentScenario().derivedServers) {
         const int most = std::min(topic.mostServers, std::max(mostServers, topic.fewestServers));
         servers_ = add(tr("servers"), topic.fewestServers, most,
                        std::clamp(explorable_.habits().servers, topic.fewestServers, most));
@@ -259,7 +259,7 @@ std::shared_ptr<Timeline> ExplorePage::baseRun(QString& why) const {
         run = std::move(opened.timeline);
         why = opened.fault;
     } else {
-        Scenario scenario = session_.presentScenario();
+        Scenario scenario = session_.run().presentScenario();
         if (!scenario.derivedServers) scenario.servers = numberedServers(servers_->value());
         scenario.givens.clear();
         scenario.flaws.clear();

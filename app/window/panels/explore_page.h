@@ -18,8 +18,8 @@
 #include <vector>
 
 #include "explorer/explorable.h"
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -65,10 +65,10 @@ class ExplorePage final : public QWidget {
     Q_OBJECT
 
 public:
-    ExplorePage(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    ExplorePage(Session& session, const Look& look, QWidget* parent = nullptr);
 
     // Why the topic of the run cannot be searched; empty if it can.
-    static QString refusal(const session::Session& session);
+    static QString refusal(const Session& session);
 
     void start();
     const Search& search() const { return search_; }
@@ -105,7 +105,7 @@ private:
     void say(const QString& words, const char* state = "");
     void enableAll(bool enabled);
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     const explorer::Explorable& explorable_;
     Search search_;

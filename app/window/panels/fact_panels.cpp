@@ -194,7 +194,7 @@ void FactView::spanHeadings() {
     }
 }
 
-StatePanel::StatePanel(session::Session& session, const Look& look, QWidget* parent)
+StatePanel::StatePanel(Session& session, const Look& look, QWidget* parent)
     : SessionPanel(session, look, parent),
       filter_(new QLineEdit(this)),
       view_(new FactView(look, this)) {
@@ -208,10 +208,10 @@ StatePanel::StatePanel(session::Session& session, const Look& look, QWidget* par
     layout->addLayout(top);
     layout->addWidget(view_, 1);
 
-    connect(&session_, &session::Session::focusChanged, this, &StatePanel::invalidate);
-    connect(&session_, &session::Session::runChanged, this, [this] {
+    connect(&session_, &Session::focusChanged, this, &StatePanel::invalidate);
+    connect(&session_, &Session::runChanged, this, [this] {
         // Each page of a lesson begins at the top; after a turn of a dial one reads on.
-        if (!session_.inLesson() || session_.hasLeftLesson()) return;
+        if (!session_.lesson().isOnPage()) return;
         view_->setCurrentIndex({});
         view_->scrollToTop();
     });
@@ -222,7 +222,7 @@ StatePanel::StatePanel(session::Session& session, const Look& look, QWidget* par
 }
 
 void StatePanel::refresh() {
-    const auto& rows = session_.facts().rows();
+    const auto& rows = session_.run().facts()->rows();
     const QString wanted = filter_->text().trimmed();
     const auto passes = [&](const session::FactRow& row) {
         if (wanted.isEmpty()) return true;
@@ -253,10 +253,10 @@ void StatePanel::refresh() {
     }
     addGroup({}, tr("World"));
     if (lines.empty()) lines.push_back({0, false, tr("No fact matches.")});
-    view_->setEntries(session_.factTable(), std::move(lines));
+    view_->setEntries(session_.run().facts(), std::move(lines));
 }
 
-ChangedPanel::ChangedPanel(session::Session& session, const Look& look, QWidget* parent)
+ChangedPanel::ChangedPanel(Session& session, const Look& look, QWidget* parent)
     : SessionPanel(session, look, parent),
       server_(new QLabel(this)),
       caption_(new QLabel(this)),
@@ -271,7 +271,7 @@ ChangedPanel::ChangedPanel(session::Session& session, const Look& look, QWidget*
     layout->addLayout(top);
     layout->addWidget(view_);
 
-    connect(&session_, &session::Session::focusChanged, this, &ChangedPanel::invalidate);
+    connect(&session_, &Session::focusChanged, this, &ChangedPanel::invalidate);
     connect(&look_, &Look::changed, this, &ChangedPanel::applyLook);
     applyLook();
 }
@@ -284,7 +284,7 @@ void ChangedPanel::applyLook() {
 
 // The selected server; else where the step happened; else where most changed.
 std::string ChangedPanel::chooseServer() const {
-    const session::FactTable& facts = session_.facts();
+    const session::FactTable& facts = *session_.run().facts();
     // Where roles share a server the facts are the roles', and it has none of its own.
     const auto hasFacts = [&](const std::string& server) {
         return std::any_of(facts.rows().begin(), facts.rows().end(),
@@ -302,7 +302,7 @@ std::string ChangedPanel::chooseServer() const {
 }
 
 void ChangedPanel::refresh() {
-    const session::FactTable& facts = session_.facts();
+    const session::FactTable& facts = *session_.run().facts();
     const std::string server = chooseServer();
     const auto isLine = [&](const session::FactRow& row) { return row.server == server; };
 
@@ -330,7 +330,7 @@ void ChangedPanel::refresh() {
     } else {
         caption_->setText(here ? tr("changed in this step") : tr("unchanged in this step"));
     }
-    view_->setEntries(session_.factTable(), std::move(lines));
+    view_->setEntries(session_.run().facts(), std::move(lines));
     view_->scrollToTop();
 }
 

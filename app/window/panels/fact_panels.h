@@ -89,7 +89,7 @@ class StatePanel final : public SessionPanel {
     Q_OBJECT
 
 public:
-    StatePanel(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    StatePanel(Session& session, const Look& look, QWidget* parent = nullptr);
 
     const FactView& view() const { return *view_; }
     QLineEdit* filter() { return filter_; }
@@ -106,7 +106,7 @@ class ChangedPanel final : public SessionPanel {
     Q_OBJECT
 
 public:
-    ChangedPanel(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    ChangedPanel(Session& session, const Look& look, QWidget* parent = nullptr);
 
     QString server() const { return server_->text(); }
     const FactView& view() const { return *view_; }

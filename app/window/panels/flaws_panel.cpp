@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "session/mend.h"
-#include "session/playback.h"
 #include "window/panels/explore_page.h"
 #include "window/widgets/roles.h"
 #include "window/widgets/toggle_switch.h"
@@ -14,7 +13,7 @@ namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
 
-FlawsPanel::FlawsPanel(session::Session& session, const Look& look, QWidget* parent)
+FlawsPanel::FlawsPanel(Session& session, const Look& look, QWidget* parent)
     : SessionPanel(session, look, parent),
       find_(new QPushButton(tr("Find the failure"), this)),
       list_(new QWidget(this)),
@@ -53,7 +52,7 @@ void FlawsPanel::rebuild() {
             const QString why = session_.act(Action{Verb::setFlaw, {}, {}, index, on});
             if (why.isEmpty()) return;
             toggle->setChecked(!on);
-            Q_EMIT session_.told(why);
+            session_.tell(why);
         });
         list_->layout()->addWidget(toggle);
         toggles_.push_back(toggle);
@@ -98,7 +97,7 @@ bool FlawsPanel::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
-FailureBar::FailureBar(session::Session& session, const Look& look, QWidget* parent)
+FailureBar::FailureBar(Session& session, const Look& look, QWidget* parent)
     : QFrame(parent),
       session_(session),
       look_(look),
@@ -123,13 +122,14 @@ FailureBar::FailureBar(session::Session& session, const Look& look, QWidget* par
     auto* row = new QHBoxLayout(this);
     row->addWidget(text_, 1);
     row->addLayout(buttons);
-    connect(go_, &QPushButton::clicked, this, [this] { session_.goTo(step_); });
-    connect(watch_, &QPushButton::clicked, this, [this] { session_.goToStart(); });
+    connect(go_, &QPushButton::clicked, this, [this] { session_.run().goTo(step_); });
+    connect(watch_, &QPushButton::clicked, this, [this] { session_.run().goToStart(); });
     // The run that is mended away must not be gone while its button is still at work.
-    connect(mend_, &QPushButton::clicked, &session_, &session::Session::mendRules,
-            Qt::QueuedConnection);
-    connect(&session_, &session::Session::moved, this, &FailureBar::refresh);
-    connect(&session_, &session::Session::lessonChanged, this, &FailureBar::refresh);
+    connect(
+        mend_, &QPushButton::clicked, this, [this] { session_.run().mendRules(); },
+        Qt::QueuedConnection);
+    connect(&session_, &Session::moved, this, &FailureBar::refresh);
+    connect(&session_, &Session::lessonChanged, this, &FailureBar::refresh);
     connect(&look_, &Look::changed, this, &FailureBar::applyLook);
     applyLook();
     refresh();
@@ -141,7 +141,7 @@ void FailureBar::applyLook() {
 }
 
 void FailureBar::refresh() {
-    const bool isLesson = session_.inLesson() && !session_.hasLeftLesson();
+    const bool isLesson = session_.lesson().isOnPage();
     if (!session_.hasRun() || isLesson) return hide();
     const std::vector<Break> breaks = session_.timeline().breaks();
     const auto first =

@@ -20,7 +20,7 @@ class FailureBar final : public QFrame {
     Q_OBJECT
 
 public:
-    FailureBar(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    FailureBar(Session& session, const Look& look, QWidget* parent = nullptr);
 
     QString text() const { return text_->text(); }
     QPushButton* mendButton() { return mend_; }
@@ -29,7 +29,7 @@ private:
     void refresh();
     void applyLook();
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     QLabel* text_;
     QPushButton* go_;
@@ -51,7 +51,7 @@ class FlawsPanel final : public SessionPanel {
     Q_OBJECT
 
 public:
-    FlawsPanel(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    FlawsPanel(Session& session, const Look& look, QWidget* parent = nullptr);
 
     // The switch of a flaw by its place in the topic's table.
     ToggleSwitch* toggle(std::size_t flaw) { return toggles_[flaw]; }

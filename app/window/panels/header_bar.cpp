@@ -13,7 +13,7 @@ namespace lockstep::window {
 using drawing::Ink;
 using namespace Qt::StringLiterals;
 
-HeaderBar::HeaderBar(session::Session& session, const Look& look, QWidget* parent)
+HeaderBar::HeaderBar(Session& session, const Look& look, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
@@ -45,8 +45,8 @@ HeaderBar::HeaderBar(session::Session& session, const Look& look, QWidget* paren
     layout->addWidget(present_);
     layout->addWidget(export_);
     layout->addWidget(menu_);
-    connect(&session_, &session::Session::runChanged, this, &HeaderBar::refresh);
-    connect(&session_, &session::Session::lessonChanged, this, &HeaderBar::refresh);
+    connect(&session_, &Session::runChanged, this, &HeaderBar::refresh);
+    connect(&session_, &Session::lessonChanged, this, &HeaderBar::refresh);
     connect(&look_, &Look::changed, this, &HeaderBar::applyLook);
     applyLook();
 }
@@ -102,8 +102,8 @@ void HeaderBar::refresh() {
     if (!session_.hasRun()) return;
     const QString topic = QString::fromStdString(session_.topic().title).toHtmlEscaped();
     QString where = tr("Free play");
-    if (session_.inLesson() && !session_.hasLeftLesson()) {
-        where = session_.lessonTitle();
+    if (session_.lesson().isOnPage()) {
+        where = QString::fromStdString(session_.lesson().title());
     } else if (!session_.runName().isEmpty()) {
         where = QFileInfo(session_.runName()).completeBaseName();
     }
@@ -229,12 +229,12 @@ void InvariantLight::paintEvent(QPaintEvent*) {
     painter.drawText(rect().adjusted(look_.pixels(22), 0, 0, 0), Qt::AlignVCenter, text());
 }
 
-InvariantLights::InvariantLights(session::Session& session, const Look& look, QWidget* parent)
+InvariantLights::InvariantLights(Session& session, const Look& look, QWidget* parent)
     : QWidget(parent), session_(session), look_(look) {
     setAccessibleName(tr("Invariants"));
-    connect(&session_, &session::Session::runChanged, this, &InvariantLights::rebuild);
-    connect(&session_, &session::Session::moved, this, &InvariantLights::refresh);
-    connect(&session_, &session::Session::askingChanged, this, &InvariantLights::layOut);
+    connect(&session_, &Session::runChanged, this, &InvariantLights::rebuild);
+    connect(&session_, &Session::moved, this, &InvariantLights::refresh);
+    connect(&session_, &Session::askingChanged, this, &InvariantLights::layOut);
     connect(&look_, &Look::changed, this, &InvariantLights::layOut);
     rebuild();
 }
@@ -258,7 +258,7 @@ void InvariantLights::rebuild() {
     for (const InvariantSpec& claim : session_.topic().invariants) {
         auto* light = new InvariantLight(look_, claim, this);
         connect(light, &InvariantLight::clicked, this, [this, light] {
-            if (light->isBroken()) session_.goTo(light->brokenAt());
+            if (light->isBroken()) session_.run().goTo(light->brokenAt());
         });
         light->show();
         lights_.push_back(light);

@@ -9,8 +9,8 @@
 #include <QWidget>
 #include <vector>
 
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -56,7 +56,7 @@ class InvariantLights final : public QWidget {
     Q_OBJECT
 
 public:
-    InvariantLights(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    InvariantLights(Session& session, const Look& look, QWidget* parent = nullptr);
 
     const std::vector<InvariantLight*>& lights() const { return lights_; }
     void setShown(bool shown);
@@ -74,11 +74,11 @@ private:
     void refresh();
     void layOut();
     bool isSeen(const InvariantLight& light) const {
-        if (session_.withholds(session::Session::Withheld::lights)) return false;
+        if (session_.lesson().withholds(session::Withheld::lights)) return false;
         return shown_ && (!onlyBroken_ || light.isBroken());
     }
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     bool shown_ = true;
     bool onlyBroken_ = false;
@@ -91,7 +91,7 @@ class HeaderBar final : public QWidget {
     Q_OBJECT
 
 public:
-    HeaderBar(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    HeaderBar(Session& session, const Look& look, QWidget* parent = nullptr);
 
     // On the start page there is no run to show.
     void setRunShown(bool shown);
@@ -112,7 +112,7 @@ private:
     void applyLook();
     void fit();
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     bool plain_ = false;
     bool runShown_ = true;

@@ -3,7 +3,6 @@
 
 #include <QResizeEvent>
 
-#include "session/playback.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/roles.h"
 
@@ -11,7 +10,7 @@ namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
 
-LessonBar::LessonBar(session::Session& session, const Look& look, QWidget* parent)
+LessonBar::LessonBar(Session& session, const Look& look, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
@@ -45,16 +44,16 @@ LessonBar::LessonBar(session::Session& session, const Look& look, QWidget* paren
     passing_.setSingleShot(true);
     passing_.setInterval(readingTime);
     connect(&passing_, &QTimer::timeout, this, [this] { say({}); });
-    connect(back_, &QPushButton::clicked, &session_, &session::Session::back);
-    connect(step_, &QPushButton::clicked, &session_, &session::Session::step);
+    connect(back_, &QPushButton::clicked, this, [this] { session_.run().back(); });
+    connect(step_, &QPushButton::clicked, this, [this] { session_.run().step(); });
     connect(play_, &QPushButton::clicked, this, [this] { session_.playback().toggle(); });
-    connect(&session_, &session::Session::moved, this, [this] {
+    connect(&session_, &Session::moved, this, [this] {
         say({});
         refresh();
     });
-    connect(&session_, &session::Session::askingChanged, this, &LessonBar::refresh);
-    connect(&session_, &session::Session::playbackChanged, this, &LessonBar::refresh);
-    connect(&session_, &session::Session::told, this, &LessonBar::say);
+    connect(&session_, &Session::askingChanged, this, &LessonBar::refresh);
+    connect(&session_, &Session::playbackChanged, this, &LessonBar::refresh);
+    connect(&session_, &Session::told, this, &LessonBar::say);
     connect(&look_, &Look::changed, this, &LessonBar::applyLook);
     applyLook();
 }
@@ -87,9 +86,9 @@ void LessonBar::refresh() {
     play_->setIcon(iconFor(playing ? Sign::pause : Sign::play, look_, drawing::Ink::text));
     play_->setText(playing ? tr("Pause") : tr("Play"));
     play_->setAccessibleName(play_->text());
-    play_->setVisible(playing || (session_.canStep() && !session_.isAsking()));
+    play_->setVisible(playing || (session_.run().canStep() && !session_.lesson().isAsking()));
     back_->setEnabled(session_.timeline().step() > 0);
-    const bool more = session_.canStep() || session_.isAsking();
+    const bool more = session_.run().canStep() || session_.lesson().isAsking();
     step_->setEnabled(more);
     step_->setToolTip(more ? tr("One step forward  →") : tr("Nothing more happens by itself here"));
 }

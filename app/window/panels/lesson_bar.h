@@ -8,8 +8,8 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -17,7 +17,7 @@ class LessonBar final : public QWidget {
     Q_OBJECT
 
 public:
-    LessonBar(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    LessonBar(Session& session, const Look& look, QWidget* parent = nullptr);
 
     QPushButton* backButton() { return back_; }
     QPushButton* stepButton() { return step_; }
@@ -34,7 +34,7 @@ private:
     void refresh();
     void say(const QString& sentence);
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     QPushButton* back_;
     QPushButton* step_;

@@ -20,8 +20,7 @@ namespace {
 // Two lines an event: when, and what. The present step is lit, what is still ahead is quiet.
 class LogDelegate final : public QStyledItemDelegate {
 public:
-    LogDelegate(const Look& look, const LogModel& model, const session::Session& session,
-                QObject* parent)
+    LogDelegate(const Look& look, const LogModel& model, const Session& session, QObject* parent)
         : QStyledItemDelegate(parent), look_(look), model_(model), session_(session) {}
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
@@ -64,7 +63,7 @@ public:
 private:
     const Look& look_;
     const LogModel& model_;
-    const session::Session& session_;
+    const Session& session_;
 };
 
 constexpr Step slice = 2000;
@@ -73,7 +72,7 @@ constexpr Step mostSteps = 100'000;
 
 }  // namespace
 
-LogPanel::LogPanel(session::Session& session, const Look& look, QWidget* parent)
+LogPanel::LogPanel(Session& session, const Look& look, QWidget* parent)
     : SessionPanel(session, look, parent),
       model_(new LogModel(session, this)),
       search_(new QLineEdit(this)),
@@ -127,7 +126,7 @@ LogPanel::LogPanel(session::Session& session, const Look& look, QWidget* parent)
     connect(search_, &QLineEdit::textChanged, this, &LogPanel::applyFilter);
     connect(list_, &QListView::clicked, this, &LogPanel::go);
     connect(list_, &QListView::activated, this, &LogPanel::go);
-    connect(&session_, &session::Session::runChanged, this, [this] { choicesAreStale_ = true; });
+    connect(&session_, &Session::runChanged, this, [this] { choicesAreStale_ = true; });
     connect(&look_, &Look::changed, list_, &QListView::doItemsLayout);
 }
 
@@ -203,16 +202,16 @@ void LogPanel::follow() {
 }
 
 void LogPanel::go(const QModelIndex& index) {
-    if (index.isValid()) session_.goTo(model_->row(index.row()).step);
+    if (index.isValid()) session_.run().goTo(model_->row(index.row()).step);
 }
 
-LogModel::LogModel(session::Session& session, QObject* parent)
+LogModel::LogModel(Session& session, QObject* parent)
     : QAbstractTableModel(parent), session_(session) {
     more_.setSingleShot(true);
     more_.setInterval(0);
     connect(&more_, &QTimer::timeout, this, &LogModel::readSlice);
     // A new run may lie in memory where the last one lay.
-    connect(&session_, &session::Session::runChanged, this, [this] { timeline_ = nullptr; });
+    connect(&session_, &Session::runChanged, this, [this] { timeline_ = nullptr; });
 }
 
 bool LogModel::isComplete() const {

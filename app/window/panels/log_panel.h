@@ -39,7 +39,7 @@ class LogModel final : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    LogModel(session::Session& session, QObject* parent);
+    LogModel(Session& session, QObject* parent);
 
     // Catches up with the timeline; call when the log is seen.
     void sync();
@@ -61,7 +61,7 @@ private:
     void readSlice();
     bool passes(const LogRow& row) const;
 
-    session::Session& session_;
+    Session& session_;
     LogFilter filter_;
     std::vector<LogRow> rows_;
     std::vector<std::size_t> shown_;  // indices into rows_
@@ -76,7 +76,7 @@ class LogPanel final : public SessionPanel {
     Q_OBJECT
 
 public:
-    LogPanel(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    LogPanel(Session& session, const Look& look, QWidget* parent = nullptr);
 
     QLineEdit* search() { return search_; }
     ChoiceBox* kinds() { return kinds_; }

@@ -4,7 +4,6 @@
 #include <QPainter>
 #include <algorithm>
 
-#include "session/playback.h"
 #include "window/widgets/announce.h"
 
 namespace lockstep::window {
@@ -36,14 +35,13 @@ Ink inkOf(const session::Narration& narration) {
 
 }  // namespace
 
-NarrationBar::NarrationBar(session::Session& session, const Look& look, double enlargement,
-                           QWidget* parent)
+NarrationBar::NarrationBar(Session& session, const Look& look, double enlargement, QWidget* parent)
     : QWidget(parent), session_(session), look_(look), enlargement_(enlargement) {
     setAccessibleName(tr("Narration"));
     setFocusPolicy(Qt::NoFocus);
-    connect(&session_, &session::Session::moved, this, &NarrationBar::refresh);
-    connect(&session_, &session::Session::askingChanged, this, &NarrationBar::refresh);
-    connect(&session_, &session::Session::runChanged, this, &NarrationBar::applyLook);
+    connect(&session_, &Session::moved, this, &NarrationBar::refresh);
+    connect(&session_, &Session::askingChanged, this, &NarrationBar::refresh);
+    connect(&session_, &Session::runChanged, this, &NarrationBar::applyLook);
     connect(&look_, &Look::changed, this, &NarrationBar::applyLook);
     applyLook();
     refresh();
@@ -82,9 +80,9 @@ void NarrationBar::refresh() {
         narration_.what = session::withoutCitations(narration_.what);
         narration_.why = session::withoutCitations(narration_.why);
     }
-    if (session_.isAsking()) narration_.why.clear();
+    if (session_.lesson().isAsking()) narration_.why.clear();
     ink_ = inkOf(narration_);
-    setAccessibleDescription(narration_.what + u' ' + narration_.why);
+    setAccessibleDescription(what() + u' ' + why());
     grow();
     update();
 }
@@ -93,7 +91,7 @@ void NarrationBar::readAloud() {
     const bool isMilestone =
         narration_.event && narration_.event->kind->weight == Weight::milestone;
     if (session_.playback().isPlaying() && !isMilestone && !narration_.breaksPromise) return;
-    announce(*this, narration_.what + u' ' + narration_.why);
+    announce(*this, what() + u' ' + why());
 }
 
 void NarrationBar::grow() {
@@ -107,7 +105,7 @@ void NarrationBar::grow() {
 bool NarrationBar::isFixed() const { return plain_ || look_.height() == Look::Height::lowest; }
 
 int NarrationBar::heightOf(const Lines& lines) const {
-    const int bottom = narration_.why.isEmpty() ? lines.what.bottom() : lines.why.bottom();
+    const int bottom = narration_.why.empty() ? lines.what.bottom() : lines.why.bottom();
     return bottom + 1 + look_.pixels(10);
 }
 
@@ -144,12 +142,12 @@ NarrationBar::Lines NarrationBar::linesFor(int width) const {
         words.setRight(lines.more.left() - look_.pixels(12));
     }
     lines.what = words;
-    lines.what.setHeight(wrapped(largeFont(), words, narration_.what).height());
+    lines.what.setHeight(wrapped(largeFont(), words, what()).height());
     const int last = isFixed() ? height() - look_.pixels(4) : high;
     lines.what.setBottom(std::min(lines.what.bottom(), last));
     lines.why = words;
     lines.why.setTop(lines.what.bottom() + 1 + look_.pixels(2 * enlargement_));
-    lines.why.setHeight(wrapped(smallFont(), lines.why, narration_.why).height());
+    lines.why.setHeight(wrapped(smallFont(), lines.why, why()).height());
     lines.why.setBottom(std::min(lines.why.bottom(), last));
     return lines;
 }
@@ -181,11 +179,11 @@ void NarrationBar::paintEvent(QPaintEvent*) {
     constexpr auto flags = Qt::TextWordWrap | Qt::AlignLeft | Qt::AlignTop;
     painter.setFont(largeFont());
     painter.setPen(look_.color(Ink::text));
-    painter.drawText(lines_.what, flags, cutTo(lines_.what, largeFont(), narration_.what));
+    painter.drawText(lines_.what, flags, cutTo(lines_.what, largeFont(), what()));
     painter.setFont(smallFont());
     painter.setPen(look_.color(Ink::muted));
     if (lines_.why.height() >= QFontMetrics(smallFont()).height())
-        painter.drawText(lines_.why, flags, cutTo(lines_.why, smallFont(), narration_.why));
+        painter.drawText(lines_.why, flags, cutTo(lines_.why, smallFont(), why()));
     if (lines_.more.isEmpty()) return;
     painter.setPen(look_.color(Ink::accent));
     painter.drawText(lines_.more, Qt::AlignRight | Qt::AlignTop, moreText());

@@ -7,8 +7,8 @@
 #include <QWidget>
 
 #include "session/narration.h"
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -17,7 +17,7 @@ class NarrationBar final : public QWidget {
 
 public:
     // `enlargement` of the words: 1 in the window, more on the wall.
-    NarrationBar(session::Session& session, const Look& look, double enlargement = 1,
+    NarrationBar(Session& session, const Look& look, double enlargement = 1,
                  QWidget* parent = nullptr);
 
     // As the caption of a lesson's picture: it keeps its height and cites nothing.
@@ -27,8 +27,8 @@ public:
     // the page that the bar is on, which may have put it away.
     void readAloud();
 
-    QString what() const { return narration_.what; }
-    QString why() const { return narration_.why; }
+    QString what() const { return QString::fromStdString(narration_.what); }
+    QString why() const { return QString::fromStdString(narration_.why); }
     QSize sizeHint() const override;
 
 Q_SIGNALS:
@@ -57,7 +57,7 @@ private:
     void applyLook();
     void grow();
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     double enlargement_;
     bool plain_ = false;

@@ -3,9 +3,9 @@
 
 namespace lockstep::window {
 
-SessionPanel::SessionPanel(session::Session& session, const Look& look, QWidget* parent)
+SessionPanel::SessionPanel(Session& session, const Look& look, QWidget* parent)
     : QWidget(parent), session_(session), look_(look) {
-    connect(&session_, &session::Session::moved, this, &SessionPanel::invalidate);
+    connect(&session_, &Session::moved, this, &SessionPanel::invalidate);
 }
 
 void SessionPanel::invalidate() {

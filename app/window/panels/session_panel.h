@@ -5,14 +5,14 @@
 
 #include <QWidget>
 
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
 class SessionPanel : public QWidget {
 protected:
-    SessionPanel(session::Session& session, const Look& look, QWidget* parent);
+    SessionPanel(Session& session, const Look& look, QWidget* parent);
 
     // Shows the run as it is now; there is one.
     virtual void refresh() = 0;
@@ -20,7 +20,7 @@ protected:
     void invalidate();
     void showEvent(QShowEvent* event) override;
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     bool stale_ = true;
 };

@@ -6,26 +6,24 @@
 #include <algorithm>
 
 #include "window/action_menus.h"
+#include "window/stage_view.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
-const QString eventPrefix = u"event/"_s;
 // A wheel's notch moves by three rows, as in a list.
 constexpr double rowsOfNotch = 3;
 
-Step stepOf(const QString& markId) {
-    return markId.startsWith(eventPrefix) ? markId.mid(eventPrefix.size()).toUInt() : 0;
+Step stepOf(const drawing::ItemId& item) {
+    return item.kind() == "event" ? static_cast<Step>(item.number().value_or(0)) : 0;
 }
 
 }  // namespace
 
-SpaceTimeView::SpaceTimeView(session::Session& session, const Look& look, ActionMenus& menus,
+SpaceTimeView::SpaceTimeView(Session& session, const Look& look, ActionMenus& menus,
                              stage::Stage& mainStage, QWidget* parent)
     : QWidget(parent),
       session_(session),
@@ -52,12 +50,12 @@ SpaceTimeView::SpaceTimeView(session::Session& session, const Look& look, Action
     stage_->setAccessibleName(tr("Space-time diagram"));
     stage_->setDiagram(true);
     stage_->viewport()->installEventFilter(this);
-    connect(&session_, &session::Session::moved, this, [this] {
+    connect(&session_, &Session::moved, this, [this] {
         behind_ = 0;
         options_.focus.reset();
         rebuild();
     });
-    connect(&session_, &session::Session::runChanged, this, [this] {
+    connect(&session_, &Session::runChanged, this, [this] {
         options_ = {};
         stage_->highlight({});
         stage_->setFocusedMark({});
@@ -77,7 +75,8 @@ SpaceTimeView::SpaceTimeView(session::Session& session, const Look& look, Action
                     showCut(figures::cutAlong(session_.timeline().moment(), options_, path));
             });
     connect(stage_, &stage::Stage::cutAfter, this, [this](const QString& markId) {
-        showCut(figures::cutAfter(session_.timeline().moment(), options_, stepOf(markId)));
+        showCut(figures::cutAfter(session_.timeline().moment(), options_,
+                                  stepOf(stage_->itemOf(markId))));
     });
     // What is pointed at in the one picture is ringed in the other.
     connect(&mainStage_, &stage::Stage::hovered, this, [this](const QString& markId) {
@@ -124,7 +123,7 @@ bool SpaceTimeView::eventFilter(QObject* watched, QEvent* event) {
 // An event's past and future light up here, its server in the picture beside.
 void SpaceTimeView::lightUp(const QString& markId) {
     if (!session_.hasRun()) return;
-    const Step step = stepOf(markId);
+    const Step step = stepOf(stage_->itemOf(markId));
     if (step == focus()) return;
     options_.focus = step == 0 ? std::nullopt : std::optional<Step>(step);
     rebuild();
@@ -136,7 +135,7 @@ void SpaceTimeView::lightUp(const QString& markId) {
             break;
         }
     }
-    mainStage_.highlight(server.isEmpty() ? server : u"server/"_s + server);
+    mainStage_.highlight(server.isEmpty() ? server : keyOfServer(server));
 }
 
 // Says too whether all could have been in the state that it cuts off.
@@ -145,12 +144,12 @@ void SpaceTimeView::showCut(const figures::StepCut& cut) {
     rebuild();
     const drawing::Mark* line =
         stage_->figure() ? drawing::findMark(*stage_->figure(), "cut") : nullptr;
-    if (line) Q_EMIT session_.told(QString::fromStdString(line->description.text));
+    if (line) session_.tell(QString::fromStdString(line->description.text));
 }
 
 void SpaceTimeView::activate(const QString& markId) {
-    if (const Step step = stepOf(markId); step != 0) {
-        session_.goTo(step);
+    if (const Step step = stepOf(stage_->itemOf(markId)); step != 0) {
+        session_.run().goTo(step);
     } else {
         menus_.popUp(stage_->itemOf(markId), {}, stage_->globalRectOf(markId).center());
     }

@@ -8,9 +8,9 @@
 #include <QWidget>
 
 #include "figures/space_time.h"
-#include "session/session.h"
 #include "stage/stage.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -20,8 +20,8 @@ class SpaceTimeView final : public QWidget {
     Q_OBJECT
 
 public:
-    SpaceTimeView(session::Session& session, const Look& look, ActionMenus& menus,
-                  stage::Stage& mainStage, QWidget* parent = nullptr);
+    SpaceTimeView(Session& session, const Look& look, ActionMenus& menus, stage::Stage& mainStage,
+                  QWidget* parent = nullptr);
 
     stage::Stage* stage() { return stage_; }
     QToolButton* filter() { return filter_; }
@@ -42,7 +42,7 @@ private:
     void activate(const QString& markId);
     void showCut(const figures::StepCut& cut);
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     ActionMenus& menus_;
     stage::Stage& mainStage_;

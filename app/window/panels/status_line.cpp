@@ -4,7 +4,6 @@
 #include <QMenu>
 #include <algorithm>
 
-#include "session/playback.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
@@ -16,7 +15,7 @@ constexpr int readingTime = 5000;
 
 }  // namespace
 
-StatusLine::StatusLine(session::Session& session, const Look& look, QWidget* parent)
+StatusLine::StatusLine(Session& session, const Look& look, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
@@ -56,16 +55,16 @@ StatusLine::StatusLine(session::Session& session, const Look& look, QWidget* par
         const auto go = goWay_;
         if (go) go();
     });
-    connect(&session_, &session::Session::moved, this, [this] {
+    connect(&session_, &Session::moved, this, [this] {
         passing_.stop();
         refresh();
     });
-    connect(&session_, &session::Session::historyChanged, this, &StatusLine::refresh);
-    connect(&session_, &session::Session::lessonChanged, this, &StatusLine::refresh);
-    connect(&session_, &session::Session::told, this, &StatusLine::say);
-    connect(&session_, &session::Session::playbackChanged, this, &StatusLine::showSpeed);
-    connect(&session_, &session::Session::timeShown, this, &StatusLine::showSpeed);
-    connect(&session_, &session::Session::runChanged, this, &StatusLine::showSpeed);
+    connect(&session_, &Session::historyChanged, this, &StatusLine::refresh);
+    connect(&session_, &Session::lessonChanged, this, &StatusLine::refresh);
+    connect(&session_, &Session::told, this, &StatusLine::say);
+    connect(&session_, &Session::playbackChanged, this, &StatusLine::showSpeed);
+    connect(&session_, &Session::timeShown, this, &StatusLine::showSpeed);
+    connect(&session_, &Session::runChanged, this, &StatusLine::showSpeed);
     connect(&look_, &Look::changed, this, &StatusLine::applyLook);
     applyLook();
     refresh();
@@ -93,16 +92,16 @@ void StatusLine::offer(const QString& words, std::function<void()> way) {
 void StatusLine::refresh() {
     if (!session_.hasRun()) return;
     showBranch();
-    const bool inLesson = session_.inLesson() && !session_.hasLeftLesson();
+    const bool inLesson = session_.lesson().isOnPage();
     lesson_->setVisible(inLesson);
     if (passing_.isActive()) return;
     QString text;
-    if (session_.hasLeftLesson()) {
+    if (session_.lesson().hasLeft()) {
         text = tr("You have left the lesson.");
-        offer(tr("Return"), [this] { session_.returnToLesson(); });
+        offer(tr("Return"), [this] { session_.lesson().returnToPage(); });
     } else if (!session_.timeline().atTip() && !inLesson) {
         text = tr("You are in the past: acting here opens a branch.");
-        offer(tr("To the end"), [this] { session_.goToTip(); });
+        offer(tr("To the end"), [this] { session_.run().goToTip(); });
     } else if (session_.timeline().branches().size() > 1) {
         const auto branches = session_.timeline().branches();
         text = tr("At the end of %1.")
@@ -162,7 +161,7 @@ void StatusLine::fillBranches() {
         const int branch = static_cast<int>(i);
         const Step tip = info.tip;
         connect(action, &QAction::triggered, this,
-                [this, branch, tip] { session_.goTo(branch, tip); });
+                [this, branch, tip] { session_.run().goTo(branch, tip); });
     }
 }
 
@@ -175,7 +174,8 @@ void StatusLine::showSpeed() {
     const session::Playback& playback = session_.playback();
     // Without messages in flight nobody has to know how much slower they fly.
     const bool tells = session_.hasRun() && session_.topic().network;
-    QString words = tells ? session::speedMeaning(playback.speed()) : QString();
+    QString words =
+        tells ? QString::fromStdString(session::speedMeaning(playback.speed())) : QString();
     // A glide is faster than that, and says so.
     if (playback.isGliding()) words = tr("nothing happens: skipping to the next event");
     if (speed_->text() != words) speed_->setText(words);

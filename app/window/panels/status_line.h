@@ -10,8 +10,8 @@
 #include <QWidget>
 #include <functional>
 
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -19,7 +19,7 @@ class StatusLine final : public QWidget {
     Q_OBJECT
 
 public:
-    StatusLine(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    StatusLine(Session& session, const Look& look, QWidget* parent = nullptr);
 
     QString text() const { return words_; }
     QPushButton* wayButton() { return way_; }
@@ -42,7 +42,7 @@ private:
     void applyLook();
     void offer(const QString& words, std::function<void()> way);
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     QString words_;
     QLabel* text_;

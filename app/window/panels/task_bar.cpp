@@ -7,10 +7,10 @@
 #include <memory>
 #include <span>
 
-#include "session/playback.h"
 #include "window/action_menus.h"
 #include "window/lesson/flow_layout.h"
 #include "window/runs/run_files.h"
+#include "window/stage_view.h"
 #include "window/widgets/dial_editor.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
@@ -38,7 +38,7 @@ QString sizeOfButtons(const Look& look) {
 
 }  // namespace
 
-TaskBar::TaskBar(session::Session& session, const Look& look, ActionMenus& menus, QWidget* parent)
+TaskBar::TaskBar(Session& session, const Look& look, ActionMenus& menus, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
@@ -56,8 +56,8 @@ TaskBar::TaskBar(session::Session& session, const Look& look, ActionMenus& menus
     kept.setHeightForWidth(true);
     kept.setRetainSizeWhenHidden(true);
     row_->setSizePolicy(kept);
-    connect(&session_, &session::Session::moved, this, &TaskBar::refresh);
-    connect(&session_, &session::Session::runChanged, this, &TaskBar::endAsking);
+    connect(&session_, &Session::moved, this, &TaskBar::refresh);
+    connect(&session_, &Session::runChanged, this, &TaskBar::endAsking);
     hide();
 }
 
@@ -148,7 +148,7 @@ QWidget* TaskBar::dialEditor(std::size_t index) {
                               static_cast<std::uint32_t>(index),
                               fieldOf(setup.symbols.intern(text))});
     });
-    connect(editor, &DialEditor::faulty, &session_, &session::Session::told);
+    connect(editor, &DialEditor::faulty, &session_, &Session::tell);
     editors_.emplace_back(index, editor);
     return editor;
 }
@@ -204,7 +204,7 @@ void TaskBar::perform(const Offer& offer) {
 
 void TaskBar::play(const QString& line) {
     const LineResult result = runLine(session_, line);
-    if (result.failed) Q_EMIT session_.told(result.text);
+    if (result.failed) session_.tell(result.text);
 }
 
 // --- Whom it concerns ---------------------------------------------------------------------------
@@ -234,7 +234,7 @@ void TaskBar::begin(Verb verb) {
     const auto offer = offerOf(offersAtWorld(session_.timeline().world(), session_.topic()), verb);
     if (!offer) return;
     if (!offer->refusal.empty()) {
-        Q_EMIT session_.told(QString::fromStdString(offer->refusal));
+        session_.tell(QString::fromStdString(offer->refusal));
         return;
     }
     perform(*offer);
@@ -248,7 +248,7 @@ void TaskBar::askForServer(const QString& question,
         Choice choice = choiceFor({i});
         const QString name = QString::fromStdString(world.setup().name({i}));
         if (choice.name.isEmpty()) choice.name = name;
-        choice.mark = u"server/"_s + name;
+        choice.mark = keyOfServer(name);
         choices.push_back(std::move(choice));
     }
     ask(question, std::move(choices));
@@ -278,7 +278,7 @@ void TaskBar::performOrAskWhereTo(const Offer& offer) {
     std::vector<Choice> choices;
     for (const Offer& to : offersByServer(offer, session_.timeline().world(), session_.topic())) {
         const QString name = QString::fromStdString(to.label);
-        choices.push_back({name, u"server/"_s + name, QString::fromStdString(to.refusal),
+        choices.push_back({name, keyOfServer(name), QString::fromStdString(to.refusal),
                            [this, action = to.action] { menus_.perform(action); }});
     }
     if (choices.empty()) return perform(offer);
@@ -292,12 +292,12 @@ void TaskBar::beginAtMessage(Verb verb) {
     world.visitMessages([&](const MessageView& message) {
         const Action action{verb, {}, {}, message.id, verb == Verb::delay ? holdUp : 0};
         choices.push_back({QString::fromStdString(toText(message, world.setup())),
-                           u"packet/"_s + QString::number(message.id),
+                           keyOf({"packet", message.id}),
                            QString::fromStdString(world.refusal(action)),
                            [this, action] { menus_.perform(action); }});
     });
     if (choices.empty()) {
-        Q_EMIT session_.told(tr("No message is on its way."));
+        session_.tell(tr("No message is on its way."));
         return;
     }
     ask(tr("Which message?"), std::move(choices));
@@ -417,7 +417,7 @@ bool TaskBar::takeMark(const QString& markId) {
     for (const Choice& choice : choices_) {
         if (choice.mark != markId) continue;
         if (!choice.refusal.isEmpty()) {
-            Q_EMIT session_.told(choice.refusal);
+            session_.tell(choice.refusal);
             return true;
         }
         const auto take = choice.take;

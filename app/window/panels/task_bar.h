@@ -12,8 +12,8 @@
 
 #include "kernel/offers.h"
 #include "lesson/tools.h"
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -25,8 +25,7 @@ class TaskBar final : public QWidget {
     Q_OBJECT
 
 public:
-    TaskBar(session::Session& session, const Look& look, ActionMenus& menus,
-            QWidget* parent = nullptr);
+    TaskBar(Session& session, const Look& look, ActionMenus& menus, QWidget* parent = nullptr);
 
     // The tools of a page, which keep their room from its beginning, so that the picture does not
     // shrink when the goal comes.
@@ -76,7 +75,7 @@ private:
     void play(const QString& line);
     QString labelOf(Verb verb) const;
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     ActionMenus& menus_;
     std::vector<lesson::Tool> tools_;

@@ -10,7 +10,6 @@
 #include <cmath>
 
 #include "session/narration.h"
-#include "session/playback.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/plain_text.h"
 
@@ -26,7 +25,7 @@ constexpr std::size_t mostLanes = 3;
 
 }  // namespace
 
-TimelineStrip::TimelineStrip(session::Session& session, const Look& look,
+TimelineStrip::TimelineStrip(Session& session, const Look& look,
                              const figures::FigureCatalog& figures, QWidget* parent)
     : QAbstractSlider(parent), session_(session), look_(look), figures_(figures) {
     setOrientation(Qt::Horizontal);
@@ -37,16 +36,16 @@ TimelineStrip::TimelineStrip(session::Session& session, const Look& look,
         tr("The steps of the run. Left and Right step, Home and End go to "
            "its start and end."));
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    connect(&session_, &session::Session::historyChanged, this, &TimelineStrip::readHistory);
-    connect(&session_, &session::Session::moved, this, &TimelineStrip::follow);
-    connect(&session_, &session::Session::timeShown, this, [this] { update(); });
+    connect(&session_, &Session::historyChanged, this, &TimelineStrip::readHistory);
+    connect(&session_, &Session::moved, this, &TimelineStrip::follow);
+    connect(&session_, &Session::timeShown, this, [this] { update(); });
     connect(&look_, &Look::changed, this, [this] {
         setMaximumHeight(look_.height() == Look::Height::lowest ? 0 : look_.pixels(46));
         updateGeometry();
         update();
     });
     connect(this, &QAbstractSlider::actionTriggered, this,
-            [this] { session_.goTo(static_cast<Step>(std::max(0, sliderPosition()))); });
+            [this] { session_.run().goTo(static_cast<Step>(std::max(0, sliderPosition()))); });
     readHistory();
 }
 
@@ -129,10 +128,10 @@ Step TimelineStrip::stepAt(double place) const {
 // Between two steps the handle moves on with the time shown.
 double TimelineStrip::handleStep() const {
     const double step = session_.timeline().step();
-    const Time shown = session_.playback().shown();
+    const Time shown = session_.run().shownTime();
     const Time here = session_.timeline().time();
     if (shown <= here) return step;
-    const auto next = session_.nextTime();
+    const auto next = session_.run().nextTime();
     if (!next || *next <= here) return step;
     return step + std::min(1.0, static_cast<double>((shown - here).count()) /
                                     static_cast<double>((*next - here).count()));
@@ -265,13 +264,13 @@ void TimelineStrip::mousePressEvent(QMouseEvent* event) {
     const int lane = laneUnder(event->position());
     if (lane >= 0) {
         const Lane chosen = lanes_[static_cast<std::size_t>(lane)];
-        session_.goTo(
+        session_.run().goTo(
             chosen.branch,
             std::max(chosen.from, std::min(chosen.to, static_cast<Step>(chosen.from + 1))));
         return;
     }
     dragging_ = true;
-    session_.goTo(stepAt(event->position().x()));
+    session_.run().goTo(stepAt(event->position().x()));
 }
 
 void TimelineStrip::mouseMoveEvent(QMouseEvent* event) {
@@ -280,21 +279,21 @@ void TimelineStrip::mouseMoveEvent(QMouseEvent* event) {
         return;
     }
     const Step step = stepAt(event->position().x());
-    if (step != session_.timeline().step()) session_.goTo(step);
+    if (step != session_.timeline().step()) session_.run().goTo(step);
 }
 
 void TimelineStrip::mouseReleaseEvent(QMouseEvent*) { dragging_ = false; }
 
 void TimelineStrip::wheelEvent(QWheelEvent* event) {
     if (!session_.hasRun() || event->angleDelta().y() == 0) return;
-    event->angleDelta().y() > 0 ? session_.back() : session_.step();
+    event->angleDelta().y() > 0 ? session_.run().back() : session_.run().step();
     event->accept();
 }
 
 void TimelineStrip::keyPressEvent(QKeyEvent* event) {
     // Right at the end goes on into what has not happened yet, as everywhere in the window.
     if (event->key() == Qt::Key_Right && session_.hasRun()) {
-        session_.step();
+        session_.run().step();
     } else {
         QAbstractSlider::keyPressEvent(event);
     }

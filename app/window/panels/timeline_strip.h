@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "figures/catalog.h"
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -16,8 +16,8 @@ class TimelineStrip final : public QAbstractSlider {
     Q_OBJECT
 
 public:
-    TimelineStrip(session::Session& session, const Look& look,
-                  const figures::FigureCatalog& figures, QWidget* parent = nullptr);
+    TimelineStrip(Session& session, const Look& look, const figures::FigureCatalog& figures,
+                  QWidget* parent = nullptr);
 
     QSize sizeHint() const override;
     // Where a step is, in pixels; for tests too.
@@ -60,7 +60,7 @@ private:
     QString tipAt(QPointF place) const;
     double handleStep() const;
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     const figures::FigureCatalog& figures_;
     std::vector<Mark> marks_;

@@ -4,7 +4,6 @@
 #include <QAction>
 #include <cmath>
 
-#include "session/playback.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/roles.h"
 
@@ -18,7 +17,7 @@ constexpr int sliderSteps = 200;
 
 }  // namespace
 
-TransportBar::TransportBar(session::Session& session, const Look& look, QWidget* parent)
+TransportBar::TransportBar(Session& session, const Look& look, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
@@ -31,19 +30,19 @@ TransportBar::TransportBar(session::Session& session, const Look& look, QWidget*
       speedText_(new QLabel(this)),
       place_(new QLabel(this)) {
     build();
-    connect(previous_, &QToolButton::clicked, &session_, &session::Session::previousMilestone);
-    connect(back_, &QPushButton::clicked, &session_, &session::Session::back);
+    connect(previous_, &QToolButton::clicked, this, [this] { session_.run().previousMilestone(); });
+    connect(back_, &QPushButton::clicked, this, [this] { session_.run().back(); });
     connect(play_, &QPushButton::clicked, this, [this] { session_.playback().toggle(); });
-    connect(step_, &QPushButton::clicked, &session_, &session::Session::step);
-    connect(next_, &QToolButton::clicked, &session_, &session::Session::nextMilestone);
+    connect(step_, &QPushButton::clicked, this, [this] { session_.run().step(); });
+    connect(next_, &QToolButton::clicked, this, [this] { session_.run().nextMilestone(); });
     connect(speed_, &QSlider::valueChanged, this, [this](int value) {
         session_.playback().setSpeed(
             session::placeToSpeed(static_cast<double>(value) / sliderSteps));
     });
-    connect(&session_, &session::Session::moved, this, &TransportBar::showPlace);
-    connect(&session_, &session::Session::timeShown, this, &TransportBar::showPlace);
-    connect(&session_, &session::Session::historyChanged, this, &TransportBar::showPlace);
-    connect(&session_, &session::Session::playbackChanged, this, &TransportBar::showPlayback);
+    connect(&session_, &Session::moved, this, &TransportBar::showPlace);
+    connect(&session_, &Session::timeShown, this, &TransportBar::showPlace);
+    connect(&session_, &Session::historyChanged, this, &TransportBar::showPlace);
+    connect(&session_, &Session::playbackChanged, this, &TransportBar::showPlayback);
     connect(&look_, &Look::changed, this, &TransportBar::fit);
     fit();
     showPlace();
@@ -160,15 +159,15 @@ void TransportBar::showPlayback() {
     const QSignalBlocker quiet(speed_);
     speed_->setValue(
         static_cast<int>(std::lround(session::speedToPlace(playback.speed()) * sliderSteps)));
-    speedText_->setText(session::speedText(playback.speed()));
-    speedText_->setToolTip(session::speedMeaning(playback.speed()));
+    speedText_->setText(QString::fromStdString(session::speedText(playback.speed())));
+    speedText_->setToolTip(QString::fromStdString(session::speedMeaning(playback.speed())));
 }
 
 void TransportBar::showPlace() {
     if (!session_.hasRun()) return;
     const Timeline& timeline = session_.timeline();
     // Tenths of a millisecond are enough while it moves.
-    const double shown = static_cast<double>(session_.playback().shown().count()) / 1000;
+    const double shown = static_cast<double>(session_.run().shownTime().count()) / 1000;
     const QString words = tight_ ? tr("%1\n%2") : compact_ ? tr("%1 · %2") : tr("step %1 · %2");
     const QString time = shown < 10'000 ? tr("%1 ms").arg(shown, 0, 'f', 1)
                                         : tr("%1 s").arg(shown / 1000, 0, 'f', 3);

@@ -8,8 +8,8 @@
 #include <QToolButton>
 #include <QWidget>
 
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -17,7 +17,7 @@ class TransportBar final : public QWidget {
     Q_OBJECT
 
 public:
-    TransportBar(session::Session& session, const Look& look, QWidget* parent = nullptr);
+    TransportBar(Session& session, const Look& look, QWidget* parent = nullptr);
 
     // A switch of the window's, with what it says where there is room.
     void addSwitch(QAction* action, const QString& words);
@@ -38,7 +38,7 @@ private:
     void showPlace();
     void showPlayback();
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     QToolButton* previous_;
     QPushButton* back_;

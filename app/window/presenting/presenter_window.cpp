@@ -84,7 +84,7 @@ void PictureView::paintEvent(QPaintEvent*) {
 
 // --- The window ---------------------------------------------------------------------------------
 
-PresenterWindow::PresenterWindow(Wall& wall, session::Session& session, const Look& look)
+PresenterWindow::PresenterWindow(Wall& wall, Session& session, const Look& look)
     : wall_(wall),
       session_(session),
       look_(look),

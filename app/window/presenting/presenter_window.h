@@ -11,8 +11,8 @@
 #include <QWidget>
 #include <optional>
 
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -37,7 +37,7 @@ class PresenterWindow final : public QWidget {
     Q_OBJECT
 
 public:
-    PresenterWindow(Wall& wall, session::Session& session, const Look& look);
+    PresenterWindow(Wall& wall, Session& session, const Look& look);
 
     // What stands there, for tests.
     QString next() const { return next_->text(); }
@@ -66,7 +66,7 @@ private:
     void changeMinutes(int by);
 
     Wall& wall_;
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     QLabel* place_;
     PictureView* now_;

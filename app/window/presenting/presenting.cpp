@@ -5,7 +5,6 @@
 #include <QScreen>
 #include <utility>
 
-#include "session/playback.h"
 #include "window/lesson/panel.h"
 #include "window/main_window.h"
 #include "window/next/asker.h"
@@ -37,8 +36,8 @@ void Presenting::start() {
     if (wall_) return;
     if (!window_.isInWorkspace()) return choose();
     const auto lesson = window_.lessonPanel().lesson();
-    const session::Session& session = window_.session();
-    const bool isOnPage = lesson && session.inLesson() && !session.hasLeftLesson();
+    const Session& session = window_.session();
+    const bool isOnPage = lesson && session.lesson().isOnPage();
     isOnPage ? presentLesson(*lesson, window_.lessonPanel().pageNumber()) : presentRun();
 }
 
@@ -82,7 +81,7 @@ void Presenting::presentFile() {
 }
 
 void Presenting::presentRun() {
-    const auto& run = window_.session().sharedTimeline();
+    const auto& run = window_.session().run().sharedTimeline();
     Talk talk{window_.session().runName(), lesson::stopsOf(run), {}};
     // A copy of it shows what comes next.
     if (!talk.stops.empty()) {
@@ -106,7 +105,7 @@ void Presenting::presentLesson(const ShelfLesson& lesson, std::size_t page) {
     talk.minutes = lesson.lesson.meta.minutes;
     while (talk.first + 1 < talk.stops.size() && talk.stops[talk.first].page < page)
         ++talk.first;
-    session_ = std::make_unique<session::Session>(catalog);
+    session_ = std::make_unique<Session>(catalog);
     session_->playback().setSpeed(window_.session().playback().speed());
     asker_ = std::make_unique<NextAsker>(*session_, [] { return false; });
     open(*session_, *asker_, std::move(talk));
@@ -114,7 +113,7 @@ void Presenting::presentLesson(const ShelfLesson& lesson, std::size_t page) {
 
 // --- The windows --------------------------------------------------------------------------------
 
-void Presenting::open(session::Session& session, NextAsker& asker, Talk talk) {
+void Presenting::open(Session& session, NextAsker& asker, Talk talk) {
     window_.session().playback().pause();
     wall_ = new Wall(session, window_.look(), window_.figures(), std::move(talk), asker);
     presenter_ = std::make_unique<PresenterWindow>(*wall_, session, window_.look());

@@ -36,14 +36,14 @@ public:
     PresenterWindow* presenter() const { return presenter_.get(); }
 
 private:
-    void open(session::Session& session, NextAsker& asker, Talk talk);
+    void open(Session& session, NextAsker& asker, Talk talk);
     void place();
     void finish();
     void presentFile();
 
     MainWindow& window_;
     // Of a lecture: the run and the lesson that are open in the window stay as they are.
-    std::unique_ptr<session::Session> session_;
+    std::unique_ptr<Session> session_;
     std::unique_ptr<NextAsker> asker_;
     QPointer<Wall> wall_;
     std::unique_ptr<PresenterWindow> presenter_;

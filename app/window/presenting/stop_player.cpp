@@ -7,13 +7,11 @@
 #include "kernel/step_words.h"
 #include "lesson/ahead.h"
 #include "lesson/stopwatch.h"
-#include "session/playback.h"
 
 namespace lockstep::window {
 
 using lesson::RunPosition;
 using lesson::Stop;
-using session::Session;
 
 namespace {
 
@@ -48,7 +46,7 @@ StopPlayer::StopPlayer(Session& session, const Look& look, Talk talk, QObject* p
     connect(&session_, &Session::moved, this, &StopPlayer::moved);
     connect(&session_, &Session::runChanged, this, &StopPlayer::noticeRun);
     if (!hasStops()) return;
-    if (session_.hasRun() && session_.sharedTimeline() == talk_.stops.front().run) {
+    if (session_.hasRun() && session_.run().sharedTimeline() == talk_.stops.front().run) {
         findPlace();
     } else {
         goTo(static_cast<int>(talk_.first));
@@ -97,12 +95,12 @@ void StopPlayer::halt() {
 void StopPlayer::forward() {
     if (wake()) return;
     if (!hasStops()) {
-        session_.step();
+        session_.run().step();
         return;
     }
     if (isMoving_) return arrive();
     if (!next()) {
-        Q_EMIT session_.told(tr("This was the last stop. Esc ends the show."));
+        session_.tell(tr("This was the last stop. Esc ends the show."));
         return;
     }
     enter(at_ + 1, true);
@@ -112,7 +110,7 @@ void StopPlayer::forward() {
 void StopPlayer::back() {
     if (wake()) return;
     if (!hasStops()) {
-        session_.back();
+        session_.run().back();
         return;
     }
     goTo(isAstray_ ? at_ : at_ - 1);
@@ -128,13 +126,13 @@ void StopPlayer::goTo(int number) {
 void StopPlayer::step() {
     if (wake()) return;
     if (isMoving_) return arrive();
-    session_.step();
+    session_.run().step();
 }
 
 void StopPlayer::stepBack() {
     if (wake()) return;
     if (isMoving_) arrive();
-    session_.back();
+    session_.run().back();
 }
 
 void StopPlayer::togglePlay() {
@@ -155,7 +153,7 @@ RunPosition StopPlayer::wayTo(const Stop& to, const Stop* before) const {
     const auto leadsThere = [&](const RunPosition& from) {
         return from.branch == to.at.branch && from <= to.at;
     };
-    if (session_.hasRun() && session_.sharedTimeline() == to.run) {
+    if (session_.hasRun() && session_.run().sharedTimeline() == to.run) {
         const RunPosition here = lesson::positionOf(*to.run);
         if (leadsThere(here)) return here;
     }
@@ -171,16 +169,17 @@ void StopPlayer::enter(int number, bool inMotion) {
     isMoving_ = true;
     isAstray_ = false;
     const RunPosition start = inMotion ? wayTo(to, before) : to.at;
-    if (!session_.hasRun() || session_.sharedTimeline() != to.run) {
+    if (!session_.hasRun() || session_.run().sharedTimeline() != to.run) {
         lesson::moveTo(*to.run, start);
         // The whole of it has one layout.
-        session_.setPageAhead([run = to.run] { return run; });
-        session_.openLessonRun(talk_.title, to.run);
+        session_.lesson().setPageAhead([run = to.run] { return run; });
+        session_.lesson().openPage(talk_.title.toStdString(), to.run);
     } else if (lesson::positionOf(*to.run) != start) {
-        session_.change([&](Timeline& run) { lesson::moveTo(run, start); });
+        session_.run().change([&](Timeline& run) { lesson::moveTo(run, start); });
     }
-    using Withheld = session::Session::Withheld;
-    session_.setAsking(to.kind == Stop::Kind::question ? Withheld::counts : Withheld::nothing);
+    using Withheld = session::Withheld;
+    session_.lesson().setWithheld(to.kind == Stop::Kind::question ? Withheld::counts
+                                                                  : Withheld::nothing);
     Q_EMIT stopChanged();
     Q_EMIT changed();
 }
@@ -205,13 +204,13 @@ void StopPlayer::travel() {
 }
 
 void StopPlayer::stepOn() {
-    if (isMoving_ && session_.timeline().step() < stop()->at.step) session_.step();
+    if (isMoving_ && session_.timeline().step() < stop()->at.step) session_.run().step();
 }
 
 void StopPlayer::glide() {
     const double part = std::min(1.0, static_cast<double>(glided_.elapsed()) / 1000 / glideSeconds);
     const double way = static_cast<double>((stop()->at.time - glidesFrom_).count());
-    session_.playback().showTime(glidesFrom_ + Time(static_cast<Time::rep>(way * part)));
+    session_.run().showTime(glidesFrom_ + Time(static_cast<Time::rep>(way * part)));
     if (part >= 1) arrive();
 }
 
@@ -219,8 +218,8 @@ void StopPlayer::arrive() {
     const bool isThere = lesson::positionOf(session_.timeline()) == stop()->at;
     halt();
     if (!isThere) {
-        session_.change([&](Timeline& run) { lesson::moveTo(run, stop()->at); },
-                        Session::Move::step);
+        session_.run().change([&](Timeline& run) { lesson::moveTo(run, stop()->at); },
+                              session::Move::step);
     }
     isAstray_ = false;
     Q_EMIT changed();
@@ -255,7 +254,8 @@ void StopPlayer::findPlace() {
     const RunPosition here = lesson::positionOf(session_.timeline());
     for (std::size_t i = 0; i < talk_.stops.size(); ++i) {
         const Stop& one = talk_.stops[i];
-        const bool isNote = one.kind == Stop::Kind::note && one.run == session_.sharedTimeline() &&
+        const bool isNote = one.kind == Stop::Kind::note &&
+                            one.run == session_.run().sharedTimeline() &&
                             one.at.branch == here.branch;
         if (!isNote) continue;
         if (one.at == here || (at_ < 0 && one.at <= here)) {
@@ -269,7 +269,7 @@ void StopPlayer::findPlace() {
 void StopPlayer::noticeRun() {
     if (!hasStops() || isMoving_) return;
     const bool isKnown = std::any_of(talk_.stops.begin(), talk_.stops.end(), [&](const Stop& one) {
-        return one.run == session_.sharedTimeline();
+        return one.run == session_.run().sharedTimeline();
     });
     if (isKnown) return;
     halt();

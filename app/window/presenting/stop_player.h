@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "lesson/stops.h"
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -44,7 +44,7 @@ class StopPlayer final : public QObject {
     Q_OBJECT
 
 public:
-    StopPlayer(session::Session& session, const Look& look, Talk talk, QObject* parent = nullptr);
+    StopPlayer(Session& session, const Look& look, Talk talk, QObject* parent = nullptr);
 
     const Talk& talk() const { return talk_; }
     bool hasStops() const { return !talk_.stops.empty(); }
@@ -108,7 +108,7 @@ private:
     Hands* handsToChange();
     QString stepInWords() const;
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     Talk talk_;
     int at_ = -1;

@@ -15,7 +15,7 @@ constexpr int talksInRow = 2;
 
 }  // namespace
 
-TalkPicker::TalkPicker(const LessonShelf& shelf, const session::Session& session, const Look& look,
+TalkPicker::TalkPicker(const LessonShelf& shelf, const Session& session, const Look& look,
                        QWidget* parent)
     : QWidget(parent), look_(look), grid_(new QGridLayout(this)) {
     grid_->setContentsMargins(0, 0, 8, 0);

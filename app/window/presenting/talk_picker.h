@@ -6,9 +6,9 @@
 #include <QGridLayout>
 #include <QWidget>
 
-#include "session/session.h"
 #include "window/lesson/shelf.h"
 #include "window/look.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -18,7 +18,7 @@ class TalkPicker final : public QWidget {
     Q_OBJECT
 
 public:
-    TalkPicker(const LessonShelf& shelf, const session::Session& session, const Look& look,
+    TalkPicker(const LessonShelf& shelf, const Session& session, const Look& look,
                QWidget* parent = nullptr);
 
     void focusFirst();

@@ -10,7 +10,6 @@
 
 #include "drawing/spoilers.h"
 #include "figures/view.h"
-#include "session/playback.h"
 #include "theme/style_sheet.h"
 #include "window/action_menus.h"
 #include "window/next/asker.h"
@@ -41,7 +40,7 @@ constexpr double largestZoom = 2;
 
 }  // namespace
 
-Wall::Wall(session::Session& session, const Look& windowLook, const figures::FigureCatalog& figures,
+Wall::Wall(Session& session, const Look& windowLook, const figures::FigureCatalog& figures,
            Talk talk, NextAsker& asker)
     : session_(session), figures_(figures), content_(new QWidget(this)) {
     setWindowTitle(tr("Lockstep"));
@@ -59,8 +58,8 @@ Wall::Wall(session::Session& session, const Look& windowLook, const figures::Fig
     connect(player_, &StopPlayer::changed, this, &Wall::refresh);
     connect(player_, &StopPlayer::stopChanged, cover_, &WallCover::wipe);
     connect(player_, &StopPlayer::stopChanged, told_, &QWidget::hide);
-    connect(&session_, &session::Session::told, this, &Wall::say);
-    connect(&session_, &session::Session::runChanged, this, [this] {
+    connect(&session_, &Session::told, this, &Wall::say);
+    connect(&session_, &Session::runChanged, this, [this] {
         if (view_->isHidden()) showInstead(*view_);
     });
     toldTimer_.setSingleShot(true);

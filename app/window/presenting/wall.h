@@ -9,9 +9,9 @@
 #include <memory>
 
 #include "figures/catalog.h"
-#include "session/session.h"
 #include "window/look.h"
 #include "window/presenting/stop_player.h"
+#include "window/session.h"
 #include "window/widgets/sheet.h"
 
 namespace lockstep::window {
@@ -32,8 +32,8 @@ class Wall final : public QWidget {
 
 public:
     // `asker` is the one that asks about this session.
-    Wall(session::Session& session, const Look& windowLook, const figures::FigureCatalog& figures,
-         Talk talk, NextAsker& asker);
+    Wall(Session& session, const Look& windowLook, const figures::FigureCatalog& figures, Talk talk,
+         NextAsker& asker);
     ~Wall() override;
 
     void fill(const QScreen& screen);
@@ -77,7 +77,7 @@ private:
     void showInstead(QWidget& part);
     void say(const QString& sentence);
 
-    session::Session& session_;
+    Session& session_;
     const figures::FigureCatalog& figures_;
     Look look_;
     std::unique_ptr<ActionMenus> menus_;

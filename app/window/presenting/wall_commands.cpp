@@ -4,7 +4,6 @@
 #include <QApplication>
 #include <QKeyEvent>
 
-#include "session/playback.h"
 #include "window/action_menus.h"
 #include "window/dialogs/help_pages.h"
 #include "window/next/asker.h"
@@ -25,7 +24,7 @@ constexpr double zoomStep = 0.1;
 
 }  // namespace
 
-WallCommands::WallCommands(Wall& wall, session::Session& session, NextAsker& asker,
+WallCommands::WallCommands(Wall& wall, Session& session, NextAsker& asker,
                            const figures::FigureCatalog& figures)
     : Commands(&wall), wall_(wall), session_(session), asker_(asker), figures_(figures) {
     addShowCommands();
@@ -52,7 +51,7 @@ QAction* WallCommands::addOnce(const QString& id, const QString& words, const QS
 
 void WallCommands::addShowCommands() {
     StopPlayer& player = wall_.player();
-    session::Session& s = session_;
+    Session& s = session_;
     beginGroup(tr("The show"), false);
     addOnce(u"forward"_s, tr("On to the next stop"), {u"PgDown"_s}, [&] { player.forward(); });
     addOnce(u"back"_s, tr("Back to the stop before"), {u"PgUp"_s}, [&] { player.back(); });
@@ -60,13 +59,13 @@ void WallCommands::addShowCommands() {
     add(u"stepBack"_s, tr("Step back"), {u"Left"_s, u","_s}, [&] { player.stepBack(); });
     addOnce(u"play"_s, tr("Play or pause"), {u"Space"_s}, [&] { player.togglePlay(); });
     addOnce(u"first"_s, tr("To the start"), {u"Home"_s},
-            [&] { player.hasStops() ? player.goTo(0) : s.goToStart(); });
+            [&] { player.hasStops() ? player.goTo(0) : s.run().goToStart(); });
     addOnce(u"last"_s, tr("To the end"), {u"End"_s}, [&] {
         player.hasStops() ? player.goTo(static_cast<int>(player.talk().stops.size()) - 1)
-                          : s.goToTip();
+                          : s.run().goToTip();
     });
-    add(u"next"_s, tr("Next milestone"), {u"]"_s}, [&s] { s.nextMilestone(); });
-    add(u"previous"_s, tr("Previous milestone"), {u"["_s}, [&s] { s.previousMilestone(); });
+    add(u"next"_s, tr("Next milestone"), {u"]"_s}, [&s] { s.run().nextMilestone(); });
+    add(u"previous"_s, tr("Previous milestone"), {u"["_s}, [&s] { s.run().previousMilestone(); });
     add(u"faster"_s, tr("Faster"), {u"+"_s, u"="_s}, [&s] { s.playback().faster(); });
     add(u"slower"_s, tr("Slower"), {u"-"_s}, [&s] { s.playback().slower(); });
     addOnce(u"askNext"_s, tr("Ask the room what comes next"), {u"Q"_s},
@@ -100,7 +99,7 @@ void WallCommands::addActCommands() {
         if (!session_.topic().network) return;
         view.stage()->setKnife(!view.stage()->hasKnife());
         if (view.stage()->hasKnife())
-            Q_EMIT session_.told(tr("Drag a line between the servers to separate them."));
+            session_.tell(tr("Drag a line between the servers to separate them."));
     });
     addOnce(u"part"_s, tr("Cut the selected servers off"), {u"X"_s}, [&] { view.partSelection(); });
     addOnce(u"heal"_s, tr("Heal everything"), {u"H"_s}, [&] { menus.heal(); });
@@ -143,7 +142,7 @@ void WallCommands::addViewCommands() {
         };
         links.goTo = [=, this](Step step) {
             sheets().close();
-            session_.goTo(step);
+            session_.run().goTo(step);
         };
         window::toggleProtocol(sheets(), session_, links);
     });

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "figures/catalog.h"
-#include "session/session.h"
 #include "window/commands.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -16,7 +16,7 @@ class WallCommands final : public Commands {
     Q_OBJECT
 
 public:
-    WallCommands(Wall& wall, session::Session& session, NextAsker& asker,
+    WallCommands(Wall& wall, Session& session, NextAsker& asker,
                  const figures::FigureCatalog& figures);
     ~WallCommands() override;
 
@@ -43,7 +43,7 @@ private:
     void toggleKeys();
 
     Wall& wall_;
-    session::Session& session_;
+    Session& session_;
     NextAsker& asker_;
     const figures::FigureCatalog& figures_;
 };

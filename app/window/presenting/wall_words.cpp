@@ -38,8 +38,7 @@ constexpr double smallestImage = 0.1;
 
 }  // namespace
 
-WallWords::WallWords(const StopPlayer& player, session::Session& session, const Look& look,
-                     QWidget* parent)
+WallWords::WallWords(const StopPlayer& player, Session& session, const Look& look, QWidget* parent)
     : QWidget(parent), player_(player), session_(session), look_(look) {
     setFocusPolicy(Qt::NoFocus);
     connect(&player_, &StopPlayer::changed, this, &WallWords::refresh);
@@ -134,9 +133,11 @@ void WallWords::readChoices(const Stop& stop) {
 
 void WallWords::readStep() {
     const session::Narration narration = session::narrate(session_.timeline());
-    lines_.push_back({Part::question, narration.what.toHtmlEscaped()});
-    if (narration.why.isEmpty() || session_.isAsking()) return;
-    lines_.push_back({Part::text, session::withoutCitations(narration.why).toHtmlEscaped()});
+    lines_.push_back({Part::question, QString::fromStdString(narration.what).toHtmlEscaped()});
+    if (narration.why.empty() || session_.lesson().isAsking()) return;
+    lines_.push_back(
+        {Part::text,
+         QString::fromStdString(session::withoutCitations(narration.why)).toHtmlEscaped()});
 }
 
 // --- How large ----------------------------------------------------------------------------------

@@ -10,9 +10,9 @@
 #include <memory>
 #include <vector>
 
-#include "session/session.h"
 #include "window/look.h"
 #include "window/presenting/stop_player.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -29,7 +29,7 @@ class WallWords final : public QWidget {
     Q_OBJECT
 
 public:
-    WallWords(const StopPlayer& player, session::Session& session, const Look& look,
+    WallWords(const StopPlayer& player, Session& session, const Look& look,
               QWidget* parent = nullptr);
 
     // Pixels for a point of the slide.
@@ -77,7 +77,7 @@ private:
     void paintHands(QPainter& painter, const Line& line, QRectF place) const;
 
     const StopPlayer& player_;
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     double point_ = 1;
     double size_ = slide::largest;

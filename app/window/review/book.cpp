@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "session/folder_lock.h"
+#include "window/folder_lock.h"
 
 namespace lockstep::window {
 
@@ -36,7 +36,7 @@ std::vector<lesson::ReviewSource> ReviewBook::sources() const {
 // On what another window may have kept since.
 void ReviewBook::change(const std::function<bool(lesson::Review&)>& work) {
     const std::filesystem::path& folder = shelf_.progressFolder();
-    const session::FolderLock turn(QString::fromStdWString(folder.wstring()));
+    const FolderLock turn(QString::fromStdWString(folder.wstring()));
     review_ = lesson::loadReview(folder);
     if (!work(review_)) return;
     // Where nothing can be kept, the lesson's panel has said so already.

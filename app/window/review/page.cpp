@@ -8,7 +8,6 @@
 #include <QVBoxLayout>
 
 #include "lesson/link.h"
-#include "session/playback.h"
 #include "window/lesson/reading_look.h"
 #include "window/lesson/trial_view.h"
 #include "window/lesson/withheld.h"
@@ -20,7 +19,6 @@
 namespace lockstep::window {
 
 using lesson::LinkKind;
-using session::Session;
 using namespace Qt::StringLiterals;
 
 ReviewPage::ReviewPage(ReviewBook& book, const Catalog& catalog,
@@ -75,7 +73,7 @@ QWidget* ReviewPage::buildColumn() {
     column->addWidget(scroll_, 1);
     beliefs_ = new QPushButton(tr("What many believe"), side);
     setRole(beliefs_, "link");
-    connect(beliefs_, &QPushButton::clicked, this, [this] { Q_EMIT page_->beliefAsked({}); });
+    connect(beliefs_, &QPushButton::clicked, this, &ReviewPage::beliefsAsked);
     auto* foot = new QHBoxLayout;
     foot->setContentsMargins(sides);
     foot->addWidget(beliefs_);
@@ -112,7 +110,7 @@ void ReviewPage::showNext() {
     next_->setText(at_ < questions_.size() ? tr("Next question ›") : tr("Finish ✓"));
     const std::size_t last = lesson->lesson.pages.size() - 1;
     page_->open(std::move(lesson), last, progress_);
-    session_.setAsking(withheldOn(*page_));
+    session_.lesson().setWithheld(withheldOn(*page_));
     title_->setFocus();
 }
 
@@ -125,7 +123,7 @@ void ReviewPage::keyPressEvent(QKeyEvent* event) {
 
 // The first answer counts.
 void ReviewPage::noticeAnswer() {
-    session_.setAsking(withheldOn(*page_));
+    session_.lesson().setWithheld(withheldOn(*page_));
     if (isAnswered_ || progress_.answers.empty()) return;
     isAnswered_ = true;
     const bool isRight = progress_.answers.begin()->second.state == lesson::AnswerState::right;

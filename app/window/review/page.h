@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "figures/catalog.h"
-#include "session/session.h"
 #include "window/lesson/page.h"
 #include "window/look.h"
 #include "window/review/book.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -31,13 +31,14 @@ public:
     // Begins with what is due today.
     void begin();
 
-    const session::Session& session() const { return session_; }
+    const Session& session() const { return session_; }
     LessonPage& page() { return *page_; }
     QPushButton* nextButton() { return next_; }
     QString title() const { return title_->text(); }
 
 Q_SIGNALS:
     void ended();
+    void beliefsAsked();
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -53,7 +54,7 @@ private:
 
     ReviewBook& book_;
     const Look& look_;
-    session::Session session_;  // its own, so that no other run is left
+    Session session_;  // its own, so that no other run is left
     std::vector<lesson::ReviewQuestion> questions_;
     std::size_t at_ = 0;  // how many were begun
     int right_ = 0;

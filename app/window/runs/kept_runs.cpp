@@ -11,7 +11,8 @@
 #include <algorithm>
 
 #include "exporting/exporting.h"
-#include "session/folder_lock.h"
+#include "session/autosave.h"
+#include "window/folder_lock.h"
 
 namespace lockstep::window {
 
@@ -34,7 +35,7 @@ std::optional<KeptRun> readKeptFile(const QString& path, qint64 most = 0) {
 
 std::unique_ptr<QLockFile> lockOf(const QString& openFile) {
     auto lock = std::make_unique<QLockFile>(openFile.chopped(9) + u".lock"_s);
-    lock->setStaleLockTime(session::staleLockMilliseconds);
+    lock->setStaleLockTime(staleLockMilliseconds);
     return lock;
 }
 
@@ -60,15 +61,6 @@ void removeHalves(const QString& folder) {
     }
 }
 
-// The run that goes first where there are too many.
-std::vector<KeptRun>::iterator leastOf(std::vector<KeptRun>& runs) {
-    const auto safe = static_cast<std::ptrdiff_t>(std::min(KeptRuns::latestRuns, runs.size() - 1));
-    const auto end = runs.rend() - safe;
-    auto least = std::find_if(runs.rbegin(), end, [](const KeptRun& run) { return !run.byHand; });
-    if (least == end) least = runs.rbegin();
-    return std::prev(least.base());
-}
-
 // Removes what is too much, and what the latest run has in it. Another window may do the same.
 void tidy(const QString& folder, const QString& latestFile) {
     removeHalves(folder);
@@ -79,15 +71,12 @@ void tidy(const QString& folder, const QString& latestFile) {
                           areSameByClock(run, *latest);
         return isIn && QFile::remove(run.kept);
     });
-    qint64 bytes = 0;
+    std::vector<session::Autosave::StoredRun> stored;
+    stored.reserve(runs.size());
     for (const KeptRun& run : runs)
-        bytes += QFileInfo(run.kept).size();
-    while (runs.size() > 1 && (runs.size() > KeptRuns::mostRuns || bytes > KeptRuns::mostBytes)) {
-        const auto least = leastOf(runs);
-        bytes -= QFileInfo(least->kept).size();
-        QFile::remove(least->kept);
-        runs.erase(least);
-    }
+        stored.push_back({run.kept.toStdString(), QFileInfo(run.kept).size(), run.byHand});
+    for (const std::string& path : session::Autosave::keysToDelete(std::move(stored)))
+        QFile::remove(QString::fromStdString(path));
 }
 
 constexpr QByteArrayView keptMark = "# kept ";
@@ -127,8 +116,8 @@ void take(KeptRun& run, const QByteArray& key, const QByteArray& value) {
     if (key == "by-hand") run.byHand = value == "yes";
     if (key == "when")
         run.when = QDateTime::fromString(QString::fromLatin1(value), Qt::ISODateWithMs);
-    if (key == "file") run.file.path = fromOneWord(value);
-    if (key == "fingerprint") run.file.fingerprint = value;
+    if (key == "file") run.file.path = fromOneWord(value).toStdString();
+    if (key == "fingerprint") run.file.fingerprint = value.toStdString();
     if (key == "lesson") run.lesson = fromOneWord(value);
     if (key == "in-lesson") run.inLesson = value == "yes";
     if (key == "on-start-page") run.onStartPage = value == "yes";
@@ -175,7 +164,7 @@ QString KeptRuns::newFile(const QDateTime& when) {
 void KeptRuns::takePlace() {
     if (place_) return;
     constexpr int mostPlaces = 1000;
-    const session::FolderLock turn(folder_);
+    const FolderLock turn(folder_);
     for (int number = 1; number <= mostPlaces; ++number) {
         open_ = openFile(number);
         if (QFile::exists(open_)) continue;
@@ -187,7 +176,7 @@ void KeptRuns::takePlace() {
 
 std::optional<KeptRun> KeptRuns::takeOver() {
     takePlace();
-    const session::FolderLock turn(folder_);
+    const FolderLock turn(folder_);
     std::optional<KeptRun> latest;
     for (const QFileInfo& file : filesOf(folder_, u"open-*.lockstep"_s)) {
         const QString path = file.filePath();
@@ -204,25 +193,25 @@ std::optional<KeptRun> KeptRuns::takeOver() {
 
 void KeptRuns::takeOverOld(const QString& recording, const QString& savedTo) {
     takePlace();
-    const session::FolderLock turn(folder_);
+    const FolderLock turn(folder_);
     // An empty place looks like that of a window that is gone.
     for (int number = 1; QFile::exists(recording); ++number) {
         const QString path = openFile(number);
         if (path == open_ || QFile::exists(path)) continue;
         auto run = readKeptFile(recording);
         if (!run) return;
-        run->file.path = savedTo;
+        run->file.path = savedTo.toStdString();
         if (exporting::writeFile(path, writeKept(*run))) QFile::remove(recording);
         return;
     }
 }
 
-void KeptRuns::keepOpen(const KeptRun& run, session::LaterText recording, const QString& earlier) {
+void KeptRuns::keepOpen(const KeptRun& run, RecordingWriter recording, const QString& earlier) {
     takePlace();
     write(open_, run, std::move(recording), earlier);
 }
 
-QString KeptRuns::add(KeptRun run, session::LaterText recording, const QString& earlier) {
+QString KeptRuns::add(KeptRun run, RecordingWriter recording, const QString& earlier) {
     run.kept = newFile(run.when);
     write(run.kept, run, std::move(recording), earlier);
     writer_.start([folder = folder_, kept = run.kept] { tidy(folder, kept); });
@@ -239,17 +228,13 @@ std::optional<KeptRun> KeptRuns::load(const QString& kept) {
     return readKeptFile(kept);
 }
 
-void KeptRuns::write(const QString& path, KeptRun run, session::LaterText recording,
+void KeptRuns::write(const QString& path, KeptRun run, RecordingWriter recording,
                      const QString& earlier) {
     writer_.start(
         [this, path, run = std::move(run), recording = std::move(recording), earlier]() mutable {
-            const std::optional<std::string> text = recording ? recording() : std::string();
-            QString why = tr("The run cannot be kept: there is not enough memory.");
-            if (text) {
-                run.recording = QByteArray::fromStdString(*text);
-                QDir().mkpath(QFileInfo(path).path());
-                why = exporting::writeFile(path, writeKept(run)).error;
-            }
+            run.recording = QByteArray::fromStdString(recording ? recording() : std::string());
+            QDir().mkpath(QFileInfo(path).path());
+            const QString why = exporting::writeFile(path, writeKept(run)).error;
             if (!why.isEmpty()) {
                 Q_EMIT failed(why);
             } else if (!earlier.isEmpty()) {
@@ -284,8 +269,8 @@ QByteArray writeKept(const KeptRun& run) {
     line("steps", QByteArray::number(run.steps));
     line("by-hand", yes(anythingByHand(run.recording)));
     line("when", run.when.toUTC().toString(Qt::ISODateWithMs).toLatin1());
-    line("file", inOneWord(run.file.path));
-    line("fingerprint", run.file.fingerprint);
+    line("file", inOneWord(QString::fromStdString(run.file.path)));
+    line("fingerprint", QByteArray::fromStdString(run.file.fingerprint));
     line("lesson", inOneWord(run.lesson));
     line("in-lesson", yes(run.inLesson));
     line("on-start-page", yes(run.onStartPage));
@@ -319,7 +304,8 @@ bool areSameByClock(const KeptRun& one, const KeptRun& other) {
 QString inWords(const KeptRun& run, const Catalog& catalog) {
     const TopicInterface* topic = catalog.find(run.topic.toStdString());
     QStringList parts;
-    if (!run.file.path.isEmpty()) parts << QFileInfo(run.file.path).completeBaseName();
+    if (!run.file.path.empty())
+        parts << QFileInfo(QString::fromStdString(run.file.path)).completeBaseName();
     parts << (topic ? QString::fromStdString(topic->info().title) : run.topic);
     if (run.servers == 1) parts << sayOfRun("1 server");
     if (run.servers > 1) parts << sayOfRun("%1 servers").arg(run.servers);

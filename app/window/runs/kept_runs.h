@@ -11,13 +11,13 @@
 #include <QObject>
 #include <QString>
 #include <QThreadPool>
+#include <functional>
 #include <memory>
 #include <vector>
 
 #include "catalog/catalog.h"
 #include "kernel/timeline.h"
-#include "session/frozen_text.h"
-#include "session/session.h"
+#include "session/run.h"
 
 namespace lockstep::window {
 
@@ -44,6 +44,9 @@ struct KeptRun {
     bool inLesson = false;
     bool onStartPage = false;
 };
+
+// Returns the text of a recording. It is called on a worker thread.
+using RecordingWriter = std::function<std::string()>;
 
 // All of it but the recording.
 KeptRun describe(const Timeline& timeline, const session::RunFile& file);
@@ -78,11 +81,11 @@ public:
 
     // What this window has open, in place of what it had. Once that is written, an earlier state of
     // the same run is not needed any more.
-    void keepOpen(const KeptRun& run, session::LaterText recording, const QString& earlier = {});
+    void keepOpen(const KeptRun& run, RecordingWriter recording, const QString& earlier = {});
 
     // A run that was left, in place of an earlier state of it. Returns its file, which is there
     // after finish() at the latest.
-    QString add(KeptRun run, session::LaterText recording, const QString& earlier = {});
+    QString add(KeptRun run, RecordingWriter recording, const QString& earlier = {});
 
     // The runs that were left, the latest first, without their recordings.
     std::vector<KeptRun> list();
@@ -92,12 +95,6 @@ public:
     // Waits until all is written.
     void finish() { writer_.waitForDone(); }
 
-    // So many runs and bytes are kept. The oldest go first, of those first that went by the clock
-    // alone; the latest few stay whatever they are.
-    static constexpr std::size_t mostRuns = 20;
-    static constexpr std::size_t latestRuns = 5;
-    static constexpr qint64 mostBytes = qint64{64} << 20;
-
 Q_SIGNALS:
     // A run cannot be kept; one line that says why. It comes from the thread that writes.
     void failed(const QString& why);
@@ -106,8 +103,7 @@ private:
     void takePlace();
     QString openFile(int place) const;
     QString newFile(const QDateTime& when);
-    void write(const QString& path, KeptRun run, session::LaterText recording,
-               const QString& earlier);
+    void write(const QString& path, KeptRun run, RecordingWriter recording, const QString& earlier);
 
     QString folder_;
     std::unique_ptr<QLockFile> place_;

@@ -9,7 +9,6 @@
 
 #include "script/recording.h"
 #include "window/lesson/panel.h"
-#include "window/main_window.h"
 #include "window/runs/run_files.h"
 #include "window/stage_view.h"
 #include "window/start_page.h"
@@ -20,8 +19,8 @@
 
 namespace lockstep::window {
 
+using session::Autosave;
 using session::LeftRun;
-using session::Session;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -29,56 +28,29 @@ namespace {
 // Long enough to see what has come in place of the run, and to want it back.
 constexpr int offeredMilliseconds = 15'000;
 
-constexpr int keptEveryMilliseconds = 15'000;
-// What has just begun is kept once it stands.
-constexpr int soonMilliseconds = 1000;
-
-// A run in which nothing has happened is worth what its head says that another would not.
-bool isWorthKeeping(const LeftRun& left) {
-    const Timeline& timeline = *left.timeline;
-    if (timeline.stepCount() > 0 || timeline.branches().size() > 1) return true;
-    if (!timeline.notesOn(0, 0).empty()) return true;
-    const Scenario& scenario = timeline.setup().scenario;
-    const bool isPlain =
-        scenario.dials.empty() && scenario.flaws.empty() && scenario.givens.empty();
-    return !isPlain && left.why != LeftRun::Why::restarted;
-}
-
-// From so many steps on, writing a run takes longer than copying the process, and than a frame.
-constexpr Step longRun = 50'000;
-
-Step stepsOf(const Timeline& timeline) {
-    Step steps = 0;
-    for (const BranchInfo& branch : timeline.branches())
-        steps += branch.tip - branch.fork;
-    return steps;
-}
-
-session::LaterText writtenOf(const Timeline& timeline, bool beside) {
-    const auto write = [&timeline] { return script::writeSession(timeline); };
-    if (beside && stepsOf(timeline) > longRun) return session::freeze(write);
-    return [text = write()] { return text; };
-}
-
 }  // namespace
 
-LastRuns::LastRuns(MainWindow& window, Settings& settings)
-    : window_(window),
+LastRuns::LastRuns(Session& session, const Look& look, Settings& settings, FileActions& files,
+                   LessonPanel& lessons, Workspace& workspace, StartPage& startPage, Banner& banner)
+    : session_(session),
       settings_(settings),
-      session_(window.session()),
-      offer_(new RunOffer(window.look(), &window.workspace().stage())),
-      keeper_(session_, Settings::dataFolder() + u"/runs"_s, [this] {
-          return RunKeeper::Surroundings{window_.files().openLesson(), !window_.isInWorkspace()};
+      files_(files),
+      lessons_(lessons),
+      startPage_(startPage),
+      banner_(banner),
+      offer_(new RunOffer(look, &workspace.stage())),
+      keeper_(session_, Settings::dataFolder() + u"/runs"_s, [&files, &workspace] {
+          return RunKeeper::Context{files.openLesson().toStdString(), workspace.isHidden()};
       }) {
     connect(&keeper_, &RunKeeper::left, this, &LastRuns::offerRun);
-    connect(&keeper_, &RunKeeper::broughtBack, &window_, &MainWindow::enterWorkspace);
-    connect(&keeper_, &RunKeeper::failed, &window_.banner(), &Banner::complain);
+    connect(&keeper_, &RunKeeper::broughtBack, this, &LastRuns::restored);
+    connect(&keeper_, &RunKeeper::failed, &banner_, &Banner::complain);
     connect(offer_, &RunOffer::accepted, this, &LastRuns::bringBackLast);
-    connect(&window_.startPage(), &StartPage::runAsked, this, &LastRuns::bringBack);
+    connect(&startPage_, &StartPage::runAsked, this, &LastRuns::bringBack);
 }
 
 void LastRuns::offerRun(const KeptRun& run) {
-    offer_->offer(inWords(run, session_.catalog()), window_.commands().keysOf(u"bringBack"_s));
+    offer_->offer(inWords(run, session_.catalog()), shortcut_);
 }
 
 // What is offered by then is the run that is left for this one.
@@ -89,7 +61,7 @@ void LastRuns::bringBack(const QString& kept) {
 
 void LastRuns::bringBackLast() {
     offer_->hide();
-    if (!keeper_.bringBackLast()) window_.banner().inform(tr("No earlier run yet."));
+    if (!keeper_.bringBackLast()) banner_.inform(tr("No earlier run yet."));
 }
 
 void LastRuns::fillMenu(QMenu& menu) {
@@ -109,15 +81,14 @@ void LastRuns::showOnStartPage() {
                    .arg(QString::fromStdString(session_.topic().title))
                    .arg(session_.timeline().step());
     }
-    StartPage& page = window_.startPage();
-    page.setContinue(open);
-    page.setRecentFiles(settings_.recentFiles());
+    startPage_.setContinue(open);
+    startPage_.setRecentFiles(settings_.recentFiles());
     std::vector<StartPage::LastRun> runs;
     const QDateTime now = QDateTime::currentDateTime();
     for (const KeptRun& run : keeper_.runs()) {
         runs.push_back({run.kept, inWords(run, session_.catalog()), whenInWords(run.when, now)});
     }
-    page.setLastRuns(runs);
+    startPage_.setLastRuns(runs);
 }
 
 void LastRuns::begin(const QString& file) {
@@ -126,7 +97,7 @@ void LastRuns::begin(const QString& file) {
         return;
     }
     const std::optional<KeptRun> last = takeOver();
-    window_.files().open(file);
+    files_.open(file);
     if (last && !last->kept.isEmpty()) offerRun(*last);
 }
 
@@ -140,9 +111,9 @@ bool LastRuns::restore() {
     const std::optional<KeptRun> last = takeOver();
     if (last && !last->onStartPage) {
         if (isLessonFile(last->lesson)) {
-            window_.files().open(last->lesson);
+            files_.open(last->lesson);
         } else if (!last->lesson.isEmpty()) {
-            window_.lessonPanel().openLesson(last->lesson);
+            lessons_.openLesson(last->lesson);
         }
         if (last->kept.isEmpty()) {
             // A page as it was left; the lesson has its place.
@@ -154,7 +125,7 @@ bool LastRuns::restore() {
         }
     }
     if (session_.hasRun()) {
-        window_.enterWorkspace();
+        Q_EMIT restored();
     } else {
         showOnStartPage();
     }
@@ -229,81 +200,67 @@ void RunOffer::leaveEvent(QEvent* event) {
     if (isVisible()) hide_.start();
 }
 
-RunKeeper::RunKeeper(Session& session, const QString& folder,
-                     std::function<Surroundings()> surroundings, QObject* parent)
+RunKeeper::RunKeeper(Session& session, const QString& folder, std::function<Context()> context,
+                     QObject* parent)
     : QObject(parent),
       session_(session),
       runs_(folder),
       opening_(session),
-      surroundings_(std::move(surroundings)) {
+      autosave_(session.run()),
+      context_(std::move(context)) {
     connect(&opening_, &RunOpening::opened, this, &RunKeeper::broughtBack);
     connect(&session_, &Session::runLeft, this, &RunKeeper::takeLeft);
-    connect(&session_, &Session::moved, this, [this] { changed_ = true; });
+    connect(&session_, &Session::moved, this, [this] { autosave_.markChanged(); });
     connect(&session_, &Session::runChanged, &soon_, qOverload<>(&QTimer::start));
     connect(&runs_, &KeptRuns::failed, this, [this](const QString& why) {
         // To be tried again.
-        changed_ = true;
+        autosave_.markChanged();
         if (why != std::exchange(toldFailure_, why)) Q_EMIT failed(why);
     });
     connect(&every_, &QTimer::timeout, this, &RunKeeper::keep);
     connect(&soon_, &QTimer::timeout, this, &RunKeeper::keep);
     soon_.setSingleShot(true);
-    soon_.setInterval(soonMilliseconds);
-    every_.start(keptEveryMilliseconds);
+    soon_.setInterval(Autosave::delayAfterNewRun);
+    every_.start(Autosave::interval);
 }
 
 // --- Keeping ------------------------------------------------------------------------------------
 
-void RunKeeper::keep() { keepState(true); }
+void RunKeeper::keep() {
+    soon_.stop();
+    const Context context = context_();
+    if (!autosave_.beginSave(context)) return;
+    KeptRun run;
+    RecordingWriter recording;
+    std::string earlier;
+    if (opening_.isCatchingUp()) {
+        run = coming_;
+        recording = [text = run.recording] { return text.toStdString(); };
+    } else if (session_.lesson().isOwnWork()) {
+        run = describe(session_.timeline(), session_.run().file());
+        recording = script::snapshotSession(session_.timeline());
+        earlier = autosave_.forget(session_.run().sharedTimeline());
+    }
+    run.when = QDateTime::currentDateTimeUtc();
+    run.lesson = QString::fromStdString(context.lesson);
+    run.inLesson = session_.lesson().isOnPage();
+    run.onStartPage = context.onStartPage;
+    runs_.keepOpen(run, std::move(recording), QString::fromStdString(earlier));
+}
 
 void RunKeeper::keepNow() {
-    // Also if nothing has changed: of several windows the one used last comes back.
-    changed_ = true;
-    keepState(false);
+    // Save even if nothing has changed: the window that saved last is the one that is restored.
+    autosave_.markChanged();
+    keep();
     runs_.finish();
 }
 
-void RunKeeper::keepState(bool beside) {
-    soon_.stop();
-    const Surroundings now = surroundings_();
-    if (!changed_ && now == keptSurroundings_) return;
-    changed_ = false;
-    keptSurroundings_ = now;
-    KeptRun run;
-    session::LaterText recording;
-    QString earlier;
-    if (opening_.isCatchingUp()) {
-        run = coming_;
-        recording = [text = run.recording.toStdString()] { return text; };
-    } else if (session_.isOwnWork()) {
-        run = describe(session_.timeline(), session_.runFile());
-        recording = writtenOf(session_.timeline(), beside);
-        earlier = forgetFileOf(session_.sharedTimeline());
-    }
-    run.when = QDateTime::currentDateTimeUtc();
-    run.lesson = now.lesson;
-    run.inLesson = session_.inLesson() && !session_.hasLeftLesson();
-    run.onStartPage = now.onStartPage;
-    runs_.keepOpen(run, std::move(recording), earlier);
-}
-
-// The file in which an earlier state of this run is kept, if there is one. The caller replaces it.
-QString RunKeeper::forgetFileOf(const std::shared_ptr<Timeline>& timeline) {
-    QString kept;
-    std::erase_if(known_, [&](const Known& known) {
-        const auto run = known.timeline.lock();
-        if (run == timeline) kept = known.kept;
-        return !run || run == timeline;
-    });
-    return kept;
-}
-
 void RunKeeper::takeLeft(const LeftRun& gone) {
-    if (!isWorthKeeping(gone)) return;
+    if (!Autosave::isWorthKeeping(gone)) return;
     KeptRun run = describe(*gone.timeline, gone.file);
-    run.kept = runs_.add(run, writtenOf(*gone.timeline, true), forgetFileOf(gone.timeline));
-    known_.push_back({gone.timeline, gone.file, run.kept});
-    latest_ = gone.timeline;
+    run.kept = runs_.add(run, script::snapshotSession(*gone.timeline),
+                         QString::fromStdString(autosave_.forget(gone.timeline)));
+    autosave_.rememberLeft(gone, run.kept.toStdString());
     // Where one key leads to and fro, and where a lesson goes on, nothing needs to be said.
     if (gone.why != LeftRun::Why::switched && !gone.ofLesson) Q_EMIT left(run);
 }
@@ -312,34 +269,28 @@ void RunKeeper::takeLeft(const LeftRun& gone) {
 
 std::vector<KeptRun> RunKeeper::runs() {
     std::vector<KeptRun> runs = runs_.list();
-    for (const Known& known : known_) {
-        if (!session_.hasRun() || known.timeline.lock() != session_.sharedTimeline()) continue;
-        std::erase_if(runs, [&](const KeptRun& run) { return run.kept == known.kept; });
-    }
+    std::erase_if(runs, [this](const KeptRun& run) {
+        const auto loaded = autosave_.find(run.kept.toStdString());
+        return loaded && loaded->timeline == session_.run().sharedTimeline();
+    });
     return runs;
 }
 
 bool RunKeeper::bringBackLast() {
-    const auto last = std::find_if(known_.rbegin(), known_.rend(), [&](const Known& known) {
-        const auto timeline = known.timeline.lock();
-        return timeline && timeline != session_.sharedTimeline();
-    });
-    const std::vector<KeptRun> all = last == known_.rend() ? runs() : std::vector<KeptRun>();
-    const QString kept = last != known_.rend() ? last->kept
-                         : all.empty()         ? QString()
-                                               : all.front().kept;
-    if (!kept.isEmpty()) bringBack(kept);
-    return !kept.isEmpty();
+    QString kept = QString::fromStdString(autosave_.previousKey());
+    if (kept.isEmpty()) {
+        const std::vector<KeptRun> stored = runs();
+        if (stored.empty()) return false;
+        kept = stored.front().kept;
+    }
+    bringBack(kept);
+    return true;
 }
 
 void RunKeeper::bringBack(const QString& kept) {
-    const auto known = std::find_if(known_.begin(), known_.end(),
-                                    [&](const Known& one) { return one.kept == kept; });
-    // As it was, without playing it again.
-    if (known != known_.end()) {
-        if (auto timeline = known->timeline.lock()) {
-            return show(std::move(timeline), session::RunFile(known->file));
-        }
+    if (const auto loaded = autosave_.find(kept.toStdString())) {
+        session_.run().adopt(loaded->timeline, loaded->file);
+        return Q_EMIT broughtBack();
     }
     const std::optional<KeptRun> run = runs_.load(kept);
     if (!run) {
@@ -359,14 +310,10 @@ void RunKeeper::noticeOpened(OpenedRun& opened, const KeptRun& run) {
     opened.file = {run.file.path, {}};
     if (!opened.fault.isEmpty()) return;
     // Whether that may be written over was not known, or it could not.
-    opened.file =
-        run.file.fingerprint.isEmpty() ? fileOfRun(run.file.path, *opened.timeline) : run.file;
-    known_.push_back({opened.timeline, opened.file, run.kept});
-}
-
-void RunKeeper::show(std::shared_ptr<Timeline> timeline, const session::RunFile& file) {
-    session_.adopt(std::move(timeline), file);
-    Q_EMIT broughtBack();
+    opened.file = run.file.fingerprint.empty()
+                      ? fileOfRun(QString::fromStdString(run.file.path), *opened.timeline)
+                      : run.file;
+    autosave_.remember({opened.timeline, opened.file}, run.kept.toStdString());
 }
 
 }  // namespace lockstep::window

@@ -14,31 +14,30 @@
 #include <optional>
 #include <vector>
 
-#include "session/session.h"
+#include "session/autosave.h"
 #include "window/look.h"
 #include "window/runs/kept_runs.h"
 #include "window/runs/run_opening.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
-class MainWindow;
+class Banner;
+class LessonPanel;
 class Settings;
+class StartPage;
+class Workspace;
 
-// Sees to it that no run is lost: keeps the one on screen as it goes on, keeps each that another
-// one takes the place of, and brings them back.
+// Carries out session::Autosave with timers and files: saves the run on screen and every run that
+// is replaced, and restores them.
 class RunKeeper final : public QObject {
     Q_OBJECT
 
 public:
-    // What is open around the run: a lesson, by its id or its file; the start page.
-    struct Surroundings {
-        QString lesson;
-        bool onStartPage = false;
-        bool operator==(const Surroundings&) const = default;
-    };
+    using Context = session::Autosave::Context;
 
-    RunKeeper(session::Session& session, const QString& folder,
-              std::function<Surroundings()> surroundings, QObject* parent = nullptr);
+    RunKeeper(Session& session, const QString& folder, std::function<Context()> context,
+              QObject* parent = nullptr);
 
     // What the window had open that was left last, whether it was closed or killed; see
     // KeptRuns::takeOver. Its run is opened with bringBack().
@@ -69,31 +68,16 @@ Q_SIGNALS:
     void failed(const QString& why);
 
 private:
-    // Where the runs of this start are kept that were left or brought back.
-    struct Known {
-        std::weak_ptr<Timeline> timeline;
-        session::RunFile file;
-        QString kept;
-    };
-
-    // Beside the window, or here and now.
-    void keepState(bool beside);
     void takeLeft(const session::LeftRun& gone);
-    void show(std::shared_ptr<Timeline> timeline, const session::RunFile& file);
-    QString forgetFileOf(const std::shared_ptr<Timeline>& timeline);
     void noticeOpened(OpenedRun& opened, const KeptRun& run);
 
-    session::Session& session_;
+    Session& session_;
     KeptRuns runs_;
     RunOpening opening_;
     KeptRun coming_;  // whose beginning is on screen
-    std::function<Surroundings()> surroundings_;
-    Surroundings keptSurroundings_;
-    bool changed_ = true;
+    session::Autosave autosave_;
+    std::function<Context()> context_;
     QString toldFailure_;  // once is enough
-    std::vector<Known> known_;
-    // The run left last is at hand as it was, without playing it again.
-    std::shared_ptr<Timeline> latest_;
     QTimer every_;
     QTimer soon_;
 };
@@ -134,8 +118,11 @@ class LastRuns final : public QObject {
     Q_OBJECT
 
 public:
-    // Of this window; made once its pages are.
-    LastRuns(MainWindow& window, Settings& settings);
+    LastRuns(Session& session, const Look& look, Settings& settings, FileActions& files,
+             LessonPanel& lessons, Workspace& workspace, StartPage& startPage, Banner& banner);
+
+    // The key that restores the previous run, which the offer mentions.
+    void setShortcut(const QString& keys) { shortcut_ = keys; }
 
     // As the program begins: with a file, or with what was open when it ended last, however it did.
     void begin(const QString& file);
@@ -151,13 +138,21 @@ public:
     RunKeeper& keeper() { return keeper_; }
     RunOffer& offer() { return *offer_; }
 
+Q_SIGNALS:
+    // A run or lesson is back in the session, and should be shown.
+    void restored();
+
 private:
     void offerRun(const KeptRun& run);
     std::optional<KeptRun> takeOver();
 
-    MainWindow& window_;
+    Session& session_;
     Settings& settings_;
-    session::Session& session_;
+    FileActions& files_;
+    LessonPanel& lessons_;
+    StartPage& startPage_;
+    Banner& banner_;
+    QString shortcut_;
     RunOffer* offer_;
     RunKeeper keeper_;
 };

@@ -80,7 +80,7 @@ bool RowFiles::load(const QString& path) {
     RowsProgress progress(window_, tr("Writing the rows of %1").arg(name), found->size());
     auto loaded = rows::Loaded::refused;
     fault = {};
-    session_.changeByHand([&](Timeline& timeline) {
+    session_.run().changeByHand([&](Timeline& timeline) {
         std::string played;
         loaded = rows::load(*found, timeline, played, fault,
                             [&](std::size_t written) { return progress.goesOn(written); });

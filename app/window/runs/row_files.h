@@ -10,8 +10,8 @@
 #include <QString>
 
 #include "rows/rows.h"
-#include "session/session.h"
 #include "window/look.h"
+#include "window/session.h"
 #include "window/settings.h"
 
 namespace lockstep::window {
@@ -52,7 +52,7 @@ class RowFiles final : public QObject {
 
 public:
     // Dialogs stand over the window; what came of it is said in the banner.
-    RowFiles(session::Session& session, const Look& look, const Settings& settings, Banner& banner,
+    RowFiles(Session& session, const Look& look, const Settings& settings, Banner& banner,
              QWidget* window)
         : session_(session), look_(look), settings_(settings), banner_(banner), window_(window) {}
 
@@ -68,7 +68,7 @@ public:
 private:
     bool complain(const QString& path, const rows::RowFault& fault);
 
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     const Settings& settings_;
     Banner& banner_;

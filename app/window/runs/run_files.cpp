@@ -39,8 +39,8 @@ QString inOneLine(const QString& name, const Fault& fault) {
     return line + u": "_s + QString::fromStdString(fault.message);
 }
 
-QByteArray fingerprintOf(const QByteArray& text) {
-    return QCryptographicHash::hash(text, QCryptographicHash::Sha256).toHex();
+std::string fingerprintOf(const QByteArray& text) {
+    return QCryptographicHash::hash(text, QCryptographicHash::Sha256).toHex().toStdString();
 }
 
 // Without the line that names the version: each writes its own there.
@@ -192,26 +192,29 @@ session::RunFile fileOfRun(const QString& path, const Timeline& timeline) {
     QString ignored;
     const QByteArray text = readRunFile(path, ignored);
     const bool isRun = withoutVersion(text) == withoutVersion(sessionOf(timeline));
-    return {QFileInfo(path).absoluteFilePath(), isRun ? fingerprintOf(text) : QByteArray()};
+    return {QFileInfo(path).absoluteFilePath().toStdString(),
+            isRun ? fingerprintOf(text) : std::string()};
 }
 
 QString saveRunFile(const QString& path, const Timeline& timeline, session::RunFile& saved) {
     const QByteArray text = sessionOf(timeline);
     QString why = exporting::writeFile(path, text).error;
-    if (why.isEmpty()) saved = {QFileInfo(path).absoluteFilePath(), fingerprintOf(text)};
+    if (why.isEmpty())
+        saved = {QFileInfo(path).absoluteFilePath().toStdString(), fingerprintOf(text)};
     return why;
 }
 
 QString overwriteRefusal(const session::RunFile& file) {
-    if (!QFileInfo::exists(file.path)) return {};
-    const QString name = QFileInfo(file.path).fileName();
-    if (file.fingerprint.isEmpty()) {
+    const QString path = QString::fromStdString(file.path);
+    if (!QFileInfo::exists(path)) return {};
+    const QString name = QFileInfo(path).fileName();
+    if (file.fingerprint.empty()) {
         return say("%1 has more in it than this run, such as comments or conditions. It stays as "
                    "it is. Save the run to another file.")
             .arg(name);
     }
     QString ignored;
-    if (fingerprintOf(readRunFile(file.path, ignored)) == file.fingerprint) return {};
+    if (fingerprintOf(readRunFile(path, ignored)) == file.fingerprint) return {};
     return say("%1 was changed by somebody else since. It stays as it is. Save the run to another "
                "file.")
         .arg(name);
@@ -227,7 +230,7 @@ QString nameBeside(const QString& path) {
     return name;
 }
 
-LineResult runLine(session::Session& session, const QString& line) {
+LineResult runLine(Session& session, const QString& line) {
     std::vector<Fault> faults;
     auto commands = script::readCommands(line.toStdString(), session.timeline(), faults);
     // "loss 2,5 %": where that is no command, the comma may be a decimal one.
@@ -240,7 +243,7 @@ LineResult runLine(session::Session& session, const QString& line) {
                                      : QString::fromStdString(faults.front().message)};
     }
     FaultListener listener;
-    session.changeByHand(
+    session.run().changeByHand(
         [&](Timeline& timeline) { script::Player(timeline, listener).play(*commands); });
     const std::string& fault = listener.fault.message;
     return {!fault.empty(), QString::fromStdString(fault.empty() ? listener.last() : fault)};
@@ -248,8 +251,8 @@ LineResult runLine(session::Session& session, const QString& line) {
 
 bool isLessonFile(const QString& name) { return name.endsWith(".md"_L1, Qt::CaseInsensitive); }
 
-FileActions::FileActions(session::Session& session, Settings& settings, LessonPanel& lessons,
-                         Banner& banner, QWidget* window)
+FileActions::FileActions(Session& session, Settings& settings, LessonPanel& lessons, Banner& banner,
+                         QWidget* window)
     : session_(session),
       settings_(settings),
       lessons_(lessons),
@@ -276,7 +279,8 @@ bool FileActions::open(const QString& path) {
         banner_.complain(fault);
         return false;
     }
-    lessonFile_ = {session_.lessonTitle(), QFileInfo(path).absoluteFilePath()};
+    lessonFile_ = {QString::fromStdString(session_.lesson().title()),
+                   QFileInfo(path).absoluteFilePath()};
     settings_.addRecentFile(path);
     Q_EMIT opened();
     lessons_.focusTitle();
@@ -300,16 +304,16 @@ bool FileActions::saveAs(const QString& path) {
         return false;
     }
     settings_.addRecentFile(path);
-    session_.setRunFile(saved);
+    session_.run().setFile(saved);
     banner_.inform(tr("Saved as %1.").arg(QFileInfo(path).fileName()));
     return true;
 }
 
 void FileActions::save() {
-    const session::RunFile& file = session_.runFile();
-    const QString why = file.path.isEmpty() ? QString() : overwriteRefusal(file);
+    const QString path = session_.runName();
+    const QString why = path.isEmpty() ? QString() : overwriteRefusal(session_.run().file());
     if (!why.isEmpty()) banner_.complain(why);
-    file.path.isEmpty() || !why.isEmpty() ? chooseAndSave() : void(saveAs(file.path));
+    path.isEmpty() || !why.isEmpty() ? chooseAndSave() : void(saveAs(path));
     // It has been read by now.
     if (!why.isEmpty() && banner_.text() == why) banner_.inform(why);
 }
@@ -340,8 +344,8 @@ void FileActions::fillRecent(QMenu& menu) {
 }
 
 QString FileActions::openLesson() const {
-    if (!session_.inLesson()) return {};
-    const QString title = session_.lessonTitle();
+    if (!session_.lesson().isOpen()) return {};
+    const QString title = QString::fromStdString(session_.lesson().title());
     if (title == lessonFile_.first) return lessonFile_.second;
     for (const auto& lesson : lessons_.shelf().lessons()) {
         const lesson::Meta& meta = lesson->lesson.meta;

@@ -12,7 +12,7 @@
 
 #include "catalog/catalog.h"
 #include "kernel/timeline.h"
-#include "session/session.h"
+#include "window/session.h"
 #include "window/settings.h"
 
 namespace lockstep::window {
@@ -28,7 +28,7 @@ class FileActions final : public QObject {
 
 public:
     // Dialogs stand over the window.
-    FileActions(session::Session& session, Settings& settings, LessonPanel& lessons, Banner& banner,
+    FileActions(Session& session, Settings& settings, LessonPanel& lessons, Banner& banner,
                 QWidget* window);
     ~FileActions() override;
 
@@ -50,7 +50,7 @@ Q_SIGNALS:
     void opened();
 
 private:
-    session::Session& session_;
+    Session& session_;
     Settings& settings_;
     LessonPanel& lessons_;
     Banner& banner_;
@@ -107,6 +107,6 @@ struct LineResult {
     bool failed = false;
     QString text;
 };
-LineResult runLine(session::Session& session, const QString& line);
+LineResult runLine(Session& session, const QString& line);
 
 }  // namespace lockstep::window

@@ -30,8 +30,7 @@ struct RunOpening::Work {
     Listener listener;
 };
 
-RunOpening::RunOpening(session::Session& session, QObject* parent)
-    : QObject(parent), session_(session) {}
+RunOpening::RunOpening(Session& session, QObject* parent) : QObject(parent), session_(session) {}
 
 RunOpening::~RunOpening() {
     if (work_) work_->progress.isStopped = true;
@@ -78,15 +77,15 @@ bool RunOpening::begin(std::function<OpenedRun(OpeningProgress&)> open, const QB
     if (isDone) {
         work->listener(work->run);
         if (!work->run.timeline) return false;
-        session_.adopt(std::move(work->run.timeline), work->run.file);
+        session_.run().adopt(std::move(work->run.timeline), work->run.file);
         Q_EMIT opened();
         return true;
     }
     work_ = work;
     // Another program's file is a run only once it has been read.
     beginning_ = beginningOf(text, session_.catalog());
-    if (beginning_) session_.adopt(beginning_, {});
-    shown_ = session_.sharedTimeline();
+    if (beginning_) session_.run().adopt(beginning_, {});
+    shown_ = session_.run().sharedTimeline();
     Q_EMIT catchingUp(true);
     if (beginning_) Q_EMIT opened();
     return true;
@@ -95,24 +94,24 @@ bool RunOpening::begin(std::function<OpenedRun(OpeningProgress&)> open, const QB
 void RunOpening::finish(const std::shared_ptr<Work>& work) {
     if (work != work_) return;
     const bool isShown = isCatchingUp() && beginning_->stepCount() == 0;
-    const bool isAwaited = !beginning_ && session_.sharedTimeline() == shown_;
+    const bool isAwaited = !beginning_ && session_.run().sharedTimeline() == shown_;
     work_.reset();
     beginning_.reset();
     shown_.reset();
     Q_EMIT catchingUp(false);
     work->listener(work->run);
     if (!work->run.timeline) return;
-    if (isShown) return session_.exchange(std::move(work->run.timeline), work->run.file);
+    if (isShown) return session_.run().exchange(std::move(work->run.timeline), work->run.file);
     if (isAwaited) {
-        session_.adopt(std::move(work->run.timeline), work->run.file);
+        session_.run().adopt(std::move(work->run.timeline), work->run.file);
         return Q_EMIT opened();
     }
     // Somebody has gone on to something else: it is kept and offered as any run that was left.
-    Q_EMIT session_.runLeft({work->run.timeline, work->run.file, LeftRun::Why::replaced, false});
+    session_.setAside({work->run.timeline, work->run.file, LeftRun::Why::replaced, false});
 }
 
 bool RunOpening::isCatchingUp() const {
-    return work_ && beginning_ && session_.sharedTimeline() == beginning_;
+    return work_ && beginning_ && session_.run().sharedTimeline() == beginning_;
 }
 
 Step RunOpening::steps() const { return work_ ? work_->progress.steps.load() : 0; }

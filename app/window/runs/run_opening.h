@@ -13,9 +13,9 @@
 #include <functional>
 #include <memory>
 
-#include "session/session.h"
 #include "window/look.h"
 #include "window/runs/run_files.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -23,7 +23,7 @@ class RunOpening final : public QObject {
     Q_OBJECT
 
 public:
-    explicit RunOpening(session::Session& session, QObject* parent = nullptr);
+    explicit RunOpening(Session& session, QObject* parent = nullptr);
     ~RunOpening() override;
 
     // Hears what came of it, before the run is on screen; a run without a timeline will not be. It
@@ -61,7 +61,7 @@ private:
     void abandon();
     void finish(const std::shared_ptr<Work>& work);
 
-    session::Session& session_;
+    Session& session_;
     int patience_ = 300;
     std::shared_ptr<Work> work_;           // that goes on behind the picture
     std::shared_ptr<Timeline> beginning_;  // that is shown meanwhile

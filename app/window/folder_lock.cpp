@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/folder_lock.h"
+#include "window/folder_lock.h"
 
 #include <QDir>
 
-namespace lockstep::session {
+namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
 
@@ -24,4 +24,4 @@ FolderLock::FolderLock(const QString& folder) : lock_(lockIn(folder)) {
     lock_.tryLock(longestWaitMilliseconds);
 }
 
-}  // namespace lockstep::session
+}  // namespace lockstep::window

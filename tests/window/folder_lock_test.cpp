@@ -9,7 +9,7 @@
 #include <memory>
 #include <thread>
 
-#include "session/folder_lock.h"
+#include "window/folder_lock.h"
 
 namespace lockstep::testing {
 namespace {
@@ -33,13 +33,13 @@ protected:
 };
 
 TEST_F(FolderLockTest, TheSecondWaitsForTheFirst) {
-    auto first = std::make_unique<session::FolderLock>(folder());
+    auto first = std::make_unique<window::FolderLock>(folder());
     ASSERT_TRUE(first->isHeld());
     // However long it is held, nobody takes it away.
     age();
     std::atomic<bool> released{false};
     std::thread other([&] {
-        const session::FolderLock second(folder());
+        const window::FolderLock second(folder());
         EXPECT_TRUE(second.isHeld());
         EXPECT_TRUE(released);
     });
@@ -50,7 +50,7 @@ TEST_F(FolderLockTest, TheSecondWaitsForTheFirst) {
 }
 
 TEST_F(FolderLockTest, WhatAKilledProgramLeftHoldsNobodyBack) {
-    ASSERT_TRUE(session::FolderLock(folder()).isHeld());
+    ASSERT_TRUE(window::FolderLock(folder()).isHeld());
     QFile file(lockFile());
     ASSERT_TRUE(file.open(QIODevice::WriteOnly));
     // The number of its process has gone to another program since: to this one.
@@ -58,12 +58,12 @@ TEST_F(FolderLockTest, WhatAKilledProgramLeftHoldsNobodyBack) {
     file.write(QSysInfo::machineHostName().toUtf8() + "\n");
     file.close();
     age();
-    EXPECT_TRUE(session::FolderLock(folder()).isHeld());
+    EXPECT_TRUE(window::FolderLock(folder()).isHeld());
 }
 
 TEST_F(FolderLockTest, WhereNothingCanBeWrittenItSaysSo) {
     ASSERT_TRUE(QFile(home.filePath(u"shared"_s)).open(QIODevice::WriteOnly));
-    EXPECT_FALSE(session::FolderLock(folder()).isHeld());
+    EXPECT_FALSE(window::FolderLock(folder()).isHeld());
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 // The turn of one window at files that others of the program write as well. Whoever changes such a
 // file takes the lock of its folder, reads what is there now, adds what is new and writes that:
 //
-//     const session::FolderLock turn(folder);
+//     const FolderLock turn(folder);
 //     lesson::Progress now = store.load(lesson, edition);
 //     merge(now, mine);
 //     store.save(lesson, edition, now, why);
@@ -11,7 +11,7 @@
 #include <QLockFile>
 #include <QString>
 
-namespace lockstep::session {
+namespace lockstep::window {
 
 class FolderLock {
 public:
@@ -31,4 +31,4 @@ private:
 // than the number of a process, which may have gone to another one since.
 inline constexpr int staleLockMilliseconds = 1000;
 
-}  // namespace lockstep::session
+}  // namespace lockstep::window

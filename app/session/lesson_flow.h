@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Connects a lesson to the run. A page hands over its timeline; the learner can leave it to
+// experiment and then return. While a question is open, its answer is withheld.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "session/run.h"
+
+namespace lockstep::session {
+
+// What diagrams and captions hide while a question is open. Each level includes the earlier ones.
+enum class Withheld { nothing, reasons, counts, lights };
+
+class LessonFlow {
+public:
+    explicit LessonFlow(Run& run);
+    LessonFlow(const LessonFlow&) = delete;
+    LessonFlow& operator=(const LessonFlow&) = delete;
+
+    void openPage(const std::string& title, std::shared_ptr<Timeline> timeline);
+    const std::string& title() const { return title_; }
+    bool isOpen() const { return page_.timeline != nullptr; }
+    bool hasLeft() const { return isOpen() && left_; }
+    bool isOnPage() const { return isOpen() && !left_; }
+
+    // --- Leaving and returning.
+    // Makes the current position the one that returnToPage() goes to.
+    void holdPosition();
+    // On a page with a task, acting does not count as leaving.
+    void setLearnerActs(bool expected) { learnerActs_ = expected; }
+    void returnToPage();
+    bool hasOwnRun() const { return ownRun_.has_value(); }
+    void resumeOwnRun();
+    // False for a page's run in which the learner has not acted, since the lesson can recreate it.
+    bool isOwnWork() const { return run_.hasTimeline() && (!showsPage() || touched_); }
+
+    // --- Questions.
+    // The next step would answer a waiting question, so it is refused and `heldBack` is notified.
+    void setQuestionWaits(bool waits) { questionWaits_ = waits; }
+    void setWithheld(Withheld withheld);
+    bool withholds(Withheld what) const { return withheld_ >= what && showsPage(); }
+    bool isAsking() const { return withholds(Withheld::reasons); }
+
+    // The page played to its end, so that diagrams can reserve space. It is played on first use,
+    // and is null unless the page's run is on screen.
+    using PlayedPage = std::shared_ptr<const Timeline>;
+    void setPageAhead(std::function<PlayedPage()> play);
+    PlayedPage pageAhead() const;
+
+    Notifier<LessonFlow> pageOpening;
+    Notifier<LessonFlow> changed;
+    Notifier<LessonFlow> withheldChanged;
+    Notifier<LessonFlow> heldBack;
+    // The user's own work is about to be replaced.
+    Notifier<LessonFlow, const LeftRun&> runLeft;
+
+private:
+    struct Position {
+        std::shared_ptr<Timeline> timeline;
+        RunFile file;
+        int branch = 0;
+        Step step = 0;
+    };
+
+    bool showsPage() const { return isOpen() && run_.sharedTimeline() == page_.timeline; }
+    Position currentPosition() const;
+    void goTo(const Position& position);
+    void markLeft();
+    void notifyRunLeft(const Timeline* next, LeftRun::Why why);
+    void preservePageTime();
+    bool holdsBack();
+
+    Run& run_;
+    std::string title_;
+    Position page_;
+    std::optional<Position> ownRun_;
+    bool left_ = false;
+    bool touched_ = false;  // the learner has acted in the page's run
+    bool learnerActs_ = false;
+    bool questionWaits_ = false;
+    Withheld withheld_ = Withheld::nothing;
+    mutable std::function<PlayedPage()> playAhead_;  // empty once it has been called
+    mutable PlayedPage ahead_;
+};
+
+}  // namespace lockstep::session

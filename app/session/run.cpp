@@ -1,0 +1,300 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/run.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "script/action_text.h"
+#include "session/mend.h"
+
+namespace lockstep::session {
+
+namespace {
+
+// How far the search for the next milestone looks ahead.
+constexpr Step maxLookaheadSteps = 20'000;
+constexpr Duration maxLookaheadTime = std::chrono::seconds(60);
+
+}  // namespace
+
+const std::shared_ptr<const FactTable>& Run::facts() const {
+    if (factsAreCurrent_) return facts_;
+    const Moment moment = timeline_->moment();
+    const bool isNext =
+        facts_ && factsBranch_ == timeline_->branch() && factsStep_ + 1 == moment.step;
+    facts_ = isNext ? std::make_shared<const FactTable>(moment, *facts_)
+                    : std::make_shared<const FactTable>(moment);
+    factsAreCurrent_ = true;
+    factsBranch_ = timeline_->branch();
+    factsStep_ = moment.step;
+    return facts_;
+}
+
+Scenario Run::presentScenario() const {
+    Scenario scenario = timeline_->setup().scenario;
+    const TopicInfo& topic = timeline_->topic().info();
+    const AnyWorld& world = timeline_->world();
+    scenario.dials.clear();
+    for (std::size_t i = 0; i < topic.dials.size(); ++i) {
+        const DialInfo& dial = topic.dials[i];
+        if (isOfServer(dial.kind)) {
+            // Per-server settings keep their initial values.
+            for (const Setting& setting : timeline_->setup().scenario.dials) {
+                if (setting.name == dial.name) scenario.dials.push_back(setting);
+            }
+            continue;
+        }
+        const std::string value = toText(dial, world.dial(i), &timeline_->setup());
+        if (value != dial.defaultText) scenario.dials.push_back({dial.name, value, {}, {}});
+    }
+    scenario.flaws.clear();
+    scenario.flawPlaces.clear();
+    for (std::size_t i = 0; i < topic.flaws.size(); ++i) {
+        if (world.flaws().has(static_cast<int>(i))) scenario.flaws.push_back(topic.flaws[i].name);
+    }
+    return scenario;
+}
+
+// --- Replacing the timeline ---------------------------------------------------------------------
+
+std::string Run::start(const Scenario& scenario, LeftRun::Why why) {
+    const TopicInterface* topic = catalog_.find(scenario.topic);
+    if (!topic) return "There is no topic " + scenario.topic + '.';
+    std::vector<Fault> faults;
+    std::shared_ptr<Timeline> timeline = Timeline::start(*topic, scenario, faults);
+    if (!timeline) return faults.empty() ? "The run cannot be started." : faults.front().message;
+    adopt(std::move(timeline), {}, why);
+    return {};
+}
+
+std::string Run::restart(const std::function<void(Scenario&)>& change) {
+    Scenario scenario = presentScenario();
+    const std::vector<ScenarioServer> before = scenario.servers;
+    change(scenario);
+    // Initial state for a server that no longer exists would be an error.
+    if (scenario.servers != before) {
+        std::erase_if(scenario.givens, [&](const Given& given) {
+            return std::none_of(scenario.servers.begin(), scenario.servers.end(),
+                                [&](const auto& server) { return server.name == given.server; });
+        });
+    }
+    return start(scenario, LeftRun::Why::restarted);
+}
+
+void Run::adopt(std::shared_ptr<Timeline> timeline, const RunFile& file, LeftRun::Why why) {
+    interrupted.notify();
+    replacing.notify(timeline.get(), why);
+    exchange(std::move(timeline), file);
+}
+
+void Run::exchange(std::shared_ptr<Timeline> timeline, const RunFile& file) {
+    interrupted.notify();
+    timeline_ = std::move(timeline);
+    file_ = file;
+    factsAreCurrent_ = false;
+    facts_.reset();
+    resetShownTime();
+    replaced.notify();
+    historyChanged.notify();
+    moved.notify(Move::jump);
+}
+
+void Run::mendRules() {
+    timeline_->seek(timeline_->stepCount());
+    const Mended mended = mend(*timeline_);
+    if (!mended.timeline) return;
+    adopt(mended.timeline, {});
+    if (mended.impossible.empty() && mended.differs == 0)
+        return message.notify("The rule holds again: the same steps now break nothing.");
+    goTo(mended.differs);
+    if (!mended.impossible.empty()) {
+        message.notify("The rule holds again: \u201c" + mended.impossible +
+                       "\u201d does not happen now.");
+    } else if (mended.instead.empty()) {
+        message.notify("The rule holds again: this step now does less.");
+    } else {
+        message.notify("The rule holds again. " + mended.instead);
+    }
+}
+
+// --- Acting -------------------------------------------------------------------------------------
+
+std::string Run::act(const Action& action) {
+    std::string why;
+    apply(Move::step, [&](Timeline& timeline) {
+        if (timeline.world().refusal(action).empty()) aboutToAct.notify();
+        // The action happens at the time on screen, which may be later than the last step.
+        timeline.wait(shownTime_);
+        why = timeline.act(action);
+        if (!why.empty()) return false;
+        factsAreCurrent_ = false;
+        acted.notify();
+        return true;
+    });
+    return why;
+}
+
+std::string Run::act(const std::string& line) {
+    Fault fault;
+    const auto written = parseAction(line, timeline_->topic().info(), timeline_->setup(), fault);
+    if (!written) return fault.message;
+    std::string why;
+    const auto action = resolve(*written, timeline_->world(), why);
+    return action ? act(*action) : why;
+}
+
+void Run::change(const std::function<void(Timeline&)>& work, Move move) {
+    apply(move, [&](Timeline& timeline) {
+        work(timeline);
+        return true;
+    });
+}
+
+void Run::changeByHand(const std::function<void(Timeline&)>& work) {
+    interrupted.notify();
+    aboutToAct.notify();
+    // Before the work, so that its observers already see that the user has acted.
+    acted.notify();
+    timeline_->wait(shownTime_);
+    change(work, Move::step);
+}
+
+bool Run::apply(Move move, const std::function<bool(Timeline&)>& work) {
+    const Step count = timeline_->stepCount();
+    const int branch = timeline_->branch();
+    if (!work(*timeline_)) return false;
+    factsAreCurrent_ = false;
+    resetShownTime();
+    if (timeline_->stepCount() != count || timeline_->branch() != branch) historyChanged.notify();
+    moved.notify(move);
+    return true;
+}
+
+// --- Moving -------------------------------------------------------------------------------------
+
+std::optional<Time> Run::nextTime() const {
+    if (!timeline_->atTip()) return timeline_->timeAt(timeline_->step() + 1);
+    const auto due = timeline_->world().next();
+    if (!due) return std::nullopt;
+    return due->time;
+}
+
+bool Run::checkCanStep() {
+    if (canStep()) return true;
+    message.notify(
+        "Nothing happens by itself now. Click a server, change a dial, or let time pass: press A "
+        "and type run 1 s.");
+    return false;
+}
+
+bool Run::step() {
+    interrupted.notify();
+    if (holdsBack() || !checkCanStep()) return false;
+    return apply(Move::step, [](Timeline& timeline) {
+        return timeline.atTip() ? timeline.stepClock() : timeline.forward();
+    });
+}
+
+bool Run::back() {
+    interrupted.notify();
+    return apply(Move::step, [](Timeline& timeline) { return timeline.back(); });
+}
+
+void Run::advance(Time until, int maxSteps, bool consultAsker) {
+    const Step count = timeline_->stepCount();
+    const Step from = timeline_->step();
+    for (int played = 0; played < maxSteps; ++played) {
+        const auto next = nextTime();
+        if (!next || *next > until || (consultAsker && asker_ && asker_())) break;
+        timeline_->atTip() ? timeline_->stepClock() : timeline_->forward();
+    }
+    if (timeline_->step() == from) return;
+    factsAreCurrent_ = false;
+    if (timeline_->stepCount() != count) historyChanged.notify();
+    moved.notify(Move::step);
+}
+
+// Plays a copy of the world, so that an unsuccessful search records nothing. Returns 0 in that
+// case.
+Step Run::stepsToNextMilestone() const {
+    const auto copy = timeline_->world().clone();
+    const Time latest = copy->now() + maxLookaheadTime;
+    Events events;
+    for (Step count = 1; count <= maxLookaheadSteps; ++count) {
+        const auto due = copy->next();
+        if (!due || due->time > latest) return 0;
+        events.clear();
+        copy->setNow(due->time);
+        copy->play(due->action, &events);
+        for (const Event& event : events) {
+            if (event.kind->weight == Weight::milestone) return count;
+        }
+    }
+    return 0;
+}
+
+bool Run::nextMilestone() {
+    interrupted.notify();
+    if (holdsBack()) return false;
+    bool found = false;
+    change(
+        [&](Timeline& timeline) {
+            const std::vector<Mark> marks = timeline.marks();
+            const auto next = std::find_if(marks.begin(), marks.end(), [&](const Mark& mark) {
+                return mark.step > timeline.step();
+            });
+            found = next != marks.end();
+            // Stop one step early if the user is to predict the milestone.
+            const Step before = asker_ ? 1 : 0;
+            timeline.seek(found ? next->step - before : timeline.stepCount());
+            if (found) return;
+            const Step steps = stepsToNextMilestone();
+            found = steps > 0;
+            for (Step i = before; i < steps; ++i)
+                timeline.stepClock();
+        },
+        Move::step);
+    if (found && asker_) return step();
+    if (!found) message.notify("No milestone comes by itself within a minute.");
+    return found;
+}
+
+bool Run::previousMilestone() {
+    interrupted.notify();
+    const Step here = timeline_->step();
+    if (here == 0) return false;
+    Step found = 0;
+    for (const Mark& mark : timeline_->marks()) {
+        if (mark.step < here) found = mark.step;
+    }
+    goTo(found);
+    return true;
+}
+
+void Run::goTo(int branch, Step step) {
+    interrupted.notify();
+    apply(Move::jump, [&](Timeline& timeline) {
+        const Step wanted = std::min(step, timeline.stepCount());
+        if (branch != timeline.branch()) {
+            timeline.switchTo(branch, step);
+        } else if (wanted == timeline.step() + 1) {
+            timeline.forward();
+        } else {
+            timeline.seek(wanted);
+        }
+        return true;
+    });
+}
+
+void Run::showTime(Time time) {
+    shownTime_ = std::max({shownTime_, timeline_->time(), time});
+    if (const auto next = nextTime()) shownTime_ = std::min(shownTime_, *next);
+    timeShown.notify(shownTime_);
+}
+
+void Run::resetShownTime() {
+    shownTime_ = timeline_->time();
+    shownTimeReset.notify();
+}
+
+}  // namespace lockstep::session

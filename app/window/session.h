@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Qt side of app/session: owns the run, its playback and the lesson flow, drives the playback
+// timer, and turns their notifications into signals. It also holds the selection that views share.
+#pragma once
+
+#include <QElapsedTimer>
+#include <QObject>
+#include <QString>
+#include <QStringList>
+#include <QTimer>
+
+#include "session/lesson_flow.h"
+#include "session/playback.h"
+#include "session/run.h"
+
+namespace lockstep::window {
+
+class Session final : public QObject {
+    Q_OBJECT
+
+public:
+    // The catalog must outlive the session.
+    explicit Session(const Catalog& catalog, QObject* parent = nullptr);
+
+    session::Run& run() { return run_; }
+    const session::Run& run() const { return run_; }
+    session::Playback& playback() { return playback_; }
+    const session::Playback& playback() const { return playback_; }
+    session::LessonFlow& lesson() { return lesson_; }
+    const session::LessonFlow& lesson() const { return lesson_; }
+
+    // Shortcuts that nearly every view needs.
+    const Catalog& catalog() const { return run_.catalog(); }
+    bool hasRun() const { return run_.hasTimeline(); }
+    const Timeline& timeline() const { return run_.timeline(); }
+    const TopicInfo& topic() const { return timeline().topic().info(); }
+
+    // The same as in Run, with Qt strings.
+    QString runName() const { return QString::fromStdString(run_.file().path); }
+    QString act(const Action& action) { return QString::fromStdString(run_.act(action)); }
+    QString act(const QString& line) {
+        return QString::fromStdString(run_.act(line.toStdString()));
+    }
+
+    // The selected server, or an empty string.
+    const QString& focusServer() const { return focusServer_; }
+    void setFocusServer(const QString& name);
+    // Highlights marks in the diagram; an empty list removes the highlight.
+    void pointAt(const QStringList& markIds) { Q_EMIT pointed(markIds); }
+    // Shows a message in the status line.
+    void tell(const QString& message) { Q_EMIT told(message); }
+    // Reports a run that finished opening after the user moved on, so that it is autosaved.
+    void setAside(const session::LeftRun& run) { Q_EMIT runLeft(run); }
+
+Q_SIGNALS:
+    // See the notifiers of Run, Playback and LessonFlow.
+    void runLeft(const lockstep::session::LeftRun& run);
+    void runChanged();
+    void moved(lockstep::session::Move move);
+    void historyChanged();
+    void playbackChanged();
+    void timeShown(lockstep::Time time);
+    void lessonChanged();
+    void askingChanged();
+    void heldBack();
+
+    void focusChanged();
+    void selectionForgotten();
+    void pointed(const QStringList& markIds);
+    void told(const QString& message);
+
+private:
+    session::Run run_;
+    session::Playback playback_{run_};
+    session::LessonFlow lesson_{run_};
+    QString focusServer_;
+    QTimer frameTimer_;
+    QElapsedTimer sinceFrame_;
+};
+
+}  // namespace lockstep::window

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/side_by_side.h"
+
+#include <QGridLayout>
+#include <QPainter>
+#include <QShortcut>
+
+#include "session/narration.h"
+#include "window/lesson/text.h"
+#include "window/stage_view.h"
+#include "window/widgets/announce.h"
+#include "window/widgets/icons.h"
+#include "window/widgets/roles.h"
+
+namespace lockstep::window {
+
+using namespace Qt::StringLiterals;
+
+SideBySide::SideBySide(const Catalog& catalog, const figures::FigureCatalog& figures,
+                       const Look& look, const std::array<std::shared_ptr<Timeline>, 2>& runs,
+                       QWidget* parent)
+    : QWidget(parent), look_(look), column_(columnIn(this)) {
+    setFocusPolicy(Qt::StrongFocus);
+    // A grid gives both diagrams the same height, however long their headers are.
+    auto* grid = new QGridLayout;
+    grid->setSpacing(1);
+    grid->setRowStretch(1, 1);
+    int column = 0;
+    for (Side& side : sides_) {
+        side.session = std::make_unique<Session>(catalog);
+        side.header = makePanel(12, 10);
+        side.header->addStretch(1);
+        QWidget* caption = makeCaption(*side.session);
+        side.session->run().adopt(runs[static_cast<std::size_t>(column)], {});
+        side.stage = new StageView(*side.session, look_, figures, nullptr, this);
+        grid->addWidget(side.header->parentWidget(), 0, column);
+        grid->addWidget(side.stage, 1, column);
+        grid->addWidget(caption, 2, column);
+        grid->setColumnStretch(column++, 1);
+    }
+    column_->addLayout(grid, 1);
+    buildFooter();
+    frameTimer_.setTimerType(Qt::PreciseTimer);
+    connect(&frameTimer_, &QTimer::timeout, this, &SideBySide::tick);
+}
+
+QVBoxLayout* SideBySide::makePanel(int top, int bottom) {
+    auto* panel = new QWidget(this);
+    setRole(panel, "panel");
+    const int edge = look_.pixels(20);
+    return columnIn(panel, {edge, look_.pixels(top), edge, look_.pixels(bottom)}, look_.pixels(2));
+}
+
+QWidget* SideBySide::makeCaption(Session& shown) {
+    QVBoxLayout* lines = makePanel(10, 0);
+    QWidget* caption = lines->parentWidget();
+    QLabel* what = plainLabel({}, "heading", nullptr, caption);
+    QLabel* why = plainLabel({}, "small", nullptr, caption);
+    lines->addWidget(what);
+    lines->addWidget(why);
+    lines->addStretch(1);
+    // Room for three lines, so that the diagrams do not move from step to step.
+    caption->setMinimumHeight(look_.pixels(68));
+    connect(&shown, &Session::moved, caption, [&shown, what, why] {
+        const session::Narration narration = session::narrate(shown.timeline().moment());
+        what->setText(QString::fromStdString(narration.what));
+        // At the start, it would invite clicks that these diagrams do not accept.
+        why->setText(shown.timeline().step() > 0 ? QString::fromStdString(narration.why)
+                                                 : QString());
+    });
+    return caption;
+}
+
+void SideBySide::buildFooter() {
+    footer_ = makePanel(4, 12);
+    footer_->setSpacing(look_.pixels(4));
+    column_->addWidget(footer_->parentWidget());
+    difference_ = plainLabel({}, "heading", nullptr, footer_->parentWidget());
+    difference_->setMinimumHeight(look_.pixels(38));
+    difference_->setAlignment(Qt::AlignLeft | Qt::AlignBottom);
+    footer_->addWidget(difference_);
+    controls_ = new QHBoxLayout;
+    footer_->addLayout(controls_);
+    // The keys work wherever the focus is.
+    const auto bind = [this](QPushButton* button, std::initializer_list<Qt::Key> keys,
+                             auto action) {
+        connect(button, &QPushButton::clicked, this, action);
+        for (const Qt::Key key : keys)
+            connect(new QShortcut(QKeySequence(key), this), &QShortcut::activated, this, action);
+    };
+    restart_ = addButton(tr("Restart"), nullptr, tr("Restart both runs"), tr("Home"));
+    bind(restart_, {Qt::Key_Home}, &SideBySide::restart);
+    bind(addButton(tr("‹ Back"), nullptr, tr("Step back in both runs"), u"←"_s),
+         {Qt::Key_Left, Qt::Key_Comma, Qt::Key_PageUp}, &SideBySide::back);
+    play_ = addButton({}, "link", tr("Play or pause"), tr("Space"));
+    bind(play_, {Qt::Key_Space}, &SideBySide::togglePlay);
+    bind(addButton(tr("Step ›"), nullptr, tr("Step forward in both runs"), u"→"_s),
+         {Qt::Key_Right, Qt::Key_Period, Qt::Key_PageDown}, &SideBySide::step);
+    connect(&look_, &Look::changed, this, [this] { setPlaying(isPlaying()); });
+    setPlaying(false);
+}
+
+QLabel* SideBySide::addHeader(std::size_t side, const QString& text, const char* role,
+                              const char* state) {
+    QVBoxLayout* header = sides_[side].header;
+    QLabel* label = plainLabel(text, role, state, header->parentWidget());
+    header->insertWidget(header->count() - 1, label);
+    return label;
+}
+
+QPushButton* SideBySide::addButton(const QString& text, const char* role, const QString& name,
+                                   const QString& key) {
+    auto* button = new QPushButton(text, footer_->parentWidget());
+    if (role) setRole(button, role);
+    button->setToolTip(name + u"  "_s + key);
+    button->setAccessibleName(name);
+    controls_->addWidget(button);
+    return button;
+}
+
+void SideBySide::setDifference(const QString& text) {
+    if (text == difference_->text()) return;
+    difference_->setText(text);
+    setAccessibleDescription(text);
+    announce(*this, text);
+}
+
+bool SideBySide::step() {
+    setPlaying(false);
+    if (isAtEnd()) return false;
+    stepForward();
+    return true;
+}
+
+bool SideBySide::back() {
+    setPlaying(false);
+    return stepBack();
+}
+
+void SideBySide::togglePlay() {
+    const bool play = !isPlaying();
+    if (play && isAtEnd()) restart();
+    setPlaying(play);
+}
+
+void SideBySide::setPlaying(bool playing) {
+    constexpr int frameMilliseconds = 16;
+    sinceStep_.start();
+    playing && !isAtEnd() ? frameTimer_.start(frameMilliseconds) : frameTimer_.stop();
+    play_->setIcon(iconFor(isPlaying() ? Sign::pause : Sign::play, look_, drawing::Ink::accent));
+}
+
+void SideBySide::tick() {
+    // An action during playback can leave nothing more to play.
+    if (!isAtEnd()) {
+        const double fraction = static_cast<double>(sinceStep_.elapsed()) / millisecondsPerStep();
+        if (fraction < 1) return animate(fraction);
+        stepForward();
+        sinceStep_.start();
+    }
+    if (!isAtEnd()) return;
+    setPlaying(false);
+    playbackEnded();
+}
+
+void SideBySide::paintEvent(QPaintEvent*) {
+    QPainter(this).fillRect(rect(), look_.color(drawing::Ink::line));
+}
+
+}  // namespace lockstep::window
