@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The main window, the presenter's windows, and their panels.
 add_library(lockstep_window STATIC
-    action_menus.cpp areas.cpp columns.cpp commands.cpp comparison.cpp desktop_motion.cpp
+    action_menus.cpp columns.cpp commands.cpp comparison.cpp desktop_motion.cpp
     focus_keys.cpp leave_signals.cpp look.cpp main_window.cpp run.cpp settings.cpp stage_view.cpp
     folder_lock.cpp session.cpp side_by_side.cpp
     start_page.cpp window_commands.cpp workspace.cpp workspace_columns.cpp

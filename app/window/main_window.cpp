@@ -11,7 +11,6 @@
 
 #include "session/first_run.h"
 #include "theme/style_sheet.h"
-#include "window/areas.h"
 #include "window/desktop_motion.h"
 #include "window/learn/learn_page.h"
 #include "window/lesson/page.h"
@@ -37,6 +36,29 @@
 namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+bool containsWidget(const QWidget* area, const QWidget* widget) {
+    return widget && (widget == area || area->isAncestorOf(widget));
+}
+
+// The widget that last had the focus in an area, or else the first that accepts it. May be null.
+QWidget* focusTargetIn(QWidget* area) {
+    const auto acceptsFocus = [area](const QWidget* widget) {
+        return containsWidget(area, widget) && (widget->focusPolicy() & Qt::TabFocus) != 0 &&
+               widget->isVisible() && widget->isEnabled();
+    };
+    if (QWidget* last = area->focusWidget(); acceptsFocus(last)) return last;
+    QWidget* widget = area;
+    do {
+        if (acceptsFocus(widget)) return widget;
+        widget = widget->nextInFocusChain();
+    } while (widget != area);
+    return nullptr;
+}
+
+}  // namespace
 
 MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& figures,
                        QWidget* parent)
@@ -235,9 +257,17 @@ void MainWindow::moveFocus(int by) {
     for (QWidget* page :
          std::initializer_list<QWidget*>{startPage_, learnPage_->shown(), reviewPage_})
         if (page->isVisible()) areas.push_back(page);
-    goToArea(areas, by, [this](QWidget* area) {
-        if (isInWorkspace()) workspace_->bringForward(area);
+    const auto count = static_cast<int>(areas.size());
+    const auto here = std::find_if(areas.begin(), areas.end(), [](const QWidget* area) {
+        return containsWidget(area, QApplication::focusWidget());
     });
+    int at = here == areas.end() ? (by > 0 ? -1 : 0) : static_cast<int>(here - areas.begin());
+    for (int tried = 0; tried < count; ++tried) {
+        at = (at + by + count) % count;
+        QWidget* area = areas[static_cast<std::size_t>(at)];
+        if (isInWorkspace()) workspace_->bringForward(area);
+        if (QWidget* target = focusTargetIn(area)) return target->setFocus(Qt::TabFocusReason);
+    }
 }
 
 void MainWindow::enableCommands() {

@@ -12,8 +12,6 @@
 
 namespace lockstep::window {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
 // A picture for a smaller room than this would be unreadable: it is scaled instead.

@@ -26,7 +26,6 @@ public:
     // What stands on it, for tests.
     const std::vector<LessonChoice*>& choices() const { return choices_; }
     QString words() const;
-    QPushButton* onButton() { return on_; }
 
 private:
     QString spoken() const;

@@ -13,8 +13,6 @@
 
 namespace lockstep::window {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
 constexpr int mostServers = 5;

@@ -16,7 +16,6 @@
 namespace lockstep::window {
 
 using drawing::Ink;
-using namespace Qt::StringLiterals;
 
 namespace {
 

@@ -33,7 +33,6 @@ public:
     QListWidget* tables() { return tables_; }  // null where columns are asked for
     QListWidget* keys() { return keys_; }
     QListWidget* values() { return values_; }
-    QPushButton* loadButton() { return load_; }
 
 private:
     QListWidget* addList(const Look& look, QLayout* row, const QString& title,
