@@ -5,18 +5,6 @@
 
 namespace lockstep::drawing {
 
-// LEGACY
-ItemId::ItemId(const std::string& legacy)
-    : key_(legacy.substr(0, legacy.find('/'))), kindSize_(size()) {
-    for (std::size_t at = size(); at < legacy.size(); at = size()) {
-        const std::string field = legacy.substr(at + 1, legacy.find('/', at + 1) - at - 1);
-        const bool isNumber = !field.empty() && field.size() < 10 && field[0] != '0' &&
-                              field.find_first_not_of("0123456789") == field.npos;
-        isNumber ? append(std::stoi(field)) : append(field);
-    }
-}
-// END LEGACY
-
 ItemId ItemId::link(std::string_view from, std::string_view to) {
     ItemId id("link", from);
     id.append(to, '-');

@@ -20,7 +20,6 @@ public:
     ItemId(const char* kind, const Fields&... fields) : key_(kind), kindSize_(size()) {
         (append(fields), ...);
     }
-    ItemId(const std::string& legacy);  // LEGACY
     static ItemId link(std::string_view from, std::string_view to);
     // The id of something that belongs to this item, such as its label.
     ItemId child(std::string_view name) const;

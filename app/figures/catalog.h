@@ -29,24 +29,10 @@ struct Gesture {
     std::vector<drawing::Point> path = {};
 };
 
-// LEGACY
-struct FigureOptions {
-    drawing::Size size{960, 640};
-    bool caption = true;
-    std::uint32_t tableFirst = 0;
-    std::vector<double> room = {};
-    std::string pointed = {};
-    bool tables = true;
-    std::string said = {};
-    std::string picked = {};
-    bool brief = false;
-};
-inline constexpr drawing::Size wallRoom{386, 330};
-// END LEGACY
-
 struct TopicFigures {
     std::string topic;
-    std::function<drawing::Figure(const Moment&, const FigureOptions&)> figure = {};  // LEGACY
+    // The panels of a moment. buildFigure() chooses among them and lays them out.
+    std::function<Diagram(const Moment&, const ViewState&)> diagram = {};
     // Explains each shape and color, in the space given.
     std::function<drawing::Figure(drawing::Size)> legend = {};
     // Charts beside the picture; without any, one for each gauge that the topic has.
@@ -54,7 +40,6 @@ struct TopicFigures {
     // What the places in the picture depend on, such as how long logs are: the larger, the more
     // room it takes. Whoever plays a page measures the largest of it beforehand, and nothing moves.
     std::function<std::vector<double>(const AnyWorld&)> measure = {};
-    std::function<void(drawing::Figure&)> hush = {};  // LEGACY
     // The topic in a few shapes without a word, to be recognised on a card: 120 wide and 76 high
     // around the mark's place.
     std::function<void(drawing::Mark&)> emblem = {};
@@ -68,8 +53,6 @@ struct TopicFigures {
     // Whether the run replays data from another program rather than a simulation. The window then
     // leaves out the simulation's settings and code.
     std::function<bool(const Moment&)> isImported = {};
-    // The panels of a moment. buildFigure() chooses among them and lays them out.
-    std::function<Diagram(const Moment&, const ViewState&)> diagram = {};
 };
 
 // Whether the run's first step uses one of a topic's verbs.

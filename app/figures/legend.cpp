@@ -2,7 +2,7 @@
 #include "figures/legend.h"
 
 #include "drawing/transform.h"
-#include "figures/board.h"
+#include "figures/cells.h"
 
 namespace lockstep::figures {
 namespace {

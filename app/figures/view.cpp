@@ -67,16 +67,6 @@ drawing::Figure drawPanels(const Diagram& diagram, const Moment& moment, const V
 }  // namespace
 
 drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, const View& view) {
-    // LEGACY
-    if (!topic.diagram) {
-        drawing::Figure old = topic.figure(
-            moment, {view.size, view.caption, view.state.firstColumn, view.state.reserved,
-                     view.state.hovered.key(), view.tables, view.captionText,
-                     view.state.selectedServer, view.minScale > 0 && view.size.width < 560});
-        if (!view.hiddenFacts.empty() && topic.hush) topic.hush(old);
-        return view.enlargeTextTo > 0 ? withLargeWords(std::move(old), view.enlargeTextTo) : old;
-    }
-    // END LEGACY
     drawing::Figure figure = drawPanels(topic.diagram(moment, view.state), moment, view);
     hideFacts(figure, view.hiddenFacts);
     if (view.enlargeTextTo > 0) return withLargeWords(std::move(figure), view.enlargeTextTo);

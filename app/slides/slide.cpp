@@ -69,18 +69,17 @@ Slide slideOf(const Stop& stop) {
 }
 
 Slide slideOf(const std::shared_ptr<Timeline>& run, bool hidesAnswers) {
-    const session::Narration narration = session::narrate(*run);
+    const session::Narration narration = session::narrate(*run, Citations::omit);
     Slide slide;
     slide.run = run;
     slide.at = lesson::positionOf(*run);
     slide.hidesAnswers = hidesAnswers;
-    slide.title = narration.what.toStdString();
+    slide.title = narration.what;
     addPlain(slide.blocks, Block::Kind::lead, slide.title);
     // At the start, the narration only explains the window's controls.
     if (!hidesAnswers && run->step() > 0) {
-        slide.notes = narration.why.toStdString();
-        addPlain(slide.blocks, Block::Kind::text,
-                 session::withoutCitations(narration.why).toStdString());
+        slide.notes = session::narrate(*run).why;
+        addPlain(slide.blocks, Block::Kind::text, narration.why);
     }
     slide.blocksOnTheWay = slide.blocks;
     return slide;

@@ -11,7 +11,6 @@
 
 #include "platform/desktop.h"
 #include "session/first_run.h"
-#include "session/playback.h"
 #include "theme/style_sheet.h"
 #include "window/learn/learn_page.h"
 #include "window/lesson/page.h"
@@ -38,6 +37,29 @@
 namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+bool containsWidget(const QWidget* area, const QWidget* widget) {
+    return widget && (widget == area || area->isAncestorOf(widget));
+}
+
+// The widget that last had the focus in an area, or else the first that accepts it. May be null.
+QWidget* focusTargetIn(QWidget* area) {
+    const auto acceptsFocus = [area](const QWidget* widget) {
+        return containsWidget(area, widget) && (widget->focusPolicy() & Qt::TabFocus) != 0 &&
+               widget->isVisible() && widget->isEnabled();
+    };
+    if (QWidget* last = area->focusWidget(); acceptsFocus(last)) return last;
+    QWidget* widget = area;
+    do {
+        if (acceptsFocus(widget)) return widget;
+        widget = widget->nextInFocusChain();
+    } while (widget != area);
+    return nullptr;
+}
+
+}  // namespace
 
 MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& figures,
                        QWidget* parent)
@@ -67,7 +89,8 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
     workspace_->setRightShown(settings_.panelShown(u"right"_s));
     workspace_->tabs()->setCurrentIndex(settings_.tab());
     goHome();
-    focusKeys_ = std::make_unique<FocusKeys>(*this);
+    focusKeys_ = std::make_unique<FocusKeys>(
+        sheets_, *workspace_, std::vector{&lessonPanel_->page(), &reviewPage_->page()});
     platform::watchReducedMotion(&look_, [this](bool reduced) { look_.setDesktopMotion(reduced); });
     // Once the window has been painted, and nobody waits.
     constexpr int idleMilliseconds = 500;
@@ -92,8 +115,7 @@ void MainWindow::build() {
     trials_ = new Trials(session_, figures_, look_, lessonPanel_->page(), workspace_);
     // One question at a time: those of a lesson's page come first.
     const auto isLessonBusy = [this] {
-        return session_.inLesson() && !session_.hasLeftLesson() &&
-               !lessonPanel_->page().isComplete();
+        return session_.lesson().isOnPage() && !lessonPanel_->page().isComplete();
     };
     asker_ = new NextAsker(session_, isLessonBusy, this);
     workspace_->addBelowPicture(new NextCard(*asker_, session_, look_));
@@ -111,7 +133,8 @@ void MainWindow::build() {
 
     files_ = std::make_unique<FileActions>(session_, settings_, *lessonPanel_, *banner_, this);
     rows_ = std::make_unique<RowFiles>(session_, look_, settings_, *banner_, this);
-    lastRuns_ = std::make_unique<LastRuns>(*this, settings_);
+    lastRuns_ = std::make_unique<LastRuns>(session_, look_, settings_, *files_, *lessonPanel_,
+                                           *workspace_, *startPage_, *banner_);
     presenting_ = std::make_unique<Presenting>(Presenting::Parts{
         *this, session_, figures_, look_, settings_, sheets_, *banner_, *lessonPanel_, *files_,
         *asker_, workspace_->stage(), [this] { return isInWorkspace(); }});
@@ -119,6 +142,7 @@ void MainWindow::build() {
     catchingUp->follow(files_->opening());
     catchingUp->follow(lastRuns_->keeper().opening());
     commands_ = std::make_unique<WindowCommands>(*this);
+    lastRuns_->setShortcut(commands_->keysOf(u"bringBack"_s));
 }
 
 void MainWindow::connectParts() {
@@ -145,25 +169,27 @@ void MainWindow::connectParts() {
     connect(startPage_, &StartPage::openAsked, files_.get(), &FileActions::chooseAndOpen);
     connect(startPage_, &StartPage::fileAsked, files_.get(), &FileActions::open);
     connect(files_.get(), &FileActions::opened, this, &MainWindow::enterWorkspace);
+    connect(lastRuns_.get(), &LastRuns::restored, this, &MainWindow::enterWorkspace);
     connect(&sheets_, &Sheets::changed, this, &MainWindow::enableCommands);
     connect(&workspace_->narration(), &NarrationBar::othersAsked, this,
             [this] { workspace_->showTab(Workspace::Tab::log); });
-    connect(&session_, &session::Session::runChanged, this, &MainWindow::takePace);
-    connect(&session_, &session::Session::playbackChanged, this, [this] {
+    connect(&session_, &Session::runChanged, this, &MainWindow::takePace);
+    connect(&session_, &Session::playbackChanged, this, [this] {
         if (!pacedFor_.isEmpty()) settings_.setSpeed(pacedFor_, session_.playback().speed());
     });
-    connect(&session_, &session::Session::told, this,
+    connect(&session_, &Session::told, this,
             [this](const QString& sentence) { announce(*this, sentence); });
-    connect(&session_, &session::Session::lessonChanged, this, [this] {
-        if (session_.inLesson() && !session_.hasLeftLesson()) workspace_->showLesson();
+    connect(&session_, &Session::lessonChanged, this, [this] {
+        if (session_.lesson().isOnPage()) workspace_->showLesson();
     });
-    connect(&session_, &session::Session::selectionForgotten, workspace_->stage().stage(),
+    connect(&session_, &Session::selectionForgotten, workspace_->stage().stage(),
             &stage::Stage::clearSelection);
     connect(lessonPanel_, &LessonPanel::codeAsked, workspace_, &Workspace::showCode);
     connect(trials_, &Trials::changed, this, &MainWindow::enableCommands);
     connect(trials_, &Trials::finished, lessonPanel_, &LessonPanel::focusPage);
     connect(&lessonPanel_->page(), &LessonPage::progressed, review_, &ReviewBook::noticeSoon);
     connect(reviewPage_, &ReviewPage::ended, this, [this] { showLessons(); });
+    connect(reviewPage_, &ReviewPage::beliefsAsked, this, [this] { showBeliefs(); });
     for (const LessonPage* page : {&lessonPanel_->page(), &reviewPage_->page()})
         connect(page, &LessonPage::beliefAsked, this, &MainWindow::showBeliefs);
     connect(lessonPanel_, &LessonPanel::toolsChanged, workspace_, &Workspace::showTools);
@@ -209,9 +235,9 @@ void MainWindow::enterWorkspace() {
     if (!session_.hasRun()) return;
     pages_->setCurrentWidget(workspace_);
     header_->setRunShown(true);
-    if (session_.inLesson() && !session_.hasLeftLesson()) {
+    if (session_.lesson().isOnPage()) {
         workspace_->showLesson();
-    } else if (!session_.inLesson()) {
+    } else if (!session_.lesson().isOpen()) {
         if (!workspace_->showsImport()) {
             workspace_->showDials();
             workspace_->setLeftShown(settings_.panelShown(u"left"_s));
@@ -220,6 +246,29 @@ void MainWindow::enterWorkspace() {
     }
     enableCommands();
     workspace_->stage().stage()->setFocus();
+}
+
+void MainWindow::moveFocus(int by) {
+    std::vector<QWidget*> areas{header_};
+    if (isInWorkspace()) {
+        for (QWidget* area : workspace_->areas())
+            areas.push_back(area);
+    }
+    if (learnPage_->isVisible()) areas.push_back(learnPage_->search());
+    for (QWidget* page :
+         std::initializer_list<QWidget*>{startPage_, learnPage_->shown(), reviewPage_})
+        if (page->isVisible()) areas.push_back(page);
+    const auto count = static_cast<int>(areas.size());
+    const auto here = std::find_if(areas.begin(), areas.end(), [](const QWidget* area) {
+        return containsWidget(area, QApplication::focusWidget());
+    });
+    int at = here == areas.end() ? (by > 0 ? -1 : 0) : static_cast<int>(here - areas.begin());
+    for (int tried = 0; tried < count; ++tried) {
+        at = (at + by + count) % count;
+        QWidget* area = areas[static_cast<std::size_t>(at)];
+        if (isInWorkspace()) workspace_->bringForward(area);
+        if (QWidget* target = focusTargetIn(area)) return target->setFocus(Qt::TabFocusReason);
+    }
 }
 
 void MainWindow::enableCommands() {
@@ -256,9 +305,9 @@ void MainWindow::showBeliefs(const QString& first) {
         sheets_.close();
         OpenedRun run = openRun(script.toUtf8(), title, catalog_);
         if (!run.timeline) return banner_->complain(run.fault);
-        session_.adopt(std::move(run.timeline), {});
+        session_.run().adopt(std::move(run.timeline), {});
         enterWorkspace();
-        session_.goToStart();
+        session_.run().goToStart();
         // As long as its steps can be told apart, and nobody waits.
         const Step steps = session_.timeline().stepCount();
         session_.playback().playTo(steps, std::clamp(steps * 0.55, 2.0, 10.0));
@@ -277,18 +326,18 @@ void MainWindow::startTopic(const TopicInterface& topic, bool playing) {
         OpenedRun run = openRun(QByteArray::fromStdString(drawn->opening),
                                 QString::fromStdString(topic.info().title), catalog_);
         if (!run.timeline) return banner_->complain(run.fault);
-        session_.adopt(std::move(run.timeline), {});
+        session_.run().adopt(std::move(run.timeline), {});
     } else {
         Scenario scenario;
         scenario.topic = topic.info().id;
         scenario.seed = session::firstRunOf(topic).seed;
-        const QString why = session_.start(scenario);
+        const QString why = QString::fromStdString(session_.run().start(scenario));
         if (!why.isEmpty()) return banner_->complain(why);
     }
     enterWorkspace();
     workspace_->showDials();
     workspace_->showPicture();
-    if (playing && session_.canStep()) session_.playback().play();
+    if (playing && session_.run().canStep()) session_.playback().play();
 }
 
 // Each topic is played as fast as suits it, or as it was last time.

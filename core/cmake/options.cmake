@@ -21,6 +21,9 @@ endif()
 include(speed)
 
 add_library(lockstep_options INTERFACE)
+# Linked everywhere, because a precompiled header needs the same definitions.
+find_package(fmt 9 REQUIRED)
+target_link_libraries(lockstep_options INTERFACE fmt::fmt)
 target_include_directories(lockstep_options INTERFACE
   "${PROJECT_SOURCE_DIR}/core" "${PROJECT_SOURCE_DIR}/core/topics"
   "${PROJECT_SOURCE_DIR}/app")

@@ -22,7 +22,7 @@ struct Stop {
         note,
         page,
         question,  // the picture must not show the answer; see
-                   // TopicFigures::hush
+                   // drawing::hideFacts
         answer,    // after what the question led to has been played
         end,       // what to remember of the lesson
     };

@@ -185,6 +185,31 @@ TEST(Walls, TheSvgWriterAndThePaletteUseNoQt) {
     EXPECT_TRUE(wrong.empty()) << wrong;
 }
 
+TEST(Walls, SessionAndSlidesDoNotDependOnQt) {
+    const std::string why = "every front end shares this code";
+    for (const char* module : {"app/session", "app/slides"}) {
+        const Complaints includes = badIncludes(
+            module, why, [](auto& path) { return isQt(path) || firstFolder(path) == "window"; });
+        EXPECT_TRUE(includes.empty()) << includes;
+        const Complaints links = badLinks(module, why, isQtLibrary);
+        EXPECT_TRUE(links.empty()) << links;
+    }
+}
+
+TEST(Walls, NoWidgetDependsOnTheMainWindow) {
+    const std::set<std::string> allowed = {"app/window/main_window.cpp", "app/window/run.cpp",
+                                           "app/window/window_commands.cpp"};
+    Complaints wrong;
+    for (const SourceFile& file : sourceTree()) {
+        if (!file.isUnder("app") || !file.isCpp() || allowed.count(file.path) != 0) continue;
+        for (const Include& include : includesOf(file.text)) {
+            if (include.path == "window/main_window.h")
+                wrong.add(file.path, include.line, "includes main_window.h: pass in what it needs");
+        }
+    }
+    EXPECT_TRUE(wrong.empty()) << wrong;
+}
+
 // Standard C++ headers have no extension, so any .h file that belongs neither to Lockstep nor to
 // one of its libraries is a system header.
 bool isSystemHeader(const std::string& include) {
@@ -212,6 +237,21 @@ TEST(Walls, OnlyThePlatformModuleIncludesPosixOrDBusHeaders) {
             const bool isSignals = include.path == "csignal" && !file.isUnder("core/platform");
             if (isSignals || isSystemHeader(include.path))
                 wrong.add(file.path, include.line, "includes " + include.path + ": use platform/");
+        }
+    }
+    EXPECT_TRUE(wrong.empty()) << wrong;
+}
+
+TEST(Walls, AClassEmitsOnlyItsOwnSignals) {
+    static const std::regex foreign(R"(Q_EMIT (?!this->)\w+(\(\))?(\.|->))");
+    Complaints wrong;
+    for (const SourceFile& file : sourceTree()) {
+        if (!file.isUnder("app") || !file.isCpp()) continue;
+        int number = 0;
+        for (const std::string& line : linesOf(file.text)) {
+            ++number;
+            if (line.find("Q_EMIT") != std::string::npos && std::regex_search(line, foreign))
+                wrong.add(file.path, number, "emits another object's signal");
         }
     }
     EXPECT_TRUE(wrong.empty()) << wrong;

@@ -14,7 +14,7 @@ TEST(Dump, ReadsLikeTheDescriptionOfAPicture) {
     figure.time = 1500;
     figure.title = "S1 leads.";
     Mark mark;
-    mark.id = "server/S1";
+    mark.id = {"server", "S1"};
     mark.role = Role::node;
     mark.lit = true;
     mark.place = {50, 60};
@@ -38,7 +38,7 @@ TEST(Figure, IsPaintedLayerByLayerAndFoundById) {
     Figure figure;
     for (const Layer layer : {Layer::front, Layer::nodes, Layer::backdrop, Layer::nodes}) {
         Mark mark;
-        mark.id = std::to_string(figure.marks.size());
+        mark.id = std::to_string(figure.marks.size()).c_str();
         mark.layer = layer;
         figure.marks.push_back(mark);
     }

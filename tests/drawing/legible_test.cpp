@@ -15,7 +15,7 @@ Figure figureWith(std::vector<Mark> marks) {
 
 Mark wordsAt(const std::string& words, Point at) {
     Mark mark;
-    mark.id = words;
+    mark.id = words.c_str();
     mark.write("words", words, at, size::small, Weight::regular, Ink::text);
     return mark;
 }

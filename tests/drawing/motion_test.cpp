@@ -12,7 +12,7 @@ namespace {
 
 Mark packet() {
     Mark mark;
-    mark.id = "packet/1";
+    mark.id = {"packet", 1};
     mark.flight = Flight{{0, 0}, {100, 0}, 1000, 2000};
     Part trail = part("trail", segment({}, {}), stroked(Ink::request, 3));
     trail.trail = 30;
@@ -61,7 +61,7 @@ TEST(Motion, WhatWasEvaluatedStandsStill) {
 
 TEST(Tween, BeginsAtTheOldPictureAndEndsAtTheNew) {
     Mark server;
-    server.id = "server/S1";
+    server.id = {"server", "S1"};
     server.parts = {part("body", Circle{{}, 30}, outlined(Ink::follower.soft(), Ink::follower, 2))};
     Mark moved = server;
     moved.place = {80, 0};
@@ -79,7 +79,7 @@ TEST(Tween, BeginsAtTheOldPictureAndEndsAtTheNew) {
 
 TEST(Tween, WhatIsNewFadesInAndWhatIsGoneFadesOut) {
     Mark other = packet();
-    other.id = "packet/2";
+    other.id = {"packet", 2};
     const Figure half = tween(with(packet()), with(other), 0.25);
     ASSERT_EQ(half.marks.size(), 2U);
     EXPECT_EQ(half.marks[0].id, "packet/2");
@@ -101,7 +101,7 @@ TEST(Tween, WhatIsNewAndJumpsSlidesInFromWhereItCame) {
 
 TEST(Tween, OtherWordsAndOtherShapesCrossFade) {
     Mark follower;
-    follower.id = "server/S1";
+    follower.id = {"server", "S1"};
     follower.parts = {part("body", Circle{{}, 30}, filled(Ink::follower)),
                       words("role", "follower", {}, 11, Weight::bold, Ink::follower)};
     Mark candidate = follower;
@@ -117,7 +117,7 @@ TEST(Tween, OtherWordsAndOtherShapesCrossFade) {
 TEST(Tween, ALabelThatChangesSidesFadesOverInsteadOfSliding) {
     Mark label;
     label.id = "packet/1/label";
-    label.of = "packet/1";
+    label.of = {"packet", 1};
     label.layer = Layer::labels;
     label.place = {0, -20};
     label.parts = {part("plate", Circle{{}, 8}, filled(Ink::panel))};

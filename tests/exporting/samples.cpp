@@ -20,7 +20,7 @@ Figure sampleFigure() {
     figure.title = "S1 & <S2> \"talk\"";
     figure.description = "A & B <c>\x01 'd'";
     Mark server;
-    server.id = "server/a&b<c>";
+    server.id = {"server", "a&b<c>"};
     server.role = Role::node;
     server.place = {80, 90};
     server.description = "a&b<c> leads.";
@@ -31,7 +31,7 @@ Figure sampleFigure() {
         words("name", "a&b<c>", {0, 4}, 14, drawing::Weight::bold, Ink::text, Anchor::middle),
         part("tick", checkGlyph({20, -20}, 8), stroked(Ink::yes, 2))};
     Mark packet;
-    packet.id = "packet/1";
+    packet.id = {"packet", 1};
     packet.layer = Layer::packets;
     packet.flight = Flight{{140, 90}, {240, 90}, 0, 1000};
     packet.place = packet.flight->from;

@@ -23,6 +23,5 @@ lockstep_test(test_figures
   space_time_test.cpp
   tight_room_test.cpp
   topic_goldens_test.cpp
-  wall_test.cpp
   LIBS lockstep_figures lockstep_figures_ring lockstep_catalog
     lockstep_lab lockstep_lesson)

@@ -34,7 +34,7 @@ TEST(Strip, HasEachPictureOnceWithItsNumberAndWords) {
     figure.size = {400, 300};
     figure.description = "All is well.";
     drawing::Mark server;
-    server.id = "server/S1";
+    server.id = {"server", "S1"};
     server.flight = drawing::Flight{{0, 0}, {200, 200}, 0, 10};
     server.add("body", drawing::Circle{{}, 20}, drawing::filled(drawing::Ink::text));
     figure.marks = {server};

@@ -84,7 +84,7 @@ TEST_F(Painting, InFastPlayNothingIsLeftHalfFaded) {
     drawing::Figure next = testing::sampleFigure();
     for (int i = 0; i < 12; ++i) {
         next.marks[3].place.y += 5;
-        next.marks[3].id = "another/" + std::to_string(i);
+        next.marks[3].id = {"another", i};
         stage_.show(testing::shared(next), true);
     }
     EXPECT_LT(difference(seen(), painted(drawing::at(next, 0), theme_)), 0.0012);

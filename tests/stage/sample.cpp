@@ -11,7 +11,7 @@ namespace {
 
 Mark server(const std::string& name, Point place) {
     Mark mark;
-    mark.id = "server/" + name;
+    mark.id = {"server", name};
     mark.role = Role::node;
     mark.place = place;
     mark.description = name + " is a follower in term 1.";
@@ -26,7 +26,7 @@ Mark server(const std::string& name, Point place) {
 
 Mark link(const std::string& id, Point from, Point to) {
     Mark mark;
-    mark.id = "link/" + id;
+    mark.id = {"link", id};
     mark.role = Role::link;
     mark.layer = Layer::links;
     mark.description = "The link " + id + '.';
@@ -44,7 +44,7 @@ Figure sampleFigure() {
     figure.marks = {link("S1-S2", s1, s2), link("S1-S3", s1, s3), link("S2-S3", s2, s3),
                     server("S1", s1),      server("S2", s2),      server("S3", s3)};
     Mark packet;
-    packet.id = "packet/1";
+    packet.id = {"packet", 1};
     packet.role = Role::packet;
     packet.layer = Layer::packets;
     packet.description = "RequestVote from S1 to S2.";
@@ -55,7 +55,7 @@ Figure sampleFigure() {
     packet.parts = {trail, part("head", Circle{{}, 8}, filled(Ink::request))};
     Mark label = packet;
     label.id = "packet/1/label";
-    label.of = "packet/1";
+    label.of = {"packet", 1};
     label.role = Role::decoration;
     label.layer = Layer::labels;
     label.flight->from.y = label.flight->to.y = label.place.y = 76;

@@ -178,7 +178,7 @@ TEST_F(Touching, ACardsRingRunsAlongItsEdges) {
     drawing::Figure figure;
     figure.size = {400, 300};
     drawing::Mark card;
-    card.id = "server/S1";
+    card.id = {"server", "S1"};
     card.role = drawing::Role::node;
     card.parts = {drawing::part("card", drawing::Box{{100, 100, 200, 100}, 6},
                                 drawing::filled(drawing::Ink::panel))};

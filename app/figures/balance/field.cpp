@@ -9,7 +9,7 @@
 #include "drawing/bounds.h"
 #include "figures/balance/scene.h"
 #include "figures/balance/shade.h"
-#include "figures/board.h"
+#include "figures/cells.h"
 
 namespace lockstep::figures::balance {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "balance/hashing.h"
 #include "figures/balance/scene.h"
-#include "figures/board.h"
+#include "figures/cells.h"
 
 namespace lockstep::figures::balance {
 namespace {

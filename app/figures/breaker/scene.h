@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "breaker/topic.h"
-#include "figures/board.h"
+#include "figures/cells.h"
 #include "kernel/moment.h"
 
 namespace lockstep::figures::breaker {

@@ -20,13 +20,12 @@ class NextCard final : public QFrame {
 public:
     // `enlargement` of the words: 1 in the window, more on the wall. It hides while the asker is
     // off.
-    NextCard(NextAsker& asker, session::Session& session, const Look& look, double enlargement = 1,
+    NextCard(NextAsker& asker, Session& session, const Look& look, double enlargement = 1,
              QWidget* parent = nullptr);
 
     // What stands on it, for tests.
     const std::vector<LessonChoice*>& choices() const { return choices_; }
     QString words() const;
-    QPushButton* onButton() { return on_; }
 
 private:
     QString spoken() const;
@@ -38,7 +37,7 @@ private:
     void addButtons();
 
     NextAsker& asker_;
-    session::Session& session_;
+    Session& session_;
     const Look& windowLook_;
     Look look_;
     double enlargement_;

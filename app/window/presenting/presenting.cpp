@@ -33,7 +33,7 @@ Presenting::~Presenting() { delete wall_; }
 // --- What to present ----------------------------------------------------------------------------
 
 std::shared_ptr<const ShelfLesson> Presenting::lessonOnScreen() const {
-    const bool isOnPage = parts_.session.inLesson() && !parts_.session.hasLeftLesson();
+    const bool isOnPage = parts_.session.lesson().isOnPage();
     return isOnPage ? parts_.lessons.lesson() : nullptr;
 }
 
@@ -101,7 +101,7 @@ void Presenting::presentFile() {
 }
 
 void Presenting::presentRun() {
-    const auto& run = parts_.session.sharedTimeline();
+    const auto& run = parts_.session.run().sharedTimeline();
     Talk talk{parts_.session.runName(), lesson::stopsOf(run), {}};
     // A copy of it shows what comes next.
     if (!talk.stops.empty()) {
@@ -126,7 +126,7 @@ void Presenting::presentLesson(const ShelfLesson& lesson, std::size_t page) {
     talk.minutes = lesson.lesson.meta.minutes;
     while (talk.first + 1 < talk.stops.size() && talk.stops[talk.first].page < page)
         ++talk.first;
-    session_ = std::make_unique<session::Session>(catalog);
+    session_ = std::make_unique<Session>(catalog);
     session_->playback().setSpeed(parts_.session.playback().speed());
     asker_ = std::make_unique<NextAsker>(*session_, [] { return false; });
     open(*session_, *asker_, std::move(talk));
@@ -137,7 +137,7 @@ void Presenting::presentLesson(const ShelfLesson& lesson, std::size_t page) {
 
 // --- The windows --------------------------------------------------------------------------------
 
-void Presenting::open(session::Session& session, NextAsker& asker, Talk talk) {
+void Presenting::open(Session& session, NextAsker& asker, Talk talk) {
     parts_.session.playback().pause();
     wall_ = new Wall(session, parts_.look, parts_.figures, std::move(talk), asker);
     presenter_ = std::make_unique<PresenterWindow>(*wall_, session, parts_.look);

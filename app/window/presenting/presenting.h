@@ -27,7 +27,7 @@ public:
     // The parts of the main window that a presentation starts from.
     struct Parts {
         QWidget& window;
-        session::Session& session;
+        Session& session;
         const figures::FigureCatalog& figures;
         const Look& look;
         Settings& settings;
@@ -64,14 +64,14 @@ Q_SIGNALS:
 private:
     std::shared_ptr<const ShelfLesson> lessonOnScreen() const;
     void openExport(ExportSource source);
-    void open(session::Session& session, NextAsker& asker, Talk talk);
+    void open(Session& session, NextAsker& asker, Talk talk);
     void place();
     void finish();
     void presentFile();
 
     Parts parts_;
     // Of a lecture: the run and the lesson that are open in the window stay as they are.
-    std::unique_ptr<session::Session> session_;
+    std::unique_ptr<Session> session_;
     std::unique_ptr<NextAsker> asker_;
     QPointer<Wall> wall_;
     std::unique_ptr<PresenterWindow> presenter_;

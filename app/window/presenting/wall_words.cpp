@@ -24,8 +24,7 @@ void addVotes(std::vector<slides::Block>& blocks, const Hands& hands) {
 
 }  // namespace
 
-WallWords::WallWords(const StopPlayer& player, session::Session& session, const Look& look,
-                     QWidget* parent)
+WallWords::WallWords(const StopPlayer& player, Session& session, const Look& look, QWidget* parent)
     : QWidget(parent),
       player_(player),
       session_(session),
@@ -51,7 +50,7 @@ void WallWords::refresh() {
         if (const Hands* hands = player_.hands(); hands && hands->isAny())
             addVotes(slide_.blocks, *hands);
     } else if (session_.hasRun()) {
-        slide_ = slides::slideOf(session_.sharedTimeline(), session_.isAsking());
+        slide_ = slides::slideOf(session_.run().sharedTimeline(), session_.lesson().isAsking());
     }
     pages_ = column_.layOut(slide_.blocks, {width() / scale_, height() / scale_}, wantsAll());
     page_ = std::min(page_, pages_.size() - 1);

@@ -4,10 +4,10 @@
 
 #include <QWidget>
 
-#include "session/session.h"
 #include "slides/text_column.h"
 #include "window/look.h"
 #include "window/presenting/stop_player.h"
+#include "window/session.h"
 
 namespace lockstep::window {
 
@@ -15,7 +15,7 @@ class WallWords final : public QWidget {
     Q_OBJECT
 
 public:
-    WallWords(const StopPlayer& player, session::Session& session, const Look& look,
+    WallWords(const StopPlayer& player, Session& session, const Look& look,
               QWidget* parent = nullptr);
 
     // Screen pixels per slide pixel.
@@ -37,7 +37,7 @@ private:
     void refresh();
 
     const StopPlayer& player_;
-    session::Session& session_;
+    Session& session_;
     const Look& look_;
     double scale_ = 1;
     slides::Slide slide_;
