@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/export_order.h"
+#include "base/text.h"
 
 #include <charconv>
 
@@ -16,13 +17,10 @@ using exporting::Format;
 bool refuse(const std::string& why) { return complainOf("export", why); }
 
 std::string endings() {
-    std::string list;
+    std::vector<std::string> all;
     for (const Format format : exporting::allFormats())
-        list += (list.empty()            ? "."
-                 : format == Format::mp4 ? " or ."
-                                         : ", .") +
-                exporting::endingOf(format).toStdString();
-    return list;
+        all.push_back('.' + exporting::endingOf(format).toStdString());
+    return text::list(all, "or");
 }
 
 // A number within bounds; also a fraction, as speeds are written: 1/50.

@@ -12,7 +12,6 @@ add_library(lockstep_drawing STATIC
     ink.cpp
     item_id.cpp
     layout.cpp
-    legible.cpp
     motion.cpp
     shapes.cpp
     spoilers.cpp

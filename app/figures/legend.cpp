@@ -83,28 +83,6 @@ Figure legendOf(const std::string& topic, const std::vector<LegendSection>& sect
     return result;
 }
 
-Figure legendList(const std::vector<LegendEntry>& entries, Size room) {
-    const LegendLook look;
-    const auto columns = static_cast<std::size_t>(
-        std::clamp((room.width - 2 * legendEdge) / look.columnWidth, 1.0, 3.0));
-    const std::size_t high = (entries.size() + columns - 1) / columns;
-    Figure figure;
-    figure.size = {room.width, 2 * legendEdge + look.rowHeight * static_cast<double>(high)};
-    figure.title = "What the shapes mean";
-    for (std::size_t i = 0; i < entries.size(); ++i) {
-        const LegendEntry& entry = entries[i];
-        const Point at{legendEdge + look.columnWidth * static_cast<double>(i / high),
-                       legendEdge + look.rowHeight * (static_cast<double>(i % high) + 0.5)};
-        Mark& mark = addMark(figure, {"legend", i}, Role::note, at + Point{iconWidth / 2, 0},
-                             std::string(entry.title) + ": " + entry.words);
-        entry.icon(mark);
-        addTitle(mark, entry.title, {iconWidth / 2 + 14, -4});
-        mark.write("words", entry.words, {iconWidth / 2 + 14, 13}, size::label, Weight::regular,
-                   Ink::muted);
-    }
-    return figure;
-}
-
 Figure legendOfCells(const std::vector<LegendCell>& cells, Size room) {
     Figure figure;
     figure.size = {room.width, 48 + 34 * static_cast<double>(cells.size())};

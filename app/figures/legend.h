@@ -41,9 +41,6 @@ inline constexpr LegendLook denseLegend{38, 532, 16, 13, 20, 16, 1};
 Figure legendOf(const std::string& topic, const std::vector<LegendSection>& sections, Size room,
                 const LegendLook& look = {});
 
-// A list as long as it is, as wide as its room.
-Figure legendList(const std::vector<LegendEntry>& entries, Size room);
-
 // The same of cells: what each ground of a cell means.
 struct LegendCell {
     const char* sign;  // as a cell has it

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "drawing/legible.h"
 #include "drawing/spoilers.h"
 #include "drawing/transform.h"
 #include "figures/caption.h"
@@ -69,7 +68,6 @@ drawing::Figure drawPanels(const Diagram& diagram, const Moment& moment, const V
 drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, const View& view) {
     drawing::Figure figure = drawPanels(topic.diagram(moment, view.state), moment, view);
     hideFacts(figure, view.hiddenFacts);
-    if (view.enlargeTextTo > 0) return withLargeWords(std::move(figure), view.enlargeTextTo);
     return figure;
 }
 

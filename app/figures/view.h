@@ -17,8 +17,6 @@ struct View {
     double minScale = 0;
     // Facts that would answer an open question; see drawing::hideFacts.
     std::vector<std::string> hiddenFacts = {};
-    // Text is enlarged up to this size wherever it has room.
-    double enlargeTextTo = 0;
     ViewState state = {};
 };
 

@@ -12,18 +12,16 @@ namespace lockstep::session {
 namespace {
 
 constexpr int stepsAFrame = 400;
-// No one waits longer than this for a timer while nothing is in flight.
-constexpr double longestWait = 1.6;
 constexpr std::array<double, 13> usualSpeeds{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1,
                                              0.2,   0.5,   1,     2,    5,    10};
+
+}  // namespace
 
 bool anythingInFlight(const AnyWorld& world) {
     bool any = false;
     world.visitMessages([&](const MessageView&) { any = true; });
     return any;
 }
-
-}  // namespace
 
 Playback::Playback(Run& run) : run_(run) {
     run_.interrupted.subscribe([this] { pause(); });

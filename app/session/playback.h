@@ -11,6 +11,10 @@
 
 namespace lockstep::session {
 
+// While no message is in flight, nobody waits more than this many seconds for a timer.
+inline constexpr double longestWait = 1.6;
+bool anythingInFlight(const AnyWorld& world);
+
 class Playback {
 public:
     static constexpr double slowest = 0.001;

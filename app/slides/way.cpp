@@ -4,20 +4,13 @@
 #include <algorithm>
 
 #include "lesson/stopwatch.h"
+#include "session/playback.h"
 
 namespace lockstep::slides {
 namespace {
 
-// Nobody waits longer than this for a timer while no message is on its way.
-constexpr double longestWait = 1.6;
 // Shorter passages are not seen: the next one comes in their place.
 constexpr double shortest = 1.0 / 30;
-
-bool isAnythingInFlight(const AnyWorld& world) {
-    bool any = false;
-    world.visitMessages([&](const MessageView&) { any = true; });
-    return any;
-}
 
 double secondsOf(Duration time) { return static_cast<double>(time.count()) / 1e6; }
 
@@ -25,9 +18,9 @@ double secondsOf(Duration time) { return static_cast<double>(time.count()) / 1e6
 void paceBySpeed(Timeline& run, std::vector<Passage>& way, double speed) {
     for (Passage& passage : way) {
         passage.seconds = secondsOf(passage.until - passage.at.time) / speed;
-        if (passage.seconds <= longestWait) continue;
+        if (passage.seconds <= session::longestWait) continue;
         lesson::moveTo(run, passage.at);
-        if (!isAnythingInFlight(run.world())) passage.seconds = longestWait;
+        if (!session::anythingInFlight(run.world())) passage.seconds = session::longestWait;
     }
 }
 

@@ -18,13 +18,6 @@ namespace {
 constexpr double narrowest = 420;
 constexpr double lowest = 320;
 
-// What is projected is read from the last row: words of 18 points, as on a slide of 960 by 540.
-double leastWords(const QWidget& stage, drawing::Size figure) {
-    const QSize wall = stage.window()->size();
-    const double pixels = 18 * std::min(wall.width() / 960.0, wall.height() / 540.0);
-    return pixels * figure.width / stage.width();
-}
-
 // The leftmost column that a picture's table shows; 0 if it has none.
 std::uint32_t firstColumnOf(const drawing::Figure& figure) {
     std::uint32_t first = 0;
@@ -236,11 +229,12 @@ std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool cap
     if (!topic) return std::nullopt;
     figures::View view{size, caption};
     view.state = viewState();
-    if (wallScale_) view.minScale = figures::slideMinScale;
+    // On a projector, legible text matters more than optional panels, unless a lesson needs them.
+    const bool isProjected = look_.theme().kind == theme::Kind::projector;
+    if (wallScale_ || (isProjected && !session_.lesson().isOnPage()))
+        view.minScale = figures::slideMinScale;
     if (session_.lesson().withholds(session::Withheld::counts))
         view.hiddenFacts = {drawing::everyFact};
-    if (!caption && !wallScale_ && look_.theme().kind == theme::Kind::projector)
-        view.enlargeTextTo = leastWords(*stage_, size);
     return figures::buildFigure(*topic, session_.timeline().moment(), view);
 }
 

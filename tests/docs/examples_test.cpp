@@ -4,7 +4,7 @@
 //   topic …         a script: it plays to its end, and every expect in it holds
 //   lockstep …      a line that is run, the files of tests/docs/files beside it; or with
 //                   PLACEHOLDERS in capitals a form: its command and options have to be there
-//   core/topics/WORD/…     paths, which each topic has
+//   core/topics/WORD/…  paths, which each topic has
 //   { …             output of --json: the program writes the same keys
 //   ---, and pages  a lesson: it plays, and all that it claims is true
 //   id:, text: or able:  parts of a lesson or course; see lesson_reference_test.cpp

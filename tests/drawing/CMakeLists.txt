@@ -3,7 +3,6 @@ lockstep_test(test_drawing
   dump_test.cpp spoilers_test.cpp
   hatch_test.cpp
   layout_test.cpp
-  legible_test.cpp
   motion_test.cpp
   shapes_test.cpp
   text_width_test.cpp

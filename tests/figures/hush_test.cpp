@@ -46,32 +46,5 @@ TEST(Hush, RaftAndPaxosHideTheQuorumSizeAndNothingMoves) {
     }
 }
 
-// What a picture says of a run, and what is left while a question is open.
-struct Words {
-    std::vector<std::string> whole;
-    std::vector<std::string> hushed;
-};
-
-Words wordsOf(const std::string& topic, const std::string& head, const std::string& lines) {
-    lockstep::testing::Lab lab("topic " + topic + '\n' + head);
-    lab.plays(lines);
-    const FigureCatalog catalog = allFigures();
-    const TopicFigures& figures = *catalog.find(topic);
-    drawing::Figure figure = figures.figure(lab.timeline().moment(), {{900, 640}, false});
-    Words words{wordsIn(figure), {}};
-    figures.hush(figure);
-    words.hushed = wordsIn(figure);
-    return words;
-}
-
-// Said of the whole picture, and not of the hushed one.
-void expectHushed(const Words& words, const std::string& text) {
-    const auto says = ::testing::Contains(::testing::HasSubstr(text));
-    EXPECT_THAT(words.whole, says);
-    EXPECT_THAT(words.hushed, ::testing::Not(says));
-}
-
-}
-
 }  // namespace
 }  // namespace lockstep::figures

@@ -99,10 +99,8 @@ Figure pingLegend(Size room) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"ping"};
-    figures.diagram = pingDiagram;
-    figures.legend = pingLegend;
-    catalog.add(std::move(figures));
+    catalog.add(
+        {.topic = "ping", .diagram = pingDiagram, .legend = pingLegend});
 }
 
 }  // namespace lockstep::figures::ping

@@ -172,20 +172,18 @@ std::vector<ChartSpec> charts() {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"balance"};
-    figures.diagram = diagram;
-    figures.legend = legend;
-    figures.charts = charts();
-    figures.emblem = emblem;
-    figures.pace = 1;
-    figures.opening =
-        "topic balance\n"
-        "servers a b c\n"
-        "arrivals 12\n"
-        "service 50..250 ms\n"
-        "\n"
-        "slow b x4\n";
-    catalog.add(std::move(figures));
+    catalog.add({.topic = "balance",
+                 .diagram = diagram,
+                 .legend = legend,
+                 .charts = charts(),
+                 .emblem = emblem,
+                 .pace = 1,
+                 .opening = "topic balance\n"
+                            "servers a b c\n"
+                            "arrivals 12\n"
+                            "service 50..250 ms\n"
+                            "\n"
+                            "slow b x4\n"});
 }
 
 }  // namespace lockstep::figures::balance

@@ -68,20 +68,18 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"breaker"};
-    figures.diagram = diagram;
-    figures.legend = legend;
-    figures.charts = charts();
-    figures.emblem = emblem;
-    figures.pace = 0.5;
-    figures.opening =
-        "topic breaker\n"
-        "trip consecutive 3\n"
-        "wait 2 s\n"
-        "arrivals 4\n"
-        "service 200 ms\n"
-        "errors 40 %\n";
-    catalog.add(std::move(figures));
+    catalog.add({.topic = "breaker",
+                 .diagram = diagram,
+                 .legend = legend,
+                 .charts = charts(),
+                 .emblem = emblem,
+                 .pace = 0.5,
+                 .opening = "topic breaker\n"
+                            "trip consecutive 3\n"
+                            "wait 2 s\n"
+                            "arrivals 4\n"
+                            "service 200 ms\n"
+                            "errors 40 %\n"});
 }
 
 }  // namespace lockstep::figures::breaker

@@ -135,24 +135,26 @@ void addToken(Mark& mark) {
 }  // namespace
 
 Figure legend(Size room) {
-    return legendList(
-        {
-            {"Closed", "calls pass, and are counted", lever(State::closed)},
-            {"Open", "calls are refused until the wait is over", lever(State::open)},
-            {"Half-open", "a few calls pass, to find out", lever(State::halfOpen)},
-            {"A breaker", "moves from state to state", addToken},
-            {"Wait", "runs out; then the next call may probe", addWaitRing},
-            {"Rate", "of the calls in the ring; at the line it opens", addGaugeRing},
-            {"Succeeded", "in time, without an error", sign(Sign::good)},
-            {"Failed", "by an error, too late, or turned away", sign(Sign::bad)},
-            {"Slow", "succeeded, but took too long", sign(Sign::slow)},
-            {"Refused", "by the breaker; the reason is below it", sign(Sign::refused)},
-            {"No thread", "all of the caller's threads are busy", sign(Sign::starved)},
-            {"Under way", "has passed, but has no answer yet", sign(Sign::waiting)},
-            {"Probe", "let through while half-open", sign(Sign::good, true)},
-            {"Threads", "one that waits for a call, one that is free", addThreadBox},
-        },
-        room);
+    return legendOf(
+        "circuit breakers",
+        {{"",
+          {
+              {"Closed", "calls pass, and are counted", lever(State::closed)},
+              {"Open", "calls are refused until the wait is over", lever(State::open)},
+              {"Half-open", "a few calls pass, to find out", lever(State::halfOpen)},
+              {"A breaker", "moves from state to state", addToken},
+              {"Wait", "runs out; then the next call may probe", addWaitRing},
+              {"Rate", "of the calls in the ring; at the line it opens", addGaugeRing},
+              {"Succeeded", "in time, without an error", sign(Sign::good)},
+              {"Failed", "by an error, too late, or turned away", sign(Sign::bad)},
+              {"Slow", "succeeded, but took too long", sign(Sign::slow)},
+              {"Refused", "by the breaker; the reason is below it", sign(Sign::refused)},
+              {"No thread", "all of the caller's threads are busy", sign(Sign::starved)},
+              {"Under way", "has passed, but has no answer yet", sign(Sign::waiting)},
+              {"Probe", "let through while half-open", sign(Sign::good, true)},
+              {"Threads", "one that waits for a call, one that is free", addThreadBox},
+          }}},
+        room, {.mostColumns = 2});
 }
 
 }  // namespace lockstep::figures::breaker

@@ -41,13 +41,12 @@ Diagram clocksDiagram(const Moment& moment, const ViewState& state) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures clocks{"clocks"};
-    clocks.diagram = clocksDiagram;
-    clocks.legend = clocksLegend;
-    clocks.act = actionOf;
-    clocks.emblem = emblem;
-    clocks.isImported = isImportedLog;
-    catalog.add(std::move(clocks));
+    catalog.add({.topic = "clocks",
+                 .diagram = clocksDiagram,
+                 .legend = clocksLegend,
+                 .emblem = emblem,
+                 .act = actionOf,
+                 .isImported = isImportedLog});
 }
 
 }  // namespace lockstep::figures::clocks

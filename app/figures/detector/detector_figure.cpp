@@ -103,13 +103,12 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"detector"};
-    figures.diagram = detectorDiagram;
-    figures.legend = detectorLegend;
-    figures.charts = charts();
-    figures.emblem = emblem;
-    figures.pace = 0.5;
-    catalog.add(std::move(figures));
+    catalog.add({.topic = "detector",
+                 .diagram = detectorDiagram,
+                 .legend = detectorLegend,
+                 .charts = charts(),
+                 .emblem = emblem,
+                 .pace = 0.5});
 }
 
 }  // namespace lockstep::figures::detector

@@ -141,13 +141,12 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"eventual"};
-    figures.diagram = eventualDiagram;
-    figures.legend = eventualLegend;
-    figures.charts = charts();
-    figures.emblem = emblem;
-    figures.opening = "topic eventual\ntype set\nadd S1 milk\nadd S2 bread\n";
-    catalog.add(std::move(figures));
+    catalog.add({.topic = "eventual",
+                 .diagram = eventualDiagram,
+                 .legend = eventualLegend,
+                 .charts = charts(),
+                 .emblem = emblem,
+                 .opening = "topic eventual\ntype set\nadd S1 milk\nadd S2 bread\n"});
 }
 
 }  // namespace lockstep::figures::eventual

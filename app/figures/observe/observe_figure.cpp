@@ -113,20 +113,22 @@ Figure legend(Size room) {
             if (failed) mark.add("cross", crossGlyph({-22, 0}, 4), stroked(Ink::no, 1.8));
         };
     };
-    return legendList(
-        {{"A span", "what one service did for the request", bar(Ink::follower, false, false)},
-         {"The critical path", "what the user had to wait for", bar(Ink::follower, true, false)},
-         {"It failed", "which need not be why the request did", bar(Ink::no, false, true)},
-         {"Torn off", "it got no header, and is in another trace",
-          bar(Ink::candidate, false, false)},
-         {"Adjusted", "shifted by this much to correct clock skew",
-          [](Mark& mark) {
-              mark.label("shift", "+40 ms", {}, size::small, Weight::semibold, Ink::candidate);
-          }},
-         {"A call", "with the header traceparent", packetIcon(PacketLook::request, Ink::request)},
-         {"An answer", "the caller goes on", packetIcon(PacketLook::yes, Ink::yes)},
-         {"An error", "the caller fails as well", packetIcon(PacketLook::no, Ink::no)}},
-        room);
+    return legendOf(
+        "observability",
+        {{"",
+          {{"A span", "what one service did for the request", bar(Ink::follower, false, false)},
+           {"The critical path", "what the user had to wait for", bar(Ink::follower, true, false)},
+           {"It failed", "which need not be why the request did", bar(Ink::no, false, true)},
+           {"Torn off", "it got no header, and is in another trace",
+            bar(Ink::candidate, false, false)},
+           {"Adjusted", "shifted by this much to correct clock skew",
+            [](Mark& mark) {
+                mark.label("shift", "+40 ms", {}, size::small, Weight::semibold, Ink::candidate);
+            }},
+           {"A call", "with the header traceparent", packetIcon(PacketLook::request, Ink::request)},
+           {"An answer", "the caller goes on", packetIcon(PacketLook::yes, Ink::yes)},
+           {"An error", "the caller fails as well", packetIcon(PacketLook::no, Ink::no)}}}},
+        room, {.mostColumns = 2});
 }
 
 std::vector<ChartSpec> charts() {

@@ -130,12 +130,11 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"paxos"};
-    figures.diagram = paxosDiagram;
-    figures.legend = legend;
-    figures.measure = measure;
-    figures.emblem = emblem;
-    catalog.add(std::move(figures));
+    catalog.add({.topic = "paxos",
+                 .diagram = paxosDiagram,
+                 .legend = legend,
+                 .measure = measure,
+                 .emblem = emblem});
 }
 
 namespace {

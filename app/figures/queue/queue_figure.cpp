@@ -91,14 +91,13 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"queue"};
-    figures.diagram = diagram;
-    figures.legend = queueLegend;
-    figures.charts = charts();
-    figures.emblem = emblem;
-    figures.pace = 0.5;
-    figures.opening = "topic queue\narrivals 4\n";
-    catalog.add(std::move(figures));
+    catalog.add({.topic = "queue",
+                 .diagram = diagram,
+                 .legend = queueLegend,
+                 .charts = charts(),
+                 .emblem = emblem,
+                 .pace = 0.5,
+                 .opening = "topic queue\narrivals 4\n"});
 }
 
 }  // namespace lockstep::figures::queue

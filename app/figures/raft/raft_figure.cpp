@@ -144,12 +144,11 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"raft"};
-    figures.diagram = raftDiagram;
-    figures.legend = legend;
-    figures.measure = measure;
-    figures.emblem = emblem;
-    catalog.add(std::move(figures));
+    catalog.add({.topic = "raft",
+                 .diagram = raftDiagram,
+                 .legend = legend,
+                 .measure = measure,
+                 .emblem = emblem});
 }
 
 namespace {

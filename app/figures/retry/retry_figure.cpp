@@ -176,18 +176,16 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"retry"};
-    figures.diagram = retryDiagram;
-    figures.legend = legend;
-    figures.charts = charts();
-    figures.emblem = emblem;
-    figures.pace = 0.5;
-    figures.opening =
-        "topic retry\n"
-        "arrivals 2\n"
-        "service 200 ms\n"
-        "errors 40 %\n";
-    catalog.add(std::move(figures));
+    catalog.add({.topic = "retry",
+                 .diagram = retryDiagram,
+                 .legend = legend,
+                 .charts = charts(),
+                 .emblem = emblem,
+                 .pace = 0.5,
+                 .opening = "topic retry\n"
+                            "arrivals 2\n"
+                            "service 200 ms\n"
+                            "errors 40 %\n"});
 }
 
 namespace {

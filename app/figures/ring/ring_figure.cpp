@@ -172,20 +172,18 @@ Figure legend(Size room) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"ring"};
-    figures.diagram = diagram;
-    figures.legend = legend;
-    figures.charts = charts();
-    figures.emblem = emblem;
-    figures.pace = 0.02;
-    figures.opening =
-        "topic ring\n"
-        "servers 3\n"
-        "scheme mod\n"
-        "hash number\n"
-        "vnodes 1\n"
-        "keys 12\n";
-    catalog.add(std::move(figures));
+    catalog.add({.topic = "ring",
+                 .diagram = diagram,
+                 .legend = legend,
+                 .charts = charts(),
+                 .emblem = emblem,
+                 .pace = 0.02,
+                 .opening = "topic ring\n"
+                            "servers 3\n"
+                            "scheme mod\n"
+                            "hash number\n"
+                            "vnodes 1\n"
+                            "keys 12\n"});
 }
 
 }  // namespace lockstep::figures::ring

@@ -191,15 +191,14 @@ Ink inkOf(const core::World& world, ServerId shard) {
 }
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"shard"};
-    figures.diagram = diagram;
-    figures.legend = legend;
-    figures.emblem = emblem;
-    figures.charts = {{"rows", "Rows of each shard", {"rows"}, {}, {}, {}, true},
-                      {"requests", "Requests to each shard", {"requests"}, {}, {}, {}, true},
-                      {"load", "Requests to each shard over time", {"requests"}},
-                      {"redirects", "Redirects followed", {"redirects"}}};
-    catalog.add(std::move(figures));
+    catalog.add({.topic = "shard",
+                 .diagram = diagram,
+                 .legend = legend,
+                 .charts = {{"rows", "Rows of each shard", {"rows"}, {}, {}, {}, true},
+                            {"requests", "Requests to each shard", {"requests"}, {}, {}, {}, true},
+                            {"load", "Requests to each shard over time", {"requests"}},
+                            {"redirects", "Redirects followed", {"redirects"}}},
+                 .emblem = emblem});
 }
 
 }  // namespace lockstep::figures::shard

@@ -129,23 +129,21 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures figures{"system"};
-    figures.diagram = diagram;
-    figures.legend = legend;
-    figures.charts = charts();
-    figures.emblem = emblem;
-    figures.pace = 0.5;
-    figures.opening =
-        "topic system\n"
-        "servers a b c\n"
-        "arrivals 6\n"
-        "service 200 ms\n"
-        "timeout 600 ms\n"
-        "shards 3\n"
-        "replicas 2\n"
-        "\n"
-        "hang b\n";
-    catalog.add(std::move(figures));
+    catalog.add({.topic = "system",
+                 .diagram = diagram,
+                 .legend = legend,
+                 .charts = charts(),
+                 .emblem = emblem,
+                 .pace = 0.5,
+                 .opening = "topic system\n"
+                            "servers a b c\n"
+                            "arrivals 6\n"
+                            "service 200 ms\n"
+                            "timeout 600 ms\n"
+                            "shards 3\n"
+                            "replicas 2\n"
+                            "\n"
+                            "hang b\n"});
 }
 
 }  // namespace lockstep::figures::system

@@ -320,13 +320,6 @@ void StopPlayer::eraseHands() {
     Q_EMIT changed();
 }
 
-void StopPlayer::setHands(std::size_t round, std::size_t choice, std::optional<int> count) {
-    Hands* hands = handsToChange();
-    if (!hands || hands->rounds[round][choice] == count) return;
-    hands->rounds[round][choice] = count;
-    Q_EMIT changed();
-}
-
 // --- What comes ---------------------------------------------------------------------------------
 
 QString StopPlayer::nextInWords() const {

@@ -79,7 +79,6 @@ public:
     void typeHands(int digit);
     void nextHands();  // on to the next choice, and after the last to the second round
     void eraseHands();
-    void setHands(std::size_t round, std::size_t choice, std::optional<int> count);
 
     // What comes with the next press, in a sentence.
     QString nextInWords() const;
