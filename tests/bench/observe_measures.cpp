@@ -35,7 +35,7 @@ std::vector<Row> observeLongTrace() {
     const Catalog catalog = allTopics();
     figures::FigureCatalog pictures;
     figures::observe::addTo(pictures);
-    const figures::FigureFunction draw = pictures.find("observe")->figure;
+    const figures::TopicFigures& topic = *pictures.find("observe");
     const std::string file = longTrace(10'000);
     std::unique_ptr<Timeline> timeline;
     const double opened = bestRate(3, [&] {
@@ -45,15 +45,16 @@ std::vector<Row> observeLongTrace() {
         if (!read) return 0.0;
         timeline = script::open(*read);
         timeline->runUntil(std::chrono::seconds(11));
-        return draw(timeline->moment(), {}).marks.empty() ? 0.0 : 1.0;
+        return buildFigure(topic, timeline->moment(), {}).marks.empty() ? 0.0 : 1.0;
     });
     if (!timeline) return {{"Observe: a long trace is read", 0, Wanted::atLeast, 1, "", ""}};
     const double scrolled = bestRate(3, [&] {
         figures::View options;
-        for (options.tableFirst = 1; options.tableFirst <= 100; ++options.tableFirst) {
+        for (options.state.firstColumn = 1; options.state.firstColumn <= 100;
+             ++options.state.firstColumn) {
             // The stage asks where the end is before it scrolls.
-            draw(timeline->moment(), {});
-            draw(timeline->moment(), options);
+            buildFigure(topic, timeline->moment(), {});
+            buildFigure(topic, timeline->moment(), options);
         }
         return 100.0;
     });

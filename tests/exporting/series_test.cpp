@@ -109,9 +109,9 @@ TEST(Mp4, SaysWhatToInstallWithoutTheEncoder) {
     SeriesOptions options;
     options.modules = empty.path();
     const auto series = exporting::makeSeries(Format::mp4, options);
-    Slide slide;
-    slide.figure = sampleFigure();
-    EXPECT_FALSE(series->add(slide));
+    Frame frame;
+    frame.figure = sampleFigure();
+    EXPECT_FALSE(series->add(frame));
     EXPECT_THAT(series->fault(), ::testing::HasSubstr("install libavcodec-dev"));
 }
 

@@ -31,6 +31,7 @@ public:
     QPushButton* goOnButton() { return goOn_; }
     // Plays from the beginning.
     void restart() override;
+    void skipToEnd();
     bool isAtEnd() const override { return picture_ + 1 == pictures_.size(); }
 
 Q_SIGNALS:
@@ -50,7 +51,6 @@ protected:
 private:
     Step stepOf(std::size_t side, std::size_t picture) const;
     void buildHeader(std::size_t side, const QString& title, const World& world);
-    void skipToEnd();
     void showPicture(std::size_t picture);
     void refresh();
     QString whereFactsAgree() const;
