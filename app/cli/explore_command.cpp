@@ -22,7 +22,6 @@ constexpr std::uint64_t mostMegabytes = 1'000'000;
 constexpr std::uint64_t deepest = 1'000'000;
 constexpr std::uint64_t mostThreads = 64;
 
-
 // A line on the terminal that is written over.
 void show(const explorer::Progress& progress) {
     using text::grouped;

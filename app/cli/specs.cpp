@@ -175,7 +175,7 @@ constexpr OptionSpec exportOptions[] = {
 };
 constexpr Example exportExamples[] = {
     {"lockstep export run.lockstep -o run.svg", "the picture where a script ends"},
-    {"lockstep export raft/lecture -o raft.pptx", "a built-in lecture as editable slides"},
+    {"lockstep export TOPIC/lecture -o talk.pptx", "a built-in lecture as editable slides"},
     {"lockstep export election.md -o election.pdf --each stop", "your own lesson as a handout"},
     {"lockstep export run.lockstep -o run.html", "a page that steps through the run"},
     {"lockstep export run.lockstep -o run.mp4 --to 200ms", "a film of the first 200 ms"},
@@ -313,7 +313,8 @@ constexpr CommandSpec commands[] = {
          "Needs no display. Slides, web pages and videos show what the presentation shows: "
          "every stop of a run, or its milestones if it has no stops. A picture shows the end of a "
          "script "
-         "or of a lesson's page, or any earlier point. An ID such as raft/lecture names a built-in "
+         "or of a lesson's page, or any earlier point. An ID such as TOPIC/lecture names a "
+         "built-in "
          "lesson.",
      .rest = {"SCRIPT|LESSON.md|ID",
               1,

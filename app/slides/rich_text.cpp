@@ -58,12 +58,12 @@ private:
     // A word can change style in the middle, so it is placed only once it is complete.
     void addText(std::string_view text, Text style) {
         while (!text.empty()) {
+            const char first = text.front();
             style.words = text.substr(0, std::max<std::size_t>(1, firstCharacter(text).length));
             text.remove_prefix(style.words.size());
-            const bool endsLine = style.words == "\n";
-            if (!endsLine) word_.push_back(style);
-            if (endsLine || style.words == " ") placeWord();
-            if (endsLine) endLine();
+            if (first != '\n') word_.push_back(style);
+            if (first == '\n' || first == ' ') placeWord();
+            if (first == '\n') endLine();
         }
     }
 

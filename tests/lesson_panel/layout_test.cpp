@@ -48,6 +48,8 @@ TEST_F(Layout, StaysForEachPageOfEachLesson) {
     std::size_t otherwise = 0;  // who would move if the page were not known beforehand
     for (const LessonFile& file : embeddedLessonFiles()) {
         const Lesson lesson = readLesson(file.name, file.text).lesson;
+        // Other topics rearrange their diagrams when servers join or leave.
+        if (!figures_.find(lesson.meta.topic)->measure) continue;
         for (std::size_t page = 0; page < lesson.pages.size(); ++page) {
             std::vector<Fault> faults;
             const auto run = openPage(lesson, page, catalog_, faults);

@@ -6,7 +6,7 @@
 // Scrambled, each string differently:
 // - the parsed lesson's titles, prose, questions, choices, feedback, hints, notes and takeaways;
 // - the sentence templates of a moment's events and of the events in its history, except for their
-//   {places} and periods;
+//   periods and named places;
 // - in the catalog's TopicInfo: the title, tab, summary and notes, the titles of gauges, and the
 //   labels and help texts of actions, settings, flaws, invariants, facts, givens and rules;
 // - all labels, descriptions and tips of a drawn figure, before drawing::hideFacts.

@@ -198,6 +198,7 @@ TEST_F(Presenting, TheProjectorShowsTheExportedSlide) {
     wall().resize(1280, 720);
     settle();
     for (;; press(Qt::Key_PageDown)) {
+        settle();
         const auto number = static_cast<std::size_t>(player().number());
         const drawing::Figure exported = wall().figureOf(player().talk().ahead[number]);
         EXPECT_EQ(linesOf(wall().words().page()), linesOf(exported)) << "stop " << number + 1;

@@ -218,8 +218,6 @@ struct World {
     Turn turn;
     Derived<Lookup> lookup;  // of a policy that hashes
     bool crashed = false;    // the balancer itself
-    // Of the last pick, if its step was narrated. Only diagrams read them.
-    Derived<std::vector<Score>> scores;
 
     requests::Slots<Request> requests;
     std::uint32_t open = 0;
@@ -246,6 +244,9 @@ struct World {
 
     ChunkedList<Tried> tried;   // by slot, of requests that went on
     std::uint64_t retried = 0;  // how often one did
+    // Of the last pick, for diagrams. A field further up would change the
+    // digests in saved recordings.
+    Derived<std::vector<Score>> scores;
 
     // When an open request came to the server that it is at.
     Time sentAt(Slot slot) const {
