@@ -186,6 +186,7 @@ int exportFigure(const Words& words) {
         complainOf("export", target + " is the file to export; name another one after -o");
         return unreadable;
     }
+    if (isUnknownLessonId(arguments->rest().front())) return unreadable;
     const Catalog catalog = allTopics();
     const auto writers = writersFor(target, catalog);
     if (!writers.empty()) return exportText(*arguments, writers, catalog);

@@ -55,6 +55,19 @@ std::optional<lesson::LessonFile> builtInLesson(const std::string& id) {
     return std::nullopt;
 }
 
+bool isUnknownLessonId(const std::string& name) {
+    std::error_code ignored;
+    const std::filesystem::path path(name);
+    const bool looksLikeId = path.is_relative() && path.has_parent_path() && !path.has_extension();
+    if (!looksLikeId || exists(path, ignored) || builtInLesson(name)) return false;
+    std::vector<std::string> ids;
+    for (const lesson::LessonFile& file : lesson::embeddedLessonFiles())
+        ids.push_back((file.folder.filename() / std::filesystem::path(file.name).stem()).string());
+    complainOf("export", "there is no file or built-in lesson " + script::shown(name) +
+                             script::didYouMean(name, ids, "lockstep lessons lists the ids"));
+    return true;
+}
+
 bool isLesson(const std::string& file) {
     return lesson::hasLessonEnding(file) || builtInLesson(file);
 }

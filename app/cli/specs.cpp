@@ -149,8 +149,8 @@ constexpr OptionSpec exportOptions[] = {
      .summary = "a chart; a wrong ID lists the charts that there are"},
     {.name = "--for",
      .value = "USE",
-     .summary = "the size of a slide, a half-slide, a column of a paper or a poster, with words "
-                "that can be read there",
+     .summary = "slide draws whole slides, with their text; half-slide, column and poster size a "
+                "picture and its labels for that use",
      .choice = {Source::words, "slide half-slide column poster"},
      .heading = "How it looks"},
     {.name = "--size", .value = "WxH", .summary = "in points, usually 960x640"},
@@ -175,7 +175,7 @@ constexpr OptionSpec exportOptions[] = {
 };
 constexpr Example exportExamples[] = {
     {"lockstep export run.lockstep -o run.svg", "the picture where a script ends"},
-    {"lockstep export TOPIC/lecture -o talk.pptx", "a built-in lecture as editable slides"},
+    {"lockstep export election.md -o election.pptx", "slides to edit, one for each stop"},
     {"lockstep export election.md -o election.pdf --each stop", "your own lesson as a handout"},
     {"lockstep export run.lockstep -o run.html", "a page that steps through the run"},
     {"lockstep export run.lockstep -o run.mp4 --to 200ms", "a film of the first 200 ms"},

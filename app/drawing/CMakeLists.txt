@@ -4,7 +4,6 @@ lockstep_optimise(2)
 add_library(lockstep_drawing STATIC
     bounds.cpp
     dashes.cpp
-    dump.cpp
     figure.cpp
     font_advances.cpp
     geometry.cpp

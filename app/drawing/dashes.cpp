@@ -28,7 +28,10 @@ std::optional<DashLengths> dashLengths(const Shape& shape, const Style& style) {
     if (style.dash == Dash::solid) return std::nullopt;
     const std::optional<double> around = lengthAround(shape);
     DashLengths lengths = style.dash == Dash::dashed ? DashLengths{4.5, 3.5} : DashLengths{2, 5};
-    if (around && *around < smallOutline) lengths = {2.4, 2};
+    // Dashes grow with the line, so that a scaled figure looks like a zoomed one.
+    const double scale = std::max(1.0, style.width / 1.6);
+    if (around && *around < smallOutline * scale) lengths = {2.4, 2};
+    lengths = {lengths.line * scale, lengths.gap * scale};
     if (!around) return lengths;
     const double period = lengths.line + lengths.gap;
     const double factor = *around / (std::max(4.0, std::round(*around / period)) * period);

@@ -182,8 +182,10 @@ void ShapeWriter::writeParagraph(const Mark& mark) {
     const Text& first = textIn(mark.parts.front());
     std::string runs;
     double baseline = first.at.y;
+    double indent = first.at.x;  // of the lines after the first
     for (const Part& part : mark.parts) {
         const Text& text = textIn(part);
+        if (baseline != text.at.y) indent = text.at.x;
         if (std::exchange(baseline, text.at.y) != text.at.y)
             runs += "<a:br><a:rPr" + attribute("sz", hundredths(text.size * pointsPerPixel)) +
                     "/></a:br>";
@@ -197,14 +199,15 @@ void ShapeWriter::writeParagraph(const Mark& mark) {
         "name=\"{}\"/>{}</p:nvSpPr><p:spPr>{}<a:noFill/></p:spPr>"
         "<p:txBody><a:bodyPr wrap=\"square\" lIns=\"0\" tIns=\"0\" rIns=\"0\" bIns=\"0\" "
         "anchor=\"t\">"
-        "<a:noAutofit/></a:bodyPr><a:lstStyle/><a:p><a:pPr algn=\"l\"><a:lnSpc>"
+        "<a:noAutofit/></a:bodyPr><a:lstStyle/><a:p><a:pPr marL=\"{}\" indent=\"{}\" "
+        "algn=\"l\"><a:lnSpc>"
         "<a:spcPts val=\"{}\"/></a:lnSpc></a:pPr>{}</a:p></p:txBody></p:sp>",
         ++id_, uniqueName(isTitle ? "Title" : "Text"),
         isTitle ? "<p:cNvSpPr><a:spLocks noGrp=\"1\"/></p:cNvSpPr><p:nvPr><p:ph "
                   "type=\"title\"/></p:nvPr>"
                 : "<p:cNvSpPr txBox=\"1\"/><p:nvPr/>",
-        geometryOf(Box{area, 0}, mark.place), hundredths(first.size * leading * pointsPerPixel),
-        runs);
+        geometryOf(Box{area, 0}, mark.place), emu(indent), emu(first.at.x - indent),
+        hundredths(first.size * leading * pointsPerPixel), runs);
 }
 
 std::string ShapeWriter::uniqueName(const std::string& name) {

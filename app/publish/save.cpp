@@ -48,7 +48,7 @@ drawing::Figure drawStrip(const Order& order, const std::vector<Slide>& all,
     std::vector<std::string> titles;
     for (const std::size_t index : slides::spreadOver(all.size(), order.strip)) {
         const Slide& slide = chosen.emplace_back(all[index]);
-        titles.push_back(slide.caption.empty() ? slide.title : slide.caption);
+        titles.push_back(!order.text ? "" : slide.caption.empty() ? slide.title : slide.caption);
     }
     drawing::Size page{look.layout.size.width, 0};
     if (order.use) {

@@ -39,7 +39,8 @@ StripGrid gridWith(std::size_t columns, Size page, const std::vector<std::string
     StripGrid grid{columns, (titles.size() + columns - 1) / columns, {}};
     const double width = (page.width - stripGap) / static_cast<double>(columns) - stripGap;
     for (const std::string& title : titles) {
-        const auto lines = static_cast<double>(titleLines(title, width).size());
+        const auto lines =
+            static_cast<double>(std::max<std::size_t>(1, titleLines(title, width).size()));
         grid.titleHeight = std::max(grid.titleHeight, 6 + stripLeading * lines);
     }
     grid.picture = {width, width * pictureShape};

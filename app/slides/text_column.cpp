@@ -10,6 +10,7 @@
 #include "drawing/slide_page.h"
 #include "drawing/text_width.h"
 #include "lesson/images.h"
+#include "script/text.h"
 #include "slides/rich_text.h"
 
 namespace lockstep::slides {
@@ -23,11 +24,24 @@ constexpr int maxPoints = 30;
 constexpr int maxPointsAlone = 40;
 constexpr double minLabelSize = 16 / pointsPerPixel;
 // The rest are multiples of the text size.
+constexpr double bodyScale = 0.85;
 constexpr double leading = 1.22;
 constexpr double paragraphGap = 0.55;
 constexpr double badgeDiameter = 1.35;
 constexpr double columnMargin = 0.85;
 constexpr double pageMargin = 1.6;
+
+// The longest line of code, as a multiple of its text size, with slack for rounding that size.
+double widestListing(const std::vector<Block>& blocks) {
+    double widest = 0;
+    for (const Block& block : blocks) {
+        if (block.nodes.empty() || block.nodes[0].kind != lesson::NodeKind::listing) continue;
+        for (const std::string_view line : script::linesOf(block.nodes[0].text))
+            widest = std::max(widest,
+                              textWidth(line, 1.03, drawing::Weight::regular, drawing::Face::code));
+    }
+    return widest;
+}
 
 // Places blocks from top to bottom at one size, and starts a new page whenever one is full.
 class Typesetter {
@@ -63,7 +77,9 @@ private:
         hasTitle_ = false;
         if (const Block* heading = std::exchange(heading_, nullptr)) {
             const std::size_t count = pages_.size();
-            addBlock(*heading);
+            Block repeated = *heading;
+            if (count > 1) repeated.nodes.emplace_back().text = " (continued)";
+            addBlock(repeated);
             if (count == pages_.size() && y_ < column_.height / 3) heading_ = heading;
             top_ = y_;
         }
@@ -86,7 +102,7 @@ private:
         const bool isLarge = kind == Kind::lead || kind == Kind::takeaway;
         const bool isBold = kind == Kind::heading || kind == Kind::lead ||
                             kind == Kind::rightChoice || kind == Kind::answer;
-        const double points = points_ * (isLarge ? 1 : kind == Kind::heading ? 0.7 : 0.85);
+        const double points = points_ * (isLarge ? 1 : kind == Kind::heading ? 0.7 : bodyScale);
         drawing::Text style;
         style.size = std::max(minBodyPoints, std::round(points)) / pointsPerPixel;
         style.weight = isBold ? drawing::Weight::semibold : drawing::Weight::regular;
@@ -212,6 +228,9 @@ std::vector<drawing::Figure> TextColumn::layOut(const std::vector<Block>& blocks
     };
     constexpr double largeImage = 0.5;
     for (int points = fillsPage ? maxPointsAlone : maxPoints; points > minBodyPoints; --points) {
+        // Code should keep its own line breaks.
+        const double width = column.width * pointsPerPixel / points - 2 * columnMargin;
+        if (widestListing(blocks) * bodyScale > width) continue;
         if (auto pages = pagesAt(points, largeImage); pages.size() == 1) return pages;
     }
     auto pages = pagesAt(minBodyPoints, largeImage);

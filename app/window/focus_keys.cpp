@@ -9,7 +9,6 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QTextEdit>
-#include <QTimer>
 #include <algorithm>
 
 #include "window/lesson/choice.h"
@@ -89,7 +88,7 @@ bool FocusKeys::eventFilter(QObject* watched, QEvent* event) {
         auto* field = qobject_cast<QLineEdit*>(watched);
         if (enter && field && workspace_.dials().isAncestorOf(field)) {
             QWidget* stage = workspace_.stage().stage();
-            QTimer::singleShot(0, stage, [stage] { stage->setFocus(); });
+            QMetaObject::invokeMethod(stage, "setFocus", Qt::QueuedConnection);
         }
         if (enter && button && button->window() == workspace_.window()) {
             const bool isConfirmed =

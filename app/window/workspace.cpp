@@ -3,7 +3,6 @@
 
 #include <QGridLayout>
 #include <QPainter>
-#include <algorithm>
 #include <utility>
 
 #include "window/columns.h"

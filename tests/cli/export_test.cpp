@@ -193,7 +193,9 @@ TEST(CliExport, TakesABuiltInLessonByItsId) {
                                     "slide", "--to", "stop 2"});
     EXPECT_EQ(written.status, 0) << written.errors;
     EXPECT_THAT(contentOf(folder.path("2.svg")), HasSubstr("slide-choice"));
-    EXPECT_EQ(lockstep({"export", "raft/nothing", "-o", folder.path("a.pptx")}).status, 2);
+    const Ended typo = lockstep({"export", "raft/lectur", "-o", folder.path("a.pptx")});
+    EXPECT_EQ(typo.status, 2);
+    EXPECT_THAT(typo.errors, HasSubstr("raft/lecture"));
 }
 
 TEST(CliExport, WritesAChartAsPictureAndAsNumbers) {

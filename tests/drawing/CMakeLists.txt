@@ -7,4 +7,4 @@ lockstep_test(test_drawing
   shapes_test.cpp
   text_width_test.cpp
   touch_test.cpp
-  LIBS lockstep_drawing)
+  LIBS lockstep_figure_dump lockstep_drawing)

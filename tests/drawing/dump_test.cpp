@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "drawing/dump.h"
+#include "support/figure_dump.h"
 
 #include <gtest/gtest.h>
 

@@ -10,6 +10,7 @@ lockstep_test(test_figures
   names_test.cpp
   observe_figure_test.cpp
   overlap_test.cpp
+  panel_layout_test.cpp
   plain_test.cpp
   raft_figure_test.cpp
   raft_goldens_test.cpp
@@ -23,5 +24,5 @@ lockstep_test(test_figures
   space_time_test.cpp
   tight_room_test.cpp
   topic_goldens_test.cpp
-  LIBS lockstep_figures lockstep_figures_ring lockstep_catalog
+  LIBS lockstep_figure_dump lockstep_figures lockstep_figures_ring lockstep_catalog
     lockstep_lab lockstep_lesson)

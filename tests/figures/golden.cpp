@@ -6,7 +6,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "drawing/dump.h"
+#include "support/figure_dump.h"
 #include "support/paths.h"
 
 namespace lockstep::testing {

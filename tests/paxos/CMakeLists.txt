@@ -12,4 +12,4 @@ lockstep_test(test_paxos
   multi_test.cpp
   random_walk_test.cpp
   start_test.cpp
-  LIBS lockstep_lab lockstep_figures lockstep_paxos lockstep_explorer)
+  LIBS lockstep_figure_dump lockstep_lab lockstep_figures lockstep_paxos lockstep_explorer)

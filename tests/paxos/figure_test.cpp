@@ -8,9 +8,9 @@
 #include <sstream>
 
 #include "drawing/bounds.h"
-#include "drawing/dump.h"
 #include "figures/view.h"
 #include "lab.h"
+#include "support/figure_dump.h"
 #include "support/paths.h"
 
 namespace lockstep::paxos {

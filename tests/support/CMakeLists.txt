@@ -25,3 +25,6 @@ add_library(lockstep_lab STATIC lab.cpp lab.h random_walk.cpp random_walk.h)
 target_link_libraries(lockstep_lab
   PUBLIC lockstep_script lockstep_catalog lockstep_test_support GTest::gtest
   PRIVATE lockstep_options)
+
+add_library(lockstep_figure_dump STATIC figure_dump.cpp figure_dump.h)
+target_link_libraries(lockstep_figure_dump PUBLIC lockstep_drawing lockstep_test_support)

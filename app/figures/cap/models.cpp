@@ -95,10 +95,10 @@ void addModels(Figure& figure, const core::World& world, const Rect& area) {
         return Point{area.x + area.width * entry.x,
                      area.y + titleHeight + pitch * (entry.row + 0.5)};
     };
-    // One trunk, and a branch to each of the four that causal includes.
+    // The four session guarantees do not imply each other, so a list's trunk ends at causal.
+    const Entry& lowest = isList ? entries[2] : entries.back();
     Mark& tree = addMark(figure, {"models", "tree"}, Role::decoration, Layer::links);
-    tree.add("trunk",
-             segment(placeOf(entries.front()), {area.center().x, placeOf(entries.back()).y}),
+    tree.add("trunk", segment(placeOf(entries.front()), {area.center().x, placeOf(lowest).y}),
              stroked(Ink::line, 1.4));
     for (const int row : {3, 4}) {
         if (isList) break;
@@ -127,7 +127,7 @@ void addCosts(Figure& figure, const core::World& world, const Rect& area) {
         {{time, "mean latency", false},
          {std::to_string(history.unavailable), "unanswered", history.unavailable != 0},
          {std::to_string(history.missed), "stale reads", history.missed != 0},
-         {std::to_string(lost), "lost writes", lost != 0}}};
+         {std::to_string(lost), "writes lost", lost != 0}}};
     const double width = area.width / 2;
     for (std::size_t i = 0; i < cells.size(); ++i) {
         const Cell& cell = cells[i];

@@ -2,7 +2,6 @@
 // Clients and router: what each of them is about, and the directory that it goes by, as a bar in
 // the shards' inks. Slots lie where they are; ranges are equally wide, because keys have no length;
 // the arcs of a ring are added up for each shard.
-#include <algorithm>
 
 #include "figures/shard/scene.h"
 #include "shard/hash_slot.h"

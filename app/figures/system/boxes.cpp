@@ -107,7 +107,7 @@ void addClients(Figure& figure, const Scene& scene, const Rect& rect) {
     std::vector<std::string> lines{text::count(world.calls(), "call"),
                                    std::to_string(world.calls() - world.ended()) + " open",
                                    "✓ " + std::to_string(world.answered()) + " done",
-                                   "× " + std::to_string(world.errors()) + " failed"};
+                                   "× " + std::to_string(world.errors()) + " given up"};
     const bool showsDegraded = world.hasFallback() || world.degraded > 0;
     if (showsDegraded) lines.push_back(std::to_string(world.degraded) + " degraded");
     addLines(mark, lines, rect);

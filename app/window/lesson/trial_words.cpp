@@ -4,7 +4,6 @@
 #include <QCoreApplication>
 #include <QLocale>
 #include <QRegularExpression>
-#include <algorithm>
 #include <cmath>
 
 #include "base/text.h"

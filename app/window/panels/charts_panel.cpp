@@ -3,7 +3,6 @@
 
 #include <QFileDialog>
 #include <QGridLayout>
-#include <algorithm>
 
 #include "charts/chart_files.h"
 #include "exporting/exporting.h"

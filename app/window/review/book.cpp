@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/review/book.h"
 
-#include <algorithm>
-
 #include "window/folder_lock.h"
 
 namespace lockstep::window {
