@@ -97,7 +97,7 @@ public:
 
     int indexOfChild(const QAccessibleInterface* child) const override {
         for (int i = 0; i < childCount(); ++i)
-            if (this->child(i) == child) return i;
+            if (this->child(i) == child) return i;  // NOLINT(*NewDeleteLeaks): Qt owns children
         return -1;
     }
 

@@ -282,7 +282,10 @@ void CompareWindow::keyPressEvent(QKeyEvent* event) {
 void CompareWindow::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     // The pictures are laid out once the columns have their widths.
-    QTimer::singleShot(0, this, [this] { goTo(0); });
+    auto* later = new QTimer(this);
+    later->setSingleShot(true);
+    later->callOnTimeout(this, [this] { goTo(0); });
+    later->start(0);
     setFocus();
 }
 

@@ -30,11 +30,13 @@ std::vector<std::string> countsIn(const drawing::Figure& figure) {
 }
 
 TEST(Hush, RaftAndPaxosHideTheQuorumSizeAndNothingMoves) {
+    const char* const accepting =
+        "topic paxos\npropose P1 x\ndeliver prepare P1->A1\ndeliver prepare P1->A2\n"
+        "deliver promise A1->P1\ndeliver promise A2->P1\ndeliver accept P1->A1";
     for (const char* script :
          {"topic raft\nservers 5\ntimeout S3", "topic raft\nservers 9\ntimeout S3",
           "topic paxos\npropose P1 x\nsettle\nprepare P1\nprepare P1\nprepare P1\nprepare P1",
-          "topic paxos\npropose P1 x\ndeliver prepare P1->A1\ndeliver prepare P1->A2\n"
-          "deliver promise A1->P1\ndeliver promise A2->P1\ndeliver accept P1->A1",
+          accepting,
           "topic paxos\nmulti on\npropose P1 a\nsettle\npropose P1 b\nsettle\npropose P1 c"}) {
         SCOPED_TRACE(script);
         const lockstep::testing::ScriptedPicture picture(script);

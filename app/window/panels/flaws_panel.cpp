@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/panels/flaws_panel.h"
 
+#include <QEvent>
 #include <QTimer>
 #include <algorithm>
 
