@@ -96,8 +96,9 @@ public:
     }
 
     int indexOfChild(const QAccessibleInterface* child) const override {
+        // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): Qt's cache owns the children
         for (int i = 0; i < childCount(); ++i)
-            if (this->child(i) == child) return i;  // NOLINT(*NewDeleteLeaks): Qt owns children
+            if (this->child(i) == child) return i;
         return -1;
     }
 
