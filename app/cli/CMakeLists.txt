@@ -32,7 +32,8 @@ add_library(lockstep_cli STATIC
     topic_reference.cpp)
 target_link_libraries(lockstep_cli
     PUBLIC lockstep_options lockstep_platform
-    PRIVATE lockstep_catalog lockstep_script lockstep_lesson lockstep_explorer lockstep_io)
+    PRIVATE lockstep_catalog lockstep_script lockstep_lesson lockstep_explorer lockstep_io
+            lockstep_slides)
 
 add_library(lockstep_cli_files OBJECT
     export_command.cpp

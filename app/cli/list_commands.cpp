@@ -15,6 +15,7 @@
 #include "lesson/reader.h"
 #include "script/json.h"
 #include "script/text.h"
+#include "slides/diagram_check.h"
 
 namespace lockstep::cli {
 namespace {
@@ -206,8 +207,14 @@ int checkLessons(const Words& words) {
     const auto arguments = Arguments::read(words, "check");
     if (!arguments) return unreadable;
     const Catalog catalog = allTopics();
-    const lesson::CheckResult result =
-        lesson::check(arguments->rest(), {arguments->has("--strict")}, catalog);
+    const figures::FigureCatalog figures = figures::allFigures();
+    lesson::CheckResult result =
+        lesson::check(arguments->rest(),
+                      slides::checkOptions(arguments->has("--strict"), catalog, figures), catalog);
+    for (lesson::FileFault& warning : result.warnings) {
+        warning.fault.message.insert(0, "warning: ");
+        complain(lesson::toText(warning));
+    }
     for (const std::string& why : result.unreadable)
         complain(why);
     for (const lesson::FileFault& fault : result.faults)

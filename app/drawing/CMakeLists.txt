@@ -11,6 +11,7 @@ add_library(lockstep_drawing STATIC
     ink.cpp
     item_id.cpp
     layout.cpp
+    legibility.cpp
     motion.cpp
     shapes.cpp
     spoilers.cpp

@@ -20,19 +20,24 @@ Phrase revealing(std::string_view fact, std::string text, std::string instead) {
     return phrase;
 }
 
-void hideFacts(Figure& figure, const std::vector<std::string>& facts) {
+void hideFacts(Figure& figure, const std::vector<std::string>& facts,
+               const std::vector<std::string>& exceptions) {
+    const auto has = [](const std::vector<std::string>& list, std::string_view fact) {
+        return std::find(list.begin(), list.end(), fact) != list.end();
+    };
+    const bool hidesAll = has(facts, everyFact);
     const auto isHidden = [&](std::string_view fact) {
-        return !fact.empty() && std::any_of(facts.begin(), facts.end(), [&](const auto& hidden) {
-            return hidden == everyFact || hidden == fact;
-        });
+        return !fact.empty() && (has(facts, fact) || (hidesAll && !has(exceptions, fact)));
     };
     // From the end, so that the earlier positions stay valid.
     const auto redact = [&](std::string& text, std::vector<Spoiler>& spoilers) {
-        for (auto spoiler = spoilers.rbegin(); spoiler != spoilers.rend(); ++spoiler) {
-            if (isHidden(spoiler->fact))
-                text.replace(spoiler->begin, spoiler->size, spoiler->instead);
+        for (auto spoiler = spoilers.end(); spoiler != spoilers.begin();) {
+            if (!isHidden((--spoiler)->fact)) continue;
+            text.replace(spoiler->begin, spoiler->size, spoiler->instead);
+            for (auto later = spoiler + 1; later != spoilers.end(); ++later)
+                later->begin = later->begin + spoiler->instead.size() - spoiler->size;
+            spoiler = spoilers.erase(spoiler);
         }
-        if (!facts.empty()) spoilers.clear();
     };
     redact(figure.description.text, figure.description.spoilers);
     std::erase_if(figure.marks, [&](const Mark& mark) { return isHidden(mark.reveals); });
@@ -47,6 +52,22 @@ void hideFacts(Figure& figure, const std::vector<std::string>& facts) {
             if (Text* text = std::get_if<Text>(&part.shape)) redact(text->words, part.spoilers);
         }
     }
+}
+
+std::vector<std::string_view> factsRevealedBy(const Mark& mark) {
+    std::vector<std::string_view> facts{mark.reveals};
+    const auto add = [&](const std::vector<Spoiler>& spoilers) {
+        for (const Spoiler& spoiler : spoilers)
+            facts.push_back(spoiler.fact);
+    };
+    add(mark.description.spoilers);
+    add(mark.tip.spoilers);
+    for (const Part& part : mark.parts) {
+        facts.push_back(part.reveals);
+        add(part.spoilers);
+    }
+    std::erase(facts, std::string_view());
+    return facts;
 }
 
 }  // namespace lockstep::drawing

@@ -53,6 +53,9 @@ struct TopicFigures {
     // Whether the run replays data from another program rather than a simulation. The window then
     // leaves out the simulation's settings and code.
     std::function<bool(const Moment&)> isImported = {};
+    // Facts that parts reveal as plain state, such as a server's role. Unlike results, they stay
+    // visible during a question unless it hides them by name.
+    std::vector<std::string> stateFacts = {};
 };
 
 // Whether the run's first step uses one of a topic's verbs.

@@ -40,6 +40,9 @@ struct StepOf {
           names(*after.setup) {}
 
     const std::string& name(ServerId id) const { return after.setup->name(id); }
+    // For text that is shown. Item ids use the name.
+    std::string label(ServerId id) const { return after.setup->label(id); }
+    std::string label(std::string_view name) const { return after.setup->label(name); }
 
     static inline const Events none;
     const World& after;

@@ -113,8 +113,9 @@ bool couldBeCutTo(std::string_view name, const Spans& spans, std::string_view te
 
 Names::Names(const Setup& setup) {
     for (const ScenarioServer& server : setup.scenario.servers)
-        all_.push_back(server.name);
-    all_.insert(all_.end(), setup.scenario.spares.begin(), setup.scenario.spares.end());
+        all_.push_back(setup.label(server.name));
+    for (const std::string& spare : setup.scenario.spares)
+        all_.push_back(setup.label(spare));
 }
 
 std::string Names::shortened(std::string_view name, double width, double size,

@@ -177,7 +177,7 @@ std::string MessageWords::tip(lockstep::Time sent, lockstep::Time due, MessageId
 
 MessageWords wordsOf(const MessageView& message, const Setup& setup) {
     const auto name = [&](const std::string& role, ServerId server) {
-        return role.empty() ? setup.name(server) : role;
+        return setup.label(role.empty() ? setup.name(server) : role);
     };
     MessageWords words{
         message.kind, name(message.fromRole, message.from), name(message.toRole, message.to), {}};

@@ -12,63 +12,130 @@
 namespace lockstep::figures {
 namespace {
 
-std::vector<const Panel*> choosePanels(const Diagram& diagram, const View& view, double footer) {
-    // Pointers into one vector sort into the topic's order.
-    std::vector<const Panel*> chosen;
-    for (const Panel& panel : diagram.panels) {
-        if (std::count(view.panels.begin(), view.panels.end(), panel.name) > 0)
-            chosen.push_back(&panel);
-    }
-    if (!chosen.empty()) return chosen;
-    for (const Panel& panel : diagram.panels) {
-        if (panel.kind == PanelKind::essential) chosen.push_back(&panel);
-    }
-    const double minScale = std::min(view.minScale, layOutPanels(chosen, view.size, footer).scale);
-    for (const Panel& panel : diagram.panels) {
-        if (panel.kind == PanelKind::essential || (panel.kind == PanelKind::table && !view.tables))
-            continue;
-        std::vector<const Panel*> more = chosen;
-        more.insert(std::upper_bound(more.begin(), more.end(), &panel), &panel);
-        if (layOutPanels(more, view.size, footer).scale >= minScale) chosen = std::move(more);
+// Pointers into one vector sort into the topic's order.
+using Panels = std::vector<const Panel*>;
+
+// Adds each optional panel, in turn, that keeps the figure at `minScale` or at its present scale.
+Panels withOptional(Panels chosen, const Panels& optional, const View& view, double footer) {
+    const auto scaleOf = [&](const Panels& panels) {
+        return view.minScale > 0 ? layOutPanels(panels, view.size, footer).scale : 0;
+    };
+    const double minScale = std::min(view.minScale, scaleOf(chosen));
+    for (const Panel* panel : optional) {
+        if (std::binary_search(chosen.begin(), chosen.end(), panel)) continue;
+        if (panel->kind == PanelKind::table && !view.tables) continue;
+        Panels more = chosen;
+        more.insert(std::upper_bound(more.begin(), more.end(), panel), panel);
+        if (scaleOf(more) >= minScale) chosen = std::move(more);
     }
     return chosen;
 }
 
-drawing::Figure drawPanels(const Diagram& diagram, const Moment& moment, const View& view) {
-    CaptionWords caption = captionOf(moment, moment.after->setup(), diagram.initialCaption);
-    if (!view.captionText.empty()) {
-        caption.what = view.captionText;
-        caption.why.clear();
+Panels choosePanels(const Diagram& diagram, const View& view, double footer) {
+    Panels named;
+    for (const std::string& name : view.panels) {
+        for (const Panel& panel : diagram.panels)
+            if (panel.name == name) named.push_back(&panel);
     }
-    double footer = view.caption ? captionHeight : 0;
-    const std::vector<const Panel*> panels = choosePanels(diagram, view, footer);
-    PanelLayout layout = layOutPanels(panels, view.size, footer);
-    // A long caption takes more lines. That can only lower the scale, which leaves it more width.
-    if (view.caption) footer = captionHeightFor(caption, view.size.width / layout.scale);
-    if (footer > captionHeight) layout = layOutPanels(panels, view.size, footer);
+    if (!named.empty()) return withOptional({named.front()}, named, view, footer);
 
-    drawing::Figure figure;
-    figure.size = {view.size.width / layout.scale, view.size.height / layout.scale};
-    figure.time = moment.time.count();
-    figure.title = caption.what;
-    figure.description = diagram.description;
-    for (std::size_t i = 0; i < panels.size(); ++i)
-        panels[i]->draw(figure, layout.areas[i]);
-    if (view.caption) {
-        figure.marks.push_back(
-            captionMark(caption, {0, figure.size.height - footer, figure.size.width, footer}));
-    }
-    figure = scaled(std::move(figure), layout.scale);
-    figure.size = view.size;  // without rounding errors
-    return figure;
+    Panels essential;
+    Panels optional;
+    for (const Panel& panel : diagram.panels)
+        (panel.kind == PanelKind::essential ? essential : optional).push_back(&panel);
+    return withOptional(std::move(essential), optional, view, footer);
 }
+
+class FigureBuilder {
+public:
+    FigureBuilder(const TopicFigures& topic, const Moment& moment, const View& view)
+        : moment_(moment),
+          view_(view),
+          diagram_(topic.diagram(moment, view.state)),
+          caption_(captionOf(moment, moment.after->setup(), diagram_.initialCaption)),
+          footer_(view.caption ? captionHeight : 0),
+          panels_(choosePanels(diagram_, view, footer_)),
+          shownFacts_(view.shownFacts) {
+        shownFacts_.insert(shownFacts_.end(), topic.stateFacts.begin(), topic.stateFacts.end());
+        if (view.captionText.empty()) return;
+        caption_.what = view.captionText;
+        caption_.why.clear();
+    }
+
+    drawing::Figure build() {
+        PanelLayout layout = layOutPanels(panels_, view_.size, footer_);
+        const double width = view_.size.width / layout.scale;
+        // A long caption takes more lines. That can only lower the scale, which leaves more width.
+        if (view_.caption) footer_ = captionHeightFor(caption_, width);
+        if (footer_ > captionHeight) layout = layOutPanels(panels_, view_.size, footer_);
+
+        drawing::Figure figure = draw(layout);
+        if (const double strip = addCallouts(figure); strip > 0) {
+            PanelLayout smaller = layOutPanels(panels_, view_.size, footer_ + strip);
+            if (smaller.scale >= view_.minScale) {
+                layout = std::move(smaller);
+                figure = draw(layout);
+                addCallouts(figure);
+            }
+        }
+        figure = scaled(std::move(figure), layout.scale);
+        figure.size = view_.size;  // without rounding errors
+        return figure;
+    }
+
+private:
+    drawing::Figure draw(const PanelLayout& layout) const {
+        drawing::Figure figure;
+        figure.size = {view_.size.width / layout.scale, view_.size.height / layout.scale};
+        figure.time = moment_.time.count();
+        figure.title = caption_.what;
+        figure.description = diagram_.description;
+        for (std::size_t i = 0; i < panels_.size(); ++i)
+            panels_[i]->draw(figure, layout.areas[i]);
+        if (view_.caption) {
+            figure.marks.push_back(captionMark(
+                caption_, {0, figure.size.height - footer_, figure.size.width, footer_}));
+        }
+        hideFacts(figure, view_.hiddenFacts, shownFacts_);
+        for (const std::string& item : view_.highlights)
+            addHighlight(figure, item);
+        for (const Callout& callout : view_.callouts)
+            addHighlight(figure, callout.item);
+        return figure;
+    }
+
+    // Returns the height of a strip for all callouts if one of them found no place, or else 0.
+    double addCallouts(drawing::Figure& figure) const {
+        const drawing::Rect area{0, 0, figure.size.width, figure.size.height - footer_};
+        bool allFit = true;
+        double strip = 0;
+        for (const Callout& callout : view_.callouts) {
+            allFit = addCallout(figure, callout, area) && allFit;
+            strip += calloutStripHeight(callout, area.width);
+        }
+        return allFit ? 0 : strip;
+    }
+
+    const Moment& moment_;
+    const View& view_;
+    Diagram diagram_;
+    CaptionWords caption_;
+    double footer_;
+    Panels panels_;
+    std::vector<std::string> shownFacts_;
+};
 
 }  // namespace
 
 drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, const View& view) {
-    drawing::Figure figure = drawPanels(topic.diagram(moment, view.state), moment, view);
-    hideFacts(figure, view.hiddenFacts);
-    return figure;
+    return FigureBuilder(topic, moment, view).build();
+}
+
+std::vector<std::string> panelsShown(const Diagram& diagram, const View& view) {
+    std::vector<std::string> names;
+    for (const Panel* panel : choosePanels(diagram, view, view.caption ? captionHeight : 0))
+        names.push_back(panel->name);
+    return names;
 }
 
 std::vector<double> spaceNeeded(const TopicFigures& topic, const Timeline& run) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "figures/catalog.h"
+#include "figures/emphasis.h"
 
 namespace lockstep::figures {
 
@@ -10,7 +11,8 @@ struct View {
     drawing::Size size{960, 640};
     bool caption = true;           // what the step did, below the panels
     std::string captionText = {};  // replaces the step's own narration
-    // The panels to show, by name. If empty, all that `tables` and `minScale` allow.
+    // The panels to show, by name. The first is essential, and the others are optional in this
+    // order. If the diagram has none of them, it shows all that `tables` and `minScale` allow.
     std::vector<std::string> panels = {};
     bool tables = true;
     // Optional panels are left out if they would shrink the figure below this scale.
@@ -18,12 +20,25 @@ struct View {
     // Facts that would answer an open question; see drawing::hideFacts.
     std::vector<std::string> hiddenFacts = {};
     ViewState state = {};
+    std::vector<std::string> shownFacts = {};  // exceptions to drawing::everyFact
+    std::vector<std::string> highlights = {};  // see findItem()
+    // One that finds no free place gets a strip below the panels, if `minScale` allows.
+    std::vector<Callout> callouts = {};
 };
 
 drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, const View& view);
 
+// The names of the panels that buildFigure() draws.
+std::vector<std::string> panelsShown(const Diagram& diagram, const View& view);
+
 // The space that a run's current branch needs, for ViewState::reserved.
 std::vector<double> spaceNeeded(const TopicFigures& topic, const Timeline& run);
+
+// The window enlarges diagrams until their smallest text has this size, in pixels.
+inline constexpr double screenTextSize = 13;
+inline constexpr double screenScale = screenTextSize / drawing::size::small;
+// The least space that a lesson's diagram gets in a window of 1366 by 768 pixels.
+inline constexpr drawing::Size lessonDiagramPixels{880, 560};
 
 // The diagram's part of a slide, where drawing::size::small is 18 pt and may shrink to 16 pt.
 inline constexpr drawing::Size slideDiagramSize{385, 330};

@@ -101,6 +101,7 @@ bool addSlide(exporting::Series& series, const Order& order, const Slide& slide,
     Slide passed = *next;
     passed.blocks = passed.blocksOnTheWay;
     passed.caption.clear();
+    passed.view.emphasis = {};
     for (std::size_t i = 1; i < way.size(); ++i) {
         passed.at = way[i].at;
         if (!series.add({renderer.draw(passed).front(),

@@ -9,4 +9,4 @@ add_library(lockstep_session STATIC
     narration.cpp
     playback.cpp
     run.cpp)
-target_link_libraries(lockstep_session PUBLIC lockstep_catalog lockstep_script lockstep_kernel)
+target_link_libraries(lockstep_session PUBLIC lockstep_lesson)

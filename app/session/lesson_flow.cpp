@@ -53,8 +53,13 @@ void LessonFlow::resumeOwnRun() {
     goTo(Position(*ownRun_));
 }
 
-void LessonFlow::setWithheld(Withheld withheld) {
-    if (std::exchange(withheld_, withheld) != withheld) withheldChanged.notify();
+void LessonFlow::setView(const lesson::View& view) {
+    if (std::exchange(view_, view) != view) viewChanged.notify();
+}
+
+const lesson::View& LessonFlow::view() const {
+    static const lesson::View everything;
+    return showsPage() ? view_ : everything;
 }
 
 void LessonFlow::setPageAhead(std::function<PlayedPage()> play) {

@@ -8,12 +8,10 @@
 #include <optional>
 #include <string>
 
+#include "lesson/view.h"
 #include "session/run.h"
 
 namespace lockstep::session {
-
-// What diagrams and captions hide while a question is open. Each level includes the earlier ones.
-enum class Withheld { nothing, reasons, counts, lights };
 
 class LessonFlow {
 public:
@@ -41,9 +39,10 @@ public:
     // --- Questions.
     // The next step would answer a waiting question, so it is refused and `heldBack` is notified.
     void setQuestionWaits(bool waits) { questionWaits_ = waits; }
-    void setWithheld(Withheld withheld);
-    bool withholds(Withheld what) const { return withheld_ >= what && showsPage(); }
-    bool isAsking() const { return withholds(Withheld::reasons); }
+    // What the page wants its diagram to show. Any other run has the default view.
+    void setView(const lesson::View& view);
+    const lesson::View& view() const;
+    bool isAsking() const { return view().isAsking; }
 
     // The page played to its end, so that diagrams can reserve space. It is played on first use,
     // and is null unless the page's run is on screen.
@@ -53,7 +52,7 @@ public:
 
     Notifier<LessonFlow> pageOpening;
     Notifier<LessonFlow> changed;
-    Notifier<LessonFlow> withheldChanged;
+    Notifier<LessonFlow> viewChanged;
     Notifier<LessonFlow> heldBack;
     // The user's own work is about to be replaced.
     Notifier<LessonFlow, const LeftRun&> runLeft;
@@ -82,7 +81,7 @@ private:
     bool touched_ = false;  // the learner has acted in the page's run
     bool learnerActs_ = false;
     bool questionWaits_ = false;
-    Withheld withheld_ = Withheld::nothing;
+    lesson::View view_;
     mutable std::function<PlayedPage()> playAhead_;  // empty once it has been called
     mutable PlayedPage ahead_;
 };

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Slides and their layout, for the presentation and every export. No Qt.
 add_library(lockstep_slides STATIC
+    diagram_check.cpp
+    lesson_view.cpp
     renderer.cpp
     rich_text.cpp
     slide.cpp

@@ -3,9 +3,9 @@
 
 #include "drawing/bounds.h"
 #include "drawing/slide_page.h"
-#include "drawing/spoilers.h"
 #include "drawing/transform.h"
 #include "lesson/images.h"
+#include "slides/lesson_view.h"
 
 namespace lockstep::slides {
 
@@ -26,21 +26,41 @@ void Renderer::prepare(const std::vector<Slide>& slides) {
     }
 }
 
-drawing::Figure Renderer::drawDiagram(const Slide& slide, drawing::Size size) const {
-    const figures::TopicFigures* topic = figures_.find(slide.run->topic().info().id);
-    if (!topic) return {};
-    const double scale = layout_.isSlide ? slideDiagramScale : 1;
+figures::View Renderer::viewOf(const Slide& slide, drawing::Size size) const {
+    const double scale = diagramScale();
     figures::View view{{size.width / scale, size.height / scale}, layout_.text && !layout_.isSlide};
     view.captionText = slide.caption;
     view.tables = layout_.tables;
     if (layout_.isSlide || layout_.keepsTextSize) view.minScale = figures::slideMinScale;
-    if (slide.hidesAnswers) view.hiddenFacts = {drawing::everyFact};
+    applyLessonView(view, slide.view, slide.run->topic().info());
     view.state = slide.state;
     const auto reserved = reserved_.find(slide.run.get());
     if (view.state.reserved.empty() && reserved != reserved_.end())
         view.state.reserved = reserved->second;
     if (lesson::positionOf(*slide.run) != slide.at) lesson::moveTo(*slide.run, slide.at);
-    return scaled(figures::buildFigure(*topic, slide.run->moment(), view), scale);
+    return view;
+}
+
+drawing::Figure Renderer::drawDiagram(const Slide& slide, drawing::Size size) const {
+    const figures::TopicFigures* topic = figures_.find(slide.run->topic().info().id);
+    if (!topic) return {};
+    const figures::View view = viewOf(slide, size);
+    return scaled(figures::buildFigure(*topic, slide.run->moment(), view), diagramScale());
+}
+
+drawing::Size Renderer::sizeBesideText() const {
+    return {layout_.size.width * diagramShare, layout_.size.height};
+}
+
+drawing::Figure Renderer::drawBesideText(const Slide& slide) const {
+    return drawDiagram(slide, sizeBesideText());
+}
+
+std::vector<std::string> Renderer::panelsBesideText(const Slide& slide) const {
+    const figures::TopicFigures* topic = figures_.find(slide.run->topic().info().id);
+    if (!topic) return {};
+    const figures::View view = viewOf(slide, sizeBesideText());
+    return panelsShown(topic->diagram(slide.run->moment(), view.state), view);
 }
 
 std::vector<drawing::Figure> Renderer::drawUncropped(const Slide& slide) {
@@ -56,8 +76,8 @@ std::vector<drawing::Figure> Renderer::drawUncropped(const Slide& slide) {
     if (!showsText && blocks.empty()) return {drawDiagram(slide, page)};
 
     const bool fillsPage = showsText && slide.isTextOnly;
-    const double left = fillsPage ? 0 : page.width * diagramShare;
-    drawing::Figure base = fillsPage ? drawing::Figure() : drawDiagram(slide, {left, page.height});
+    const double left = fillsPage ? 0 : sizeBesideText().width;
+    drawing::Figure base = fillsPage ? drawing::Figure() : drawBesideText(slide);
     base.size = page;
     if (showsText) {
         base.title = slide.title;

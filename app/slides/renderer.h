@@ -33,7 +33,15 @@ public:
     // One figure, or several if the slide's text does not fit on one page. Moves the slide's run.
     std::vector<drawing::Figure> draw(const Slide& slide);
 
+    // Only the diagram of a slide that has text, and the names of its panels.
+    drawing::Figure drawBesideText(const Slide& slide) const;
+    std::vector<std::string> panelsBesideText(const Slide& slide) const;
+
 private:
+    double diagramScale() const { return layout_.isSlide ? slideDiagramScale : 1; }
+    drawing::Size sizeBesideText() const;
+    // Also moves the slide's run to its position.
+    figures::View viewOf(const Slide& slide, drawing::Size size) const;
     drawing::Figure drawDiagram(const Slide& slide, drawing::Size size) const;
     std::vector<drawing::Figure> drawUncropped(const Slide& slide);
 

@@ -56,7 +56,7 @@ Slide slideOf(const Stop& stop) {
     slide.run = stop.run;
     slide.isTextOnly = isEnd;
     slide.at = stop.at;
-    slide.hidesAnswers = stop.kind == Stop::Kind::question;
+    slide.view = stop.view;
     slide.blocksOnTheWay = headingAndQuestion(stop, nullptr);
     slide.blocks = headingAndQuestion(stop, stop.key ? &*stop.key : nullptr);
     for (const lesson::Node& node : stop.text)
@@ -68,16 +68,16 @@ Slide slideOf(const Stop& stop) {
     return slide;
 }
 
-Slide slideOf(const std::shared_ptr<Timeline>& run, bool hidesAnswers) {
+Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view) {
     const session::Narration narration = session::narrate(*run, Citations::omit);
     Slide slide;
     slide.run = run;
     slide.at = lesson::positionOf(*run);
-    slide.hidesAnswers = hidesAnswers;
+    slide.view = view;
     slide.title = narration.what;
     addPlain(slide.blocks, Block::Kind::lead, slide.title);
     // At the start, the narration only explains the window's controls.
-    if (!hidesAnswers && run->step() > 0) {
+    if (!view.isAsking && run->step() > 0) {
         slide.notes = session::narrate(*run).why;
         addPlain(slide.blocks, Block::Kind::text, narration.why);
     }

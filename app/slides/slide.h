@@ -31,7 +31,7 @@ struct Slide {
     std::shared_ptr<Timeline> run;  // null on a title slide
     lesson::RunPosition at;
     bool isTextOnly = false;
-    bool hidesAnswers = false;
+    lesson::View view;
     figures::ViewState state = {};  // if it reserves no space, a series measures its own
     std::vector<Block> blocks;
     // Shown while the run is still playing up to this slide, so it gives nothing away.
@@ -43,7 +43,7 @@ struct Slide {
 
 Slide slideOf(const lesson::Stop& stop);
 // The run's current step with its narration.
-Slide slideOf(const std::shared_ptr<Timeline>& run, bool hidesAnswers = false);
+Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view = {});
 std::vector<Slide> slidesOf(const std::vector<lesson::Stop>& stops);
 Slide titleSlide(const std::string& title, const std::string& subtitle);
 

@@ -12,7 +12,7 @@ add_library(lockstep_window STATIC
     lesson/ask_card.cpp lesson/choice.cpp lesson/flow_layout.cpp lesson/goal_card.cpp
     lesson/page.cpp lesson/panel.cpp lesson/panel_focus.cpp lesson/panel_links.cpp
     lesson/reading_look.cpp lesson/report.cpp lesson/report_file.cpp lesson/shelf.cpp
-    lesson/text.cpp lesson/trial_view.cpp lesson/trial_words.cpp lesson/withheld.cpp
+    lesson/text.cpp lesson/trial_view.cpp lesson/trial_words.cpp
     next/asker.cpp next/card.cpp
     panels/action_bar.cpp panels/charts_panel.cpp panels/code_panel.cpp panels/dials_panel.cpp
     panels/explore_page.cpp panels/fact_panels.cpp panels/flaws_panel.cpp panels/header_bar.cpp

@@ -40,7 +40,7 @@ Session::Session(const Catalog& catalog, QObject* parent) : QObject(parent), run
         pointAt({});
     });
     lesson_.changed.subscribe([this] { Q_EMIT lessonChanged(); });
-    lesson_.withheldChanged.subscribe([this] { Q_EMIT askingChanged(); });
+    lesson_.viewChanged.subscribe([this] { Q_EMIT askingChanged(); });
     lesson_.heldBack.subscribe([this] { Q_EMIT heldBack(); });
     lesson_.runLeft.subscribe([this](const session::LeftRun& left) { Q_EMIT runLeft(left); });
 }

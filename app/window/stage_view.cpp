@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "drawing/spoilers.h"
 #include "figures/view.h"
+#include "slides/lesson_view.h"
 #include "window/action_menus.h"
 #include "window/widgets/roles.h"
 
@@ -211,7 +211,8 @@ void StageView::setWallScale(double scale) {
 }
 
 drawing::Size StageView::roomForFigure() const {
-    const double scale = wallScale_.value_or(look_.textSize() * look_.theme().textScale());
+    const double scale = wallScale_.value_or(
+        look_.textSize() * std::max(figures::screenScale, look_.theme().textScale()));
     const double narrow = wallScale_ ? figures::slideDiagramSize.width : narrowest;
     const double wide = stage_->viewport()->width() / scale;
     const double high = stage_->viewport()->height() / scale;
@@ -233,8 +234,7 @@ std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool cap
     const bool isProjected = look_.theme().kind == theme::Kind::projector;
     if (wallScale_ || (isProjected && !session_.lesson().isOnPage()))
         view.minScale = figures::slideMinScale;
-    if (session_.lesson().withholds(session::Withheld::counts))
-        view.hiddenFacts = {drawing::everyFact};
+    slides::applyLessonView(view, session_.lesson().view(), session_.topic());
     return figures::buildFigure(*topic, session_.timeline().moment(), view);
 }
 
@@ -243,8 +243,8 @@ figures::ViewState StageView::viewState() const {
 }
 
 slides::Slide StageView::slide() const {
-    slides::Slide slide = slides::slideOf(session_.run().sharedTimeline(),
-                                          session_.lesson().withholds(session::Withheld::counts));
+    slides::Slide slide =
+        slides::slideOf(session_.run().sharedTimeline(), session_.lesson().view());
     slide.state = viewState();
     return slide;
 }

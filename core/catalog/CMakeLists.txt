@@ -16,7 +16,7 @@ lockstep_embed_files("${CMAKE_CURRENT_BINARY_DIR}/embedded_sources.cpp"
 # The lessons, with the images beside them.
 file(GLOB_RECURSE lessons CONFIGURE_DEPENDS
      "${root}/lessons/*.md" "${root}/lessons/*.png" "${root}/lessons/*.svg"
-     "${root}/lessons/*.jpg" "${root}/lessons/*.lockstep")
+     "${root}/lessons/*.jpg" "${root}/lessons/*.lockstep" "${root}/lessons/*.yaml")
 lockstep_embed_files("${CMAKE_CURRENT_BINARY_DIR}/embedded_lessons.cpp"
   FUNCTION embeddedLessons ROOT "${root}" FILES ${lessons})
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "kernel/setup.h"
 #include "kernel/short_text.h"
 
@@ -41,6 +42,19 @@ void appendPlain(std::string& text, std::string_view plain,
         plain.remove_prefix(close + 1);
     }
     text += plain;
+}
+
+// A field as a sentence shows it, with the scenario's labels.
+std::string labelOf(const Field& field, const Setup& setup) {
+    using enum Field::Kind;
+    if (setup.scenario.labels.empty() || field.kind == number)
+        return toText(field, setup);
+    if (field.kind != servers || field.value == 0)
+        return setup.label(toText(field, setup));
+    std::vector<std::string> labels;
+    for (ServerId id : ServerSet(static_cast<std::uint64_t>(field.value)))
+        labels.push_back(setup.label(id));
+    return text::list(labels);
 }
 
 }  // namespace
@@ -101,7 +115,7 @@ Telling told(const Event& event, const Setup& setup, Citations citations) {
         },
         [&](std::string_view, std::size_t index) {
             if (index < event.fields.size()) {
-                *current += toText(event.fields[index], setup);
+                *current += labelOf(event.fields[index], setup);
             }
         });
     return telling;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -71,6 +72,10 @@ struct Scenario {
     bool derivedServers = false;  // the topic named the servers, not the head
     std::vector<Alias> aliases;
     std::vector<std::string> spares;  // servers that may join later
+
+    // What readers see in place of a node's, value's or event's name. Scripts
+    // and facts keep using the name.
+    std::map<std::string, std::string, std::less<>> labels;
 };
 
 // Servers S1 to S<count>.

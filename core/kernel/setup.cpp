@@ -19,6 +19,11 @@ const std::string& Setup::name(ServerId id) const {
                             : scenario.spares[id.index - count];
 }
 
+std::string Setup::label(std::string_view name) const {
+    const auto found = scenario.labels.find(name);
+    return found == scenario.labels.end() ? std::string(name) : found->second;
+}
+
 std::optional<ServerId> Setup::find(std::string_view name) const {
     const auto numbered = [](std::size_t place) {
         return ServerId{static_cast<std::uint16_t>(place)};

@@ -23,6 +23,10 @@ public:
     // Servers of the head first, then those that may join later.
     const std::string& name(ServerId id) const;
     std::optional<ServerId> find(std::string_view name) const;
+
+    // The text to show for a name: its `label`, or else the name itself.
+    std::string label(std::string_view name) const;
+    std::string label(ServerId id) const { return label(name(id)); }
     // Servers of the head. A world may come to have more: see
     // AnyWorld::serverCount.
     std::size_t serverCount() const { return scenario.servers.size(); }

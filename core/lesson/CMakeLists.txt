@@ -32,15 +32,21 @@ add_library(lockstep_lesson STATIC
   page_player.cpp page_player.h
   progress.cpp progress.h
   reader.cpp reader.h
+  rehearsal.cpp rehearsal.h
   results.cpp results.h
   review.cpp review.h
   run.cpp run.h
+  sandbox.cpp sandbox.h
+  sandbox_checker.cpp sandbox_checker.h
   search.cpp search.h
   side_by_side.cpp side_by_side.h
   stops.cpp stops.h
   stopwatch.cpp stopwatch.h
+  task_reader.cpp task_reader.h
   tools.cpp tools.h
   trial.cpp trial.h
+  view.cpp view.h
+  view_reader.cpp view_reader.h
   yaml.cpp yaml.h)
 target_include_directories(lockstep_lesson SYSTEM
   PRIVATE "${LOCKSTEP_CMARK_INCLUDE}")

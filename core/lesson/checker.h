@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <functional>
 #include <set>
 #include <string>
 #include <vector>
@@ -16,6 +17,10 @@ namespace lockstep::lesson {
 struct CheckOptions {
     // The properties of an excellent lesson too, where a machine can tell.
     bool strict = false;
+    // Checks the diagrams of a lesson that plays without errors; core cannot
+    // draw them. Warnings do not change the exit code.
+    std::function<void(const Lesson&, Faults& errors, Faults& warnings)>
+        checkDiagrams = {};
 };
 
 // What a check found. `unreadable` has a sentence for each path that could
@@ -23,6 +28,7 @@ struct CheckOptions {
 struct CheckResult {
     std::size_t lessons = 0;
     std::vector<FileFault> faults;
+    std::vector<FileFault> warnings;
     std::vector<std::string> unreadable;
 
     // 0: nothing wrong, 1: a lesson is faulty, 2: a path cannot be read.

@@ -18,6 +18,10 @@ public:
     void add(Place place, std::string message) {
         if (list_.size() < most) list_.push_back({place, std::move(message)});
     }
+    void addAll(const std::vector<Fault>& faults) {
+        for (const Fault& fault : faults)
+            add(fault.place, fault.message);
+    }
     // Adds it unless this is so.
     void require(bool isSo, Place place, std::string message) {
         if (!isSo) add(place, std::move(message));

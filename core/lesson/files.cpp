@@ -24,6 +24,10 @@ bool isGlossary(const fs::path& path) {
 
 bool isCourse(const fs::path& path) { return path.filename() == "course.md"; }
 
+bool isSandbox(const fs::path& path) {
+    return path.filename() == "sandbox.yaml";
+}
+
 bool isLesson(const fs::path& path) {
     return hasLessonEnding(path.string()) && path.stem() != "README" &&
            path.filename() != "misconceptions.md" &&
@@ -68,9 +72,10 @@ void openOne(const fs::path& path, OpenedPaths& opened) {
     LessonFile file{
         path.string(), std::move(*text), false,
         path.has_parent_path() ? path.parent_path() : fs::path(".")};
-    auto& list = isGlossary(path) ? opened.glossaries
-                 : isCourse(path) ? opened.courses
-                                  : opened.lessons;
+    auto& list = isGlossary(path)  ? opened.glossaries
+                 : isCourse(path)  ? opened.courses
+                 : isSandbox(path) ? opened.sandboxes
+                                   : opened.lessons;
     list.push_back(std::move(file));
 }
 
@@ -82,7 +87,8 @@ void openFolder(const fs::path& folder, OpenedPaths& opened) {
     while (!error && walk != fs::recursive_directory_iterator() &&
            found.size() <= mostFiles) {
         const fs::path& path = walk->path();
-        if (isLesson(path) || isGlossary(path) || isCourse(path)) {
+        if (isLesson(path) || isGlossary(path) || isCourse(path) ||
+            isSandbox(path)) {
             found.push_back(path);
         }
         walk.increment(error);
@@ -133,6 +139,10 @@ std::vector<LessonFile> embeddedGlossaries() {
 }
 
 std::vector<LessonFile> embeddedCourseFiles() { return embeddedThat(isCourse); }
+
+std::vector<LessonFile> embeddedSandboxFiles() {
+    return embeddedThat(isSandbox);
+}
 
 OpenedPaths openPaths(const std::vector<std::string>& paths) {
     OpenedPaths opened;

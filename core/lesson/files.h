@@ -27,6 +27,8 @@ std::vector<LessonFile> embeddedLessonFiles();
 std::vector<LessonFile> embeddedGlossaries();
 // What says what a topic's lessons are for; see course.h.
 std::vector<LessonFile> embeddedCourseFiles();
+// See sandbox.h.
+std::vector<LessonFile> embeddedSandboxFiles();
 
 // What stands at some paths: a lesson, or a folder with lessons at any depth.
 struct OpenedPaths {
@@ -34,6 +36,7 @@ struct OpenedPaths {
     std::vector<LessonFile> glossaries;   // met on the way
     std::vector<std::string> unreadable;  // "PATH: why; what would be right"
     std::vector<LessonFile> courses;      // met on the way
+    std::vector<LessonFile> sandboxes;
 };
 OpenedPaths openPaths(const std::vector<std::string>& paths);
 

@@ -7,6 +7,7 @@
 
 #include "lesson/faults.h"
 #include "lesson/node.h"
+#include "lesson/view.h"
 
 namespace lockstep::lesson {
 
@@ -31,6 +32,9 @@ struct Code {
 
     bool empty() const { return text.empty(); }
 };
+
+// The fact patterns that an expression names; none if it cannot be read.
+std::vector<std::string> factsReadBy(const Code& code);
 
 struct Prose {
     std::vector<Node> nodes;
@@ -82,6 +86,17 @@ struct Ask {
     std::vector<Node> explain;    // for every answer, beside the outcome
     std::vector<Node> hint;
     Place place;
+    std::string id = {};  // optional; keeps saved answers across rewrites
+    Emphasis cause = {};  // shown with the feedback
+    std::vector<Reference> hiddenFacts = {};  // while the question is open
+    std::vector<Reference> shownFacts = {};
+};
+
+// One line of a goal's checklist.
+struct Condition {
+    std::vector<Node> text;
+    Code when;
+    Code deadline;  // optional: once this holds, `when` can no longer come true
 };
 
 // ```goal: reached as soon as `when` holds after a step of the learner's. The
@@ -93,6 +108,9 @@ struct Goal {
     std::vector<std::vector<Node>> hints;
     Code solution;
     Place place;
+    std::string id = {};  // as a question's
+    // If the lesson lists them, `when` is their conjunction.
+    std::vector<Condition> conditions = {};
 };
 
 // ```notes: for the teacher.
@@ -109,6 +127,7 @@ struct Page {
     Place place;
     Code scenario;
     std::vector<Piece> pieces;
+    std::vector<ViewBlock> views = {};
 };
 
 struct Lesson {

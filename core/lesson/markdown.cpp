@@ -137,8 +137,8 @@ public:
         }
         // So short a name may be a language's: go is no mistyped do.
         if (isLessonFence(name) || name.size() < 3) return;
-        const auto meant =
-            script::nearest(name, {"lockstep", "do", "ask", "goal", "notes"});
+        const auto meant = script::nearest(
+            name, {"lockstep", "do", "ask", "goal", "notes", "view"});
         if (!meant) return;
         faults_.add(place(from), "there is no block " + script::shown(name) +
                                      "; did you mean " + *meant + '?');
@@ -256,7 +256,7 @@ private:
 
 bool isLessonFence(std::string_view name) {
     return name == "lockstep" || name == "do" || name == "ask" ||
-           name == "goal" || name == "notes";
+           name == "goal" || name == "notes" || name == "view";
 }
 
 std::vector<Block> readMarkdown(std::string_view markdown, int firstLine,

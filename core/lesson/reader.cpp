@@ -2,10 +2,13 @@
 #include "lesson/reader.h"
 
 #include <algorithm>
+#include <set>
 
 #include "lesson/front_matter.h"
 #include "lesson/limits.h"
 #include "lesson/markdown.h"
+#include "lesson/task_reader.h"
+#include "lesson/view_reader.h"
 #include "lesson/yaml.h"
 #include "script/text.h"
 #include "script/words.h"
@@ -13,16 +16,6 @@
 namespace lockstep::lesson {
 
 namespace {
-
-const std::vector<std::string> roleWords = {"predict", "observe", "apply"};
-
-void checkMisconception(const std::string& word, Place place, Faults& faults) {
-    const bool isNumber = word.size() >= 2 && word.size() <= 4 &&
-                          word[0] == 'M' && script::isDigits(word.substr(1));
-    if (isNumber) return;
-    faults.add(place, "a misconception " + script::shown(word) +
-                          "; it is named by its number: M6");
-}
 
 // An id is a path: lower case words with hyphens, with slashes between.
 void checkId(const std::string& word, Place place, Faults& faults) {
@@ -37,111 +30,6 @@ void checkId(const std::string& word, Place place, Faults& faults) {
     faults.add(place,
                "an id " + script::shown(word) +
                    "; it is folder and file in lower case: raft/election");
-}
-
-std::vector<Node> inlineOf(Fields& fields, std::string_view name,
-                           bool isRequired, Faults& faults) {
-    const std::string text =
-        isRequired ? fields.text(name) : fields.textIfAny(name);
-    const YamlNode* node = fields.find(name);
-    if (!node || text.empty()) return {};
-    return readInline(text, node->body, faults);
-}
-
-Code codeOf(Fields& fields, std::string_view name, bool isRequired) {
-    Code code;
-    code.text = isRequired ? fields.text(name) : fields.textIfAny(name);
-    if (const YamlNode* node = fields.find(name)) code.body = node->body;
-    return code;
-}
-
-void readReason(Fields& fields, Choice& choice, AskKind kind, Faults& faults) {
-    if (fields.textIfAny("reason").empty()) return;
-    choice.hasWrongReason = fields.oneOf("reason", {"wrong"}).has_value();
-    const Place place = fields.placeOf("reason");
-    faults.require(!choice.right, place,
-                   "'right: yes' beside 'reason: wrong'; keep one");
-    const bool hasReasons =
-        kind == AskKind::one || kind == AskKind::some || kind == AskKind::next;
-    faults.require(hasReasons, place,
-                   "a question of kind " + wordOf(kind) +
-                       " asks for no reasons; leave 'reason:' out");
-}
-
-Choice readChoice(const YamlNode& node, AskKind kind, bool needsFeedback,
-                  Faults& faults) {
-    Choice choice;
-    choice.place = node.place;
-    Fields fields(node, "a choice", faults);
-    // What is typed or clicked needs no words of its own.
-    const bool hasWords = kind != AskKind::number && kind != AskKind::click;
-    choice.text = inlineOf(fields, "text", hasWords, faults);
-    choice.value = fields.textIfAny("value");
-    choice.valuePlace = fields.placeOf("value");
-    if (!hasWords && choice.value.empty()) choice.value = fields.text("value");
-    if (choice.value.empty()) choice.value = plainText(choice.text);
-    choice.feedback = inlineOf(fields, "feedback",
-                               needsFeedback && kind != AskKind::order, faults);
-    choice.misconception = fields.textIfAny("misconception");
-    if (!choice.misconception.empty()) {
-        checkMisconception(choice.misconception,
-                           fields.placeOf("misconception"), faults);
-    }
-    choice.right = fields.yesNo("right");
-    choice.when = codeOf(fields, "when", false);
-    if (kind == AskKind::click) choice.mark = fields.textIfAny("mark");
-    readReason(fields, choice, kind, faults);
-    choice.trial = codeOf(fields, "try", false);
-    fields.finish();
-    return choice;
-}
-
-// Which choices are right is said in one way only.
-void checkOneWay(const Ask& ask, Faults& faults) {
-    const auto typed = [](const Choice& choice) { return choice.right; };
-    const auto computed = [](const Choice& choice) {
-        return !choice.when.empty();
-    };
-    const auto& choices = ask.choices;
-    const int ways =
-        (ask.answer.empty() ? 0 : 1) +
-        (std::any_of(choices.begin(), choices.end(), typed) ? 1 : 0) +
-        (std::any_of(choices.begin(), choices.end(), computed) ? 1 : 0);
-    const bool tellsItself =
-        ask.kind == AskKind::order || ask.kind == AskKind::next;
-    faults.require(ways <= 1, ask.place,
-                   "the right answer is given in two ways; keep one of "
-                   "'answer:', 'when:' and 'right: yes'");
-    faults.require(ways > 0 || tellsItself, ask.place,
-                   "no answer is right; write 'answer: FACT' for the question, "
-                   "or 'when: EXPR' or 'right: yes' for a choice");
-    faults.require(ways == 0 || ask.kind != AskKind::next, ask.place,
-                   "a question of kind next takes no answer; the step that "
-                   "follows is the answer");
-}
-
-void checkChoices(const Ask& ask, bool needsFeedback, Faults& faults) {
-    const bool isNumber = ask.kind == AskKind::number;
-    const bool isTyped = isNumber || ask.kind == AskKind::click;
-    const bool needsOtherwise =
-        needsFeedback && (isTyped || ask.kind == AskKind::order);
-    faults.require(isTyped || ask.choices.size() >= 2, ask.place,
-                   "fewer than two choices; write two to six");
-    faults.require(ask.choices.size() <= 6, ask.place,
-                   "more than six choices; write two to six");
-    faults.require(!needsOtherwise || !ask.otherwise.empty(), ask.place,
-                   "a question of kind " + wordOf(ask.kind) +
-                       " needs 'otherwise:', for the wrong answers that have "
-                       "no choice of their own");
-    for (const Choice& choice : ask.choices) {
-        faults.require(
-            choice.mark.empty() == ask.choices.front().mark.empty(),
-            choice.place,
-            "only some choices have a 'mark:'; give each one, or none");
-    }
-    faults.require(!isNumber || !ask.answer.empty(), ask.place,
-                   "a question of kind number needs 'answer:', a fact, a count "
-                   "or a number");
 }
 
 Meta readMeta(const YamlNode& node, Faults& faults) {
@@ -175,54 +63,6 @@ Meta readMeta(const YamlNode& node, Faults& faults) {
     return meta;
 }
 
-// In a lecture the teacher speaks to whoever is wrong: no feedback is needed.
-Ask readAsk(const Block& block, bool needsFeedback, Faults& faults) {
-    Ask ask;
-    ask.place = block.place;
-    const auto node = readYaml(block.text, block.body, faults);
-    if (!node) return ask;
-    Fields fields(*node, "a question", faults);
-    const auto kind = fields.oneOf("kind", askKinds);
-    ask.kind = static_cast<AskKind>(kind.value_or(0));
-    ask.roleIsGiven = fields.has("role");
-    if (ask.roleIsGiven) {
-        const auto role = fields.oneOf("role", roleWords);
-        ask.role = role ? static_cast<AskRole>(*role) : AskRole::apply;
-    }
-    ask.text = inlineOf(fields, "text", true, faults);
-    for (const YamlNode& choice : fields.list("choices")) {
-        ask.choices.push_back(
-            readChoice(choice, ask.kind, needsFeedback, faults));
-    }
-    ask.answer = codeOf(fields, "answer", false);
-    ask.otherwise = inlineOf(fields, "otherwise", false, faults);
-    ask.explain = inlineOf(fields, "explain", false, faults);
-    ask.hint = inlineOf(fields, "hint", false, faults);
-    fields.finish();
-    if (node->kind != YamlNode::Kind::map || !kind) return ask;
-    checkChoices(ask, needsFeedback, faults);
-    checkOneWay(ask, faults);
-    return ask;
-}
-
-Goal readGoal(const Block& block, Faults& faults) {
-    Goal goal;
-    goal.place = block.place;
-    const auto node = readYaml(block.text, block.body, faults);
-    if (!node) return goal;
-    Fields fields(*node, "a goal", faults);
-    goal.text = inlineOf(fields, "text", true, faults);
-    goal.when = codeOf(fields, "when", true);
-    for (const YamlNode& hint : fields.texts("hints")) {
-        goal.hints.push_back(readInline(hint.text, hint.body, faults));
-    }
-    faults.require(goal.hints.size() <= 3, fields.placeOf("hints"),
-                   "more than three hints; keep the best three");
-    goal.solution = codeOf(fields, "solution", true);
-    fields.finish();
-    return goal;
-}
-
 class LessonReader {
 public:
     LessonReader(Lesson& lesson, Faults& faults)
@@ -247,6 +87,7 @@ public:
         }
         for (Page& page : lesson_.pages)
             finishPage(page);
+        checkIdsAreUnique();
     }
 
 private:
@@ -311,6 +152,10 @@ private:
         } else if (block.name == "ask") {
             pieces.emplace_back(
                 readAsk(block, !lesson_.meta.isLecture, faults_));
+        } else if (block.name == "view") {
+            ViewBlock view = readViewBlock(block, faults_);
+            view.before = pieces.size();
+            lesson_.pages.back().views.push_back(std::move(view));
         } else if (block.name == "goal") {
             pieces.emplace_back(readGoal(block, faults_));
         } else {
@@ -370,6 +215,23 @@ private:
                             ask->place,
                             "a question of kind next that is not a prediction; "
                             "put a ```do block after it");
+        }
+    }
+
+    void checkIdsAreUnique() {
+        std::set<std::string> ids;
+        const auto add = [&](const std::string& id, Place place) {
+            faults_.require(id.empty() || ids.insert(id).second, place,
+                            "the id " + script::shown(id) +
+                                " is already used in this lesson; choose "
+                                "another");
+        };
+        for (const Page& page : lesson_.pages) {
+            for (std::size_t at = 0; at < page.pieces.size(); ++at) {
+                if (const Ask* ask = askAt(page, at)) add(ask->id, ask->place);
+                if (const Goal* goal = goalAt(page, at))
+                    add(goal->id, goal->place);
+            }
         }
     }
 

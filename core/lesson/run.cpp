@@ -161,6 +161,18 @@ void playWithoutSettings(const Code& trial, Timeline& timeline) {
     if (settings > 0) playAsFarAsPossible(commands, timeline);
 }
 
+std::shared_ptr<Timeline> playScript(const Code& code, const Catalog& catalog,
+                                     std::vector<Fault>& faults) {
+    std::vector<Fault> found;
+    const auto script = script::readScript(code.text, catalog, found);
+    addFrom(code, found, faults);
+    if (!script) return nullptr;
+    std::shared_ptr<Timeline> timeline = script::open(*script);
+    FaultListener listener(code.body, faults);
+    script::Player(*timeline, listener).play(script->commands);
+    return timeline;
+}
+
 std::vector<Fault> playBlocks(const Page& page, Timeline& timeline) {
     std::vector<Fault> faults;
     for (const Piece& piece : page.pieces) {

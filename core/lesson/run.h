@@ -26,6 +26,10 @@ std::vector<Fault> playTrial(const Code& trial, const Code* outcome,
 // seen what these change. Nothing, if it has none.
 void playWithoutSettings(const Code& trial, Timeline& timeline);
 
+// Plays a whole script, head included. Null if it cannot be read.
+std::shared_ptr<Timeline> playScript(const Code& code, const Catalog& catalog,
+                                     std::vector<Fault>& faults);
+
 // Plays all blocks of a page.
 std::vector<Fault> playBlocks(const Page& page, Timeline& timeline);
 

@@ -62,6 +62,7 @@ private:
 
     void readPage() {
         notes_.clear();
+        piece_ = 0;
         open(Kind::page);
         PagePlayer player(lesson_, page_, run_);
         while (player.state() != State::over) {
@@ -78,6 +79,7 @@ private:
     }
 
     void take(const Piece& piece, PagePlayer& player) {
+        piece_ = player.shown() - 1;
         if (const auto* prose = std::get_if<Prose>(&piece)) {
             say(prose->nodes);
         } else if (const auto* goal = std::get_if<Goal>(&piece)) {
@@ -88,6 +90,7 @@ private:
             close();
             open(Kind::question);
             stop_.ask = *ask;
+            stop_.view = viewOfQuestion(lesson_, page_, piece_);
             // Right below a question they are for it, and for its answer.
             const auto& pieces = lesson_.pages[page_].pieces;
             const std::size_t below = player.shown();
@@ -110,6 +113,7 @@ private:
         stop_.title = lesson_.pages[page_].title;
         stop_.notes = notes_;
         stop_.run = run_;
+        stop_.view = viewAt(lesson_, page_, piece_);
         stop_.at = positionOf(*run_);
         isOver_ = false;
     }
@@ -125,6 +129,11 @@ private:
             open(Kind::page);
         }
         append(stop_.text, words);
+        View view = viewAt(lesson_, page_, piece_);
+        // The text below an answer shares its stop, and keeps its emphasis.
+        if (stop_.ask && view.emphasis.empty())
+            view.emphasis = stop_.view.emphasis;
+        stop_.view = std::move(view);
     }
 
     void answer(const PagePlayer::Question& question) {
@@ -132,6 +141,7 @@ private:
         open(Kind::answer);
         stop_.ask = *question.ask;
         stop_.key = question.key;
+        stop_.view = viewOfFeedback(lesson_, page_, question.piece);
         if (!question.ask->explain.empty()) {
             stop_.text = {paragraph(question.ask->explain)};
         }
@@ -155,6 +165,7 @@ private:
             isOver_ = true;
         } else {
             stop_.at = positionOf(*run_);
+            stop_.view = viewAt(lesson_, page_, piece_);
         }
     }
 
@@ -194,6 +205,7 @@ private:
     const Catalog& catalog_;
     std::vector<Fault>& faults_;
     std::size_t page_ = 0;
+    std::size_t piece_ = 0;  // the last one read
     std::shared_ptr<Timeline> run_;
     // How many notes were read, by branch and step.
     std::map<std::pair<int, Step>, std::size_t> notesRead_;

@@ -21,10 +21,9 @@ struct Stop {
     enum class Kind {
         note,
         page,
-        question,  // the picture must not show the answer; see
-                   // drawing::hideFacts
-        answer,    // after what the question led to has been played
-        end,       // what to remember of the lesson
+        question,
+        answer,  // after what the question led to has been played
+        end,     // what to remember of the lesson
     };
 
     Kind kind = Kind::note;
@@ -39,6 +38,7 @@ struct Stop {
     // can be played from one to the next.
     std::shared_ptr<Timeline> run;
     RunPosition at;
+    View view;
 };
 
 // The stops of a lesson in their order. `faults` has what does not play as it

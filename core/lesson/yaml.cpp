@@ -313,6 +313,13 @@ std::string Fields::textIfAny(std::string_view name) {
     return {};
 }
 
+Code Fields::code(std::string_view name, bool isRequired) {
+    Code code;
+    code.text = isRequired ? text(name) : textIfAny(name);
+    if (const YamlNode* node = find(name)) code.body = node->body;
+    return code;
+}
+
 int Fields::number(std::string_view name, int least, int most) {
     const std::string written = text(name);
     if (written.empty()) return least;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "lesson/faults.h"
+#include "lesson/lesson.h"
 
 namespace lockstep::lesson {
 
@@ -54,6 +55,8 @@ public:
     // A required field that is missing is a fault, and reads as empty.
     std::string text(std::string_view name);
     std::string textIfAny(std::string_view name);
+    // A script or an expression, with its position in the file.
+    Code code(std::string_view name, bool isRequired);
     int number(std::string_view name, int least, int most);
     bool yesNo(std::string_view name);
     // Which of the words it is; nothing, and a fault, if it is none.

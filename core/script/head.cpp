@@ -75,6 +75,8 @@ public:
             if (once(seedLine_)) readSeed();
         } else if (word.is("given")) {
             readGiven();
+        } else if (word.is("label")) {
+            readLabel();
         } else if (word.is("flaw")) {
             readFlaw();
         } else if (saysDial()) {
@@ -172,6 +174,22 @@ private:
                                       valuePlace});
         }
         script_.scenario.givens.push_back(std::move(given));
+    }
+
+    void readLabel() {
+        constexpr std::size_t maxBytes = 40;
+        if (words_.size() != 3 || words_[2].text.empty()) {
+            fault(words_[0],
+                  "label needs a name and the text to show for it, such as "
+                  "label S1 \"Box office\"");
+        } else if (words_[2].text.size() > maxBytes) {
+            fault(words_[2], "the label is longer than 40 bytes; shorten it");
+        } else if (!script_.scenario.labels
+                        .try_emplace(words_[1].text, words_[2].text)
+                        .second) {
+            fault(words_[1], shown(words_[1].text) +
+                                 " already has a label; give it only one");
+        }
     }
 
     void readFlaw() {

@@ -258,6 +258,9 @@ std::string writeHead(const Scenario& scenario) {
     for (const std::string& flaw : scenario.flaws) {
         text += "flaw " + flaw + " on\n";
     }
+    for (const auto& [name, label] : scenario.labels) {
+        text += "label " + quotedWord(name) + ' ' + quotedWord(label) + '\n';
+    }
     for (const Given& given : scenario.givens) {
         text += "given " + quotedWord(given.server);
         for (const Setting& setting : given.settings) {

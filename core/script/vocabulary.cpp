@@ -15,8 +15,8 @@ constexpr std::array<std::string_view, 10> commands{
     "step", "back", "go",     "branch", "note",
     "run",  "idle", "settle", "expect", "print"};
 
-constexpr std::array<std::string_view, 4> headWords{"topic", "servers", "seed",
-                                                    "given"};
+constexpr std::array<std::string_view, 5> headWords{"topic", "servers", "seed",
+                                                    "given", "label"};
 
 constexpr std::array<std::string_view, 11> commonActions{
     "deliver", "drop", "duplicate", "delay",     "crash", "restart",
@@ -62,6 +62,13 @@ bool isCommandWord(std::string_view word) {
 }
 
 bool isHeadWord(std::string_view word) { return has(headWords, word); }
+
+std::vector<std::string> actionWords(const TopicInfo& topic) {
+    std::vector<std::string> words(commonActions.begin(), commonActions.end());
+    for (const VerbSpec& verb : topic.verbs)
+        words.emplace_back(verb.name);
+    return words;
+}
 
 std::string noSuchCommand(const std::vector<Token>& words,
                           std::string_view line, const TopicInfo& topic) {

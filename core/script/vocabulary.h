@@ -15,8 +15,11 @@ namespace lockstep::script {
 
 // The commands of every topic, and the line ---- above expected output.
 bool isCommandWord(std::string_view word);
-// The words that belong to the head alone: topic, servers, seed, given.
+// The words that belong to the head alone: topic, servers, seed, given, label.
 bool isHeadWord(std::string_view word);
+
+// The actions that topics share, followed by this topic's own.
+std::vector<std::string> actionWords(const TopicInfo& topic);
 // What was probably meant by a line that begins with no command.
 std::string noSuchCommand(const std::vector<Token>& words,
                           std::string_view line, const TopicInfo& topic);

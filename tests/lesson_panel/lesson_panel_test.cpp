@@ -123,7 +123,6 @@ public:
 };
 
 TEST_F(LessonPanelTest, ScrambledTranslationsWithholdTheSame) {
-    using Withheld = session::Withheld;
     const QString id = u"detector/rumours"_s;
     QString nextLabel;
     const auto play = [&] {
@@ -133,9 +132,8 @@ TEST_F(LessonPanelTest, ScrambledTranslationsWithholdTheSame) {
         nextLabel = panel_->nextButton()->text();
         std::vector<int> levels;
         const auto record = [&] {
-            levels.push_back(session_.lesson().withholds(Withheld::reasons) +
-                             session_.lesson().withholds(Withheld::counts) +
-                             session_.lesson().withholds(Withheld::lights));
+            levels.push_back(session_.lesson().isAsking() + session_.lesson().view().hidesResults +
+                             session_.lesson().view().hidesInvariants);
         };
         for (auto left = panel_->shelf().find(id)->lesson.pages.size(); left > 0; --left) {
             finishWatching();

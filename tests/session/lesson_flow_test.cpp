@@ -121,9 +121,10 @@ TEST_F(LessonFlowTest, AWaitingQuestionHoldsBackOnlyTheStepsAfterIt) {
 
 TEST_F(LessonFlowTest, AnswersAreWithheldOnlyInThePagesRun) {
     flow.openPage("A page", newTimeline());
-    flow.setWithheld(session::Withheld::counts);
-    EXPECT_TRUE(flow.withholds(session::Withheld::reasons));
-    EXPECT_FALSE(flow.withholds(session::Withheld::lights));
+    lesson::View view;
+    view.isAsking = true;
+    flow.setView(view);
+    EXPECT_TRUE(flow.isAsking());
     flow.resumeOwnRun();
     EXPECT_FALSE(flow.isAsking());
 }

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Checks the finished slide of every stop. Lectures must be legible throughout. In other lessons,
-// whose simulations can be too large for a slide, the text beside the diagram must be.
+// Checks that the finished slide of every stop of every lesson is legible and complete.
 #include <gmock/gmock.h>
 
-#include "drawing/motion.h"
+#include "base/text.h"
+#include "drawing/legibility.h"
 #include "drawing/slide_page.h"
-#include "drawing/text_width.h"
 #include "lesson/files.h"
 #include "lesson/reader.h"
 #include "slides/renderer.h"
@@ -13,34 +12,12 @@
 namespace lockstep::slides {
 namespace {
 
-std::string legibilityFlaws(const drawing::Figure& slide, bool checksDiagram) {
-    std::string flaws;
-    std::vector<std::pair<std::string, drawing::Rect>> seen;
-    const drawing::Figure still = at(slide, slide.time);
-    for (const drawing::Mark& mark : still.marks) {
-        const bool isBody = isSlideText(mark);
-        if (!isBody && !checksDiagram) continue;
-        for (const drawing::Part& part : mark.parts) {
-            const auto* text = std::get_if<drawing::Text>(&part.shape);
-            if (!text || text->words.empty()) continue;
-            const std::string name = mark.id.key() + " '" + text->words + "'";
-            const double points = text->size * drawing::pointsPerPixel;
-            if (points < (isBody ? 18 : 16) - 0.01)
-                return name + " has " + std::to_string(points) + " pt";
-            if (!isBody && text->words.find("…") != std::string::npos)
-                flaws += name + " is truncated\n";
-            // The letters alone, without the space above and below them.
-            const drawing::Rect line = moved(textRect(*text), mark.place);
-            const drawing::Rect letters{line.x + 0.01, line.y + 0.08 * text->size,
-                                        line.width - 0.02, 0.8 * text->size};
-            if (!contains({0, 0, slide.size.width, slide.size.height}, letters))
-                flaws += name + " leaves the slide\n";
-            for (const auto& [other, area] : seen)
-                if (overlap(letters, area)) flaws += name + " overlaps " + other + '\n';
-            seen.emplace_back(name, letters);
-        }
-    }
-    return flaws;
+std::string legibilityFlaws(drawing::Figure slide) {
+    std::vector<std::string> problems = legibilityProblems(slide, 16 / drawing::pointsPerPixel);
+    std::erase_if(slide.marks, [](const drawing::Mark& mark) { return !isSlideText(mark); });
+    for (std::string& problem : legibilityProblems(slide, 18 / drawing::pointsPerPixel))
+        problems.push_back(std::move(problem));
+    return text::join(problems, "\n");
 }
 
 std::string withoutSpaces(std::string text) {
@@ -87,7 +64,7 @@ TEST_P(EveryStop, IsLegibleAndComplete) {
             SCOPED_TRACE(file.name + ", stop " + std::to_string(i + 1));
             const std::vector<drawing::Figure> pages = renderer.draw(slides[i]);
             for (const drawing::Figure& page : pages)
-                EXPECT_EQ(legibilityFlaws(page, lesson.meta.isLecture), "");
+                EXPECT_EQ(legibilityFlaws(page), "");
             EXPECT_TRUE(!lesson.meta.isLecture || pages.size() == 1);
             for (const Block& block : slides[i].blocks)
                 expectShown(block.nodes, bodyText(pages));
@@ -114,7 +91,7 @@ TEST(TextColumn, BreaksAVeryLongWordAndKeepsEveryLetter) {
     EXPECT_GT(pages.size(), 1U);
     EXPECT_EQ(bodyText(pages), word.text);
     for (const drawing::Figure& page : pages)
-        EXPECT_EQ(legibilityFlaws(page, true), "");
+        EXPECT_EQ(legibilityFlaws(page), "");
 }
 
 }  // namespace

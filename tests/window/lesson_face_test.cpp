@@ -253,16 +253,15 @@ TEST_F(LessonFace, NoLightTellsWhichRuleIsBrokenWhileThatIsAsked) {
 }
 
 TEST_F(LessonFace, TheOutcomeStaysInSightUnderAQuestionAboutIt) {
-    using Withheld = session::Withheld;
     learn(u"raft/election"_s);
     window->lessonPanel().nextButton()->click();
     page().endWatching();
-    EXPECT_TRUE(session().lesson().withholds(Withheld::counts));
+    EXPECT_TRUE(session().lesson().view().hidesResults);
     Q_EMIT page().asks().front()->skipped();
     page().endWatching();
     ASSERT_EQ(page().asks().size(), 2U);
     EXPECT_TRUE(session().lesson().isAsking());
-    EXPECT_FALSE(session().lesson().withholds(Withheld::counts));
+    EXPECT_FALSE(session().lesson().view().hidesResults);
 }
 
 TEST_F(LessonFace, ALightIsThereOnceItsPromiseIsBroken) {

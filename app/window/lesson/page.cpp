@@ -229,6 +229,13 @@ void LessonPage::stepOverQuestion() {
     Q_EMIT grew(card);
 }
 
+lesson::View LessonPage::view() const {
+    if (!player_) return {};
+    if (waiting())
+        return viewOfQuestion(lesson_->lesson, number_, player_->questions().back().piece);
+    return viewAt(lesson_->lesson, number_, player_->shown());
+}
+
 QWidget* LessonPage::cardOf(std::size_t piece) const {
     for (std::size_t at = 0; at < asks_.size(); ++at) {
         if (player_->questions()[at].piece == piece) return asks_[at];

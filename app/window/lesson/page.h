@@ -58,6 +58,9 @@ public:
     // Answers the question that this choice is taken in; false if it is in none, or not taken.
     bool confirm(const QAbstractButton& choice);
 
+    // What the diagram should show now.
+    lesson::View view() const;
+
     // What stands on the page.
     const std::vector<LessonAskCard*>& asks() const { return asks_; }
     const std::vector<LessonGoalCard*>& goals() const { return goals_; }

@@ -15,7 +15,6 @@
 #include "window/lesson/page.h"
 #include "window/lesson/reading_look.h"
 #include "window/lesson/report.h"
-#include "window/lesson/withheld.h"
 #include "window/settings.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/roles.h"
@@ -343,7 +342,7 @@ void LessonPanel::noticeQuestion() {
     const auto& asks = pageView_->asks();
     const bool isOpen = !asks.empty() && !asks.back()->isSettled();
     const bool isWatching = pageView_->isWatching();
-    session_.lesson().setWithheld(withheldOn(*pageView_));
+    session_.lesson().setView(pageView_->view());
     sceneNote_->setVisible(isWatching && !isOpen);
     if (std::exchange(wasWatching_, isWatching) != isWatching) Q_EMIT watching(isWatching);
 }

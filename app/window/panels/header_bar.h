@@ -74,7 +74,7 @@ private:
     void refresh();
     void layOut();
     bool isSeen(const InvariantLight& light) const {
-        if (session_.lesson().withholds(session::Withheld::lights)) return false;
+        if (session_.lesson().view().hidesInvariants) return false;
         return shown_ && (!onlyBroken_ || light.isBroken());
     }
 

@@ -177,9 +177,10 @@ void StopPlayer::enter(int number, bool inMotion) {
     } else if (lesson::positionOf(*to.run) != start) {
         session_.run().change([&](Timeline& run) { lesson::moveTo(run, start); });
     }
-    using Withheld = session::Withheld;
-    session_.lesson().setWithheld(to.kind == Stop::Kind::question ? Withheld::counts
-                                                                  : Withheld::nothing);
+    // What the stop points out has not happened yet.
+    lesson::View view = to.view;
+    view.emphasis = {};
+    session_.lesson().setView(view);
     Q_EMIT stopChanged();
     Q_EMIT changed();
 }
@@ -221,6 +222,7 @@ void StopPlayer::arrive() {
         session_.run().change([&](Timeline& run) { lesson::moveTo(run, stop()->at); },
                               session::Move::step);
     }
+    session_.lesson().setView(stop()->view);
     isAstray_ = false;
     Q_EMIT changed();
 }

@@ -50,7 +50,7 @@ void WallWords::refresh() {
         if (const Hands* hands = player_.hands(); hands && hands->isAny())
             addVotes(slide_.blocks, *hands);
     } else if (session_.hasRun()) {
-        slide_ = slides::slideOf(session_.run().sharedTimeline(), session_.lesson().isAsking());
+        slide_ = slides::slideOf(session_.run().sharedTimeline(), session_.lesson().view());
     }
     pages_ = column_.layOut(slide_.blocks, {width() / scale_, height() / scale_}, wantsAll());
     page_ = std::min(page_, pages_.size() - 1);

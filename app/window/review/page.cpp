@@ -10,7 +10,6 @@
 #include "lesson/link.h"
 #include "window/lesson/reading_look.h"
 #include "window/lesson/trial_view.h"
-#include "window/lesson/withheld.h"
 #include "window/panels/narration_bar.h"
 #include "window/stage_view.h"
 #include "window/widgets/announce.h"
@@ -110,7 +109,7 @@ void ReviewPage::showNext() {
     next_->setText(at_ < questions_.size() ? tr("Next question ›") : tr("Finish ✓"));
     const std::size_t last = lesson->lesson.pages.size() - 1;
     page_->open(std::move(lesson), last, progress_);
-    session_.lesson().setWithheld(withheldOn(*page_));
+    session_.lesson().setView(page_->view());
     title_->setFocus();
 }
 
@@ -123,7 +122,7 @@ void ReviewPage::keyPressEvent(QKeyEvent* event) {
 
 // The first answer counts.
 void ReviewPage::noticeAnswer() {
-    session_.lesson().setWithheld(withheldOn(*page_));
+    session_.lesson().setView(page_->view());
     if (isAnswered_ || progress_.answers.empty()) return;
     isAnswered_ = true;
     const bool isRight = progress_.answers.begin()->second.state == lesson::AnswerState::right;

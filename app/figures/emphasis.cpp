@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/emphasis.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+#include "drawing/bounds.h"
+#include "drawing/motion.h"
+#include "drawing/shapes.h"
+#include "drawing/text_width.h"
+#include "figures/marks.h"
+
+namespace lockstep::figures {
+namespace {
+
+constexpr double calloutPadding = 8;
+constexpr double calloutLineHeight = 16;
+constexpr double calloutMargin = 4;
+constexpr double calloutGrid = 8;
+
+// A node's largest shape, without the labels around it. Any other mark as a whole.
+Shape silhouetteOf(const Mark& mark) {
+    Rect all;
+    const Part* largest = nullptr;
+    double largestArea = 0;
+    for (const Part& part : mark.parts) {
+        if (part.trail > 0) continue;
+        const Rect rect = boundsOf(part);
+        all = united(all, rect);
+        if (std::holds_alternative<Text>(part.shape) || rect.width * rect.height <= largestArea)
+            continue;
+        largest = &part;
+        largestArea = rect.width * rect.height;
+    }
+    if (!largest) return Box{grown(all, 4), 6};
+    if (mark.role == Role::link && std::holds_alternative<Path>(largest->shape))
+        return largest->shape;
+    const Rect body = boundsOf(*largest);
+    const bool isRound = std::holds_alternative<Circle>(largest->shape) ||
+                         std::holds_alternative<Arc>(largest->shape);
+    if (isRound && (mark.role == Role::node || all.width < 1.5 * body.width))
+        return Circle{body.center(), body.width / 2 + 4};
+    return Box{grown(mark.role == Role::node ? body : all, 4), 8};
+}
+
+Point closestPointIn(const Rect& rect, Point point) {
+    return {std::clamp(point.x, rect.x, rect.right()), std::clamp(point.y, rect.y, rect.bottom())};
+}
+
+// Where a line from `from` meets the silhouette of a mark at `place`.
+Point leaderEnd(const Shape& silhouette, Point place, Point from) {
+    if (const auto* circle = std::get_if<Circle>(&silhouette))
+        return place + circle->center + unit(from - place - circle->center) * circle->radius;
+    const Rect rect = moved(boundsOf(part({}, silhouette, {})), place);
+    return std::holds_alternative<Path>(silhouette) ? rect.center() : closestPointIn(rect, from);
+}
+
+struct Obstacles {
+    std::vector<Rect> solid;  // must stay visible
+    std::vector<Rect> large;  // cards and backgrounds: a callout may lie inside, but not across
+    std::vector<std::pair<Point, Point>> lines;  // better left visible
+};
+
+Obstacles obstaclesIn(const Figure& figure) {
+    const double largeArea = figure.size.width * figure.size.height / 12;
+    Obstacles found;
+    for (const Mark& mark : figure.marks) {
+        const Point place = placeAt(mark, figure.time);
+        for (const Part& part : mark.parts) {
+            if (part.trail > 0) continue;
+            if (!part.style.fill && std::holds_alternative<Path>(part.shape)) {
+                for (const Outline& outline : outlinesOf(part.shape))
+                    for (std::size_t i = 1; i < outline.points.size(); ++i)
+                        found.lines.emplace_back(place + outline.points[i - 1],
+                                                 place + outline.points[i]);
+                continue;
+            }
+            const Rect rect = moved(boundsOf(part), place);
+            (rect.width * rect.height > largeArea ? found.large : found.solid).push_back(rect);
+        }
+    }
+    return found;
+}
+
+bool segmentCrosses(Point from, Point to, const Rect& rect) {
+    double enter = 0;
+    double leave = 1;
+    const auto clip = [&](double start, double delta, double low, double high) {
+        if (delta == 0) return start > low && start < high;
+        enter = std::max(enter, ((delta > 0 ? low : high) - start) / delta);
+        leave = std::min(leave, ((delta > 0 ? high : low) - start) / delta);
+        return true;
+    };
+    return clip(from.x, to.x - from.x, rect.x, rect.right()) &&
+           clip(from.y, to.y - from.y, rect.y, rect.bottom()) && enter < leave;
+}
+
+// What a position spoils, expressed as extra length of the leader line.
+double penaltyOf(const Rect& box, Point start, Point end, const Obstacles& obstacles) {
+    double penalty = 0;
+    for (const Rect& rect : obstacles.solid)
+        if (segmentCrosses(start, end, rect)) penalty += 40;
+    for (const Rect& rect : obstacles.large)
+        if (overlap(rect, box) && !contains(rect, box)) penalty += 60;
+    for (const auto& [from, to] : obstacles.lines)
+        if (segmentCrosses(from, to, box)) penalty += 50;
+    return penalty;
+}
+
+struct CalloutBox {
+    std::vector<std::string> lines;
+    Rect rect;
+    double cost = std::numeric_limits<double>::infinity();
+};
+
+CalloutBox wrapCallout(const std::string& text, double width) {
+    constexpr std::size_t maxLines = 12;
+    CalloutBox box{wrapped(text, width - 2 * calloutPadding, size::label, Weight::medium, maxLines),
+                   {}};
+    for (const std::string& line : box.lines)
+        box.rect.width = std::max(box.rect.width, textWidth(line, size::label, Weight::medium));
+    box.rect.width += 2 * calloutPadding;
+    box.rect.height = static_cast<double>(box.lines.size()) * calloutLineHeight + calloutPadding;
+    return box;
+}
+
+double stripTextWidth(double width) { return width - 4 * calloutMargin - calloutGrid; }
+
+CalloutBox placeCallout(CalloutBox box, const Rect& area, const Shape& silhouette, Point place,
+                        const Obstacles& obstacles) {
+    constexpr double idealLeader = 22;
+    const Point center = place + boundsOf(part({}, silhouette, {})).center();
+    const auto rows = static_cast<int>(std::floor((area.height - box.rect.height) / calloutGrid));
+    const auto columns = static_cast<int>(std::floor((area.width - box.rect.width) / calloutGrid));
+    for (int row = 0; row <= rows; ++row) {
+        for (int column = 0; column <= columns; ++column) {
+            const Rect rect{area.x + column * calloutGrid, area.y + row * calloutGrid,
+                            box.rect.width, box.rect.height};
+            const Point start = closestPointIn(rect, center);
+            const Point end = leaderEnd(silhouette, place, start);
+            double cost = std::abs(distance(start, end) - idealLeader);
+            const auto covers = [&](const Rect& one) {
+                return overlap(one, grown(rect, calloutMargin));
+            };
+            if (cost >= box.cost ||
+                std::any_of(obstacles.solid.begin(), obstacles.solid.end(), covers))
+                continue;
+            cost += penaltyOf(rect, start, end, obstacles);
+            if (cost >= box.cost) continue;
+            box.rect = rect;
+            box.cost = cost;
+        }
+    }
+    return box;
+}
+
+}  // namespace
+
+const Mark* findItem(const Figure& figure, const std::string& item) {
+    for (const char* kind : {"", "server/", "link/", "packet/"})
+        if (const Mark* mark = findMark(figure, kind + item)) return mark;
+    return nullptr;
+}
+
+void addHighlight(Figure& figure, const std::string& item) {
+    const Mark* target = findItem(figure, item);
+    if (!target || findMark(figure, target->id.child("highlight").key())) return;
+    Mark halo =
+        markAt(target->id.child("highlight"), Role::decoration, target->layer, target->place);
+    halo.flight = target->flight;
+    const Shape shape = silhouetteOf(*target);
+    const bool isLine = std::holds_alternative<Path>(shape);
+    // The outline keeps the highlight visible without color.
+    halo.add("glow", shape, stroked(Ink::lit, isLine ? 14 : 10));
+    halo.add("outline", shape, stroked(Ink::candidate, isLine ? 4 : 2));
+    figure.marks.insert(figure.marks.begin() + (target - figure.marks.data()), std::move(halo));
+}
+
+bool addCallout(Figure& figure, const Callout& callout, const Rect& area) {
+    const Mark* target = findItem(figure, callout.item);
+    if (!target) return true;
+    const Shape silhouette = silhouetteOf(*target);
+    const Point place = placeAt(*target, figure.time);
+    const Obstacles obstacles = obstaclesIn(figure);
+    CalloutBox best;
+    for (const double width : {180.0, 130.0, 260.0, stripTextWidth(area.width)}) {
+        CalloutBox box = placeCallout(wrapCallout(callout.text, width), grown(area, -calloutMargin),
+                                      silhouette, place, obstacles);
+        if (box.cost < best.cost) best = std::move(box);
+    }
+    if (best.lines.empty()) return false;
+
+    const Point start =
+        closestPointIn(best.rect, place + boundsOf(part({}, silhouette, {})).center());
+    const Point end = leaderEnd(silhouette, place, start);
+    const ItemId id = target->id;
+    addMark(figure, id.child("leader"), Role::decoration, Layer::packets)
+        .add("line", segment(start, end), stroked(Ink::candidate, 1.6));
+    Mark& mark = addMark(figure, id.child("callout"), Role::note, Layer::front, {}, callout.text);
+    mark.add("dot", Circle{end, 3}, filled(Ink::candidate));
+    mark.add("box", Box{best.rect, 7}, outlined(Ink::lit, Ink::candidate, 1.6));
+    Point middle =
+        best.rect.corner() + Point{calloutPadding, (calloutPadding + calloutLineHeight) / 2};
+    for (std::size_t i = 0; i < best.lines.size(); ++i, middle.y += calloutLineHeight) {
+        mark.label("text" + std::to_string(i), best.lines[i], middle, size::label, Weight::medium,
+                   Ink::text, Anchor::start);
+    }
+    return true;
+}
+
+double calloutStripHeight(const Callout& callout, double width) {
+    return wrapCallout(callout.text, stripTextWidth(width)).rect.height + 2 * calloutMargin +
+           calloutGrid;
+}
+
+}  // namespace lockstep::figures

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "slides/lesson_view.h"
+
+#include "drawing/spoilers.h"
+
+namespace lockstep::slides {
+
+std::vector<std::string> factNames(const std::string& pattern, const TopicInfo& topic) {
+    const Glob glob(pattern);
+    std::vector<std::string> names;
+    for (const FactSpec& fact : allFacts(topic))
+        if (!fact.isSetting && fact.isMeantBy(glob)) names.emplace_back(fact.name);
+    for (const DialInfo& dial : topic.dials)
+        if (pattern == "dial." + dial.name) names.push_back(pattern);
+    return names;
+}
+
+void applyLessonView(figures::View& view, const lesson::View& wanted, const TopicInfo& topic) {
+    const auto addFacts = [&](std::vector<std::string>& names,
+                              const std::vector<lesson::Reference>& patterns) {
+        for (const lesson::Reference& pattern : patterns)
+            for (std::string& name : factNames(pattern.name, topic))
+                names.push_back(std::move(name));
+    };
+    for (const lesson::Reference& panel : wanted.panels)
+        view.panels.push_back(panel.name);
+    for (const lesson::Reference& item : wanted.emphasis.highlights)
+        view.highlights.push_back(item.name);
+    for (const lesson::Callout& callout : wanted.emphasis.callouts)
+        view.callouts.push_back({callout.item.name, callout.text});
+    if (wanted.hidesResults) view.hiddenFacts.emplace_back(drawing::everyFact);
+    addFacts(view.hiddenFacts, wanted.hiddenFacts);
+    addFacts(view.shownFacts, wanted.shownFacts);
+}
+
+}  // namespace lockstep::slides

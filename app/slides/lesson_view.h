@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Translates what a lesson asks of the diagram into a figure's view.
+#pragma once
+
+#include "figures/view.h"
+#include "lesson/view.h"
+
+namespace lockstep::slides {
+
+// The names in the topic's fact table that a pattern can mean: "SERVER.role" for "S1.role".
+std::vector<std::string> factNames(const std::string& pattern, const TopicInfo& topic);
+
+// Sets the panels, highlights, callouts and hidden facts.
+void applyLessonView(figures::View& view, const lesson::View& wanted, const TopicInfo& topic);
+
+}  // namespace lockstep::slides

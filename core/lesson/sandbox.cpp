@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lesson/sandbox.h"
+
+#include <algorithm>
+
+#include "catalog/embedded.h"
+#include "lesson/view_reader.h"
+#include "lesson/yaml.h"
+
+namespace lockstep::lesson {
+namespace {
+
+Reference requiredReference(Fields& fields, std::string_view name) {
+    return {fields.text(name), fields.placeOf(name)};
+}
+
+// Reads each map in a list with `read`, which returns one item.
+template <class Read>
+auto readEach(Fields& parent, std::string_view name, const char* what,
+              Faults& faults, Read read) {
+    std::vector<decltype(read(parent))> items;
+    for (const YamlNode& node : parent.list(name)) {
+        Fields fields(node, what, faults);
+        items.push_back(read(fields));
+        fields.finish();
+    }
+    return items;
+}
+
+Sandbox::Control readControl(Fields& fields, Faults& faults) {
+    return {requiredReference(fields, "name"),
+            fields.text("label"),
+            fields.text("tooltip"),
+            fields.yesNo("main"),
+            fields.code("when", false),
+            readEach(fields, "choices", "a choice", faults, [](Fields& choice) {
+                return Sandbox::Option{requiredReference(choice, "value"),
+                                       choice.text("label"),
+                                       choice.text("description")};
+            })};
+}
+
+Sandbox::Rule readRule(Fields& fields, Faults& faults) {
+    return {fields.text("title"),
+            {fields.textIfAny("code"), fields.placeOf("code")},
+            readEach(fields, "lines", "a line", faults, [](Fields& line) {
+                return Sandbox::Line{
+                    line.text("text"), readReferences(line, "events"),
+                    line.textIfAny("values"), line.placeOf("text")};
+            })};
+}
+
+Sandbox readSandboxFile(std::string_view text, Faults& faults) {
+    const auto node = text.empty() ? std::nullopt : readYaml(text, {}, faults);
+    if (!node) return {};
+    Fields file(*node, "a sandbox file", faults);
+    Sandbox sandbox{
+        readEach(file, "scenarios", "a scenario", faults,
+                 [](Fields& one) {
+                     return Sandbox::Example{one.text("name"),
+                                             one.text("description"),
+                                             one.code("script", true)};
+                 }),
+        readEach(file, "actions", "an action", faults,
+                 [](Fields& one) {
+                     return Sandbox::Button{requiredReference(one, "verb"),
+                                            one.text("label")};
+                 }),
+        readEach(file, "settings", "a setting", faults,
+                 [&](Fields& one) { return readControl(one, faults); }),
+        readEach(file, "rules", "a rule", faults,
+                 [&](Fields& one) { return readRule(one, faults); })};
+    file.finish();
+    return sandbox;
+}
+
+}  // namespace
+
+const Sandbox::Control* Sandbox::find(std::string_view setting) const {
+    const auto found = std::find_if(
+        settings.begin(), settings.end(),
+        [&](const Control& one) { return one.setting.name == setting; });
+    return found == settings.end() ? nullptr : &*found;
+}
+
+Sandbox readSandbox(std::string_view text, Faults& faults) {
+    Sandbox sandbox = readSandboxFile(text, faults);
+    Sandbox shared =
+        readSandboxFile(embeddedLesson("lessons/sandbox.yaml"), faults);
+    for (Sandbox::Control& control : shared.settings) {
+        control.setting.place = {};
+        if (!sandbox.find(control.setting.name))
+            sandbox.settings.push_back(std::move(control));
+    }
+    return sandbox;
+}
+
+Sandbox builtInSandbox(const std::string& topic) {
+    Faults ignored;  // the tests check the built-in files
+    return readSandbox(embeddedLesson("lessons/" + topic + "/sandbox.yaml"),
+                       ignored);
+}
+
+}  // namespace lockstep::lesson

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "lesson/lesson.h"
+
+namespace lockstep::lesson {
+
+// How the sandbox presents a topic, from lessons/TOPIC/sandbox.yaml. The file
+// lessons/sandbox.yaml has the settings that topics share.
+struct Sandbox {
+    struct Example {
+        std::string name;
+        std::string description;
+        Code script;
+    };
+    struct Button {
+        Reference verb;
+        std::string label;
+    };
+    struct Option {
+        Reference value;
+        std::string label;
+        std::string description;
+    };
+    struct Control {
+        Reference setting;
+        std::string label;
+        std::string tooltip;
+        bool isMain = false;  // the others are under Advanced
+        Code when;  // if given, it has an effect only while this holds
+        std::vector<Option> options;
+    };
+    // A line of pseudocode. It is highlighted by any of its events.
+    struct Line {
+        std::string text;
+        std::vector<Reference> events;
+        std::string values;  // "{ballot} < {promised}", from the event's fields
+        Place place;
+    };
+    struct Rule {
+        std::string title;
+        Reference code;  // optional: "raft/election#grant-vote"
+        std::vector<Line> lines;
+    };
+
+    std::vector<Example> scenarios;  // the topic opens on the first
+    std::vector<Button> actions;
+    std::vector<Control> settings;
+    std::vector<Rule> rules;
+
+    // Null if the file does not describe this setting.
+    const Control* find(std::string_view setting) const;
+};
+
+// Adds the shared settings that the text does not describe itself.
+Sandbox readSandbox(std::string_view text, Faults& faults);
+
+// A topic without a file has only the shared settings.
+Sandbox builtInSandbox(const std::string& topic);
+
+}  // namespace lockstep::lesson

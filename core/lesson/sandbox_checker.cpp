@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lesson/sandbox_checker.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "lesson/link.h"
+#include "lesson/run.h"
+#include "lesson/sandbox.h"
+#include "script/text.h"
+#include "script/vocabulary.h"
+
+namespace lockstep::lesson {
+namespace {
+
+// The side panel shows this many characters without wrapping.
+constexpr std::size_t maxLineLength = 38;
+
+void requireKnown(const Reference& name, const std::string& kind,
+                  const std::vector<std::string>& known, Faults& faults) {
+    if (std::count(known.begin(), known.end(), name.name) > 0) return;
+    faults.add(name.place,
+               "there is no " + kind + ' ' + script::shown(name.name) +
+                   script::didYouMean(name.name, known,
+                                      "use " + text::list(known, "or")));
+}
+
+void checkSettings(const Sandbox& sandbox, const Timeline& run,
+                   Faults& faults) {
+    std::vector<std::string> names;
+    for (const DialInfo& dial : run.topic().info().dials) {
+        names.push_back(dial.name);
+        const Sandbox::Control* control = sandbox.find(dial.name);
+        faults.require(control != nullptr, {1, 1},
+                       "the setting " + script::shown(dial.name) +
+                           " has no label; add it under 'settings:'");
+        if (!control) continue;
+        for (const Sandbox::Option& option : control->options)
+            requireKnown(option.value, "choice", dial.choices, faults);
+        std::vector<Fault> found;
+        if (!control->when.empty()) readCondition(control->when, run, found);
+        faults.addAll(found);
+    }
+    for (const Sandbox::Control& control : sandbox.settings) {
+        const bool isShared = control.setting.place == Place();
+        if (!isShared) requireKnown(control.setting, "setting", names, faults);
+    }
+}
+
+void checkRules(const Sandbox& sandbox, const TopicInfo& topic,
+                Faults& faults) {
+    std::vector<std::string> events;
+    events.reserve(topic.eventKinds.size());
+    for (const EventKind* kind : topic.eventKinds)
+        events.emplace_back(kind->id);
+    for (const Sandbox::Rule& rule : sandbox.rules) {
+        std::string why;
+        if (!rule.code.name.empty() && !codeOf(rule.code.name, why))
+            faults.add(rule.code.place, why);
+        for (const Sandbox::Line& line : rule.lines) {
+            faults.require(
+                firstCharacters(line.text, maxLineLength) == line.text,
+                line.place, "the line is longer than 38 characters; split it");
+            for (const Reference& event : line.events)
+                requireKnown(event, "event", events, faults);
+        }
+    }
+}
+
+void checkSandbox(const Sandbox& sandbox, const TopicInfo& topic,
+                  const Catalog& catalog, Faults& faults) {
+    std::shared_ptr<Timeline> run;
+    for (const Sandbox::Example& example : sandbox.scenarios) {
+        std::vector<Fault> found;
+        if (auto played = playScript(example.script, catalog, found))
+            run = std::move(played);
+        faults.addAll(found);
+    }
+    faults.require(!sandbox.scenarios.empty(), {1, 1},
+                   "there are no scenarios; add one under 'scenarios:'");
+    if (run) checkSettings(sandbox, *run, faults);
+    checkRules(sandbox, topic, faults);
+
+    const std::vector<std::string> verbs = script::actionWords(topic);
+    for (const Sandbox::Button& button : sandbox.actions)
+        requireKnown(button.verb, "action", verbs, faults);
+}
+
+}  // namespace
+
+void checkSandboxes(const std::vector<LessonFile>& files,
+                    const Catalog& catalog, std::vector<FileFault>& errors) {
+    for (const LessonFile& file : files) {
+        Faults faults;
+        const Sandbox sandbox = readSandbox(file.text, faults);
+        const auto* topic = catalog.find(file.folder.filename().string());
+        if (topic && faults.none())
+            checkSandbox(sandbox, topic->info(), catalog, faults);
+        for (const Fault& fault : faults.sorted())
+            errors.push_back({file.name, fault});
+    }
+}
+
+}  // namespace lockstep::lesson

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <vector>
+
+#include "catalog/catalog.h"
+#include "lesson/faults.h"
+#include "lesson/files.h"
+
+namespace lockstep::lesson {
+
+// Plays each file's scenarios, and checks its names against the topic that the
+// file's folder is named after.
+void checkSandboxes(const std::vector<LessonFile>& files,
+                    const Catalog& catalog, std::vector<FileFault>& errors);
+
+}  // namespace lockstep::lesson

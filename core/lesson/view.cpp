@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lesson/view.h"
+
+#include <algorithm>
+
+#include "lesson/lesson.h"
+#include "script/expression.h"
+
+namespace lockstep::lesson {
+namespace {
+
+template <class Kind>
+bool hasPiece(const Page& page, std::size_t from, std::size_t to) {
+    for (std::size_t at = from; at < to && at < page.pieces.size(); ++at) {
+        if (std::holds_alternative<Kind>(page.pieces[at])) return true;
+    }
+    return false;
+}
+
+bool asksAboutInvariants(const Ask& ask) {
+    const auto readsBroken = [](const Code& code) {
+        const std::vector<std::string> facts = factsReadBy(code);
+        return std::count(facts.begin(), facts.end(), "broken") > 0;
+    };
+    return readsBroken(ask.answer) ||
+           std::any_of(
+               ask.choices.begin(), ask.choices.end(),
+               [&](const Choice& one) { return readsBroken(one.when); });
+}
+
+}  // namespace
+
+std::vector<std::string> factsReadBy(const Code& code) {
+    std::vector<Fault> ignored;
+    std::string line = code.text;
+    std::erase(line, '\n');
+    std::vector<std::string> facts;
+    if (const auto expression = script::readExpression(
+            line, 1, ignored, script::Asking::forValue)) {
+        for (const script::FactUse& use : expression->uses())
+            facts.emplace_back(use.glob.pattern());
+    }
+    return facts;
+}
+
+View viewAt(const Lesson& lesson, std::size_t page, std::size_t piece) {
+    View view;
+    for (std::size_t number = 0; number <= page; ++number) {
+        for (const ViewBlock& block : lesson.pages[number].views) {
+            if (number == page && block.before > piece) break;
+            if (!block.panels.empty()) view.panels = block.panels;
+            // Emphasis ends with its page, or when a question is answered.
+            const bool isCurrent =
+                number == page &&
+                !hasPiece<Ask>(lesson.pages[page], block.before, piece);
+            view.emphasis = isCurrent ? block.emphasis : Emphasis();
+        }
+    }
+    return view;
+}
+
+View viewOfQuestion(const Lesson& lesson, std::size_t page, std::size_t piece) {
+    const Page& here = lesson.pages[page];
+    const Ask& ask = *askAt(here, piece);
+    View view = viewAt(lesson, page, piece);
+    view.hiddenFacts = ask.hiddenFacts;
+    view.shownFacts = ask.shownFacts;
+    // A goal needs the whole diagram, and it stays open below this question.
+    if (ask.role == AskRole::apply && hasPiece<Goal>(here, 0, piece))
+        return view;
+
+    const bool isPrediction = ask.role == AskRole::predict;
+    // A question about an earlier question's outcome needs to see it.
+    const bool looksBack = !isPrediction && ask.kind != AskKind::number &&
+                           hasPiece<Ask>(here, 0, piece);
+    view.isAsking = true;
+    view.hidesInvariants = !isPrediction && asksAboutInvariants(ask);
+    view.hidesResults = !looksBack || view.hidesInvariants;
+    return view;
+}
+
+View viewOfFeedback(const Lesson& lesson, std::size_t page, std::size_t piece) {
+    const Page& here = lesson.pages[page];
+    const Ask& ask = *askAt(here, piece);
+    const bool isPrediction = ask.role == AskRole::predict;
+    View view =
+        viewAt(lesson, page, isPrediction ? outcomeOf(here, piece) : piece);
+    if (!ask.cause.empty()) view.emphasis = ask.cause;
+    return view;
+}
+
+}  // namespace lockstep::lesson

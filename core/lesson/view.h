@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "kernel/scenario.h"
+
+namespace lockstep::lesson {
+
+struct Lesson;
+
+// A panel, diagram item or fact that a lesson names.
+struct Reference {
+    std::string name;
+    Place place;
+
+    bool operator==(const Reference&) const = default;
+};
+
+// A short note attached to an item of the diagram.
+struct Callout {
+    Reference item;
+    std::string text;
+
+    bool operator==(const Callout&) const = default;
+};
+
+// Where the learner should look.
+struct Emphasis {
+    std::vector<Reference> highlights;
+    std::vector<Callout> callouts;
+
+    bool empty() const { return highlights.empty() && callouts.empty(); }
+    bool operator==(const Emphasis&) const = default;
+};
+
+// A ```view block. It is not a piece, so adding one renumbers nothing.
+struct ViewBlock {
+    std::size_t before = 0;  // the piece that follows it
+    std::vector<Reference> panels;
+    Emphasis emphasis;
+};
+
+// What the diagram shows at one point of a lesson. The default shows
+// everything.
+struct View {
+    std::vector<Reference> panels;  // the most important first
+    Emphasis emphasis;
+
+    bool isAsking = false;         // the narration must not explain the step
+    bool hidesResults = false;     // counters, verdicts and the like
+    bool hidesInvariants = false;  // the question is about them
+    std::vector<Reference> hiddenFacts;
+    std::vector<Reference> shownFacts;  // exceptions to hidesResults
+
+    bool operator==(const View&) const = default;
+};
+
+// The view while this piece is read, played or tried. Pass the number of pieces
+// for the end of the page.
+View viewAt(const Lesson& lesson, std::size_t page, std::size_t piece);
+
+// The view while the question at `piece` is open, and beside its feedback.
+View viewOfQuestion(const Lesson& lesson, std::size_t page, std::size_t piece);
+View viewOfFeedback(const Lesson& lesson, std::size_t page, std::size_t piece);
+
+}  // namespace lockstep::lesson
