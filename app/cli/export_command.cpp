@@ -174,6 +174,41 @@ int exportText(const Arguments& arguments, const std::vector<Writer>& writers,
     return unreadable;
 }
 
+// A single moment. That of a lesson has the panels with which its page ends.
+std::optional<SceneList> openOneSlide(const NamedMoment& moment, const Catalog& catalog,
+                                      int& status) {
+    const auto timeline = openMoment(moment, catalog, status);
+    if (!timeline) return std::nullopt;
+    lesson::View view;
+    if (const auto lesson = isLesson(moment.file) ? readLesson(moment.file) : std::nullopt) {
+        const std::size_t last = lesson->pages.size() - 1;
+        const std::size_t page =
+            moment.page ? pageNumbered(*moment.page, *lesson).value_or(last) : last;
+        view.panels = viewAt(*lesson, page, lesson->pages[page].pieces.size()).panels;
+    }
+    return SceneList{{}, {slides::slideOf(timeline, view)}};
+}
+
+std::optional<SceneList> openSlides(const Arguments& arguments, const publish::Order& order,
+                                    const Catalog& catalog, int& status) {
+    NamedScenes asked{arguments.rest().front(),
+                      arguments.value("--page"),
+                      arguments.value("--at"),
+                      arguments.value("--from"),
+                      arguments.value("--to"),
+                      slides::eachNamed(arguments.value("--each").value_or("")),
+                      order.strip};
+    const bool isSpaceTime = arguments.has("--space-time");
+    const bool hasRange = isSpaceTime && (asked.from || asked.to);
+    if (!wantsMany(arguments, order) && !hasRange && !isStop(asked.at.value_or("")))
+        return openOneSlide({asked.file, asked.page, asked.at}, catalog, status);
+    if (isSpaceTime) {  // only the two ends matter
+        asked.each = slides::Each::step;
+        asked.strip = 2;
+    }
+    return openScenes(asked, catalog, status);
+}
+
 }  // namespace
 
 int exportFigure(const Words& words) {
@@ -192,44 +227,20 @@ int exportFigure(const Words& words) {
     if (!writers.empty()) return exportText(*arguments, writers, catalog);
     auto order = readOrder(*arguments);
     if (!order) return unreadable;
-    const std::string& file = arguments->rest().front();
-    const auto chart = arguments->value("--chart");
     int status = unreadable;
-    const bool isSpaceTime = arguments->has("--space-time");
-    const bool hasRange = arguments->has("--from") || arguments->has("--to");
-    const bool isAtStop = isStop(arguments->value("--at").value_or(""));
-    if (wantsMany(*arguments, *order) || (isSpaceTime && hasRange) || isAtStop) {
-        NamedScenes asked{file,
-                          arguments->value("--page"),
-                          arguments->value("--at"),
-                          arguments->value("--from"),
-                          arguments->value("--to"),
-                          slides::eachNamed(arguments->value("--each").value_or("")),
-                          order->strip};
-        if (isSpaceTime) {  // only the two ends matter
-            asked.each = slides::Each::step;
-            asked.strip = 2;
-        }
-        const auto list = openScenes(asked, catalog, status);
-        if (!list) return status;
-        order->title = list->title;
-        const Drawing drawing;
-        const slides::Slide& last = list->scenes.back();
-        if (chart) {
-            lesson::moveTo(*last.run, last.at);
-            return exportChart(*last.run, *chart, *order);
-        }
-        if (isSpaceTime)
-            return exportSpaceTime(asked.from ? &list->scenes.front() : nullptr, last, *order);
-        return saveWatched(*order, list->scenes);
-    }
-    const auto timeline =
-        openMoment({file, arguments->value("--page"), arguments->value("--at")}, catalog, status);
-    if (!timeline) return status;
+    const auto list = openSlides(*arguments, *order, catalog, status);
+    if (!list) return status;
+    order->title = list->title;
     const Drawing drawing;
-    if (chart) return exportChart(*timeline, *chart, *order);
-    const slides::Slide slide = slides::slideOf(timeline);
-    return isSpaceTime ? exportSpaceTime(nullptr, slide, *order) : saveWatched(*order, {slide});
+    const slides::Slide& last = list->scenes.back();
+    if (const auto chart = arguments->value("--chart")) {
+        lesson::moveTo(*last.run, last.at);
+        return exportChart(*last.run, *chart, *order);
+    }
+    if (arguments->has("--space-time"))
+        return exportSpaceTime(arguments->has("--from") ? &list->scenes.front() : nullptr, last,
+                               *order);
+    return saveWatched(*order, list->scenes);
 }
 
 }  // namespace lockstep::cli

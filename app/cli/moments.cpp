@@ -49,10 +49,7 @@ std::optional<PlayedScript> playText(const std::string& name, const std::string&
 std::optional<lesson::LessonFile> builtInLesson(const std::string& id) {
     std::error_code ignored;
     if (std::filesystem::exists(id, ignored)) return std::nullopt;
-    for (lesson::LessonFile& file : lesson::embeddedLessonFiles()) {
-        if (file.name == "lessons/" + id + ".md") return std::move(file);
-    }
-    return std::nullopt;
+    return lesson::embeddedLessonFile(id);
 }
 
 bool isUnknownLessonId(const std::string& name) {

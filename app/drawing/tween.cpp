@@ -92,9 +92,11 @@ Part fadedPart(const Part& part, double opacity) {
 // How much is left of what goes. An area stays nearly whole until what comes covers it: else the
 // ground would shine through both.
 double leftOf(const Part& part, double share) {
-    const bool isArea = part.style.fill && !part.style.stroke && !std::get_if<Text>(&part.shape);
+    const bool isArea = part.style.fill && !part.style.stroke;
     return 1 - (isArea ? share * share * share : share);
 }
+
+bool isText(const Part& part) { return std::holds_alternative<Text>(part.shape); }
 
 const Part* findPart(const Mark& mark, const std::string& key) {
     const auto found = std::find_if(mark.parts.begin(), mark.parts.end(),
@@ -116,11 +118,18 @@ Mark faded(const Mark& mark, double opacity) {
     return result;
 }
 
+Mark leaving(const Mark& mark) {
+    Mark result = mark;
+    std::erase_if(result.parts,
+                  [&](const Part& part) { return mark.layer == Layer::labels || isText(part); });
+    return result;
+}
+
 bool jumps(const Mark& mark) { return mark.flight && mark.flight->sent == mark.flight->due; }
 
 Mark appearing(const Mark& mark, Time time, double share) {
     Mark result = at(mark, time);
-    if (!jumps(mark)) return faded(result, share);
+    if (!jumps(mark)) return mark.layer == Layer::labels ? result : faded(result, share);
     result.place = between(mark.flight->from, mark.flight->to, share);
     return result;
 }
@@ -132,13 +141,13 @@ Mark tween(const Mark& before, const Mark& after, double share) {
     // What has gone lies underneath while it fades, so that what is new is not hidden by it.
     for (const Part& old : before.parts) {
         const Part* next = findPart(after, old.key);
-        if (!next || !alike(old.shape, next->shape))
+        if (!isText(old) && (!next || !alike(old.shape, next->shape)))
             result.parts.push_back(fadedPart(old, leftOf(old, share)));
     }
     for (const Part& next : after.parts) {
         const Part* old = findPart(before, next.key);
         if (!old || !alike(old->shape, next.shape)) {
-            result.parts.push_back(fadedPart(next, share));
+            result.parts.push_back(isText(next) ? next : fadedPart(next, share));
             continue;
         }
         Part part = next;
@@ -184,7 +193,7 @@ Figure tween(const Figure& before, const Figure& after, double share) {
     }
     for (const Mark& mark : before.marks)
         if (old.count(mark.id.key()) > 0)
-            result.marks.push_back(faded(at(mark, before.time), 1 - share));
+            result.marks.push_back(faded(leaving(at(mark, before.time)), 1 - share));
     return result;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What jumps at a step, drawn as a way there. Marks and parts are matched by id and key: places,
-// sizes and inks slide, words cross-fade, what is new fades in and what is gone fades out.
+// sizes and inks slide, what is new fades in and what is gone fades out. Text and labels are
+// replaced at once, because two half-faded copies look like a double image.
 #pragma once
 
 #include "drawing/figure.h"
@@ -15,6 +16,9 @@ Mark tween(const Mark& before, const Mark& after, double share);
 
 // The same mark fainter, by this factor.
 Mark faded(const Mark& mark, double opacity);
+
+// The parts of a removed mark that fade out.
+Mark leaving(const Mark& mark);
 
 // Whether a mark takes no time on the clock for its flight: it jumps. If it is new, the tween shows
 // its way, and takes longer over it.
@@ -31,7 +35,7 @@ struct Seen {
 };
 
 // Whether a label comes to lie elsewhere around what it speaks of. It does not slide there, where
-// it would cover it on the way: the one fades out and the other in.
+// it would cover it on the way: it moves at once.
 bool changesSides(const Mark& before, const Seen& was, const Mark& after, const Seen& is);
 
 // Both figures at their own times, `share` of the way, from 0 to 1, eased already.

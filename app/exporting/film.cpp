@@ -34,7 +34,7 @@ bool hasJump(const Figure& figure, const std::optional<Figure>& before) {
     });
 }
 
-// Two texts that fade into each other are unreadable, so captions and slide text switch at once.
+// Captions and slide text switch at once, instead of sliding or fading in.
 Figure withTextOf(Figure picture, const Figure& now) {
     const auto isText = [](const Mark& mark) { return mark.id == "caption" || isSlideText(mark); };
     std::erase_if(picture.marks, isText);

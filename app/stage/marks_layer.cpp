@@ -60,8 +60,8 @@ Mark MarksLayer::asSeen(const Shown& shown) const {
                         : appearing(*shown.mark, time_, eased());
 }
 
-// In fast play a picture follows before the last one has slid in: then words would stay half
-// faded, one over the other, so that after a few of those each is shown at once.
+// In fast playback, a figure arrives before the last one has settled. Marks would stay half faded,
+// so after a few such figures, each is shown at once.
 bool MarksLayer::isHurried() {
     constexpr int mostHurried = 4;
     const bool isEarly =
@@ -121,7 +121,7 @@ Shown MarksLayer::paired(const Mark& mark, Earlier& earlier) {
     Shown* was = tweening_ ? earlier.takeForTween(mark, {figure_.get(), time_})
                            : earlier.take(mark.id.key());
     if (!was) {
-        shown.changes = tweening_;
+        shown.changes = tweening_ && (mark.layer != Layer::labels || jumps(mark));
     } else {
         const Mark& seen = was->before ? *was->before : *was->mark;
         const bool same =
@@ -144,7 +144,8 @@ Shown MarksLayer::paired(const Mark& mark, Earlier& earlier) {
 // What is gone fades where it was, in its layer.
 void MarksLayer::fadeOut(const Shown& gone) {
     Shown shown;
-    shown.before = gone.before ? gone.before : std::make_shared<Mark>(*gone.mark);
+    shown.before = std::make_shared<Mark>(leaving(gone.before ? *gone.before : *gone.mark));
+    if (shown.before->parts.empty()) return;
     shown.changes = true;
     cutIntoPieces(shown, *shown.before);
     const Layer layer = shown.before->layer;

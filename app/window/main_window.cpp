@@ -278,7 +278,7 @@ void MainWindow::enableCommands() {
 
 void MainWindow::showLessons(const QString& topic, const QString& lesson) {
     leaveRunFor(learnPage_);
-    learnPage_->overview().setReview(reviewCount());
+    learnPage_->overview().setReview(reviewCount(), !review_->practice(0).empty());
     topic.isEmpty() ? learnPage_->showCourses() : learnPage_->showCourse(topic, lesson);
 }
 
@@ -291,9 +291,9 @@ void MainWindow::openLesson(const QString& id) {
 
 int MainWindow::reviewCount() const { return static_cast<int>(review_->questions().size()); }
 
-void MainWindow::showReview() {
+void MainWindow::showReview(bool isPractice) {
     leaveRunFor(reviewPage_);
-    reviewPage_->begin();
+    isPractice ? reviewPage_->practice() : reviewPage_->begin();
 }
 
 void MainWindow::showBeliefs(const QString& first) {

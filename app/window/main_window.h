@@ -85,7 +85,7 @@ public:
     // All there is to learn; or the course of a topic, at one of its lessons.
     void showLessons(const QString& topic = {}, const QString& lesson = {});
     // Today's review, and how many questions it has.
-    void showReview();
+    void showReview(bool isPractice = false);
     int reviewCount() const;
     // What many believe and is not so: all of it, from this one on ("M6").
     void showBeliefs(const QString& first = {});

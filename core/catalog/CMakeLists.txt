@@ -24,7 +24,8 @@ lockstep_embed_files("${CMAKE_CURRENT_BINARY_DIR}/embedded_lessons.cpp"
 # questions by place. Later releases keep them by question, so it never grows.
 lockstep_embed_files("${CMAKE_CURRENT_BINARY_DIR}/released_lessons.cpp"
   FUNCTION releasedLessons ROOT "${root}"
-  FILES "${root}/core/lesson/released_lessons.txt")
+  FILES "${root}/core/lesson/released_lessons.txt"
+        "${root}/core/lesson/released_question_ids.txt")
 
 add_library(lockstep_embedded STATIC embedded.cpp embedded.h
   "${CMAKE_CURRENT_BINARY_DIR}/embedded_sources.cpp"

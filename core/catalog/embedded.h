@@ -19,7 +19,8 @@ std::span<const EmbeddedFile> embeddedSources();
 // The lessons and the images beside them; ordered by path.
 std::span<const EmbeddedFile> embeddedLessons();
 
-// One file: what the lessons of release 0.2.0 asked, see lesson/outline.h.
+// Two files: what the lessons of release 0.2.0 asked, and the ids of all
+// released questions. See lesson/outline.h.
 std::span<const EmbeddedFile> releasedLessons();
 
 // The text of one of them. It lives as long as the program; a path that is not

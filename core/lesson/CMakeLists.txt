@@ -11,6 +11,7 @@ lockstep_optimise(1)
 add_library(lockstep_lesson STATIC
   ahead.cpp ahead.h
   checker.cpp checker.h
+  counterparts.cpp
   course.cpp
   course_checker.cpp course.h
   excellence.cpp excellence.h

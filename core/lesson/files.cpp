@@ -134,6 +134,14 @@ bool hasLessonEnding(std::string_view path) {
 
 std::vector<LessonFile> embeddedLessonFiles() { return embeddedThat(isLesson); }
 
+std::optional<LessonFile> embeddedLessonFile(const std::string& id) {
+    const std::string name = "lessons/" + id + ".md";
+    const std::string_view text = embeddedLesson(name);
+    if (text.data() == nullptr || !isLesson(name)) return std::nullopt;
+    return LessonFile{name, std::string(text), true,
+                      fs::path(name).parent_path()};
+}
+
 std::vector<LessonFile> embeddedGlossaries() {
     return embeddedThat(isGlossary);
 }

@@ -80,6 +80,7 @@ AskedMark markOf(const Ask& ask, PieceKey place) {
     AskedMark mark{
         false, ask.kind, place, wordsOf(ask.text), senseOf(ask.answer.text),
         {}};
+    mark.id = ask.id;
     for (const Choice& choice : ask.choices) {
         mark.choices.push_back(markOf(choice, ask));
     }
@@ -110,168 +111,10 @@ bool readAsked(std::istringstream& words, AskedMark& asked) {
     while (words >> choice.words >> dot >> choice.test) {
         asked.choices.push_back(choice);
     }
+    words.clear();
+    if (words.get() == '#') words >> asked.id;
     return true;
 }
-
-using Choices = std::vector<ChoiceMark>;
-
-// A right choice and its like with a wrong reason are one outcome.
-std::size_t countOutcomes(const Choices& choices) {
-    const auto hasRightOne = [&](const ChoiceMark& choice) {
-        return std::any_of(
-            choices.begin(), choices.end(), [&](const ChoiceMark& other) {
-                return choice.test == ChoiceMark::forAWrongReason(other.test);
-            });
-    };
-    return choices.size() - static_cast<std::size_t>(std::count_if(
-                                choices.begin(), choices.end(), hasRightOne));
-}
-
-// By choice before, its place now; nothing if they are not the same choices.
-std::optional<std::vector<std::size_t>> placesOf(const Choices& before,
-                                                 const Choices& now) {
-    const bool isAsMany =
-        before.size() == now.size() || before.size() == countOutcomes(now);
-    if (!isAsMany) return {};
-    std::vector<std::size_t> places(before.size(), nowhere);
-    std::vector<bool> taken(now.size());
-    const auto take = [&](std::size_t one, std::size_t place) {
-        places[one] = place;
-        taken[place] = true;
-    };
-    for (std::size_t one = 0; one < before.size(); ++one) {
-        for (std::size_t at = 0; at < now.size(); ++at) {
-            if (taken[at] || now[at].words != before[one].words) continue;
-            take(one, at);
-            break;
-        }
-    }
-    for (std::size_t one = 0; one < before.size(); ++one) {
-        if (places[one] != nowhere) continue;
-        std::size_t at = 0;
-        while (at < now.size() &&
-               (taken[at] || now[at].test != before[one].test))
-            ++at;
-        if (at == now.size()) return {};
-        take(one, at);
-    }
-    return places;
-}
-
-// Whether it is computed what is right, so that this alone tells much.
-bool isComputed(const AskedMark& asked) {
-    return asked.sense != 0 ||
-           std::any_of(asked.choices.begin(), asked.choices.end(),
-                       [](const ChoiceMark& choice) {
-                           return choice.test > ChoiceMark::typedRight &&
-                                  choice.test != ChoiceMark::forAWrongReason(
-                                                     ChoiceMark::typedRight);
-                       });
-}
-
-bool saysHalfTheSame(const Choices& before, const Choices& now) {
-    const auto same = std::count_if(
-        before.begin(), before.end(), [&](const ChoiceMark& choice) {
-            return std::any_of(now.begin(), now.end(), [&](const auto& other) {
-                return other.words == choice.words;
-            });
-        });
-    return static_cast<std::size_t>(same) * 2 >= before.size();
-}
-
-bool asksForTheSame(const AskedMark& before, const AskedMark& now) {
-    return before.sense == now.sense &&
-           (isComputed(before) || saysHalfTheSame(before.choices, now.choices));
-}
-
-class Finder {
-public:
-    Finder(const Outline& before, const Outline& now)
-        : before_(before), now_(now), taken_(now.asked.size()) {
-        found_.asked.resize(before.asked.size());
-        found_.pages.assign(before.headings.size(), nowhere);
-        pageTaken_.resize(now.headings.size());
-    }
-
-    Counterparts find() {
-        pagesByHeading();
-        pagesByQuestion();
-        pagesByPlace();
-        const auto sameWords = [](const AskedMark& a, const AskedMark& b) {
-            return a.words == b.words;
-        };
-        // The same words may be asked on several pages: each keeps its own.
-        pair(true, sameWords);
-        pair(false, sameWords);
-        pair(true, asksForTheSame);
-        return std::move(found_);
-    }
-
-private:
-    void takePage(std::size_t before, std::size_t now) {
-        if (found_.pages[before] != nowhere || pageTaken_[now]) return;
-        found_.pages[before] = now;
-        pageTaken_[now] = true;
-    }
-
-    void pagesByHeading() {
-        for (std::size_t one = 0; one < before_.headings.size(); ++one) {
-            for (std::size_t at = 0; at < now_.headings.size(); ++at) {
-                if (now_.headings[at] == before_.headings[one]) {
-                    takePage(one, at);
-                }
-            }
-        }
-    }
-
-    void pagesByQuestion() {
-        for (const AskedMark& one : before_.asked) {
-            if (one.place.first == nowhere) continue;
-            for (const AskedMark& other : now_.asked) {
-                if (other.words == one.words) {
-                    takePage(one.place.first, other.place.first);
-                }
-            }
-        }
-    }
-
-    void pagesByPlace() {
-        for (std::size_t one = 0; one < found_.pages.size(); ++one) {
-            if (one > 0 && found_.pages[one - 1] == nowhere) continue;
-            const std::size_t next = one == 0 ? 0 : found_.pages[one - 1] + 1;
-            if (next < pageTaken_.size()) takePage(one, next);
-        }
-    }
-
-    template <class IsSame>
-    void pair(bool onItsPage, IsSame isSame) {
-        for (std::size_t one = 0; one < before_.asked.size(); ++one) {
-            const AskedMark& asked = before_.asked[one];
-            const std::size_t page = asked.place.first == nowhere
-                                         ? nowhere
-                                         : found_.pages[asked.place.first];
-            for (std::size_t at = 0; at < now_.asked.size(); ++at) {
-                const AskedMark& other = now_.asked[at];
-                if (found_.asked[one]) break;
-                if (taken_[at] || other.isGoal != asked.isGoal ||
-                    other.kind != asked.kind || !isSame(asked, other) ||
-                    (onItsPage && other.place.first != page)) {
-                    continue;
-                }
-                auto choices = placesOf(asked.choices, other.choices);
-                if (!choices) continue;
-                found_.asked[one] = Counterpart{at, std::move(*choices)};
-                taken_[at] = true;
-            }
-        }
-    }
-
-    const Outline& before_;
-    const Outline& now_;
-    std::vector<bool> taken_;
-    std::vector<bool> pageTaken_;
-    Counterparts found_;
-};
 
 }  // namespace
 
@@ -291,7 +134,8 @@ Outline outlineOf(const Lesson& lesson, std::string_view text) {
                                          {page, piece},
                                          wordsOf(goal->text),
                                          senseOf(goal->when.text),
-                                         {}});
+                                         {},
+                                         goal->id});
             }
         }
     }
@@ -306,6 +150,8 @@ std::string toLine(const AskedMark& asked) {
     for (const ChoiceMark& choice : asked.choices) {
         line << ' ' << choice.words << '.' << choice.test;
     }
+    // Release 0.3.0 stops reading at the '#'.
+    if (!asked.id.empty()) line << " #" << asked.id;
     line << '\n';
     return line.str();
 }
@@ -344,21 +190,6 @@ std::optional<Outline> releasedOutline(const std::string& lesson,
     for (std::string line; std::getline(lines, line);)
         readOutlineLine(line, outline);
     return outline;
-}
-
-std::size_t Counterparts::pageFor(std::size_t before,
-                                  std::size_t pagesNow) const {
-    if (pages.empty() || pagesNow == 0) return 0;
-    const std::size_t last = std::min(before, pages.size() - 1);
-    for (std::size_t page = last + 1; page-- > 0;) {
-        if (pages[page] == nowhere) continue;
-        return std::min(pages[page] + (page == last ? 0 : 1), pagesNow - 1);
-    }
-    return 0;
-}
-
-Counterparts findCounterparts(const Outline& before, const Outline& now) {
-    return Finder(before, now).find();
 }
 
 }  // namespace lockstep::lesson

@@ -40,6 +40,7 @@ struct AskedMark {
     std::uint32_t words = 0;
     std::uint32_t sense = 0;  // of `answer:` or a goal's `when:`; 0: none
     std::vector<ChoiceMark> choices;
+    std::string id = {};  // empty if the lesson gives none
 
     bool operator==(const AskedMark&) const = default;
 };
@@ -70,7 +71,12 @@ inline constexpr std::size_t nowhere = static_cast<std::size_t>(-1);
 
 // Which question of a lesson's later text is which of an earlier one.
 //
-// A question is the same
+// If both have an id, the ids decide, provided that the kind and the number of
+// choices are unchanged. Choices are matched by their words, then by what makes
+// them right, and otherwise by position. Questions of released lessons had no
+// ids; released_question_ids.txt supplies them.
+//
+// Without ids, a question is the same
 //   1. if its words are the same, wherever it stands now; or
 //   2. if it still stands on its page and asks for the same: its expression is
 //      the same, and what makes its choices right. Where nothing is computed,

@@ -25,6 +25,15 @@ std::vector<std::string> givenWords(const Ask& ask, const GivenAnswer& given) {
     return wordsOfAll(ask, answer.picked);
 }
 
+// Without `explain:`, the feedback of the right choice explains the answer.
+std::vector<Node> explanationOf(const Ask& ask, const AnswerKey& key) {
+    if (!ask.explain.empty()) return ask.explain;
+    for (std::size_t at = 0; at < ask.choices.size(); ++at) {
+        if (key.right[at]) return ask.choices[at].feedback;
+    }
+    return ask.otherwise;
+}
+
 void addQuestions(const PagePlayer& player, std::size_t page,
                   const Progress& progress, Results& results) {
     for (const PagePlayer::Question& question : player.questions()) {
@@ -39,6 +48,7 @@ void addQuestions(const PagePlayer& player, std::size_t page,
         }
         if (question.key) {
             result.right = rightWords(*question.ask, *question.key);
+            result.explanation = explanationOf(*question.ask, *question.key);
         }
         results.questions.push_back(std::move(result));
     }

@@ -26,7 +26,8 @@ struct QuestionResult {
     AnswerState state = AnswerState::skipped;  // also if it was never reached
     std::vector<std::string> given;
     std::vector<std::string> right;
-    std::string note;  // what the learner says was wrong
+    std::string note;               // what the learner says was wrong
+    std::vector<Node> explanation;  // of the right answer
 };
 
 struct GoalResult {

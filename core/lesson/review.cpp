@@ -82,27 +82,31 @@ std::string topicOf(const std::string& lessonId) {
     return lessonId.substr(0, lessonId.find('/'));
 }
 
-// The questions of other topics' lessons that meet a misconception: those of
-// lessons that the learner knows, if there are any.
-std::vector<ReviewQuestion> inOtherClothes(
-    const Missed& missed, const std::vector<ReviewSource>& sources) {
-    std::vector<ReviewQuestion> known;
-    std::vector<ReviewQuestion> others;
-    if (missed.misconception.empty()) return known;
+// The questions on the pages that the learner has seen.
+std::vector<ReviewQuestion> seenQuestions(
+    const std::vector<ReviewSource>& sources) {
+    std::vector<ReviewQuestion> seen;
     for (const ReviewSource& source : sources) {
-        const Lesson& lesson = *source.lesson;
-        if (topicOf(lesson.meta.id) == topicOf(missed.question.lesson)) {
-            continue;
-        }
+        if (!source.isKnown) continue;
         for (const AskedMark& asked : source.outline->asked) {
-            if (asked.isGoal) continue;
-            const Ask& ask = askOf(lesson, asked.place);
-            if (!meets(ask, missed.misconception)) continue;
-            (source.isKnown ? known : others)
-                .push_back({0, &lesson, asked.place, false});
+            if (!asked.isGoal && asked.place.first <= source.furthest)
+                seen.push_back({nowhere, source.lesson, asked.place, false});
         }
     }
-    return known.empty() ? others : known;
+    return seen;
+}
+
+// Those from other topics that test the same misconception.
+std::vector<ReviewQuestion> relatedQuestions(
+    const Missed& missed, const std::vector<ReviewSource>& sources) {
+    if (missed.misconception.empty()) return {};
+    std::vector<ReviewQuestion> related = seenQuestions(sources);
+    std::erase_if(related, [&](const ReviewQuestion& one) {
+        return topicOf(one.lesson->meta.id) ==
+                   topicOf(missed.question.lesson) ||
+               !meets(askOf(*one.lesson, one.place), missed.misconception);
+    });
+    return related;
 }
 
 // What an observation is about may have been played on the page before.
@@ -182,7 +186,7 @@ std::vector<ReviewQuestion> Review::questions(
         if (questions.size() == most) break;
         const Missed& missed = missed_[at];
         // Another one each time, as far as there are.
-        auto others = inOtherClothes(missed, sources);
+        auto others = relatedQuestions(missed, sources);
         std::rotate(others.begin(),
                     others.begin() +
                         static_cast<std::ptrdiff_t>(
@@ -198,6 +202,26 @@ std::vector<ReviewQuestion> Review::questions(
         }
     }
     return questions;
+}
+
+std::vector<ReviewQuestion> Review::practice(
+    const std::vector<ReviewSource>& sources, std::size_t round) const {
+    std::set<std::pair<const Lesson*, PieceKey>> unlearned;
+    for (const Missed& missed : missed_) {
+        if (missed.right >= waits.size()) continue;
+        for (const ReviewSource& source : sources) {
+            if (const auto place = placeOf(missed.question, *source.outline))
+                unlearned.emplace(source.lesson, *place);
+        }
+    }
+    std::vector<ReviewQuestion> all = seenQuestions(sources);
+    std::stable_partition(all.begin(), all.end(), [&](const auto& one) {
+        return unlearned.contains({one.lesson, one.place});
+    });
+    std::vector<ReviewQuestion> chosen(std::min(mostADay, all.size()));
+    for (std::size_t at = 0; at < chosen.size(); ++at)
+        chosen[at] = all[(round * chosen.size() + at) % all.size()];
+    return chosen;
 }
 
 void Review::answered(std::size_t missed, bool isRight, Day today) {
@@ -252,6 +276,12 @@ Lesson cutTo(const Lesson& lesson, PieceKey question) {
     if (outcome < whole.pieces.size()) {
         page.pieces.push_back(whole.pieces[outcome]);
     }
+    const View asked = viewAt(lesson, number, at);
+    const View answered = viewOfFeedback(lesson, number, at);
+    page.views = {{0, asked.panels, asked.emphasis},
+                  {page.pieces.size() - (outcome < whole.pieces.size() ? 1 : 0),
+                   answered.panels, answered.emphasis}};
+    before.views.clear();
     cut.pages.back() = std::move(before);
     cut.pages.push_back(std::move(page));
     return cut;

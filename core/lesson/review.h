@@ -20,7 +20,8 @@ using Day = std::int32_t;
 struct ReviewSource {
     const Lesson* lesson = nullptr;
     const Outline* outline = nullptr;
-    bool isKnown = false;  // the learner has begun it
+    bool isKnown = false;            // the learner has begun it
+    std::size_t furthest = nowhere;  // the last page that the learner has seen
 };
 
 // A question that was answered wrongly.
@@ -41,8 +42,8 @@ struct ReviewQuestion {
 };
 
 // What was answered wrongly comes back after some days, in other clothes: with
-// a question of another topic's lesson that meets the same misconception, or
-// where there is none, once more itself.
+// a question about the same misconception from another topic's lesson that the
+// learner has opened, or where there is none, once more itself.
 class Review {
 public:
     // So many days after it was missed, and after each right answer.
@@ -56,6 +57,12 @@ public:
     // What is to be asked today; less what was asked today already.
     std::vector<ReviewQuestion> questions(
         const std::vector<ReviewSource>& sources, Day today) const;
+    // A few questions from pages that the learner has seen, whatever is due:
+    // missed ones first. Each round continues where the one before it ended.
+    // Their answers do not change the schedule, so `missed` is `nowhere`.
+    std::vector<ReviewQuestion> practice(
+        const std::vector<ReviewSource>& sources, std::size_t round) const;
+
     void answered(std::size_t missed, bool isRight, Day today);
     // The next day after this one on which something comes; 0: never.
     Day nextDay(Day today) const;

@@ -99,7 +99,7 @@ TEST(Tween, WhatIsNewAndJumpsSlidesInFromWhereItCame) {
     EXPECT_EQ(at(keys, 7).place, (Point{100, 40})) << "and stands there afterwards";
 }
 
-TEST(Tween, OtherWordsAndOtherShapesCrossFade) {
+TEST(Tween, ShapesCrossFadeAndTextSwitchesAtOnce) {
     Mark follower;
     follower.id = {"server", "S1"};
     follower.parts = {part("body", Circle{{}, 30}, filled(Ink::follower)),
@@ -108,13 +108,13 @@ TEST(Tween, OtherWordsAndOtherShapesCrossFade) {
     candidate.parts = {part("body", hexagon({}, 30), filled(Ink::candidate)),
                        words("role", "candidate", {}, 11, Weight::bold, Ink::candidate)};
     const Mark half = tween(follower, candidate, 0.4);
-    ASSERT_EQ(half.parts.size(), 4U);
+    ASSERT_EQ(half.parts.size(), 3U);
     EXPECT_DOUBLE_EQ(half.parts[0].style.opacity, 0.936) << "no ground shines through";
-    EXPECT_DOUBLE_EQ(half.parts[1].style.opacity, 0.6);
-    EXPECT_DOUBLE_EQ(half.parts[3].style.opacity, 0.4);
+    EXPECT_DOUBLE_EQ(half.parts[1].style.opacity, 0.4);
+    EXPECT_EQ(half.parts[2], candidate.parts[1]);
 }
 
-TEST(Tween, ALabelThatChangesSidesFadesOverInsteadOfSliding) {
+TEST(Tween, ALabelThatChangesSidesMovesAtOnceAndLeavesNoGhost) {
     Mark label;
     label.id = "packet/1/label";
     label.of = {"packet", 1};
@@ -133,8 +133,8 @@ TEST(Tween, ALabelThatChangesSidesFadesOverInsteadOfSliding) {
     const Figure half = tween(before, after, 0.5);
     ASSERT_EQ(half.marks.size(), 3U);
     EXPECT_EQ(half.marks[1].place, (Point{50, 20}));
-    EXPECT_DOUBLE_EQ(half.marks[1].parts[0].style.opacity, 0.5);
-    EXPECT_EQ(half.marks[2].place, (Point{0, -20}));
+    EXPECT_DOUBLE_EQ(half.marks[1].parts[0].style.opacity, 1);
+    EXPECT_TRUE(half.marks[2].parts.empty());
 }
 
 TEST(Tween, EasesOut) {

@@ -16,6 +16,7 @@ lockstep_test(test_lesson
   next_question_test.cpp
   page_player_test.cpp
   progress_test.cpp
+  question_ids_test.cpp
   reader_test.cpp
   results_test.cpp
   review_test.cpp
@@ -24,6 +25,7 @@ lockstep_test(test_lesson
   stopwatch_test.cpp
   tools_test.cpp
   trial_test.cpp
+  view_test.cpp
   LIBS lockstep_lesson lockstep_lab lockstep_catalog)
 target_compile_definitions(test_lesson PRIVATE "SLOWDOWN=${slowdown}")
 # Its files have many small texts, and the same names for them.

@@ -20,7 +20,7 @@ using ::testing::SizeIs;
 
 constexpr Day today = 20'000;
 
-// All lessons of the program, none of them begun.
+// All lessons of the program, all of them begun.
 class LessonReview : public ::testing::Test {
 protected:
     static void SetUpTestSuite() {
@@ -32,7 +32,7 @@ protected:
     }
     LessonReview() {
         for (std::size_t at = 0; at < lessons_.size(); ++at)
-            sources_.push_back({&lessons_[at], &outlines_[at], false});
+            sources_.push_back({&lessons_[at], &outlines_[at], true});
     }
 
     struct Wrong {
@@ -94,6 +94,33 @@ TEST_F(LessonReview, PrefersTheLessonsThatTheLearnerKnows) {
     for (ReviewSource& source : sources_)
         source.isKnown = source.lesson->meta.topic == "shard";
     EXPECT_EQ(on(today + 1).front().lesson->meta.topic, "shard");
+}
+
+TEST_F(LessonReview, NeverAsksFromALessonThatWasNotOpened) {
+    const Wrong wrong = miss("balance", "M9");
+    notice(wrong);
+    for (ReviewSource& source : sources_)
+        source.isKnown = source.lesson == &lessons_[wrong.source];
+    ASSERT_THAT(on(today + 1), SizeIs(1));
+    EXPECT_TRUE(on(today + 1).front().isTheSame);
+}
+
+TEST_F(LessonReview, PracticeStartsWithWhatWasMissedAndStaysOnPagesThatWereSeen) {
+    const Wrong wrong = miss("raft", "M2");
+    notice(wrong);
+    for (ReviewSource& source : sources_)
+        source.isKnown = false;
+    EXPECT_THAT(review_.practice(sources_, 0), IsEmpty());
+
+    sources_[wrong.source].isKnown = true;
+    sources_[wrong.source].furthest = wrong.place.first;
+    EXPECT_EQ(review_.practice(sources_, 0).at(0).place, wrong.place);
+    for (std::size_t round = 0; round < 4; ++round) {
+        for (const ReviewQuestion& asked : review_.practice(sources_, round)) {
+            EXPECT_EQ(asked.lesson, &lessons_[wrong.source]);
+            EXPECT_LE(asked.place.first, wrong.place.first);
+        }
+    }
 }
 
 TEST_F(LessonReview, AsksTheSameAgainWhereNoOtherTopicMeetsIt) {

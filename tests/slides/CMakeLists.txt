@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 lockstep_test(test_slides
+  diagram_check_test.cpp
   every_stop_test.cpp
   strip_test.cpp
   LIBS lockstep_slides lockstep_catalog)

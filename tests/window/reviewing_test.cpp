@@ -52,6 +52,14 @@ TEST_F(Reviewing, HasNothingForWhoeverMissedNothing) {
     EXPECT_TRUE(window->learnPage().isVisible());
 }
 
+TEST_F(Reviewing, OffersPracticeBeforeAnythingIsDue) {
+    missSomething();
+    ASSERT_EQ(window->reviewCount(), 0);
+    window->showReview(true);
+    EXPECT_EQ(page().title(), u"Practice"_s);
+    EXPECT_EQ(page().session().topic().id, "raft");
+}
+
 TEST_F(Reviewing, AsksTheNextDayWithItsSceneAndKeepsWhatCameOfIt) {
     missSomething();
     EXPECT_EQ(window->reviewCount(), 0);

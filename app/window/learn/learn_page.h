@@ -44,7 +44,7 @@ public:
 
 Q_SIGNALS:
     void lessonAsked(const QString& id);
-    void reviewAsked();
+    void reviewAsked(bool isPractice);
     // There is nothing further back on this page.
     void left();
 

@@ -36,7 +36,7 @@ void Overview::refresh() {
     scene_ = nullptr;
     wayOn_ = makeWayOn();
     top_->addWidget(wayOn_, 5);
-    due_ = review_ > 0 ? makeReview() : nullptr;
+    due_ = review_ > 0 || canPractice_ ? makeReview() : nullptr;
     if (due_) top_->addWidget(due_, 2);
     grid_ = makeCourses();
     column_->insertWidget(2, grid_);
@@ -103,15 +103,19 @@ QWidget* Overview::makeReview() {
     auto* column = columnIn(frame, {18, 14, 18, 14}, 4);
     column->addStretch(1);
     column->addWidget(makeLabel(tr("REVIEW"), "caps", frame));
-    column->addWidget(makeLabel(
-        review_ == 1 ? tr("1 question comes back") : tr("%1 questions come back").arg(review_),
-        "heading", frame));
-    column->addWidget(makeLabel(tr("What you missed, in a scene you know."), "body", frame));
+    const bool isDue = review_ > 0;
+    column->addWidget(makeLabel(!isDue         ? tr("Nothing is due today")
+                                : review_ == 1 ? tr("1 question is due")
+                                               : tr("%1 questions are due").arg(review_),
+                                "heading", frame));
+    column->addWidget(makeLabel(isDue ? tr("Try the ideas that you missed again.")
+                                      : tr("Answer a few questions from your lessons."),
+                                "body", frame));
     column->addSpacing(6);
-    auto* begin = new QPushButton(tr("Review"), frame);
+    auto* begin = new QPushButton(isDue ? tr("Review") : tr("Practice now"), frame);
     column->addWidget(begin, 0, Qt::AlignLeft);
     column->addStretch(1);
-    connect(begin, &QPushButton::clicked, this, &Overview::reviewAsked);
+    connect(begin, &QPushButton::clicked, this, [this, isDue] { Q_EMIT reviewAsked(!isDue); });
     return frame;
 }
 

@@ -22,7 +22,10 @@ public:
     // Progress may have changed since.
     void refresh();
     // So many questions are due to come back; without any nothing is said of them.
-    void setReview(int questions) { review_ = questions; }
+    void setReview(int dueQuestions, bool canPractice) {
+        review_ = dueQuestions;
+        canPractice_ = canPractice;
+    }
 
     // "Start here" or "Go on"; null once all lessons are done.
     QPushButton* goOnButton() { return goOn_; }
@@ -31,7 +34,7 @@ public:
 Q_SIGNALS:
     void lessonAsked(const QString& id);
     void courseAsked(const QString& topic);
-    void reviewAsked();
+    void reviewAsked(bool isPractice);
     void beliefsAsked();
 
 protected:
@@ -53,6 +56,7 @@ private:
     QWidget* scene_ = nullptr;  // beside what to go on with
     QWidget* due_ = nullptr;
     int review_ = 0;
+    bool canPractice_ = false;
     QPushButton* goOn_ = nullptr;
     CardGrid* grid_ = nullptr;
 };

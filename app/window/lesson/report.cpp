@@ -95,6 +95,8 @@ void LessonReport::addMissed() {
         if (!result.note.empty()) {
             said += u'\n' + tr("You wrote: %1").arg(QString::fromStdString(result.note));
         }
+        // A question that is still open keeps its answer for the second try.
+        if (result.state == AnswerState::wrong) said += u'\n' + plainOf(result.explanation);
         addMissed(plainOf(result.ask->text), said, result.where);
     }
     for (const lesson::GoalResult& result : results.goals) {

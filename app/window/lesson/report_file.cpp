@@ -56,6 +56,8 @@ void addQuestion(const QuestionResult& result, QList<Line>& lines) {
     if (result.state != AnswerState::right) {
         lines << Line{item, joined(result.right, kind), LessonReport::tr("Right")};
     }
+    if (const QString why = plainOf(result.explanation); !why.isEmpty())
+        lines << Line{item, why, LessonReport::tr("Explanation")};
     if (!result.note.empty()) {
         lines << Line{item, QString::fromStdString(result.note), LessonReport::tr("Note")};
     }

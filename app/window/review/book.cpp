@@ -26,7 +26,9 @@ lesson::Day ReviewBook::day() const { return static_cast<lesson::Day>(firstDay.d
 std::vector<lesson::ReviewSource> ReviewBook::sources() const {
     std::vector<lesson::ReviewSource> sources;
     for (const auto& one : shelf_.lessons()) {
-        sources.push_back({&one->lesson, &one->outline, shelf_.progressOf(*one).started()});
+        const lesson::Progress progress = shelf_.progressOf(*one);
+        sources.push_back({&one->lesson, &one->outline, progress.started(),
+                           progress.done ? lesson::nowhere : progress.furthest});
     }
     return sources;
 }
@@ -56,6 +58,10 @@ void ReviewBook::notice() {
 
 std::vector<lesson::ReviewQuestion> ReviewBook::questions() const {
     return review_.questions(sources(), day());
+}
+
+std::vector<lesson::ReviewQuestion> ReviewBook::practice(std::size_t round) const {
+    return review_.practice(sources(), round);
 }
 
 void ReviewBook::answered(std::size_t missed, bool isRight) {

@@ -73,10 +73,13 @@ QWidget* ReviewPage::buildColumn() {
     beliefs_ = new QPushButton(tr("What many believe"), side);
     setRole(beliefs_, "link");
     connect(beliefs_, &QPushButton::clicked, this, &ReviewPage::beliefsAsked);
+    practice_ = new QPushButton(tr("Practice now"), side);
+    connect(practice_, &QPushButton::clicked, this, &ReviewPage::practice);
     auto* foot = new QHBoxLayout;
     foot->setContentsMargins(sides);
     foot->addWidget(beliefs_);
     foot->addStretch(1);
+    foot->addWidget(practice_);
     foot->addWidget(next_);
     column->addLayout(foot);
     connect(page_, &LessonPage::grew, this, [this](QWidget* widget) {
@@ -87,7 +90,13 @@ QWidget* ReviewPage::buildColumn() {
 
 void ReviewPage::begin() {
     book_.notice();
-    questions_ = book_.questions();
+    ask(book_.questions());
+}
+
+void ReviewPage::practice() { ask(book_.practice(practiceRounds_++)); }
+
+void ReviewPage::ask(std::vector<lesson::ReviewQuestion> questions) {
+    questions_ = std::move(questions);
     at_ = 0;
     right_ = 0;
     questions_.empty() ? showEnd() : showNext();
@@ -101,7 +110,9 @@ void ReviewPage::showNext() {
     isAnswered_ = false;
     setSceneShown(true);
     count_->setText(tr("REVIEW · %1 OF %2").arg(at_).arg(questions_.size()));
-    title_->setText(asked.isTheSame ? tr("Once more") : tr("The same idea elsewhere"));
+    title_->setText(asked.missed == lesson::nowhere ? tr("Practice")
+                    : asked.isTheSame               ? tr("Once more")
+                                                    : tr("The same idea elsewhere"));
     const auto& topic = session_.catalog().find(asked.lesson->meta.topic)->info();
     origin_->setText(tr("From %1: %2")
                          .arg(QString::fromStdString(topic.title),
@@ -135,6 +146,7 @@ void ReviewPage::setSceneShown(bool shown) {
     scene_->setVisible(shown);
     scroll_->setVisible(shown);
     beliefs_->setVisible(!shown);
+    practice_->setVisible(!shown && !book_.practice(0).empty());
     side_->setMinimumWidth(shown ? 0 : look_.pixels(520));
     layout()->setAlignment(side_, shown ? Qt::Alignment() : Qt::AlignCenter);
 }

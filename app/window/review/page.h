@@ -30,6 +30,8 @@ public:
 
     // Begins with what is due today.
     void begin();
+    // Asks a few questions from the lessons that the learner has opened, due or not.
+    void practice();
 
     const Session& session() const { return session_; }
     LessonPage& page() { return *page_; }
@@ -46,6 +48,7 @@ protected:
 private:
     QWidget* buildScene(const figures::FigureCatalog& figures);
     QWidget* buildColumn();
+    void ask(std::vector<lesson::ReviewQuestion> questions);
     void showNext();
     void showEnd();
     void setSceneShown(bool shown);
@@ -57,6 +60,7 @@ private:
     Session session_;  // its own, so that no other run is left
     std::vector<lesson::ReviewQuestion> questions_;
     std::size_t at_ = 0;  // how many were begun
+    std::size_t practiceRounds_ = 0;
     int right_ = 0;
     bool isAnswered_ = false;
     lesson::Progress progress_;
@@ -64,6 +68,7 @@ private:
     QWidget* scene_ = nullptr;
     QWidget* side_ = nullptr;
     QPushButton* beliefs_ = nullptr;
+    QPushButton* practice_ = nullptr;
     StageView* stage_ = nullptr;
     NarrationBar* narration_ = nullptr;
     QLabel* count_ = nullptr;

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The diagram checks of `lockstep check`, and every built-in lesson under them.
+#include "slides/diagram_check.h"
+
+#include <gmock/gmock.h>
+
+#include "drawing/legibility.h"
+#include "figures/view.h"
+#include "lesson/files.h"
+#include "lesson/run.h"
+#include "lesson/samples.h"
+
+namespace lockstep::slides {
+namespace {
+
+using lesson::testing::fenced;
+using ::testing::Contains;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+
+struct Findings {
+    std::vector<std::string> errors;
+    std::vector<std::string> warnings;
+};
+
+Findings checkDiagramsOf(const std::string& text) {
+    const Catalog catalog = allTopics();
+    const figures::FigureCatalog figures = figures::allFigures();
+    const lesson::Reading reading = lesson::readLesson("sample.md", text);
+    EXPECT_THAT(lesson::testing::lines(reading.faults), IsEmpty());
+    lesson::Faults errors;
+    lesson::Faults warnings;
+    checkOptions(true, catalog, figures).checkDiagrams(reading.lesson, errors, warnings);
+    return {lesson::testing::lines(errors.sorted()), lesson::testing::lines(warnings.sorted())};
+}
+
+Findings checkPage(const std::string& body) {
+    return checkDiagramsOf(lesson::testing::lessonWith(body));
+}
+
+// A second question looks back at the first one's outcome, so nothing is hidden by default.
+std::string questionsAboutVotes(const std::string& extraField) {
+    return fenced("do", "timeout S1\n") +
+           fenced("ask", "kind: number\ntext: Steps?\nanswer: step\notherwise: No.\n") +
+           fenced("ask",
+                  "kind: one\nrole: observe\ntext: Votes?\nanswer: S1.votes\n" + extraField +
+                      "choices:\n  - {text: S1, feedback: a}\n  - {text: S2, feedback: b}\n");
+}
+
+TEST(DiagramCheck, ReportsAVisibleAnswerUntilItIsHiddenOrDeclared) {
+    const std::string view = fenced("view", "panels: cluster\n");
+    EXPECT_THAT(checkPage(view + questionsAboutVotes("")).errors,
+                Contains(HasSubstr("the diagram shows the answer")));
+    EXPECT_THAT(checkPage(view + questionsAboutVotes("hide: S1.votes\n")).errors, IsEmpty());
+    EXPECT_THAT(checkPage(view + questionsAboutVotes("show: S1.votes\n")).errors, IsEmpty());
+}
+
+TEST(DiagramCheck, OnlyWarnsAboutALessonWithoutViewBlocks) {
+    const Findings found = checkPage(questionsAboutVotes(""));
+    EXPECT_THAT(found.errors, IsEmpty());
+    EXPECT_THAT(found.warnings, Contains(HasSubstr("the diagram shows the answer")));
+}
+
+TEST(DiagramCheck, NamesThePanelsAndItemsThatExist) {
+    const auto errors =
+        checkPage(fenced("view", "panels: log\nhighlight: S9\n") + "Text.\n").errors;
+    EXPECT_THAT(errors, Contains(::testing::AllOf(HasSubstr("no panel 'log'"), HasSubstr("logs"))));
+    EXPECT_THAT(errors,
+                Contains(::testing::AllOf(HasSubstr("no item 'S9'"), HasSubstr("server/S1"))));
+}
+
+TEST(Callouts, CoverNoTextInAnyTopic) {
+    const Catalog catalog = allTopics();
+    const figures::FigureCatalog figures = figures::allFigures();
+    for (const auto& topic : catalog.topics()) {
+        std::vector<Fault> faults;
+        const auto run = lesson::playScript({"topic " + topic->info().id, {}}, catalog, faults);
+        const figures::TopicFigures& drawn = *figures.find(topic->info().id);
+        figures::View view;
+        const drawing::Figure plain = buildFigure(drawn, run->moment(), view);
+        const auto node =
+            std::find_if(plain.marks.begin(), plain.marks.end(),
+                         [](const auto& mark) { return mark.role != drawing::Role::decoration; });
+        ASSERT_NE(node, plain.marks.end()) << topic->info().id;
+        view.callouts = {{node->id.key(), "This sentence explains why the item matters."}};
+        const drawing::Figure figure = buildFigure(drawn, run->moment(), view);
+        EXPECT_TRUE(findMark(figure, node->id.child("callout").key())) << topic->info().id;
+        EXPECT_TRUE(findMark(figure, node->id.child("highlight").key())) << topic->info().id;
+        EXPECT_THAT(legibilityProblems(figure, 0), IsEmpty()) << topic->info().id;
+    }
+}
+
+class EveryDiagram : public ::testing::TestWithParam<std::string> {};
+
+TEST_P(EveryDiagram, ChoosesItsPanelsIsLegibleAndHidesTheAnswer) {
+    for (const lesson::LessonFile& file : lesson::embeddedLessonFiles()) {
+        if (file.folder.filename() != GetParam()) continue;
+        const lesson::Lesson lesson = lesson::readLesson(file.name, file.text).lesson;
+        EXPECT_FALSE(viewAt(lesson, 0, lesson.pages[0].pieces.size()).panels.empty()) << file.name;
+        EXPECT_THAT(checkDiagramsOf(file.text).errors, IsEmpty()) << file.name;
+    }
+}
+
+std::vector<std::string> courseFolders() {
+    std::vector<std::string> folders;
+    for (const lesson::LessonFile& file : lesson::embeddedCourseFiles())
+        folders.push_back(file.folder.filename().string());
+    return folders;
+}
+
+INSTANTIATE_TEST_SUITE_P(Topics, EveryDiagram, ::testing::ValuesIn(courseFolders()),
+                         [](const auto& topic) { return topic.param; });
+
+}  // namespace
+}  // namespace lockstep::slides
