@@ -1,4 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-add_library(lockstep_figures_queue STATIC calls_lane.cpp queue_figure.cpp queue_lane.cpp tokens.cpp)
+add_library(lockstep_figures_queue STATIC
+  calls_panel.cpp
+  queue_figure.cpp
+  queue_panel.cpp
+  results.cpp
+  tokens.cpp)
 target_link_libraries(lockstep_figures_queue
   PUBLIC lockstep_figures_catalog PRIVATE lockstep_queue)

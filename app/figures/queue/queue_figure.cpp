@@ -1,80 +1,71 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <fmt/core.h>
+
 #include "figures/legend.h"
 #include "figures/queue/scene.h"
 
 namespace lockstep::figures::queue {
 namespace {
 
-std::string descriptionOf(const core::World& world) {
-    std::string text;
-    if (world.runsCalls())
-        text += std::to_string(world.chain.asked) + " calls; " +
-                std::to_string(world.chain.answers.served) + " were answered and " +
-                std::to_string(world.chain.answers.failed) + " failed. ";
-    if (world.runsQueue())
-        text += std::to_string(world.queue.accepted) + " messages were accepted; " +
-                std::to_string(world.queue.done) + " are done and " +
-                std::to_string(core::waitingIn(world.queue)) + " wait.";
+Phrase descriptionOf(const core::World& world) {
+    Phrase text = "Work flows from left to right.";
+    if (world.runsCalls()) {
+        text += revealing("calls.done",
+                          fmt::format(" Calls: {} answered, {} failed.", world.chain.answers.served,
+                                      world.chain.answers.failed));
+    }
+    if (world.runsQueue()) {
+        text += revealing("done", fmt::format(" Messages: {} accepted, {} done, {} waiting.",
+                                              world.queue.accepted, world.queue.done,
+                                              core::waitingIn(world.queue)));
+    }
     return text;
-}
-
-// A row for each consumer and each partition. More than six consumers take several columns.
-Size minimumQueueSize(const core::World& world) {
-    const core::Settings& settings = world.settings;
-    const double partitions = std::min(5.0, static_cast<double>(visiblePartitions(world).size()));
-    const double store = 25 + 25 * partitions + (settings.receives ? 84 : 0);
-    if (settings.consumers > 6) return {620, laneHead + std::max(160.0, store)};
-    return {372, laneHead + std::max({124.0, 42.0 * settings.consumers, store})};
 }
 
 Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     const Step step(moment);
     Diagram diagram{"No requests yet.", descriptionOf(step.after), {}};
-    const auto addLane = [&](const char* name, Size minimum, auto* add) {
-        const auto draw = [step, add](Figure& figure, const Rect& area) {
-            constexpr double maxHeight = 330;
-            add(figure, step,
-                around(area.center(), {area.width, std::min(area.height, maxHeight)}));
-        };
-        diagram.panels.push_back({name, {{Dock::center, minimum, {868, 264}}}, draw});
-    };
-    if (step.after.runsCalls())
-        addLane("calls", {std::clamp(60 + 104.0 * step.after.settings.stages, 372.0, 620.0), 150},
-                addCalls);
-    if (step.after.runsQueue()) addLane("queue", minimumQueueSize(step.after), addQueue);
+    if (step.after.runsCalls()) diagram.panels.push_back(callsPanel(step));
+    if (step.after.runsQueue()) diagram.panels.push_back(queuePanel(step));
+    if (!step.after.runsCalls()) diagram.panels.push_back(logPanel(moment));
+    diagram.panels.push_back(totalsPanel(step));
     return diagram;
 }
 
 Figure queueLegend(Size room) {
-    const auto token = [](const char* text, Look look) {
-        return [=](Mark& mark) { addToken(mark, text, look); };
+    const auto token = [](const char* text, Ink ink, bool isDashed = false, const char* key = "") {
+        return [=](Mark& mark) {
+            addTokenShape(mark, {{}, text, {}, ink, isDashed, key}, largeToken);
+        };
+    };
+    const auto ring = [](Mark& mark) {
+        mark.add("track", Circle{{}, 15}, stroked(Ink::line, 3));
+        mark.add("left", Arc{{}, 15, 0, 250}, stroked(Ink::candidate, 3));
     };
     return legendOf(
         "Calls and queues",
         {{"CALLS",
-          {{"At work", "a stage does its part", token("7", Look::works)},
-           {"Waits", "for a free thread", token("8", Look::waits)},
-           {"Held up", "a thread that waits for the next stage", token("7", Look::holds)}}},
+          {{"Busy thread", "working on call 7", token("7", Ink::request)},
+           {"Blocked thread", "waiting for the next stage", token("7", Ink::candidate, true)}}},
          {"MESSAGES",
-          {{"Waits", "in the queue", token("8", Look::waits)},
-           {"At work", "hidden from others until it is acknowledged", token("7", Look::works)},
-           {"Acknowledged first", "a crash loses it now", token("7", Look::settled)},
-           {"Hidden", "its consumer is gone, and nobody knows yet", token("7", Look::hidden)},
-           {"Dead letter", "taken too often, and never done", token("7", Look::dead)},
-           {"Poisoned", "it always fails", token("7!", Look::waits)},
-           {"With a key", "the key selects the partition", token("7 ann", Look::waits)},
-           {"Key remapped", "newer messages with its key can overtake it",
-            token("7 ann", Look::remapped)}}}},
+          {{"Message", "numbered in the order of publishing", token("8", Ink::request)},
+           {"Visibility timeout", "when it runs out, the message is redelivered", ring},
+           {"No longer held", "acknowledged early, or timed out", token("8", Ink::request, true)},
+           {"Poison message", "fails on every attempt", token("7!", Ink::no)},
+           {"Message with a key", "the key selects the partition",
+            token("7", Ink::request, false, "ann")},
+           {"Remapped key", "newer messages with its key can overtake it",
+            token("7", Ink::request, true, "ann")}}}},
         room);
 }
 
-// What each way comes to, on one scale.
+// Calls and messages share a scale in each chart.
 std::vector<ChartSpec> charts() {
-    return {{"waiting", "What waits", {"calls-waiting", "queue-waiting"}},
-            {"latency", "How long those wait who ask", {"calls-latency", "queue-latency"}},
-            {"done", "What is done", {"calls-done", "queue-done"}},
+    return {{"waiting", "Backlog", {"calls-waiting", "queue-waiting"}},
+            {"latency", "Latency for clients and producers", {"calls-latency", "queue-latency"}},
+            {"done", "Completed work", {"calls-done", "queue-done"}},
             {"age", "Age of the oldest message", {"age"}},
-            {"trouble", "Done twice, and dead letters", {"twice", "dead"}}};
+            {"trouble", "Duplicates and dead letters", {"twice", "dead"}}};
 }
 
 // Messages wait in a row, and one is being done.
@@ -90,6 +81,28 @@ void emblem(Mark& mark) {
 
 }  // namespace
 
+Token messageToken(const core::World& world, core::Number number, ItemId id, Phrase description) {
+    constexpr double maxKeyWidth = 64;
+    Token token{std::move(id), std::to_string(number), std::move(description)};
+    if (const Symbol key = core::messageOf(world, number).key; key != Symbol::none) {
+        const Setup& setup = *world.setup;
+        token.key = elided(setup.label(setup.symbols.text(key)), maxKeyWidth, size::small);
+    }
+    if (world.isPoisoned(number)) {
+        token.text += '!';
+        token.ink = Ink::no;
+    }
+    return token;
+}
+
+std::vector<Note> arrivalNotes(const core::World& world, const std::string& noun) {
+    constexpr std::int64_t million = 1'000'000;
+    const auto& rate = world.settings.arrivals;
+    if (!rate) return {};
+    return {{fmt::format("{} {} per second", text::fixedPoint(*rate, million),
+                         text::noun(*rate == million ? 1 : 2, noun))}};
+}
+
 void addTo(FigureCatalog& catalog) {
     catalog.add({.topic = "queue",
                  .diagram = diagram,
@@ -97,7 +110,9 @@ void addTo(FigureCatalog& catalog) {
                  .charts = charts(),
                  .emblem = emblem,
                  .pace = 0.5,
-                 .opening = "topic queue\narrivals 4\n"});
+                 .opening = "topic queue\narrivals 4\n",
+                 .stateFacts = {"waiting", "in-flight", "blocked", "dead", "calls.waiting",
+                                "SERVER.message", "SERVER.threads"}});
 }
 
 }  // namespace lockstep::figures::queue

@@ -1,133 +1,136 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/queue/scene.h"
+#include "figures/queue/tokens.h"
+
+#include <fmt/core.h>
 
 namespace lockstep::figures::queue {
 namespace {
 
-constexpr double gap = 5;
-constexpr double moreWidth = 34;
+constexpr double tokenGap = 4;
+constexpr double timerWidth = 15;
 
-Style styleOf(Look look) {
-    switch (look) {
-        case Look::works: return outlined(Ink::request.soft(), Ink::request, 1.8);
-        case Look::waits: return outlined(Ink::candidate.soft(), Ink::candidate, 1.3);
-        case Look::holds: return outlined(Ink::panel, Ink::request, 1.3, Dash::dashed);
-        case Look::hidden: return outlined(Ink::panel, Ink::muted, 1.3, Dash::dotted);
-        case Look::remapped: return outlined(Ink::candidate.soft(), Ink::no, 1.8, Dash::dotted);
-        case Look::dead: return outlined(Ink::no.soft(), Ink::no, 1.5);
-        case Look::settled: return outlined(Ink::request.soft(), Ink::no, 1.8, Dash::dashed);
+bool hasKeyBelow(const Token& token, double height) {
+    return !token.key.empty() && height >= largeToken;
+}
+
+Phrase firstLineOf(const Token& token, double height) {
+    if (token.key.empty() || hasKeyBelow(token, height)) return token.text;
+    return token.text + ' ' + token.key;
+}
+
+double tokenTextSize(double height) { return height >= largeToken ? size::label : size::small; }
+
+}  // namespace
+
+void addNotes(Mark& mark, const std::vector<Note>& notes, const Rect& area) {
+    constexpr std::size_t maxLines = 8;
+    constexpr double noteGap = 2;
+    double y = area.y;
+    for (std::size_t i = 0; i < notes.size(); ++i) {
+        const Note& note = notes[i];
+        const auto lines = wrapped(note.text, area.width, size::small, Weight::medium, maxLines);
+        if (y + noteLineHeight * static_cast<double>(lines.size()) > area.bottom() + 1) return;
+        for (std::size_t line = 0; line < lines.size(); ++line, y += noteLineHeight) {
+            mark.label(fmt::format("note-{}-{}", i, line), lines[line],
+                       {area.center().x, y + noteLineHeight / 2}, size::small, Weight::medium,
+                       note.ink)
+                .reveals = note.reveals;
+        }
+        y += noteGap;
     }
+}
+
+std::string firstThatFits(const std::vector<std::string>& texts, double width) {
+    for (const std::string& text : texts)
+        if (pillSize(text).width <= width) return text;
     return {};
 }
 
-}  // namespace
-
-// "12", "12 a" with its key, "12!" if it always fails.
-std::string tokenText(const core::World& world, core::Number number) {
-    std::string text = std::to_string(number);
-    if (world.isPoisoned(number)) text += '!';
-    const Symbol key = core::messageOf(world, number).key;
-    if (key != Symbol::none)
-        text += ' ' + elided(world.setup->symbols.text(key), 40, size::small, Weight::medium);
-    return text;
+bool stateFits(std::string_view state, double radius) {
+    return radius >= 22 && textWidth(state, size::small) <= 2 * radius - 12;
 }
 
-double tokenWidth(const std::string& text) {
-    return std::max(26.0, textWidth(text, size::small, Weight::semibold) + 12);
-}
-
-void addToken(Mark& mark, const std::string& text, Look look) {
-    const bool isQuiet = look == Look::holds || look == Look::hidden;
-    mark.add("ground",
-             Box{around({}, {tokenWidth(text), tokenHeight}), look == Look::dead ? 2.0 : 10.0},
-             styleOf(look));
-    mark.label("text", text, {}, size::small, Weight::semibold, isQuiet ? Ink::muted : Ink::text);
-}
-
-std::optional<Point> Places::next(double width) {
-    if (at_.x + width > area_.right() && at_.x > area_.x)
-        at_ = {area_.x, at_.y + tokenHeight + gap};
-    if (at_.y + tokenHeight > area_.bottom() + 0.5) return std::nullopt;
-    const Point middle{at_.x + width / 2, at_.y + tokenHeight / 2};
-    at_.x += width + gap;
-    return middle;
-}
-
-namespace {
-
-void addMore(Figure& figure, const ItemId& id, Places places, std::size_t count) {
-    const auto place = places.next(moreWidth);
-    if (!place) return;
-    const std::string number = std::to_string(count);
-    addMark(figure, id.child("more"), Role::note, Layer::packets, *place, number + " more.")
-        .label("count", '+' + number, {}, size::small, Weight::semibold, Ink::muted);
-}
-
-}  // namespace
-
-void addTokens(Figure& figure, const Step& step, const std::vector<Token>& tokens, const Rect& area,
-               const ItemId& id, std::size_t unlisted) {
-    Places places(area);
-    for (std::size_t i = 0; i < tokens.size(); ++i) {
-        const Token& token = tokens[i];
-        const std::string text = tokenText(step.after, token.number);
-        const double width = tokenWidth(text);
-        const Places before = places;
-        const auto place = places.next(width);
-        // Behind it there has to be room for how many more there are.
-        Places behind = places;
-        const bool isLast = i + 1 == tokens.size() && unlisted == 0;
-        if (!place || (!isLast && !behind.next(moreWidth))) {
-            addMore(figure, id, before, tokens.size() - i + unlisted);
-            return;
-        }
-        Mark& mark =
-            addMark(figure, token.id, Role::entry, Layer::packets, *place, token.description);
-        addToken(mark, text, token.look);
+Mark& addArrow(Figure& figure, ItemId id, const Flight& route, Traffic traffic) {
+    const bool isActive = traffic == Traffic::active;
+    const bool isDashed = traffic == Traffic::unused || traffic == Traffic::blocked;
+    const Ink ink = isActive ? Ink::request : traffic == Traffic::blocked ? Ink::no : Ink::muted;
+    const Point direction = unit(route.to - route.from);
+    const double head = isActive ? 11 : 8;
+    const Flight shaft{route.from, route.to - direction * (isDashed ? 0 : head)};
+    Mark& mark = addEdge(figure, std::move(id), shaft,
+                         stroked(ink, isActive ? 2.6 : 1.3, isDashed ? Dash::dashed : Dash::solid));
+    if (traffic == Traffic::blocked) {
+        const Point middle = between(route.from, route.to, 0.5);
+        mark.add("disc", Circle{middle, 8}, filled(Ink::no));
+        mark.add("cross", crossGlyph(middle, 8), stroked(Ink::no.on(), 1.8));
+    } else if (!isDashed) {
+        mark.add("head", arrowHead(route.to - direction * (head / 2 + 1), direction, head, head),
+                 filled(ink));
     }
-    if (unlisted > 0) addMore(figure, id, places, unlisted);
+    return mark;
 }
 
-std::string stateWord(const core::World& world, ServerId id) {
-    if (!world.cluster.up(id)) return "down";
-    const auto slow = world.cluster.machine(id).slow;
-    return slow > 1 ? "slow ×" + std::to_string(slow) : "";
+double tokenWidth(const Token& token, double height) {
+    const double text =
+        std::max(textWidth(firstLineOf(token, height).text, tokenTextSize(height), Weight::bold),
+                 textWidth(token.key, size::small));
+    return std::max(height + 4, text + 8) + (token.timer ? timerWidth : 0);
 }
 
-void addArrow(Figure& figure, const ItemId& id, const Rect& lane, Point at) {
-    Mark& mark = addMark(figure, id, Role::decoration, Layer::links, at);
-    const double tip = arrowRoom(lane) - 7;
-    mark.add("line", segment({3, 0}, {tip - 2, 0}), stroked(Ink::muted, 1.8));
-    mark.add("tip", arrowHead({tip, 0}, {1, 0}, 9, 9), filled(Ink::muted));
+void addTokenShape(Mark& mark, const Token& token, double height) {
+    const double width = tokenWidth(token, height);
+    mark.add("card", Box{around({}, {width, height}), 5},
+             token.isDashed ? outlined(Ink::panel, token.ink, 1.4, Dash::dashed)
+                            : outlined(token.ink.soft(), token.ink, 1.6));
+    const Point middle{token.timer ? -timerWidth / 2 : 0, hasKeyBelow(token, height) ? -7.0 : 0.0};
+    mark.label("text", firstLineOf(token, height), middle, tokenTextSize(height), Weight::bold,
+               token.isDashed ? Ink::muted : Ink::text);
+    if (hasKeyBelow(token, height))
+        mark.label("key", token.key, {middle.x, 6}, size::small, Weight::regular, Ink::text);
+    if (token.timer) addTimerRing(mark, "timer", {width / 2 - 11, 0}, 4.5, *token.timer, token.ink);
 }
 
-std::string clausesWithin(std::vector<std::string> clauses, double width, double size) {
-    while (clauses.size() > 1 &&
-           textWidth(text::join(clauses, " · "), size, Weight::medium) > width)
-        clauses.pop_back();
-    return text::join(clauses, " · ");
+void addToken(Figure& figure, const Token& token, Point center, double height) {
+    Mark& mark = addMark(figure, token.id, Role::entry, Layer::packets, center, token.description);
+    if (token.origin) mark.flight = Flight{*token.origin, center, figure.time, figure.time};
+    addTokenShape(mark, token, height);
 }
 
-void addHead(Figure& figure, const ItemId& id, const Rect& lane, const std::string& title,
-             const std::vector<std::string>& summary) {
-    Mark& mark = addMark(figure, id, Role::note, Layer::labels, lane.corner(),
-                         text::join(summary, ", ") + '.');
-    mark.add(heading("title", title, {0, 13}));
-    const double room = lane.width - textWidth(std::get<Text>(mark.parts.back().shape)) - 10;
-    mark.write("said", clausesWithin(summary, room, size::label), {lane.width, 13}, size::label,
-               Weight::medium, Ink::text, Anchor::end);
-}
+void addTokens(Figure& figure, const std::vector<Token>& tokens, const TokenGrid& grid) {
+    const Rect& area = grid.area;
+    Size cell{grid.tokenHeight + 4, grid.tokenHeight};
+    for (const Token& token : tokens)
+        cell.width = std::max(cell.width, tokenWidth(token, cell.height));
+    const Size step{cell.width + tokenGap, cell.height + tokenGap};
+    const auto columns =
+        static_cast<std::size_t>(std::max(1.0, (area.width + tokenGap) / step.width));
+    const auto rows =
+        static_cast<std::size_t>(std::max(0.0, (area.height + tokenGap) / step.height));
+    if (rows == 0) return;
+    const double inset = (area.width + tokenGap - step.width * static_cast<double>(columns)) / 2;
+    const auto centerOf = [&](std::size_t index) {
+        const std::size_t row = index / columns;
+        const double x = inset + step.width * static_cast<double>(index % columns) + cell.width / 2;
+        return Point{grid.fromRight ? area.right() - x : area.x + x,
+                     area.y + step.height * static_cast<double>(row) + cell.height / 2};
+    };
 
-void addPeopleAt(Figure& figure, const ItemId& id, const Rect& lane, std::uint64_t waiting,
-                 const std::string& what) {
-    Mark& mark = addMark(figure, id, Role::note, Layer::nodes,
-                         {lane.x + peopleWidth(lane) / 2 - 2, lane.center().y + laneHead / 2},
-                         std::to_string(waiting) + ' ' + what + '.');
-    addPeople(mark, {0, -14});
-    mark.label("waiting", std::to_string(waiting), {0, 14}, size::heading, Weight::bold,
-               waiting > 0 ? Ink::candidate : Ink::muted);
-    mark.label("what", waiting == 1 ? "waits" : "wait", {0, 30}, size::small, Weight::regular,
-               Ink::muted);
+    const std::size_t cells = columns * rows;
+    const std::size_t shown = std::min(tokens.size(), grid.total > cells ? cells - 1 : cells);
+    for (std::size_t i = 0; i < shown; ++i)
+        addToken(figure, tokens[i], centerOf(i), cell.height);
+    if (grid.total > shown) {
+        const std::string rest = std::to_string(grid.total - shown);
+        addMark(figure, grid.id.child("more"), Role::note, Layer::packets, centerOf(shown),
+                rest + " more.")
+            .label("count", '+' + rest, {}, size::small, Weight::semibold, Ink::muted);
+    } else if (grid.capacity > shown && grid.capacity <= cells) {
+        Mark& mark = addMark(figure, grid.id.child("free"), Role::decoration, Layer::table);
+        for (std::size_t i = shown; i < grid.capacity; ++i) {
+            mark.add(std::to_string(i), Box{around(centerOf(i), cell), 5},
+                     stroked(Ink::line, 1.2, Dash::dashed));
+        }
+    }
 }
 
 }  // namespace lockstep::figures::queue

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 add_library(lockstep_figures_system STATIC
-  boxes.cpp
   dashboard.cpp
-  orders.cpp
-  system_figure.cpp
-  tokens.cpp)
+  nodes.cpp
+  orders_panel.cpp
+  requests_panel.cpp
+  system_figure.cpp)
 target_link_libraries(lockstep_figures_system
   PUBLIC lockstep_figures_catalog
-  PRIVATE lockstep_system lockstep_figures_breaker)
+  PRIVATE lockstep_system lockstep_figures_breaker lockstep_figures_queue)

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The system in one picture: clients, retry and breaker in their order, balancer, servers, and
-// below them the queue and the shards. A call that is open is a token, and goes from place to
-// place.
+// The system as one graph from left to right, in two panels. "requests" has the clients, the retry
+// and the breaker in their order, the load balancer and its servers. "orders" has the queue, its
+// consumers and the shards.
 #pragma once
 
 #include <string>
 
-#include "figures/marks.h"
+#include "figures/panel.h"
+#include "figures/queue/tokens.h"
 #include "system/topic.h"
 
 namespace lockstep::figures::system {
@@ -16,49 +17,47 @@ namespace balance = lockstep::balance;
 namespace breaker = lockstep::breaker;
 namespace retry = lockstep::retry;
 
+using figures::queue::addArrow;
+using figures::queue::addNotes;
+using figures::queue::addToken;
+using figures::queue::addTokens;
+using figures::queue::maxTokens;
+using figures::queue::Note;
+using figures::queue::noteLineHeight;
+using figures::queue::smallToken;
+using figures::queue::Token;
+using figures::queue::Traffic;
+
 // The moment to draw, and what its step did.
 struct Scene {
     const Moment& moment;
     const core::World& before;
     const core::World& world;
-    bool refused = false;
+    bool refused = false;           // by the breaker
     std::vector<bool> picked = {};  // by server
 
-    bool retryFirst() const { return !world.settings.guarded || world.outside(); }
     bool anyPicked() const { return std::find(picked.begin(), picked.end(), true) != picked.end(); }
 };
 
-// The panels, in the order in which they are drawn. An arrow from one panel to the next is drawn by
-// the later one, if both are shown.
-void addCaller(Figure& figure, const Scene& scene, const Rect& area);
-void addBackend(Figure& figure, const Scene& scene, const Rect& area);
-void addOrders(Figure& figure, const Scene& scene, const Rect& area);
+Panel requestsPanel(const Scene& scene);
+// Draws the arrows from the servers too, if the requests panel is shown.
+Panel ordersPanel(const Scene& scene);
 void addLoad(Figure& figure, const Scene& scene, const Rect& area);
 void addDashboard(Figure& figure, const Scene& scene, const Rect& area);
 
-// The open calls, as tokens.
-void addRequests(Figure& figure, const Scene& scene, const std::vector<Rect>& servers);
-void addWaiting(Figure& figure, const Scene& scene, const Rect& retryBox);
+inline constexpr double columnTitleHeight = 20;
+void addColumnTitle(Figure& figure, const char* id, const std::string& title, Point top);
 
-// Muted text in the middle of an empty area, if it fits.
-void addQuiet(Mark& mark, const std::string& text, const Rect& area, std::string_view reveals = {});
-// An arrow. It is highlighted if this step used it, and ends in a cross if it is blocked.
-Mark& addWay(Figure& figure, std::string_view name, Point from, Point to, bool lit,
-             bool blocked = false);
-
-// More than seven servers take two columns.
-inline std::size_t serverColumns(std::size_t servers) { return servers > 7 ? 2 : 1; }
-inline std::size_t serverRows(std::size_t servers) {
-    return (servers + serverColumns(servers) - 1) / serverColumns(servers);
-}
-
-// In a gate's box, what is said at its head.
-inline constexpr double gateWords = 96;
-// In a server's box, above and below the tokens.
-inline constexpr double serverHead = 25;
-inline constexpr double serverFoot = 20;
-
-inline constexpr double tokenRadius = 9;
-inline constexpr double tokenStep = 26;
+// A machine's node, with its label. A crash replaces `state`, and a slowdown adds a note. The notes
+// go in `noteSpace` below the node, and so does the state if it does not fit inside.
+struct MachineLook {
+    Point center;
+    double radius = 0;
+    Phrase state;
+    Ink ink = Ink::follower;
+    std::vector<Note> notes = {};
+    Size noteSpace = {};
+};
+Mark& addMachine(Figure& figure, const core::World& world, ServerId id, MachineLook look);
 
 }  // namespace lockstep::figures::system

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <algorithm>
+#include <fmt/core.h>
 
 #include "balance/events.h"
 #include "figures/legend.h"
@@ -26,20 +26,20 @@ Scene sceneOf(const Moment& moment) {
     return scene;
 }
 
-std::string descriptionOf(const core::World& world) {
-    std::string text = std::to_string(world.calls()) + " calls became " +
-                       std::to_string(world.pool.asked) + " requests; " +
-                       std::to_string(world.clients.succeeded) + " calls succeeded. ";
-    if (world.settings.guarded)
-        text += std::string("The breaker is ") +
-                breaker::stateText(breaker::shownBreaker(world.guard).state) + " and refused " +
-                std::to_string(world.refused) + ". ";
-    for (std::uint16_t i = 0; i < world.pool.servers.size(); ++i)
-        text += world.setup->name({i}) + " has " + std::to_string(world.pool.servers[i].conns) +
-                " open. ";
-    if (world.hasShards())
-        text += std::to_string(core::openOrders(world)) + " orders are open, and " +
-                std::to_string(core::storedOrders(world)) + " are stored. ";
+Phrase descriptionOf(const core::World& world) {
+    Phrase text = "Calls flow from the clients on the left to the servers.";
+    text += revealing("requests", fmt::format(" Calls: {} made, {} succeeded. Requests: {}.",
+                                              world.calls(), world.answered(), world.pool.asked));
+    if (world.settings.guarded) {
+        text += revealing(
+            "state", fmt::format(" The breaker is {}.",
+                                 breaker::stateText(breaker::shownBreaker(world.guard).state)));
+    }
+    if (world.hasShards()) {
+        text += revealing("orders.open",
+                          fmt::format(" Orders: {} open, {} stored.", core::openOrders(world),
+                                      core::storedOrders(world)));
+    }
     return text;
 }
 
@@ -48,48 +48,36 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     const auto drawWith = [&scene](auto* add) {
         return [scene, add](Figure& figure, const Rect& area) { add(figure, scene, area); };
     };
-    const std::size_t servers = scene.world.pool.servers.size();
-    const auto rows = static_cast<double>(serverRows(servers));
-    const bool hasShards = scene.world.hasShards();
-    const double width =
-        (hasShards ? 190 : 110) + 140 * static_cast<double>(serverColumns(servers));
-    const double height = hasShards ? 200 : 430;
-    std::vector<Panel> panels{
-        {"caller", {{Dock::center, {350, 185}, {450, height}}}, drawWith(addCaller)},
-        {"servers",
-         {{Dock::right, {width, std::max(100.0, 28 * rows)}, {std::max(width, 380.0), height}},
-          {Dock::center, {width, std::max(120.0, 42 * rows)}, {width, height}}},
-         drawWith(addBackend)}};
-    if (hasShards) {
-        panels.push_back({"orders", {{Dock::bottom, {730, 155}, {830, 170}}}, drawWith(addOrders)});
+    std::vector<Panel> panels{requestsPanel(scene)};
+    if (scene.world.hasShards()) {
+        panels.push_back(ordersPanel(scene));
         panels.push_back({"dashboard",
-                          {{Dock::bottom, {730, 92}}},
+                          {{Dock::bottom, {700, 76}, {700, 88}}},
                           drawWith(addDashboard),
                           PanelKind::optional});
     } else {
         panels.push_back(
-            {"load", {{Dock::bottom, {350, 92}}}, drawWith(addLoad), PanelKind::optional});
+            {"load", {{Dock::bottom, {350, 72}}}, drawWith(addLoad), PanelKind::optional});
     }
     return {"No client has called yet.", descriptionOf(scene.world), std::move(panels)};
 }
 
 Figure legend(Size room) {
     return legendOfCells(
-        {{"7", Ink::request, Ink::request, "An open call", "at a server, or on its way there"},
-         {"7", Ink::candidate, Ink::candidate, "It waits", "for its next attempt"},
-         {"×", Ink::down, Ink::down, "In vain", "its client has given up, but the server works"},
-         {"closed", Ink::leader, Ink::leader, "The breaker is closed", "attempts pass"},
-         {"open", Ink::no, Ink::no, "The breaker is open", "attempts are refused at once"},
-         {"half-open", Ink::candidate, Ink::candidate, "It is half-open", "a few probes pass"},
-         {" ", Ink::request, Ink::request, "An order", "in the queue, or at a consumer"},
-         {"!", Ink::no, Ink::no, "A poisoned order", "no consumer can do it"},
-         {"★ D1", Ink::leader, Ink::leader, "A primary", "it leads its shard; the others follow"}},
+        {{"7", Ink::request, Ink::request, "Call 7", "its request at a server, or its order"},
+         {"7", Ink::candidate, Ink::candidate, "Backing off", "waiting for its next attempt"},
+         {"×", Ink::no, Ink::no, "Abandoned request", "its client has given up"},
+         {"closed", Ink::leader, Ink::leader, "Closed breaker", "attempts pass"},
+         {"open", Ink::no, Ink::no, "Open breaker", "attempts are refused immediately"},
+         {"half-open", Ink::candidate, Ink::candidate, "Half-open breaker", "a few probes pass"},
+         {"7!", Ink::no, Ink::no, "Poison message", "no consumer can process this order"},
+         {"D1", Ink::leader, Ink::leader, "Primary", "accepts writes for its shard"}},
         room);
 }
 
 // Offered load against goodput against retries, on one scale; and what the breaker makes of it.
 std::vector<ChartSpec> charts() {
-    const std::vector<std::string> names{"closed", "open", "half-open", "open by hand", "disabled"};
+    const std::vector<std::string> names{"closed", "open", "half-open", "forced open", "disabled"};
     const std::vector<Ink> inks{Ink::leader, Ink::no, Ink::candidate, Ink::no, Ink::leader};
     return {{"load",
              "Load, goodput and retries",
@@ -107,7 +95,7 @@ std::vector<ChartSpec> charts() {
             {"latency", "Time at the servers", {"p50", "p99"}},
             {"open", "Open calls", {"open"}},
             {"amplification", "Requests per call", {"amplification"}},
-            {"wasted", "Served in vain", {"wasted"}},
+            {"wasted", "Wasted work", {"wasted"}},
             {"orders", "Open orders", {"orders-open"}}};
 }
 
@@ -143,7 +131,9 @@ void addTo(FigureCatalog& catalog) {
                             "shards 3\n"
                             "replicas 2\n"
                             "\n"
-                            "hang b\n"});
+                            "hang b\n",
+                 .stateFacts = {"state", "state.SERVER", "health.SERVER", "active.SERVER",
+                                "role.SERVER", "rows.SERVER", "orders.open"}});
 }
 
 }  // namespace lockstep::figures::system

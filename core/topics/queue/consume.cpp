@@ -56,21 +56,6 @@ Number takeFrom(World& world, Line& line) {
     return message;
 }
 
-// [owner]
-// A partition belongs to one consumer, so that its messages are done in order.
-// If there are more consumers than partitions, some have none.
-bool owns(const World& world, ServerId consumer, std::size_t partition) {
-    std::size_t running = 0;
-    std::size_t place = 0;
-    for (std::uint16_t i = 0; i < world.settings.consumers; ++i) {
-        if (!world.cluster.up({i})) continue;
-        if (i == consumer.index) place = running;
-        ++running;
-    }
-    return running > 0 && partition % running == place;
-}
-// [owner]
-
 bool isOut(const World& world, std::size_t partition) {
     const auto& hidden = world.queue.hidden;
     return std::any_of(hidden.begin(), hidden.end(), [&](const Hidden& one) {
@@ -235,6 +220,21 @@ void giveBack(World& world, Number number, const Playing& playing) {
 // [dead-letters]
 
 }  // namespace
+
+// [owner]
+// A partition belongs to one consumer, so that its messages are done in order.
+// If there are more consumers than partitions, some have none.
+bool owns(const World& world, ServerId consumer, std::size_t partition) {
+    std::size_t running = 0;
+    std::size_t place = 0;
+    for (std::uint16_t i = 0; i < world.settings.consumers; ++i) {
+        if (!world.cluster.up({i})) continue;
+        if (i == consumer.index) place = running;
+        ++running;
+    }
+    return running > 0 && partition % running == place;
+}
+// [owner]
 
 void hand(World& world, const Playing& playing) {
     bool isTaken = false;

@@ -19,6 +19,8 @@ void repartition(World& world, const Playing& playing);
 
 // --- Consumers --------------------------------------------------------------
 
+// Whether the partition is assigned to this consumer, which must be running.
+bool owns(const World& world, ServerId consumer, std::size_t partition);
 // Gives what waits to consumers that are idle.
 void hand(World& world, const Playing& playing);
 void finish(World& world, ServerId consumer, const Playing& playing);

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Optional panels with results: the latest messages to finish, and totals.
+#include <fmt/core.h>
+
+#include "figures/queue/scene.h"
+#include "queue/events.h"
+
+namespace lockstep::figures::queue {
+namespace {
+
+constexpr double totalsRowHeight = 20;
+
+struct LogEntry {
+    ItemId id;
+    core::Number message = 0;
+    Note verdict;
+    std::string consumer = {};
+};
+
+void appendToLog(std::vector<LogEntry>& log, const Event& event, lockstep::Step step,
+                 const Setup& setup) {
+    const auto messageAt = [&](std::size_t field) {
+        return static_cast<core::Number>(event.fields[field].value);
+    };
+    const auto byConsumer = [&](ItemId id, Note verdict) {
+        const ServerId consumer = serverAt(static_cast<std::size_t>(event.fields[0].value));
+        log.push_back({std::move(id), messageAt(1), std::move(verdict), setup.label(consumer)});
+    };
+    if (event.kind == &core::events.done) {
+        byConsumer({"done", messageAt(1)}, {"done", Ink::yes, "done"});
+    } else if (event.kind == &core::events.doneAgain) {
+        byConsumer({"duplicate", messageAt(1), event.fields[2].value},
+                   {"duplicate", Ink::no, "twice"});
+    } else if (event.kind == &core::events.failed) {
+        byConsumer({"failure", step}, {"failed", Ink::no, "receives.NUMBER"});
+    } else if (event.kind == &core::events.lost) {
+        log.push_back({{"lost", messageAt(0)}, messageAt(0), {"lost", Ink::no, "lost"}});
+    } else if (event.kind == &core::events.outOfOrder && !log.empty()) {
+        log.back().verdict = {"out of order", Ink::no, "order"};
+    }
+}
+
+std::vector<LogEntry> recentLog(const Moment& moment) {
+    constexpr lockstep::Step maxLookBack = 48;
+    std::vector<LogEntry> log;
+    if (!moment.history || moment.step == 0) return log;
+    moment.history->visitSteps(
+        moment.step > maxLookBack ? moment.step - maxLookBack : 1, moment.step,
+        [&](lockstep::Step step, const AnyWorld&, const AnyWorld& after, const Events& events) {
+            for (const Event& event : events)
+                appendToLog(log, event, step, after.setup());
+        });
+    return log;
+}
+
+void drawLog(Figure& figure, const Moment& moment, const Rect& area) {
+    constexpr double titleWidth = 84;
+    constexpr double entryWidth = 112;
+    const auto& world = moment.after->as<core::World>();
+    const std::vector<LogEntry> log = recentLog(moment);
+    const double y = area.center().y;
+    Mark& card = addMark(figure, "log", Role::note, Layer::backdrop, {},
+                         "The latest messages to finish, oldest first.");
+    addCard(card, area);
+    card.label("title", "Results", {area.x + 10, y - 8}, size::label, Weight::bold, Ink::text,
+               Anchor::start);
+    card.label("order", "oldest first", {area.x + 10, y + 8}, size::small, Weight::regular,
+               Ink::muted, Anchor::start);
+    Part& placeholder = card.label("none", log.empty() ? "None yet" : "Hidden until you answer",
+                                   area.center(), size::small, Weight::regular, Ink::muted);
+    if (!log.empty()) placeholder.standsInFor = log.front().verdict.reveals;
+
+    const auto room = static_cast<std::size_t>((area.width - titleWidth) / entryWidth);
+    const std::size_t first = log.size() > room ? log.size() - room : 0;
+    for (std::size_t i = first; i < log.size(); ++i) {
+        const LogEntry& entry = log[i];
+        Token token =
+            messageToken(world, entry.message, entry.id,
+                         fmt::format("Message {}: {}.", entry.message, entry.verdict.text));
+        token.isDashed = entry.consumer.empty();
+        const double half = tokenWidth(token, largeToken) / 2;
+        addToken(figure, token,
+                 {area.x + titleWidth + entryWidth * static_cast<double>(i - first) + half, y},
+                 largeToken);
+        Mark& mark = figure.marks.back();
+        mark.reveals = entry.verdict.reveals;
+        mark.label("verdict", entry.verdict.text, {half + 5, -7}, size::small, Weight::bold,
+                   entry.verdict.ink, Anchor::start);
+        mark.label("consumer", entry.consumer.empty() ? "never done" : "by " + entry.consumer,
+                   {half + 5, 7}, size::small, Weight::regular, Ink::muted, Anchor::start);
+    }
+}
+
+std::string meanLatency(const core::Answers& answers) {
+    return shortTime(answers.waited / static_cast<std::int64_t>(answers.latest.size()));
+}
+
+std::vector<Note> callTotals(const core::World& world) {
+    const core::Answers& answers = world.chain.answers;
+    std::vector<Note> totals{
+        {text::count(answers.served, "call") + " answered", Ink::muted, "calls.done"}};
+    if (answers.served > 0)
+        totals.push_back({"clients waited " + meanLatency(answers), Ink::muted, "calls.latency"});
+    return totals;
+}
+
+std::vector<Note> messageTotals(const core::World& world) {
+    const core::Queue& queue = world.queue;
+    const std::string noun = world.setup->label("message");
+    std::vector<Note> totals{{text::count(queue.done, noun) + " done", Ink::muted, "done"}};
+    if (!queue.inOrder) totals.push_back({"some out of order", Ink::no, "order"});
+    if (queue.twice > 0)
+        totals.push_back({fmt::format("{} duplicated", queue.twice), Ink::no, "twice"});
+    if (queue.lost > 0) totals.push_back({fmt::format("{} lost", queue.lost), Ink::no, "lost"});
+    if (world.runsCalls() && queue.answers.served > 0)
+        totals.push_back(
+            {"producer waited " + meanLatency(queue.answers), Ink::muted, "queue.latency"});
+    if (const auto age = core::ageOfOldest(world, world.cluster.now))
+        totals.push_back({fmt::format("oldest {}: {}", noun, shortTime(*age)), Ink::muted, "age"});
+    return totals;
+}
+
+// A centered row of as many totals as fit. Each is a mark named after its fact.
+void drawTotals(Figure& figure, const core::World& world, const Rect& area) {
+    constexpr double gap = 6;
+    std::vector<Note> totals = world.runsCalls() ? callTotals(world) : std::vector<Note>();
+    if (world.runsQueue())
+        for (Note& total : messageTotals(world))
+            totals.push_back(std::move(total));
+    double width = -gap;
+    std::size_t count = 0;
+    for (; count < totals.size(); ++count) {
+        const double wider = width + gap + pillSize(totals[count].text).width;
+        if (wider > area.width) break;
+        width = wider;
+    }
+    double x = area.center().x - width / 2;
+    for (std::size_t i = 0; i < count; ++i) {
+        const Note& total = totals[i];
+        const double pill = pillSize(total.text).width;
+        Mark& mark = addMark(figure, {"total", total.reveals}, Role::note, Layer::labels,
+                             {x + pill / 2, area.center().y}, total.text + '.');
+        mark.reveals = total.reveals;
+        addPill(mark, "pill", total.text, {}, total.ink);
+        x += pill + gap;
+    }
+}
+
+}  // namespace
+
+Panel logPanel(const Moment& moment) {
+    return {"log",
+            {{Dock::bottom, {415, 44}, {415, 48}}},
+            [moment](Figure& figure, const Rect& area) { drawLog(figure, moment, area); },
+            PanelKind::optional};
+}
+
+Panel totalsPanel(const Step& step) {
+    return {"totals",
+            {{Dock::bottom, {415, totalsRowHeight}}},
+            [step](Figure& figure, const Rect& area) { drawTotals(figure, step.after, area); },
+            PanelKind::optional};
+}
+
+}  // namespace lockstep::figures::queue

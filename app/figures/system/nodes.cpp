@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What both halves of the graph are made of.
+#include <fmt/core.h>
+
+#include "figures/system/scene.h"
+
+namespace lockstep::figures::system {
+
+void addColumnTitle(Figure& figure, const char* id, const std::string& title, Point top) {
+    addMark(figure, {"heading", id}, Role::decoration, Layer::labels, top)
+        .label("title", title, {0, 8}, size::label, Weight::semibold, Ink::text);
+}
+
+Mark& addMachine(Figure& figure, const core::World& world, ServerId id, MachineLook look) {
+    GraphNode node{look.center, look.radius, world.setup->label(id), {}, look.ink};
+    node.isDown = !world.cluster.up(id);
+    if (node.isDown) look.state = "crashed";
+    if (const int slow = world.cluster.machine(id).slow; slow > 1 && !node.isDown)
+        look.notes.insert(look.notes.begin(), {fmt::format("{}× slower", slow), Ink::no});
+    if (figures::queue::stateFits(look.state.text, look.radius)) {
+        node.state = look.state;
+    } else {
+        const auto& spoilers = look.state.spoilers;
+        look.notes.insert(look.notes.begin(),
+                          {look.state.text, node.isDown ? Ink::down : look.ink,
+                           spoilers.empty() ? std::string_view() : spoilers.front().fact});
+    }
+    Mark& mark = addNode(figure, {"server", world.setup->name(id)}, node,
+                         node.name + ": " + look.state + '.');
+    addNotes(
+        mark, look.notes,
+        {-look.noteSpace.width / 2, look.radius + 2, look.noteSpace.width, look.noteSpace.height});
+    return mark;
+}
+
+}  // namespace lockstep::figures::system

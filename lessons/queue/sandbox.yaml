@@ -1,0 +1,200 @@
+scenarios:
+  - name: Producer and consumers
+    description: Two consumers share a steady stream of messages, and the queue absorbs the bursts.
+    script: |
+      topic queue
+      style queue
+      arrivals 3
+      service 600 ms
+      visibility 3 s
+  - name: Consumer crashes
+    description: W1 crashes before it acknowledges a message, so the queue redelivers it to W2.
+    script: |
+      topic queue
+      style queue
+      arrivals 1
+      service 800 ms
+      visibility 3 s
+
+      publish
+      run 400 ms
+      crash W1
+  - name: Poison message
+    description: Message 2 always fails, and moves to the dead-letter queue after three attempts.
+    script: |
+      topic queue
+      style queue
+      arrivals 2
+      service 500 ms
+      receives 3
+
+      poison 2
+  - name: Too few partitions
+    description: Three consumers share two partitions, so one stays idle while the backlog grows.
+    script: |
+      topic queue
+      style queue
+      consumers 3
+      partitions 2
+      keys 6
+      arrivals 5
+      service 500 ms
+  - name: Calls versus a queue
+    description: W1 slows down. Synchronous calls time out, while the queue only builds a backlog.
+    script: |
+      topic queue
+      consumers 1
+      timeout 2 s
+      arrivals 5
+
+      run 1 s
+      slow W1 x50
+
+actions:
+  - {verb: publish, label: Send a message}
+  - {verb: crash, label: Crash a server}
+  - {verb: restart, label: Restart a server}
+  - {verb: poison, label: Poison a message}
+
+settings:
+  - name: style
+    label: Communication
+    tooltip: Whether the work goes through synchronous calls, a message queue, or both side by side.
+    choices:
+      - {value: calls, label: Synchronous calls, description: Each service calls the next one and waits.}
+      - {value: queue, label: Message queue, description: The producer continues as soon as the queue has the message.}
+      - {value: both, label: Both, description: The same work goes through both designs.}
+  - name: arrivals
+    label: Arrivals per second
+    tooltip: The average number of calls or messages that arrive per second, at random times.
+    main: yes
+  - name: service
+    label: Processing time
+    tooltip: How long a consumer takes for a message, and each stage for a call.
+    main: yes
+  - name: consumers
+    label: Consumers
+    tooltip: The number of servers that take messages from the queue.
+    main: yes
+    when: dial.style != calls
+  - name: visibility
+    label: Visibility timeout
+    tooltip: How long the queue waits for an acknowledgment before it redelivers a message.
+    main: yes
+    when: dial.style != calls
+  - name: acknowledge
+    label: Acknowledge
+    tooltip: When a consumer tells the queue to delete a message.
+    when: dial.style != calls
+    choices:
+      - {value: after, label: After processing, description: "At-least-once delivery: a crash can cause a duplicate."}
+      - {value: before, label: Before processing, description: "At-most-once delivery: a crash can lose a message."}
+  - name: receives
+    label: Maximum attempts
+    tooltip: After this many deliveries without an acknowledgment, a message moves to the dead-letter queue.
+    when: dial.style != calls
+  - name: partitions
+    label: Partitions
+    tooltip: Messages are divided among partitions by key, and each partition has one consumer. With none, any consumer can take any message.
+    when: dial.style != calls
+  - name: keys
+    label: Distinct keys
+    tooltip: The number of different keys among arriving messages. With none, they have no key.
+    when: dial.style != calls and dial.arrivals != none
+  - name: limit
+    label: Queue capacity
+    tooltip: How many messages can wait in the queue, and how many calls can wait at each stage.
+  - name: full
+    label: When the queue is full
+    tooltip: What happens to a new message or call when there is no room for it.
+    when: dial.limit != none
+    choices:
+      - {value: reject, label: Reject, description: The sender gets an error immediately.}
+      - {value: block, label: Block the sender, description: The sender waits for room. This is backpressure.}
+  - name: timeout
+    label: Client timeout
+    tooltip: How long a client waits for a response, or a blocked sender for room in the queue.
+  - name: stages
+    label: Services in the chain
+    tooltip: The number of services that each synchronous call passes through.
+    when: dial.style != queue
+  - name: threads
+    label: Threads per service
+    tooltip: How many calls a service can handle at once, including those that wait for the next service.
+    when: dial.style != queue
+  - name: hangs
+    label: Requests that hang
+    tooltip: The percentage of arrivals that take far longer than the normal processing time.
+    when: dial.arrivals != none
+  - name: hang
+    label: Duration of a hang
+    tooltip: The processing time of a request that hangs.
+    when: dial.hangs > 0 %
+
+rules:
+  - title: Producer publishes a message
+    code: queue/publish#publish
+    lines:
+      - text: "if there is room: append, reply OK"
+        events: [queue.published]
+        values: "message {message}"
+      - text: "else: reject, or block the sender"
+        events: [queue.refused, queue.blocked, queue.turned_away]
+        values: "message {message}"
+  - title: Queue picks a partition
+    code: queue/publish#partition
+    lines:
+      - text: partition = hash(key) mod count
+      - text: "if count changes: move no messages"
+        events: [queue.repartitioned, queue.out_of_order]
+  - title: Idle consumer receives
+    code: queue/consume#take
+    lines:
+      - text: take the next message it may read
+      - text: hide it for the visibility timeout
+        events: [queue.taken]
+        values: "message {message}, {time}"
+  - title: Consumer processes a message
+    code: queue/consume#acknowledge
+    lines:
+      - text: do the work, even for a duplicate
+        events: [queue.done, queue.done_again]
+        values: "message {message}"
+      - text: "on success: ack, so queue deletes it"
+        events: [queue.acknowledged]
+        values: "message {message}"
+      - text: "on failure: return it to the queue"
+        events: [queue.failed]
+        values: "message {message}"
+      - text: "crash after an early ack: it is lost"
+        events: [queue.lost]
+  - title: Message times out or is returned
+    code: queue/consume#dead-letters
+    lines:
+      - text: "if deliveries >= maximum attempts:"
+      - text: "  move it to the dead-letter queue"
+        events: [queue.dead]
+        values: "{count} deliveries"
+      - text: "else: make it visible again"
+        events: [queue.shown]
+        values: "message {message}"
+  - title: Service receives a call
+    code: queue/calls#call
+    lines:
+      - text: "if down or queue is full: fail"
+        events: [queue.call_failed]
+      - text: "if no thread is free: queue the call"
+        events: [queue.call_waits]
+        values: "call {call} at {server}"
+      - text: take a thread and do the work
+        events: [queue.called, queue.called_on]
+        values: "call {call} at {server}"
+      - text: call the next service and wait
+      - text: respond and release the thread
+        events: [queue.answered, queue.in_vain]
+  - title: Client times out
+    code: queue/calls#give-up
+    lines:
+      - text: give up; the services keep working
+        events: [queue.timed_out]
+        values: "call {call}"

@@ -1,0 +1,373 @@
+scenarios:
+  - name: The whole shop
+    description: Calls become orders, which pass through a queue into three database shards.
+    script: |
+      topic system
+      arrivals 6
+      service 200 ms
+      timeout 1 s
+      shards 3
+      replicas 2
+      work 200 ms
+      visibility 2 s
+  - name: Server hangs
+    description: S2 accepts requests but never responds. Timeouts and retries keep the calls succeeding.
+    script: |
+      topic system
+      arrivals 6
+      service 200 ms
+      timeout 600 ms
+
+      hang S2
+  - name: Retry storm
+    description: A three-second spike fills the queues, and retries keep them full after it ends.
+    script: |
+      topic system
+      breaker off
+      max-fails 0
+      service 100 ms
+      queue 20
+      timeout 1 s
+      arrivals 60
+
+      run 3 s
+      arrivals 20
+  - name: Shard goes down
+    description: Both replicas of a shard crash. Customers see no errors while the orders pile up.
+    script: |
+      topic system
+      arrivals 6
+      service 200 ms
+      timeout 1 s
+      shards 3
+      replicas 2
+      visibility 2 s
+
+      run 1 s
+      crash D2
+      crash D2b
+  - name: A bad night
+    description: One incident follows another from 22:00 to 06:00. Each hour takes five seconds.
+    script: |
+      topic system
+      arrivals 10
+      service 100 ms
+      timeout 1 s
+      shards 3
+      replicas 2
+      work 50 ms
+      visibility 2 s
+
+      night
+
+actions:
+  - {verb: call, label: Make a call}
+  - {verb: crash, label: Crash a server}
+  - {verb: hang, label: Hang a server}
+  - {verb: restart, label: Restart a server}
+
+settings:
+  - name: arrivals
+    label: Calls per second
+    tooltip: The average number of calls that arrive per second, at random times.
+    main: yes
+  - name: timeout
+    label: Timeout per attempt
+    tooltip: How long a client waits for the response to one attempt.
+    main: yes
+  - name: attempts
+    label: Maximum attempts
+    tooltip: How many attempts a call may make, including the first.
+    main: yes
+  - name: breaker
+    label: Circuit breaker
+    tooltip: Whether a circuit breaker protects the servers.
+    main: yes
+  - name: order
+    label: Order of retry and breaker
+    tooltip: Whether the breaker sees every attempt or only whole calls.
+    when: dial.breaker = on
+    choices:
+      - {value: retry-outside, label: Retry first, description: Every attempt has to pass the breaker.}
+      - {value: retry-inside, label: Breaker first, description: A call passes the breaker once and then makes all its attempts.}
+  - name: refused
+    label: After a refusal
+    tooltip: What a client does when an attempt is refused by the breaker or shed.
+    when: dial.attempts > 1
+    choices:
+      - {value: given-up, label: Give up, description: The call fails immediately.}
+      - {value: retried, label: Retry, description: The client backs off and tries again.}
+  - name: propagation
+    label: Cancel abandoned requests
+    tooltip: Servers drop a request as soon as its client gives up.
+  - name: shed
+    label: Load shedding
+    tooltip: Which requests are rejected when the servers are overloaded.
+    choices:
+      - {value: none, label: Off, description: The servers accept every request.}
+      - {value: queue, label: By queue length, description: Rejects requests once five are waiting per worker.}
+      - {value: deadline, label: By deadline, description: Rejects requests that would time out before they finish.}
+      - {value: priority, label: By priority, description: Rejects low-priority requests first.}
+  - name: important
+    label: High-priority calls
+    tooltip: The percentage of calls that are shed last.
+    when: dial.shed = priority
+  - name: fallback
+    label: Fallback
+    tooltip: What a failed call returns instead of an error.
+    choices:
+      - {value: off, label: Off, description: The user sees an error.}
+      - {value: stale, label: Cached response, description: The user sees data that may be stale.}
+      - {value: default, label: Default response, description: The user sees a fixed placeholder.}
+  - name: clients
+    label: Clients
+    tooltip: How many calls start each time you make a call by hand.
+  - name: deadline
+    label: Deadline per call
+    tooltip: How long a call may take, including all its attempts.
+  - name: backoff
+    label: Backoff
+    tooltip: How the delay between attempts grows.
+    when: dial.attempts > 1
+    choices:
+      - {value: constant, label: Constant, description: Every delay is the same.}
+      - {value: linear, label: Linear, description: Each delay adds the initial delay.}
+      - {value: exponential, label: Exponential, description: Each delay is a multiple of the previous one.}
+  - name: base
+    label: Initial delay
+    tooltip: The delay before the first retry.
+    when: dial.attempts > 1
+  - name: factor
+    label: Backoff multiplier
+    tooltip: Each delay is this many times the previous one.
+    when: dial.attempts > 1 and dial.backoff = exponential
+  - name: cap
+    label: Maximum delay
+    tooltip: The longest delay between two attempts.
+    when: dial.attempts > 1
+  - name: jitter
+    label: Jitter
+    tooltip: How delays are randomized, so that clients do not retry in step.
+    when: dial.attempts > 1
+    choices:
+      - {value: none, label: None, description: Uses the exact delay.}
+      - {value: full, label: Full, description: A random time between zero and the delay.}
+      - {value: equal, label: Equal, description: A random time between half the delay and the delay.}
+      - {value: decorrelated, label: Decorrelated, description: A random time between the initial delay and three times the previous delay.}
+      - {value: fifth, label: ±20%, description: The delay plus or minus up to 20%.}
+  - name: budget
+    label: Retry budget
+    tooltip: Limits retries to this percentage of calls, across all clients.
+    when: dial.attempts > 1
+  - name: burst
+    label: Retry budget burst
+    tooltip: How many retries the budget can save up. It starts full.
+    when: dial.budget != none
+  - name: throttle
+    label: Retry throttle tokens
+    tooltip: The size of a gRPC-style token bucket. Retries stop while it is at most half full.
+    when: dial.attempts > 1
+  - name: token-ratio
+    label: Tokens per success
+    tooltip: How many tokens a success returns to the throttle. A failure takes one.
+    when: dial.throttle != none
+  - name: trip
+    label: Breaker opens on
+    tooltip: What the breaker counts when it decides whether to open.
+    when: dial.breaker = on
+    choices:
+      - {value: consecutive, label: Consecutive failures, description: Opens after N failures in a row.}
+      - {value: count-window, label: Rate over recent calls, description: Uses the failure rate of the last N calls.}
+      - {value: time-window, label: Rate over recent time, description: Uses the failure rate in a sliding time window.}
+  - name: failure-rate
+    label: Failure rate threshold
+    tooltip: With a window, the breaker opens at this failure rate.
+    when: dial.breaker = on
+  - name: slow-call
+    label: Slow call duration
+    tooltip: With a window, a call that takes longer than this counts as slow.
+    when: dial.breaker = on
+  - name: slow-rate
+    label: Slow call threshold
+    tooltip: With a window, the breaker opens when this percentage of calls is slow.
+    when: dial.breaker = on
+  - name: minimum-calls
+    label: Minimum calls in the window
+    tooltip: The breaker ignores the rates until its window has this many calls.
+    when: dial.breaker = on
+  - name: wait
+    label: Open duration
+    tooltip: How long an open breaker refuses calls before it allows a probe.
+    when: dial.breaker = on
+  - name: probes
+    label: Probes
+    tooltip: How many calls a half-open breaker lets through.
+    when: dial.breaker = on
+  - name: automatic-half-open
+    label: Half-open on a timer
+    tooltip: The breaker becomes half-open when its wait ends, rather than at the next call.
+    when: dial.breaker = on
+  - name: threads
+    label: Concurrent call limit
+    tooltip: How many calls can be in progress through the breaker at once.
+    when: dial.breaker = on
+  - name: policy
+    label: Balancing algorithm
+    tooltip: How the load balancer picks a server.
+    choices:
+      - {value: random, label: Random, description: Picks a server at random.}
+      - {value: round-robin, label: Round robin, description: Takes the servers in turn.}
+      - {value: weighted-round-robin, label: Weighted round robin, description: Gives each server a run of requests that matches its weight.}
+      - {value: smooth-weighted-round-robin, label: Smooth weighted round robin, description: "Follows the weights, but interleaves the servers."}
+      - {value: dynamic-weighted-round-robin, label: Dynamic weighted round robin, description: Derives the weights from recent response times.}
+      - {value: least-connections, label: Least connections, description: Picks the server with the fewest open requests.}
+      - {value: weighted-least-connections, label: Weighted least connections, description: Picks the fewest open requests relative to weight.}
+      - {value: two-choices, label: Two random choices, description: Samples servers at random and picks the least busy.}
+      - {value: ewma, label: Lowest latency (EWMA), description: Samples servers at random and prefers fast ones.}
+      - {value: source-hash, label: Source hash, description: Hashes the client to a server.}
+      - {value: ring-hash, label: Ring hash, description: Uses consistent hashing.}
+      - {value: bounded-hash, label: Bounded-load hash, description: Uses consistent hashing but skips overloaded servers.}
+      - {value: maglev, label: Maglev hash, description: Hashes the client into a lookup table.}
+  - name: choices
+    label: Servers sampled
+    tooltip: How many servers the load balancer compares for each request.
+    when: dial.policy = two-choices or dial.policy = ewma
+  - name: service
+    label: Service time
+    tooltip: How long a server takes for a request. With none, requests stay open until you finish them.
+  - name: workers
+    label: Workers per server
+    tooltip: How many requests a server can process at once.
+  - name: queue
+    label: Queue capacity per server
+    tooltip: How many requests can wait at a server. It drops any more.
+  - name: errors
+    label: Server error rate
+    tooltip: The percentage of requests that fail.
+    when: dial.service != none
+  - name: max-fails
+    label: Failures before removal
+    tooltip: After this many failures, the load balancer takes a server out of rotation. With 0, it never does.
+  - name: fail-timeout
+    label: Removal duration
+    tooltip: How long a failed server stays out of rotation.
+    when: dial.max-fails > 0
+  - name: health-check
+    label: Health check interval
+    tooltip: How often the load balancer checks each server.
+  - name: fall
+    label: Unhealthy threshold
+    tooltip: This many failed health checks in a row take a server out of rotation.
+    when: dial.health-check != none
+  - name: rise
+    label: Healthy threshold
+    tooltip: This many successful health checks in a row bring a server back.
+    when: dial.health-check != none
+  - name: slow-start
+    label: Slow start
+    tooltip: How long a recovered server takes to ramp up to its full share of requests.
+  - name: shards
+    label: Database shards
+    tooltip: The number of shards that store orders. With none, there is no queue or database.
+  - name: replicas
+    label: Replicas per shard
+    tooltip: The number of servers in each shard, including the primary.
+    when: dial.shards != none
+  - name: detection
+    label: Failover timeout
+    tooltip: How long a follower waits for a heartbeat before it asks to become the primary.
+    when: dial.shards != none and dial.replicas > 1
+  - name: consumers
+    label: Consumers
+    tooltip: How many consumers take orders from the queue and store them.
+    when: dial.shards != none
+  - name: work
+    label: Processing time per order
+    tooltip: How long a consumer works on an order before it stores it.
+    when: dial.shards != none
+  - name: limit
+    label: Order queue capacity
+    tooltip: How many orders can wait. When the queue is full, requests fail.
+    when: dial.shards != none
+  - name: visibility
+    label: Visibility timeout
+    tooltip: How long the queue waits for an acknowledgment before it redelivers an order.
+    when: dial.shards != none
+  - name: receives
+    label: Maximum deliveries
+    tooltip: After this many failed deliveries, an order moves to the dead-letter queue.
+    when: dial.shards != none
+
+rules:
+  - title: Client makes an attempt
+    code: system/flow#send-on
+    lines:
+      - text: start a call, or retry after backoff
+        events: [retry.called, retry.attempt]
+        values: "call {call}"
+      - text: "if overloaded: shed the attempt"
+        events: [system.shed]
+      - text: "if breaker is open: refuse it"
+        events: [system.attempt_refused, system.call_refused, system.no_thread]
+      - text: "else: send it to the load balancer"
+        events: [system.sent_on]
+        values: "attempt {attempt} of call {call}"
+  - title: Load balancer gets a request
+    code: balance/serve#take-request
+    lines:
+      - text: pick a server that is in rotation
+        events: [balance.picked]
+      - text: "if its workers are busy: wait there"
+        events: [balance.queued]
+        values: "{before} ahead at {server}"
+      - text: "if no server or no room: fail"
+        events: [balance.rejected, balance.dropped]
+  - title: Server finishes a request
+    code: system/orders#place-order
+    lines:
+      - text: put the order on the queue, if any
+        events: [queue.published, queue.refused]
+      - text: respond without waiting for storage
+        events: [balance.finished, retry.succeeded, retry.wasted]
+  - title: Attempt fails or times out
+    code: retry/client#retry
+    lines:
+      - text: report the failure to the breaker
+        events: [retry.failed, retry.timed_out, balance.failed]
+      - text: "if it may retry: back off"
+        events: [retry.backs_off]
+        values: "{delay} before attempt {next}"
+      - text: "else: fall back, or return an error"
+        events: [retry.gave_up, system.degraded]
+  - title: Circuit breaker
+    code: breaker/breaker#record
+    lines:
+      - text: "if too many failures: open"
+        events: [breaker.opened]
+      - text: "after the wait: allow probes"
+        events: [breaker.half_opened]
+      - text: "if the probes succeed: close"
+        events: [breaker.closed]
+  - title: Consumer stores an order
+    code: system/orders#stored
+    lines:
+      - text: take an order from the queue
+        events: [queue.taken]
+        values: "{consumer} takes message {message}"
+      - text: write it to its shard's primary
+        events: [shard.requested]
+      - text: "if confirmed: acknowledge the order"
+        events: [system.stored, queue.acknowledged]
+      - text: "else: return it to the queue"
+        events: [system.not_stored, queue.shown, queue.dead]
+  - title: Shard replicates a write
+    code: shard/replicate#suspect
+    lines:
+      - text: primary sends it to its followers
+        events: [shard.copy, shard.copy_stored]
+      - text: primary confirms once all have it
+        events: [shard.served, shard.released]
+      - text: primary sends heartbeats
+        events: [system.shards_in_touch]
+      - text: "if they stop: promote a follower"
+        events: [shard.suspected, shard.view_decided, shard.promoted]
