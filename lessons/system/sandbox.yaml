@@ -176,9 +176,9 @@ settings:
     tooltip: What the breaker counts when it decides whether to open.
     when: dial.breaker = on
     choices:
-      - {value: consecutive, label: Consecutive failures, description: Opens after N failures in a row.}
-      - {value: count-window, label: Rate over recent calls, description: Uses the failure rate of the last N calls.}
-      - {value: time-window, label: Rate over recent time, description: Uses the failure rate in a sliding time window.}
+      - {value: consecutive N, label: Consecutive failures, description: Opens after N failures in a row.}
+      - {value: count-window N, label: Rate over recent calls, description: Uses the failure rate of the last N calls.}
+      - {value: time-window D, label: Rate over recent time, description: Uses the failure rate in a sliding time window.}
   - name: failure-rate
     label: Failure rate threshold
     tooltip: With a window, the breaker opens at this failure rate.

@@ -20,7 +20,7 @@ TEST(DetectorFigure, TheScoreNamesTheTimeoutInForce) {
 }
 
 TEST(QueueFigure, AnEmptyQueueSaysSo) {
-    EXPECT_TRUE(ScriptedPicture("topic queue").says("NOTHING WAITS", "store"));
+    EXPECT_TRUE(ScriptedPicture("topic queue").says("0 waiting", "queue"));
 }
 
 TEST(QueueFigure, TheTokensAndTheRestAddUpToWhatWaits) {

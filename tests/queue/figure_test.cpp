@@ -4,6 +4,8 @@
 
 #include <set>
 
+#include "drawing/bounds.h"
+#include "drawing/legibility.h"
 #include "figures/view.h"
 #include "support/lab.h"
 
@@ -27,21 +29,61 @@ std::string wordsIn(const drawing::Figure& figure, const std::string& id) {
     return all;
 }
 
-TEST(QueueFigure, TheSameWorkStandsInBothLanes) {
+TEST(QueueFigure, TheSameWorkAppearsAsACallAndAsAMessage) {
     Lab lab("topic queue\npublish\nrun 150 ms");
     const drawing::Figure figure = pictureOf(lab);
-    EXPECT_EQ(findMark(figure, "call/1")->description.text, "Call 1 is worked on.");
+    EXPECT_NE(findMark(figure, "call/1"), nullptr);
     EXPECT_NE(findMark(figure, "thread/1/0"), nullptr) << "W1 waits for W2";
-    EXPECT_THAT(wordsIn(figure, "queue"), HasSubstr("1 done"));
-    EXPECT_THAT(wordsIn(figure, "server/W2"), HasSubstr("1 of 10 busy"));
+    EXPECT_THAT(wordsIn(figure, "total/done"), HasSubstr("1 message done"));
+    EXPECT_THAT(wordsIn(figure, "threads/W1"), HasSubstr("1 blocked on W2"));
+    EXPECT_THAT(wordsIn(figure, "threads/W2"), HasSubstr("1 of 10 threads busy"));
 }
 
-TEST(QueueFigure, AMessageWhoseConsumerIsGoneIsStillHidden) {
-    Lab lab("topic queue\nstyle queue\npublish\ncrash W1");
+TEST(QueueFigure, QueuedCallsIncludeThoseThatTimedOut) {
+    Lab lab("topic queue\nstyle calls\nthreads 1\ntimeout 1 s\nservice 10 s");
+    lab.plays("publish\npublish\npublish\nrun 2 s\npublish");
     const drawing::Figure figure = pictureOf(lab);
-    EXPECT_EQ(findMark(figure, "message/1")->description.text,
-              "Message 1 is hidden until its time is over.");
-    EXPECT_EQ(findMark(figure, "server/W1")->description.text, "W1 is down.");
+    EXPECT_THAT(wordsIn(figure, "callers"), HasSubstr("1 call open"));
+    EXPECT_THAT(wordsIn(figure, "threads/W1"), HasSubstr("3 queued at W1\nincl. 2 timed out"));
+}
+
+TEST(QueueFigure, ACrashedConsumersMessageStaysHiddenUntilItsTimeout) {
+    Lab lab("topic queue\nstyle queue\nvisibility 5 s\npublish\ncrash W1");
+    const drawing::Figure figure = pictureOf(lab);
+    EXPECT_THAT(wordsIn(figure, "server/W1"), HasSubstr("crashed"));
+    EXPECT_THAT(wordsIn(figure, "status/W1"), HasSubstr("no ack"));
+    const drawing::Mark& slot = *findMark(figure, "slot/W1");
+    EXPECT_EQ(slot.parts.back().countdown, (drawing::Countdown{0, 5'000'000}));
+    EXPECT_TRUE(contains(boundsOf(slot), findMark(figure, "message/1")->place));
+
+    lab.plays("expire 1");
+    const drawing::Figure later = pictureOf(lab);
+    EXPECT_THAT(wordsIn(later, "slot/W1"), HasSubstr("Timed out"));
+    EXPECT_TRUE(
+        contains(boundsOf(*findMark(later, "slot/W2")), findMark(later, "message/1")->place));
+}
+
+TEST(QueueFigure, TheLogShowsWhoProcessedADuplicate) {
+    Lab lab("topic queue\nstyle queue\npublish\nfinish W1\ncrash W1\nexpire 1\nfinish W2");
+    const drawing::Figure figure = pictureOf(lab);
+    EXPECT_THAT(wordsIn(figure, "done/1"), HasSubstr("by W1"));
+    EXPECT_THAT(wordsIn(figure, "duplicate/1/2"), HasSubstr("by W2"));
+}
+
+TEST(QueueFigure, AConsumerWithoutAPartitionSaysSo) {
+    Lab lab("topic queue\nstyle queue\nconsumers 3\npartitions 2");
+    EXPECT_THAT(wordsIn(pictureOf(lab), "status/W3"), HasSubstr("no partition"));
+    lab.plays("crash W1");
+    EXPECT_EQ(wordsIn(pictureOf(lab), "status/W3"), "");
+}
+
+TEST(QueueFigure, IsLegibleWithManyConsumersPartitionsAndStages) {
+    for (const char* head : {"style queue\nconsumers 9\npartitions 3\nkeys 9",
+                             "style queue\nconsumers 64\npartitions 100\nreceives 1",
+                             "style calls\nstages 9\nthreads 1000", "consumers 5\nlimit 4"}) {
+        Lab lab(std::string("topic queue\narrivals 100\n") + head + "\nrun 1 s\ncrash W2");
+        EXPECT_THAT(legibilityProblems(pictureOf(lab), 9), ::testing::IsEmpty()) << head;
+    }
 }
 
 TEST(QueueFigure, ShowsRemappedKeysAndTheOrderViolation) {
@@ -51,7 +93,7 @@ TEST(QueueFigure, ShowsRemappedKeysAndTheOrderViolation) {
         return mark.description.text.ends_with("maps to another partition.");
     }));
     lab.plays("run 3 s");
-    EXPECT_THAT(wordsIn(pictureOf(lab), "queue"), HasSubstr("out of order"));
+    EXPECT_THAT(wordsIn(pictureOf(lab), "total/order"), HasSubstr("out of order"));
 }
 
 TEST(QueueFigure, AClosedPartitionIsShownUntilItIsDrained) {

@@ -73,32 +73,56 @@ TEST(SystemFigure, AServersStateIsWholeInASmallRoom) {
     Lab lab("topic system\narrivals 20\nservice 100 ms\n");
     lab.plays("run 1 s\ncrash S2");
     const Figure figure = figureOf(lab, {{652, 470}});
-    EXPECT_THAT(wordsOf(figure, "server/S1"), ::testing::HasSubstr("S1  ✓ up"));
-    EXPECT_THAT(wordsOf(figure, "server/S2"), ::testing::HasSubstr("S2  × crashed"));
-    EXPECT_THAT(wordsOf(figure, "breaker"), ::testing::HasSubstr("failed in a row: "));
+    EXPECT_THAT(wordsOf(figure, "server/S1"), ::testing::ContainsRegex("S1.(busy|idle)"));
+    EXPECT_THAT(wordsOf(figure, "server/S2"), ::testing::HasSubstr("S2|crashed"));
+    EXPECT_THAT(wordsOf(figure, "breaker"), ::testing::HasSubstr("of 5"));
 }
 
 TEST(SystemFigure, AnOpenBreakersWaitRunsOutWhileNothingHappens) {
     Lab lab("topic system\nservers a\nattempts 1\ntrip consecutive 1\nwait 5 s\n");
     lab.plays("crash a\ncall\nrun 1 s");
     EXPECT_THAT(wordsOf(figureOf(lab, {{652, 470}}), "breaker"),
-                ::testing::HasSubstr("another 4 s"));
+                ::testing::HasSubstr("probe in 4 s"));
 }
 
 TEST(SystemFigure, AnOpenQuestionHidesWhatTheBreakerWillDo) {
-    Lab lab("topic system\nservers a\nopen");
-    EXPECT_THAT(wordsOf(figureOf(lab, {}), "breaker"), ::testing::HasSubstr("Nothing passes."));
-    const std::string hidden = wordsOf(figureOf(lab, {.hiddenFacts = {"state"}}), "breaker");
-    EXPECT_THAT(hidden, ::testing::StartsWith("Breaker"));
-    EXPECT_THAT(hidden, ::testing::Not(::testing::ContainsRegex("passes|opened by hand")));
+    Lab lab("topic system\nservers a\nattempts 1\ntrip consecutive 1\ncrash a\ncall");
+    EXPECT_THAT(wordsOf(figureOf(lab, {}), "breaker"), ::testing::HasSubstr("probe in"));
+    const std::string hidden = wordsOf(figureOf(lab, {.hiddenFacts = {"*"}}), "breaker");
+    EXPECT_THAT(hidden, ::testing::HasSubstr("open"));
+    EXPECT_THAT(hidden, ::testing::Not(::testing::HasSubstr("probe")));
+}
+
+TEST(SystemFigure, AQuestionCanHideWhichServerHasHung) {
+    Lab lab("topic system\nhang S2");
+    EXPECT_THAT(wordsOf(figureOf(lab, {}), "server/S2"), ::testing::HasSubstr("hung"));
+    const Figure hidden = figureOf(lab, {.hiddenFacts = {"state.SERVER"}});
+    EXPECT_THAT(wordsOf(hidden, "server/S2"), ::testing::StartsWith("S2|?"));
+    EXPECT_EQ(findMark(hidden, "server/S2")->parts.size(),
+              findMark(hidden, "server/S1")->parts.size());
+}
+
+TEST(SystemFigure, ListsWhatHappenedToEachAttempt) {
+    Lab lab("topic system\nservers a\nattempts 3\ntrip consecutive 2\nmax-fails 0");
+    lab.plays("crash a\ncall\nrun 1 s");
+    EXPECT_EQ(wordsOf(figureOf(lab, {}), "attempts/1"), "Call 1|#1 failed|#2 failed|#3 refused");
+}
+
+TEST(SystemFigure, APromotedFollowerTakesThePrimarysPlace) {
+    Lab lab("topic system\nshards 2\nreplicas 2");
+    const drawing::Point place = findMark(figureOf(lab, {}), "server/D2")->place;
+    lab.plays("crash D2\nrun 2 s");
+    EXPECT_EQ(findMark(figureOf(lab, {}), "server/D2b")->place, place);
+    lab.plays("crash D2b");
+    EXPECT_EQ(findMark(figureOf(lab, {}), "server/D2b")->place, place);
 }
 
 TEST(SystemFigure, EachPanelCanBeShownAlone) {
     Lab lab("topic system\narrivals 10\nshards 2\nrun 1 s");
-    for (const std::string panel : {"caller", "servers", "orders", "dashboard"}) {
+    for (const std::string panel : {"requests", "orders", "dashboard"}) {
         const Figure figure = figureOf(lab, {.panels = {panel}});
         expectTidy(figure, panel);
-        EXPECT_EQ(findMark(figure, "balancer") != nullptr, panel == "servers");
+        EXPECT_EQ(findMark(figure, "balancer") != nullptr, panel == "requests");
     }
 }
 

@@ -46,7 +46,7 @@ public:
           loads_(stageLoads(world_)),
           clientWidth_(std::clamp(area.width * 0.16, 72.0, 110.0)),
           stageWidth_((area.width - clientWidth_) / world_.settings.stages),
-          radius_(std::clamp(std::min(area_.height * 0.14, stageWidth_ * 0.27), 28.0, 42.0)),
+          radius_(std::clamp(std::min(area_.height * 0.15, stageWidth_ * 0.27), 28.0, 42.0)),
           nodeY_(area_.y + titleHeight + radius_) {}
 
     void draw() {
@@ -74,14 +74,14 @@ private:
 
     GraphNode addClient() {
         GraphNode node{{area_.x + clientWidth_ / 2, nodeY_}, radius_, step_.label("Clients")};
-        const std::string waiting = text::count(waitingClients(), "client") + " waiting";
+        const std::string waiting = text::count(waitingClients(), "call") + " open";
         std::vector<Note> notes = arrivalNotes(world_, "call");
         if (waitingClients() > 0) notes.push_back({waiting, Ink::candidate});
         if (const std::uint64_t failed = world_.chain.answers.failed; failed > 0)
             notes.push_back({text::count(failed, "call") + " failed", Ink::no, "calls.available"});
-        addNotes(
-            addNode(figure_, "callers", node, waiting + '.'), notes,
-            {-clientWidth_ / 2, radius_ + 4, clientWidth_, area_.bottom() - nodeY_ - radius_ - 4});
+        addNotes(addNode(figure_, "callers", node, waiting + '.'), notes,
+                 {6 - clientWidth_ / 2, radius_ + 4, clientWidth_ - 12,
+                  area_.bottom() - nodeY_ - radius_ - 4});
         return node;
     }
 
@@ -99,14 +99,10 @@ private:
                      : now.busy > 0 ? "blocked"
                                     : "idle";
         node.ink = isWorking ? Ink::request : now.busy > 0 ? Ink::candidate : Ink::follower;
-        Mark& mark = addNode(figure_, {"server", step_.name(id)}, node,
-                             fmt::format("{} is {}.", node.name, node.state.text));
-        mark.lit = step_.before.chain.stages[stage] != now;
-        const bool isSlow = world_.cluster.machine(id).slow > 1;
-        addNotes(mark,
-                 {{(isSlow ? "slow: " : "") + shortTime(world_.workAt(id, false)) + " per call",
-                   isSlow ? Ink::no : Ink::muted}},
-                 {-stageWidth_ / 2, radius_ + 2, stageWidth_, noteLineHeight});
+        addNode(figure_, {"server", step_.name(id)}, node,
+                fmt::format("{} is {}.", node.name, node.state.text))
+            .lit = step_.before.chain.stages[stage] != now;
+
         return node;
     }
 
@@ -121,7 +117,7 @@ private:
         const std::string calls = text::count(open, "call");
         const std::string label =
             firstThatFits({calls + " open", calls}, distance(route.from, route.to));
-        if (open > 0 && !label.empty()) {
+        if (stage > 0 && open > 0 && !label.empty()) {
             addPill(addMark(figure_, {"open", stage}, Role::decoration, Layer::labels, middle),
                     "count", label, {0, -19});
         }
@@ -143,7 +139,7 @@ private:
         const std::string busy =
             firstThatFits({fmt::format("{} of {} threads busy", now.busy, threads),
                            fmt::format("{}/{} threads", now.busy, threads)},
-                          stageWidth_ + 8);
+                          stageWidth_ + 2);
         std::vector<Note> notes{
             {busy, now.busy >= threads ? Ink::no : Ink::text, "SERVER.threads"}};
         if (now.waiting > 0) {
@@ -153,7 +149,7 @@ private:
         }
         if (load.abandoned > 0) {
             notes.push_back(
-                {fmt::format("({} timed out)", load.abandoned), Ink::muted, "calls.waiting"});
+                {fmt::format("incl. {} timed out", load.abandoned), Ink::muted, "calls.waiting"});
         }
         if (load.blocked > 0) {
             notes.push_back(
@@ -166,9 +162,10 @@ private:
     void addThreads(std::size_t stage, double x, Point caller) {
         constexpr double maxWidth = 160;
         constexpr double rowHeight = smallToken + 4;
-        const double top = nodeY_ + radius_ + noteLineHeight + 7;
-        const double width = std::min(stageWidth_ - 4, maxWidth);
-        const double rows = area_.bottom() - top >= 2 * rowHeight + 46 ? 2 : 1;
+        const double top = nodeY_ + radius_ + noteLineHeight + 11;
+        const double width = std::min(stageWidth_ - 10, maxWidth);
+        constexpr double notesHeight = 3 * noteLineHeight + 6;
+        const double rows = area_.bottom() - top >= 2 * rowHeight + notesHeight ? 2 : 1;
         const Rect cells{x - width / 2, top, width, rows * rowHeight};
         std::vector<Token> tokens;
         tokens.reserve(loads_[stage].threads.size());
@@ -190,10 +187,17 @@ private:
         addTokens(
             figure_, tokens,
             {id, cells, smallToken, world_.chain.stages[stage].busy, world_.settings.threads});
-        addNotes(addMark(figure_, id, Role::note, Layer::labels, {x, cells.bottom()},
-                         "The threads of " + step_.label(serverAt(stage)) + '.'),
-                 threadNotes(stage),
-                 {-stageWidth_ / 2, 0, stageWidth_, area_.bottom() - cells.bottom()});
+        const Rect notes{cells.x - 2, cells.bottom(), width + 4,
+                         std::min(notesHeight, area_.bottom() - cells.bottom())};
+        Mark& mark = addMark(figure_, id, Role::note, Layer::backdrop, {},
+                             "The threads of " + step_.label(serverAt(stage)) + '.');
+        const double cardTop = top - noteLineHeight - 5;
+        addCard(mark, {cells.x - 3, cardTop, width + 6, notes.bottom() - cardTop});
+        const std::string service = shortTime(world_.workAt(serverAt(stage), false)) + " per call";
+        const bool isSlow = world_.cluster.machine(serverAt(stage)).slow > 1;
+        mark.label("service", isSlow ? "slow: " + service : service, {x, cardTop + 10}, size::small,
+                   Weight::medium, isSlow ? Ink::no : Ink::muted);
+        addNotes(mark, threadNotes(stage), notes);
     }
 
     Figure& figure_;
@@ -212,7 +216,7 @@ private:
 Panel callsPanel(const Step& step) {
     const double width = std::max(415.0, 72 + 86.0 * step.after.settings.stages);
     return {"calls",
-            {{Dock::center, {width, 170}, {620, 200}}},
+            {{Dock::center, {width, 178}, {620, 210}}},
             [step](Figure& figure, const Rect& area) { CallsPanel(figure, step, area).draw(); }};
 }
 

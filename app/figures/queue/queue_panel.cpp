@@ -12,8 +12,8 @@ namespace {
 using MessageState = core::Message::State;
 
 constexpr double minQueueWidth = 415;
-constexpr double headerHeight = 44;
-constexpr double deadLetterHeight = 68;  // including the arrow that leads to it
+constexpr double headerHeight = 50;
+
 constexpr std::size_t maxConsumerRows = 9;
 constexpr std::size_t maxPartitionRows = 6;
 
@@ -94,7 +94,8 @@ public:
             addConsumer(serverAt(row));
         }
         addConsumerNotes();
-        if (hasDeadLetterQueue(world_)) addDeadLetters();
+        if (hasDeadLetterQueue(world_))
+            addDeadLetterQueue(figure_, step_, box_, inFlight_.center().x);
     }
 
 private:
@@ -102,7 +103,9 @@ private:
     double rowY(std::size_t row) const {
         return inFlight_.y + rowHeight_ * (static_cast<double>(row) + 0.5) - 2;
     }
-    double consumerRadius() const { return std::min(radius_, rowHeight_ / 2 - 2); }
+    double consumerRadius() const {
+        return std::min(radius_, rowHeight_ / 2 - (rowHeight_ > 70 ? 6 : 2));
+    }
     double consumerX() const { return area_.right() - radius_; }
     double tokenHeight() const { return rowHeight_ >= 66 ? largeToken : smallToken; }
 
@@ -145,7 +148,7 @@ private:
         mark.add("body", Box{box_, 12}, outlined(Ink::panel, Ink::follower, 2));
         mark.label("title", "Message queue", {box_.center().x, box_.y + 15}, size::body,
                    Weight::bold, Ink::text);
-        const double y = box_.y + headerHeight - 10;
+        const double y = box_.y + headerHeight - 16;
         mark.label("waiting", revealing("waiting", count, "Waiting"), {waiting_.center().x, y},
                    size::label, Weight::semibold, isFull ? Ink::no : Ink::muted);
         mark.label(
@@ -166,7 +169,7 @@ private:
                 {fmt::format("{} rejected", queue_.answers.failed), Ink::no, "available"});
         addNotes(addNode(figure_, "senders", node, "The producer sends messages to the queue."),
                  notes,
-                 {-radius_ - 5, radius_ + 4, 2 * radius_ + 10,
+                 {-radius_ - 5, radius_ + 6, 2 * radius_ + 10,
                   area_.bottom() - producer_.y - radius_ - 4});
         const bool isTurnedAway =
             queue_.blocked.waiting > 0 || queue_.answers.failed > step_.before.queue.answers.failed;
@@ -257,8 +260,9 @@ private:
     // What the queue knows about a consumer's message: it is hidden until a timer runs out.
     void addSlot(ServerId id) {
         constexpr double maxHeight = 160;
-        const Rect slot = around({inFlight_.center().x, rowY(id.index)},
-                                 {inFlight_.width, std::min(rowHeight_ - 4, maxHeight)});
+        const Rect slot = around(
+            {inFlight_.center().x, rowY(id.index)},
+            {inFlight_.width, std::min(rowHeight_ - (rowHeight_ > 120 ? 10 : 4), maxHeight)});
         const core::Hidden* hidden = hiddenFor(queue_, id);
         const core::Number working = queue_.consumers[id.index].message;
         const core::Number number = hidden ? hidden->message : working ? working : timedOutAt(id);
@@ -308,10 +312,11 @@ private:
         GraphNode node{{consumerX(), rowY(id.index)}, consumerRadius(), step_.label(id)};
         node.isDown = !world_.cluster.up(id);
         node.ink = consumer.message != 0 ? Ink::request : Ink::follower;
-        const std::string state = node.isDown             ? "crashed"
-                                  : consumer.message == 0 ? "idle"
-                                  : consumer.finished     ? "done"
-                                                          : "busy";
+        const std::string state = node.isDown                           ? "crashed"
+                                  : consumer.message == 0               ? "idle"
+                                  : consumer.finished                   ? "done"
+                                  : world_.cluster.machine(id).slow > 1 ? "slow"
+                                                                        : "busy";
         if (stateFits(state, node.radius)) node.state = state;
         // With both styles, the stage in the call chain stands for the server.
         const ItemId server("server", step_.name(id));
@@ -357,7 +362,7 @@ private:
         }
 
         const double offset = tokenHeight() / 2 + 12;
-        const bool hasRoomAround = rowHeight_ >= 2 * offset + 14;
+        const bool hasRoomAround = rowHeight_ >= 2 * offset + 19;
         const auto addStatus = [&](const char* kind, const std::vector<std::string>& texts,
                                    double y, Ink ink, std::string_view reveals = {}) {
             const std::string text = firstThatFits(texts, distance(route.from, route.to));
@@ -367,7 +372,6 @@ private:
             mark.reveals = reveals;
             addPill(mark, "pill", text, {}, ink);
         };
-        const int slow = world_.cluster.machine(id).slow;
         if (isAckMissing) {
             addStatus("status", {"no acknowledgment", "no ack"}, hasRoomAround ? -offset : 0,
                       Ink::no);
@@ -376,9 +380,15 @@ private:
         } else if (acknowledged != 0) {
             addStatus("status", {fmt::format("ack {} {}", noun_, acknowledged), "ack"}, -offset,
                       Ink::yes);
-        } else if (isUp && slow > 1) {
-            addStatus("status", {fmt::format("{}× slower", slow), "slow"}, -offset, Ink::no);
+        } else if (number != 0) {
+            addStatus("status",
+                      {fmt::format("processing {} {}", noun_, number),
+                       fmt::format("{} {}", noun_, number)},
+                      -offset, Ink::muted, "SERVER.message");
         }
+        if (const int slow = world_.cluster.machine(id).slow; isUp && slow > 1)
+            addStatus("slowdown", {fmt::format("{}× slower", slow), fmt::format("{}×", slow)},
+                      offset, Ink::no);
     }
 
     void addConsumerNotes() {
@@ -398,44 +408,6 @@ private:
         mark.label("more", fmt::format("{} more, {} busy", consumers_ - shownConsumers(), busy),
                    {radius_, rowY(rows_ - 1) - bottom}, size::small, Weight::semibold, Ink::muted,
                    Anchor::end);
-    }
-
-    void addDeadLetters() {
-        // Older dead letters are only counted, so that a long run does not slow the drawing down.
-        constexpr core::Number maxLookBack = 2000;
-        constexpr double arrowLength = 18;
-        const Rect tray{box_.x, box_.bottom() + arrowLength, box_.width,
-                        deadLetterHeight - arrowLength};
-        const double x = inFlight_.center().x;
-        addArrow(figure_, {"way", "dead"}, {{x, box_.bottom()}, {x, tray.y}},
-                 queue_.dead > step_.before.queue.dead ? Traffic::active : Traffic::idle);
-        Mark& mark =
-            addMark(figure_, "dead", Role::node, Layer::backdrop, {},
-                    "The dead-letter queue" +
-                        revealing("dead", " holds " + text::count(queue_.dead, "message")) + '.');
-        mark.add("body", Box{tray, 12},
-                 outlined(Ink::panel, queue_.dead > 0 ? Ink::no : Ink::follower, 2));
-        mark.label("title", "Dead-letter queue", {tray.x + 10, tray.y + 17}, size::label,
-                   Weight::bold, Ink::text, Anchor::start);
-        if (const auto& receives = world_.settings.receives) {
-            mark.label("rule", "after " + text::count(*receives, "attempt"),
-                       {tray.x + 10, tray.y + 34}, size::small, Weight::regular, Ink::muted,
-                       Anchor::start);
-        }
-        std::vector<Token> tokens;
-        const std::size_t wanted = std::min<std::size_t>(queue_.dead, maxTokens);
-        const core::Number first = world_.asked > maxLookBack ? world_.asked - maxLookBack : 1;
-        for (core::Number number = first; number <= world_.asked && tokens.size() < wanted;
-             ++number) {
-            if (core::messageOf(world_, number).state == MessageState::dead)
-                tokens.push_back(queuedToken(number, "is in the dead-letter queue"));
-        }
-        constexpr double titleWidth = 126;
-        addTokens(figure_, tokens,
-                  {"dead",
-                   {tray.x + titleWidth, tray.y + 9, tray.width - titleWidth - 6, largeToken},
-                   largeToken,
-                   queue_.dead});
     }
 
     Figure& figure_;

@@ -100,7 +100,7 @@ std::vector<Note> callTotals(const core::World& world) {
     std::vector<Note> totals{
         {text::count(answers.served, "call") + " answered", Ink::muted, "calls.done"}};
     if (answers.served > 0)
-        totals.push_back({"clients waited " + meanLatency(answers), Ink::muted, "calls.latency"});
+        totals.push_back({"calls took " + meanLatency(answers), Ink::muted, "calls.latency"});
     return totals;
 }
 
@@ -114,7 +114,7 @@ std::vector<Note> messageTotals(const core::World& world) {
     if (queue.lost > 0) totals.push_back({fmt::format("{} lost", queue.lost), Ink::no, "lost"});
     if (world.runsCalls() && queue.answers.served > 0)
         totals.push_back(
-            {"producer waited " + meanLatency(queue.answers), Ink::muted, "queue.latency"});
+            {"publishing took " + meanLatency(queue.answers), Ink::muted, "queue.latency"});
     if (const auto age = core::ageOfOldest(world, world.cluster.now))
         totals.push_back({fmt::format("oldest {}: {}", noun, shortTime(*age)), Ink::muted, "age"});
     return totals;

@@ -20,6 +20,10 @@ Panel queuePanel(const Step& step);
 Panel logPanel(const Moment& moment);
 Panel totalsPanel(const Step& step);
 
+// Draws below the queue's `box`. The height includes the arrow that leads down at `arrowX`.
+inline constexpr double deadLetterHeight = 68;
+void addDeadLetterQueue(Figure& figure, const Step& step, const Rect& box, double arrowX);
+
 // A message's token: its number, its key, and "!" if it always fails.
 Token messageToken(const core::World& world, core::Number number, ItemId id, Phrase description);
 // "15 orders per second", if work arrives by itself.

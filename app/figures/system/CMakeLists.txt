@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 add_library(lockstep_figures_system STATIC
+  attempts_panel.cpp
   dashboard.cpp
   nodes.cpp
   orders_panel.cpp

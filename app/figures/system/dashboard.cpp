@@ -42,32 +42,23 @@ struct Tile {
     const char* fact;  // that the value reveals
     Phrase detail;
     Ink ink;
-    const char* alarm;              // the fact that is out of bounds, if any
-    const char* against = nullptr;  // a second gauge, as a thin line
+    const char* alarm;  // the fact that is out of bounds, if any
 };
 
-void addSparklines(Mark& mark, const Moment& moment, const Tile& tile, const Rect& plot) {
+void addSparkline(Mark& mark, const Moment& moment, const Tile& tile, const Rect& plot) {
     const auto values = seriesOf(moment, tile.gauge);
-    const auto others = tile.against ? seriesOf(moment, tile.against) : std::vector<double>();
-    double most = 10;
-    for (const auto* series : {&values, &others})
-        for (const double value : *series)
-            most = std::max(most, value);
-    const auto lineOf = [&](const std::vector<double>& series) {
-        Path line;
-        for (std::size_t i = 0; i < series.size(); ++i) {
-            const Point at{plot.x + plot.width * static_cast<double>(i) / samples,
-                           plot.bottom() - plot.height * series[i] / most};
-            i == 0 ? line.moveTo(at) : line.lineTo(at);
-        }
-        return line;
-    };
+    double largest = 10;
+    for (const double value : values)
+        largest = std::max(largest, value);
+    Path line;
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        const Point at{plot.x + plot.width * static_cast<double>(i) / samples,
+                       plot.bottom() - plot.height * values[i] / largest};
+        i == 0 ? line.moveTo(at) : line.lineTo(at);
+    }
     mark.add("axis", segment({plot.x, plot.bottom()}, {plot.right(), plot.bottom()}),
              stroked(Ink::line, 1));
-    if (others.size() > 1)
-        mark.add("against", lineOf(others), stroked(Ink::muted, 0.8)).reveals = tile.fact;
-    if (values.size() > 1)
-        mark.add("series", lineOf(values), stroked(tile.ink, 1.8)).reveals = tile.fact;
+    if (values.size() > 1) mark.add("series", line, stroked(tile.ink, 1.8)).reveals = tile.fact;
 }
 
 void addTile(Figure& figure, const Moment& moment, const Tile& tile, const Rect& rect) {
@@ -85,7 +76,7 @@ void addTile(Figure& figure, const Moment& moment, const Tile& tile, const Rect&
     mark.write("value", value, {10, 42}, size::title, Weight::bold, Ink::text);
     mark.write("detail", tile.detail, {16 + textWidth(value.text, size::title, Weight::bold), 42},
                size::small, Weight::regular, Ink::muted);
-    addSparklines(mark, moment, tile, {10, 50, rect.width - 20, rect.height - 58});
+    addSparkline(mark, moment, tile, {10, 50, rect.width - 20, rect.height - 58});
 }
 
 std::vector<Tile> tilesOf(const core::World& world) {
@@ -97,8 +88,8 @@ std::vector<Tile> tilesOf(const core::World& world) {
     const std::uint32_t stored = world.stored.at(now);
     const auto age = lockstep::queue::ageOfOldest(world.orders, now);
     const bool isOld = age && *age > std::chrono::seconds(3);
-    return {{"goodput-rate", "Goodput", good, "goodput.rate", fmt::format("of {} calls/s", calls),
-             Ink::yes, 2 * good + 4 < calls ? "goodput.rate" : nullptr, "calls-rate"},
+    return {{"goodput-rate", "Goodput", good, "goodput.rate", "calls per second", Ink::yes,
+             2 * good + 4 < calls ? "goodput.rate" : nullptr},
             {"retries-rate", "Retries", retries, "retries", "per second", Ink::candidate,
              retries > calls + 4 ? "retries" : nullptr},
             {"orders-open", "Open orders", core::openOrders(world), "orders.open",

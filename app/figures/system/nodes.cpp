@@ -11,6 +11,15 @@ void addColumnTitle(Figure& figure, const char* id, const std::string& title, Po
         .label("title", title, {0, 8}, size::label, Weight::semibold, Ink::text);
 }
 
+void addElbow(Figure& figure, ItemId id, const Flight& route, double turnX, Traffic traffic) {
+    Mark& mark = addArrow(figure, std::move(id), {{turnX, route.to.y}, route.to}, traffic);
+    // Arrows share their trunk, so the ones in use go on top.
+    if (traffic != Traffic::active) mark.layer = Layer::backdrop;
+    const Style style = mark.parts.front().style;
+    mark.add("trunk", segment(route.from, {turnX, route.from.y}).lineTo({turnX, route.to.y}),
+             style);
+}
+
 Mark& addMachine(Figure& figure, const core::World& world, ServerId id, MachineLook look) {
     GraphNode node{look.center, look.radius, world.setup->label(id), {}, look.ink};
     node.isDown = !world.cluster.up(id);
@@ -29,7 +38,7 @@ Mark& addMachine(Figure& figure, const core::World& world, ServerId id, MachineL
                          node.name + ": " + look.state + '.');
     addNotes(
         mark, look.notes,
-        {-look.noteSpace.width / 2, look.radius + 2, look.noteSpace.width, look.noteSpace.height});
+        {-look.noteSpace.width / 2, look.radius + 4, look.noteSpace.width, look.noteSpace.height});
     return mark;
 }
 

@@ -28,13 +28,14 @@ public:
           queue_(world_.orders.queue),
           area_(area),
           stretch_(area.width / minOrdersWidth(world_)),
+          primaries_(shard::primariesOf(world_.data)),
           nodes_(world_.cluster.size()) {
         const Rect body{area.x, area.y + columnTitleHeight, area.width,
                         area.height - columnTitleHeight};
         placeShards(body);
         placeConsumers(body);
         constexpr Size box{56, 5 * (smallToken + 4) + 8};
-        box_ = around({area.x + queueColumnWidth * stretch_ / 2, body.center().y - 24}, box);
+        box_ = around({area.x + queueColumnWidth * stretch_ / 2, body.center().y - nodeLift}, box);
     }
 
     void draw() {
@@ -58,38 +59,48 @@ public:
     }
 
 private:
+    // A crashed primary may still believe that it leads its shard.
+    bool isPrimary(const shard::Shard& server) const {
+        return std::find(primaries_.begin(), primaries_.end(), &server) != primaries_.end();
+    }
+
     void placeShards(const Rect& body) {
         const std::size_t replicas = world_.data.dials.replicas;
         const double width = replicaColumnWidth * stretch_;
         const double left = body.right() - width * static_cast<double>(replicas);
         shardsX_ = std::min((left + body.right()) / 2, body.right() - 50);
         shardRow_ = body.height / *world_.settings.shards;
-        const double radius = std::min({(shardRow_ - 20) / 2, 28 * stretch_, 34.0});
-        for (std::size_t i = 0; i < world_.data.shards.size(); ++i) {
-            const std::size_t row = i / replicas;
-            const double y = body.y + shardRow_ * static_cast<double>(row) + radius + 2 +
-                             std::max(0.0, shardRow_ - 130) / 2;
-            nodes_[world_.data.shards[i].server.index] = {
-                {left + width * (static_cast<double>(i % replicas) + 0.5), y}, radius, ""};
+        const double radius = std::min({(shardRow_ - 22) / 2, 28 * stretch_, 34.0});
+        const auto& servers = world_.data.shards;
+        for (std::size_t first = 0, row = 0; first < servers.size(); first += replicas, ++row) {
+            const double y =
+                body.y + shardRow_ * static_cast<double>(row) + centerInRow(shardRow_, radius);
+            // The primary comes first, next to the consumers that write to it.
+            std::vector<const shard::Shard*> members;
+            for (std::size_t i = first; i < first + replicas; ++i)
+                members.insert(isPrimary(servers[i]) ? members.begin() : members.end(),
+                               &servers[i]);
+            for (std::size_t i = 0; i < replicas; ++i)
+                nodes_[members[i]->server.index] = {
+                    {left + width * (static_cast<double>(i) + 0.5), y}, radius, ""};
         }
     }
 
     // The router takes the bottom of the consumers' column.
     void placeConsumers(const Rect& body) {
-        constexpr double routerHeight = 48;
         for (const shard::Client& client : world_.data.clients) {
             const bool isBusy = queue_.consumers[client.server.index].message != 0;
             if (isBusy || core::isOnDuty(world_, client.server))
                 consumers_.push_back(client.server);
         }
         const double x = body.x + (queueColumnWidth + consumerColumnWidth * 0.45) * stretch_;
-        consumerRow_ = (body.height - routerHeight) / static_cast<double>(consumers_.size());
-        const double radius = std::min({consumerRow_ / 2 - 4, 27 * stretch_, 34.0});
+        consumerRow_ = (body.height - 2 * nodeLift) / static_cast<double>(consumers_.size());
+        const double radius = std::min({consumerRow_ / 2 - 11, 27 * stretch_, 34.0});
         for (std::size_t i = 0; i < consumers_.size(); ++i) {
             nodes_[consumers_[i].index] = {
                 {x, body.y + consumerRow_ * (static_cast<double>(i) + 0.5)}, radius, ""};
         }
-        nodes_[world_.data.router.server.index] = {{x, body.bottom() - 31}, 14, ""};
+        nodes_[world_.data.router.server.index] = {{x, body.bottom() - 32}, 14, ""};
     }
 
     // An order has the number of the call that placed it, so that it can be followed from a server.
@@ -128,9 +139,8 @@ private:
             const bool hasSent = now.finished > scene_.before.pool.servers[i].finished;
             if (hasSent) sender = server->place;
             const double radius = std::get<Circle>(server->parts.front().shape).radius;
-            const double y = std::clamp(server->place.y, box_.y + 10, box_.bottom() - 10);
-            addArrow(figure_, {"way", "queue", name},
-                     {server->place + Point{radius, 0}, {box_.x, y}},
+            addElbow(figure_, {"way", "queue", name},
+                     {server->place + Point{radius, 0}, {box_.x, box_.center().y}}, area_.x - 4,
                      !world_.cluster.up(serverAt(i)) ? Traffic::unused
                      : hasSent                       ? Traffic::active
                                                      : Traffic::idle);
@@ -139,7 +149,7 @@ private:
         Mark& mark = addMark(figure_, "queue", Role::node, Layer::nodes, {}, "The order queue.");
         mark.add("body", Box{box_, 10}, outlined(Ink::panel, Ink::follower, 2));
         addNotes(mark, queueNotes(),
-                 {box_.center().x - 40, box_.bottom() + 4, 80, area_.bottom() - box_.bottom() - 4});
+                 {box_.center().x - 40, box_.bottom() + 8, 80, area_.bottom() - box_.bottom() - 8});
 
         const orders::Line& line = queue_.lines[0];
         std::vector<Token> tokens;
@@ -169,10 +179,9 @@ private:
                  : message != 0 ? Traffic::active
                                 : Traffic::idle);
         for (const shard::Shard& server : world_.data.shards) {
-            if (server.server != server.id) continue;
-            // The link ends at the shard's row, whichever replica leads it.
+            if (!isPrimary(server)) continue;
             const Flight route = routeBetween(node, nodes_[server.server.index]);
-            const ItemId link("writes", name, world_.setup->name(server.server));
+            const ItemId link("writes", name, world_.setup->name(server.id));
             const bool isTarget = isWriting && nodes_[asked.front().sentTo.index].center.y ==
                                                    nodes_[server.server.index].center.y;
             if (isTarget) {
@@ -205,7 +214,7 @@ private:
 
     void addShardServer(const shard::Shard& server) {
         const GraphNode& node = nodes_[server.server.index];
-        if (server.server != server.id) {
+        if (!isPrimary(server)) {
             const Point step{replicaColumnWidth * stretch_, 0};
             addEdge(figure_, {"replication", world_.setup->name(server.server)},
                     routeBetween({node.center - step, node.radius, ""}, node),
@@ -244,7 +253,8 @@ private:
     const core::World& world_;
     const orders::Queue& queue_;
     Rect area_;
-    double stretch_;                // of the columns' minimum widths
+    double stretch_;  // of the columns' minimum widths
+    std::vector<const shard::Shard*> primaries_;
     std::vector<GraphNode> nodes_;  // by server; at the origin if it is not in this panel
     std::vector<ServerId> consumers_;
     double shardsX_ = 0;

@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include "balance/health.h"
+#include "drawing/bounds.h"
 #include "figures/breaker/scene.h"
 #include "figures/system/scene.h"
 #include "system/night.h"
@@ -87,25 +88,23 @@ public:
           columns_(serverColumns(world_)) {
         constexpr double minTrayWidth = 120;
         const auto stages = static_cast<double>(stages_.size());
-        const auto servers = static_cast<double>(world_.pool.servers.size());
         const double serverWeight = 0.55 + 0.65 * static_cast<double>(columns_);
         const double spare = area.width - minColumnWidth * (stages + serverWeight);
         // The queue in front of each server goes beside it if there is room, and else below it.
-        const bool hasTrays = !world_.hasShards() && columns_ == 1 && spare >= minTrayWidth;
+        const bool hasTrays = world_.pool.settings.service && !world_.hasShards() &&
+                              columns_ == 1 && spare >= minTrayWidth;
         trayWidth_ = hasTrays ? std::clamp(spare * 0.6, minTrayWidth, 240.0) : 0;
         columnWidth_ = (area.width - trayWidth_) / (stages + serverWeight);
-        radius_ = std::clamp(columnWidth_ * 0.33, 26.0, 38.0);
+        radius_ = std::clamp(columnWidth_ * 0.31, 25.0, 38.0);
         const double left = area.x + columnWidth_ * stages;
-        const double height = std::min(area.height - columnTitleHeight, 150 * servers);
-        middle_ = area.y + area.height * (hasTrays || servers > 1 ? 0.5 : 0.42) - 4;
-        pool_ = {left, middle_ - height / 2 + columnTitleHeight / 2 + 4,
-                 area.right() - trayWidth_ - left, height};
-        rowHeight_ = height / servers;
+        pool_ = {left, area.y + columnTitleHeight, area.right() - trayWidth_ - left,
+                 area.height - columnTitleHeight};
+        rowHeight_ = pool_.height / static_cast<double>(servers());
         serverRadius_ =
             columns_ > 1 ? 16 : std::clamp(rowHeight_ * (hasTrays ? 0.42 : 0.26), 16.0, radius_);
         hasTokensBelow_ = !hasTrays && columns_ == 1 && rowHeight_ >= 2 * serverRadius_ + 44;
         // Level with the middle server.
-        middle_ = (serverCenter(0).y + serverCenter(world_.pool.servers.size() - 1).y) / 2;
+        middle_ = (serverCenter(0).y + serverCenter(servers() - 1).y) / 2;
     }
 
     void draw() {
@@ -118,11 +117,14 @@ public:
                 case Stage::balancer: addBalancer(stageCenter(i)); break;
             }
         }
-        const std::size_t servers = world_.pool.servers.size();
-        addColumnTitle(figure_, "servers", text::noun(servers, "Server"),
-                       {pool_.center().x, pool_.y - columnTitleHeight});
+
+        addColumnTitle(figure_, "servers", text::noun(servers(), "Server"),
+                       {pool_.center().x,
+                        world_.hasShards() ? area_.y
+                                           : std::max(area_.y, serverCenter(0).y - serverRadius_ -
+                                                                   columnTitleHeight - 4)});
         const std::vector<std::vector<Token>> tokens = requestTokens();
-        for (std::size_t i = 0; i < servers; ++i)
+        for (std::size_t i = 0; i < servers(); ++i)
             addServer(serverAt(i), tokens[i]);
         if (!world_.night.began) return;
         const std::string time = core::timeOfNight(world_);
@@ -131,6 +133,8 @@ public:
     }
 
 private:
+    std::size_t servers() const { return world_.pool.servers.size(); }
+
     Point stageCenter(std::size_t index) const {
         return {area_.x + columnWidth_ * (static_cast<double>(index) + 0.5), middle_};
     }
@@ -138,7 +142,9 @@ private:
     // Several columns of servers are staggered, so that arrows pass between them.
     Point serverCenter(std::size_t index) const {
         const double width = pool_.width / static_cast<double>(columns_);
-        const double inRow = trayWidth_ > 0 || columns_ > 1 ? rowHeight_ / 2 : serverRadius_ + 2;
+        const double inRow = trayWidth_ > 0 || columns_ > 1 || servers() == 1
+                                 ? rowHeight_ / 2 - (rowHeight_ > 150 ? nodeLift : 0)
+                                 : centerInRow(rowHeight_, serverRadius_);
         return {pool_.x + width * (static_cast<double>(index % columns_) + 0.5),
                 pool_.y + rowHeight_ * static_cast<double>(index) + inRow};
     }
@@ -155,7 +161,7 @@ private:
         const bool isBehindBreaker = std::find(stages_.begin(), before, Stage::breaker) != before;
         Traffic traffic =
             isLoaded() || scene_.anyPicked() || scene_.refused ? Traffic::active : Traffic::idle;
-        if (isBehindBreaker && !scene_.anyPicked() && (isOpen() || scene_.refused)) {
+        if (isBehindBreaker && (isOpen() || scene_.refused)) {
             const bool isRefusedHere = stages_[to - 1] == Stage::breaker && scene_.refused;
             traffic = isRefusedHere ? Traffic::blocked : Traffic::unused;
         }
@@ -165,7 +171,7 @@ private:
 
     // A node that holds an icon, so its title is above it.
     Mark& addStage(const char* id, const std::string& title, Point center, Ink ink,
-                   const std::vector<Note>& notes, double notesTop = 5) {
+                   const std::vector<Note>& notes, double notesTop = 8) {
         const std::string label = world_.setup->label(title);
         Phrase description = label + '.';
         for (const Note& note : notes) {
@@ -176,7 +182,7 @@ private:
         Mark& mark = addNode(figure_, id, {center, radius_, "", {}, ink}, std::move(description));
         const auto lines = wrapped(label, columnWidth_ - 4, size::label, Weight::semibold, 4);
         for (std::size_t i = 0; i < lines.size(); ++i) {
-            const double y = -radius_ + 1 - 15 * static_cast<double>(lines.size() - i);
+            const double y = -radius_ - 1 - 15 * static_cast<double>(lines.size() - i);
             mark.label("title-" + std::to_string(i), lines[i], {0, y}, size::label,
                        Weight::semibold, Ink::text);
         }
@@ -190,7 +196,7 @@ private:
         constexpr std::int64_t million = 1'000'000;
         std::vector<Note> notes;
         if (const auto& rate = world_.clients.settings.arrivals) {
-            notes.push_back({text::fixedPoint(*rate, million) + " calls/s", Ink::text});
+            notes.push_back({'~' + text::fixedPoint(*rate, million) + " calls/s", Ink::text});
         } else {
             notes.push_back({text::count(world_.calls(), "call"), Ink::text});
         }
@@ -249,7 +255,8 @@ private:
             tokens.back().timer = Countdown{timer.started.count(), timer.due.count()};
         }
         const double width = std::min(1.9 * columnWidth_, 150.0);
-        const Rect tray{center.x - width / 2, center.y - radius_ - 88, width, 44};
+        const Rect tray{center.x - width / 2, std::max(area_.y, center.y - radius_ - 88), width,
+                        44};
         const std::string title = text::count(waiting.size(), "call") + " backing off";
         Mark& mark = addMark(figure_, "waiting", Role::note, Layer::links, {}, title + '.');
         addCard(mark, tray);
@@ -270,12 +277,12 @@ private:
         std::vector<Note> notes{breakerReason(world_.guard, world_.cluster.now)};
         if (world_.refused > 0)
             notes.push_back({fmt::format("{} refused", world_.refused), Ink::text, "refused"});
-        Mark& mark = addStage("breaker", "Circuit breaker", center, ink, notes, 28);
+        Mark& mark = addStage("breaker", "Circuit breaker", center, ink, notes, 30);
         mark.lit = one.state != breaker::shownBreaker(scene_.before.guard).state;
         const std::string state =
             one.state == breaker::State::forcedOpen ? "open" : breaker::stateText(one.state);
         mark.description += revealing("state", " It is " + state + '.');
-        addPill(mark, "state", state, {0, radius_ + 16}, ink, "state");
+        addPill(mark, "state", state, {0, radius_ + 18}, ink, "state");
         figures::breaker::addSwitch(mark, one.state, {0, isOpen() ? 6.0 : 0.0}, radius_ * 1.05);
         const lockstep::Time end = breaker::waitEnds(one, world_.guard.rules);
         if (one.state != breaker::State::open || end <= world_.cluster.now) return;
@@ -343,12 +350,12 @@ private:
         const std::string label = world_.setup->label(id);
         if (server.conns == 0 && !balance::healthy(world_.pool, id))
             return {"out of rotation", Ink::candidate, "health.SERVER"};
-        if (!isLoaded())
-            return {text::count(server.picks, "request") + " to " + label, Ink::text, "requests"};
-        if (server.waiting > 0)
-            return {fmt::format("{} waiting at {}", server.waiting, label), Ink::candidate,
-                    "active.SERVER"};
-        return {fmt::format("{} open at {}", server.conns, label), Ink::muted, "active.SERVER"};
+        if (!isLoaded() && trayWidth_ == 0)
+            return {text::count(server.picks, "request") + " received", Ink::text, "requests"};
+        const std::string open = trayWidth_ > 0 ? text::count(server.conns, "request")
+                                                : fmt::format("{} open", server.conns);
+        return {open + " at " + label, server.waiting > 0 ? Ink::candidate : Ink::muted,
+                "active.SERVER"};
     }
 
     void addServer(ServerId id, const std::vector<Token>& tokens) {
@@ -358,20 +365,21 @@ private:
         const bool isUp = world_.cluster.up(id);
         const bool isInRotation = balance::healthy(world_.pool, id);
         const bool isUsed = scene_.picked[id.index] || (isLoaded() && !isOpen());
-        addArrow(figure_, {"way", name},
-                 routeBetween({stageCenter(stages_.size() - 1), radius_, ""},
-                              {center, serverRadius_, ""}),
+        const Point exit = stageCenter(stages_.size() - 1) + Point{radius_, 0};
+        const double turnX = servers() == 1 ? exit.x : pool_.x;
+        addElbow(figure_, {"way", name}, {exit, center - Point{serverRadius_, 0}}, turnX,
                  !isInRotation ? Traffic::unused
                  : !isUp       ? Traffic::blocked
                  : isUsed      ? Traffic::active
                                : Traffic::idle);
 
         const char* state = server.hangs ? "hung" : server.conns > 0 ? "busy" : "idle";
-        const double below = rowHeight_ - 2 * serverRadius_ - 4;
+        const double below =
+            std::min(rowHeight_ - serverRadius_, area_.bottom() - center.y) - serverRadius_ - 4;
         MachineLook look{center, serverRadius_, revealing("state.SERVER", state, "?")};
         if (trayWidth_ == 0) look.notes = {serverNote(id)};
         const double tokenSpace = hasTokensBelow_ ? smallToken + 4 : 0;
-        look.noteSpace = {pool_.width + 6, columns_ > 1 ? 0 : below - tokenSpace};
+        look.noteSpace = {pool_.width - 4, columns_ > 1 ? 0 : below - tokenSpace};
         Mark& mark = addMachine(figure_, world_, id, std::move(look));
         mark.lit = scene_.picked[id.index];
         if (server.hangs && isUp) {
@@ -379,11 +387,11 @@ private:
                 "state.SERVER";
         }
         if (hasTokensBelow_) {
-            const double top = std::min(center.y + serverRadius_ + below - smallToken,
-                                        center.y + serverRadius_ + 2 * noteLineHeight + 6);
+            const double top = std::max(boundsOf(mark).bottom(), center.y + serverRadius_ + 18) + 2;
+            const double width = std::min(pool_.width - 8, 38.0 * server.conns);
             addTokens(figure_, tokens,
                       {{"requests", name},
-                       {pool_.x, top, pool_.width, smallToken + 1},
+                       {center.x - width / 2, top, width, smallToken + 1},
                        smallToken,
                        server.conns});
         }
@@ -437,10 +445,11 @@ Panel requestsPanel(const Scene& scene) {
     const double width =
         minColumnWidth * (static_cast<double>(stagesOf(world).size()) + 0.55 + 0.65 * columns);
     const double rows = static_cast<double>(world.pool.servers.size()) / columns;
-    const double height = std::max(300.0, columnTitleHeight + 42 * rows);
+    const double height = std::max(230.0, columnTitleHeight + 46 * rows);
+    const Size preferred{world.hasShards() ? width : 600, rows > 1 ? 330.0 : height};
     return {
         "requests",
-        {{Dock::center, {width, height}, {world.hasShards() ? width : 620, 330}}},
+        {{Dock::center, {width, height}, preferred}},
         [scene](Figure& figure, const Rect& area) { RequestsPanel(figure, scene, area).draw(); }};
 }
 

@@ -42,11 +42,21 @@ struct Scene {
 Panel requestsPanel(const Scene& scene);
 // Draws the arrows from the servers too, if the requests panel is shown.
 Panel ordersPanel(const Scene& scene);
+Panel attemptsPanel(const Moment& moment);
 void addLoad(Figure& figure, const Scene& scene, const Rect& area);
 void addDashboard(Figure& figure, const Scene& scene, const Rect& area);
 
 inline constexpr double columnTitleHeight = 20;
 void addColumnTitle(Figure& figure, const char* id, const std::string& title, Point top);
+
+// The height of a node's center in its row, which leaves room for notes below it.
+inline constexpr double nodeLift = 18;
+inline double centerInRow(double rowHeight, double radius) {
+    return std::max(radius + 2, rowHeight / 2 - nodeLift);
+}
+
+// An arrow that turns twice, at `turnX`, so that it stays clear of the notes below the nodes.
+void addElbow(Figure& figure, ItemId id, const Flight& route, double turnX, Traffic traffic);
 
 // A machine's node, with its label. A crash replaces `state`, and a slowdown adds a note. The notes
 // go in `noteSpace` below the node, and so does the state if it does not fit inside.

@@ -55,6 +55,8 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
                           {{Dock::bottom, {700, 76}, {700, 88}}},
                           drawWith(addDashboard),
                           PanelKind::optional});
+    } else if (!scene.world.clients.settings.arrivals) {
+        panels.push_back(attemptsPanel(moment));
     } else {
         panels.push_back(
             {"load", {{Dock::bottom, {350, 72}}}, drawWith(addLoad), PanelKind::optional});
