@@ -249,9 +249,8 @@ private:
         if (!hidden) return {{"Timed out", Ink::no}, {"No ack from " + step_.label(id), Ink::text}};
         const std::string timeout = shortTime(hidden->until.due - hidden->until.started);
         std::vector<Note> notes{
-            isBrief ? Note{"Hidden for " + timeout}
-                    : Note{"Hidden until " + step_.label(id) + " acknowledges", Ink::text}};
-        if (!isBrief) notes.push_back({"Timeout: " + timeout});
+            {isBrief ? "Hidden" : "Hidden until " + step_.label(id) + " acknowledges", Ink::text},
+            {(isBrief ? "for " : "Timeout: ") + timeout}};
         if (const int receives = core::messageOf(world_, hidden->message).receives; receives > 1)
             notes.push_back({fmt::format("Delivery {}", receives), Ink::no, "receives.NUMBER"});
         return notes;
@@ -288,7 +287,7 @@ private:
         } else if (hasSideNotes) {
             center.x = slot.x + 35;
             addNotes(mark, slotNotes(id, hidden, true),
-                     {slot.x + 68, slot.center().y - noteLineHeight, slot.width - 70,
+                     {slot.x + 66, slot.center().y - noteLineHeight - 1, slot.width - 68,
                       slot.height / 2 + noteLineHeight});
         }
         Token token = queuedToken(number, "is hidden until it is acknowledged or times out");
@@ -434,12 +433,11 @@ Panel queuePanel(const Step& step) {
     const auto consumers = static_cast<double>(std::min(consumerCount(world), maxConsumerRows));
     const auto partitions =
         static_cast<double>(std::min(visiblePartitions(world).size(), maxPartitionRows));
-    const double height = headerHeight + 4 + std::max({110.0, 36 * consumers, 46 * partitions}) +
-                          (hasDeadLetterQueue(world) ? deadLetterHeight : 0);
+    const double below = hasDeadLetterQueue(world) ? deadLetterHeight : 0;
+    const double height = headerHeight + 4 + std::max({110.0, 36 * consumers, 46 * partitions});
+    const double preferred = std::min(100 * consumers + 95 + below, 350.0);
     return {"queue",
-            {{Dock::center,
-              {minQueueWidth, height},
-              {620, std::clamp(80 * consumers + 110, 190.0, 350.0)}}},
+            {{Dock::center, {minQueueWidth, height + below}, {620, preferred}}},
             [step](Figure& figure, const Rect& area) { QueuePanel(figure, step, area).draw(); }};
 }
 

@@ -157,7 +157,9 @@ void addLoad(Figure& figure, const Scene& scene, const Rect& area) {
     constexpr double valueWidth = 50;
     constexpr double rowHeight = 18;
     const double width = area.width - nameWidth - valueWidth;
-    double y = area.y;
+    addMark(figure, "load", Role::note, area.corner(), "Rates in the last second.")
+        .write("title", "In the last second", {0, 11}, size::small, Weight::semibold, Ink::muted);
+    double y = area.y + 14;
     for (const Row& row : rows) {
         const Phrase rate = revealing(row.fact, fmt::format("{}/s", row.value), "?");
         Mark& mark = addMark(figure, {"load", row.id}, Role::note, {area.x, y},

@@ -28,7 +28,6 @@ public:
           queue_(world_.orders.queue),
           area_(area),
           stretch_(area.width / minOrdersWidth(world_)),
-          primaries_(shard::primariesOf(world_.data)),
           nodes_(world_.cluster.size()) {
         const Rect body{area.x, area.y + columnTitleHeight, area.width,
                         area.height - columnTitleHeight};
@@ -61,7 +60,7 @@ public:
 private:
     // A crashed primary may still believe that it leads its shard.
     bool isPrimary(const shard::Shard& server) const {
-        return std::find(primaries_.begin(), primaries_.end(), &server) != primaries_.end();
+        return shard::primaryOf(world_.data, server.id) == &server;
     }
 
     void placeShards(const Rect& body) {
@@ -253,8 +252,7 @@ private:
     const core::World& world_;
     const orders::Queue& queue_;
     Rect area_;
-    double stretch_;  // of the columns' minimum widths
-    std::vector<const shard::Shard*> primaries_;
+    double stretch_;                // of the columns' minimum widths
     std::vector<GraphNode> nodes_;  // by server; at the origin if it is not in this panel
     std::vector<ServerId> consumers_;
     double shardsX_ = 0;

@@ -59,7 +59,7 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
         panels.push_back(attemptsPanel(moment));
     } else {
         panels.push_back(
-            {"load", {{Dock::bottom, {350, 72}}}, drawWith(addLoad), PanelKind::optional});
+            {"load", {{Dock::bottom, {350, 86}}}, drawWith(addLoad), PanelKind::optional});
     }
     return {"No client has called yet.", descriptionOf(scene.world), std::move(panels)};
 }
