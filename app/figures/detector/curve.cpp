@@ -37,7 +37,7 @@ std::vector<PhiPoint> phiCurve(const World& world, ServerId server, lockstep::Ti
         const auto steps = 2 + pointsOfACurve * (ends - begins) / curveSpan(world);
         for (int at = 0; at <= steps; ++at) {
             const lockstep::Time time = begins + (ends - begins) * at / steps;
-            points.push_back({time, core::phi(time - heard[i].at, gaps), time - heard[i].at});
+            points.push_back({time, core::phi(time - heard[i].at, gaps)});
         }
     }
     return points;

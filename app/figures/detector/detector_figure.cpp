@@ -5,18 +5,19 @@
 namespace lockstep::figures::detector {
 namespace {
 
-std::string descriptionOf(const World& world) {
-    std::string text;
+using core::Detector;
+
+Phrase descriptionOf(const World& world) {
+    Phrase text;
     for (const ServerId id : world.cluster.servers()) {
-        text += (text.empty() ? "" : " ") + world.setup->name(id);
-        text += !world.cluster.up(id) ? " is down" : world.paused(id) ? " is paused" : " is up";
+        const char* state = !world.cluster.up(id) ? "down" : world.paused(id) ? "paused" : "up";
+        text += (text.empty() ? "" : " ") + world.setup->label(id) + " is ";
+        text += revealing("SERVER.process", state, "a server");
         if (!world.isSwim() && id != core::watcher) {
-            const bool timeout = world.watch(id).by(core::Detector::timeout).suspects;
-            const bool phi = world.watch(id).by(core::Detector::phi).suspects;
-            text += timeout && phi ? ", and suspected by both"
-                    : timeout      ? ", and suspected by the timeout"
-                    : phi          ? ", and suspected by phi"
-                                   : ", and trusted";
+            if (world.watch(id).by(Detector::timeout).suspects)
+                text += revealing("SERVER.by-timeout", ", suspected by the timeout");
+            if (world.watch(id).by(Detector::phi).suspects)
+                text += revealing("SERVER.by-phi", ", suspected by phi");
         }
         text += '.';
     }
@@ -25,40 +26,39 @@ std::string descriptionOf(const World& world) {
 
 Diagram detectorDiagram(const Moment& moment, const ViewState&) {
     const World& world = moment.after->as<World>();
-    const auto drawnBy = [&moment](auto add) {
-        return [&moment, add](Figure& figure, const Rect& area) { add(figure, moment, area); };
+    const auto graph = [&moment, &world](Figure& figure, const Rect& area) {
+        (world.isSwim() ? addSwimRing : addHeartbeatGraph)(figure, moment, area);
     };
-    const Panel score{"score",
-                      {{Dock::bottom, {370, world.isSwim() ? 45.0 : 66.0}}},
-                      drawnBy(addScore),
-                      PanelKind::optional};
+    const auto score = [&world](Figure& figure, const Rect& area) {
+        addScore(figure, world, area);
+    };
     if (world.isSwim()) {
-        const Size minimum = world.cluster.size() <= 6 ? Size{360, 260} : Size{620, 320};
+        const Size minimum = world.cluster.size() <= 6 ? Size{400, 300} : Size{680, 400};
         return {"No server is suspected. The servers start to ping each other.",
                 descriptionOf(world),
-                {{"cluster", {{Dock::center, minimum, {868, 480}}}, drawnBy(addSwimRing)}, score}};
+                {{"cluster", {{Dock::center, minimum, {640, 400}}}, graph},
+                 {"score", {{Dock::bottom, {370, 45}}}, score, PanelKind::optional}}};
     }
-    const double height = std::max(160.0, 32 * static_cast<double>(world.cluster.size()));
+
+    const auto card = [&moment](Detector detector) {
+        return [&moment, detector](Figure& figure, const Rect& area) {
+            addMonitorCard(figure, moment, area, detector);
+        };
+    };
+    const auto rows = static_cast<double>(world.cluster.size() - 1);
+    const auto heightAt = [rows](double pitch) { return Rows::fixedHeight + rows * pitch; };
+    const Placement graphPlace{Dock::center, {172, std::max(200.0, heightAt(32))}, {290, 350}};
+    const Placement cardPlace{Dock::right, {236, heightAt(24)}, {404, heightAt(rows > 4 ? 24 : 70)}};
+    const Size scoreSize{370, 66};
     return {"The first heartbeats are on their way.",
             descriptionOf(world),
-            {{"cluster", {{Dock::center, {400, height}, {490, 460}}}, drawnBy(addHeartbeats)},
-             score,
-             {"phi",
-              {{Dock::right, {250, height}, {360, 460}}},
-              drawnBy(addPhi),
+            {{"cluster", {graphPlace}, graph},
+             {"timeout", {cardPlace}, card(Detector::timeout)},
+             {"phi", {cardPlace}, card(Detector::phi), PanelKind::optional},
+             {"score",
+              {{Dock::bottom, scoreSize}, {Dock::center, scoreSize}},
+              score,
               PanelKind::optional}}};
-}
-
-std::function<void(Mark&)> opinion(bool dead) {
-    return [=](Mark& mark) {
-        const Ink ink = dead ? Ink::no : Ink::candidate;
-        mark.add("disc", Circle{{}, 8}, outlined(ink.soft(), ink, 1.5));
-        if (dead) {
-            mark.add("sign", crossGlyph({}, 8), stroked(ink, 1.8));
-        } else {
-            mark.label("sign", "?", {}, size::body, Weight::bold, ink);
-        }
-    };
 }
 
 Figure detectorLegend(Size room) {
@@ -66,6 +66,12 @@ Figure detectorLegend(Size room) {
     const auto paused = [](Mark& mark) {
         addServerShape(mark, true, 17, "S2");
         addPauseSign(mark, {14, -14});
+    };
+    const auto heart = [](const Style& style) {
+        return [style](Mark& mark) { mark.add("heart", heartShape({}, 10), style); };
+    };
+    const auto pill = [](const char* text, Ink ink) {
+        return [text, ink](Mark& mark) { addPill(mark, "pill", text, {}, ink); };
     };
     const auto curve = [](Mark& mark) {
         Path path;
@@ -75,19 +81,20 @@ Figure detectorLegend(Size room) {
             .lineTo({34, 9});
         mark.add("curve", path, stroked(Ink::accent, 2));
         mark.add("threshold", segment({-36, -14}, {36, -14}), stroked(Ink::no, 1.4, Dash::dashed));
-        mark.add("beat", Circle{{16, 10}, 3.6}, filled(Ink::text));
     };
-    return legendOf("failure detectors",
-                    {{"SERVERS",
-                      {{"Down", "it has crashed", down},
-                       {"Paused", "it is up, and does nothing", paused},
-                       {"Heartbeat", "it says: I am here",
-                        packetIcon(PacketLook::beat, inkOfPacket(PacketLook::beat))}}},
-                     {"WHAT OTHERS THINK",
-                      {{"Silence and phi", "rise until the next heartbeat (a dot)", curve},
-                       {"Suspected", "with SWIM, it may still defend itself", opinion(false)},
-                       {"Dead", "with SWIM, it did not", opinion(true)}}}},
-                    room);
+    return legendOf(
+        "failure detectors",
+        {{"WHAT REALLY HAPPENS",
+          {{"Crashed", "the server is down", down},
+           {"Paused", "it is up, but does nothing", paused},
+           {"Heartbeat", "tells the monitor that the sender is up", heart(filled(Ink::request))}}},
+         {"WHAT OTHERS SEE",
+          {{"Missed heartbeat", "it was due, but did not arrive",
+            heart(stroked(Ink::no, 1.3, Dash::dashed))},
+           {"Phi", "rises until the next heartbeat", curve},
+           {"Suspected", "in SWIM, it can still refute this", pill("suspects S2", Ink::candidate)},
+           {"Declared dead", "it did not refute the suspicion", pill("S2 is dead", Ink::no)}}}},
+        room);
 }
 
 // Heartbeats, and then none.
@@ -108,7 +115,9 @@ void addTo(FigureCatalog& catalog) {
                  .legend = detectorLegend,
                  .charts = charts(),
                  .emblem = emblem,
-                 .pace = 0.5});
+                 .pace = 0.5,
+                 .stateFacts = {"SERVER.process", "SERVER.by-timeout", "SERVER.by-phi",
+                                "SERVER.phi", "SERVER.deviation", "SERVER.sees.SERVER"}});
 }
 
 }  // namespace lockstep::figures::detector

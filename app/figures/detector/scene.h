@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// With heartbeats, S1 is on the left, and every other server has a lane for each detector, with a
-// curve and a verdict. With SWIM, the servers form a ring, and badges on each server show what it
-// believes about the others.
+// With heartbeats, a graph shows what really happens, and a card for each detector shows what the
+// monitor sees. With SWIM, the servers form a ring, each with what it believes about the others.
 #pragma once
 
 #include <vector>
 
 #include "detector/topic.h"
 #include "figures/chart.h"
-#include "figures/marks.h"
+#include "figures/graph.h"
 #include "figures/server_ring.h"
 
 namespace lockstep::figures::detector {
@@ -17,30 +16,54 @@ namespace core = lockstep::detector;
 using core::World;
 using Step = StepOf<World>;
 
-// The servers with the timeout's lanes, and the lanes of the phi detector. In rectangles of the
-// same height, the lanes of the two line up.
-void addHeartbeats(Figure& figure, const Moment& moment, const Rect& area);
-void addPhi(Figure& figure, const Moment& moment, const Rect& area);
+// The panels.
+void addHeartbeatGraph(Figure& figure, const Moment& moment, const Rect& area);
+void addMonitorCard(Figure& figure, const Step& step, const Rect& area, core::Detector detector);
 void addSwimRing(Figure& figure, const Moment& moment, const Rect& area);
+// The mean detection time and the false alarms of the detectors that the figure shows.
+void addScore(Figure& figure, const World& world, const Rect& area);
 
-// Each detector's mean detection time and false alarms.
-void addScore(Figure& figure, const Moment& moment, const Rect& area);
+// One row for each monitored server. In areas of the same height, the graph's servers line up with
+// their lanes in the monitor's card.
+struct Rows {
+    static constexpr double titleHeight = 24;
+    static constexpr double ruleHeight = 26;
+    static constexpr double axisHeight = 26;
+    static constexpr double fixedHeight = titleHeight + ruleHeight + axisHeight;
 
-// The servers at these places, of this radius.
-ServerRing ringAt(const World& world, const std::vector<Point>& places, const Rect& area,
-                  double radius);
-void addServer(Figure& figure, const Step& step, const ServerRing& ring, ServerId id,
-               double radius);
-// What is on its way, and what this step lost.
-void addTraffic(Figure& figure, const Moment& moment, const ServerRing& ring);
+    Rows(const World& world, const Rect& area);
+    double middleOf(ServerId id) const {
+        return card.y + ruleHeight + pitch * (static_cast<double>(id.index) - 0.5);
+    }
+    void addTitle(Mark& mark, const std::string& title) const;
+
+    double pitch;
+    Rect card;  // everything below the title
+};
+
+ItemId monitorCardId(core::Detector detector);
+
+// A node that shows whether the server is running, paused or crashed. `role` replaces "running".
+void addServer(Figure& figure, const Step& step, ServerId id, Point center, double radius,
+               const char* role = nullptr);
 void addPauseSign(Mark& mark, Point at);
+Path heartShape(Point center, double radius);
+
+// The messages that are in flight after a step, and those that were before it.
+struct Traffic {
+    explicit Traffic(const Moment& moment);
+    std::optional<FlyingMessage> findEarlier(MessageId id) const;
+
+    std::vector<FlyingMessage> current;
+    std::vector<FlyingMessage> earlier;
+    drawing::Time until;  // the time of the next step
+};
 
 // Phi of a server through a part of the run: it climbs with the silence, and a heartbeat brings it
 // down.
 struct PhiPoint {
     lockstep::Time time{};
     double phi = 0;
-    lockstep::Duration silence{};
 };
 std::vector<PhiPoint> phiCurve(const World& world, ServerId server, lockstep::Time from);
 // So far back the curves go.

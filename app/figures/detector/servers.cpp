@@ -1,102 +1,106 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The servers and what flies between them, in both pictures.
+// The servers and their messages, for both protocols.
 #include "figures/detector/scene.h"
 
 namespace lockstep::figures::detector {
 namespace {
 
-PacketLook lookOf(const std::string& kind) {
-    if (kind == core::Heartbeat::kind) return PacketLook::beat;
-    return kind == core::Ack::kind ? PacketLook::yes : PacketLook::request;
+constexpr double minRadiusForState = 27;
+
+// The first piggybacked update: " + S2 suspected".
+std::string newsLabel(const World& world, const core::NewsList& news) {
+    if (news.empty()) return "";
+    if (news.size() > 1) return " + " + text::count(news.size(), "update");
+    const core::State state = news.front().state;
+    return " + " + world.setup->label(news.front().about) + ' ' +
+           (state == core::State::suspect ? "suspected" : core::wordOf(state));
 }
 
-FlyingMessage drawn(const MessageView& view, const Setup& setup) {
-    const MessageWords words = wordsOf(view, setup);
-    const PacketLook look = lookOf(view.kind);
-    FlyingMessage message{view.id, view.from, view.to, view.sent, view.due, look};
-    if (look != PacketLook::beat) message.label = view.kind;
-    message.description = words.sentence();
-    message.tip = words.tip(view.sent, view.due, view.id);
-    return message;
+std::string messageLabel(const World& world, const core::Message& message) {
+    return std::visit(
+        Overloaded{[](const core::Heartbeat&) { return std::string("heartbeat"); },
+                   [&](const core::Ping& ping) { return "ping" + newsLabel(world, ping.news); },
+                   [&](const core::Ack& ack) { return "ack" + newsLabel(world, ack.news); },
+                   [&](const core::PingRequest& request) {
+                       return "please ping " + world.setup->label(request.about);
+                   }},
+        message);
 }
 
-std::vector<FlyingMessage> messagesOf(const AnyWorld& world) {
+PacketLook lookOf(const core::Message& message) {
+    if (std::holds_alternative<core::Heartbeat>(message)) return PacketLook::beat;
+    return std::holds_alternative<core::Ack>(message) ? PacketLook::yes : PacketLook::request;
+}
+
+std::vector<FlyingMessage> messagesOf(const AnyWorld& any) {
+    const World& world = any.as<World>();
     std::vector<FlyingMessage> messages;
-    world.visitMessages(
-        [&](const MessageView& view) { messages.push_back(drawn(view, world.setup())); });
+    any.visitMessages([&](const MessageView& view) {
+        const auto* packet = world.cluster.find(view.id);
+        if (!packet) return;
+        const MessageWords words = wordsOf(view, *world.setup);
+        messages.push_back({view.id, view.from, view.to, view.sent, view.due, lookOf(packet->body),
+                            messageLabel(world, packet->body), words.sentence(),
+                            words.tip(view.sent, view.due, view.id)});
+    });
     return messages;
-}
-
-const char* stateWords(const World& world, ServerId id) {
-    if (!world.cluster.up(id)) return " is down.";
-    return world.paused(id) ? " is up, and paused." : " is up.";
-}
-
-// It runs out when the server goes on.
-void addPause(Mark& mark, const Timer& pause, double radius) {
-    Part ring = part("pause", Arc{{}, radius + 5, 0, 360}, stroked(Ink::candidate, 3));
-    ring.countdown = Countdown{pause.started.count(), pause.due.count()};
-    mark.add(std::move(ring));
-    addPauseSign(mark, {radius * 0.8, -radius * 0.8});
 }
 
 }  // namespace
 
+Path heartShape(Point center, double radius) {
+    const auto at = [&](double x, double y) { return center + Point{x, y} * radius; };
+    Path path;
+    path.moveTo(at(0, 0.95))
+        .curveTo(at(-0.45, 0.55), at(-1, 0.15), at(-1, -0.35))
+        .curveTo(at(-1, -1), at(-0.2, -1.05), at(0, -0.45))
+        .curveTo(at(0.2, -1.05), at(1, -1), at(1, -0.35))
+        .curveTo(at(1, 0.15), at(0.45, 0.55), at(0, 0.95))
+        .close();
+    return path;
+}
+
 void addPauseSign(Mark& mark, Point at) {
-    mark.add("pause-disc", Circle{at, 8}, outlined(Ink::candidate.soft(), Ink::candidate, 1.5));
-    mark.add("pause-left", segment(at + Point{-2.2, -3.5}, at + Point{-2.2, 3.5}),
-             stroked(Ink::candidate, 2));
-    mark.add("pause-right", segment(at + Point{2.2, -3.5}, at + Point{2.2, 3.5}),
-             stroked(Ink::candidate, 2));
+    const Style bar = stroked(Ink::candidate.on(), 2);
+    mark.add("pause-disc", Circle{at, 8}, filled(Ink::candidate));
+    mark.add("pause-left", segment(at + Point{-2.2, -3.5}, at + Point{-2.2, 3.5}), bar);
+    mark.add("pause-right", segment(at + Point{2.2, -3.5}, at + Point{2.2, 3.5}), bar);
 }
 
-ServerRing ringAt(const World& world, const std::vector<Point>& places, const Rect& area,
-                  double radius) {
-    ServerRing ring{{}, area, radius + 8, world.cluster.partitioned};
-    for (const Point& place : places) {
-        const ServerId id = serverAt(ring.size());
-        const Machine& machine = world.cluster.machine(id);
-        ring.servers.push_back(
-            {world.setup->name(id), place, {}, machine.up, machine.cutTo, machine.group});
+void addServer(Figure& figure, const Step& step, ServerId id, Point center, double radius,
+               const char* role) {
+    const bool isUp = step.after.cluster.up(id);
+    const bool isPaused = step.after.paused(id);
+    GraphNode node{center, radius, step.label(id)};
+    node.ink = isPaused ? Ink::candidate : role ? Ink::follower : Ink::yes;
+    node.isDown = !isUp;
+    if (radius >= minRadiusForState) {
+        const char* state = !isUp ? "crashed" : isPaused ? "paused" : role ? role : "running";
+        node.state = revealing("SERVER.process", state);
     }
-    return ring;
+    const char* sentence = !isUp ? " is down" : isPaused ? " is up, and paused" : " is up";
+    Mark& mark = addNode(figure, {"server", step.name(id)}, node,
+                         node.name + revealing("SERVER.process", sentence) + '.');
+    mark.lit = step.before.cluster.up(id) != isUp || step.before.paused(id) != isPaused;
+    if (!isPaused) return;
+    const Timer& pause = step.after.at(id).pause;
+    addTimerRing(mark, "pause", {}, radius + 4, {pause.started.count(), pause.due.count()},
+                 Ink::candidate);
+    addPauseSign(mark, onCircle({}, radius, 45));
 }
 
-void addServer(Figure& figure, const Step& step, const ServerRing& ring, ServerId id,
-               double radius) {
-    const auto& server = ring.servers[id.index];
-    const core::Server& before = step.before.at(id);
-    Mark& mark = addMark(figure, {"server", server.name}, Role::node, Layer::nodes, server.place,
-                         server.name + stateWords(step.after, id));
-    mark.lit =
-        step.before.cluster.up(id) != server.up || before.pause.running != step.after.paused(id);
-    if (mark.lit) mark.add("halo", Circle{{}, radius + 9}, filled(Ink::lit));
-    addServerShape(mark, server.up, radius, server.name, step.names);
-    if (step.after.paused(id)) addPause(mark, step.after.at(id).pause, radius);
+Traffic::Traffic(const Moment& moment)
+    : current(messagesOf(*moment.after)), until(moment.time.count()) {
+    if (moment.before) earlier = messagesOf(*moment.before);
+    for (FlyingMessage& message : current)
+        message.isNew = !findEarlier(message.id);
+    if (const auto next = moment.after->next()) until = next->time.count();
 }
 
-void addTraffic(Figure& figure, const Moment& moment, const ServerRing& ring) {
-    auto messages = messagesOf(*moment.after);
-    const auto old = moment.before ? messagesOf(*moment.before) : std::vector<FlyingMessage>();
-    const auto find = [&](MessageId id) -> std::optional<FlyingMessage> {
-        const auto found = std::find_if(old.begin(), old.end(),
-                                        [&](const FlyingMessage& one) { return one.id == id; });
-        if (found == old.end()) return std::nullopt;
-        return *found;
-    };
-    for (FlyingMessage& message : messages)
-        message.isNew = !find(message.id);
-    const auto next = moment.after->next();
-    const drawing::Time until = next ? next->time.count() : figure.time;
-    std::vector<Label> labels;
-    addMessages(figure, ring, messages, until, labels);
-    if (moment.events) addLostMessages(figure, ring, *moment.events, find, labels);
-    std::erase_if(labels, [&](const Label& label) {
-        // Heartbeats say nothing but that they are there.
-        const auto* text = std::get_if<Text>(&label.mark.parts.back().shape);
-        return text && text->words.empty();
-    });
-    addLabels(figure, ring, std::move(labels), until);
+std::optional<FlyingMessage> Traffic::findEarlier(MessageId id) const {
+    for (const FlyingMessage& message : earlier)
+        if (message.id == id) return message;
+    return std::nullopt;
 }
 
 }  // namespace lockstep::figures::detector

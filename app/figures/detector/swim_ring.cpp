@@ -1,81 +1,123 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// SWIM: what each server thinks of the others, as signs on its rim that point to them.
+// SWIM: the members in a ring, each with notes on what it believes about the others.
+#include <cmath>
+
+#include "drawing/bounds.h"
 #include "drawing/layout.h"
 #include "figures/detector/scene.h"
 
 namespace lockstep::figures::detector {
 namespace {
 
-using core::State;
+constexpr std::size_t maxRoomyMembers = 6;
+constexpr double beliefPitch = 20;
+constexpr double beliefWidth = 124;
+constexpr std::string_view beliefFact = "SERVER.sees.SERVER";
 
-constexpr double signRadius = 8;
+struct Belief {
+    const char* key;
+    std::string text;
+    Ink ink;
+    std::string_view fact = {};
+    const Timer* timer = nullptr;
+};
 
-// A question mark or a cross; around the first the time that is left runs out.
-void addOpinion(Mark& mark, const std::string& about, const core::Member& member, Point at) {
-    const bool dead = member.state == State::dead;
-    const Ink ink = dead ? Ink::no : Ink::candidate;
-    mark.add("disc-" + about, Circle{at, signRadius}, outlined(ink.soft(), ink, 1.5));
-    if (dead) {
-        mark.add("sign-" + about, crossGlyph(at, signRadius), stroked(ink, 1.8));
-    } else {
-        mark.label("sign-" + about, "?", at, size::body, Weight::bold, ink);
+std::vector<Belief> beliefsOf(const Step& step, ServerId id, bool isCrowded) {
+    const World& world = step.after;
+    std::vector<std::string> suspected;
+    std::vector<std::string> dead;
+    const Timer* firstDue = nullptr;
+    for (const ServerId other : world.cluster.servers()) {
+        const core::Member& member = world.seen(id, other);
+        if (other == id || member.state == core::State::alive) continue;
+        (member.state == core::State::dead ? dead : suspected).push_back(step.label(other));
+        if (member.suspicion.running && (!firstDue || member.suspicion.due < firstDue->due))
+            firstDue = &member.suspicion;
     }
-    if (!member.suspicion.running) return;
-    Part ring = part("left-" + about, Arc{at, signRadius + 3, 0, 360}, stroked(ink, 2));
-    ring.countdown = Countdown{member.suspicion.started.count(), member.suspicion.due.count()};
-    mark.add(std::move(ring));
+
+    std::vector<Belief> beliefs;
+    if (!suspected.empty()) {
+        const std::string whom =
+            suspected.size() == 1 ? suspected.front() : std::to_string(suspected.size());
+        beliefs.push_back({"suspects", "suspects " + whom, Ink::candidate, beliefFact, firstDue});
+    }
+    if (!dead.empty()) {
+        const std::string claim = dead.size() == 1 ? dead.front() + " is dead"
+                                                   : std::to_string(dead.size()) + " are dead";
+        beliefs.push_back({"dead", isCrowded ? claim : "thinks " + claim, Ink::no, beliefFact});
+    }
+    if (const std::uint32_t incarnation = world.seen(id, id).incarnation; incarnation > 0)
+        beliefs.push_back({"incarnation", "incarnation " + std::to_string(incarnation), Ink::muted});
+    const core::Probe& probe = world.at(id).probe;
+    const bool awaitsAck =
+        probe.stage == core::Probe::Stage::pinged || probe.stage == core::Probe::Stage::asked;
+    if (awaitsAck && !isCrowded)
+        beliefs.push_back({"probe", "waiting for " + step.label(probe.target), Ink::muted});
+    if (const std::size_t most = isCrowded ? 2 : 3; beliefs.size() > most)
+        beliefs.erase(beliefs.begin() + static_cast<std::ptrdiff_t>(most), beliefs.end());
+    return beliefs;
 }
 
-void addOpinions(Figure& figure, const Step& step, const ServerRing& ring, ServerId id,
-                 double radius) {
-    if (!step.after.cluster.up(id)) return;
-    const std::string& name = step.name(id);
-    Mark mark = markAt({"opinions", name}, Role::note, Layer::nodes, ring.servers[id.index].place);
-    mark.of = {"server", name};
-    for (const ServerId other : step.after.cluster.servers()) {
-        const core::Member& member = step.after.seen(id, other);
-        if (other == id || member.state == State::alive) continue;
-        const Point way = unit(ring.servers[other.index].place - mark.place);
-        addOpinion(mark, step.name(other), member, way * (radius + signRadius + 6));
-        mark.description += (mark.description.empty() ? "" : " ") + name + " believes that " +
-                            step.name(other) +
-                            (member.state == State::dead ? " is dead." : " may be down.");
-        const bool known = step.before.isSwim() && step.before.cluster.up(id);
-        mark.lit = mark.lit || !known || step.before.seen(id, other).state != member.state;
+// Returns the rectangle that messages must keep clear of.
+Rect addBeliefs(Figure& figure, const Step& step, ServerId id, Point first, bool isCrowded) {
+    if (!step.after.cluster.up(id)) return {};
+    Mark mark = markAt({"opinions", step.name(id)}, Role::note, first, step.label(id));
+    mark.of = {"server", step.name(id)};
+    Point at;
+    for (const Belief& belief : beliefsOf(step, id, isCrowded)) {
+        addPill(mark, belief.key, belief.text, at, belief.ink, belief.fact);
+        const std::string clause = ", " + belief.text;
+        mark.description += belief.fact.empty() ? Phrase(clause) : revealing(belief.fact, clause);
+        if (belief.timer) {
+            addTimerRing(mark, "left", at + Point{pillSize(belief.text).width / 2 + 10, 0}, 5.5,
+                         {belief.timer->started.count(), belief.timer->due.count()}, belief.ink);
+            for (auto part = mark.parts.end() - 2; part != mark.parts.end(); ++part)
+                part->reveals = belief.fact;
+        }
+        at.y += beliefPitch;
     }
-    const std::uint32_t incarnation = step.after.seen(id, id).incarnation;
-    if (incarnation > 0) {
-        mark.label("incarnation", "incarnation " + std::to_string(incarnation), {0, radius + 26},
-                   size::small, Weight::medium, Ink::muted);
-        mark.description += (mark.description.empty() ? "" : " ") + name +
-                            " has refuted a suspicion " + text::count(incarnation, "time") + '.';
-    }
-    if (!mark.parts.empty()) figure.marks.push_back(std::move(mark));
+    if (mark.parts.empty()) return {};
+    mark.description += '.';
+    return boundsOf(figure.marks.emplace_back(std::move(mark)));
 }
 
 }  // namespace
 
 void addSwimRing(Figure& figure, const Moment& moment, const Rect& area) {
     const Step step(moment);
-    const std::size_t servers = step.after.cluster.size();
-    const double radius = servers > 9 ? 18 : std::clamp(area.height / 16, 18.0, 26.0);
-    // In a crowded ring, a message to a neighbor overshoots it and needs a wider margin.
-    const bool isCrowded = servers > 6;
-    const double side = std::max(isCrowded ? 95.0 : 42.0, 0.11 * area.width);
-    const double top = std::max(isCrowded ? 55.0 : 30.0, 0.11 * area.height);
-    const double bottom = std::max(top, radius + 32);  // room for the incarnation number
+    const auto& cluster = step.after.cluster;
+    const bool isCrowded = cluster.size() > maxRoomyMembers;
+    const double radius = isCrowded ? 18 : std::clamp(area.height / 12, 27.0, 36.0);
+    // The outline of a partition's side needs a margin around the nodes.
+    const double top = radius + 20;
+    const double side = std::max(beliefWidth / 2, 0.13 * area.width);
+    const bool endsInOneNode = !isCrowded && cluster.size() % 2 == 0;
+    const double bottom = endsInOneNode ? top : radius + 3 * beliefPitch + 4;
     const Rect inner{area.x + side, area.y + top, area.width - 2 * side,
                      area.height - top - bottom};
-    ServerRing ring = ringAt(step.after, ringPlaces(servers, inner), area, radius);
-    // Messages begin and end outside the signs.
-    ring.rim = radius + 2 * signRadius + 12;
+
+    ServerRing ring{{}, area, radius + 4, cluster.partitioned};
+    for (const Point& place : ringPlaces(cluster.size(), inner)) {
+        const ServerId id = serverAt(ring.size());
+        addServer(figure, step, id, place, radius);
+        // Beside the nodes at the top and the bottom, where no link leaves, and below the others.
+        const bool isBeside = !isCrowded && std::abs(place.x - inner.center().x) < radius;
+        const Point first = isBeside ? place + Point{radius + beliefWidth / 2, -beliefPitch}
+                                     : place + Point{0, radius + 16};
+        const Rect notes = addBeliefs(figure, step, id, first, isCrowded);
+        const Machine& machine = cluster.machine(id);
+        ring.servers.push_back(
+            {step.name(id), place, notes, machine.up, machine.cutTo, machine.group});
+    }
     addSides(figure, ring);
     addLinks(figure, ring);
-    for (const ServerId id : step.after.cluster.servers()) {
-        addServer(figure, step, ring, id, radius);
-        addOpinions(figure, step, ring, id, radius);
-    }
-    addTraffic(figure, moment, ring);
+
+    const Traffic traffic(moment);
+    std::vector<Label> labels;
+    addMessages(figure, ring, traffic.current, traffic.until, labels);
+    addLostMessages(
+        figure, ring, step.events, [&](MessageId id) { return traffic.findEarlier(id); }, labels);
+    addLabels(figure, ring, std::move(labels), traffic.until);
 }
 
 }  // namespace lockstep::figures::detector

@@ -7,15 +7,17 @@
 #include "eventual/links.h"
 #include "eventual/text.h"
 #include "figures/eventual/scene.h"
+#include "figures/graph.h"
 #include "figures/server_ring.h"
 
 namespace lockstep::figures::eventual {
 namespace {
 
-constexpr double radius = 24;
+constexpr double radius = 26;
 constexpr double rim = 34;
 constexpr double chipHeight = 19;
 constexpr double chipGap = 4;
+constexpr double maxLabelWidth = 130;
 
 bool hasItems(const core::World& world) {
     return world.settings.type == core::Type::set || world.settings.type == core::Type::list;
@@ -44,7 +46,7 @@ std::vector<Chip> chipsOf(const Step& step, ServerId id) {
         if (isList && item->removed) continue;
         const core::Item* was = core::itemOf(before, item->id);
         const bool isFresh = !was || was->removed != item->removed;
-        Chip chip{std::string(world.setup->symbols.text(item->word)),
+        Chip chip{step.label(world.setup->symbols.text(item->word)),
                   item->removed ? ChipLook::removed
                   : isFresh     ? ChipLook::fresh
                                 : ChipLook::here,
@@ -71,6 +73,7 @@ public:
         const double high = hasItems(world_) ? 10 + rows * (chipHeight + chipGap) : 48;
         plate_ = {count <= 4 ? 184.0 : count <= 6 ? 150.0 : 118.0, high};
         plate_.width = std::min(plate_.width, area.width * (count > 2 ? 0.36 : 0.44));
+        if (!hasPlates(world_)) plate_ = {2 * rim + 16, 0};
         ring_.area = area;
         ring_.rim = rim;
         ring_.partitioned = world_.cluster.partitioned;
@@ -129,9 +132,9 @@ private:
     // high as there is room.
     Rect innerOf(const Rect& area) {
         const auto rows = static_cast<double>(rowCount());
-        if (rows > 0)
+        if (rows > 0 && hasPlates(world_))
             plate_.height = std::min(plate_.height, (area.height - 4) / rows - radius - rim - 6);
-        const double below = rim + plate_.height + 4;
+        const double below = rim + std::max(plate_.height, 8.0) + 4;
         const double above = rows > 0 || world_.cluster.size() <= 2 ? radius + 6 : below;
         const double side = plate_.width / 2 + std::clamp((area.width - 420) / 8, 0.0, 14.0);
         return {area.x + side, area.y + above, area.width - 2 * side, area.height - above - below};
@@ -158,49 +161,74 @@ private:
 
     void addCopy(ServerId id) {
         const auto& server = ring_.servers[id.index];
-        const std::string value = core::valueOf(world_, world_.stateOf(id));
+        const std::string label = step_.label(id);
+        const std::string value = valueText(world_, id);
+        GraphNode node{server.place, radius,
+                       step_.names.shortened(label, 2 * radius - 8, size::small, Weight::bold)};
+        node.isDown = !server.up;
+        if (hasPlates(world_)) {
+            node.state = server.up ? "replica" : "down";
+        } else {
+            node.state = revealing("SERVER.value", "= " + value);
+            if (isReached(world_, id)) node.ink = Ink::request;
+        }
         Mark& mark =
-            addMark(figure_, {"server", server.name}, Role::node, Layer::nodes, server.place,
-                    server.name + (server.up ? "" : " is down. It") + " has " +
-                        (value.empty() ? "nothing" : value) + '.');
-        mark.tip = server.name + "\n" + core::partsOf(world_, world_.stateOf(id)) + "\nseen " +
-                   text::count(world_.stateOf(id).seen.size(), "update");
-        mark.lit = step_.before.stateOf(id) != world_.stateOf(id) ||
-                   step_.before.cluster.up(id) != server.up;
-        addServerShape(mark, server.up, radius, server.name, step_.names);
+            addNode(figure_, {"server", server.name}, node,
+                    label + (server.up ? "" : " is down. It") + " has " +
+                        revealing("SERVER.value", value.empty() ? "nothing" : value, "a replica") +
+                        '.');
+        mark.tip = label +
+                   revealing("SERVER.state", '\n' + core::partsOf(world_, world_.stateOf(id))) +
+                   revealing("SERVER.seen",
+                             "\nhas seen " + text::count(world_.stateOf(id).seen.size(), "update"));
+        const bool isLit = step_.before.stateOf(id) != world_.stateOf(id) ||
+                           step_.before.cluster.up(id) != server.up;
+        mark.lit = isLit;
+        if (!hasPlates(world_)) return;
+
         const Rect plate = moved(server.plate, server.place * -1);
         mark.add("plate", Box{plate, 7},
-                 outlined(Ink::panel, mark.lit ? Ink::accent : Ink::line, mark.lit ? 2.2 : 1.2));
+                 outlined(Ink::panel, isLit ? Ink::accent : Ink::line, isLit ? 2.2 : 1.2));
+        const std::size_t firstOfValue = mark.parts.size();
         hasItems(world_) ? addItems(mark, id, plate) : addValue(mark, id, value, plate);
+        for (std::size_t i = firstOfValue; i < mark.parts.size(); ++i)
+            mark.parts[i].reveals = "SERVER.value";
+        mark.label("hidden", "?", plate.center(), size::title, Weight::bold, Ink::muted)
+            .standsInFor = "SERVER.value";
     }
 
     void addValue(Mark& mark, ServerId id, const std::string& value, const Rect& plate) {
-        const double room = plate.width - 14;
+        const double room = plate.width - 8;
         const Point middle = plate.center();
         mark.label("value", elided(value.empty() ? "–" : value, room, size::title, Weight::bold),
                    {middle.x, plate.y + 17}, size::title, Weight::bold,
                    value.empty() ? Ink::muted : Ink::text);
-        mark.label("parts", elided(partsIn(id), room, size::small), {middle.x, plate.bottom() - 10},
-                   size::small, Weight::regular, Ink::muted);
+        mark.label("parts", metadataOf(id, room), {middle.x, plate.bottom() - 10}, size::small,
+                   Weight::regular, Ink::muted);
     }
 
-    // "S1 3 · S2 1", "stamp 2, by S1".
-    std::string partsIn(ServerId id) const {
+    // What a merge compares: "S1: 3, S2: 1" or "timestamp 2, by S1".
+    std::string metadataOf(ServerId id, double room) const {
         const core::State& state = world_.stateOf(id);
         if (state.write.id.number > 0) {
-            const std::string by = ", by " + step_.name(state.write.id.server);
-            if (world_.has(core::Flaw::latestClock))
-                return "at " +
-                       shortTime(Duration(static_cast<std::int64_t>(state.write.stamp) - 1)) + by;
-            return "stamp " + std::to_string(state.write.stamp) + by;
+            const auto stamp = static_cast<std::int64_t>(state.write.stamp);
+            const std::string time = world_.has(core::Flaw::latestClock)
+                                         ? shortTime(Duration(stamp - 1))
+                                         : std::to_string(stamp);
+            const std::string full =
+                "timestamp " + time + ", by " + step_.label(state.write.id.server);
+            return textWidth(full, size::small) <= room ? full : "timestamp " + time;
         }
-        std::string text;
+        std::vector<std::string> counts;
+        counts.reserve(state.counts.size());
         for (const core::Count& count : state.counts) {
-            text += (text.empty() ? "" : " · ") + step_.name(count.server) + ' ' +
-                    std::to_string(count.plus);
-            if (count.minus > 0) text += " −" + std::to_string(count.minus);
+            const std::string minus = count.minus > 0 ? " − " + std::to_string(count.minus) : "";
+            counts.push_back(step_.label(count.server) + ": " + std::to_string(count.plus) + minus);
         }
-        return text.empty() ? "nothing yet" : text;
+        if (counts.empty()) return "no updates yet";
+        const std::string full = text::join(counts, ", ");
+        return textWidth(full, size::small) <= room ? full
+                                                    : "sum of " + text::count(counts.size(), "count");
     }
 
     // In rows from left to right, as one reads.
@@ -250,8 +278,10 @@ private:
         FlyingMessage message{view.id,  view.from,
                               view.to,  view.sent,
                               view.due, isState ? PacketLook::row : PacketLook::request};
-        const std::string& value = view.fields.front().second;
-        message.label = elided(value, 110, size::small, Weight::medium);
+        const std::string kind = isState ? "state" : "update";
+        message.label = kind + ": " + step_.label(view.fields.front().second);
+        if (textWidth(message.label, size::small, Weight::medium) > maxLabelWidth)
+            message.label = isState ? "full state" : kind;
         message.description = words.sentence();
         message.tip = words.tip(view.sent, view.due, view.id);
         message.isNew = !step_.before.cluster.find(view.id);
@@ -302,6 +332,10 @@ void addChip(Mark& mark, const std::string& key, const std::string& word, ChipLo
             key + "-struck",
             segment({middle.x - width / 2 + 4, middle.y}, {middle.x + width / 2 - 4, middle.y}),
             stroked(Ink::muted, 1.4));
+}
+
+std::string valueText(const core::World& world, ServerId id) {
+    return world.setup->label(core::valueOf(world, world.stateOf(id)));
 }
 
 void addCopies(Figure& figure, const Moment& moment, const Rect& area) {

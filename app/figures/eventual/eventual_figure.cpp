@@ -8,16 +8,15 @@ namespace lockstep::figures::eventual {
 namespace {
 
 std::string verdictOf(const core::World& world) {
-    if (core::isConverged(world)) return "All copies are the same";
-    if (world.cluster.size() > mostCopies) return "The copies differ";
+    if (core::isConverged(world)) return "The replicas have converged";
+    if (world.cluster.size() > mostCopies) return "The replicas differ";
     const std::string first = core::valueOf(world, world.stateOf({0}));
     bool lookAlike = true;
     core::eachServer(
         world, [&](ServerId id) { lookAlike &= core::valueOf(world, world.stateOf(id)) == first; });
-    return lookAlike ? "Same value, different updates" : "The copies differ";
+    return lookAlike ? "Same value, different updates" : "The replicas differ";
 }
 
-// Whether the copies are the same, and what it has cost so far.
 void addStatus(Figure& figure, const core::World& world, const Rect& area) {
     const bool isSame = core::isConverged(world);
     const std::string said = verdictOf(world);
@@ -35,35 +34,36 @@ void addStatus(Figure& figure, const core::World& world, const Rect& area) {
     mark.label("words", said, {24, 11}, size::label, Weight::semibold, Ink::text, Anchor::start);
     for (Part& part : mark.parts)
         part.reveals = "converged";
-    std::string cost = text::count(world.sent, "message");
-    if (world.rounds > 0) cost += " · " + text::count(world.rounds, "round");
-    const double room = area.width - 34 - textWidth(said, size::label, Weight::semibold);
-    if (world.sent > 0 && textWidth(cost, size::label) <= room)
-        mark.label("cost", cost, {area.width, 11}, size::label, Weight::regular, Ink::muted,
-                   Anchor::end);
+}
+
+void addMessageCount(Figure& figure, const core::World& world, const Rect& area) {
+    Phrase text = "Messages sent by all replicas: " + revealing("sent", text::grouped(world.sent), "?");
+    if (world.settings.spread == core::Spread::gossip)
+        text += revealing("rounds", " in " + text::count(world.rounds, "round"));
+    addMark(figure, "messages", Role::note, area.center(), text + '.')
+        .label("count", text, {}, size::label, Weight::medium, Ink::text);
 }
 
 Phrase descriptionOf(const core::World& world) {
     Phrase text = revealing("converged", verdictOf(world) + '.');
-    if (world.cluster.size() > mostCopies)
-        return text + ' ' + std::to_string(world.reached) + " of " +
-               std::to_string(world.cluster.size()) + " servers have the newest update.";
+    if (world.cluster.size() > mostCopies) return text + ' ' + reachedText(world) + '.';
     core::eachServer(world, [&](ServerId id) {
-        const std::string value = core::valueOf(world, world.stateOf(id));
-        text += ' ' + world.setup->name(id) + " has " + (value.empty() ? "nothing" : value) + '.';
+        const std::string value = valueText(world, id);
+        text += revealing("SERVER.value", ' ' + world.setup->label(id) + " has " +
+                                              (value.empty() ? "nothing" : value) + '.');
     });
     return text;
 }
 
-// Two replicas need little room, so they are enlarged sooner.
-Placement clusterPlacement(std::size_t servers) {
-    if (servers <= 2) return {Dock::center, {340, 170}, {568, 284}};
-    const Size minimum = servers == 3            ? Size{360, 288}
-                         : servers == 4          ? Size{420, 328}
-                         : servers <= 7          ? Size{620, 348}
-                         : servers <= mostCopies ? Size{748, 418}
-                                                 : Size{360, 190};
-    return {Dock::center, minimum, {868, servers <= mostCopies ? 504.0 : 368.0}};
+// Few replicas need little room, so they are enlarged sooner.
+Placement clusterPlacement(const core::World& world) {
+    const std::size_t servers = world.cluster.size();
+    if (servers > mostCopies) return {Dock::center, {360, 190}, {640, 260}};
+    if (!hasPlates(world)) return {Dock::center, {410, 320}, {640, 360}};
+    if (servers <= 2) return {Dock::center, {372, 170}, {440, 200}};
+    if (servers == 3) return {Dock::center, {400, 288}, {540, 320}};
+    if (servers == 4) return {Dock::center, {420, 328}, {640, 360}};
+    return {Dock::center, servers <= 7 ? Size{620, 348} : Size{730, 418}, {800, 460}};
 }
 
 Diagram eventualDiagram(const Moment& moment, const ViewState&) {
@@ -74,7 +74,7 @@ Diagram eventualDiagram(const Moment& moment, const ViewState&) {
          {{Dock::top, {300, 22}}},
          [&world](Figure& figure, const Rect& area) { addStatus(figure, world, area); }},
         {"cluster",
-         {clusterPlacement(world.cluster.size())},
+         {clusterPlacement(world)},
          [&moment, isField](Figure& figure, const Rect& area) {
              isField ? addField(figure, moment, area) : addCopies(figure, moment, area);
          }}};
@@ -85,6 +85,11 @@ Diagram eventualDiagram(const Moment& moment, const ViewState&) {
              [&world](Figure& figure, const Rect& area) { addWaves(figure, world, area); },
              PanelKind::optional});
     }
+    panels.push_back(
+        {"messages",
+         {{Dock::bottom, {330, 18}}},
+         [&world](Figure& figure, const Rect& area) { addMessageCount(figure, world, area); },
+         PanelKind::optional});
     return {"Every server has a replica. There have been no updates yet.", descriptionOf(world),
             std::move(panels)};
 }
@@ -106,19 +111,19 @@ Figure eventualLegend(Size room) {
         };
     };
     return legendOf("Eventual consistency",
-                    {{"COPIES",
+                    {{"REPLICAS",
                       {{"Element", "of a set, or a word of a list", chip("milk", ChipLook::here)},
-                       {"New", "this step brought it", chip("milk", ChipLook::fresh)},
-                       {"Removed", "and remembered as removed", chip("milk", ChipLook::removed)},
-                       {"Down", "keeps its copy, and hears nothing", down}}},
+                       {"New", "added in this step", chip("milk", ChipLook::fresh)},
+                       {"Tombstone", "records that it was removed", chip("milk", ChipLook::removed)},
+                       {"Down", "keeps its data, but receives nothing", down}}},
                      {"MESSAGES",
-                      {{"State", "all that a server has", packet(PacketLook::row)},
-                       {"Update", "a single change, passed on", packet(PacketLook::request)},
-                       {"Lost", "ends on the way", addLostIcon},
+                      {{"State", "a replica's full state", packet(PacketLook::row)},
+                       {"Update", "a single change, forwarded", packet(PacketLook::request)},
+                       {"Lost", "dropped by the network", addLostIcon},
                        {"Cut", "messages this way do not arrive", addCutIcon}}},
                      {"MANY SERVERS",
-                      {{"Reached", "has the newest update, since wave 3", cell(true)},
-                       {"Not yet", "has not heard of it", cell(false)}}}},
+                      {{"Reached", "received the latest update in round 3", cell(true)},
+                       {"Not yet", "has not received it", cell(false)}}}},
                     room);
 }
 
@@ -146,7 +151,8 @@ void addTo(FigureCatalog& catalog) {
                  .legend = eventualLegend,
                  .charts = charts(),
                  .emblem = emblem,
-                 .opening = "topic eventual\ntype set\nadd S1 milk\nadd S2 bread\n"});
+                 .opening = "topic eventual\ntype set\nadd S1 milk\nadd S2 bread\n",
+                 .stateFacts = {"SERVER.value", "SERVER.state", "SERVER.seen"}});
 }
 
 }  // namespace lockstep::figures::eventual

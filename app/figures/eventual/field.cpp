@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Many servers: a cell each. The newest update runs over them in waves, and each cell says in which
 // one it came.
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -11,9 +13,10 @@
 namespace lockstep::figures::eventual {
 namespace {
 
-constexpr double headHeight = 24;
+constexpr double headHeight = 40;
 constexpr double leastForNumber = 17;
-constexpr double mostCell = 46;
+constexpr double mostCell = 76;
+constexpr double leastForName = 42;
 constexpr std::size_t mostFlying = 1000;
 
 // The number of servers that each wave reached. Wave 0 is always present.
@@ -69,16 +72,15 @@ private:
     }
 
     void addHeading() {
-        Mark& mark = addMark(figure_, "field", Role::note, Layer::labels, {area_.x, area_.y + 14},
-                             "Each cell is a server. A full one has the newest update.");
-        const std::string count = std::to_string(world_.cluster.size()) + " SERVERS";
-        const std::string more = cell_ >= leastForNumber
-                                     ? " · FULL: HAS THE NEWEST UPDATE · THE NUMBER: IN WHICH WAVE"
-                                     : " · FULL: HAS THE NEWEST UPDATE · DARKER: EARLIER";
-        Part title = heading("title", count + more, {});
-        if (textWidth(std::get<Text>(title.shape)) > area_.width)
-            title = heading("title", count + " · FULL: HAS THE UPDATE", {});
-        mark.add(std::move(title));
+        const Phrase title = reachedText(world_);
+        Mark& mark = addMark(figure_, "field", Role::note, Layer::labels,
+                             {area_.center().x, top_ - headHeight}, title + '.');
+        mark.label("title", title, {0, 9}, size::body, Weight::semibold, Ink::text);
+        const std::string key =
+            cell_ >= leastForNumber
+                ? std::string("Each filled cell shows the ") + waveUnit(world_) + " in which it arrived."
+                : "Each cell is a server. Darker cells received it earlier.";
+        mark.label("key", key, {0, 26}, size::small, Weight::regular, Ink::muted);
     }
 
     // The first wave darkest.
@@ -92,8 +94,10 @@ private:
         const bool has = isReached(world_, id);
         const std::uint32_t wave = world_.at(id).wave;
         const std::string& name = step_.name(id);
-        std::string said = name + (has ? " has the newest update" : " has not heard of it");
-        if (has && wave > 0) said += ", since wave " + std::to_string(wave);
+        const std::string label = step_.label(id);
+        const std::string arrival = waveUnit(world_) + (' ' + std::to_string(wave));
+        std::string said = label + (has ? " has the latest update" : " does not have the update");
+        if (has && wave > 0) said += ", since " + arrival;
         Mark& mark = addMark(figure_, {"server", name}, Role::node, Layer::nodes, middleOf(id),
                              said + (up ? "." : ", and is down."));
         mark.lit = has && !(isReached(step_.before, id) && step_.before.newest == world_.newest);
@@ -104,10 +108,19 @@ private:
                            : numbers ? Paint(Ink::request.soft())
                                      : shadeOf(wave);
         mark.add("cell", Box{rect, corner}, outlined(fill, has ? Ink::request : Ink::line, 1));
-        if (!up)
+        const bool isNamed = cell_ >= leastForName;
+        if (!up) {
             mark.add("down", crossGlyph({}, cell_ * 0.32), stroked(Ink::down, 1.6));
-        else if (has && numbers)
-            mark.label("wave", std::to_string(wave), {}, size::small, Weight::semibold, Ink::text);
+        } else if (isNamed) {
+            mark.label("name", step_.names.shortened(label, cell_ - 6, size::small, Weight::bold),
+                       {0, -7}, size::small, Weight::bold, has ? Ink::text : Ink::muted);
+        }
+        if (up && has && numbers) {
+            const std::string full = wave == 0 ? "source" : arrival;
+            const bool fits = isNamed && textWidth(full, size::small) <= cell_ - 5;
+            mark.label("wave", fits ? full : std::to_string(wave), {0, isNamed ? 8.0 : 0.0},
+                       size::small, Weight::regular, Ink::text);
+        }
         if (mark.lit) mark.add("lit", Box{grown(rect, 0.5), corner}, stroked(Ink::accent, 2.4));
     }
 
@@ -120,7 +133,7 @@ private:
             const auto& packet = packets[i];
             Mark mark =
                 markAt({"packet", packet.id}, Role::packet, Layer::packets, middleOf(packet.from),
-                       step_.name(packet.from) + " tells " + step_.name(packet.to) + '.');
+                       "A message from " + step_.label(packet.from) + " to " + step_.label(packet.to) + '.');
             mark.lit = !step_.before.cluster.find(packet.id);
             mark.flight = Flight{middleOf(packet.from), middleOf(packet.to), packet.sent.count(),
                                  packet.due.count()};
@@ -142,12 +155,21 @@ private:
 
 }  // namespace
 
+Phrase reachedText(const core::World& world) {
+    const std::string servers = std::to_string(world.cluster.size()) + " servers";
+    return revealing("reached",
+                     std::to_string(world.reached) + " of " + servers +
+                         (world.reached == 1 ? " has" : " have") + " the latest update",
+                     servers);
+}
+
 void addWaves(Figure& figure, const core::World& world, const Rect& area) {
     const auto reached = serversByWave(world);
     const std::uint32_t last = reached.rbegin()->first;
-    Mark& head =
-        addMark(figure, "waves", Role::note, area.corner(), "How many servers each wave reached.");
-    head.add(heading("title", "SERVERS REACHED IN EACH WAVE", {0, 16}));
+    const std::string unit = waveUnit(world);
+    const std::string title = "Servers newly reached in each " + unit;
+    Mark& head = addMark(figure, "waves", Role::note, area.corner(), title + '.');
+    head.write("title", title, {0, 14}, size::label, Weight::semibold, Ink::text);
     const double base = area.height - 18;
     head.add("base", segment({0, base}, {area.width, base}), stroked(Ink::line, 1));
     const double wide = std::clamp(area.width / (last + 1.0), 16.0, 54.0);
@@ -161,7 +183,8 @@ void addWaves(Figure& figure, const core::World& world, const Rect& area) {
         const double high = std::max(2.0, (base - 38) * double(count) / double(most));
         Mark& mark = addMark(
             figure, {"wave", wave}, Role::note, {area.x + wide * (wave - first), area.y + base},
-            "Wave " + std::to_string(wave) + " reached " + text::count(count, "server") + '.');
+            fmt::format("The update reached {} in {} {}.", text::count(count, "server"), unit, wave));
+        mark.reveals = "reached";
         mark.add("bar", Box{{2, -high, wide - 4, high}, 2}, filled(Ink::request));
         if (wide >= 22 || count == most)
             mark.write("count", std::to_string(count), {wide / 2, -high - 4}, size::small,

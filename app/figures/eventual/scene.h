@@ -15,6 +15,20 @@ using Step = StepOf<core::World>;
 // More than this, and each is a cell of the field.
 inline constexpr std::size_t mostCopies = 9;
 
+// Whether each replica has a plate for its contents. In a crowd, counters show their value inside.
+inline bool hasPlates(const core::World& world) {
+    return !world.isCounter() || world.cluster.size() <= 6;
+}
+
+// The unit in which an update's progress is counted.
+inline const char* waveUnit(const core::World& world) {
+    return world.settings.spread == core::Spread::flood ? "hop" : "round";
+}
+
+std::string valueText(const core::World& world, ServerId id);
+// "16 of 25 servers have the latest update".
+Phrase reachedText(const core::World& world);
+
 // Has this server seen the newest update?
 inline bool isReached(const core::World& world, ServerId id) {
     return world.newest.number > 0 && world.stateOf(id).seen.contains(world.newest);

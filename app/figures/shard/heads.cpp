@@ -1,159 +1,87 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Clients and router: what each of them is about, and the directory that it goes by, as a bar in
-// the shards' inks. Slots lie where they are; ranges are equally wide, because keys have no length;
-// the arcs of a ring are added up for each shard.
-
+// The clients and the router, and their links to the shards that their directories name.
 #include "figures/shard/scene.h"
-#include "shard/hash_slot.h"
 
 namespace lockstep::figures::shard {
 namespace {
 
-struct Block {
-    ServerId owner;
-    double share = 0;
-    std::string text;  // what begins there, for ranges
-};
+// With more links than this, only the node that decides shows its own.
+constexpr std::size_t maxIdleLinks = 12;
+constexpr double notePitch = 20;
 
-double shareOf(const core::Span& span, core::Scheme scheme) {
-    const double whole = scheme == core::Scheme::slots    ? core::slotCount
-                         : scheme == core::Scheme::modulo ? core::moduloNumbers
-                                                          : 18446744073709551616.0;
-    const double end = span.end.end ? whole : static_cast<double>(span.end.number);
-    return (end - static_cast<double>(span.first.number)) / whole;
-}
-
-std::vector<Block> blocksOf(const core::World& world, const core::Directory& directory) {
-    const core::Scheme scheme = world.dials.scheme;
-    std::vector<Block> blocks;
-    if (scheme == core::Scheme::ring || scheme == core::Scheme::modulo) {
-        for (const core::Shard& shard : world.shards) {
-            Block block{shard.server, 0, {}};
-            const core::Area area = directory.areaOf(shard.server);
-            for (const core::Span& span : area.spans())
-                block.share += shareOf(span, scheme);
-            if (block.share > 0) blocks.push_back(block);
-        }
-        return blocks;
-    }
-    const auto& pieces = directory.pieces();
-    for (const core::Piece& piece : pieces) {
-        const bool joins =
-            scheme == core::Scheme::slots && !blocks.empty() && blocks.back().owner == piece.owner;
-        const double even = 1.0 / static_cast<double>(pieces.size());
-        const bool isRange = scheme == core::Scheme::range;
-        const double share = isRange ? even : shareOf(directory.spanAt(piece.first), scheme);
-        if (joins) {
-            blocks.back().share += share;
-        } else {
-            blocks.push_back({piece.owner, share, piece.first.key});
-        }
-    }
-    return blocks;
-}
-
-// What is too narrow to be seen is made wider, at the expense of the others.
-void widen(std::vector<Block>& blocks, double least) {
-    double lacking = 0;
-    double rest = 0;
-    for (Block& block : blocks) {
-        if (block.share < least) {
-            lacking += least - block.share;
-            block.share = least;
-        } else {
-            rest += block.share - least;
-        }
-    }
-    if (rest <= lacking) return;
-    for (Block& block : blocks)
-        if (block.share > least) block.share -= (block.share - least) * lacking / rest;
-}
-
-// Draws a directory as a bar of the shards that own its pieces.
-void addDirectory(Mark& mark, const Scene& scene, const core::Directory& directory,
-                  const Rect& rect) {
-    std::vector<Block> blocks = blocksOf(scene.after, directory);
-    widen(blocks, 4 / rect.width);
-    double x = rect.x;
-    for (std::size_t i = 0; i < blocks.size(); ++i) {
-        const Block& block = blocks[i];
-        const double width = block.share * rect.width;
-        const Ink ink = inkOf(scene.after, block.owner);
-        const std::string key = "piece-" + std::to_string(i);
-        const Rect piece{x, rect.y, width, rect.height};
-        mark.add(key, Box{grown(piece, -0.5), 2}, outlined(ink.soft(), ink, 1));
-        std::string text = scene.name(block.owner);
-        if (!block.text.empty()) text = block.text + ": " + text;
-        const double room = width - 6;
-        const bool fits = textWidth(text, size::small, Weight::semibold) <= room;
-        if (!fits) text = scene.name(block.owner);
-        if (textWidth(text, size::small, Weight::semibold) <= room)
-            mark.label(key + "-name", text, piece.center(), size::small, Weight::semibold, ink);
-        x += width;
+void addHeadLinks(Figure& figure, const Scene& scene, ServerId head,
+                  const core::Directory& directory) {
+    const core::World& world = scene.after;
+    const bool isDecider = head == scene.focus.decider;
+    if (!isDecider && scene.heads.size() * scene.tables.size() > maxIdleLinks) return;
+    for (const core::Shard* shard : core::primariesOf(world)) {
+        const ServerId to = directory.primaryOf(shard->id);
+        if (shard->gone || !scene.isShard(to)) continue;
+        const bool isCut = world.cluster.blocked(head, to) || world.cluster.blocked(to, head);
+        Style style = isCut ? stroked(Ink::no, 1.2, Dash::dashed) : stroked(Ink::line, 1.6);
+        style.opacity = isDecider ? 1 : 0.45;
+        addEdge(figure, {"edge", scene.name(head), scene.name(shard->id)},
+                {scene.portOf(head), scene.portOf(to)}, style);
     }
 }
 
-constexpr double headPad = 10;
+void addHeadNote(Figure& figure, const Scene& scene, ItemId id, ServerId head, const Status& status,
+                 int line) {
+    if (status.texts.empty()) return;
+    const GraphNode node = scene.nodeOf(head);
+    Mark& mark = addMark(figure, std::move(id), Role::note,
+                         node.center - Point{0, node.radius + 11 + notePitch * line},
+                         scene.label(head) + ": " + status.texts.front() + '.');
+    mark.of = {"server", scene.name(head)};
+    mark.reveals = status.fact;
+    addPill(mark, "note", firstThatFits(status.texts, scene.headWidth - 12), {}, status.ink);
+}
 
-struct Head {
-    std::string name;
-    std::string who;  // "Client"
-    Said said;
-    const core::Directory& directory;
-    std::string_view directoryFact;
-    bool up = true;
-    bool isLit = false;
-    bool asks = false;  // this client is the one that asks
-};
+void addHead(Figure& figure, const Scene& scene, ServerId id, const std::string& role,
+             const core::Directory& directory, bool isLit) {
+    GraphNode node = scene.nodeOf(id);
+    node.name = scene.names.shortened(scene.label(id), 2 * node.radius - 8, size::small,
+                                      Weight::bold);
+    node.isDown = !scene.after.up(id);
+    node.state = node.isDown ? "down" : role;
+    Mark& mark = addNode(figure, {"server", scene.name(id)}, node,
+                         scene.label(id) + ", a " + role + (node.isDown ? ", is down." : "."));
+    mark.lit = isLit;
+    const auto stale = staleEntries(scene.after, directory);
+    mark.tip = mark.description +
+               revealing("owner.KEY", stale ? "\nIts directory is wrong about " + *stale + '.'
+                                            : "\nIts directory is up to date.");
+    addHeadLinks(figure, scene, id, directory);
 
-void addHead(Figure& figure, const Scene& scene, const Rect& box, const Head& head) {
-    const std::string title = head.who + ' ' + head.name;
-    Mark& mark = addMark(figure, {"server", head.name}, Role::node, Layer::nodes, box.corner(),
-                         title + ": " + head.said.text + ".");
-    mark.lit = head.isLit;
-    const auto stale = staleEntries(scene.after, head.directory);
-    std::string fresh = stale ? "out of date: " + *stale : "directory is up to date";
-    mark.tip = title + '\n' + head.said.text + revealing(head.directoryFact, '\n' + fresh);
-    const Ink edge = head.up ? (head.asks ? Ink::accent : Ink::follower) : Ink::down;
-    const Rect whole{0, 0, box.width, box.height};
-    mark.add("box", Box{whole, 8},
-             outlined(head.isLit ? Ink::lit : Ink::panel, edge, head.asks ? 2.2 : 1.6,
-                      head.up ? Dash::solid : Dash::dashed));
-    const double room = box.width - 2 * headPad;
-    const double nameRoom = room - textWidth(head.who + ' ', size::heading, Weight::bold);
-    const std::string name =
-        scene.names.shortened(head.name, nameRoom, size::heading, Weight::bold);
-    mark.write("name", head.who + ' ' + name, {headPad, 20}, size::heading, Weight::bold,
-               head.up ? Ink::text : Ink::down);
-    const double saidSize = sizeToFit(head.said.text, room);
-    mark.write("said", elided(head.said.text, room, saidSize, Weight::medium), {headPad, 38},
-               saidSize, Weight::medium, head.said.ink);
-    addDirectory(mark, scene, head.directory, {headPad, 46, room, 17});
-    if (textWidth(fresh, size::small, Weight::medium) > room)
-        fresh = stale ? "out of date" : "up to date";
-    Part& line = mark.write("fresh", fresh, {headPad, 78}, size::small, Weight::medium,
-                            stale ? Ink::no : Ink::muted);
-    line.reveals = head.directoryFact;
+    const auto& cluster = scene.after.cluster;
+    if (cluster.machine(id).group != cluster.machine(scene.after.router.server).group) {
+        addCutOff(figure, scene, id, node.center - Point{0, node.radius + 11 + notePitch});
+    } else if (stale) {
+        addHeadNote(figure, scene, {"stale", scene.name(id)}, id,
+                    {{"stale directory", "stale"}, Ink::candidate, "owner.KEY"}, 1);
+    }
 }
 
 }  // namespace
 
+void addCutOff(Figure& figure, const Scene& scene, ServerId id, Point center) {
+    Mark& mark = addMark(figure, {"cut-off", scene.name(id)}, Role::note, center,
+                         scene.label(id) + " is cut off from the router.");
+    mark.of = {"server", scene.name(id)};
+    addPill(mark, "note", "cut off", {}, Ink::no);
+}
+
 void addHeads(Figure& figure, const Scene& scene) {
-    const core::World& after = scene.after;
-    for (std::size_t i = 0; i < after.clients.size(); ++i) {
-        const core::Client& client = after.clients[i];
-        const std::string& name = scene.name(client.server);
-        const bool changed = !(client == scene.before.clients[i]);
-        const bool several = after.clients.size() > 1;
-        addHead(figure, scene, scene.clients[i],
-                {name, "Client", clientWords(after, client), client.cache, "cached.CLIENT.KEY",
-                 after.up(client.server), changed, several && client.server == after.asker});
+    const core::World& world = scene.after;
+    for (std::size_t i = 0; i < world.clients.size(); ++i) {
+        const core::Client& client = world.clients[i];
+        addHead(figure, scene, client.server, "client", client.cache,
+                !(client == scene.before.clients[i]));
+        addHeadNote(figure, scene, {"status", scene.name(client.server)}, client.server,
+                    clientStatus(world, client), 0);
     }
-    const core::Router& router = after.router;
-    const std::string& name = scene.name(router.server);
-    addHead(figure, scene, scene.router,
-            {name, "Router", routerWords(after), router.directory, "directory.KEY",
-             after.up(router.server), !(router == scene.before.router), false});
+    addHead(figure, scene, world.router.server, "router", world.router.directory,
+            !(world.router == scene.before.router));
 }
 
 }  // namespace lockstep::figures::shard

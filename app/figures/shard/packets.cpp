@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is on its way, with a word beside it, and what this step lost.
+// The messages in flight with their labels, and those that this step lost.
 #include <algorithm>
 #include <cmath>
 
@@ -10,8 +10,8 @@
 namespace lockstep::figures::shard {
 namespace {
 
-constexpr double headRadius = 9;
-constexpr double laneShift = 6;
+constexpr double packetRadius = 9;
+constexpr double laneShift = 3;
 constexpr double queueGap = 20;
 constexpr std::size_t mostLabels = 40;
 
@@ -41,55 +41,23 @@ PacketLook lookOf(const core::Message& message) {
     return asks ? PacketLook::request : PacketLook::yes;
 }
 
-// The boxes at this end of the way, and how many of them stand to the left of this one.
-std::pair<double, double> placeInRow(const Scene& scene, ServerId id) {
-    std::vector<Rect> row = scene.isShard(id) ? scene.shards : scene.clients;
-    if (!scene.isShard(id)) row.push_back(scene.router);
-    const double left = scene.box(id).x;
-    const auto before =
-        std::count_if(row.begin(), row.end(), [&](const Rect& box) { return box.x < left; });
-    return {static_cast<double>(before), static_cast<double>(row.size())};
-}
-
-// Where a box sends to another row, and gets from there: each partner has a place of its own along
-// the edge, so that what leaves for several at one moment does not lie on each other.
-double portAt(const Scene& scene, const Rect& box, ServerId partner) {
-    const auto [before, all] = placeInRow(scene, partner);
-    return box.x + box.width * (before + 1) / (all + 1);
-}
-
-// From shard to shard and between the heads along a lane, where whoever has further to go starts
-// and ends further from the box; else straight from box to box. Keeping to the right, so that a
-// request and its answer pass each other.
+// Between the two rows of nodes a message follows the link, and within a row it takes that row's
+// lane. It starts part of the way along, so that messages sent together can be told apart, and it
+// keeps to the right, so that a request and its reply pass each other.
 Flight wayOf(const Scene& scene, ServerId from, ServerId to, drawing::Time sent,
              drawing::Time due) {
-    const Rect& start = scene.box(from);
-    const Rect& end = scene.box(to);
-    Point a = start.center();
-    Point b = end.center();
-    if (scene.isShard(from) == scene.isShard(to)) {
-        const double lane = scene.isShard(from) ? scene.lowerLane : scene.upperLane;
-        const double sense = a.x < b.x ? 1 : -1;
-        const double between =
-            std::abs(placeInRow(scene, to).first - placeInRow(scene, from).first) - 1;
-        const double off =
-            std::min(16 + queueGap * std::max(0.0, between), 0.4 * std::abs(b.x - a.x));
-        a = {a.x + sense * off, lane - sense * laneShift};
-        b = {b.x - sense * off, lane - sense * laneShift};
-        return {a, b, sent, due};
-    }
-    const bool down = scene.isShard(to);
-    constexpr double off = 16;
-    a = {portAt(scene, start, to), down ? start.bottom() + off : start.y - off};
-    b = {portAt(scene, end, from), down ? end.y - off : end.bottom() + off};
+    Point a = scene.portOf(from);
+    Point b = scene.portOf(to);
+    const bool isWithinRow = scene.isShard(from) == scene.isShard(to);
+    if (isWithinRow) a.y = b.y = scene.laneOf(from);
     const Point along = unit(b - a);
     const Point right = Point{-along.y, along.x} * laneShift;
-    return {a + right, b + right, sent, due};
+    return {between(a, b, isWithinRow ? 0.2 : 0.3) + right, between(a, b, 0.92) + right, sent, due};
 }
 
 std::vector<Point> spotsAround(Size label) {
     std::vector<Point> spots;
-    for (const double away : {headRadius + 4, headRadius + 16, headRadius + 30}) {
+    for (const double away : {packetRadius + 4, packetRadius + 16, packetRadius + 30}) {
         const double dy = away + label.height / 2;
         const double dx = away + label.width / 2;
         for (const Point spot :
@@ -104,25 +72,24 @@ Label labelBeside(const Mark& mark, const std::string& text) {
     Label label = labelFor(mark.id, text);
     label.wish.spots = spotsAround(label.wish.size);
     label.wish.close = 8;
-    label.wish.ownRadius = headRadius - 1;
+    label.wish.ownRadius = packetRadius - 1;
     label.wish.leastGap = 5;
     return label;
 }
 
-// A message that has not moved yet has no trail: this line tells from where to where it goes.
-void addRoute(Figure& figure, const Scene& scene, const FlyingPacket& packet, const Flight& way) {
-    const auto edge = [&](ServerId id, Point near) {
-        const Rect& box = scene.box(id);
-        return Point{std::clamp(near.x, box.x, box.right()),
-                     scene.isShard(id) ? scene.shardTop : box.bottom()};
-    };
+// A message that has not moved yet has no trail, so this line shows where it is going.
+void addRoute(Figure& figure, const Scene& scene, const FlyingPacket& packet, Ink ink) {
+    const Point from = scene.portOf(packet.from);
+    const Point to = scene.portOf(packet.to);
     Path path;
-    path.moveTo(edge(packet.from, way.from))
-        .lineTo(way.from)
-        .lineTo(way.to)
-        .lineTo(edge(packet.to, way.to));
+    path.moveTo(from);
+    if (scene.isShard(packet.from) == scene.isShard(packet.to)) {
+        const double lane = scene.laneOf(packet.from);
+        path.lineTo({from.x, lane}).lineTo({to.x, lane});
+    }
+    path.lineTo(to);
     addMark(figure, {"route", packet.id}, Role::decoration, Layer::links)
-        .add("line", path, stroked(Ink::muted, 1.2, Dash::dotted));
+        .add("line", path, stroked(ink, 1.6));
 }
 
 void addPacket(Figure& figure, const Scene& scene, const FlyingPacket& packet, drawing::Time until,
@@ -130,7 +97,7 @@ void addPacket(Figure& figure, const Scene& scene, const FlyingPacket& packet, d
     const auto& packets = scene.after.cluster.packets;
     Flight way = wayOf(scene, packet.from, packet.to, packet.sent.count(), packet.due.count());
     if (lookOf(packet.body) != PacketLook::beat && packets.size() <= mostLabels)
-        addRoute(figure, scene, packet, way);
+        addRoute(figure, scene, packet, inkOfPacket(lookOf(packet.body)));
     const Point along = way.to - way.from;
     const double room = std::max(0.0, length(along) - 40);
     way.from = way.from + unit(along) * std::min(room, queueGap * queuedBehind(packets, packet));
@@ -169,13 +136,13 @@ void addLost(Figure& figure, const Scene& scene, std::vector<Label>& labels) {
 KeepClear keepClear(const Figure& figure, const Scene& scene) {
     KeepClear clear;
     clear.bounds = grown(scene.area, 2);
-    clear.anchorRadius = headRadius + 1;
-    clear.rects = scene.clients;
-    for (const Rect& rect : scene.groups.empty() ? scene.shards : scene.groups)
-        clear.rects.push_back(rect);
-    clear.rects.push_back(scene.router);
+    clear.anchorRadius = packetRadius + 1;
+    clear.rects = scene.tables;
+    clear.rects.push_back(scene.decision);
     for (const Mark& mark : figure.marks)
-        if (mark.id.kind() == "cut-off") clear.rects.push_back(boundsOf(mark));
+        if (mark.role == Role::node || mark.id.kind() == "cut-off" || mark.id.kind() == "status" ||
+            mark.id.kind() == "stale")
+            clear.rects.push_back(boundsOf(mark));
     return clear;
 }
 
@@ -190,7 +157,7 @@ void addPackets(Figure& figure, const Scene& scene) {
     addLost(figure, scene, labels);
     for (const FlyingPacket& packet : scene.after.cluster.packets)
         addPacket(figure, scene, packet, until, labels);
-    addLabels(figure, std::move(labels), keepClear(figure, scene), {until, mostLabels, headRadius});
+    addLabels(figure, std::move(labels), keepClear(figure, scene), {until, mostLabels, packetRadius});
 }
 
 }  // namespace lockstep::figures::shard

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the parts of the picture of shards have in common: the moment, and where things are.
+// What the parts of the sharding diagram share. The clients and the router are at the top, with a
+// card between them that explains the latest decision. Each shard is a node above a table of its
+// key range and its rows.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "figures/graph.h"
 #include "figures/packets.h"
 #include "shard/world.h"
 
@@ -13,70 +16,100 @@ namespace lockstep::figures::shard {
 
 namespace core = lockstep::shard;
 
+// Which operation the decision card explains.
+struct Focus {
+    enum class Operation : std::uint8_t { request, scan, transaction };
+
+    Operation operation = Operation::request;
+    ServerId decider;  // a client for a request, and otherwise the router
+};
+Focus focusOf(const Moment& moment);
+
 struct Scene : StepOf<core::World> {
     Rect area;
-    std::vector<Rect> clients = {};  // boxes, in the clients' order
-    Rect router = {};
-    std::vector<Rect> shards = {};  // cards of their servers, in the order of World::shards
-    std::vector<Rect> groups = {};  // of a shard with replicas: what is around its servers' cards
-    double shardTop = 0;            // where the shards begin
-    double upperLane = 0;           // of messages between router and clients
-    double lowerLane = 0;           // of messages from shard to shard
+    Focus focus;
+    Rect decision = {};
+    std::vector<Point> heads = {};  // the clients in their order, and then the router
+    double headRadius = 0;
+    double headWidth = 0;            // for the notes above a head
+    std::vector<Rect> tables = {};   // one for each shard
+    std::vector<Rect> columns = {};  // each server's part of its table, in World::shards order
+    double shardY = 0;
+    double shardRadius = 0;
 
-    // The box of whoever lives there.
-    const Rect& box(ServerId id) const;
     bool isShard(ServerId id) const { return after.shardOn(id) != nullptr; }
+    bool hasReplicas() const { return after.dials.replicas > 1; }
+    // The place and size of any node, without its name.
+    GraphNode nodeOf(ServerId id) const;
+    // Where messages to and from the other row of nodes touch a node.
+    Point portOf(ServerId id) const;
+    // The height at which messages travel within a node's own row.
+    double laneOf(ServerId id) const;
 };
+
+inline constexpr double tableGap = 6;
+// The height of the line below a replica that names its role.
+inline constexpr double roleHeight = 16;
+
+std::vector<Rect> columnsOf(const Rect& area, std::size_t count, double gap);
 
 // Shards differ in ink, and their names are always written as well.
 Ink inkOf(const core::World& world, ServerId shard);
 
-// The label size if the text fits at that size, and otherwise the small size.
-inline double sizeToFit(const std::string& text, double width, Face face = Face::words) {
-    return textWidth(text, size::label, Weight::medium, face) <= width ? size::label : size::small;
-}
+// The first text that fits at the small size, or else the last, shortened.
+std::string firstThatFits(const std::vector<std::string>& texts, double width,
+                          Weight weight = Weight::medium);
 
-// The parts of the picture.
+// The parts of the diagram.
+void addDecision(Figure& figure, const Scene& scene);
 void addHeads(Figure& figure, const Scene& scene);
-void addGroups(Figure& figure, const Scene& scene);
-void addCards(Figure& figure, const Scene& scene);
+void addShards(Figure& figure, const Scene& scene);
 void addPackets(Figure& figure, const Scene& scene);
+// A panel of its own: the requests that each shard has received, in the tables' columns.
+void addLoad(Figure& figure, const core::World& world, const Rect& area);
 
-// A badge and a name for a server's role in its shard.
-enum class ReplicaRole { primary, follower, oldPrimary, out, down };
-void addRole(Mark& mark, ReplicaRole role, double left, double middle, double width);
+// Marks a node that a partition separates from the router.
+void addCutOff(Figure& figure, const Scene& scene, ServerId id, Point center);
+void addPrimaryBadge(Mark& mark, Point center);
 
-// A cell of a card: a row, and whether it is on its way or held.
-enum class RowLook { plain, onItsWay, arriving, held };
-void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const std::string& text);
+enum class RowLook { plain, moving, arriving, locked, pending };
+// `note` is written on the right if the look has no word of its own, and if it fits.
+void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const Phrase& text,
+                 const Phrase& note = {});
 
-// What the picture says in words: labels, and sentences for those who do not see it.
+// The diagram's text.
 using FlyingPacket = Packet<core::Message>;
 
-// "x=1"; "x, deleted".
+std::string symbolText(const core::World& world, Symbol symbol);
+// "x=1" or "x deleted".
 std::string rowWords(const core::World& world, const core::Row& row);
-
-// "get x", "MOVED S2", "vote: yes".
+// "get x", "MOVED S2", "vote yes".
 std::string labelOf(const core::World& world, const core::Message& message);
 // "get from C1 to S2: request 3, key x."
 MessageWords wordsOf(const core::World& world, const FlyingPacket& packet);
 
-// "get x → S2", "x = 1", "unknown shard S3".
-struct Said {
-    std::string text;
-    Ink ink;
+struct Status {
+    std::vector<std::string> texts;  // the same in fewer and fewer words; none if there is no status
+    Ink ink = Ink::muted;
+    std::string_view fact = {};
 };
-Said clientWords(const core::World& world, const core::Client& client);
-Said routerWords(const core::World& world);
+Status clientStatus(const core::World& world, const core::Client& client);
+Status shardStatus(const core::World& world, const core::Shard& shard);
 
-// What a directory has wrong, if anything: "slot 12182", "who leads S3".
+// What a directory has wrong, if anything: "slot 12182", "the primary of S3".
 std::optional<std::string> staleEntries(const core::World& world, const core::Directory& directory);
 
-// "slots 0 to 5460", "160 arcs", "keys before i".
-std::string ownedWords(const core::World& world, const core::Shard& shard);
-// What a shard is about: "slot 5 → S2, 2 rows to go", "leaving", "gone", "down".
-Said standingOf(const core::World& world, const core::Shard& shard);
+// "5461–10922".
+std::string slotRange(const core::Span& span);
+// "i ≤ key < r", with `key` in the middle.
+std::string keyRange(const core::Span& span, const std::string& key);
+// A position on the hash ring, from 0 to 1.
+double ringFraction(const core::Place& place);
+// The N of a modulo area that holds exactly the numbers with one remainder mod N.
+std::optional<std::uint64_t> modulusOf(const core::Area& area);
+// "slots 0–5460", "33% of the ring", "key < i": in full and, if that differs, summarized.
+std::vector<std::string> ownedWords(const core::World& world, const core::Shard& shard);
 
-std::string describe(const core::World& world);
+Phrase describe(const core::World& world);
 
 }  // namespace lockstep::figures::shard

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A sharded database: the clients and the router with their directories at the top, the shards
-// with their rows at the bottom, and the messages between them.
+// The sharding diagram: its layout, panels and legend.
 #include <algorithm>
 
 #include "figures/legend.h"
@@ -9,91 +8,78 @@
 namespace lockstep::figures::shard {
 namespace {
 
-constexpr double headHeight = 86;
-constexpr double minRouterWidth = 200;
-constexpr double inset = 5;       // around the cards of a shard with replicas
-constexpr double groupHead = 26;  // above them
+constexpr double minHeadWidth = 60;
+constexpr double minDecisionWidth = 218;
+constexpr double maxDecisionWidth = 440;
+constexpr double decisionGap = 10;
+constexpr double headNotesHeight = 40;
+constexpr double maxTableHeight = 240;
+constexpr double laneOffset = 20;
 
-std::vector<Rect> columnsOf(const Rect& area, std::size_t count, double gap) {
-    const double pitch = (area.width + gap) / static_cast<double>(count);
-    std::vector<Rect> columns(count, {area.x, area.y, pitch - gap, area.height});
-    for (std::size_t i = 0; i < count; ++i)
-        columns[i].x += pitch * static_cast<double>(i);
-    return columns;
+void layOutHeads(Scene& scene) {
+    const Rect& area = scene.area;
+    const auto clients = static_cast<double>(scene.after.clients.size());
+    const double spare = area.width - 2 * decisionGap;
+    // The card gets its full width before the nodes get more than they need.
+    const double cardWidth = std::clamp(spare - (clients + 1) * (spare > 560 ? 110 : minHeadWidth),
+                                        minDecisionWidth, maxDecisionWidth);
+    scene.headWidth = (spare - cardWidth) / (clients + 1);
+    scene.headRadius = std::clamp(std::min(area.height / 14, 0.4 * scene.headWidth), 24.0, 32.0);
+    scene.decision = {area.x + clients * scene.headWidth + decisionGap, area.y, cardWidth,
+                      headNotesHeight + 2 * scene.headRadius};
+
+    const double y = area.y + headNotesHeight + scene.headRadius;
+    for (std::size_t i = 0; i < scene.after.clients.size(); ++i)
+        scene.heads.push_back({area.x + scene.headWidth * (static_cast<double>(i) + 0.5), y});
+    scene.heads.push_back({area.right() - scene.headWidth / 2, y});
 }
 
-Scene layOut(const StepOf<core::World>& step, const Rect& area) {
-    Scene scene{step, area};
-    const double gap = std::clamp(area.width / 60, 6.0, 12.0);
-    const std::size_t clients = step.after.clients.size();
-    const double routerWidth =
-        std::clamp(area.width * (clients == 1 ? 0.48 : 0.36), minRouterWidth, 400.0);
-    const double clientsWidth =
-        std::min(area.width - routerWidth - gap, 300 * static_cast<double>(clients));
-    scene.clients = columnsOf({area.x, area.y, clientsWidth, headHeight}, clients, gap);
-    scene.router = {area.right() - routerWidth, area.y, routerWidth, headHeight};
-    scene.upperLane = area.y + headHeight + 16;
-    scene.shardTop = area.y + headHeight + std::min(area.height * 0.25, 190.0);
-    scene.lowerLane = scene.shardTop - 20;
+void layOutShards(Scene& scene) {
+    const Rect& area = scene.area;
+    const std::size_t servers = scene.after.shards.size();
+    const std::size_t replicas = scene.after.dials.replicas;
+    const double pitch = area.width / static_cast<double>(servers);
+    scene.shardRadius = std::clamp(std::min(area.height / 14, pitch / 2 - 4), 18.0, 32.0);
+    if (replicas == 1) scene.shardRadius = std::max(scene.shardRadius, 24.0);
 
-    const auto replicas = static_cast<std::size_t>(step.after.dials.replicas);
-    const Rect below{area.x, scene.shardTop, area.width, area.bottom() - scene.shardTop};
-    (replicas == 1 ? scene.shards : scene.groups) =
-        columnsOf(below, step.after.shards.size() / replicas, gap);
-    for (const Rect& group : scene.groups) {
-        const Rect inside{group.x + inset, group.y + groupHead, group.width - 2 * inset,
-                          group.height - groupHead - inset};
-        for (const Rect& card : columnsOf(inside, replicas, inset))
-            scene.shards.push_back(card);
-    }
-    return scene;
+    // What is left after the nodes is shared by the messages and the tables.
+    const double nodeHeight = 2 * scene.shardRadius + (replicas == 1 ? 5 : roleHeight + 2);
+    const double spare = area.bottom() - scene.decision.bottom() - nodeHeight;
+    const double tableHeight = std::min(std::max(0.57 * spare, 116.0), maxTableHeight);
+    const double tableTop = area.bottom() - tableHeight;
+    scene.shardY = tableTop - nodeHeight + scene.shardRadius;
+    scene.tables =
+        columnsOf({area.x, tableTop, area.width, tableHeight}, servers / replicas, tableGap);
+    for (const Rect& table : scene.tables)
+        for (const Rect& column : columnsOf(table, replicas, 0))
+            scene.columns.push_back(column);
 }
 
-// With many shards or clients, the cards get narrower so that the text stays readable.
 Size minimumSize(const core::World& world) {
     const auto servers = static_cast<double>(world.shards.size());
-    const double heads = minRouterWidth + 150 * static_cast<double>(world.clients.size());
-    if (world.dials.replicas > 1) return {std::max(97 * servers, std::min(heads, 620.0)), 370};
-    return {std::min(std::max({372.0, 104 * servers, heads}), 620.0), 342};
-}
-
-// Says of a client or of a shard's server that a partition keeps it from the router.
-void addCutOff(Figure& figure, const Scene& scene) {
-    const auto& cluster = scene.after.cluster;
-    if (!cluster.partitioned) return;
-    const auto side = cluster.machine(scene.after.router.server).group;
-    const auto add = [&](ServerId id, Point center) {
-        if (cluster.machine(id).group == side) return;
-        const std::string& name = scene.name(id);
-        Mark& mark = addMark(figure, {"cut-off", name}, Role::note, center,
-                             name + " is cut off from the router.");
-        mark.of = {"server", name};
-        mark.add("tag", Box{{-24, -8, 48, 16}, 8}, outlined(Ink::no.soft(), Ink::no, 1.2));
-        mark.label("words", "cut off", {0, 0}, size::small, Weight::semibold, Ink::no);
-    };
-    for (const core::Client& client : scene.after.clients) {
-        const Rect& box = scene.box(client.server);
-        add(client.server, {box.right() - 32, box.y + 16});
-    }
-    for (const core::Shard& shard : scene.after.shards) {
-        const Rect& card = scene.box(shard.server);
-        add(shard.server, {card.center().x, card.bottom() - 14});
-    }
+    const double heads = minDecisionWidth + 2 * decisionGap +
+                         minHeadWidth * static_cast<double>(world.clients.size() + 1);
+    const bool hasReplicas = world.dials.replicas > 1;
+    const double shards = std::min((hasReplicas ? 46 : 100) * servers, 712.0);
+    return {std::max({418.0, heads, shards}), hasReplicas ? 340.0 : 322.0};
 }
 
 Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
-    const StepOf<core::World> step(moment);
-    const auto draw = [step](Figure& figure, const Rect& area) {
-        const Scene scene = layOut(step, area);
-        addGroups(figure, scene);
-        addCards(figure, scene);
+    const core::World& world = moment.after->as<core::World>();
+    const auto cluster = [&moment](Figure& figure, const Rect& area) {
+        Scene scene{StepOf<core::World>(moment), area, focusOf(moment)};
+        layOutHeads(scene);
+        layOutShards(scene);
+        addShards(figure, scene);
         addHeads(figure, scene);
-        addCutOff(figure, scene);
+        addDecision(figure, scene);
         addPackets(figure, scene);
     };
-    return {"No requests yet. The directory shows which shard owns which keys.",
-            describe(step.after),
-            {{"cluster", {{Dock::center, minimumSize(step.after), {868, 544}}}, draw}}};
+    const auto load = [&world](Figure& figure, const Rect& area) { addLoad(figure, world, area); };
+    return {"No requests yet. Each shard owns part of the key space.",
+            describe(world),
+            {{"cluster", {{Dock::center, minimumSize(world), {712, 394}}}, cluster},
+             {"load", {{Dock::bottom, {300, 28}}}, load, PanelKind::optional}}};
 }
 
 // One table on three servers, and a row on its way.
@@ -112,27 +98,10 @@ void emblem(Mark& mark) {
 
 std::function<void(Mark&)> packet(PacketLook look) { return packetIcon(look, inkOfPacket(look)); }
 
-std::function<void(Mark&)> row(RowLook look, const char* text) {
-    return [=](Mark& mark) {
-        addRowShape(mark, look, Ink::series(0), around({}, {iconWidth, 20}), text);
+std::function<void(Mark&)> row(RowLook look) {
+    return [look](Mark& mark) {
+        addRowShape(mark, look, Ink::series(0), around({}, {iconWidth, 20}), "x=1");
     };
-}
-
-std::function<void(Mark&)> role(ReplicaRole which) {
-    return [=](Mark& mark) { addRole(mark, which, -46, 0, iconWidth); };
-}
-
-void addPieces(Mark& mark) {
-    const double widths[] = {34, 24, 34};
-    double x = -46;
-    for (unsigned i = 0; i < 3; ++i) {
-        const Ink ink = Ink::series(i);
-        const std::string name = "S" + std::to_string(i + 1);
-        mark.add(name, Box{{x, -9, widths[i], 18}, 2}, outlined(ink.soft(), ink, 1));
-        mark.write(name + "-name", name, {x + widths[i] / 2, 4}, size::small, Weight::semibold, ink,
-                   Anchor::middle);
-        x += widths[i];
-    }
 }
 
 void addWay(Mark& mark) {
@@ -141,43 +110,63 @@ void addWay(Mark& mark) {
 }
 
 Figure legend(Size room) {
+    const auto primary = [](Mark& mark) { addPrimaryBadge(mark, {}); };
+    const auto stale = [](Mark& mark) { addPill(mark, "note", "stale", {}, Ink::candidate); };
     return legendOf(
         "shards",
         {{"",
           {
-              {"Directory", "who owns which keys, as far as its holder knows", addPieces},
-              {"Row", "each shard's rows look the same", row(RowLook::plain, "x=1")},
-              {"Going", "sent to another shard; nobody may touch it",
-               row(RowLook::onItsWay, "x=1")},
-              {"New", "already here, but its place is not", row(RowLook::arriving, "x=1")},
-              {"Held", "promised to a write over two shards", row(RowLook::held, "x=1")},
-              {"A move", "from the owner to the shard that takes over", addWay},
-              {"Primary", "the one server of a shard that answers for it",
-               role(ReplicaRole::primary)},
-              {"Follower", "has a copy, and takes the primary's place",
-               role(ReplicaRole::follower)},
-              {"Old primary", "does not know that its epoch is over",
-               role(ReplicaRole::oldPrimary)},
-              {"Out", "is behind, and asks to follow", role(ReplicaRole::out)},
-              {"Request", "a question, or an order", packet(PacketLook::request)},
-              {"Answer", "done, stored, ready, or a vote for yes", packet(PacketLook::yes)},
-              {"Refusal", "try again, abort, or a vote for no", packet(PacketLook::no)},
-              {"Redirect", "MOVED: remember it; ASK: just this once", packet(PacketLook::redirect)},
-              {"A row on its way", "or a copy; it looks like its old shard's rows",
+              {"Row", "a key and its value", row(RowLook::plain)},
+              {"Pending row", "its first write is in flight", row(RowLook::pending)},
+              {"Moving row", "sent to another shard, and locked until it arrives",
+               row(RowLook::moving)},
+              {"Copied row", "it has arrived, but the move is not finished", row(RowLook::arriving)},
+              {"Locked row", "reserved for a transaction", row(RowLook::locked)},
+              {"Move", "from the owner to the shard that takes over", addWay},
+              {"Stale directory", "it names the wrong server for some keys", stale},
+              {"Primary", "the replica that serves its shard's requests", primary},
+              {"Request", "a read, a write or a command", packet(PacketLook::request)},
+              {"Reply", "a result, an acknowledgment or a yes vote", packet(PacketLook::yes)},
+              {"Refusal", "try again, abort or a no vote", packet(PacketLook::no)},
+              {"Redirect", "MOVED: from now on; ASK: just this once", packet(PacketLook::redirect)},
+              {"Row in flight", "moving to a shard, or being replicated",
                packetIcon(PacketLook::row, Ink::series(0))},
-              {"Beat", "a primary tells its followers that it is there", packet(PacketLook::beat)},
+              {"Heartbeat", "a primary tells its followers that it is up", packet(PacketLook::beat)},
           }}},
         room, denseLegend);
 }
 
 }  // namespace
 
-const Rect& Scene::box(ServerId id) const {
+GraphNode Scene::nodeOf(ServerId id) const {
     for (std::size_t i = 0; i < after.shards.size(); ++i)
-        if (after.shards[i].server == id) return shards[i];
+        if (after.shards[i].server == id) return {{columns[i].center().x, shardY}, shardRadius, {}};
     for (std::size_t i = 0; i < after.clients.size(); ++i)
-        if (after.clients[i].server == id) return clients[i];
-    return router;
+        if (after.clients[i].server == id) return {heads[i], headRadius, {}};
+    return {heads.back(), headRadius, {}};
+}
+
+Point Scene::portOf(ServerId id) const {
+    const GraphNode node = nodeOf(id);
+    return node.center + Point{0, isShard(id) ? -node.radius : node.radius};
+}
+
+double Scene::laneOf(ServerId id) const {
+    return portOf(id).y + (isShard(id) ? -laneOffset : laneOffset);
+}
+
+std::vector<Rect> columnsOf(const Rect& area, std::size_t count, double gap) {
+    const double pitch = (area.width + gap) / static_cast<double>(count);
+    std::vector<Rect> columns(count, {area.x, area.y, pitch - gap, area.height});
+    for (std::size_t i = 0; i < count; ++i)
+        columns[i].x += pitch * static_cast<double>(i);
+    return columns;
+}
+
+std::string firstThatFits(const std::vector<std::string>& texts, double width, Weight weight) {
+    for (const std::string& text : texts)
+        if (textWidth(text, size::small, weight) <= width) return text;
+    return elided(texts.back(), width, size::small, weight);
 }
 
 Ink inkOf(const core::World& world, ServerId shard) {
@@ -198,7 +187,10 @@ void addTo(FigureCatalog& catalog) {
                             {"requests", "Requests to each shard", {"requests"}, {}, {}, {}, true},
                             {"load", "Requests to each shard over time", {"requests"}},
                             {"redirects", "Redirects followed", {"redirects"}}},
-                 .emblem = emblem});
+                 .emblem = emblem,
+                 .stateFacts = {"cached.CLIENT.KEY", "slot.KEY", "value.KEY", "rows.SERVER",
+                                "role.SERVER", "epoch.SERVER", "held.SERVER", "state.SERVER",
+                                "moving", "open"}});
 }
 
 }  // namespace lockstep::figures::shard

@@ -1,21 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/shard/scene.h"
+// The text of the sharding diagram: message labels, statuses and key ranges.
+#include <fmt/core.h>
 
 #include <algorithm>
 
+#include "figures/shard/scene.h"
 #include "kernel/declared_message.h"
+#include "shard/hash_slot.h"
 
 namespace lockstep::figures::shard {
 namespace {
 
 using namespace core;
 
-std::string symbolText(const World& world, Symbol symbol) {
-    return symbol == Symbol::none ? "none" : std::string(world.setup->symbols.text(symbol));
+std::string assignment(const World& world, Symbol key, Symbol value) {
+    return symbolText(world, key) + "=" + symbolText(world, value);
 }
 
-std::string pair(const World& world, Symbol key, Symbol value) {
-    return symbolText(world, key) + "=" + symbolText(world, value);
+std::uint64_t endOf(const Span& span, std::uint64_t places) {
+    return span.end.end ? places : span.end.number;
+}
+
+// "slot 12182", or "keys" for an area without a short name.
+std::string movedWords(const World& world, const Area& area) {
+    const bool isSlots = world.dials.scheme == Scheme::slots && area.spans().size() == 1;
+    if (!isSlots) return "keys";
+    return (area.slots() == 1 ? "slot " : "slots ") + slotRange(area.spans().front());
 }
 
 class Labels {
@@ -24,66 +34,58 @@ public:
 
     std::string operator()(const Request& m) const {
         std::string label = nameOf(m.kind);
+        label += ' ';
         label +=
-            ' ' + (m.kind == Kind::put ? pair(world_, m.key, m.value) : symbolText(world_, m.key));
-        return m.asking != 0 ? label + ", sent by ASK" : label;
+            m.kind == Kind::put ? assignment(world_, m.key, m.value) : symbolText(world_, m.key);
+        return m.asking != 0 ? label + " (after ASK)" : label;
     }
-    std::string operator()(const Reply& m) const {
-        return m.value == Symbol::none ? "no row" : "done: " + symbolText(world_, m.value);
-    }
+    std::string operator()(const Reply& m) const { return "reply: " + symbolText(world_, m.value); }
     std::string operator()(const Moved& m) const { return "MOVED " + name(m.owner); }
     std::string operator()(const Ask& m) const { return "ASK " + name(m.target); }
     std::string operator()(const TryAgain&) const { return "try again"; }
-    std::string operator()(const Where&) const { return "your directory?"; }
+    std::string operator()(const Where&) const { return "get directory"; }
     std::string operator()(const Here&) const { return "directory"; }
-    std::string operator()(const Import& m) const { return "get ready: " + area(m.area); }
+    std::string operator()(const Import& m) const { return "import " + movedWords(world_, m.area); }
     std::string operator()(const Ready&) const { return "ready"; }
     std::string operator()(const MoveRow& m) const { return "row " + rowWords(world_, m.row); }
     std::string operator()(const Stored&) const { return "stored"; }
-    std::string operator()(const HandOver& m) const {
-        return "it is yours, epoch " + std::to_string(m.epoch);
+    std::string operator()(const HandOver&) const { return "hand over ownership"; }
+    std::string operator()(const Taken&) const { return "ownership accepted"; }
+    std::string operator()(const News& m) const {
+        return name(m.owner) + " owns " + movedWords(world_, m.area);
     }
-    std::string operator()(const Taken&) const { return "taken"; }
-    std::string operator()(const News& m) const { return area(m.area) + " → " + name(m.owner); }
     std::string operator()(const Scan& m) const {
-        return "rows " + symbolText(world_, m.from) + " to " + symbolText(world_, m.to) + "?";
+        return "scan " + symbolText(world_, m.from) + " to " + symbolText(world_, m.to);
     }
     std::string operator()(const Rows& m) const { return text::count(m.rows.size(), "row"); }
     std::string operator()(const Prepare& m) const {
-        return "can you write " + pair(world_, m.key, m.value) + "?";
+        return "prepare " + assignment(world_, m.key, m.value);
     }
-    std::string operator()(const Vote& m) const { return m.yes ? "vote: yes" : "vote: no"; }
+    std::string operator()(const Vote& m) const { return m.yes ? "vote yes" : "vote no"; }
     std::string operator()(const Commit& m) const {
-        return "commit " + pair(world_, m.key, m.value);
+        return "commit " + assignment(world_, m.key, m.value);
     }
     std::string operator()(const Abort& m) const { return "abort " + symbolText(world_, m.key); }
-    std::string operator()(const Done&) const { return "written"; }
-    std::string operator()(const Inquire&) const { return "how was it decided?"; }
+    std::string operator()(const Done&) const { return "committed"; }
+    std::string operator()(const Inquire&) const { return "commit or abort?"; }
     std::string operator()(const Copy& m) const {
-        if (!m.news) return "do I still lead?";
-        if (m.row == Symbol::none) return "copy " + std::to_string(m.number);
+        if (!m.news) return "am I still primary?";
+        if (m.row == Symbol::none) return "copy state";
         const Row* row = m.state->store.find(m.row, world_.setup->symbols);
-        return "copy " + std::to_string(m.number) + ": " +
-               (row ? rowWords(world_, *row) : "no " + symbolText(world_, m.row));
+        return row ? "copy " + rowWords(world_, *row) : "remove " + symbolText(world_, m.row);
     }
-    std::string operator()(const Copied& m) const {
-        return "have copy " + std::to_string(m.number);
-    }
-    std::string operator()(const Beat&) const { return "beat"; }
+    std::string operator()(const Copied&) const { return "ack"; }
+    std::string operator()(const Beat&) const { return "heartbeat"; }
     std::string operator()(const Propose& m) const {
-        return "let " + primary(m.view) + " lead " + name(m.view.shard) + "? epoch " +
-               std::to_string(m.view.epoch);
+        return "propose " + name(m.view.members.front()) + " as primary";
     }
     std::string operator()(const Lead& m) const {
-        return primary(m.view) + " leads " + name(m.view.shard) + ", epoch " +
-               std::to_string(m.view.epoch);
+        return name(m.view.members.front()) + " is primary, epoch " + std::to_string(m.view.epoch);
     }
-    std::string operator()(const Join&) const { return "let me follow"; }
+    std::string operator()(const Join&) const { return "rejoin"; }
 
 private:
-    std::string name(ServerId id) const { return world_.setup->name(id); }
-    std::string primary(const View& view) const { return name(view.members.front()); }
-    std::string area(const Area& area) const { return areaText(world_.dials.scheme, area); }
+    std::string name(ServerId id) const { return world_.setup->label(id); }
 
     const World& world_;
 };
@@ -95,29 +97,32 @@ std::size_t rowsToGo(const World& world, const Shard& shard, const Outgoing& mov
     }));
 }
 
-std::string scanWords(const World& world, const Gathering& scan) {
-    std::string words =
-        "scan " + symbolText(world, scan.from) + " to " + symbolText(world, scan.to) + ":";
-    for (const auto& part : scan.parts)
-        words += ' ' + world.setup->name(part.shard) + (part.answered ? " ✓" : " ?");
-    return words;
+std::vector<std::string> ownedSlots(const Area& area) {
+    std::vector<std::string> ranges;
+    ranges.reserve(area.spans().size());
+    for (const Span& span : area.spans())
+        ranges.push_back(slotRange(span));
+    return {(area.slots() == 1 ? "slot " : "slots ") + text::join(ranges, ", "),
+            text::count(area.slots(), "slot")};
 }
 
-std::string pairWords(const World& world, const Transaction& one) {
-    const bool voting = one.phase == Transaction::Phase::voting;
-    std::string words = voting ? "voting:" : "committed, telling:";
-    for (const auto& half : one.halves) {
-        const bool heard = voting ? half.voted : half.done;
-        words += ' ' + world.setup->name(half.shard) + (heard ? " ✓" : " ?");
-    }
-    return words;
+std::vector<std::string> ownedKeys(const Area& area) {
+    std::vector<std::string> ranges;
+    ranges.reserve(area.spans().size());
+    for (const Span& span : area.spans())
+        ranges.push_back(keyRange(span, "key"));
+    return {text::join(ranges, " or "), text::count(ranges.size(), "range")};
 }
 
 }  // namespace
 
+std::string symbolText(const World& world, Symbol symbol) {
+    return symbol == Symbol::none ? "none" : world.setup->label(world.setup->symbols.text(symbol));
+}
+
 std::string rowWords(const World& world, const Row& row) {
-    if (!row.live()) return symbolText(world, row.key) + ", deleted";
-    return pair(world, row.key, row.value);
+    if (!row.live()) return symbolText(world, row.key) + " deleted";
+    return assignment(world, row.key, row.value);
 }
 
 std::string labelOf(const World& world, const Message& message) {
@@ -132,36 +137,57 @@ MessageWords wordsOf(const World& world, const FlyingPacket& packet) {
     return words;
 }
 
-Said clientWords(const World& world, const Client& client) {
-    if (!world.up(client.server)) return {"× down", Ink::down};
+Status clientStatus(const World& world, const Client& client) {
+    if (!world.up(client.server)) return {};
+    if (client.asked.size() > 1) {
+        const std::string count = std::to_string(client.asked.size());
+        return {{count + " open requests", count + " open"}, Ink::request, "open"};
+    }
     if (!client.asked.empty()) {
         const Asked& asked = client.asked.back();
-        std::string words = std::string(nameOf(asked.kind)) + ' ' + symbolText(world, asked.key);
-        words += asked.again ? ", waits" : " → " + world.setup->name(asked.sentTo);
-        if (client.asked.size() > 1) words += ", " + std::to_string(client.asked.size()) + " open";
-        return {words, Ink::request};
+        if (asked.again) return {{"will retry", "retry"}, Ink::candidate, "open"};
+        return {{"waiting for " + world.setup->label(asked.sentTo), "waiting"}, Ink::request, "open"};
     }
     const Answer& last = client.last;
-    if (last.error != Answer::Error::none) return {"× " + errorText(world, last), Ink::no};
-    if (last.key == Symbol::none) return {"has asked nothing", Ink::muted};
-    if (last.kind == Kind::remove) return {"✓ deleted " + symbolText(world, last.key), Ink::yes};
-    if (last.value == Symbol::none) return {"no row " + symbolText(world, last.key), Ink::text};
-    return {"✓ " + pair(world, last.key, last.value), Ink::yes};
+    if (last.error != Answer::Error::none)
+        return {{errorText(world, last), "request failed", "failed"}, Ink::no, "error"};
+    if (last.key == Symbol::none) return {};
+    if (last.kind != Kind::get) return {{"write succeeded", "write OK", "OK"}, Ink::yes, "open"};
+    const std::string key = symbolText(world, last.key);
+    if (last.value == Symbol::none)
+        return {{key + " not found", "not found", "no row"}, Ink::candidate, "answer"};
+    return {{"read " + assignment(world, last.key, last.value),
+             "read " + symbolText(world, last.value), "read OK", "OK"},
+            Ink::yes,
+            "answer"};
 }
 
-Said routerWords(const World& world) {
-    const Router& router = world.router;
-    if (!world.up(router.server)) return {"× down", Ink::down};
-    if (!router.transactions.empty())
-        return {pairWords(world, router.transactions.back()), Ink::candidate};
-    if (!router.scans.empty()) return {scanWords(world, router.scans.back()), Ink::candidate};
-    if (router.scan == Outcome::done)
-        return {"✓ scan: " + text::count(router.found.size(), "row") + ", " +
-                    toText(router.scanTook) + ", " + world.setup->name(router.slowest) + " last",
-                Ink::yes};
-    if (router.pair == Outcome::done) return {"✓ last transaction committed", Ink::yes};
-    if (router.pair == Outcome::failed) return {"× last transaction aborted", Ink::no};
-    return {"runs scans and transactions", Ink::muted};
+Status shardStatus(const World& world, const Shard& shard) {
+    if (!world.up(shard.server) || shard.gone) return {};
+    if (!shard.unsaid.empty()) {
+        return {{"holding " + text::count(shard.unsaid.size(), "reply", "replies"), "reply held"},
+                Ink::candidate,
+                "open"};
+    }
+    if (!shard.prepared.empty())
+        return {{"voted yes, awaiting decision", "voted yes"}, Ink::candidate, "held.SERVER"};
+    if (!shard.outgoing.empty()) {
+        const Outgoing& move = shard.outgoing.front();
+        const std::string target = world.setup->label(move.target);
+        return {{fmt::format("moving {} to {}, {} left", movedWords(world, move.area), target,
+                             text::count(rowsToGo(world, shard, move), "row")),
+                 "moving to " + target},
+                Ink::candidate,
+                "moving"};
+    }
+    if (!shard.incoming.empty()) {
+        const Incoming& move = shard.incoming.front();
+        return {{"importing " + movedWords(world, move.area), "import"}, Ink::candidate, "moving"};
+    }
+    if (shard.leaving) return {{"leaving"}, Ink::candidate, "state.SERVER"};
+    if (const auto slow = world.cluster.machine(shard.server).slow; slow > 1)
+        return {{"slow ×" + std::to_string(slow)}, Ink::candidate, "scan.slowest"};
+    return {};
 }
 
 std::optional<std::string> staleEntries(const World& world, const Directory& directory) {
@@ -178,63 +204,85 @@ std::optional<std::string> staleEntries(const World& world, const Directory& dir
     }
     for (const View& view : owners.views()) {
         if (directory.primaryOf(view.shard) == view.members.front() || !wrong.empty()) continue;
-        return "who leads " + world.setup->name(view.shard);
+        return "the primary of " + world.setup->label(view.shard);
     }
     if (wrong.empty()) return std::nullopt;
     return areaText(world.dials.scheme, Area(std::move(wrong)));
 }
 
-std::string ownedWords(const World& world, const Shard& shard) {
-    return areaText(world.dials.scheme, shard.directory.areaOf(shard.id));
+std::string slotRange(const Span& span) {
+    const std::uint64_t last = endOf(span, slotCount) - 1;
+    if (last == span.first.number) return std::to_string(last);
+    return fmt::format("{}–{}", span.first.number, last);
 }
 
-Said standingOf(const World& world, const Shard& shard) {
-    if (!world.up(shard.server)) return {"× down", Ink::down};
-    if (shard.gone) return {"gone", Ink::down};
-    if (!shard.unsaid.empty()) {
-        const std::size_t count = shard.unsaid.size();
-        return {count == 1 ? "answer waits" : std::to_string(count) + " answers wait",
-                Ink::candidate};
-    }
-    if (!shard.prepared.empty())
-        return {"has promised " + symbolText(world, shard.prepared.front().key), Ink::candidate};
-    if (!shard.outgoing.empty()) {
-        const Outgoing& move = shard.outgoing.front();
-        const std::size_t left = rowsToGo(world, shard, move);
-        return {areaText(world.dials.scheme, move.area) + " → " + world.setup->name(move.target) +
-                    ", " + std::to_string(left) + " to go",
-                Ink::candidate};
-    }
-    if (!shard.incoming.empty()) {
-        const Incoming& move = shard.incoming.front();
-        return {"gets " + areaText(world.dials.scheme, move.area) + " of " +
-                    world.setup->name(move.source),
-                Ink::candidate};
-    }
-    if (shard.leaving) return {"leaving", Ink::candidate};
-    const auto slow = world.cluster.machine(shard.server).slow;
-    if (slow > 1) return {"slow ×" + std::to_string(slow), Ink::candidate};
-    return {"", Ink::muted};
+std::string keyRange(const Span& span, const std::string& key) {
+    if (span.first.key.empty()) return span.end.end ? "any key" : key + " < " + span.end.key;
+    if (span.end.end) return key + " ≥ " + span.first.key;
+    return span.first.key + " ≤ " + key + " < " + span.end.key;
 }
 
-std::string describe(const World& world) {
-    std::string words;
+double ringFraction(const core::Place& place) {
+    return place.end ? 1 : static_cast<double>(place.number) / 0x1p64;
+}
+
+std::optional<std::uint64_t> modulusOf(const Area& area) {
+    const std::vector<Span>& spans = area.spans();
+    if (spans.size() < 2) return std::nullopt;
+    const std::uint64_t modulus = spans[1].first.number - spans[0].first.number;
+    std::uint64_t expected = spans[0].first.number % modulus;
+    for (const Span& span : spans) {
+        if (span.first.number != expected || endOf(span, moduloNumbers) != expected + 1)
+            return std::nullopt;
+        expected += modulus;
+    }
+    return expected >= moduloNumbers ? std::optional(modulus) : std::nullopt;
+}
+
+std::vector<std::string> ownedWords(const World& world, const Shard& shard) {
+    const Area area = shard.directory.areaOf(shard.id);
+    if (area.empty()) return {"no keys"};
+    if (world.dials.scheme == Scheme::slots) return ownedSlots(area);
+    if (world.dials.scheme == Scheme::range) return ownedKeys(area);
+    const bool isRing = world.dials.scheme == Scheme::ring;
+    if (const auto modulus = isRing ? std::nullopt : modulusOf(area))
+        return {fmt::format("n mod {} = {}", *modulus, area.spans().front().first.number)};
+    double share = 0;
+    for (const Span& span : area.spans()) {
+        share += isRing ? ringFraction(span.end) - ringFraction(span.first)
+                        : static_cast<double>(endOf(span, moduloNumbers) - span.first.number) /
+                              moduloNumbers;
+    }
+    const std::string percent = text::decimal(100 * share, 0) + '%';
+    return {percent + (isRing ? " of the ring" : " of the keys"), percent};
+}
+
+Phrase describe(const World& world) {
+    Phrase text;
+    const auto addStatus = [&](const Status& status) {
+        if (!status.texts.empty()) text += revealing(status.fact, " (" + status.texts.front() + ')');
+    };
     for (const Shard& shard : world.shards) {
-        const std::string standing = standingOf(world, shard).text;
-        const std::string role = world.dials.replicas > 1
-                                     ? ", " + std::string(roleText(world, shard)) + " of " +
-                                           world.setup->name(shard.id) + ","
-                                     : "";
-        words += world.setup->name(shard.server) + role + " owns " + ownedWords(world, shard) +
-                 " and holds " + text::count(shard.store.live(), "row") +
-                 (standing.empty() ? "" : "; " + standing) + ". ";
+        text += world.setup->label(shard.server);
+        if (world.dials.replicas > 1) {
+            text += revealing("role.SERVER", fmt::format(", {} in {},", roleText(world, shard),
+                                                         world.setup->label(shard.id)));
+        }
+        if (!world.up(shard.server)) text += " is down. It";
+        text += " owns " + ownedWords(world, shard).front();
+        text += revealing("rows.SERVER", " and holds " + text::count(shard.store.live(), "row"));
+        addStatus(shardStatus(world, shard));
+        text += ". ";
     }
-    for (const Client& client : world.clients)
-        words += world.setup->name(client.server) + ": " + clientWords(world, client).text + ". ";
-    words += "Router: " + routerWords(world).text + '.';
+    for (const Client& client : world.clients) {
+        text += world.setup->label(client.server) + " is a client";
+        addStatus(clientStatus(world, client));
+        text += ". ";
+    }
+    text += world.up(world.router.server) ? "The router is up." : "The router is down.";
     for (const FlyingPacket& packet : world.cluster.packets)
-        words += ' ' + wordsOf(world, packet).sentence();
-    return words;
+        text += ' ' + wordsOf(world, packet).sentence();
+    return text;
 }
 
 }  // namespace lockstep::figures::shard

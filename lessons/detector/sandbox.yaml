@@ -1,0 +1,162 @@
+scenarios:
+  - name: Healthy servers
+    description: Two servers send heartbeats to a monitor. Crash or pause one, and watch what the monitor concludes.
+    script: |
+      topic detector
+      servers 3
+      latency 250..400 ms
+  - name: Crash or pause?
+    description: S2 crashes and S3 only pauses. The monitor sees the same silence from both.
+    script: |
+      topic detector
+      servers 3
+      latency 250..400 ms
+      run 2500 ms
+      crash S2
+      pause S3 6 s
+  - name: Timeout too short
+    description: The network delay varies so much that a 1.2 s timeout keeps raising false alarms.
+    script: |
+      topic detector
+      servers 3
+      latency 100..900 ms
+      timeout 1200 ms
+  - name: SWIM detects a crash
+    description: Five members ping each other. One crashes, is suspected, and is then declared dead.
+    script: |
+      topic detector
+      protocol swim
+      servers 5
+      latency 80..120 ms
+      run 1 s
+      crash S3
+  - name: SWIM with a broken link
+    description: S1 cannot reach S2, so it asks other members to ping S2 before suspecting it.
+    script: |
+      topic detector
+      protocol swim
+      servers 4
+      seed 2
+      latency 80..120 ms
+      cut S1-S2
+
+actions:
+  - verb: crash
+    label: Crash a server
+  - verb: pause
+    label: Pause a server
+  - verb: restart
+    label: Restart a server
+  - verb: cut
+    label: Cut a link
+
+settings:
+  - name: protocol
+    label: Protocol
+    tooltip: How the servers detect each other's failures.
+    main: yes
+    choices:
+      - value: heartbeat
+        label: Heartbeats
+        description: Every server sends heartbeats to one monitor, S1.
+      - value: swim
+        label: SWIM
+        description: Every member pings one other member per period.
+  - name: interval
+    label: Heartbeat or ping interval
+    tooltip: How often each server sends a heartbeat or, in SWIM, a ping.
+    main: yes
+  - name: timeout
+    label: Timeout
+    tooltip: How long a server can be silent before the timeout detector suspects it.
+    main: yes
+    when: dial.protocol = heartbeat
+  - name: threshold
+    label: Phi threshold
+    tooltip: The value of phi at which a server is suspected. A higher threshold is slower but raises fewer false alarms.
+    main: yes
+    when: dial.protocol = heartbeat
+  - name: samples
+    label: Phi sample size
+    tooltip: How many recent gaps between heartbeats the phi detector learns from.
+    when: dial.protocol = heartbeat
+  - name: least-deviation
+    label: Minimum standard deviation
+    tooltip: Keeps the phi detector from overreacting when heartbeats have been very regular.
+    when: dial.protocol = heartbeat
+  - name: acceptable-pause
+    label: Acceptable pause
+    tooltip: Extra silence that the phi detector adds to the mean gap.
+    when: dial.protocol = heartbeat
+  - name: indirect
+    label: Indirect probes
+    tooltip: How many other members are asked to ping a server before it is suspected.
+    main: yes
+    when: dial.protocol = swim
+  - name: multiplier
+    label: Suspicion timeout (intervals)
+    tooltip: How many intervals a member has to refute a suspicion. Groups of more than ten members allow longer.
+    main: yes
+    when: dial.protocol = swim
+  - name: rejoin
+    label: Rejoin
+    tooltip: Lets a member that was declared dead come back, as in memberlist. In the SWIM paper, death is final.
+    when: dial.protocol = swim
+
+rules:
+  - title: Server, every interval
+    code: detector/heartbeats#heartbeat
+    lines:
+      - text: send a heartbeat to the monitor
+        events: [detector.beat]
+  - title: Monitor receives a heartbeat
+    code: detector/heartbeats#hear
+    lines:
+      - text: learn the gap, unless it is an outage
+      - text: restart both detectors' timers
+        events: [detector.heard]
+      - text: "if suspected: trust the server again"
+        events: [detector.trusted]
+        values: "{server} was silent for {silence}"
+  - title: Monitor hears nothing
+    code: detector/heartbeats#suspect
+    lines:
+      - text: "if silence ≥ timeout: suspect"
+        events: [detector.suspected_by_timeout]
+        values: "{server} silent for {silence}"
+      - text: phi = −log10 P(gap > silence)
+      - text: "if phi ≥ threshold: suspect"
+        events: [detector.suspected_by_phi]
+        values: "{server} silent for {silence}"
+  - title: SWIM member, every interval
+    code: detector/swim#ping
+    lines:
+      - text: ping the next member that is not dead
+        events: [detector.pinged]
+      - text: "if no ack after half an interval:"
+      - text: "  ask k others to ping it"
+        events: [detector.asked_others]
+        values: "k = {count}"
+      - text: "if still no ack: suspect it"
+        events: [detector.suspected]
+  - title: SWIM member receives a message
+    code: detector/swim#which-news-counts
+    lines:
+      - text: apply newer piggybacked updates
+        events: [detector.heard_news]
+      - text: "on ping: reply with an ack"
+        events: [detector.answered]
+      - text: "on ping-req: ping and relay the ack"
+        events: [detector.relayed]
+  - title: SWIM member learns it is suspected
+    code: detector/swim#refute
+    lines:
+      - text: incarnation += 1
+        events: [detector.refuted]
+        values: "incarnation = {incarnation}"
+      - text: announce that it is alive
+  - title: SWIM suspicion times out
+    code: detector/swim#declare-dead
+    lines:
+      - text: declare the member dead
+        events: [detector.declared_dead]

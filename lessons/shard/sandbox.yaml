@@ -1,0 +1,190 @@
+scenarios:
+  - name: Routing by hash slot
+    description: A client hashes each key to a slot and sends the write to the shard that owns the slot.
+    script: |
+      topic shard
+      directory slots
+      latency 10..40 ms
+      put alice 3
+      put erin 8
+      put carol 5
+      settle
+      put heidi 2
+      run 8 ms
+      put ivan 6
+      run 8 ms
+      put bob 4
+  - name: Adding a shard
+    description: A fourth shard joins and takes over a quarter of the slots, row by row. The client's directory becomes stale.
+    script: |
+      topic shard
+      directory slots
+      put alice 3
+      put bob 4
+      put carol 5
+      put erin 8
+      put heidi 2
+      put ivan 6
+      settle
+      add S4
+  - name: Range scan
+    description: Keys are sharded by range, so a scan asks only the shards whose ranges it overlaps. One of them is slow.
+    script: |
+      topic shard
+      directory range
+      put date 1
+      put fig 2
+      put lemon 3
+      put plum 4
+      put tomato 5
+      settle
+      slow S2 x4
+      scan a m
+  - name: Two-phase commit
+    description: The router moves 10 coins from Ann to Bob, whose rows are on different shards. Try crashing it after the votes.
+    script: |
+      topic shard
+      directory slots
+      put ann 100
+      put bob 100
+      settle
+      put-both ann=90 bob=110
+  - name: Primary crashes
+    description: Each shard has two replicas. A primary crashes during a read, and its follower takes over.
+    script: |
+      topic shard
+      directory slots
+      replicas 2
+      detection 100 ms
+      put foo 1
+      run 100 ms
+      crash S3
+      get foo
+
+actions:
+  - verb: put
+    label: Write a row
+  - verb: get
+    label: Read a row
+  - verb: add
+    label: Add a shard
+  - verb: crash
+    label: Crash a server
+
+settings:
+  - name: directory
+    label: Sharding scheme
+    tooltip: How keys are assigned to shards.
+    main: yes
+    choices:
+      - value: ring
+        label: Hash ring
+        description: Consistent hashing with 160 virtual nodes per shard.
+      - value: slots
+        label: Hash slots
+        description: Each key hashes to one of 16,384 slots, as in Redis Cluster.
+      - value: range
+        label: Key ranges
+        description: Each shard owns consecutive keys, which suits scans.
+      - value: modulo
+        label: Mod N
+        description: The number in the key, mod the number of shards. Most rows move when a shard joins.
+  - name: replicas
+    label: Replicas per shard
+    tooltip: How many servers store each shard. One is the primary, and the others are followers.
+    main: yes
+  - name: clients
+    label: Clients
+    tooltip: How many clients there are. Each has its own copy of the directory.
+    main: yes
+  - name: timeout
+    label: Retry timeout
+    tooltip: How long a sender waits for a reply before it sends the message again.
+    main: yes
+  - name: bounds
+    label: Range boundaries
+    tooltip: The first key of each range after the first. The value even splits the alphabet evenly.
+    when: dial.directory = range
+  - name: detection
+    label: Failover timeout
+    tooltip: How long a follower waits for a heartbeat before it asks to become the primary.
+    when: dial.replicas > 1
+
+rules:
+  - title: Client sends a request
+    code: shard/request#look-up
+    lines:
+      - text: send to directory[place of key]
+        events: [shard.requested]
+        values: "{key} → {shard}"
+      - text: "on reply: done"
+        events: [shard.answered]
+      - text: "on MOVED: update directory, resend"
+        events: [shard.cache_healed]
+      - text: "on ASK: resend there, just this once"
+        events: [shard.ask_followed]
+      - text: "on timeout: refresh directory, resend"
+        events: [shard.timed_out, shard.directory_sent, shard.directory_read]
+  - title: Shard receives a request
+    code: shard/serve#serve-request
+    lines:
+      - text: "if the row is locked: TRY AGAIN"
+        events: [shard.busy, shard.waits]
+      - text: "elif the row has moved out: ASK"
+        events: [shard.ask]
+      - text: "elif owner, or sent by ASK: serve it"
+        events: [shard.served, shard.repeat_seen]
+      - text: "else: reply MOVED with the owner"
+        events: [shard.moved]
+        values: "owner = {owner}"
+  - title: Owner moves keys to a target
+    code: shard/move#next-row
+    lines:
+      - text: tell the target to import
+        events: [shard.move_began, shard.importing]
+      - text: "for each row: lock it and send it"
+        events: [shard.row_sent, shard.row_stored]
+      - text: "  once it is stored, delete it here"
+        events: [shard.row_gone]
+      - text: hand over with a higher epoch
+        events: [shard.handed_over, shard.owner_changed, shard.move_ended, shard.news]
+  - title: Router runs a scan
+    code: shard/scan#scatter
+    lines:
+      - text: ask each shard that may have rows
+        events: [shard.scan_began, shard.scan_answered]
+      - text: wait for every reply
+        events: [shard.scan_counted]
+      - text: merge the rows
+        events: [shard.scan_ended]
+  - title: Two-phase commit
+    code: shard/transaction#decide-commit
+    lines:
+      - text: "router: send PREPARE to both shards"
+        events: [shard.pair_began]
+      - text: "shard: lock the row and vote"
+        events: [shard.prepared, shard.vote_no, shard.vote_counted]
+      - text: "if both vote yes: log and send COMMIT"
+        events: [shard.commit_decided]
+      - text: "else: send ABORT"
+        events: [shard.abort_decided]
+      - text: "shard: apply the decision, unlock"
+        events: [shard.half_written, shard.half_forgotten, shard.pair_done]
+      - text: "shard with no decision: keep asking"
+        events: [shard.blocked, shard.inquiry_answered]
+  - title: Primary replicates
+    code: shard/outbox#output-rule
+    lines:
+      - text: send a copy to every follower
+        events: [shard.copy, shard.copy_stored]
+      - text: reply once all have acknowledged
+        events: [shard.released]
+  - title: Failover
+    code: shard/replicate#decide-view
+    lines:
+      - text: "if primary is silent: ask to lead"
+        events: [shard.suspected]
+      - text: "router: first proposal per epoch wins"
+        events: [shard.view_decided, shard.view_kept, shard.promoted]
+      - text: reject copies from older epochs
+        events: [shard.copy_refused, shard.stepped_down]
