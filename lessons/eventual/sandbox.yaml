@@ -139,7 +139,6 @@ rules:
         events: [eventual.sent]
         values: "{sender} → {receiver}"
       - text: "flood: forward each new update once"
-        events: [eventual.passed_on]
       - text: "gossip: send state to k random peers"
         events: [eventual.round]
         values: "round {round}, k = {fanout}"

@@ -9,6 +9,7 @@
 namespace lockstep::detector {
 namespace {
 
+using ::testing::Contains;
 using ::testing::HasSubstr;
 using testing::Lab;
 
@@ -58,12 +59,58 @@ TEST(DetectorPicture, SaysWhoIsSuspectedAndWhoIsDown) {
     EXPECT_THAT(drawing::findMark(figure, "score")->description.text, HasSubstr("1 false alarm"));
 }
 
-TEST(DetectorPicture, TheLanesOfBothDetectorsLineUpWithTheirServer) {
-    const Lab lab("topic detector\nservers 4\nrun 5 s");
+std::vector<std::string> textsIn(const drawing::Figure& figure, const std::string& id) {
+    std::vector<std::string> texts;
+    for (const drawing::Part& part : drawing::findMark(figure, id)->parts)
+        if (const auto* text = std::get_if<drawing::Text>(&part.shape))
+            texts.push_back(text->words);
+    return texts;
+}
+
+// The heart shapes of a lane: solid for received heartbeats, and dashed for missed ones.
+int heartsIn(const drawing::Figure& figure, const std::string& id, drawing::Dash dash) {
+    int count = 0;
+    for (const drawing::Part& part : drawing::findMark(figure, id)->parts)
+        if (part.key.starts_with("beat-") && part.style.dash == dash) ++count;
+    return count;
+}
+
+TEST(DetectorPicture, ACrashAndAPauseLookTheSameToTheMonitor) {
+    const Lab lab(
+        "topic detector\nservers 3\nlatency 10 ms\nrun 2010 ms\ncrash S2\npause S3 8 s\nrun 3 s");
+    const auto figure =
+        buildFigure(drawn(), lab.timeline().moment(), {.panels = {"cluster", "timeout"}});
+    EXPECT_THAT(textsIn(figure, "server/S2"), Contains("crashed"));
+    EXPECT_THAT(textsIn(figure, "note/S3"), Contains("resumes in 5 s"));
+    for (const std::string server : {"S2", "S3"}) {
+        const std::string lane = "lane/" + server;
+        EXPECT_EQ(heartsIn(figure, lane, drawing::Dash::solid), 3);
+        EXPECT_EQ(heartsIn(figure, lane, drawing::Dash::dashed), 2);
+        EXPECT_THAT(textsIn(figure, lane), Contains("silent for 3 s"));
+        const drawing::Rect bounds = drawing::boundsOf(*drawing::findMark(figure, lane));
+        EXPECT_NEAR(drawing::findMark(figure, "server/" + server)->place.y, bounds.center().y, 10);
+    }
+}
+
+TEST(DetectorPicture, AHeartbeatTravelsToTheMonitorWithALabel) {
+    const Lab lab("topic detector\nservers 2\nlabel S2 \"Database\"");
     const auto figure = buildFigure(drawn(), lab.timeline().moment(), {});
-    const double y = drawing::findMark(figure, "server/S4")->place.y;
-    EXPECT_NEAR(drawing::findMark(figure, "verdict/S4/timeout")->place.y, y, 0.01);
-    EXPECT_NEAR(drawing::findMark(figure, "verdict/S4/phi")->place.y, y, 0.01);
+    const drawing::Mark* heartbeat = drawing::findMark(figure, "packet/1");
+    ASSERT_TRUE(heartbeat && heartbeat->flight);
+    EXPECT_LT(heartbeat->flight->from.x, heartbeat->flight->to.x);
+    EXPECT_THAT(textsIn(figure, "packet/1/label"), Contains("heartbeat"));
+    EXPECT_THAT(textsIn(figure, "lane/S2"), Contains("Database"));
+}
+
+TEST(DetectorPicture, AHiddenSuspicionLooksLikeAnyOtherBelief) {
+    const Lab lab(
+        "topic detector\nprotocol swim\nservers 3\ncrash S2\nrun until S1.sees.S2 = suspect");
+    const auto shown = buildFigure(drawn(), lab.timeline().moment(), {});
+    EXPECT_THAT(textsIn(shown, "opinions/S1"), Contains("suspects S2"));
+    const auto hidden =
+        buildFigure(drawn(), lab.timeline().moment(), {.hiddenFacts = {"SERVER.sees.SERVER"}});
+    EXPECT_THAT(textsIn(hidden, "opinions/S1"), Contains("suspects ?"));
+    EXPECT_THAT(textsIn(hidden, "opinions/S1"), ::testing::Not(Contains("suspects S2")));
 }
 
 TEST(DetectorPicture, StaysInItsRoomWhateverTheSize) {

@@ -31,7 +31,7 @@ TEST(EventualFigure, ACopyShowsWhatItHasAndWhatItRemembersAsRemoved) {
     const drawing::Mark* copy = findMark(figure, "server/S1");
     EXPECT_EQ(copy->description.text, "S1 has bread.");
     EXPECT_THAT(wordsIn(figure, "server/S1"), HasSubstr("milk"));
-    EXPECT_THAT(wordsIn(figure, "status"), HasSubstr("The copies differ"));
+    EXPECT_THAT(wordsIn(figure, "status"), HasSubstr("The replicas differ"));
 }
 
 TEST(EventualFigure, HidesWhetherTheReplicasHaveConverged) {
@@ -45,13 +45,28 @@ TEST(EventualFigure, HidesWhetherTheReplicasHaveConverged) {
     EXPECT_TRUE(findMark(figure, "status")->parts.empty());
 }
 
+TEST(EventualFigure, HidesTheMessageCount) {
+    const Lab lab("topic eventual\nservers 4\nspread flood\nincrement S1\nsettle");
+    const drawing::Figure hidden = buildFigure(*figures::allFigures().find("eventual"),
+                                               lab.timeline().moment(), {.hiddenFacts = {"sent"}});
+    EXPECT_EQ(wordsIn(pictureOf(lab), "messages"), "Messages sent by all replicas: 9\n");
+    EXPECT_EQ(wordsIn(hidden, "messages"), "Messages sent by all replicas: ?\n");
+}
+
+TEST(EventualFigure, NamesAPartitionBetweenTwoReplicas) {
+    Lab lab("topic eventual\nservers 2\npartition S1 | S2");
+    EXPECT_EQ(wordsIn(pictureOf(lab), "partition"), "network partition\n");
+    lab.plays("heal");
+    EXPECT_EQ(findMark(pictureOf(lab), "partition"), nullptr);
+}
+
 TEST(EventualFigure, AFieldSaysInWhichWaveAnUpdateCame) {
     Lab lab("topic eventual\nservers 25\nlinks grid\nspread flood\nlatency 10 ms\nincrement S13");
     lab.plays("run 20 ms");
     const drawing::Figure figure = pictureOf(lab);
     EXPECT_EQ(findMark(figure, "server/S3")->description.text,
-              "S3 has the newest update, since wave 2.");
-    EXPECT_EQ(findMark(figure, "server/S1")->description.text, "S1 has not heard of it.");
+              "S3 has the latest update, since hop 2.");
+    EXPECT_EQ(findMark(figure, "server/S1")->description.text, "S1 does not have the update.");
     EXPECT_THAT(wordsIn(figure, "wave/1"), HasSubstr("4"));
     EXPECT_THAT(wordsIn(figure, "wave/2"), HasSubstr("8"));
 }
@@ -61,7 +76,8 @@ TEST(EventualFigure, TheWavesCountEveryServerOfALargeCluster) {
         "topic eventual\nservers 100\nspread flood\nlatency 10 ms\nincrement S90\nrun 10 ms");
     const drawing::Figure figure = pictureOf(lab);
     ASSERT_NE(findMark(figure, "wave/1"), nullptr);
-    EXPECT_EQ(findMark(figure, "wave/1")->description.text, "Wave 1 reached 99 servers.");
+    EXPECT_EQ(findMark(figure, "wave/1")->description.text,
+              "The update reached 99 servers in hop 1.");
 }
 
 // One mark, one name: or a tween takes one for the other.

@@ -11,8 +11,10 @@ TEST(ClocksFigure, AnArrowGoesAroundAnEventOnItsWay) {
     EXPECT_GT(distanceTo(picture.mark("message/1"), picture.mark("event/B-1").place), 17);
 }
 
-TEST(DetectorFigure, OneLaneFillsTheRoom) {
-    EXPECT_GT(boundsOf(ScriptedPicture("topic detector\nservers 2").mark("lane/S2")).height, 350);
+TEST(DetectorFigure, OnePhiCurveGetsATallLane) {
+    const ScriptedPicture picture("topic detector\nservers 2",
+                                  {.size = {900, 640}, .caption = false, .panels = {"phi"}});
+    EXPECT_GT(boundsOf(picture.mark("phi/S2")).height, 350);
 }
 
 TEST(DetectorFigure, TheScoreNamesTheTimeoutInForce) {

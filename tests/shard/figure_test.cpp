@@ -67,9 +67,38 @@ TEST(ShardFigure, ShowsRowsAtTheirShards) {
     const Figure figure = figureOf(lab);
     EXPECT_EQ(textIn(figure, "row/foo", "text"), "foo=1");
     EXPECT_EQ(findMark(figure, "row/foo")->of, drawing::ItemId("server", "S3"));
-    EXPECT_EQ(textIn(figure, "server/S3", "owned"), "slots 10923 to 16383");
-    EXPECT_EQ(textIn(figure, "server/C1", "said"), "✓ foo=1");
-    EXPECT_EQ(textIn(figure, "server/C1", "fresh"), "directory is up to date");
+    EXPECT_EQ(textIn(figure, "range/S3", "line-1"), "slots 10923–16383");
+    EXPECT_EQ(textIn(figure, "status/C1", "note-text"), "write succeeded");
+    EXPECT_EQ(findMark(figure, "stale/C1"), nullptr);
+    EXPECT_EQ(textIn(figure, "load/S3", "count"), "S3 received 1 request");
+}
+
+TEST(ShardFigure, ShowsTheInputsOfTheRoutingDecision) {
+    Lab lab;
+    lab.plays("put bob 1");
+    const Figure figure = figureOf(lab);
+    EXPECT_EQ(textIn(figure, "decision", "input-1"), "CRC16(\"bob\") =");
+    EXPECT_EQ(textIn(figure, "decision", "input-2"), "41723 mod 16384 =");
+    EXPECT_EQ(textIn(figure, "decision", "input-3"), "8955 is in 5461–10922 →");
+    EXPECT_EQ(textIn(figure, "decision", "result-3"), "S2");
+    EXPECT_EQ(findMark(figure, "row/bob/pending")->of, drawing::ItemId("server", "S2"));
+
+    Lab ranges("directory range");
+    ranges.plays("put lemon 1");
+    EXPECT_EQ(textIn(figureOf(ranges), "decision", "input-1"), "i ≤ lemon < r");
+
+    Lab modulo("directory modulo");
+    modulo.plays("put row7 1");
+    EXPECT_EQ(textIn(figureOf(modulo), "decision", "input-2"), "7 mod 3 = 1 →");
+    EXPECT_EQ(textIn(figureOf(modulo), "range/S2", "line-1"), "n mod 3 = 1");
+}
+
+TEST(ShardFigure, TheDecisionFollowsTheClientsOwnDirectory) {
+    Lab lab;
+    lab.plays("move 12182 S3 S1\nsettle\nget foo");
+    EXPECT_EQ(textIn(figureOf(lab), "decision", "result-3"), "S3");
+    lab.plays("settle");
+    EXPECT_EQ(textIn(figureOf(lab), "decision", "result-3"), "S1");
 }
 
 TEST(ShardFigure, SaysWhoIsCutOffFromTheRouter) {
@@ -77,7 +106,7 @@ TEST(ShardFigure, SaysWhoIsCutOffFromTheRouter) {
     lab.plays("partition S3 C1");
     const Figure figure = figureOf(lab);
     expectWhole(figure, "parted");
-    EXPECT_EQ(textIn(figure, "cut-off/S3", "words"), "cut off");
+    EXPECT_EQ(textIn(figure, "cut-off/S3", "note-text"), "cut off");
     EXPECT_EQ(findMark(figure, "cut-off/C1")->of, drawing::ItemId("server", "C1"));
     EXPECT_EQ(findMark(figure, "cut-off/S1"), nullptr);
     lab.plays("heal");
@@ -90,39 +119,41 @@ TEST(ShardFigure, ShowsAMoveWithItsRedirects) {
     lab.plays("deliver ready S1->S3");
     Figure figure = figureOf(lab);
     EXPECT_NE(findMark(figure, "move/S3-S1"), nullptr);
-    EXPECT_EQ(textIn(figure, "server/S3", "standing"), "slot 12182 → S1, 2 to go");
-    EXPECT_EQ(textIn(figure, "row/foo", "sign"), "going");
+    EXPECT_EQ(textIn(figure, "status/S3", "line-1"), "moving slot 12182 to S1, 2 rows left");
+    EXPECT_EQ(textIn(figure, "row/foo", "sign"), "moving");
     lab.plays("deliver row S3->S1");
     figure = figureOf(lab);
-    EXPECT_EQ(textIn(figure, "row/foo/copy", "sign"), "new");
+    EXPECT_EQ(textIn(figure, "row/foo/copy", "sign"), "arrived");
     lab.plays("deliver stored S1->S3\nget foo\ndeliver get C1->S3");
     figure = figureOf(lab);
     const MessageId ask = lab.world().cluster.packets.back().id;
     EXPECT_EQ(textIn(figure, drawing::ItemId("packet", ask, "label").key(), "words"), "ASK S1");
     lab.plays("settle");
-    EXPECT_EQ(textIn(figureOf(lab), "server/C1", "fresh"), "out of date: slot 12182");
+    EXPECT_EQ(textIn(figureOf(lab), "stale/C1", "note-text"), "stale directory");
 }
 
 TEST(ShardFigure, AnOpenQuestionHidesThatADirectoryIsOutOfDate) {
     Lab lab;
     lab.plays("move 12182 S3 S1\nsettle");
     EXPECT_THAT(findMark(figureOf(lab), "server/C1")->tip.text,
-                ::testing::HasSubstr("out of date"));
-    const Figure hidden = buildFigure(shardFigures(), lab.timeline().moment(),
-                                      {.hiddenFacts = {"cached.CLIENT.KEY"}});
-    EXPECT_EQ(textIn(hidden, "server/C1", "fresh"), "no part");
-    EXPECT_EQ(findMark(hidden, "server/C1")->tip.text, "Client C1\nhas asked nothing");
+                ::testing::HasSubstr("wrong about slot 12182"));
+    const Figure hidden =
+        buildFigure(shardFigures(), lab.timeline().moment(), {.hiddenFacts = {"owner.KEY"}});
+    EXPECT_EQ(findMark(hidden, "stale/C1"), nullptr);
+    EXPECT_EQ(findMark(hidden, "server/C1")->tip.text, "C1, a client.");
 }
 
 TEST(ShardFigure, ShowsVotesAndWhatTheRouterWaitsFor) {
     Lab lab;
     lab.plays("put-both foo=1 hello=2\ndeliver prepare R->S3");
     Figure figure = figureOf(lab);
-    EXPECT_EQ(textIn(figure, "server/R", "said"), "voting: S3 ? S1 ?");
-    EXPECT_EQ(textIn(figure, "row/foo/promised", "sign"), "held");
+    EXPECT_EQ(textIn(figure, "decision", "input-1"), "foo=1 at S3");
+    EXPECT_EQ(textIn(figure, "decision", "result-1"), "waiting");
+    EXPECT_EQ(textIn(figure, "row/foo/promised", "sign"), "locked");
     lab.plays("settle\nscan a z\ndeliver scan R->S2\ndeliver rows S2->R");
     figure = figureOf(lab);
-    EXPECT_EQ(textIn(figure, "server/R", "said"), "scan a to z: S1 ? S2 ✓ S3 ?");
+    EXPECT_EQ(textIn(figure, "decision", "result-2"), "S2");
+    EXPECT_EQ(textIn(figure, "decision", "result-3"), "S1, S3");
 }
 
 TEST(ShardFigure, WhatLeavesForSeveralAtOneMomentDoesNotLieOnEachOther) {
@@ -175,16 +206,17 @@ TEST(ShardFigure, ShowsWhoLeadsAndWhoFollows) {
     Figure figure = figureOf(lab);
     EXPECT_EQ(textIn(figure, "server/S3", "role"), "primary");
     EXPECT_EQ(textIn(figure, "server/S3b", "role"), "follower");
-    EXPECT_EQ(textIn(figure, "server/S3", "standing"), "answer waits");
+    EXPECT_EQ(textIn(figure, "status/S3", "line-1"), "holding 1 reply");
     const MessageId copy = lab.world().cluster.packets.back().id;
     EXPECT_EQ(textIn(figure, drawing::ItemId("packet", copy, "label").key(), "words"),
-              "copy 1: foo=1");
+              "copy foo=1");
     lab.plays("settle\ncrash S3\nrun 1 s");
     figure = figureOf(lab);
     EXPECT_EQ(textIn(figure, "server/S3", "role"), "down");
     EXPECT_EQ(textIn(figure, "server/S3b", "role"), "primary");
     EXPECT_EQ(findMark(figure, "row/foo")->of, drawing::ItemId("server", "S3b"));
-    EXPECT_EQ(textIn(figure, "server/C1", "fresh"), "out of date: who leads S3");
+    EXPECT_THAT(findMark(figure, "server/C1")->tip.text,
+                ::testing::HasSubstr("wrong about the primary of S3"));
 }
 
 TEST(ShardFigure, ReplicasAreWholeWhateverHappens) {

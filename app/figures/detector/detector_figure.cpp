@@ -36,7 +36,7 @@ Diagram detectorDiagram(const Moment& moment, const ViewState&) {
         const Size minimum = world.cluster.size() <= 6 ? Size{400, 300} : Size{680, 400};
         return {"No server is suspected. The servers start to ping each other.",
                 descriptionOf(world),
-                {{"cluster", {{Dock::center, minimum, {640, 400}}}, graph},
+                {{"cluster", {{Dock::center, minimum, {560, 350}}}, graph},
                  {"score", {{Dock::bottom, {370, 45}}}, score, PanelKind::optional}}};
     }
 
@@ -47,8 +47,9 @@ Diagram detectorDiagram(const Moment& moment, const ViewState&) {
     };
     const auto rows = static_cast<double>(world.cluster.size() - 1);
     const auto heightAt = [rows](double pitch) { return Rows::fixedHeight + rows * pitch; };
-    const Placement graphPlace{Dock::center, {172, std::max(200.0, heightAt(32))}, {290, 350}};
-    const Placement cardPlace{Dock::right, {236, heightAt(24)}, {404, heightAt(rows > 4 ? 24 : 70)}};
+    const Placement graphPlace{Dock::center, {172, std::max(200.0, heightAt(32))}, {236, 330}};
+    const Placement cardPlace{
+        Dock::right, {236, heightAt(24)}, {366, heightAt(rows > 4 ? 24 : 70)}};
     const Size scoreSize{370, 66};
     return {"The first heartbeats are on their way.",
             descriptionOf(world),

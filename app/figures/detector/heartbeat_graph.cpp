@@ -90,8 +90,8 @@ private:
         const Style style = isCut      ? stroked(Ink::no, 1.6, Dash::dashed)
                             : isSilent ? stroked(Ink::line, 1.6, Dash::dashed)
                                        : stroked(Ink::line, 1.8);
-        Mark& link = addEdge(figure_, ItemId::link(step_.name(core::watcher), step_.name(id)),
-                             route, style);
+        Mark& link =
+            addEdge(figure_, ItemId::link(step_.name(core::watcher), step_.name(id)), route, style);
         link.role = Role::link;
         link.description = "The link from " + step_.label(id) + " to " +
                            step_.label(core::watcher) + (isCut ? " is cut." : ".");

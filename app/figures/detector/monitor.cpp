@@ -97,13 +97,15 @@ private:
         const bool isSecondCard = findMark(figure_, monitorCardId(core::Detector::timeout).key());
         Mark& mark = addMark(figure_, monitorCardId(detector_), Role::note, Layer::backdrop, {},
                              rule() + '.');
-        rows_.addTitle(mark, isSecondCard ? "The same heartbeats, judged by phi"
-                                          : "What the monitor sees");
+        rows_.addTitle(
+            mark, isSecondCard ? "The same heartbeats, judged by phi" : "What the monitor sees");
         const Style style = outlined(Ink::panel, Ink::follower, 1.6);
         mark.add("card", Box{card, 10}, style);
         if (y > inner_.y + 10 && y < inner_.bottom() - 10) {
             Path pointer;
-            pointer.moveTo({card.x + 1, y - 9}).lineTo({card.x - 11, y}).lineTo({card.x + 1, y + 9});
+            pointer.moveTo({card.x + 1, y - 9})
+                .lineTo({card.x - 11, y})
+                .lineTo({card.x + 1, y + 9});
             mark.add("pointer", pointer, style);
         }
         mark.label("rule", rule(), {inner_.x, card.y + 15}, size::label, Weight::medium, Ink::muted,
@@ -133,7 +135,8 @@ private:
 
     void addLane(ServerId id) {
         const bool hasNote = rows_.pitch >= pitchForNote;
-        const double height = isPhi_ ? rows_.pitch - 6 : std::min(rows_.pitch - 4, 92.0);
+        const double height =
+            isPhi_ ? rows_.pitch - (hasNote ? 12 : 6) : std::min(rows_.pitch - 4, 92.0);
         const double top = rows_.middleOf(id) - height / 2;
         const double head = hasHeads_ ? laneHeadHeight : 0;
         const Rect track{axis_.left, top + head, axis_.right - axis_.left,
@@ -144,7 +147,8 @@ private:
         Mark mark = markAt({isPhi_ ? "phi" : "lane", step_.name(id)}, Role::note, Point{});
         mark.of = {"server", step_.name(id)};
         mark.lit = watch.heard.size() != step_.before.watch(id).heard.size();
-        mark.description = step_.label(id) + " has been silent for " + shortTime(silenceOf(id)) + '.';
+        mark.description =
+            step_.label(id) + " has been silent for " + shortTime(silenceOf(id)) + '.';
         mark.label("name", nameOf(id), namePlace, size::body, Weight::bold, Ink::text,
                    Anchor::start);
         const double y = isPhi_ ? track.bottom() - heart_ : track.center().y;
@@ -171,8 +175,8 @@ private:
         const std::string verdict = doubt.suspects ? "suspected" : "trusted";
         const Ink ink = doubt.suspects ? Ink::no : Ink::yes;
         const double halfWidth = pillSize(verdict).width / 2;
-        Phrase description = step_.label(id) + " is " + verdict + " by " +
-                             (isPhi_ ? "phi" : "the timeout");
+        Phrase description =
+            step_.label(id) + " is " + verdict + " by " + (isPhi_ ? "phi" : "the timeout");
         if (doubt.suspects && world_.cluster.up(id))
             description += revealing(isPhi_ ? "false.phi" : "false.timeout", ": a false alarm");
         Mark& mark = addMark(figure_, {"verdict", step_.name(id), detectorName()}, Role::entry,
@@ -245,7 +249,8 @@ private:
             const bool isOverdue = silenceOf(id) > world_.settings.interval;
             mark.add("silence", silence, filled(Ink::candidate.soft()));
             mark.add("allowed", allowed, stroked(Ink::muted, 1.2, Dash::dashed));
-            addNote("note", isOverdue ? silent : "timeout", allowed, Ink::muted);
+            addNote("note", isOverdue ? silent : shortTime(timeout) + " timeout", allowed,
+                    Ink::muted);
         }
         const lockstep::Time expiry = std::min(watch.last() + timeout, world_.cluster.now);
         if (isSuspected && axis_.shows(expiry)) {
@@ -263,19 +268,25 @@ private:
             const std::string key = "gap-" + std::to_string(i);
             const Box box = boxOf(end.at - gap, end.at);
             mark.add(key, box, outlined(Ink::no.soft(), Ink::no, 1));
-            addNote(key + "-text", shortTime(gap - timeout) + " over", box, Ink::no);
+            addNote(key + "-text", shortTime(gap - timeout) + " too late", box, Ink::no);
         }
+        if (count > 0 && watch.last() > axis_.from)
+            addNote("beats", "heartbeats received", boxOf(axis_.from, watch.last()), Ink::request);
     }
 
     void addPhiCurve(Mark& mark, ServerId id, double top, double ground) const {
-        const double threshold = core::thresholdOf(world_.settings);
         const double limit = ground - (ground - top) / phiHeadroom;
+        addPhiArea(mark, id, limit, ground);
         mark.add("threshold", segment({axis_.left, limit}, {axis_.right, limit}),
                  stroked(Ink::no, 1.2, Dash::dashed));
         if (ground - limit >= 2 * laneNoteHeight) {
-            mark.label("threshold-text", "threshold", {axis_.left, limit + 9}, size::small,
+            mark.label("threshold-text", "threshold", {axis_.left + 2, limit + 9}, size::small,
                        Weight::regular, Ink::no, Anchor::start);
         }
+    }
+
+    void addPhiArea(Mark& mark, ServerId id, double limit, double ground) const {
+        const double threshold = core::thresholdOf(world_.settings);
         const std::vector<PhiPoint> curve = phiCurve(world_, id, axis_.from);
         if (curve.empty()) return;
         Path line;

@@ -37,8 +37,8 @@ std::vector<ScoreRow> scoreRows(const Figure& figure, const World& world) {
 
 void addScoreRow(Mark& mark, const World& world, const ScoreRow& row, double y, double width) {
     const auto time = core::detectionTime(world, row.detector);
-    const Phrase delay =
-        revealing(row.delayFact, time ? shortTime(*time) + " on average" : "no crash detected", "?");
+    const Phrase delay = revealing(
+        row.delayFact, time ? shortTime(*time) + " on average" : "no crash detected", "?");
     const std::uint32_t alarms = world.score(row.detector).falseAlarms;
     Phrase deaths;
     if (row.detector == core::Detector::swim && world.falseDeaths > 0) {

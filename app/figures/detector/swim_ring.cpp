@@ -47,7 +47,8 @@ std::vector<Belief> beliefsOf(const Step& step, ServerId id, bool isCrowded) {
         beliefs.push_back({"dead", isCrowded ? claim : "thinks " + claim, Ink::no, beliefFact});
     }
     if (const std::uint32_t incarnation = world.seen(id, id).incarnation; incarnation > 0)
-        beliefs.push_back({"incarnation", "incarnation " + std::to_string(incarnation), Ink::muted});
+        beliefs.push_back(
+            {"incarnation", "incarnation " + std::to_string(incarnation), Ink::muted});
     const core::Probe& probe = world.at(id).probe;
     const bool awaitsAck =
         probe.stage == core::Probe::Stage::pinged || probe.stage == core::Probe::Stage::asked;
@@ -63,8 +64,9 @@ Rect addBeliefs(Figure& figure, const Step& step, ServerId id, Point first, bool
     if (!step.after.cluster.up(id)) return {};
     Mark mark = markAt({"opinions", step.name(id)}, Role::note, first, step.label(id));
     mark.of = {"server", step.name(id)};
+    const std::vector<Belief> beliefs = beliefsOf(step, id, isCrowded);
     Point at;
-    for (const Belief& belief : beliefsOf(step, id, isCrowded)) {
+    for (const Belief& belief : beliefs) {
         addPill(mark, belief.key, belief.text, at, belief.ink, belief.fact);
         const std::string clause = ", " + belief.text;
         mark.description += belief.fact.empty() ? Phrase(clause) : revealing(belief.fact, clause);
@@ -76,9 +78,18 @@ Rect addBeliefs(Figure& figure, const Step& step, ServerId id, Point first, bool
         }
         at.y += beliefPitch;
     }
-    if (mark.parts.empty()) return {};
+    if (beliefs.empty()) mark.description += revealing(beliefFact, " suspects nobody");
     mark.description += '.';
-    return boundsOf(figure.marks.emplace_back(std::move(mark)));
+    const Rect bounds = beliefs.empty() ? Rect{} : boundsOf(mark);
+
+    // Otherwise a hidden suspicion would look like no suspicion.
+    if (beliefs.empty() || beliefs.front().fact == beliefFact) {
+        addPill(mark, "unknown", "suspects ?", {});
+        for (auto part = mark.parts.end() - 2; part != mark.parts.end(); ++part)
+            part->standsInFor = beliefFact;
+    }
+    figure.marks.push_back(std::move(mark));
+    return bounds;
 }
 
 }  // namespace
@@ -115,6 +126,17 @@ void addSwimRing(Figure& figure, const Moment& moment, const Rect& area) {
     const Traffic traffic(moment);
     std::vector<Label> labels;
     addMessages(figure, ring, traffic.current, traffic.until, labels);
+    // In a row of similar messages, only the first has a label.
+    for (std::size_t i = labels.size(); i-- > 1;) {
+        const FlyingMessage& message = traffic.current[i];
+        const auto before = traffic.current.begin() + static_cast<std::ptrdiff_t>(i);
+        const auto isSame = [&](const FlyingMessage& other) {
+            return other.from == message.from && other.to == message.to &&
+                   other.sent == message.sent && other.look == message.look;
+        };
+        if (std::any_of(traffic.current.begin(), before, isSame))
+            labels.erase(labels.begin() + static_cast<std::ptrdiff_t>(i));
+    }
     addLostMessages(
         figure, ring, step.events, [&](MessageId id) { return traffic.findEarlier(id); }, labels);
     addLabels(figure, ring, std::move(labels), traffic.until);

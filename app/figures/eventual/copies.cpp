@@ -17,6 +17,7 @@ constexpr double radius = 26;
 constexpr double rim = 34;
 constexpr double chipHeight = 19;
 constexpr double chipGap = 4;
+constexpr double plateTitleHeight = 16;
 constexpr double maxLabelWidth = 130;
 
 bool hasItems(const core::World& world) {
@@ -70,7 +71,8 @@ public:
         : figure_(figure), moment_(moment), step_(moment), world_(step_.after) {
         const std::size_t count = world_.cluster.size();
         const double rows = count == 3 || count == 4 ? 2 : 3;
-        const double high = hasItems(world_) ? 10 + rows * (chipHeight + chipGap) : 48;
+        const double high =
+            hasItems(world_) ? 10 + rows * (chipHeight + chipGap) + titleHeight() : 48;
         plate_ = {count <= 4 ? 184.0 : count <= 6 ? 150.0 : 118.0, high};
         plate_.width = std::min(plate_.width, area.width * (count > 2 ? 0.36 : 0.44));
         if (!hasPlates(world_)) plate_ = {2 * rim + 16, 0};
@@ -102,7 +104,7 @@ public:
     }
 
     void draw() {
-        addSides(figure_, ring_);
+        ring_.size() == 2 ? addPartitionWall() : addSides(figure_, ring_);
         addLinks(figure_, ring_);
         for (std::size_t i = 0; i < ring_.size(); ++i)
             addCopy(serverAt(i));
@@ -110,6 +112,21 @@ public:
     }
 
 private:
+    // Only two replicas have the room for a title above their items.
+    double titleHeight() const { return world_.cluster.size() == 2 ? plateTitleHeight : 0; }
+
+    void addPartitionWall() {
+        const auto& servers = ring_.servers;
+        if (servers[0].side == servers[1].side) return;
+        const Point middle = between(servers[0].place, servers[1].place, 0.5);
+        Mark& mark = addMark(figure_, "partition", Role::note, Layer::links, middle,
+                             "A network partition separates the two replicas.");
+        const double top = -radius + 4;
+        mark.add("wall", segment({0, top}, {0, servers[0].plate.bottom() - middle.y}),
+                 stroked(Ink::no, 2, Dash::dashed));
+        addPill(mark, "name", "network partition", {0, top}, Ink::no);
+    }
+
     // A grid and a tree stand in rows; 0: the servers stand in a ring.
     std::size_t rowCount() const {
         const std::size_t count = world_.cluster.size();
@@ -169,14 +186,13 @@ private:
         if (hasPlates(world_)) {
             node.state = server.up ? "replica" : "down";
         } else {
-            node.state = revealing("SERVER.value", "= " + value);
+            node.state = revealing("SERVER.value", "value " + value);
             if (isReached(world_, id)) node.ink = Ink::request;
         }
-        Mark& mark =
-            addNode(figure_, {"server", server.name}, node,
-                    label + (server.up ? "" : " is down. It") + " has " +
-                        revealing("SERVER.value", value.empty() ? "nothing" : value, "a replica") +
-                        '.');
+        Mark& mark = addNode(
+            figure_, {"server", server.name}, node,
+            label + (server.up ? "" : " is down. It") + " has " +
+                revealing("SERVER.value", value.empty() ? "nothing" : value, "a replica") + '.');
         mark.tip = label +
                    revealing("SERVER.state", '\n' + core::partsOf(world_, world_.stateOf(id))) +
                    revealing("SERVER.seen",
@@ -189,8 +205,17 @@ private:
         const Rect plate = moved(server.plate, server.place * -1);
         mark.add("plate", Box{plate, 7},
                  outlined(Ink::panel, isLit ? Ink::accent : Ink::line, isLit ? 2.2 : 1.2));
+        Rect contents = plate;
+        if (hasItems(world_) && titleHeight() > 0) {
+            const bool isList = world_.settings.type == core::Type::list;
+            mark.label("title", node.name + (isList ? "'s words" : "'s items"),
+                       plate.corner() + Point{8, 12}, size::small, Weight::semibold, Ink::muted,
+                       Anchor::start);
+            contents.y += titleHeight();
+            contents.height -= titleHeight();
+        }
         const std::size_t firstOfValue = mark.parts.size();
-        hasItems(world_) ? addItems(mark, id, plate) : addValue(mark, id, value, plate);
+        hasItems(world_) ? addItems(mark, id, contents) : addValue(mark, id, value, contents);
         for (std::size_t i = firstOfValue; i < mark.parts.size(); ++i)
             mark.parts[i].reveals = "SERVER.value";
         mark.label("hidden", "?", plate.center(), size::title, Weight::bold, Ink::muted)
@@ -227,8 +252,9 @@ private:
         }
         if (counts.empty()) return "no updates yet";
         const std::string full = text::join(counts, ", ");
-        return textWidth(full, size::small) <= room ? full
-                                                    : "sum of " + text::count(counts.size(), "count");
+        return textWidth(full, size::small) <= room
+                   ? full
+                   : "sum of " + text::count(counts.size(), "count");
     }
 
     // In rows from left to right, as one reads.

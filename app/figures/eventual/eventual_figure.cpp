@@ -37,7 +37,8 @@ void addStatus(Figure& figure, const core::World& world, const Rect& area) {
 }
 
 void addMessageCount(Figure& figure, const core::World& world, const Rect& area) {
-    Phrase text = "Messages sent by all replicas: " + revealing("sent", text::grouped(world.sent), "?");
+    Phrase text =
+        "Messages sent by all replicas: " + revealing("sent", text::grouped(world.sent), "?");
     if (world.settings.spread == core::Spread::gossip)
         text += revealing("rounds", " in " + text::count(world.rounds, "round"));
     addMark(figure, "messages", Role::note, area.center(), text + '.')
@@ -59,8 +60,8 @@ Phrase descriptionOf(const core::World& world) {
 Placement clusterPlacement(const core::World& world) {
     const std::size_t servers = world.cluster.size();
     if (servers > mostCopies) return {Dock::center, {360, 190}, {640, 260}};
-    if (!hasPlates(world)) return {Dock::center, {410, 320}, {640, 360}};
-    if (servers <= 2) return {Dock::center, {372, 170}, {440, 200}};
+    if (!hasPlates(world)) return {Dock::center, {410, 320}, {540, 330}};
+    if (servers <= 2) return {Dock::center, {372, 186}, {440, 200}};
     if (servers == 3) return {Dock::center, {400, 288}, {540, 320}};
     if (servers == 4) return {Dock::center, {420, 328}, {640, 360}};
     return {Dock::center, servers <= 7 ? Size{620, 348} : Size{730, 418}, {800, 460}};
@@ -110,21 +111,22 @@ Figure eventualLegend(Size room) {
             if (full) mark.label("wave", "3", {}, size::small, Weight::semibold, Ink::text);
         };
     };
-    return legendOf("Eventual consistency",
-                    {{"REPLICAS",
-                      {{"Element", "of a set, or a word of a list", chip("milk", ChipLook::here)},
-                       {"New", "added in this step", chip("milk", ChipLook::fresh)},
-                       {"Tombstone", "records that it was removed", chip("milk", ChipLook::removed)},
-                       {"Down", "keeps its data, but receives nothing", down}}},
-                     {"MESSAGES",
-                      {{"State", "a replica's full state", packet(PacketLook::row)},
-                       {"Update", "a single change, forwarded", packet(PacketLook::request)},
-                       {"Lost", "dropped by the network", addLostIcon},
-                       {"Cut", "messages this way do not arrive", addCutIcon}}},
-                     {"MANY SERVERS",
-                      {{"Reached", "received the latest update in round 3", cell(true)},
-                       {"Not yet", "has not received it", cell(false)}}}},
-                    room);
+    return legendOf(
+        "Eventual consistency",
+        {{"REPLICAS",
+          {{"Element", "of a set, or a word of a list", chip("milk", ChipLook::here)},
+           {"New", "added in this step", chip("milk", ChipLook::fresh)},
+           {"Tombstone", "records that it was removed", chip("milk", ChipLook::removed)},
+           {"Down", "keeps its data, but receives nothing", down}}},
+         {"MESSAGES",
+          {{"State", "a replica's full state", packet(PacketLook::row)},
+           {"Update", "a single change, forwarded", packet(PacketLook::request)},
+           {"Lost", "dropped by the network", addLostIcon},
+           {"Cut", "messages this way do not arrive", addCutIcon}}},
+         {"MANY SERVERS",
+          {{"Reached", "received the latest update in round 3", cell(true)},
+           {"Not yet", "has not received it", cell(false)}}}},
+        room);
 }
 
 // Two copies tell each other what they have.

@@ -16,7 +16,7 @@ namespace {
 constexpr double headHeight = 40;
 constexpr double leastForNumber = 17;
 constexpr double mostCell = 76;
-constexpr double leastForName = 42;
+constexpr double leastForName = 46;  // from here on, a cell is drawn as a round node
 constexpr std::size_t mostFlying = 1000;
 
 // The number of servers that each wave reached. Wave 0 is always present.
@@ -76,10 +76,10 @@ private:
         Mark& mark = addMark(figure_, "field", Role::note, Layer::labels,
                              {area_.center().x, top_ - headHeight}, title + '.');
         mark.label("title", title, {0, 9}, size::body, Weight::semibold, Ink::text);
-        const std::string key =
-            cell_ >= leastForNumber
-                ? std::string("Each filled cell shows the ") + waveUnit(world_) + " in which it arrived."
-                : "Each cell is a server. Darker cells received it earlier.";
+        const std::string key = cell_ >= leastForNumber
+                                    ? std::string("Each shows the ") + waveUnit(world_) +
+                                          " in which the update first arrived."
+                                    : "Each cell is a server. Darker cells received it earlier.";
         mark.label("key", key, {0, 26}, size::small, Weight::regular, Ink::muted);
     }
 
@@ -101,27 +101,29 @@ private:
         Mark& mark = addMark(figure_, {"server", name}, Role::node, Layer::nodes, middleOf(id),
                              said + (up ? "." : ", and is down."));
         mark.lit = has && !(isReached(step_.before, id) && step_.before.newest == world_.newest);
-        const Rect rect = around({}, {cell_ - 1.5, cell_ - 1.5});
-        const double corner = std::min(4.0, cell_ / 6);
+        const bool isNamed = cell_ >= leastForName;
+        const double side = isNamed ? 0.84 * cell_ : cell_ - 1.5;
+        const Rect rect = around({}, {side, side});
+        const Shape shape =
+            isNamed ? Shape(Circle{{}, side / 2}) : Shape(Box{rect, std::min(4.0, cell_ / 6)});
         const bool numbers = cell_ >= leastForNumber;
         const Paint fill = !has      ? Paint(Ink::panel)
                            : numbers ? Paint(Ink::request.soft())
                                      : shadeOf(wave);
-        mark.add("cell", Box{rect, corner}, outlined(fill, has ? Ink::request : Ink::line, 1));
-        const bool isNamed = cell_ >= leastForName;
+        mark.add("cell", shape, outlined(fill, has ? Ink::request : Ink::line, isNamed ? 1.6 : 1));
         if (!up) {
             mark.add("down", crossGlyph({}, cell_ * 0.32), stroked(Ink::down, 1.6));
         } else if (isNamed) {
-            mark.label("name", step_.names.shortened(label, cell_ - 6, size::small, Weight::bold),
+            mark.label("name", step_.names.shortened(label, side - 8, size::small, Weight::bold),
                        {0, -7}, size::small, Weight::bold, has ? Ink::text : Ink::muted);
         }
         if (up && has && numbers) {
             const std::string full = wave == 0 ? "source" : arrival;
-            const bool fits = isNamed && textWidth(full, size::small) <= cell_ - 5;
+            const bool fits = isNamed && textWidth(full, size::small) <= side - 8;
             mark.label("wave", fits ? full : std::to_string(wave), {0, isNamed ? 8.0 : 0.0},
                        size::small, Weight::regular, Ink::text);
         }
-        if (mark.lit) mark.add("lit", Box{grown(rect, 0.5), corner}, stroked(Ink::accent, 2.4));
+        if (mark.lit) mark.add("lit", shape, stroked(Ink::accent, 2.4));
     }
 
     void addFlying() {
@@ -133,7 +135,8 @@ private:
             const auto& packet = packets[i];
             Mark mark =
                 markAt({"packet", packet.id}, Role::packet, Layer::packets, middleOf(packet.from),
-                       "A message from " + step_.label(packet.from) + " to " + step_.label(packet.to) + '.');
+                       "A message from " + step_.label(packet.from) + " to " +
+                           step_.label(packet.to) + '.');
             mark.lit = !step_.before.cluster.find(packet.id);
             mark.flight = Flight{middleOf(packet.from), middleOf(packet.to), packet.sent.count(),
                                  packet.due.count()};
@@ -181,9 +184,10 @@ void addWaves(Figure& figure, const core::World& world, const Rect& area) {
     for (const auto& [wave, count] : reached) {
         if (wave < first || count == 0) continue;
         const double high = std::max(2.0, (base - 38) * double(count) / double(most));
-        Mark& mark = addMark(
-            figure, {"wave", wave}, Role::note, {area.x + wide * (wave - first), area.y + base},
-            fmt::format("The update reached {} in {} {}.", text::count(count, "server"), unit, wave));
+        Mark& mark = addMark(figure, {"wave", wave}, Role::note,
+                             {area.x + wide * (wave - first), area.y + base},
+                             fmt::format("The update reached {} in {} {}.",
+                                         text::count(count, "server"), unit, wave));
         mark.reveals = "reached";
         mark.add("bar", Box{{2, -high, wide - 4, high}, 2}, filled(Ink::request));
         if (wide >= 22 || count == most)

@@ -15,9 +15,9 @@ using Step = StepOf<core::World>;
 // More than this, and each is a cell of the field.
 inline constexpr std::size_t mostCopies = 9;
 
-// Whether each replica has a plate for its contents. In a crowd, counters show their value inside.
+// Whether each replica has a plate for its contents. More than three counters need none.
 inline bool hasPlates(const core::World& world) {
-    return !world.isCounter() || world.cluster.size() <= 6;
+    return !world.isCounter() || world.cluster.size() <= 3;
 }
 
 // The unit in which an update's progress is counted.

@@ -62,16 +62,19 @@ std::vector<DecisionLine> routingSteps(const core::World& world, const core::Dir
     if (world.dials.scheme == core::Scheme::slots) {
         const std::string_view hashed = core::hashTag(key);
         const std::string hash = std::to_string(core::crc16(hashed));
-        const Phrase lookup = revealing("slot.KEY", number, "slot") +
-                              revealing(routeFact, " is in " + slotRange(span), " in the directory");
+        const std::string inDirectory = " in the directory";
+        const bool isAlone = core::Area({span}).slots() == 1;
+        const Phrase lookup =
+            revealing("slot.KEY", number, "slot") +
+            revealing(routeFact, isAlone ? inDirectory : " is in " + slotRange(span), inDirectory);
         return {{"Hash the key", fmt::format("CRC16(\"{}\") =", hashed), hash},
                 {"Find its slot", hash + " mod 16384 =", number, Ink::muted, "slot.KEY"},
                 owner(lookup)};
     }
     if (world.dials.scheme == core::Scheme::ring) {
         return {{"Hash the key", fmt::format("xxHash64(\"{}\")", key)},
-                {"Place it", "position on the ring =",
-                 text::decimal(100 * ringFraction(place), 1) + '%'},
+                {"Place it",
+                 "position on the ring =", text::decimal(100 * ringFraction(place), 1) + '%'},
                 owner("next point on the ring")};
     }
     if (world.dials.scheme == core::Scheme::range)
@@ -117,13 +120,14 @@ Decision scanDecision(const core::World& world, const std::string& name) {
     for (const auto& part : scan.parts)
         (part.answered ? replied : missing).push_back(world.setup->label(part.shard));
     const bool isOrdered = world.dials.scheme == core::Scheme::range;
-    return {{name + " scans from " + symbolText(world, scan.from) + " to " +
-                 symbolText(world, scan.to),
-             name + " runs a scan"},
-            {{"", isOrdered ? "Keys are in order, so it asks" : "Keys are scattered, so it asks",
-              text::count(scan.parts.size(), "shard"), Ink::muted, "scan.waits"},
-             {"", "Has replies from", shardList(replied), Ink::yes, "scan.waits"},
-             {"", "Still waiting for", shardList(missing), Ink::candidate, "scan.waits"}}};
+    return {
+        {name + " scans from " + symbolText(world, scan.from) + " to " + symbolText(world, scan.to),
+         name + " runs a scan"},
+        {{"", isOrdered ? "Keys are in order, so it asks" : "Keys are scattered, so it asks",
+          text::count(scan.parts.size(), "shard"), Ink::muted, "scan.waits"},
+         {"", "Has replies from", shardList(replied), replied.empty() ? Ink::muted : Ink::yes,
+          "scan.waits"},
+         {"", "Still waiting for", shardList(missing), Ink::candidate, "scan.waits"}}};
 }
 
 Decision transactionDecision(const core::World& world, const std::string& name) {
@@ -135,9 +139,10 @@ Decision transactionDecision(const core::World& world, const std::string& name) 
                     {{"", "Asks for votes first", "no", Ink::no},
                      {"", "Resends a lost write", "no", Ink::no}}};
         }
-        if (!world.up(router.server))
-            return {{name + " is down"}, {{"", "Decision on disk", "none", Ink::no, "transaction"}}};
         const bool isDone = router.pair == core::Outcome::done;
+        if (!isDone && !world.up(router.server))
+            return {{name + " is down"},
+                    {{"", "Decision on disk", "none", Ink::no, "transaction"}}};
         return {titles,
                 {{"", "Outcome", isDone ? "committed" : "aborted", isDone ? Ink::yes : Ink::no,
                   "transaction"}}};
@@ -147,12 +152,14 @@ Decision transactionDecision(const core::World& world, const std::string& name) 
     Decision decision{titles, {}};
     for (const auto& half : transaction.halves) {
         const bool hasReplied = isVoting ? half.voted : half.done;
-        decision.lines.push_back(
-            {isVoting ? "Collect a vote" : "Send the commit",
-             symbolText(world, half.key) + '=' + symbolText(world, half.value) + " at " +
-                 world.setup->label(half.shard),
-             !hasReplied ? "waiting" : isVoting ? "yes" : "done",
-             hasReplied ? Ink::yes : Ink::candidate});
+        decision.lines.push_back({isVoting ? "Collect a vote" : "Send the commit",
+                                  symbolText(world, half.key) + '=' +
+                                      symbolText(world, half.value) + " at " +
+                                      world.setup->label(half.shard),
+                                  !hasReplied ? "waiting"
+                                  : isVoting  ? "yes"
+                                              : "done",
+                                  hasReplied ? Ink::yes : Ink::candidate});
     }
     decision.lines.push_back({"Decide", "commit if both vote yes", isVoting ? "not yet" : "commit",
                               isVoting ? Ink::muted : Ink::yes});
@@ -204,7 +211,7 @@ void addDecisionLines(Mark& mark, const std::vector<DecisionLine>& lines, const 
     const double textSize = fits(size::label, true) ? size::label : size::small;
     const bool hasSteps = fits(textSize, true);
     const double resultWidth = resultWidthAt(textSize);
-    const double pitch = area.height / std::max(2.5, static_cast<double>(lines.size()));
+    const double pitch = area.height / std::max(3.0, static_cast<double>(lines.size()));
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const DecisionLine& line = lines[i];
         const std::string key = std::to_string(i + 1);

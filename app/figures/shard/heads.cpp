@@ -40,8 +40,8 @@ void addHeadNote(Figure& figure, const Scene& scene, ItemId id, ServerId head, c
 void addHead(Figure& figure, const Scene& scene, ServerId id, const std::string& role,
              const core::Directory& directory, bool isLit) {
     GraphNode node = scene.nodeOf(id);
-    node.name = scene.names.shortened(scene.label(id), 2 * node.radius - 8, size::small,
-                                      Weight::bold);
+    node.name =
+        scene.names.shortened(scene.label(id), 2 * node.radius - 8, size::small, Weight::bold);
     node.isDown = !scene.after.up(id);
     node.state = node.isDown ? "down" : role;
     Mark& mark = addNode(figure, {"server", scene.name(id)}, node,
@@ -77,11 +77,17 @@ void addHeads(Figure& figure, const Scene& scene) {
         const core::Client& client = world.clients[i];
         addHead(figure, scene, client.server, "client", client.cache,
                 !(client == scene.before.clients[i]));
+        // A client's last result would distract from what the router is doing.
+        if (client.asked.empty() && scene.focus.decider == world.router.server) continue;
         addHeadNote(figure, scene, {"status", scene.name(client.server)}, client.server,
                     clientStatus(world, client), 0);
     }
     addHead(figure, scene, world.router.server, "router", world.router.directory,
             !(world.router == scene.before.router));
+    const Status job{{"master directory"}};
+    if (pillSize(job.texts.back()).width <= scene.headWidth + 2)
+        addHeadNote(figure, scene, {"status", scene.name(world.router.server)}, world.router.server,
+                    job, 0);
 }
 
 }  // namespace lockstep::figures::shard

@@ -157,7 +157,8 @@ void addPackets(Figure& figure, const Scene& scene) {
     addLost(figure, scene, labels);
     for (const FlyingPacket& packet : scene.after.cluster.packets)
         addPacket(figure, scene, packet, until, labels);
-    addLabels(figure, std::move(labels), keepClear(figure, scene), {until, mostLabels, packetRadius});
+    addLabels(figure, std::move(labels), keepClear(figure, scene),
+              {until, mostLabels, packetRadius});
 }
 
 }  // namespace lockstep::figures::shard

@@ -47,9 +47,9 @@ struct Scene : StepOf<core::World> {
     double laneOf(ServerId id) const;
 };
 
-inline constexpr double tableGap = 6;
+inline constexpr double tableGap = 8;
 // The height of the line below a replica that names its role.
-inline constexpr double roleHeight = 16;
+inline constexpr double roleHeight = 20;
 
 std::vector<Rect> columnsOf(const Rect& area, std::size_t count, double gap);
 
@@ -89,7 +89,8 @@ std::string labelOf(const core::World& world, const core::Message& message);
 MessageWords wordsOf(const core::World& world, const FlyingPacket& packet);
 
 struct Status {
-    std::vector<std::string> texts;  // the same in fewer and fewer words; none if there is no status
+    std::vector<std::string>
+        texts;  // the same in fewer and fewer words; none if there is no status
     Ink ink = Ink::muted;
     std::string_view fact = {};
 };

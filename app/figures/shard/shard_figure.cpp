@@ -14,6 +14,7 @@ constexpr double maxDecisionWidth = 440;
 constexpr double decisionGap = 10;
 constexpr double headNotesHeight = 40;
 constexpr double maxTableHeight = 240;
+constexpr double stemHeight = 9;
 constexpr double laneOffset = 20;
 
 void layOutHeads(Scene& scene) {
@@ -43,9 +44,9 @@ void layOutShards(Scene& scene) {
     if (replicas == 1) scene.shardRadius = std::max(scene.shardRadius, 24.0);
 
     // What is left after the nodes is shared by the messages and the tables.
-    const double nodeHeight = 2 * scene.shardRadius + (replicas == 1 ? 5 : roleHeight + 2);
+    const double nodeHeight = 2 * scene.shardRadius + (replicas == 1 ? stemHeight : roleHeight + 1);
     const double spare = area.bottom() - scene.decision.bottom() - nodeHeight;
-    const double tableHeight = std::min(std::max(0.57 * spare, 116.0), maxTableHeight);
+    const double tableHeight = std::min(std::max(0.55 * spare, 116.0), maxTableHeight);
     const double tableTop = area.bottom() - tableHeight;
     scene.shardY = tableTop - nodeHeight + scene.shardRadius;
     scene.tables =
@@ -78,7 +79,7 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     const auto load = [&world](Figure& figure, const Rect& area) { addLoad(figure, world, area); };
     return {"No requests yet. Each shard owns part of the key space.",
             describe(world),
-            {{"cluster", {{Dock::center, minimumSize(world), {712, 394}}}, cluster},
+            {{"cluster", {{Dock::center, minimumSize(world), {650, 350}}}, cluster},
              {"load", {{Dock::bottom, {300, 28}}}, load, PanelKind::optional}}};
 }
 
@@ -120,7 +121,7 @@ Figure legend(Size room) {
               {"Pending row", "its first write is in flight", row(RowLook::pending)},
               {"Moving row", "sent to another shard, and locked until it arrives",
                row(RowLook::moving)},
-              {"Copied row", "it has arrived, but the move is not finished", row(RowLook::arriving)},
+              {"Arrived row", "it is here, but the move is not finished", row(RowLook::arriving)},
               {"Locked row", "reserved for a transaction", row(RowLook::locked)},
               {"Move", "from the owner to the shard that takes over", addWay},
               {"Stale directory", "it names the wrong server for some keys", stale},
@@ -131,7 +132,8 @@ Figure legend(Size room) {
               {"Redirect", "MOVED: from now on; ASK: just this once", packet(PacketLook::redirect)},
               {"Row in flight", "moving to a shard, or being replicated",
                packetIcon(PacketLook::row, Ink::series(0))},
-              {"Heartbeat", "a primary tells its followers that it is up", packet(PacketLook::beat)},
+              {"Heartbeat", "a primary tells its followers that it is up",
+               packet(PacketLook::beat)},
           }}},
         room, denseLegend);
 }
@@ -190,7 +192,7 @@ void addTo(FigureCatalog& catalog) {
                  .emblem = emblem,
                  .stateFacts = {"cached.CLIENT.KEY", "slot.KEY", "value.KEY", "rows.SERVER",
                                 "role.SERVER", "epoch.SERVER", "held.SERVER", "state.SERVER",
-                                "moving", "open"}});
+                                "moving", "open", "scan.waits"}});
 }
 
 }  // namespace lockstep::figures::shard

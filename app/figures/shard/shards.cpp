@@ -9,7 +9,8 @@ namespace {
 
 constexpr double linePitch = 13;
 constexpr double minRowPitch = 20;
-constexpr double maxRowPitch = 25;
+constexpr double maxRowPitch = 29;
+constexpr double maxRowHeight = 21;
 
 const char* roleName(const core::World& world, const core::Shard& shard) {
     if (!world.up(shard.server)) return "down";
@@ -47,12 +48,13 @@ void addShardNode(Figure& figure, const Scene& scene, const core::Shard& shard, 
         if (isPrimary) addPrimaryBadge(mark, onCircle({}, node.radius, 45));
         const Weight weight = isPrimary ? Weight::semibold : Weight::regular;
         if (textWidth(role, size::small, weight) <= width) {
-            mark.label("role", role, {0, node.radius + roleHeight / 2 + 1}, size::small, weight,
+            mark.label("role", role, {0, node.radius + roleHeight / 2 + 3}, size::small, weight,
                        node.isDown ? Ink::down : Ink::text)
                 .reveals = "role.SERVER";
         }
     }
-    if (world.cluster.machine(shard.server).group != world.cluster.machine(world.router.server).group)
+    if (world.cluster.machine(shard.server).group !=
+        world.cluster.machine(world.router.server).group)
         addCutOff(figure, scene, shard.server, node.center - Point{0, node.radius + 13});
 }
 
@@ -75,16 +77,22 @@ void addTable(Figure& figure, const Scene& scene, const core::Shard& primary, co
     const Ink ink = primary.gone ? Ink::muted : inkOf(scene.after, primary.id);
     const std::string& name = scene.name(primary.id);
     const Rect frame{0, 0, table.width, table.height};
-    addMark(figure, {"table", name}, Role::decoration, Layer::backdrop, table.corner())
-        .add("frame", Box{frame, 7}, outlined(Ink::panel, Ink::line, 1));
+    Mark& back =
+        addMark(figure, {"table", name}, Role::decoration, Layer::backdrop, table.corner());
+    back.add("frame", Box{frame, 7}, outlined(Ink::panel, Ink::line, 1));
+    for (std::uint32_t i = 1; i < scene.after.dials.replicas; ++i) {
+        const double x = table.width * i / scene.after.dials.replicas;
+        back.add("divider-" + std::to_string(i), segment({x, headerHeight}, {x, table.height}),
+                 stroked(Ink::line, 1));
+    }
 
     Mark& mark = addMark(figure, {"range", name}, Role::note, table.corner(),
                          "Shard " + scene.label(primary.id) + " owns " +
                              ownedWords(scene.after, primary).front() + '.');
     mark.of = {"server", scene.name(primary.server)};
     mark.add("bar", Box{{0, 0, table.width, headerHeight}, 7}, outlined(ink.soft(), ink, 1.6));
-    const bool isRoomy = header.size() == 1 &&
-                         textWidth(header.front(), size::label, Weight::semibold) < table.width - 16;
+    const bool isRoomy = header.size() == 1 && textWidth(header.front(), size::label,
+                                                         Weight::semibold) < table.width - 16;
     double y = (headerHeight - linePitch * (static_cast<double>(header.size()) - 1)) / 2;
     for (std::size_t i = 0; i < header.size(); ++i, y += linePitch) {
         mark.label("line-" + std::to_string(i + 1), header[i], {table.width / 2, y},
@@ -205,29 +213,33 @@ void addRows(Figure& figure, const Scene& scene, const core::Shard& shard, const
         if (++total <= capacity) rows.push_back(std::move(row));
     if (total > capacity) rows.pop_back();
 
-    const double pitch = std::min(maxRowPitch, area.height / static_cast<double>(capacity));
-    Point corner = area.corner();
+    // Few rows are spaced out, which leaves room for a highlight.
+    const auto lines = static_cast<double>(std::min(capacity, std::max<std::size_t>(total, 3)));
+    const double pitch = std::min(maxRowPitch, area.height / lines);
+    const double height = std::min(maxRowHeight, pitch - 3);
+    Point corner = area.corner() + Point{0, (pitch - height - 3) * 0.8};
     for (const TableRow& row : rows) {
-        Mark& mark = addMark(figure, row.id, Role::entry, corner,
-                             scene.label(shard.server) +
-                                 (row.look == RowLook::pending ? " will get " : " holds ") +
-                                 row.text + '.');
+        Mark& mark =
+            addMark(figure, row.id, Role::entry, corner,
+                    scene.label(shard.server) +
+                        (row.look == RowLook::pending ? " will get " : " holds ") + row.text + '.');
         mark.of = {"server", scene.name(shard.server)};
         mark.lit = row.isLit;
         mark.reveals = "rows.SERVER";
         Phrase slot;
-        if (world.dials.scheme == core::Scheme::slots)
+        if (world.dials.scheme == core::Scheme::slots && !scene.hasReplicas())
             slot = revealing("slot.KEY", "slot " + std::to_string(world.placeOf(row.key).number));
-        addRowShape(mark, row.look, inkOf(world, shard.server), {0, 0, area.width, pitch - 3},
+        addRowShape(mark, row.look, inkOf(world, shard.server), {0, 0, area.width, height},
                     row.text, slot);
         corner.y += pitch;
     }
     if (total == rows.size()) return;
     const std::string more = '+' + std::to_string(total - rows.size());
-    Mark& mark = addMark(figure, {"more", scene.name(shard.server)}, Role::note, corner);
+    Mark& mark = addMark(figure, {"more", scene.name(shard.server)}, Role::note, corner,
+                         scene.label(shard.server) + " holds " + text::count(total, "row") + '.');
     mark.reveals = "rows.SERVER";
     mark.label("more", firstThatFits({more + " more rows", more}, area.width),
-               {area.width / 2, pitch / 2 - 1}, size::small, Weight::medium, Ink::muted);
+               {area.width / 2, height / 2}, size::small, Weight::medium, Ink::muted);
 }
 
 void addMove(Figure& figure, const Scene& scene, const core::Shard& shard,
@@ -263,7 +275,7 @@ void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const Phra
         sign = "locked";
     } else if (look != RowLook::plain) {
         style = outlined(Ink::panel, ink, 1.3, Dash::dashed);
-        if (look != RowLook::pending) sign = look == RowLook::moving ? "moving" : "copy";
+        if (look != RowLook::pending) sign = look == RowLook::moving ? "moving" : "arrived";
     }
     mark.add("cell", Box{rect, 4}, style);
 
@@ -276,10 +288,10 @@ void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const Phra
     const bool hasSign = !sign.empty() && widthAt(size::small) + signWidth <= room;
     const double textSize =
         widthAt(size::label) + (hasSign ? signWidth : 0) <= room ? size::label : size::small;
-    const Phrase shown =
-        widthAt(textSize) <= room
-            ? text
-            : revealing("value.KEY", elided(text.text, room, textSize, Weight::regular, Face::code));
+    const Phrase shown = widthAt(textSize) <= room
+                             ? text
+                             : revealing("value.KEY", elided(text.text, room, textSize,
+                                                             Weight::regular, Face::code));
     mark.add(code("text", shown, {rect.x + padding, baselineAt(rect.center().y, textSize)},
                   textSize, look == RowLook::pending ? Ink::muted : Ink::text));
     if (!hasSign) return;

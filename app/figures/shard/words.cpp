@@ -146,7 +146,8 @@ Status clientStatus(const World& world, const Client& client) {
     if (!client.asked.empty()) {
         const Asked& asked = client.asked.back();
         if (asked.again) return {{"will retry", "retry"}, Ink::candidate, "open"};
-        return {{"waiting for " + world.setup->label(asked.sentTo), "waiting"}, Ink::request, "open"};
+        return {
+            {"waiting for " + world.setup->label(asked.sentTo), "waiting"}, Ink::request, "open"};
     }
     const Answer& last = client.last;
     if (last.error != Answer::Error::none)
@@ -174,8 +175,9 @@ Status shardStatus(const World& world, const Shard& shard) {
     if (!shard.outgoing.empty()) {
         const Outgoing& move = shard.outgoing.front();
         const std::string target = world.setup->label(move.target);
-        return {{fmt::format("moving {} to {}, {} left", movedWords(world, move.area), target,
-                             text::count(rowsToGo(world, shard, move), "row")),
+        const std::size_t left = rowsToGo(world, shard, move);
+        return {{fmt::format("moving {} to {}{}", movedWords(world, move.area), target,
+                             left > 0 ? ", " + text::count(left, "row") + " left" : ""),
                  "moving to " + target},
                 Ink::candidate,
                 "moving"};
@@ -260,7 +262,8 @@ std::vector<std::string> ownedWords(const World& world, const Shard& shard) {
 Phrase describe(const World& world) {
     Phrase text;
     const auto addStatus = [&](const Status& status) {
-        if (!status.texts.empty()) text += revealing(status.fact, " (" + status.texts.front() + ')');
+        if (!status.texts.empty())
+            text += revealing(status.fact, " (" + status.texts.front() + ')');
     };
     for (const Shard& shard : world.shards) {
         text += world.setup->label(shard.server);
