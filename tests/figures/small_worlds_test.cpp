@@ -12,7 +12,7 @@ TEST(ClocksFigure, AnArrowGoesAroundAnEventOnItsWay) {
 }
 
 TEST(DetectorFigure, OnePhiCurveGetsATallLane) {
-    const ScriptedPicture picture("topic detector\nservers 2",
+    const ScriptedPicture picture("topic detector\nservers 2\nrun 2 s",
                                   {.size = {900, 640}, .caption = false, .panels = {"phi"}});
     EXPECT_GT(boundsOf(picture.mark("phi/S2")).height, 350);
 }

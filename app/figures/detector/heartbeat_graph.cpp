@@ -7,7 +7,7 @@
 namespace lockstep::figures::detector {
 namespace {
 
-constexpr double noteWidth = 96;  // of the pills below the nodes
+constexpr double noteWidth = 96;  // of the pills at the nodes
 constexpr double noteOffset = 18;
 constexpr double heartRadius = 10;
 constexpr std::size_t maxHeartbeatLabels = 4;
@@ -21,7 +21,7 @@ public:
           world_(step_.after),
           area_(area),
           rows_(world_, area) {
-        const double largest = std::min(0.16 * area.width, 40.0);
+        const double largest = std::clamp(0.14 * area.width, 27.0, 40.0);
         radius_ = std::max(15.0, std::min(0.3 * rows_.pitch, largest));
         hasNotes_ = rows_.pitch - 2 * radius_ >= 2 * noteOffset;
         monitor_.radius = std::max(radius_, std::min(largest, 32.0));
@@ -52,8 +52,10 @@ private:
         const double halfWidth = pillSize(text).width / 2;
         const double x =
             std::min(std::max(node.center.x, area_.x + halfWidth), area_.right() - halfWidth);
+        // On the side away from the node's link.
+        const double side = node.center.y < monitor_.center.y - 1 ? -1 : 1;
         Mark& mark = addMark(figure_, {"note", step_.name(id)}, Role::note,
-                             {x, node.center.y + node.radius + noteOffset},
+                             {x, node.center.y + side * (node.radius + noteOffset)},
                              step_.label(id) + ": " + text + '.');
         mark.of = {"server", step_.name(id)};
         mark.reveals = "SERVER.process";

@@ -14,6 +14,7 @@ constexpr double laneHeadHeight = 22;
 constexpr double laneNoteHeight = 18;
 constexpr double pitchForHead = 46;  // with less, name and verdict are beside the timeline
 constexpr double pitchForNote = 66;
+constexpr double pitchForPhiNote = 100;
 constexpr double verdictWidth = 74;
 constexpr double phiHeadroom = 1.15;  // the curve is cut off at this multiple of the threshold
 constexpr std::size_t maxHearts = 60;
@@ -85,6 +86,7 @@ private:
 
     std::string rule() const {
         if (!world_.cluster.up(core::watcher)) return "Nothing: the monitor is down";
+        if (world_.paused(core::watcher)) return "Paused, so no new verdicts";
         if (!isPhi_) return "Suspect after " + shortTime(timeoutInForce(world_)) + " of silence";
         return "Suspect when phi reaches " + text::decimal(core::thresholdOf(world_.settings), 1);
     }
@@ -134,7 +136,7 @@ private:
     }
 
     void addLane(ServerId id) {
-        const bool hasNote = rows_.pitch >= pitchForNote;
+        const bool hasNote = rows_.pitch >= (isPhi_ ? pitchForPhiNote : pitchForNote);
         const double height =
             isPhi_ ? rows_.pitch - (hasNote ? 12 : 6) : std::min(rows_.pitch - 4, 92.0);
         const double top = rows_.middleOf(id) - height / 2;
@@ -156,7 +158,8 @@ private:
                  stroked(Ink::line, 1.4));
         if (isPhi_) {
             addPhiCurve(mark, id, track.y + 2, y);
-            if (hasNote) addPhiNotes(mark, id, track.bottom() + laneNoteHeight / 2);
+            if (hasHeads_) addPhiValue(mark, id, namePlace.y);
+            if (hasNote) addUsualGap(mark, id, track.bottom() + laneNoteHeight / 2);
         } else {
             addSilences(mark, id, track, hasNote);
         }
@@ -303,8 +306,7 @@ private:
         mark.add("curve", line, stroked(Ink::accent, 2)).reveals = "SERVER.phi";
     }
 
-    // Phi, and the learned gaps that it is calculated from.
-    void addPhiNotes(Mark& mark, ServerId id, double y) const {
+    void addPhiValue(Mark& mark, ServerId id, double y) const {
         constexpr double maxShown = 99;
         const double phi = core::phiOf(world_, id);
         const std::string value = phi > maxShown ? "phi > 99" : "phi = " + text::decimal(phi, 1);
@@ -312,6 +314,10 @@ private:
                    Anchor::end)
             .reveals = "SERVER.phi";
         mark.description += revealing("SERVER.phi", " Its " + value + '.');
+    }
+
+    // What phi is calculated from.
+    void addUsualGap(Mark& mark, ServerId id, double y) const {
         if (world_.watch(id).heard.empty()) return;
         const core::Gaps gaps = core::gapsOf(world_.watch(id), world_.settings);
         const auto time = [](double micros) { return shortTime(Duration(std::llround(micros))); };

@@ -37,9 +37,9 @@ std::vector<Belief> beliefsOf(const Step& step, ServerId id, bool isCrowded) {
 
     std::vector<Belief> beliefs;
     if (!suspected.empty()) {
-        const std::string whom =
-            suspected.size() == 1 ? suspected.front() : std::to_string(suspected.size());
-        beliefs.push_back({"suspects", "suspects " + whom, Ink::candidate, beliefFact, firstDue});
+        const std::string claim = suspected.size() == 1 ? "suspects " + suspected.front()
+                                                        : text::count(suspected.size(), "suspect");
+        beliefs.push_back({"suspects", claim, Ink::candidate, beliefFact, firstDue});
     }
     if (!dead.empty()) {
         const std::string claim = dead.size() == 1 ? dead.front() + " is dead"
@@ -99,15 +99,18 @@ void addSwimRing(Figure& figure, const Moment& moment, const Rect& area) {
     const auto& cluster = step.after.cluster;
     const bool isCrowded = cluster.size() > maxRoomyMembers;
     const double radius = isCrowded ? 18 : std::clamp(area.height / 12, 27.0, 36.0);
-    // The outline of a partition's side needs a margin around the nodes.
-    const double top = radius + 20;
+    // The outline of a partition's side needs a margin around the nodes, and in a crowded ring so
+    // do the trails of messages between neighbors.
+    const double top = radius + (isCrowded ? 40 : 20);
     const double side = std::max(beliefWidth / 2, 0.13 * area.width);
     const bool endsInOneNode = !isCrowded && cluster.size() % 2 == 0;
-    const double bottom = endsInOneNode ? top : radius + 3 * beliefPitch + 4;
+    const double bottom = endsInOneNode ? top : radius + (isCrowded ? 2 : 3) * beliefPitch + 6;
     const Rect inner{area.x + side, area.y + top, area.width - 2 * side,
                      area.height - top - bottom};
 
     ServerRing ring{{}, area, radius + 4, cluster.partitioned};
+    std::vector<Rect> notes;
+    notes.reserve(cluster.size());
     for (const Point& place : ringPlaces(cluster.size(), inner)) {
         const ServerId id = serverAt(ring.size());
         addServer(figure, step, id, place, radius);
@@ -115,10 +118,10 @@ void addSwimRing(Figure& figure, const Moment& moment, const Rect& area) {
         const bool isBeside = !isCrowded && std::abs(place.x - inner.center().x) < radius;
         const Point first = isBeside ? place + Point{radius + beliefWidth / 2, -beliefPitch}
                                      : place + Point{0, radius + 16};
-        const Rect notes = addBeliefs(figure, step, id, first, isCrowded);
+        notes.push_back(addBeliefs(figure, step, id, first, isCrowded));
         const Machine& machine = cluster.machine(id);
-        ring.servers.push_back(
-            {step.name(id), place, notes, machine.up, machine.cutTo, machine.group});
+        ring.servers.push_back({step.name(id), place, isCrowded ? Rect{} : notes.back(), machine.up,
+                                machine.cutTo, machine.group});
     }
     addSides(figure, ring);
     addLinks(figure, ring);
@@ -139,6 +142,9 @@ void addSwimRing(Figure& figure, const Moment& moment, const Rect& area) {
     }
     addLostMessages(
         figure, ring, step.events, [&](MessageId id) { return traffic.findEarlier(id); }, labels);
+    // In a crowded ring the messages cannot avoid the notes, but their labels still do.
+    for (std::size_t i = 0; i < notes.size(); ++i)
+        ring.servers[i].plate = notes[i];
     addLabels(figure, ring, std::move(labels), traffic.until);
 }
 

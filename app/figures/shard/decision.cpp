@@ -72,9 +72,8 @@ std::vector<DecisionLine> routingSteps(const core::World& world, const core::Dir
                 owner(lookup)};
     }
     if (world.dials.scheme == core::Scheme::ring) {
-        return {{"Hash the key", fmt::format("xxHash64(\"{}\")", key)},
-                {"Place it",
-                 "position on the ring =", text::decimal(100 * ringFraction(place), 1) + '%'},
+        return {{"Hash the key", fmt::format("xxHash64(\"{}\") is at", key),
+                 text::decimal(100 * ringFraction(place), 1) + '%'},
                 owner("next point on the ring")};
     }
     if (world.dials.scheme == core::Scheme::range)
