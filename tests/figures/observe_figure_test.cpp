@@ -8,10 +8,42 @@ namespace {
 
 TEST(ObserveFigure, AnOpenQuestionHidesWhoIsSlowAndWhatTheBucketsShow) {
     ScriptedPicture picture("topic observe\nslow stock x10\nrequest\nrun 2 s");
-    EXPECT_TRUE(picture.says("slow ×10") && picture.says("shown as"));
+    EXPECT_TRUE(picture.says("stock is slow ×10", "faults"));
+    EXPECT_TRUE(picture.says("took 400 ms", "server/stock"));
+    EXPECT_TRUE(picture.says("400 ms on the critical path", "span/3"));
+    EXPECT_TRUE(picture.says("waiting for stock", "span/2"));
+    EXPECT_TRUE(picture.says("450 ms", "p95"));
     picture.hush();
-    EXPECT_FALSE(picture.says("slow") || picture.says("shown as"));
-    EXPECT_TRUE(picture.says("p95"));
+    EXPECT_FALSE(picture.says("slow") || picture.says("critical") || picture.says("waiting for"));
+    EXPECT_FALSE(picture.says(" ms", "server/") || picture.says(" ms", "span/"));
+    EXPECT_FALSE(picture.says("450 ms", "p95"));
+    EXPECT_TRUE(picture.says("True p95", "p95"));
+}
+
+TEST(ObserveFigure, TheGraphMarksTheCallsThatTheUserWaitedFor) {
+    const ScriptedPicture picture("topic observe\nrequest\nrun 1 s");
+    const auto isCritical = [&](const char* from, const char* to) {
+        return findMark(picture.figure, drawing::ItemId::link(from, to).child("critical").key());
+    };
+    EXPECT_TRUE(isCritical("cart", "stock"));
+    EXPECT_TRUE(isCritical("front", "pay"));
+    EXPECT_FALSE(isCritical("pay", "mail"));
+}
+
+TEST(ObserveFigure, TheGraphShowsWhoWorksAndWhoWaitsUnderTheirStoryNames) {
+    const ScriptedPicture picture(
+        "topic observe\nlabel stock Depot\nlatency 10 ms\nrequest\nrun 60 ms");
+    EXPECT_TRUE(picture.says("Depot: working", "server/stock"));
+    EXPECT_TRUE(picture.says("cart: waiting", "server/cart"));
+    EXPECT_TRUE(picture.says("pay: idle", "server/pay"));
+    EXPECT_TRUE(picture.says("Depot", "span/3"));
+}
+
+TEST(ObserveFigure, AnAlertShowsTheNumbersThatItCompares) {
+    const std::string failure = "errors pay 100 %\nrequest\nrun 20 s";
+    EXPECT_TRUE(ScriptedPicture("topic observe\n" + failure).says("1 of 1 request failed", "rule"));
+    EXPECT_TRUE(ScriptedPicture("topic observe\nalert burn-rate\n" + failure)
+                    .says("1000, 1000 (limit 14.4)", "rule"));
 }
 
 TEST(ObserveFigure, AFailedResponseIsDrawnAsAnError) {
@@ -61,7 +93,7 @@ TEST(ObserveFigure, ASpanHangsFromTheParentThatItNames) {
 
 TEST(ObserveFigure, WhatIsTornOffStandsBelowTheTrace) {
     const ScriptedPicture picture("topic observe\npropagation cart off\nrequest\nrun 1 s");
-    EXPECT_TRUE(picture.says("torn off", "span/3"));
+    EXPECT_TRUE(picture.says("separate trace", "span/3"));
     EXPECT_GT(picture.mark("span/3").place.y, picture.mark("span/5").place.y);
     EXPECT_EQ(findMark(picture.figure, "branch/3"), nullptr);
 }

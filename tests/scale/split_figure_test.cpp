@@ -34,6 +34,12 @@ TEST(SplitDiagram, ShowsWhoWorksWaitsAndSends) {
                 ::testing::HasSubstr("20 ms serial + 20 ms parallel + 15 ms exchange"));
 }
 
+TEST(SplitDiagram, ShowsTheWorkersOfTheNextJobBelowThePreviousJob) {
+    const Lab lab("topic scale\ncontention 20 %\nsplit\nrun 1 s\nworkers 8");
+    EXPECT_EQ(descriptionOf(lab, "previous/1"), "W1 has finished.");
+    EXPECT_EQ(descriptionOf(lab, "worker/8"), "W8 is ready for the next job.");
+}
+
 TEST(SplitDiagram, GivesWayToTheNextActivity) {
     for (const char* next : {"job", "sweep 1..4", "points 1:2 2:3 3:4"}) {
         Lab lab("topic scale\nworkers 4\nsplit\nrun 1 s");

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-add_library(lockstep_figures_observe STATIC
-  log.cpp metrics.cpp observe_figure.cpp overview.cpp shop_map.cpp waterfall.cpp)
+add_library(lockstep_figures_observe STATIC alerts.cpp faults.cpp log.cpp metrics.cpp
+  observe_figure.cpp overview.cpp service_graph.cpp trace_rows.cpp waterfall.cpp)
 target_link_libraries(lockstep_figures_observe
   PUBLIC lockstep_figures_catalog PRIVATE lockstep_observe)

@@ -17,7 +17,8 @@ std::string stampText(Duration since) {
 void addLog(Figure& figure, const shop::World& world, shop::RequestNumber request,
             const Rect& area) {
     addMark(figure, "log", Role::decoration, area.corner())
-        .add(heading("title", "LOG, SORTED BY EACH SERVICE'S CLOCK", {0, 9}));
+        .write("title", "Log lines, sorted by timestamp", {0, 10}, size::label, Weight::semibold,
+               Ink::text);
     auto lines = shop::logOf(world, request);
     std::erase_if(lines, [](const shop::LogLine& line) { return line.isEnd; });
     const double pitch =
@@ -26,21 +27,22 @@ void addLog(Figure& figure, const shop::World& world, shop::RequestNumber reques
     double x = area.x;
     for (auto line = lines.begin(); line != lines.end(); ++line, x += pitch) {
         const shop::Span& span = world.span(line->span);
-        const std::string& name = world.setup->name(span.service);
+        const std::string name = world.setup->label(span.service);
         const std::string stamp = stampText(line->stamp - world.request(request).began);
         const bool isEarly = std::any_of(line, lines.end(), [&](const shop::LogLine& later) {
             return later.span == span.parent;
         });
         Mark& mark = addMark(figure, {"log", line->span}, Role::note, {x, area.y + 16}, name);
         mark.description += " begins at " + stamp + " by its clock.";
-        mark.of = {"server", name};
+        mark.of = {"server", world.setup->name(span.service)};
+        mark.reveals = "log.REQUEST";
         mark.add(
             "plate", Box{{0, 0, pitch - 4, 36}, 6},
             isEarly ? outlined(Ink::no.soft(), Ink::no, 2) : outlined(Ink::panel, Ink::line, 1.2));
         mark.label("name", name, {middle, 11}, size::label, Weight::semibold, Ink::text);
         mark.label("stamp", stamp, {middle, 26}, size::small, Weight::regular, Ink::text);
         if (!isEarly) continue;
-        const std::string& caller = world.setup->name(world.span(span.parent).service);
+        const std::string caller = world.setup->label(world.span(span.parent).service);
         mark.label("early", "before " + caller, {middle, 45}, size::small, Weight::medium, Ink::no);
         mark.description += " That is before " + caller + ", which called it.";
     }

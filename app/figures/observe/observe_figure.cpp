@@ -30,13 +30,13 @@ shop::RequestNumber shownRequest(const shop::World& world) {
 std::string descriptionOf(const shop::World& world) {
     if (world.isRecorded()) return text::join(recordedCounts(world), ", ") + '.';
     const shop::Count total = world.tally.total();
-    return std::to_string(world.requests.size()) + " requests so far, of which " +
-           std::to_string(total.bad) + " failed. The page is " +
+    return text::count(world.requests.size(), "request") + " so far, of which " +
+           std::to_string(total.bad) + " failed. The alert is " +
            (world.alerts.page.firing ? "firing." : "quiet.");
 }
 
 std::vector<Panel> recordedPanels(const Step& step, shop::RequestNumber request, Panel trace) {
-    trace.placements = {{Dock::center, {400, 220}, {868, 340}}};
+    trace.placements = {{Dock::center, {372, 220}, {700, 340}}};
     if (request == 0 || !needsOverview(step.after)) return {std::move(trace)};
     return {{"summary",
              {{Dock::top, {372, 16}}},
@@ -64,30 +64,35 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
     const auto drawWith = [&world](auto* add) {
         return [&world, add](Figure& figure, const Rect& area) { add(figure, world, area); };
     };
-    const auto drawShop = [&moment](Figure& figure, const Rect& area) {
-        addShop(figure, moment, area);
+    const auto drawGraph = [&moment, request](Figure& figure, const Rect& area) {
+        addServiceGraph(figure, moment, request, area);
     };
     const auto drawLog = [&world, request](Figure& figure, const Rect& area) {
         if (request != 0) addLog(figure, world, request, area);
     };
-    trace.placements = {{Dock::center, {340, aboutClocks ? 160.0 : 190.0}, {600, 280}}};
+    trace.placements = {{Dock::center, {340, 152}, {600, 206}}};
     trace.kind = essentialIf(aboutTrace);
-    const std::vector<Placement> strip{{Dock::center, {340, 66}}};
     const auto buckets = static_cast<double>(world.services[0].shown.buckets().size());
-    const double bars = 46 + 14 * buckets;
-    return {{"services", {{Dock::top, {372, 96}, {868, 170}}}, drawShop},
-            std::move(trace),
-            {"histogram",
-             {{Dock::right, {220, bars}, {250, 46 + 22 * buckets}},
-              {Dock::center, {340, std::max(200.0, bars)}, {600, 280}}},
-             drawWith(addHistogram),
-             essentialIf(aboutBuckets)},
-            {"alerts",
-             {{Dock::right, {220, 80}}, {Dock::center, {340, 90}, {600, 100}}},
-             drawWith(addAlerts),
-             essentialIf(aboutAlerts)},
-            aboutAlerts ? Panel{"score", strip, drawWith(addScore)}
-                        : Panel{"log", strip, drawLog, essentialIf(aboutClocks)}};
+    const double bars = 50 + 14 * buckets;
+    return {
+        {"services", {{Dock::top, {372, 160}, {680, 216}}}, drawGraph, essentialIf(!aboutClocks)},
+        std::move(trace),
+        {"histogram",
+         {{Dock::right, {240, bars}, {250, bars + 8 * buckets}},
+          {Dock::center, {340, bars}, {600, bars + 16 * buckets}}},
+         drawWith(addHistogram),
+         essentialIf(aboutBuckets)},
+        {"alerts",
+         {{Dock::right, {270, 88}}, {Dock::center, {340, 88}, {600, 104}}},
+         drawWith(addAlerts),
+         essentialIf(aboutAlerts)},
+        {"budget",
+         {{Dock::right, {240, 46}}, {Dock::bottom, {340, 46}, {600, 64}}},
+         drawWith(addBudget),
+         PanelKind::optional},
+        aboutAlerts ? Panel{"score", {{Dock::bottom, {340, 72}, {600, 84}}}, drawWith(addScore)}
+                    : Panel{"log", {{Dock::center, {340, 66}}}, drawLog, essentialIf(aboutClocks)},
+        {"faults", {{Dock::bottom, {340, 18}}}, drawWith(addFaults), PanelKind::optional}};
 }
 
 Diagram diagram(const Moment& moment, const ViewState& view) {
@@ -109,8 +114,8 @@ Figure legend(Size room) {
     const auto bar = [](Ink ink, bool waited, bool failed) {
         return [=](Mark& mark) {
             mark.add("bar", Box{{-32, -6, 64, 12}, 3}, outlined(ink.soft(), ink, 1.2));
-            if (waited) mark.add("waited", segment({-20, 0}, {20, 0}), stroked(Ink::accent, 4));
-            if (failed) mark.add("cross", crossGlyph({-22, 0}, 4), stroked(Ink::no, 1.8));
+            if (waited) mark.add("waited", Box{{-20, -6, 40, 12}}, filled(Ink::accent));
+            if (failed) mark.add("cross", crossGlyph({-38, 0}, 6), stroked(Ink::no, 1.8));
         };
     };
     return legendOf(
@@ -118,15 +123,16 @@ Figure legend(Size room) {
         {{"",
           {{"A span", "what one service did for the request", bar(Ink::follower, false, false)},
            {"The critical path", "what the user had to wait for", bar(Ink::follower, true, false)},
-           {"It failed", "which need not be why the request did", bar(Ink::no, false, true)},
-           {"Torn off", "it got no header, and is in another trace",
+           {"A failed span", "not always why the request failed", bar(Ink::no, false, true)},
+           {"A separate trace", "the call had no traceparent header",
             bar(Ink::candidate, false, false)},
            {"Adjusted", "shifted by this much to correct clock skew",
             [](Mark& mark) {
                 mark.label("shift", "+40 ms", {}, size::small, Weight::semibold, Ink::candidate);
             }},
-           {"A call", "with the header traceparent", packetIcon(PacketLook::request, Ink::request)},
-           {"An answer", "the caller goes on", packetIcon(PacketLook::yes, Ink::yes)},
+           {"A request", "carries the traceparent header",
+            packetIcon(PacketLook::request, Ink::request)},
+           {"A response", "the caller continues", packetIcon(PacketLook::yes, Ink::yes)},
            {"An error", "the caller fails as well", packetIcon(PacketLook::no, Ink::no)}}}},
         room, {.mostColumns = 2});
 }
@@ -155,6 +161,8 @@ void addTo(FigureCatalog& catalog) {
     figures.legend = legend;
     figures.charts = charts();
     figures.emblem = emblem;
+    figures.stateFacts = {"took.REQUEST", "log.REQUEST", "SERVER.PERCENTILE",
+                          "budget",       "page",        "ticket"};
     figures.pace = 0.1;
     figures.opening = "topic observe\narrivals 2\n";
     figures.isImported = [](const Moment& moment) {

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The shop above, the trace of one request below, and what its metrics and alerts make of all.
+// The panels of the observability topic: the service graph, the trace of one request, and the log,
+// metrics and alerts.
 #pragma once
 
+#include "figures/graph.h"
 #include "figures/packets.h"
 #include "observe/world.h"
 
@@ -11,8 +13,14 @@ namespace shop = lockstep::observe;
 
 using Step = StepOf<shop::World>;
 
-// Who asks whom, and what is on its way.
-void addShop(Figure& figure, const Moment& moment, const Rect& area);
+// Durations tell which service is slow, so they count as revealing it.
+inline constexpr std::string_view blameFact = "blame.REQUEST";
+inline constexpr std::string_view criticalFact = "critical.REQUEST";
+
+// The durations and the critical path are those of `request`, which may be 0.
+void addServiceGraph(Figure& figure, const Moment& moment, shop::RequestNumber request,
+                     const Rect& area);
+void addFaults(Figure& figure, const shop::World& world, const Rect& area);
 
 // The spans of a request below each other, over its time; what its user waited for is marked.
 // `scrolled` is ViewState::firstColumn.
@@ -21,6 +29,7 @@ void addWaterfall(Figure& figure, const Step& step, shop::RequestNumber request,
 
 // Like shortTime, but also for microseconds and for long times.
 std::string spanTime(Duration time);
+std::string signedTime(Duration time);
 
 // Whether all recorded spans have been played.
 inline bool isPlayedThrough(const shop::World& world) {
@@ -41,9 +50,10 @@ void addLog(Figure& figure, const shop::World& world, shop::RequestNumber reques
 
 // The front service's latency histogram, with its true and estimated 95th percentile.
 void addHistogram(Figure& figure, const shop::World& world, const Rect& area);
-// The paging rule, the error budget, and whether the alerts are firing.
+// The paging rule, the numbers that it compares, and whether the alerts are firing.
 void addAlerts(Figure& figure, const shop::World& world, const Rect& area);
-// How the alert did when it was tried out.
+void addBudget(Figure& figure, const shop::World& world, const Rect& area);
+// How the alert performed in its test.
 void addScore(Figure& figure, const shop::World& world, const Rect& area);
 
 }  // namespace lockstep::figures::observe

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <cmath>
-#include <set>
 
-#include "figures/observe/scene.h"
+#include "figures/observe/trace_rows.h"
 #include "kernel/characters.h"
 #include "observe/trace.h"
 
@@ -10,80 +9,21 @@ namespace lockstep::figures::observe {
 namespace {
 
 constexpr double leastRow = 18;
-constexpr double mostRow = 36;
-constexpr double headHeight = 26;
-constexpr double barHeight = 12;
+constexpr double mostRow = 76;
+constexpr double headHeight = 30;
+constexpr double maxBarHeight = 30;
+constexpr std::size_t maxAnnotatedRows = 12;  // longer traces get no explanations in their bars
+constexpr Size cardPadding{8, 6};
 constexpr double indent = 11;
 constexpr std::size_t deepest = 8;  // deeper spans are indented no further
 
 // The least round number that is not below.
 double roundUp(double value) {
     const double power = std::pow(10, std::floor(std::log10(std::max(value, 1.0))));
-    for (const double step : {1.0, 1.2, 2.0, 3.0, 5.0}) {
+    for (const double step : {1.0, 1.2, 1.6, 2.0, 3.0, 4.0, 6.0, 8.0}) {
         if (step * power >= value) return step * power;
     }
     return 10 * power;
-}
-
-struct Row {
-    shop::SpanNumber span = 0;
-    std::size_t depth = 0;
-    std::size_t parent = 0;  // its row, unless the depth is 0
-};
-
-// Each span of a request below its parent, and siblings in order of adjusted start time. Spans
-// that lost the trace context have no parent, and come last.
-std::vector<Row> rowsOf(const shop::World& world, const shop::Request& request,
-                        const shop::AdjustedTrace& trace) {
-    using Edge = std::pair<shop::SpanNumber, std::size_t>;  // a parent, and its child's rank
-    std::vector<Edge> edges;
-    for (const shop::AdjustedSpan& span : trace.spans()) {
-        const shop::SpanNumber parent = world.span(span.number).parent;
-        edges.emplace_back(trace.contains(parent) ? parent : 0, edges.size());
-    }
-    std::sort(edges.begin(), edges.end());
-    std::vector<Row> rows;
-    std::vector<Row> pending;
-    const auto pushChildren = [&](shop::SpanNumber parent, std::size_t depth, std::size_t row) {
-        auto edge = std::lower_bound(edges.begin(), edges.end(), Edge{parent + 1, 0});
-        while (edge != edges.begin() && (--edge)->first == parent)
-            pending.push_back({trace.spans()[edge->second].number, depth, row});
-    };
-    pushChildren(0, 0, 0);
-    std::stable_partition(pending.begin(), pending.end(),
-                          [&](const Row& row) { return row.span != request.firstSpan; });
-    while (!pending.empty()) {
-        rows.push_back(pending.back());
-        pending.pop_back();
-        pushChildren(rows.back().span, rows.back().depth + 1, rows.size() - 1);
-    }
-    return rows;
-}
-
-// The first row and the longest others, `count` in all, each below its nearest remaining ancestor.
-std::vector<Row> longestRows(const std::vector<Row>& rows, const shop::AdjustedTrace& trace,
-                             std::size_t count) {
-    std::vector<std::pair<Duration, std::size_t>> longestFirst;
-    for (std::size_t i = 1; i < rows.size(); ++i) {
-        const shop::AdjustedSpan& span = trace[rows[i].span];
-        longestFirst.emplace_back(span.began - span.ended, i);
-    }
-    const auto cutoff = longestFirst.begin() + static_cast<std::ptrdiff_t>(count - 1);
-    std::nth_element(longestFirst.begin(), cutoff, longestFirst.end());
-    std::set<std::size_t> chosen{0};
-    for (auto entry = longestFirst.begin(); entry != cutoff; ++entry)
-        chosen.insert(entry->second);
-
-    std::vector<Row> kept;
-    // For each row, the depth and parent that a kept child of it gets.
-    std::vector<Row> below(rows.size());
-    for (std::size_t i = 0; i < rows.size(); ++i) {
-        if (rows[i].depth > 0) below[i] = below[rows[i].parent];
-        if (!chosen.contains(i)) continue;
-        kept.push_back({rows[i].span, below[i].depth, below[i].parent});
-        below[i] = {0, below[i].depth + 1, kept.size() - 1};
-    }
-    return kept;
 }
 
 // A span's name can be pages of SQL. A label needs only its start, on one line.
@@ -95,10 +35,6 @@ std::string labelText(std::string_view name, double width) {
         text.begin(), text.end(), [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ' ');
     if (text.size() > maxAbbreviated) return elided(text, width, size::label, Weight::medium);
     return Names({text}).shortened(text, width, size::label, Weight::medium);
-}
-
-std::string signedTime(Duration time) {
-    return time < Duration{} ? "−" + spanTime(-time) : '+' + spanTime(time);
 }
 
 double indentOf(const Row& row) {
@@ -124,7 +60,7 @@ public:
         const double minLength = world_.isRecorded() ? 20 : 200'000;
         axisLength_ = roundUp(std::max(static_cast<double>(length.count()), minLength));
         // Room for any name, so that no bar moves when a span begins or the trace is scrolled.
-        left_ = area.x + (world_.isRecorded() ? std::max(146.0, area.width * 0.3) : 70);
+        left_ = area.x + (world_.isRecorded() ? std::max(146.0, area.width * 0.3) : 76);
         addHead(request, end - request_.began);
     }
 
@@ -137,6 +73,9 @@ public:
         const auto fit = static_cast<std::size_t>(std::max(2.0, room / pitch_ + 0.01));
         const std::size_t shown = std::min(fit, rows_.size());
         if (shown < rows_.size()) scroll(scrolled, shown);
+        isAnnotated_ = shown == rows_.size() && shown <= maxAnnotatedRows;
+        addHandovers();
+        addNow();
         addRow(0);
         for (std::size_t i = 1; i < shown; ++i)
             addRow(skipped_ + i);
@@ -194,19 +133,19 @@ private:
     }
     double xOf(lockstep::Time time) const {
         const auto since = static_cast<double>((time - origin_).count());
-        return left_ + (area_.right() - 46 - left_) * since / axisLength_;
+        return left_ + (area_.right() - 50 - left_) * since / axisLength_;
     }
     std::string nameOf(const shop::Span& span) const {
         const std::string_view name = world_.setup->symbols.text(span.name);
-        const std::string& service = world_.setup->name(span.service);
+        const std::string service = world_.setup->label(span.service);
         return name.empty() ? service : service + "  " + std::string(name);
     }
 
     std::string titleOf(shop::RequestNumber request) const {
         const std::string number = std::to_string(request);
-        if (!world_.isRecorded()) return "TRACE OF REQUEST " + number;
+        if (!world_.isRecorded()) return "Trace of request " + number;
         const bool isSlowest = isPlayedThrough(world_) && world_.requests.size() > 1;
-        return "TRACE " + number + (isSlowest ? " (THE SLOWEST)" : "");
+        return "Trace " + number + (isSlowest ? " (the slowest)" : "");
     }
 
     // All ticks use the unit that suits the length of the axis.
@@ -217,16 +156,19 @@ private:
     }
 
     void addHead(shop::RequestNumber request, Duration lasted) {
-        Mark& head = addMark(figure_, "trace", Role::decoration, area_.corner());
-        head.add(heading("title", titleOf(request), {0, 12}));
+        Mark& head = addMark(figure_, "trace", Role::decoration, Layer::backdrop, area_.corner());
+        addCard(head, {-cardPadding.width, -cardPadding.height, area_.width + 2 * cardPadding.width,
+                       area_.height + 2 * cardPadding.height});
+        head.write("title", titleOf(request), {0, 12}, size::label, Weight::semibold, Ink::text);
         const bool isTimed = !world_.span(request_.firstSpan).details.incomplete;
         const std::string state = request_.open         ? "open for "
                                   : !isTimed            ? "root took at least "
                                   : request_.failed     ? "failed after "
                                   : world_.isRecorded() ? "root took "
                                                         : "answered after ";
-        head.write("state", state + spanTime(lasted), {area_.width - 12, 12}, size::label,
-                   Weight::semibold, request_.failed ? Ink::no : Ink::text, Anchor::end);
+        head.write("state", revealing("took.REQUEST", state + spanTime(lasted)),
+                   {area_.width - 4, 12}, size::label, Weight::semibold,
+                   request_.failed ? Ink::no : Ink::text, Anchor::end);
         for (int i = 0; i <= 4; i += area_.right() - left_ < 300 ? 2 : 1) {
             const lockstep::Time at =
                 origin_ + Duration(static_cast<std::int64_t>(axisLength_ * i / 4));
@@ -239,18 +181,95 @@ private:
         }
     }
 
-    // Its stretches of the critical path, as one line below the bar.
-    Path waitedFor(shop::SpanNumber number, double y) const {
-        Path path;
+    double barHeight() const { return std::min(maxBarHeight, pitch_ * 0.74); }
+
+    // The critical path passes from one span to the next along these lines.
+    void addHandovers() {
+        if (!isAnnotated_) return;
+        const auto rowY = [&](shop::SpanNumber span) {
+            const auto row = std::find_if(rows_.begin(), rows_.end(),
+                                          [&](const Row& one) { return one.span == span; });
+            return yOf(static_cast<std::size_t>(row - rows_.begin()));
+        };
+        Path lines;
+        for (std::size_t i = 1; i < path_.size(); ++i) {
+            const bool isDrawn =
+                std::count_if(rows_.begin(), rows_.end(), [&](const Row& row) {
+                    return row.span == path_[i - 1].span || row.span == path_[i].span;
+                }) == 2;
+            if (!isDrawn) continue;
+            lines.moveTo({xOf(path_[i - 1].to), rowY(path_[i - 1].span)})
+                .lineTo({xOf(path_[i].from), rowY(path_[i].span)});
+        }
+        if (lines.steps.empty()) return;
+        Mark& mark = addMark(figure_, {"trace", "handovers"}, Role::decoration, Layer::packets);
+        mark.reveals = criticalFact;
+        mark.add("lines", lines, stroked(Ink::accent, 2));
+    }
+
+    void addNow() {
+        if (!request_.open) return;
+        const double top = area_.y + headHeight;
+        Mark& mark = addMark(figure_, "now", Role::decoration, Layer::links,
+                             {xOf(trace_[request_.firstSpan].ended), top});
+        mark.add("line", segment({}, {0, area_.bottom() - 14 - top}), stroked(Ink::accent, 1.4));
+        mark.label("label", "now", {0, -7}, size::small, Weight::semibold, Ink::accent);
+    }
+
+    // Fills the parts of a bar that are on the critical path. Returns the longest of them.
+    std::optional<shop::Stretch> addCriticalParts(Mark& mark, shop::SpanNumber number) const {
+        std::vector<std::pair<double, double>> parts;
+        std::optional<shop::Stretch> longest;
         for (const shop::Stretch& stretch : path_) {
             if (stretch.span != number) continue;
             const double from = xOf(stretch.from);
-            // Thousands of stretches that touch are one line.
-            if (path.steps.empty() || from > path.steps.back().to.x)
-                path.moveTo({from, y}).lineTo({from, y});
-            path.steps.back().to.x = std::max(xOf(stretch.to), from + 1);
+            // Thousands of stretches that touch are one part.
+            if (parts.empty() || from > parts.back().second) parts.emplace_back(from, from);
+            parts.back().second = std::max(xOf(stretch.to), from + 1);
+            if (!longest || stretch.to - stretch.from > longest->to - longest->from)
+                longest = stretch;
         }
-        return path;
+        const double half = barHeight() / 2;
+        Path path;
+        for (const auto& [from, to] : parts)
+            path.moveTo({from, -half})
+                .lineTo({to, -half})
+                .lineTo({to, half})
+                .lineTo({from, half})
+                .close();
+        if (longest) mark.add("waited", path, filled(Ink::accent)).reveals = criticalFact;
+        return longest;
+    }
+
+    // Writes the first label that fits between two times.
+    void addBarLabel(Mark& mark, const std::string& key, lockstep::Time from, lockstep::Time to,
+                     const std::vector<std::string>& labels, Ink ink, std::string_view fact) const {
+        for (const std::string& label : labels) {
+            if (textWidth(label, size::small, Weight::semibold) > xOf(to) - xOf(from) - 6) continue;
+            mark.label(key, revealing(fact, label), {(xOf(from) + xOf(to)) / 2, 0}, size::small,
+                       Weight::semibold, ink)
+                .reveals = criticalFact;
+            return;
+        }
+    }
+
+    // Says inside a bar what the span was doing: its own work, or waiting for a child.
+    void explainBar(Mark& mark, shop::SpanNumber number, const shop::Stretch& longest) const {
+        const std::string time = spanTime(longest.to - longest.from);
+        addBarLabel(mark, "own", longest.from, longest.to, {time + " on the critical path", time},
+                    Ink::accent.on(), blameFact);
+        lockstep::Time free = trace_[number].began;
+        for (const Row& row : rows_) {
+            const shop::Span& child = world_.span(row.span);
+            const auto isChild = [&](const shop::Stretch& one) { return one.span == row.span; };
+            if (child.parent != number || std::none_of(path_.begin(), path_.end(), isChild))
+                continue;
+            const lockstep::Time from = std::max(free, trace_[row.span].began);
+            free = std::min(trace_[row.span].ended, trace_[number].ended);
+            addBarLabel(mark, "waiting-" + std::to_string(row.span), from, free,
+                        {"waiting for " + world_.setup->label(child.service), "waiting"},
+                        Ink::muted, {});
+        }
     }
 
     // A line from its parent's name to its own. Apart from the span, which is touched in its own
@@ -274,20 +293,23 @@ private:
         const double before = from - left_;
         const double behind = area_.right() - to - 52;
         const double room = std::max(before, behind);
-        if (room < 46) return;
-        mark.write("torn", room > 150 ? "torn off: a trace of its own" : "torn off",
+        if (room < 60) return;
+        mark.write("torn", room > 165 ? "no header: a separate trace" : "new trace",
                    {before > behind ? from - 6 : area_.right(), 4}, size::small, Weight::semibold,
                    Ink::candidate, Anchor::end);
     }
 
-    // Says what is unusual about a span, beside its bar: after it if there is room, else before
-    // it, and else on top of it. `to` is the end of the bar's duration label.
-    void addRemark(Mark& mark, shop::SpanNumber number, double from, double to) const {
+    std::string remarkOf(shop::SpanNumber number) const {
         const Duration adjustment = trace_[number].adjustment;
         std::string text = world_.span(number).details.orphan ? "parent missing" : "";
         if (adjustment != Duration{})
             text += (text.empty() ? "adjusted " : ", adjusted ") + signedTime(adjustment);
-        if (text.empty()) return;
+        return text;
+    }
+
+    // Says what is unusual about a span, beside its bar: after it if there is room, else before
+    // it, and else on top of it. `to` is the end of the bar's duration label.
+    void addRemark(Mark& mark, const std::string& text, double from, double to) const {
         const double width = textWidth(text, size::small, Weight::semibold);
         double x = to + 6;
         if (x + width > area_.right()) x = from - 14 - width;
@@ -303,16 +325,16 @@ private:
         return span.trace != world_.span(request_.firstSpan).trace;
     }
 
-    std::string describe(const Row& row) const {
+    Phrase describe(const Row& row) const {
         const shop::Span& span = world_.span(row.span);
         const shop::AdjustedSpan& adjusted = trace_[row.span];
         const std::string took = spanTime(adjusted.ended - adjusted.began);
-        std::string text = nameOf(span);
+        Phrase text = nameOf(span);
         if (span.details.incomplete) {
             text += span.failed ? " failed and has no duration." : " has no duration.";
         } else {
-            text += span.failed ? " failed after " : span.open ? " has worked for " : " took ";
-            text += took + '.';
+            text += span.failed ? " failed" : span.open ? " is running" : " finished";
+            text += revealing(blameFact, " after " + took) + '.';
         }
         if (span.details.orphan) {
             text += " Its parent is missing.";
@@ -347,18 +369,22 @@ private:
         const double width = std::max(2.0, xOf(adjusted.ended) - x);
         const Ink ink = span.failed ? Ink::no : isTorn(span) ? Ink::candidate : Ink::follower;
         const bool isEndKnown = !span.open && !span.details.incomplete;
-        mark.add("bar", Box{{x, -barHeight / 2, width, barHeight}, 3},
+        mark.add("bar", Box{{x, -barHeight() / 2, width, barHeight()}, 3},
                  outlined(ink.soft(), ink, 1.2, isEndKnown ? Dash::solid : Dash::dashed));
-        if (span.failed)
-            mark.add("cross", crossGlyph({width < 16 ? x - 6 : x + 8, 0}, 7),
-                     stroked(Ink::no, 1.8));
-        const Path waited = waitedFor(number, 0);
-        if (!waited.steps.empty())
-            mark.add("waited", waited, stroked(Ink::accent, 4)).reveals = "critical.REQUEST";
+        if (span.failed) mark.add("cross", crossGlyph({x - 7, 0}, 7), stroked(Ink::no, 1.8));
+        const auto critical = addCriticalParts(mark, number);
         const std::string took =
             span.details.incomplete ? "no end" : spanTime(adjusted.ended - adjusted.began);
-        mark.write("took", took, {x + width + 6, 4}, size::small, Weight::regular, Ink::muted);
-        addRemark(mark, number, x, x + width + 6 + textWidth(took, size::small));
+        mark.write("took", took, {x + width + 6, 4}, size::small, Weight::regular, Ink::muted)
+            .reveals = blameFact;
+        if (const std::string remark = remarkOf(number); !remark.empty()) {
+            addRemark(mark, remark, x, x + width + 6 + textWidth(took, size::small));
+        } else if (isAnnotated_ && critical) {
+            explainBar(mark, number, *critical);
+        } else if (isAnnotated_ && !request_.open && !isTorn(span)) {
+            addBarLabel(mark, "off-path", adjusted.began, adjusted.ended,
+                        {"not on the critical path"}, Ink::text, {});
+        }
         if (isTorn(span) && row.depth == 0) addTear(mark, x, x + width);
         const bool isNew = number > step_.before.spans.size();
         mark.lit = isNew || step_.before.span(number).open != span.open;
@@ -376,7 +402,8 @@ private:
     double left_ = 0;
     double pitch_ = leastRow;
     std::size_t skipped_ = 0;  // rows scrolled away
-    double axisLength_ = 0;    // microseconds
+    bool isAnnotated_ = false;
+    double axisLength_ = 0;  // microseconds
 };
 
 }  // namespace
@@ -391,13 +418,21 @@ std::string spanTime(Duration time) {
     return text::decimal(seconds / 86'400, 1) + " days";
 }
 
+std::string signedTime(Duration time) {
+    return time < Duration{} ? "−" + spanTime(-time) : '+' + spanTime(time);
+}
+
 void addWaterfall(Figure& figure, const Step& step, shop::RequestNumber request, const Rect& area,
                   std::uint32_t scrolled) {
-    if (request != 0) return Waterfall(figure, step, request, area).draw(scrolled);
+    const Rect inside{area.x + cardPadding.width, area.y + cardPadding.height,
+                      area.width - 2 * cardPadding.width, area.height - 2 * cardPadding.height};
+    if (request != 0) return Waterfall(figure, step, request, inside).draw(scrolled);
     const char* hint = step.after.isRecorded() ? "Step forward to play the first span."
                                                : "Send a request to see its trace here.";
-    addMark(figure, "trace", Role::note, area.center())
-        .write("quiet", hint, {}, size::body, Weight::regular, Ink::muted, Anchor::middle);
+    Mark& mark = addMark(figure, "trace", Role::note, Layer::backdrop, area.corner(), hint);
+    addCard(mark, {0, 0, area.width, area.height});
+    mark.label("quiet", hint, area.center() - area.corner(), size::body, Weight::regular,
+               Ink::muted);
 }
 
 }  // namespace lockstep::figures::observe

@@ -39,14 +39,18 @@ void addLaw(Figure& figure, const World& world, const Rect& area) {
     if (peak <= most.x) most.y = std::max(most.y, core::throughputOf(*fitted, peak));
 
     Plot plot(figure, area,
-              {elsewhere ? "LOAD" : "WORKERS", most.x * 1.02, "", elsewhere ? 0.0 : 1.0},
-              {elsewhere ? "THROUGHPUT (PER SECOND)" : "THROUGHPUT (JOBS/S)", most.y * 1.08});
+              {elsewhere ? "Load" : "Workers", most.x * 1.02, "", elsewhere ? 0.0 : 1.0},
+              {elsewhere ? "Throughput (per second)" : "Throughput (jobs/s)", most.y * 1.08});
     if (fitted) {
         const core::Law linear{0, 0, fitted->one};
         plot.curve("linear", lawCurve(linear, most.x), Ink::muted, Dash::dotted,
                    "Linear scaling, with no contention or coherency cost.");
+        const double reach = 0.8 * std::min(most.x, most.y / fitted->one);
+        const Point onLine{reach, reach * fitted->one};
+        if (onLine.y > 1.1 * core::throughputOf(*fitted, reach))
+            plot.name("linear", onLine, "linear", Ink::muted);
         plot.curve("law", lawCurve(*fitted, most.x), Ink::accent, Dash::solid,
-                   "The law that is nearest to the measurements: contention " +
+                   "The Universal Scalability Law, fitted to the measurements: contention " +
                        text::percent(fitted->contention, 2) + ", coherency " +
                        text::percent(fitted->coherency, 4) + '.');
         if (peak <= most.x) plot.peak(peak);
@@ -54,7 +58,7 @@ void addLaw(Figure& figure, const World& world, const Rect& area) {
     plot.dots("measured", measured, Ink::candidate,
               std::to_string(measured.size()) + " measurements.");
     const Point last = measured.back();
-    if (!elsewhere) plot.note("last", last, text::decimal(last.y, 1) + " jobs/s");
+    if (!elsewhere) plot.note("last", last, text::count(std::lround(last.x), "worker") + ": " + text::decimal(last.y, 1) + " jobs/s");
 }
 
 void addWaits(Figure& figure, const World& world, const Rect& area) {
@@ -64,7 +68,7 @@ void addWaits(Figure& figure, const World& world, const Rect& area) {
     const double service = static_cast<double>(world.settings.service.count()) / 1e6;
     const double most =
         std::max({12 * service, 1.25 * wait, 1.1 * waitWhenBusy(world, std::min(here, 0.95))});
-    Plot plot(figure, area, {"UTILIZATION", 100, "%"}, {"MEAN WAIT", most, " s"});
+    Plot plot(figure, area, {"Utilization", 100, "%"}, {"Mean wait", most, " s"});
     std::vector<Point> values;
     for (int percent = 0; percent < 1000; ++percent)
         values.push_back({percent / 10.0, waitWhenBusy(world, percent / 1000.0)});
@@ -74,10 +78,11 @@ void addWaits(Figure& figure, const World& world, const Rect& area) {
                Dash::solid, "What a job waits in theory, up to how busy the workers are now.");
     plot.curve("erlang", {values.begin() + reached, values.end()}, Ink::accent, Dash::solid,
                "How long a job waits on average by Erlang C.", "predicted.wait");
-    if (now.wait)
-        plot.dots("here", {{100 * here, wait}}, Ink::candidate,
-                  "Here the workers are busy for " + text::percent(here, 0) +
-                      " of the time, and a job waits for " + toText(*now.wait) + '.');
+    if (!now.wait) return;
+    plot.dots("here", {{100 * here, wait}}, Ink::candidate,
+              "Measured: the utilization is " + text::percent(here, 0) + ", and the mean wait is " +
+                  toText(*now.wait) + '.');
+    plot.name("here", {100 * here, wait}, "measured", Ink::candidate);
 }
 
 // What a client of a closed loop measures, and what users live through.
@@ -93,10 +98,15 @@ void addPercentiles(Figure& figure, const World& world, const Rect& area) {
         truth.push_back({double(percent), static_cast<double>(other->count()) / 1e6});
         most = std::max({most, 1.1 * measured.back().y, 1.1 * truth.back().y});
     }
-    Plot plot(figure, area, {"PERCENTILE", 100, "%"}, {"LATENCY", most, " s"});
+    Plot plot(figure, area, {"Percentile", 100, "%"}, {"Latency", most, " s"});
     plot.curve("truth", truth, Ink::no, Dash::dashed,
-               "In truth, with the jobs that the clients meant to send.");
-    plot.curve("measured", measured, Ink::accent, Dash::solid, "As the clients measure it.");
+               "The actual latency, including the jobs that the clients did not send.");
+    plot.curve("measured", measured, Ink::accent, Dash::solid, "The latency that the clients measure.");
+    if (measured.empty()) return;
+    constexpr std::size_t labeled = 84;  // the percentile at which the curves are named
+    const std::size_t at = std::min(labeled, measured.size() - 1);
+    plot.name("measured", measured[at], "measured", Ink::accent);
+    if (truth[at].y - measured[at].y > 0.2 * most) plot.name("truth", truth[at], "actual", Ink::no);
 }
 
 }  // namespace

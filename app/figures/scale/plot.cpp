@@ -44,9 +44,9 @@ void Plot::addAxes() {
         mark.label(key + "-words", text::decimal(x, 3) + across_.unit, from + Point{0, 13},
                    size::small, Weight::regular, Ink::muted);
     }
-    mark.add(heading("title-up", up_.title, {plot_.x - plotLeft + 8, plot_.y - 10}));
+    mark.add(words("title-up", up_.title, {plot_.x - plotLeft + 8, plot_.y - 10}, size::label, Weight::semibold, Ink::text));
     mark.add(
-        heading("title-across", across_.title, {plot_.right(), plot_.bottom() + 31}, Anchor::end));
+        words("title-across", across_.title, {plot_.right(), plot_.bottom() + 31}, size::label, Weight::semibold, Ink::text, Anchor::end));
 }
 
 void Plot::curve(const ItemId& id, const std::vector<Point>& values, Ink ink, Dash dash,
@@ -78,6 +78,16 @@ void Plot::note(const ItemId& id, Point value, const std::string& words) {
     const double down = place.y + 50 > plot_.bottom() || value.y > 0.88 * up_.most ? -16 : 22;
     addMark(figure_, id, Role::note, Layer::labels, place, words + '.')
         .label("words", words, {12, down}, size::body, Weight::bold, Ink::text, Anchor::end);
+}
+
+void Plot::name(const ItemId& id, Point value, const std::string& name, Ink ink,
+                std::string_view reveals) {
+    const double width = textWidth(name, size::small, Weight::semibold);
+    Point place = at(value.x, value.y) - Point{6, 9};
+    place = {std::max(place.x, plot_.x + width + 4), std::max(place.y, plot_.y + 7)};
+    Mark& mark = addMark(figure_, id.child("name"), Role::decoration, Layer::labels, place);
+    mark.reveals = reveals;
+    mark.label("name", name, {}, size::small, Weight::semibold, ink, Anchor::end);
 }
 
 void Plot::peak(double x) {

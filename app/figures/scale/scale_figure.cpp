@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <fmt/core.h>
+
 #include "figures/legend.h"
 #include "figures/scale/scene.h"
 #include "figures/scale/split_job.h"
@@ -7,53 +9,67 @@
 namespace lockstep::figures::scale {
 namespace {
 
-std::string descriptionOf(const World& world) {
+Phrase descriptionOf(const World& world) {
     if (world.split.isLatest) return describeSplit(world.split);
-    return std::to_string(world.working) + " of " + std::to_string(world.settings.workers) +
-           " workers are at work, and " + std::to_string(world.waiting) + " jobs wait. " +
-           std::to_string(world.totals.finished) + " are done.";
+    return fmt::format("{} of {} busy. {} waiting, and {} finished.", world.working,
+                       text::count(world.settings.workers, "worker"),
+                       text::count(world.waiting, "job"), world.totals.finished);
 }
 
-Size minimumJobsSize(const World& world) {
-    const double workers = world.settings.workers;
-    const double width = workers > 10 ? 600 : 372;
-    if (world.has(core::Flaw::ownQueues))
-        return {width, std::clamp(34 + 28 * workers, 80.0, 160.0)};
-    return {width, workers > 10 ? 140.0 : 80.0};
+// Before any work starts, a serial part or an exchange suggests that a split job will follow.
+bool showsSplitJob(const World& world) {
+    const core::Settings& settings = world.settings;
+    return world.split.isLatest || (world.arrived == 0 && !hasCurve(world) &&
+                                    (settings.contention > 0 || settings.coherency > 0));
+}
+
+Placement queueGraphPlacement(const World& world) {
+    const double rows = std::min<std::uint32_t>(world.settings.workers, 8);
+    const double loop = world.settings.clients ? 24 : 0;
+    return {Dock::center,
+            {372, std::clamp(40 + 28 * rows, 110.0, 200.0) + loop},
+            {590, std::clamp(40 + 50 * rows, 160.0, 340.0) + loop}};
 }
 
 Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     const Step step(moment);
     const World& world = step.after;
     Diagram diagram{"No job has arrived yet.", descriptionOf(world), {}};
-    const auto addPanel = [&](const char* name, const Placement& placement, auto* add,
-                              const auto& state, PanelKind kind = PanelKind::essential) {
-        const auto draw = [add, state = &state](Figure& figure, const Rect& area) {
+    const auto drawWith = [](auto* add, const auto& state) {
+        return [add, state = &state](Figure& figure, const Rect& area) {
             add(figure, *state, area);
         };
-        diagram.panels.push_back({name, {placement}, draw, kind});
     };
-    if (world.split.isLatest) {
-        addPanel("timeline", {Dock::center, {372, 260}, {868, 476}}, addSplitJob, world.split);
-        addPanel("summary", {Dock::bottom, {372, 50}}, addSummary, world.split);
+    if (showsSplitJob(world)) {
+        diagram.panels.push_back(
+            {"workers", {{Dock::center, {372, 310}, {700, 430}}}, drawWith(addSplitJob, moment)});
         return diagram;
     }
     const bool hasPoints = !core::pointsOf(world).empty();
-    const bool onlySweep = hasPoints && world.points.empty() && world.arrived == 0;
-    if (!onlySweep && !onlyCurve(world)) {
+    const bool hasJobs = !hasPoints || world.arrived > 0;
+    if (hasJobs) {
         diagram.panels.push_back(
-            {"jobs",
-             {{Dock::center, minimumJobsSize(world), {868, 190}}},
-             [step](Figure& figure, const Rect& area) { addJobs(figure, step, area); }});
+            {"workers", {queueGraphPlacement(world)}, [step](Figure& figure, const Rect& area) {
+                 addQueueGraph(figure, step, area);
+             }});
     }
-    // Panels in the center stretch, so the tiles go there only between the other two.
-    const Dock tilesDock = onlyCurve(world)  ? Dock::top
-                           : hasCurve(world) ? Dock::center
-                                             : Dock::bottom;
-    if (!onlySweep) addPanel("metrics", {tilesDock, {372, tileHeight}}, addTiles, world);
+    if (hasJobs || onlyCurve(world)) {
+        diagram.panels.push_back({"metrics",
+                                  {{hasJobs ? Dock::bottom : Dock::top, {372, tileHeight}}},
+                                  drawWith(addTiles, world),
+                                  hasJobs ? PanelKind::optional : PanelKind::essential});
+    }
     if (hasCurve(world)) {
-        addPanel("curve", {Dock::center, {372, 150}, {868, 260}}, addCurve, world,
-                 hasPoints ? PanelKind::essential : PanelKind::optional);
+        std::vector<Placement> placements{{Dock::center, {372, 150}, {620, 220}}};
+        if (hasJobs) placements.push_back({Dock::right, {230, 170}, {250, 220}});
+        diagram.panels.push_back({"curve", std::move(placements), drawWith(addCurve, world),
+                                  hasPoints ? PanelKind::essential : PanelKind::optional});
+    }
+    if (hasJobs) {
+        diagram.panels.push_back({"timeline",
+                                  {{Dock::center, {372, 100}, {590, 170}}},
+                                  drawWith(addJobTimeline, moment),
+                                  PanelKind::optional});
     }
     return diagram;
 }
@@ -88,10 +104,10 @@ Figure scaleLegend(Size room) {
     return legendOf(
         "scaling",
         {{"JOBS",
-          {{"Job", "it waits, or is worked on", job(Ink::request)},
-           {"Old job", "it came ten times as long ago as work takes", job(Ink::no)},
-           {"At work", "the ring runs out when the job is done", busy},
-           {"Free", "nothing to do", idle}}},
+          {{"Job", "waiting in a queue, or at a worker", job(Ink::request)},
+           {"Delayed job", "arrived over ten service times ago", job(Ink::no)},
+           {"Busy worker", "the ring shows the remaining time", busy},
+           {"Idle worker", "has no job", idle}}},
          {"A SPLIT JOB",
           {{"Serial part", "only one worker can run it", task(taskStyle(core::Phase::serial))},
            {"Idle", "waiting for the serial part", task(idleStyle())},
@@ -100,8 +116,8 @@ Figure scaleLegend(Size room) {
            {"Message", "a worker sends its result to another",
             task(taskStyle(core::Phase::exchange))}}},
          {"CURVES",
-          {{"Measured", "by running, or elsewhere", dots},
-           {"Theory", "the law of scaling, or Erlang C", curve}}}},
+          {{"Measured", "simulated or imported", dots},
+           {"Theory", "the scalability law, or Erlang C", curve}}}},
         room);
 }
 
@@ -124,6 +140,8 @@ void addTo(FigureCatalog& catalog) {
     figures.legend = scaleLegend;
     figures.charts = charts();
     figures.emblem = emblem;
+    figures.stateFacts = {"throughput", "busy",    "wait",     "p99",
+                          "waiting",    "working", "finished", "rejected"};
     figures.pace = 0.2;
     figures.opening = "topic scale\nworkers 2\narrivals 18\n";
     figures.isImported = [](const Moment& moment) {

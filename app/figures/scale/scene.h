@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Jobs on their way from a line to the workers, what is measured of it beside what theory says, and
-// a curve: of the waits, or of what more workers bring.
+// The panels for jobs that run on one worker each: the graph of queues and workers, a timeline of
+// recent jobs, measurements, and curves. A job that all workers share is in split_job.h.
 #pragma once
 
 #include <vector>
 
 #include "figures/chart.h"
-#include "figures/marks.h"
+#include "figures/graph.h"
 #include "scale/measure.h"
 #include "scale/topic.h"
 
@@ -16,10 +16,25 @@ namespace core = lockstep::scale;
 using core::World;
 using Step = StepOf<World>;
 
-void addJobs(Figure& figure, const Step& step, const Rect& area);
+struct WorkerNode {
+    std::uint32_t index = 0;
+    Point center;
+    double radius = 0;
+    bool isIdle = false;
+    std::string state = {};  // left out if it does not fit inside
+};
+// "W1", or the story's name for that worker.
+std::string workerName(const World& world, std::uint32_t index);
+// A node that is too small for the worker's name shows its number, or nothing.
+Mark& addWorkerNode(Figure& figure, const World& world, ItemId id, const WorkerNode& worker,
+                    Phrase description);
+// Continues a path with an S-shaped link that leaves and arrives horizontally.
+void addCurvedLink(Path& path, Point from, Point to);
+
+void addQueueGraph(Figure& figure, const Step& step, const Rect& area);
+void addJobTimeline(Figure& figure, const Moment& moment, const Rect& area);
 
 inline constexpr double tileHeight = 70;
-// Four measurements, or the two that matter most if there is no room for four.
 void addTiles(Figure& figure, const World& world, const Rect& area);
 
 // The curve below; nothing where there is none to show.

@@ -5,29 +5,25 @@
 #include <algorithm>
 
 #include "figures/chart.h"
-#include "scale/split.h"
+#include "scale/work.h"
 
 namespace lockstep::figures::scale {
 namespace {
 
 using core::Phase;
 
-constexpr double referenceHeight = 66;
-constexpr double headingHeight = 22;
-constexpr double axisHeight = 38;
-constexpr double nameWidth = 38;
-constexpr double maxLanePitch = 38;
+constexpr double headingHeight = 20;
+constexpr double nowLabelHeight = 14;
+constexpr double ruleGap = 8;  // above and below the line between the two groups
+constexpr double axisHeight = 24;
+constexpr double nameWidth = 46;
+constexpr double maxLanePitch = 60;
+constexpr double minNodePitch = 27;
 constexpr double minLabeledPitch = 13;
 // Narrower tasks are merged into one bar.
 constexpr double minTaskWidth = 2;
 
 double milliseconds(Duration time) { return static_cast<double>(time.count()) / 1000; }
-
-std::string timeLabel(Duration time) {
-    const double ms = milliseconds(time);
-    return ms < 10'000 ? text::decimal(ms, ms < 1 ? 3 : 2) + " ms"
-                       : text::decimal(ms / 1000) + " s";
-}
 
 // The time that the running tasks take, or 0 after the job.
 Duration runningTasks(const core::SplitJob& job) { return job.tasks.due - job.tasks.started; }
@@ -93,7 +89,9 @@ void addTask(Mark& mark, const std::string& key, Extent extent, double height, c
     if (height < size::small + 1) return;
     for (const std::string& label : labels) {
         if (labelWidth(label) > box.width - 2) continue;
-        mark.label(key + "-label", label, box.center(), size::small, Weight::semibold, look.text);
+        const bool isRoomy = height > 24 && labelWidth(label) * 1.3 < box.width;
+        mark.label(key + "-label", label, box.center(), isRoomy ? size::label : size::small,
+                   Weight::semibold, look.text);
         return;
     }
 }
@@ -114,166 +112,282 @@ void addTasks(Mark& mark, Phase phase, Extent extent, std::uint32_t count, doubl
     }
 }
 
-void addName(Mark& mark, std::uint32_t worker, double x, double pitch, bool idle) {
-    if (pitch >= 28) {
-        mark.add("body", Circle{{x, 0}, std::min(16.0, pitch / 2 - 1)},
-                 outlined(idle ? Ink::panel : Ink::follower.soft(), Ink::follower, 1.4,
-                          idle ? Dash::dashed : Dash::solid));
-    }
-    mark.label("name", workerName(worker), {x, 0}, size::small, Weight::semibold, Ink::text);
-}
-
-std::string activityOf(const core::Schedule& schedule, std::uint32_t worker) {
+std::string activityOf(const World& world, const core::Schedule& schedule, std::uint32_t worker) {
     switch (schedule.phase) {
         case Phase::serial:
             return worker == 0 ? "is running the serial part" : "is idle during the serial part";
         case Phase::parallel: return "is running its piece of the parallel part";
         case Phase::exchange:
             return "is sending its result to " +
-                   workerName(core::receiverOf(schedule, worker, core::roundsDone(schedule)));
+                   workerName(world,
+                              core::receiverOf(schedule, worker, core::roundsDone(schedule)));
         case Phase::done: break;
     }
     return "has finished";
 }
 
-void addLane(Figure& figure, const core::SplitJob& job, std::uint32_t worker,
-             const TimeScale& scale, double y, double pitch) {
-    const core::Schedule& schedule = job.schedule;
-    Mark& mark = addMark(figure, {"worker", worker + 1}, Role::note, Layer::nodes, {0, y},
-                         workerName(worker) + ' ' + activityOf(schedule, worker) + '.');
-    if (pitch >= minLabeledPitch || worker == 0 || worker + 1 == lanesOf(job)) {
-        const bool idle = job.isRunning() && worker >= core::busyWorkers(schedule);
-        addName(mark, worker, scale.left - nameWidth / 2, pitch, idle);
+// A heading and the lanes below it.
+struct LaneGroup {
+    const char* kind = "worker";  // of the workers' item ids
+    double headingY = 0;
+    double top = 0;
+    double pitch = 0;
+    std::uint32_t lanes = 1;
+
+    double y(std::uint32_t lane) const { return top + pitch * (lane + 0.5); }
+    double height() const { return pitch * lanes; }
+    double barHeight() const { return std::min(40.0, pitch - std::min(6.0, pitch / 5)); }
+};
+
+class SplitTimeline {
+public:
+    SplitTimeline(Figure& figure, const World& world, const Rect& area)
+        : figure_(figure),
+          world_(world),
+          job_(world.split),
+          area_(area),
+          isPending_(!job_.exists() || job_.schedule.workers != world.settings.workers),
+          main_(job_) {
+        if (isPending_) {
+            main_ = {};
+            main_.schedule = core::scheduleFor(world.settings, world.settings.workers);
+            main_.work = world.settings.service;
+        }
+        const double left = area.x + overviewWidth(main_, area.width) + nameWidth;
+        const Duration planned =
+            job_.exists() ? core::durationOf(job_, core::runToEnd(job_.schedule)) : main_.work;
+        scale_ = {left, area.right() - 12 - left,
+                  std::max({job_.work, planned, job_.timeSpent() + runningTasks(job_)})};
     }
-    const double height = pitch - std::min(5.0, pitch / 5);
-    const Extent serial = extentOf(job, Phase::serial, scale);
-    if (worker == 0) {
-        addTask(mark, "serial", serial, height, lookOf(Phase::serial), {"serial"});
-    } else {
-        addTask(mark, "idle", serial, height, {idleStyle(), Ink::text}, {"idle"});
+
+    void draw() {
+        const bool hasTop = isPending_ ? job_.exists() : job_.schedule.workers > 1;
+        const double top = hasTop ? addTopGroup() : area_.y;
+        const double first = top + headingHeight + nowLabelHeight;
+        const double room = area_.bottom() - axisHeight - first;
+        LaneGroup group{"worker", top, first, std::min(maxLanePitch, room / lanesOf(main_)),
+                        lanesOf(main_)};
+        group.top += (room - group.height()) / 2;
+        addHeading("workers", group, main_.schedule.workers);
+        if (const double width = scale_.left - nameWidth - area_.x; width > 1)
+            addOverview(figure_, world_, main_, {area_.x, group.top, width, group.height()});
+        addAxis(group.top + group.height() + 4);
+        if (isPending_) return addPendingLanes(group);
+        addJob(group);
+        if (job_.isRunning()) return;
+        const double saved = scale_.x(job_.timeSpent());
+        addSaving(figure_, job_,
+                  {saved, group.top, scale_.x(job_.work) - saved, group.height()});
     }
-    addTask(mark, "piece", extentOf(job, Phase::parallel, scale), height, lookOf(Phase::parallel),
-            {schedule.workers == 1 ? "parallel part" : std::to_string(worker + 1)});
-    const std::uint32_t rounds =
-        core::roundsDone(schedule) + (schedule.phase == Phase::exchange ? 1 : 0);
-    addTasks(mark, Phase::exchange, extentOf(job, Phase::exchange, scale), rounds, height,
-             [&](std::uint32_t round) -> std::vector<std::string> {
-                 const std::uint32_t receiver = core::receiverOf(schedule, worker, round);
-                 const std::string number = std::to_string(receiver + 1);
-                 return {"to " + workerName(receiver), "→" + number, number};
-             });
-}
 
-// The same tasks, one after another on a single worker, which has nobody to send messages to.
-void addReference(Figure& figure, const core::SplitJob& job, const TimeScale& scale,
-                  const Rect& area) {
-    const std::uint32_t workers = job.schedule.workers;
-    const Duration serial = core::durationOf(job, core::Ticks{workers} * job.schedule.contention);
-    constexpr double laneY = 36;
-    constexpr double height = 26;
-    Mark& mark = addMark(figure, "one-worker", Role::note, Layer::nodes, {0, area.y + laneY},
-                         "One worker needs " + timeLabel(job.work) + " for this job.");
-    mark.add(heading("title", "1 WORKER", {area.x, 12 - laneY}));
-    mark.write("total", timeLabel(job.work), {scale.x(job.work), 15 - laneY}, size::label,
-               Weight::semibold, Ink::text, Anchor::end);
-    addName(mark, 0, scale.left - nameWidth / 2, height + 4, false);
-    addTask(mark, "serial", {scale.left, scale.x(serial)}, height, lookOf(Phase::serial),
-            {"serial"});
-    addTasks(mark, Phase::parallel, {scale.x(serial), scale.x(job.work)}, workers, height,
-             [](std::uint32_t piece) { return std::vector{std::to_string(piece + 1)}; });
-    const double below = referenceHeight - laneY - 8;
-    mark.add("rule", segment({area.x, below}, {area.right(), below}), stroked(Ink::line, 1));
-}
-
-void addAxis(Figure& figure, const TimeScale& scale, double y) {
-    const bool inSeconds = milliseconds(scale.longest) >= 10'000;
-    const double longest = milliseconds(scale.longest) / (inSeconds ? 1000 : 1);
-    const double step = std::max(0.001, axisTop(longest / std::min(10.0, scale.width / 40)));
-    Mark& mark = addMark(figure, "axes", Role::decoration, Layer::backdrop, {scale.left, y});
-    mark.add("line", segment({}, {scale.width, 0}), stroked(Ink::muted, 1));
-    for (int i = 0; i * step <= longest * 1.001; ++i) {
-        const double x = scale.width * i * step / longest;
-        const std::string key = "tick-" + std::to_string(i);
-        mark.add(key, segment({x, 0}, {x, 4}), stroked(Ink::muted, 1));
-        mark.label(key + "-label", text::decimal(i * step, 3), {x, 13}, size::small,
-                   Weight::regular, Ink::muted);
+private:
+    // Returns where the main group starts.
+    double addTopGroup() {
+        constexpr std::uint32_t maxLanes = 4;
+        const std::uint32_t lanes = isPending_ ? std::min(job_.schedule.workers, maxLanes) : 1;
+        const double pitch = std::min(area_.height * 0.105, area_.height * 0.25 / lanes);
+        // The "now" label needs its own line only if these lanes have a running job.
+        const double top = area_.y + headingHeight + (isPending_ ? nowLabelHeight : 4);
+        const LaneGroup group{"previous", area_.y, top, pitch, lanes};
+        addHeading("previous", group, isPending_ ? job_.schedule.workers : 1);
+        if (isPending_) {
+            addJob(group);
+        } else {
+            addReference(group);
+        }
+        const double y = group.top + group.height() + ruleGap;
+        addMark(figure_, "rule", Role::decoration, Layer::backdrop, {0, y})
+            .add("line", segment({area_.x, 0}, {area_.right(), 0}), stroked(Ink::line, 1));
+        addWorkCard(group);
+        return y + ruleGap;
     }
-    mark.add(
-        heading("title", inSeconds ? "TIME (S)" : "TIME (MS)", {scale.width, 32}, Anchor::end));
-}
 
-// The line moves across the running tasks as the clock advances.
-void addNow(Figure& figure, const core::SplitJob& job, const TimeScale& scale, const Rect& lanes) {
-    const Point from{scale.x(job.timeSpent()), lanes.y};
-    const Point to{scale.x(job.timeSpent() + runningTasks(job)), lanes.y};
-    Mark& mark = addMark(figure, "now", Role::decoration, Layer::front, from);
-    mark.flight = Flight{from, to, job.tasks.started.count(), job.tasks.due.count()};
-    mark.add("line", segment({0, -3}, {0, lanes.height + 4}), stroked(Ink::accent, 1.8));
-    mark.label("label", "now", {0, -10}, size::small, Weight::semibold, Ink::accent);
-}
-
-// Explains the numbers in the exchange, which has no room for longer labels on a slide.
-void addExchangeLabel(Figure& figure, const core::SplitJob& job, const TimeScale& scale, double y) {
-    const Extent extent = extentOf(job, Phase::exchange, scale);
-    const std::string label = "sends to";
-    if (labelWidth(label) > extent.right - extent.left + 12) return;
-    addMark(figure, "exchange-label", Role::decoration, {(extent.left + extent.right) / 2, y})
-        .label("label", label, {}, size::small, Weight::semibold, Ink::muted);
-}
-
-void addSaving(Figure& figure, const core::SplitJob& job, const TimeScale& scale, double y) {
-    const double left = scale.x(job.timeSpent()) + 6;
-    const double right = scale.x(job.work);
-    const std::string label = timeLabel(job.work - job.timeSpent()) + " saved";
-    const double width = textWidth(label, size::small, Weight::semibold) + 16;
-    if (right - left < width + 24) return;
-    Mark& mark = addMark(figure, "saving", Role::note, Layer::labels, {0, y}, label + '.');
-    mark.add("line", segment({left + 4, 0}, {right - 4, 0}), stroked(Ink::yes, 1.6));
-    mark.add("left", arrowHead({left + 4, 0}, {-1, 0}, 8, 8), filled(Ink::yes));
-    mark.add("right", arrowHead({right - 4, 0}, {1, 0}, 8, 8), filled(Ink::yes));
-    const Point middle{(left + right) / 2, 0};
-    mark.add("plate", Box{around(middle, {width, 20}), 10}, outlined(Ink::yes.soft(), Ink::yes, 1));
-    mark.label("label", label, middle, size::small, Weight::semibold, Ink::text);
-}
-
-std::string breakdownOf(const core::SplitJob& job) {
-    std::string text;
-    const auto add = [&](Phase phase, Duration time) {
-        if (time == Duration{}) return;
-        text += (text.empty() ? "" : " + ") + timeLabel(time) + ' ' + core::phaseName(phase);
-    };
-    add(Phase::serial, job.serialTime);
-    add(Phase::parallel, job.parallelTime);
-    add(Phase::exchange, job.exchangeTime);
-    return text;
-}
-
-std::string statusOf(const core::SplitJob& job) {
-    const core::Schedule& schedule = job.schedule;
-    const std::string workers = std::to_string(schedule.workers);
-    if (schedule.phase == Phase::done) {
-        const std::string total = "Total: " + timeLabel(job.timeSpent());
-        const auto speedup = core::speedupOf(job);
-        if (!speedup || schedule.workers == 1) return total;
-        return total + ", a speedup of " + text::decimal(*speedup, 2) + "×";
+    void addWorkCard(const LaneGroup& group) {
+        constexpr Size card{108, 42};
+        const double right = scale_.left - nameWidth;
+        if (right - area_.x < card.width + 20) return;
+        Mark& mark = addMark(figure_, "work", Role::note, Layer::links,
+                             {area_.x + card.width / 2, group.top + group.height() / 2},
+                             "The job has " + timeLabel(job_.work) + " of work.");
+        Path links;
+        for (std::uint32_t lane = 0; lane < group.lanes; ++lane)
+            addCurvedLink(links, {card.width / 2, 0}, Point{right + 6, group.y(lane)} - mark.place);
+        mark.add("links", links, stroked(Ink::line, 1.6));
+        mark.add("card", Box{around({}, card), 10}, outlined(Ink::panel, Ink::follower, 1.8));
+        mark.label("title", world_.setup->label("Job"), {0, -8}, size::body, Weight::bold,
+                   Ink::text);
+        mark.label("work", timeLabel(job_.work) + " of work", {0, 9}, size::small, Weight::regular,
+                   Ink::muted);
     }
-    if (schedule.workers == 1) return "W1 " + activityOf(schedule, 0);
-    if (schedule.phase == Phase::parallel) return "Parallel part: all " + workers + " workers busy";
-    if (schedule.phase == Phase::serial) {
-        return "Serial part: " + std::to_string(schedule.workers - core::busyWorkers(schedule)) +
-               " of " + workers + " workers idle";
-    }
-    return "Exchange: round " + std::to_string(core::roundsDone(schedule) + 1) + " of " +
-           std::to_string(schedule.workers - 1);
-}
 
-std::string headingOf(const core::SplitJob& job) {
-    const std::uint32_t workers = job.schedule.workers;
-    if (workers == 1) return "1 WORKER";
-    const std::string title = std::to_string(workers) + " WORKERS";
-    if (workers == lanesOf(job)) return title;
-    return title + " (THE FIRST " + std::to_string(lanesOf(job)) + " ARE SHOWN)";
-}
+    void addHeading(const char* id, const LaneGroup& group, std::uint32_t workers) {
+        addMark(figure_, id, Role::decoration, {area_.x, group.headingY + headingHeight / 2})
+            .label("title", text::grouped(workers) + ' ' + text::noun(workers, "worker"), {},
+                   size::heading, Weight::bold, Ink::text, Anchor::start);
+    }
+
+    void addWorker(const LaneGroup& group, std::uint32_t lane, std::uint32_t workers, bool isIdle,
+                   const std::string& activity) {
+        const Point center{scale_.left - nameWidth / 2, group.y(lane)};
+        const bool isLast = lane + 1 == group.lanes;
+        if (isLast && workers > group.lanes) {
+            const std::string count = std::to_string(workers - lane);
+            addMark(figure_, {group.kind, "more"}, Role::note, center, count + " more workers.")
+                .label("name", '+' + count, {}, size::small, Weight::bold, Ink::text);
+            return;
+        }
+        const ItemId id{group.kind, lane + 1};
+        const std::string name = workerName(world_, lane);
+        const std::string description = name + ' ' + activity + '.';
+        if (group.pitch >= minNodePitch) {
+            addWorkerNode(figure_, world_, id,
+                          {lane, center, std::min(19.0, group.pitch / 2 - 1), isIdle}, description);
+            return;
+        }
+        Mark& mark = addMark(figure_, id, Role::note, center, description);
+        if (group.pitch < minLabeledPitch && lane > 0 && !isLast) {
+            mark.add("dot", Circle{{}, group.pitch / 4}, filled(Ink::follower));
+            return;
+        }
+        mark.label("name", labelWidth(name) < nameWidth ? name : std::to_string(lane + 1), {},
+                   size::small, Weight::bold, Ink::text);
+    }
+
+    Mark& addLaneMark(const LaneGroup& group, std::uint32_t lane) {
+        const ItemId worker{group.kind, lane + 1};
+        Mark& mark = addMark(figure_, worker.child("lane"), Role::decoration, Layer::nodes,
+                             {0, group.y(lane)});
+        mark.of = worker;
+        return mark;
+    }
+
+    void addSerialTask(Mark& mark, Extent extent, double height) const {
+        addTask(mark, "serial", extent, height, lookOf(Phase::serial),
+                {"serial: " + timeLabel(serialWork(job_)), "serial"});
+    }
+
+    void addLane(const LaneGroup& group, std::uint32_t lane) {
+        const core::Schedule& schedule = job_.schedule;
+        addWorker(group, lane, schedule.workers,
+                  job_.isRunning() && lane >= core::busyWorkers(schedule),
+                  activityOf(world_, schedule, lane));
+        Mark& mark = addLaneMark(group, lane);
+        const double height = group.barHeight();
+        const Extent serial = extentOf(job_, Phase::serial, scale_);
+        if (lane == 0) {
+            addSerialTask(mark, serial, height);
+        } else {
+            addTask(mark, "idle", serial, height, {idleStyle(), Ink::text}, {"idle"});
+        }
+        const std::string time = timeLabel((job_.work - serialWork(job_)) / schedule.workers);
+        addTask(mark, "piece", extentOf(job_, Phase::parallel, scale_), height,
+                lookOf(Phase::parallel), {"parallel: " + time, time});
+        const std::uint32_t rounds =
+            core::roundsDone(schedule) + (schedule.phase == Phase::exchange ? 1 : 0);
+        addTasks(mark, Phase::exchange, extentOf(job_, Phase::exchange, scale_), rounds, height,
+                 [&](std::uint32_t round) -> std::vector<std::string> {
+                     const std::uint32_t receiver = core::receiverOf(schedule, lane, round);
+                     return {"to " + workerName(world_, receiver),
+                             "→" + std::to_string(receiver + 1)};
+                 });
+    }
+
+    void addJob(const LaneGroup& group) {
+        constexpr double titleWidth = 112;
+        addSummary(figure_, job_,
+                   {area_.x + titleWidth, group.headingY, area_.width - titleWidth - 12,
+                    headingHeight});
+        for (const Phase phase : {Phase::serial, Phase::parallel, Phase::exchange})
+            addPhase(group, phase);
+        for (std::uint32_t lane = 0; lane < group.lanes; ++lane)
+            addLane(group, lane);
+        if (job_.isRunning()) addNow(group);
+    }
+
+    // One phase on all workers, so that a lesson can point at it.
+    void addPhase(const LaneGroup& group, Phase phase) {
+        const Extent extent = extentOf(job_, phase, scale_);
+        if (extent.right <= extent.left) return;
+        const std::string name = core::phaseName(phase);
+        Mark& mark = addMark(figure_, {"phase", name}, Role::note, Layer::backdrop, {},
+                             "The " + name + " phase.");
+        mark.add("area", Box{{extent.left, group.top, extent.right - extent.left, group.height()}, 5},
+                 filled(phase == Phase::serial && group.lanes > 1 ? Ink::lit : Ink::none));
+        const std::string label = "messages";
+        if (phase != Phase::exchange || job_.isRunning() ||
+            labelWidth(label) > extent.right - extent.left + 12)
+            return;
+        mark.label("label", label, {(extent.left + extent.right) / 2, group.top - 6}, size::small,
+                   Weight::semibold, inkOf(phase));
+    }
+
+    // The same tasks, one after another on a single worker, which has nobody to send messages to.
+    void addReference(const LaneGroup& group) {
+        const std::uint32_t workers = job_.schedule.workers;
+        const Duration serial = serialWork(job_);
+        const std::string piece = timeLabel((job_.work - serial) / workers);
+        addWorker(group, 0, 1, false, "would run the whole job");
+        Mark& mark = addMark(figure_, "one-worker", Role::note, Layer::nodes, {0, group.y(0)},
+                             "One worker needs " + timeLabel(job_.work) + " for this job.");
+        mark.label("total", "Total: " + timeLabel(job_.work),
+                   {area_.right() - 12, group.headingY + headingHeight / 2 - group.y(0)},
+                   size::body, Weight::bold, Ink::text, Anchor::end);
+        addSerialTask(mark, {scale_.left, scale_.x(serial)}, group.barHeight());
+        addTasks(mark, Phase::parallel, {scale_.x(serial), scale_.x(job_.work)}, workers,
+                 group.barHeight(), [&](std::uint32_t) { return std::vector{piece}; });
+    }
+
+    void addPendingLanes(const LaneGroup& group) {
+        for (std::uint32_t lane = 0; lane < group.lanes; ++lane) {
+            addWorker(group, lane, main_.schedule.workers, true, "is ready for the next job");
+            addLaneMark(group, lane)
+                .add("empty", segment({scale_.left + 2, 0}, {scale_.left + scale_.width, 0}),
+                     stroked(Ink::line, 1.6, Dash::dashed));
+        }
+        Mark& mark = addMark(figure_, "pending", Role::note, Layer::labels,
+                             {scale_.left + scale_.width / 2, group.top + group.height() / 2},
+                             "These workers have not started yet.");
+        addCard(mark, around({}, {150, 34}));
+        mark.label("text", "Not started yet", {}, size::body, Weight::semibold, Ink::muted);
+    }
+
+    void addAxis(double y) {
+        const bool inSeconds = milliseconds(scale_.longest) >= 10'000;
+        const double longest = milliseconds(scale_.longest) / (inSeconds ? 1000 : 1);
+        const double step = std::max(0.001, axisTop(longest / std::min(10.0, scale_.width / 40)));
+        Mark& mark = addMark(figure_, "axes", Role::decoration, Layer::backdrop, {scale_.left, y});
+        mark.add("line", segment({}, {scale_.width, 0}), stroked(Ink::muted, 1));
+        for (int i = 0; i * step <= longest * 1.001; ++i) {
+            const double x = scale_.width * i * step / longest;
+            const std::string key = "tick-" + std::to_string(i);
+            mark.add(key, segment({x, 0}, {x, 4}), stroked(Ink::muted, 1));
+            mark.label(key + "-label", text::decimal(i * step, 3), {x, 13}, size::small,
+                       Weight::regular, Ink::muted);
+        }
+        const std::string symbol = inSeconds ? "s" : "ms";
+        const bool hasRoom = scale_.left - area_.x > 2 * nameWidth;
+        mark.label("title", hasRoom ? "Time (" + symbol + ')' : symbol, {-14, 13}, size::small,
+                   Weight::regular, Ink::muted, Anchor::end);
+    }
+
+    // The line moves across the running tasks as the clock advances.
+    void addNow(const LaneGroup& group) {
+        const Point from{scale_.x(job_.timeSpent()), group.top};
+        const Point to{scale_.x(job_.timeSpent() + runningTasks(job_)), group.top};
+        Mark& mark = addMark(figure_, "now", Role::decoration, Layer::front, from);
+        mark.flight = Flight{from, to, job_.tasks.started.count(), job_.tasks.due.count()};
+        mark.add("line", segment({0, -2}, {0, group.height() + 4}), stroked(Ink::accent, 1.8));
+        mark.label("label", "now", {0, -9}, size::small, Weight::semibold, Ink::accent);
+    }
+
+    Figure& figure_;
+    const World& world_;
+    const core::SplitJob& job_;
+    Rect area_;
+    bool isPending_;       // the main group shows a job that has not started
+    core::SplitJob main_;  // the job of the main group
+    TimeScale scale_;
+};
 
 }  // namespace
 
@@ -282,54 +396,10 @@ Style taskStyle(Phase phase) {
     return outlined(phase == Phase::serial ? ink : ink.soft(), ink, 1.2);
 }
 
-Style idleStyle() { return outlined(Ink::lit.soft(), Ink::muted, 1.2, Dash::dashed); }
+Style idleStyle() { return outlined(Ink::lit, Ink::muted, 1.2, Dash::dashed); }
 
-std::string describeSplit(const core::SplitJob& job) {
-    const std::string breakdown = breakdownOf(job);
-    return statusOf(job) + '.' + (breakdown.empty() ? "" : " Time spent: " + breakdown + '.');
-}
-
-void addSummary(Figure& figure, const core::SplitJob& job, const Rect& area) {
-    const std::string breakdown = breakdownOf(job);
-    Mark& mark = addMark(figure, "summary", Role::note, area.center(), describeSplit(job));
-    mark.add("plate", Box{around({}, {area.width, area.height}), 8},
-             outlined(Ink::panel, Ink::line, 1.2));
-    mark.label("status", statusOf(job), {0, breakdown.empty() ? 0.0 : 10.0}, size::heading,
-               Weight::bold, Ink::text);
-    if (breakdown.empty()) return;
-    const bool fits = textWidth(breakdown, size::label) < area.width - 16;
-    mark.label("breakdown", breakdown, {0, -11}, fits ? size::label : size::small, Weight::regular,
-               Ink::muted);
-}
-
-void addSplitJob(Figure& figure, const core::SplitJob& job, const Rect& area) {
-    const bool alone = job.schedule.workers == 1;
-    const double overview = overviewWidth(job, area.width);
-    const Duration planned = core::durationOf(job, core::runToEnd(job.schedule));
-    const double left = area.x + overview + nameWidth;
-    const TimeScale scale{left, area.right() - 12 - left,
-                          std::max({job.work, planned, job.timeSpent() + runningTasks(job)})};
-    if (!alone) addReference(figure, job, scale, area);
-
-    const double top = area.y + (alone ? 0 : referenceHeight);
-    addMark(figure, "workers", Role::decoration, {area.x, top})
-        .add(heading("title", headingOf(job), {0, 8}));
-    // Leaves room for the label of the "now" line.
-    const double first = top + headingHeight + 6;
-    const double room = area.bottom() - axisHeight - first;
-    const double pitch = std::min(maxLanePitch, room / lanesOf(job));
-    const double height = pitch * lanesOf(job);
-    const Rect lanes{scale.left, first + (room - height) / 2, scale.width, height};
-    for (std::uint32_t worker = 0; worker < lanesOf(job); ++worker)
-        addLane(figure, job, worker, scale, lanes.y + pitch * (worker + 0.5), pitch);
-    if (overview > 0) addOverview(figure, job, {area.x, lanes.y, overview, height});
-    addAxis(figure, scale, lanes.bottom() + 4);
-    if (job.isRunning()) {
-        addNow(figure, job, scale, lanes);
-    } else {
-        addExchangeLabel(figure, job, scale, lanes.y - 7);
-        addSaving(figure, job, scale, lanes.y + pitch / 2);
-    }
+void addSplitJob(Figure& figure, const Moment& moment, const Rect& area) {
+    SplitTimeline(figure, moment.after->as<World>(), area).draw();
 }
 
 }  // namespace lockstep::figures::scale

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Next to the timeline of a split job: a card with its phases, or the graph of its exchange.
+#include "figures/packets.h"
 #include "figures/scale/split_job.h"
 
 namespace lockstep::figures::scale {
@@ -12,44 +13,67 @@ bool showsGraph(const core::SplitJob& job) {
     return job.schedule.coherency > 0 && workers > 1 && workers == lanesOf(job);
 }
 
-void addJobCard(Figure& figure, const core::SplitJob& job, const Rect& area) {
+constexpr double jobCardWidth = 108;
+
+// A link to each worker. Those of the busy workers carry their tasks.
+void addTaskLinks(Figure& figure, const core::SplitJob& job, const Rect& area) {
+    constexpr double pieceSize = 18;
+    const Phase phase = job.schedule.phase;
+    const double pitch = area.height / lanesOf(job);
+    const Point from{area.x + jobCardWidth, area.center().y};
+    Path idle;
+    Path busy;
+    for (std::uint32_t lane = 0; lane < lanesOf(job); ++lane) {
+        const Point to{area.right() - pieceSize, area.y + pitch * (lane + 0.5)};
+        const bool isBusy = job.isRunning() && lane < core::busyWorkers(job.schedule);
+        Path& path = isBusy ? busy : idle;
+        addCurvedLink(path, from, to);
+        path.lineTo({area.right() + 6, to.y});
+        if (!isBusy || phase != Phase::parallel || pitch < pieceSize + 2) continue;
+        const Point place = to + Point{pieceSize / 2 - 2, 0};
+        Mark& piece = addMark(figure, {"piece", lane + 1}, Role::decoration, Layer::packets, place);
+        piece.flight = Flight{from, place, figure.time, figure.time};
+        piece.add("box", Box{around({}, {pieceSize, pieceSize}), 4}, filled(inkOf(phase)));
+        piece.label("number", std::to_string(lane + 1), {}, size::small, Weight::bold,
+                    inkOf(phase).on());
+    }
+    Mark& mark = addMark(figure, "task-links", Role::decoration, Layer::backdrop);
+    if (!idle.steps.empty()) mark.add("idle", idle, stroked(Ink::line, 1.6));
+    if (!busy.steps.empty()) mark.add("busy", busy, stroked(inkOf(phase), 2));
+}
+
+void addJobCard(Figure& figure, const World& world, const core::SplitJob& job, const Rect& area) {
     const core::Schedule& schedule = job.schedule;
     std::vector<Phase> phases;
     if (schedule.contention > 0) phases.push_back(Phase::serial);
     if (schedule.contention < 1'000'000) phases.push_back(Phase::parallel);
     if (schedule.coherency > 0 && schedule.workers > 1) phases.push_back(Phase::exchange);
-    constexpr double width = 104;
     constexpr double titleHeight = 30;
     constexpr double rowHeight = 44;
+    constexpr double middle = jobCardWidth / 2;
     const double height = titleHeight + rowHeight * static_cast<double>(phases.size()) + 2;
     Mark& mark = addMark(figure, "split-job", Role::note, Layer::links, {area.x, area.center().y},
                          "The job that the workers share.");
-    Path links;
-    const double middle = (width + area.width) / 2;
-    for (std::uint32_t worker = 0; worker < lanesOf(job); ++worker) {
-        const double y = area.height * ((worker + 0.5) / lanesOf(job) - 0.5);
-        links.moveTo({width, 0}).curveTo({middle, 0}, {middle, y}, {area.width + 2, y});
-    }
-    mark.add("links", links, stroked(Ink::line, 1.4));
-    mark.add("card", Box{{0, -height / 2, width, height}, 10},
-             outlined(Ink::panel, Ink::follower, 1.6));
-    mark.label("title", "One job", {width / 2, 16 - height / 2}, size::body, Weight::bold,
-               Ink::text);
+    mark.add("card", Box{{0, -height / 2, jobCardWidth, height}, 10},
+             outlined(Ink::panel, Ink::follower, 1.8));
+    mark.label("title", world.setup->label("Job"), {middle, 16 - height / 2}, size::body,
+               Weight::bold, Ink::text);
     double y = titleHeight - height / 2;
     for (const Phase phase : phases) {
         const std::string key = keyOf(phase);
-        const Ink ink = inkOf(phase);
-        const bool started = schedule.phase >= phase;
-        const bool running = schedule.phase == phase;
-        mark.add(key, Box{{8, y, width - 16, rowHeight - 6}, 6},
-                 outlined(started ? ink.soft() : Ink::panel, ink, running ? 2.6 : 1.2,
-                          started ? Dash::solid : Dash::dashed));
-        mark.label(key + "-name", core::phaseName(phase), {width / 2, y + 12}, size::label,
-                   Weight::semibold, Ink::text);
-        const char* state = started ? "done" : "not started";
-        mark.label(key + "-state", running ? "running" : state, {width / 2, y + 27}, size::small,
-                   Weight::regular, Ink::text);
+        const Rect box{8, y, jobCardWidth - 16, rowHeight - 6};
+        const Ink ink = phase == Phase::serial ? inkOf(phase).on() : Ink::text;
+        mark.add(key, Box{box, 6}, taskStyle(phase));
+        mark.label(key + "-name", core::phaseName(phase), {middle, y + 12}, size::label,
+                   Weight::semibold, ink);
+        const Duration work = phase == Phase::serial ? serialWork(job) : job.work - serialWork(job);
+        mark.label(key + "-work", phase == Phase::exchange ? "all to all" : timeLabel(work),
+                   {middle, y + 27}, size::small, Weight::regular, ink);
         y += rowHeight;
+        if (schedule.phase <= phase || job.timeSpent() == Duration{}) continue;
+        const Point corner{box.right() - 2, box.y + 3};
+        mark.add(key + "-done", Circle{corner, 8}, outlined(Ink::yes, Ink::panel, 1.4));
+        mark.add(key + "-check", checkGlyph(corner, 7), stroked(Ink::yes.on(), 1.8));
     }
 }
 
@@ -65,71 +89,77 @@ struct Ring {
     }
 };
 
-// A line for each pair that has talked, and an arrow for each message of the running round.
-void addMessages(Figure& figure, const core::Schedule& schedule, const Ring& ring) {
-    const Ink ink = inkOf(Phase::exchange);
-    const std::uint32_t rounds = core::roundsDone(schedule);
-    Mark& mark = addMark(figure, "exchange", Role::decoration, Layer::links);
-    Path delivered;
+// A line for each pair that has talked, and a packet for each message of the running round.
+void addMessages(Figure& figure, const core::SplitJob& job, const Ring& ring) {
+    const core::Schedule& schedule = job.schedule;
+    const bool isSending = job.isRunning() && schedule.phase == Phase::exchange;
+    const std::uint32_t done = core::roundsDone(schedule);
+    const std::uint32_t rounds = done + (isSending ? 1 : 0);
+    if (rounds == 0) return;
+    Path links;
     // The second half of the rounds uses the same links in the opposite direction.
     for (std::uint32_t round = 0; round < std::min(rounds, ring.workers / 2); ++round) {
         for (std::uint32_t sender = 0; sender < ring.workers; ++sender)
-            delivered.moveTo(ring.placeOf(sender))
+            links.moveTo(ring.placeOf(sender))
                 .lineTo(ring.placeOf(core::receiverOf(schedule, sender, round)));
     }
-    if (rounds > 0)
-        mark.add("delivered", delivered, stroked(Ink::muted, ring.workers > 12 ? 0.4 : 1));
-    if (schedule.phase != Phase::exchange) return;
+    const Ink ink = inkOf(Phase::exchange);
+    addMark(figure, "exchange", Role::decoration, Layer::links)
+        .add("links", links, stroked(ink, ring.workers > 12 ? 0.3 : 1));
+    if (!isSending) return;
+    const double head = std::min(13.0, 1.5 * ring.nodeRadius);
     for (std::uint32_t sender = 0; sender < ring.workers; ++sender) {
-        const Point from = ring.placeOf(sender);
-        const Point to = ring.placeOf(core::receiverOf(schedule, sender, rounds));
-        const Point direction = unit(to - from);
-        const double head = std::min(9.0, 1.5 * ring.nodeRadius);
-        const Point tip = to - direction * (ring.nodeRadius + head / 2);
-        const std::string key = "message-" + std::to_string(sender);
-        mark.add(key, segment(from, tip), stroked(ink, head / 4));
-        mark.add(key + "-head", arrowHead(tip, direction, head, head), filled(ink));
+        const GraphNode from{ring.placeOf(sender), ring.nodeRadius, {}};
+        const GraphNode to{ring.placeOf(core::receiverOf(schedule, sender, done)), ring.nodeRadius,
+                           {}};
+        const Flight route =
+            routeBetween(from, to, job.tasks.started.count(), job.tasks.due.count());
+        Mark& mark = addMark(figure, {"message", done, sender}, Role::decoration, Layer::packets,
+                             route.from);
+        mark.flight = route;
+        addPacketShape(mark, PacketLook::request, ink, to.center - from.center,
+                       {2 * head, {head, head}});
     }
 }
 
-void addGraph(Figure& figure, const core::Schedule& schedule, const Rect& area) {
+void addExchangeGraph(Figure& figure, const World& world, const core::SplitJob& job,
+                      const Rect& area) {
+    const std::uint32_t workers = job.schedule.workers;
     const double width = area.width - 8;
-    const double nodeRadius = std::min(width > 120 ? 14.0 : 9.0, 1.1 * width / schedule.workers);
+    const double nodeRadius = std::min(width > 120 ? 17.0 : 10.0, 1.1 * width / workers);
     const Ring ring{{area.x + width / 2, area.center().y - 10},
                     width / 2 - nodeRadius,
                     nodeRadius,
-                    schedule.workers};
-    addMessages(figure, schedule, ring);
-    const std::string count = text::count(schedule.messagesDelivered, "message");
-    Mark& mark = addMark(figure, "messages", Role::note, Layer::nodes, {},
-                         "The workers have delivered " + count + '.');
-    for (std::uint32_t worker = 0; worker < ring.workers; ++worker) {
-        const std::string key = "worker-" + std::to_string(worker);
-        mark.add(key, Circle{ring.placeOf(worker), nodeRadius},
-                 outlined(Ink::follower.soft(), Ink::follower, 1.2));
-        if (nodeRadius < 9) continue;
-        mark.label(key + "-name", nodeRadius < 14 ? std::to_string(worker + 1) : workerName(worker),
-                   ring.placeOf(worker), size::small, Weight::semibold, Ink::text);
+                    workers};
+    addMessages(figure, job, ring);
+    for (std::uint32_t worker = 0; worker < workers; ++worker) {
+        const ItemId id{"worker", worker + 1};
+        Mark& mark = addWorkerNode(figure, world, id.child("peer"),
+                                   {worker, ring.placeOf(worker), nodeRadius}, {});
+        mark.role = Role::decoration;
+        mark.of = id;
     }
-    mark.label("count", count, ring.center + Point{0, width / 2 + 14}, size::label,
-               Weight::semibold, Ink::text);
+    if (job.schedule.messagesDelivered == 0) return;
+    const std::string count = text::count(job.schedule.messagesDelivered, "message");
+    Mark& mark = addMark(figure, "messages", Role::note, ring.center + Point{0, width / 2 + 14},
+                         "The workers have delivered " + count + '.');
+    mark.reveals = "split.messages";
+    mark.label("count", count, {}, size::label, Weight::semibold, Ink::text);
 }
 
 }  // namespace
 
 double overviewWidth(const core::SplitJob& job, double panelWidth) {
-    if (showsGraph(job)) return std::clamp(panelWidth * 0.27, 104.0, 164.0);
-    constexpr double cardWidth = 140;
+    if (showsGraph(job)) return std::clamp(panelWidth * 0.27, 104.0, 190.0);
+    constexpr double cardWidth = 170;
     constexpr double minLanesWidth = 360;
     return panelWidth >= cardWidth + minLanesWidth ? cardWidth : 0;
 }
 
-void addOverview(Figure& figure, const core::SplitJob& job, const Rect& area) {
-    if (showsGraph(job)) {
-        addGraph(figure, job.schedule, area);
-    } else {
-        addJobCard(figure, job, area);
-    }
+void addOverview(Figure& figure, const World& world, const core::SplitJob& job, const Rect& area) {
+    if (showsGraph(job)) return addExchangeGraph(figure, world, job, area);
+    addTaskLinks(figure, job, area);
+    addJobCard(figure, world, job, area);
 }
 
 }  // namespace lockstep::figures::scale

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is measured, large, and below it what theory says.
+// The measurements, each with the theoretical value below it.
 #include "figures/scale/scene.h"
 
 namespace lockstep::figures::scale {
@@ -10,8 +10,9 @@ struct Tile {
     std::string title;
     std::string value;
     std::string note;
-    std::string_view noteReveals;  // empty for a warning, which is never hidden
+    std::string_view noteReveals;
     std::string_view valueReveals = {};
+    bool isWarning = false;
 };
 
 std::string timeText(std::optional<Duration> time) { return time ? shortTime(*time) : "–"; }
@@ -20,11 +21,11 @@ std::string timeText(std::optional<Duration> time) { return time ? shortTime(*ti
 std::vector<Tile> tilesOf(const core::Law& law) {
     const auto peak = core::peakOf(law);
     return {
-        {"contention", "CONTENTION", text::percent(law.contention, 2), "the serial fraction",
+        {"contention", "Contention", text::percent(law.contention, 2), "the serial fraction",
          "sigma"},
-        {"coherency", "COHERENCY", text::percent(law.coherency, 4), "per one-way message", "kappa"},
-        {"one", "AT LOAD 1", text::decimal(law.one, 1), "per second", "lambda"},
-        {"peak", "PEAK AT LOAD", peak ? text::decimal(*peak, 1) : "–",
+        {"coherency", "Coherency", text::percent(law.coherency, 4), "per one-way message", "kappa"},
+        {"one", "At load 1", text::decimal(law.one, 1), "per second", "lambda"},
+        {"peak", "Peak at load", peak ? text::decimal(*peak, 1) : "–",
          peak ? "then throughput falls" : "no peak", "peak", "peak"}};
 }
 
@@ -35,50 +36,46 @@ std::vector<Tile> tilesOf(const World& world) {
     const auto truth = core::trueTime(world, 99);
     const auto predicted = core::predictedWait(world);
     const bool comes = world.settings.arrivals.has_value();
-    return {{"throughput", "THROUGHPUT",
+    const bool isOmitting = truth && 2 * *truth > 3 * *measured;
+    return {{"throughput", "Throughput",
              now.throughput ? text::decimal(*now.throughput, 1) + "/s" : "–",
              "capacity " + text::decimal(core::predictedThroughput(world), 1) + "/s",
-             "predicted.throughput"},
-            {"busy", "UTILIZATION", now.busy ? text::percent(*now.busy, 0) : "–",
-             text::count(world.settings.workers, "worker"), "workers"},
-            {"wait", "MEAN WAIT", timeText(now.wait),
+             "predicted.throughput", "throughput"},
+            {"busy", "Utilization", now.busy ? text::percent(*now.busy, 0) : "–",
+             "of " + text::count(world.settings.workers, "worker"), "", "busy"},
+            {"wait", "Mean wait", timeText(now.wait),
              predicted && isErlang(world) ? "by Erlang C " + shortTime(*predicted)
              : comes && !predicted        ? "overloaded"
                                           : "",
-             "predicted.wait"},
-            {"p99",
-             "P99 LATENCY",
-             timeText(measured),
-             truth && 2 * *truth > 3 * *measured ? "in truth " + shortTime(*truth) : "",
-             {}}};
+             "predicted.wait", "wait"},
+            {"p99", "p99 latency", timeText(measured),
+             isOmitting ? "actual " + shortTime(*truth) : "", "", "p99", true}};
 }
 
 }  // namespace
 
 void addTiles(Figure& figure, const World& world, const Rect& area) {
-    constexpr double gap = 10;
-    constexpr double minWidth = 132;
-    auto tiles = tilesOf(world);
-    if (area.width < 4 * minWidth + 3 * gap)
-        tiles = world.settings.arrivals ? std::vector{tiles[1], tiles[2]}
-                                        : std::vector{tiles[0], tiles[3]};
+    const double gap = area.width < 500 ? 5 : 10;
+    const std::vector<Tile> tiles = tilesOf(world);
     const double width = (area.width + gap) / static_cast<double>(tiles.size()) - gap;
-    double x = area.x;
+    const double maxTextWidth = width - 8;
+    double x = area.x + width / 2;
     for (const Tile& tile : tiles) {
         Mark& mark = addMark(
             figure, {"measure", tile.id}, Role::note, {x, area.y},
             tile.title + revealing(tile.valueReveals, ": " + tile.value) +
                 revealing(tile.noteReveals, tile.note.empty() ? "" : ", " + tile.note) + '.');
-        mark.add("plate", Box{{0, 0, width, tileHeight}, 8}, outlined(Ink::panel, Ink::line, 1.2));
-        mark.add(heading("title", tile.title, {12, 18}));
-        mark.write("value", tile.value, {12, 43}, size::title, Weight::bold, Ink::text).reveals =
-            tile.valueReveals;
-        const bool warns = tile.noteReveals.empty();
-        Part& note =
-            mark.write("note", elided(tile.note, width - 14, size::small), {12, 62}, size::small,
-                       warns ? Weight::bold : Weight::regular, warns ? Ink::no : Ink::muted);
-        note.reveals = tile.noteReveals;
         x += width + gap;
+        addCard(mark, {-width / 2, 0, width, tileHeight});
+        mark.label("title", tile.title, {0, 14}, size::label, Weight::semibold, Ink::muted);
+        const double fitting = maxTextWidth / textWidth(tile.value, 1, Weight::bold);
+        mark.label("value", revealing(tile.valueReveals, tile.value, "?"), {0, 36},
+                   std::clamp(fitting, size::small, size::title), Weight::bold, Ink::text);
+        const Weight weight = tile.isWarning ? Weight::bold : Weight::regular;
+        if (textWidth(tile.note, size::small, weight) > maxTextWidth) continue;
+        mark.label("note", tile.note, {0, 58}, size::small, weight,
+                   tile.isWarning ? Ink::no : Ink::muted)
+            .reveals = tile.noteReveals;
     }
 }
 

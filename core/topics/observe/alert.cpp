@@ -8,18 +8,8 @@ namespace lockstep::observe {
 namespace {
 
 using std::chrono::hours;
-using std::chrono::minutes;
 
-// Both windows must exceed the burn rate. The long one shows that the errors
-// are significant, and the short one that they are still occurring.
-struct BurnRule {
-    Duration longWindow;
-    Duration shortWindow;
-    std::uint64_t tenths;  // of the burn rate
-};
-// Google's SRE workbook, chapter 5, table 5-8: 2, 5 and 10 % of the budget.
-constexpr BurnRule pageRules[] = {{hours(1), minutes(5), 144},
-                                  {hours(6), minutes(30), 60}};
+// A ticket is for 10% of the budget.
 constexpr BurnRule ticketRules[] = {{hours(72), hours(6), 10}};
 
 constexpr std::uint64_t million = 1'000'000;

@@ -66,6 +66,18 @@ struct Burn {
 Burn burnOf(const Tally& tally, Time now, Duration window,
             const AlertSettings& settings);
 
+// Both windows must exceed the burn rate. The long one shows that the errors
+// are significant, and the short one that they are still occurring.
+struct BurnRule {
+    Duration longWindow;
+    Duration shortWindow;
+    std::uint64_t tenths;  // of the burn rate
+};
+// Google's SRE workbook, chapter 5, table 5-8: 2% and 5% of the budget.
+inline constexpr BurnRule pageRules[] = {
+    {std::chrono::hours(1), std::chrono::minutes(5), 144},
+    {std::chrono::hours(6), std::chrono::minutes(30), 60}};
+
 // What is left of the budget, in parts per million.
 std::uint32_t budgetLeft(const Tally& tally, Time now,
                          const AlertSettings& settings);

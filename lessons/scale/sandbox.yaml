@@ -1,0 +1,138 @@
+scenarios:
+  - name: Shared queue
+    description: Three workers share one queue at 90% utilization, so bursts of jobs have to wait.
+    script: |
+      topic scale
+      workers 3
+      arrivals 27
+  - name: A queue per worker
+    description: Each job goes to a random worker. Watch a worker sit idle while jobs wait for another.
+    script: |
+      topic scale
+      workers 3
+      arrivals 24
+      flaw own-queues
+  - name: Amdahl's law
+    description: Eight workers share one job, and seven of them wait for its serial part.
+    script: |
+      topic scale
+      workers 8
+      contention 20 %
+      split
+  - name: All-to-all messages
+    description: Every worker sends its result to every other, so adding workers can slow the job down.
+    script: |
+      topic scale
+      workers 6
+      coherency 10 %
+      split
+  - name: Closed-loop load test
+    description: The client sends nothing while the worker is stalled, so it measures only one slow job.
+    script: |
+      topic scale
+      clients 1
+      pace 50 ms
+      service 20 ms
+      service-distribution constant
+      run 210 ms
+      stall 1 s
+
+actions:
+  - verb: job
+    label: Send a job
+  - verb: split
+    label: Split one job
+  - verb: stall
+    label: Stall the workers
+  - verb: measure
+    label: Restart measuring
+
+settings:
+  - name: workers
+    label: Workers
+    tooltip: The number of workers that run jobs.
+    main: yes
+  - name: arrivals
+    label: Arrival rate (jobs/s)
+    tooltip: Jobs arrive at random at this average rate, however busy the workers are (an open loop).
+    main: yes
+  - name: service
+    label: Service time
+    tooltip: The mean time that one worker needs for one job.
+    main: yes
+  - name: contention
+    label: Serial fraction
+    tooltip: The part of a job that only one worker can run while the others wait. Also called contention.
+    main: yes
+  - name: coherency
+    label: Message cost
+    tooltip: The time to send a result to one other worker, as a fraction of a job. Also called coherency.
+  - name: service-distribution
+    label: Service time distribution
+    tooltip: How much the service time varies from job to job.
+    choices:
+      - {value: exponential, label: Exponential, description: "Most jobs are short, and a few are very long."}
+      - {value: constant, label: Constant, description: Every job takes the same time.}
+  - name: clients
+    label: Closed-loop clients
+    tooltip: Each of these clients waits for a response before it sends its next job.
+  - name: pace
+    label: Client interval
+    tooltip: The planned time between a client's jobs. Without it, a client sends as soon as it has a response.
+    when: dial.clients != none
+  - name: queue
+    label: Queue limit
+    tooltip: A new job is rejected if this many jobs are already waiting.
+
+rules:
+  - title: A job arrives
+    code: scale/work#arrive
+    lines:
+      - text: "if a worker is idle: start(job)"
+      - text: "else if queue is full: reject job"
+        events: [scale.rejected]
+        values: "job {job}"
+      - text: "else: append job to queue"
+        events: [scale.waits]
+        values: "job {job}, position {place}"
+  - title: A worker starts a job
+    code: scale/work#begin
+    lines:
+      - text: "wait = now − job.arrived"
+      - text: "run job for its service time"
+        events: [scale.began]
+        values: "job {job} on W{worker}"
+  - title: A worker finishes a job
+    code: scale/work#finish
+    lines:
+      - text: "latency = now − job.arrived"
+        events: [scale.finished]
+        values: "{time} for job {job}"
+      - text: "if queue is not empty:"
+      - text: "  start(first job in queue)"
+  - title: A client gets its response
+    code: scale/work#client
+    lines:
+      - text: "wait until its interval has passed"
+      - text: "send the next job"
+  - title: All workers share one job
+    code: scale/schedule#phases
+    lines:
+      - text: "W1 runs the serial part; others wait"
+        events: [scale.serial]
+      - text: "each runs 1/N of the parallel part"
+        events: [scale.parallel]
+      - text: "repeat N − 1 times:"
+      - text: "  each sends its result to one other"
+        events: [scale.exchange]
+        values: "round {round}"
+      - text: "speedup = work / elapsed time"
+        events: [scale.split_done]
+        values: "{work} / {time}"
+  - title: The workers stall
+    code: scale/work#stall
+    lines:
+      - text: "delay every running job"
+        events: [scale.stalled]
+        values: "by {time}"
+      - text: "keep accepting new jobs"
