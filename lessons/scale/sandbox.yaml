@@ -45,7 +45,7 @@ actions:
   - verb: stall
     label: Stall the workers
   - verb: measure
-    label: Restart measuring
+    label: Measure from here on
 
 settings:
   - name: workers

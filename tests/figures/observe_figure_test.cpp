@@ -37,13 +37,16 @@ TEST(ObserveFigure, TheGraphShowsWhoWorksAndWhoWaitsUnderTheirStoryNames) {
     EXPECT_TRUE(picture.says("cart: waiting", "server/cart"));
     EXPECT_TRUE(picture.says("pay: idle", "server/pay"));
     EXPECT_TRUE(picture.says("Depot", "span/3"));
+    EXPECT_TRUE(picture.says("waiting", "span/1"));
+    EXPECT_EQ(findMark(picture.figure, "trace/handovers"), nullptr) << "the request is still open";
 }
 
 TEST(ObserveFigure, AnAlertShowsTheNumbersThatItCompares) {
     const std::string failure = "errors pay 100 %\nrequest\nrun 20 s";
-    EXPECT_TRUE(ScriptedPicture("topic observe\n" + failure).says("1 of 1 request failed", "rule"));
+    EXPECT_TRUE(
+        ScriptedPicture("topic observe\n" + failure).says("1 of 1 request failed", "window/"));
     EXPECT_TRUE(ScriptedPicture("topic observe\nalert burn-rate\n" + failure)
-                    .says("1000, 1000 (limit 14.4)", "rule"));
+                    .says("Last 5 min: burn rate 1000 (limit 14.4)", "window/"));
 }
 
 TEST(ObserveFigure, AFailedResponseIsDrawnAsAnError) {

@@ -23,85 +23,122 @@ std::string delayText(Duration delay) {
 }
 
 std::string ruleText(const shop::AlertSettings& alert) {
-    if (alert.rule == shop::AlertRule::burnRate) return "Page if two windows burn too fast";
+    if (alert.rule == shop::AlertRule::burnRate) return "Page if both windows burn too fast";
     return "Page if over " + text::percent(alert.threshold / 1e6, 4) + " fail in " +
            windowText(alert.window);
 }
 
-// One comparison that the rule makes.
-struct AlertInput {
-    std::string window;
+// A window of time that the rule evaluates.
+struct AlertWindow {
+    Duration length;
     Phrase value;
+    Phrase shortValue;
     bool isAbove = false;
 };
 
-std::vector<AlertInput> alertInputs(const shop::World& world) {
+// Each row is one reason to page: all of its windows are above their limit.
+std::vector<std::vector<AlertWindow>> alertWindows(const shop::World& world) {
     const shop::AlertSettings& settings = world.alerting;
     const lockstep::Time now = world.cluster.now;
     if (settings.rule == shop::AlertRule::threshold) {
         const shop::Count count = world.tally.since(now - settings.window);
-        return {{"Last " + windowText(settings.window),
-                 fmt::format("{} of {} failed", count.bad, text::count(count.all, "request")),
-                 world.alerts.aboveSince.has_value()}};
+        const std::string value = count.all == 0 ? "no requests"
+                                                 : fmt::format("{} of {} failed", count.bad,
+                                                               text::count(count.all, "request"));
+        return {{{settings.window, value, value, world.alerts.aboveSince.has_value()}}};
     }
-    const auto rateOver = [&](Duration window) -> std::string {
-        const shop::Burn burn = shop::burnOf(world.tally, now, window, settings);
-        if (burn.allowed == 0) return "–";
-        return text::decimal(static_cast<double>(burn.spent) / static_cast<double>(burn.allowed),
-                             1);
+    const auto evaluate = [&](Duration length, std::uint64_t tenths) -> AlertWindow {
+        const shop::Burn burn = shop::burnOf(world.tally, now, length, settings);
+        const std::string limit = text::decimal(static_cast<double>(tenths) / 10, 1);
+        if (burn.allowed == 0) return {length, "no requests (limit " + limit + ')', "–"};
+        const Phrase rate = revealing(
+            "burn.WINDOW",
+            text::decimal(static_cast<double>(burn.spent) / static_cast<double>(burn.allowed), 1),
+            "?");
+        return {length, "burn rate " + rate + (" (limit " + limit + ')'), rate + "×",
+                burn.isAbove(tenths)};
     };
-    std::vector<AlertInput> inputs;
-    inputs.reserve(std::size(shop::pageRules));
-    for (const shop::BurnRule& rule : shop::pageRules) {
-        const auto isAbove = [&](Duration window) {
-            return shop::burnOf(world.tally, now, window, settings).isAbove(rule.tenths);
-        };
-        inputs.push_back(
-            {windowText(rule.longWindow) + ", " + windowText(rule.shortWindow),
-             "burn rate " +
-                 revealing("burn.WINDOW",
-                           rateOver(rule.longWindow) + ", " + rateOver(rule.shortWindow) + ' ') +
-                 "(limit " + text::decimal(static_cast<double>(rule.tenths) / 10, 1) + ')',
-             isAbove(rule.longWindow) && isAbove(rule.shortWindow)});
-    }
-    return inputs;
+    std::vector<std::vector<AlertWindow>> rows;
+    rows.reserve(std::size(shop::pageRules));
+    for (const shop::BurnRule& rule : shop::pageRules)
+        rows.push_back(
+            {evaluate(rule.longWindow, rule.tenths), evaluate(rule.shortWindow, rule.tenths)});
+    return rows;
 }
 
-void addAlertState(Figure& figure, const char* id, const std::string& name,
-                   const shop::Alert& alert, Point at) {
-    const std::string label = name + (alert.firing ? ": firing" : ": quiet");
-    Mark& mark = addMark(figure, {"alert", id}, Role::note, at, label + '.');
-    mark.reveals = id;
-    addPill(mark, "state", label, {}, alert.firing ? Ink::no : Ink::muted);
+void addWindowCard(Figure& figure, const AlertWindow& window, const Rect& box) {
+    const std::string length = windowText(window.length);
+    const Ink ink = window.isAbove ? Ink::no : Ink::follower;
+    Mark& mark = addMark(figure, {"window", window.length.count()}, Role::note, box.center(),
+                         "Last " + length + ": " + window.value + '.');
+    mark.add("box", Box{around({}, {box.width, box.height}), 6},
+             outlined(ink.soft(), ink, window.isAbove ? 2.2 : 1.2));
+    if (box.height < 34) {
+        mark.label("value", length + ": " + window.shortValue, {}, size::small, Weight::medium,
+                   Ink::text);
+        return;
+    }
+    const double fitting = (box.width - 8) / textWidth(window.value.text, 1, Weight::semibold);
+    mark.label("length", "Last " + length, {0, -9}, size::small, Weight::regular, Ink::text);
+    mark.label("value", fitting < size::small ? window.shortValue : window.value, {0, 8},
+               std::clamp(fitting, size::small, size::heading), Weight::semibold, Ink::text);
+}
+
+// With a radius of 0, it is a pill instead of a node.
+void addAlertState(Figure& figure, const char* id, const GraphNode& place,
+                   const shop::Alert& alert) {
+    GraphNode node = place;
+    const std::string state = alert.firing ? "firing" : "quiet";
+    node.state = revealing(id, state);
+    node.ink = alert.firing ? Ink::no : Ink::follower;
+    const Phrase label = node.name + revealing(id, ": " + state);
+    if (node.radius > 0) {
+        addNode(figure, {"alert", id}, node, label + '.').role = Role::note;
+    } else {
+        addPill(addMark(figure, {"alert", id}, Role::note, node.center, label + '.'), "state",
+                label, {}, alert.firing ? Ink::no : Ink::muted);
+    }
 }
 
 }  // namespace
 
 void addAlerts(Figure& figure, const shop::World& world, const Rect& area) {
+    constexpr double gap = 6;
+    constexpr double pillColumn = 92;
     const std::string rule = ruleText(world.alerting);
-    const std::vector<AlertInput> inputs = alertInputs(world);
-    const double pitch =
-        (area.height - cardTitleHeight - 4) / static_cast<double>(inputs.size() + 1);
-    const double textSize = area.width > 330 ? size::body : size::small;
-    Mark& mark = addMark(figure, "rule", Role::note, Layer::nodes, {}, rule + '.');
-    addCard(mark, area, rule);
-    double y = area.y + cardTitleHeight + pitch / 2;
-    for (std::size_t i = 0; i < inputs.size(); ++i, y += pitch) {
-        const AlertInput& input = inputs[i];
-        mark.label("window-" + std::to_string(i), input.window, {area.x + alertPadding, y},
-                   textSize, Weight::regular, Ink::muted, Anchor::start);
-        mark.label("value-" + std::to_string(i), input.value, {area.right() - alertPadding, y},
-                   textSize, input.isAbove ? Weight::semibold : Weight::regular,
-                   input.isAbove ? Ink::no : Ink::text, Anchor::end);
-        mark.description += ' ' + input.window + ": " + input.value + '.';
-    }
+    addCard(addMark(figure, "rule", Role::note, Layer::backdrop, {}, rule + '.'), area, rule);
+    const Rect body{area.x + alertPadding, area.y + cardTitleHeight + 2,
+                    area.width - 2 * alertPadding, area.height - cardTitleHeight - 2 - gap};
     // A threshold alert never opens a ticket.
-    const bool hasTickets = world.alerting.rule == shop::AlertRule::burnRate;
-    const Point offset{hasTickets ? 56.0 : 0.0, 0};
-    addAlertState(figure, "page", "Page", world.alerts.page, Point{area.center().x, y} - offset);
-    if (hasTickets)
-        addAlertState(figure, "ticket", "Ticket", world.alerts.ticket,
-                      Point{area.center().x, y} + offset);
+    const bool hasTicket = world.alerting.rule == shop::AlertRule::burnRate;
+    const double radius = area.width > 480 ? std::min(40.0, body.height / 2 - 2) : 0;
+    const double column = radius > 0 ? 2 * radius + gap : pillColumn;
+    GraphNode page{{body.right() - column / 2, body.center().y}, radius, "Page"};
+    if (hasTicket) {
+        const Point apart = radius > 0 ? Point{column, 0} : Point{0, 24};
+        page.center = page.center - (radius > 0 ? apart : apart * 0.5);
+        addAlertState(figure, "ticket", {page.center + apart, radius, "Ticket"},
+                      world.alerts.ticket);
+    }
+    addAlertState(figure, "page", page, world.alerts.page);
+
+    const auto rows = alertWindows(world);
+    const double right = page.center.x - column / 2 - (radius > 0 ? 40 : 0);
+    const double height = std::min(76.0, body.height / static_cast<double>(rows.size()));
+    double y = body.center().y - height * static_cast<double>(rows.size()) / 2;
+    for (std::size_t i = 0; i < rows.size(); ++i, y += height) {
+        const double width = (right - body.x) / static_cast<double>(rows[i].size());
+        double x = body.x;
+        for (const AlertWindow& window : rows[i]) {
+            addWindowCard(figure, window, {x, y + 2, width - gap, height - 4});
+            x += width;
+        }
+        if (radius == 0) continue;
+        const GraphNode rowEnd{{right - gap, y + height / 2}, 0, {}};
+        addEdge(figure, {"rule", i}, routeBetween(rowEnd, page), stroked(Ink::muted, 1.8))
+            .add("join", segment({body.x + gap, rowEnd.center.y}, rowEnd.center),
+                 stroked(Ink::muted, 1.8));
+    }
 }
 
 void addBudget(Figure& figure, const shop::World& world, const Rect& area) {

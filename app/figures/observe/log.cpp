@@ -32,7 +32,7 @@ void addLog(Figure& figure, const shop::World& world, shop::RequestNumber reques
         const bool isEarly = std::any_of(line, lines.end(), [&](const shop::LogLine& later) {
             return later.span == span.parent;
         });
-        Mark& mark = addMark(figure, {"log", line->span}, Role::note, {x, area.y + 16}, name);
+        Mark& mark = addMark(figure, {"log", line->span}, Role::note, {x, area.y + 22}, name);
         mark.description += " begins at " + stamp + " by its clock.";
         mark.of = {"server", world.setup->name(span.service)};
         mark.reveals = "log.REQUEST";

@@ -36,7 +36,7 @@ void addHistogram(Figure& figure, const shop::World& world, const Rect& area) {
     constexpr double maxPitch = 56;
     const auto& buckets = world.services[0].shown.buckets();
     addCard(addMark(figure, "metrics", Role::decoration, Layer::backdrop), area,
-            "Requests by latency at " + world.setup->label(ServerId{0}));
+            "Requests per latency bucket");
     std::uint64_t maxCount = 1;
     double rangeWidth = 0;
     Duration lower{};

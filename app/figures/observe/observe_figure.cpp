@@ -64,18 +64,18 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
     const auto drawWith = [&world](auto* add) {
         return [&world, add](Figure& figure, const Rect& area) { add(figure, world, area); };
     };
-    const auto drawGraph = [&moment, request](Figure& figure, const Rect& area) {
-        addServiceGraph(figure, moment, request, area);
+    const auto drawGraph = [&moment, request, aboutTrace](Figure& figure, const Rect& area) {
+        addServiceGraph(figure, moment, request, aboutTrace, area);
     };
     const auto drawLog = [&world, request](Figure& figure, const Rect& area) {
         if (request != 0) addLog(figure, world, request, area);
     };
-    trace.placements = {{Dock::center, {340, 152}, {600, 206}}};
+    trace.placements = {{Dock::center, {340, 152}, {600, 200}}};
     trace.kind = essentialIf(aboutTrace);
     const auto buckets = static_cast<double>(world.services[0].shown.buckets().size());
     const double bars = 50 + 14 * buckets;
     return {
-        {"services", {{Dock::top, {372, 160}, {680, 216}}}, drawGraph, essentialIf(!aboutClocks)},
+        {"services", {{Dock::top, {372, 160}, {680, 224}}}, drawGraph, essentialIf(!aboutClocks)},
         std::move(trace),
         {"histogram",
          {{Dock::right, {240, bars}, {250, bars + 8 * buckets}},
@@ -83,7 +83,7 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
          drawWith(addHistogram),
          essentialIf(aboutBuckets)},
         {"alerts",
-         {{Dock::right, {270, 88}}, {Dock::center, {340, 88}, {600, 104}}},
+         {{Dock::right, {270, 88}}, {Dock::center, {340, 88}, {600, 112}}},
          drawWith(addAlerts),
          essentialIf(aboutAlerts)},
         {"budget",
@@ -91,7 +91,10 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
          drawWith(addBudget),
          PanelKind::optional},
         aboutAlerts ? Panel{"score", {{Dock::bottom, {340, 72}, {600, 84}}}, drawWith(addScore)}
-                    : Panel{"log", {{Dock::center, {340, 66}}}, drawLog, essentialIf(aboutClocks)},
+                    : Panel{"log",
+                            {{Dock::bottom, {340, 72}}, {Dock::center, {340, 72}}},
+                            drawLog,
+                            essentialIf(aboutClocks)},
         {"faults", {{Dock::bottom, {340, 18}}}, drawWith(addFaults), PanelKind::optional}};
 }
 

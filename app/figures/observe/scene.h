@@ -17,9 +17,10 @@ using Step = StepOf<shop::World>;
 inline constexpr std::string_view blameFact = "blame.REQUEST";
 inline constexpr std::string_view criticalFact = "critical.REQUEST";
 
-// The durations and the critical path are those of `request`, which may be 0.
+// Shows how far `request`, which may be 0, has come. Its timing is the duration at each service
+// and the critical path.
 void addServiceGraph(Figure& figure, const Moment& moment, shop::RequestNumber request,
-                     const Rect& area);
+                     bool showsTiming, const Rect& area);
 void addFaults(Figure& figure, const shop::World& world, const Rect& area);
 
 // The spans of a request below each other, over its time; what its user waited for is marked.

@@ -15,7 +15,7 @@ constexpr std::size_t serviceCount = shop::shopServices.size();
 constexpr double pillSpace = 22;   // above the top row and below the others
 constexpr double sideMargin = 50;  // half of the widest pill
 constexpr double maxRowOffset = 120;
-constexpr double minLabeledEdge = 70;
+constexpr double minLabeledPitch = 170;  // between columns, for labels on messages
 constexpr double criticalWidth = 5;
 
 // Each service's column, after the user's, and its row: -1, 0 or 1.
@@ -30,10 +30,15 @@ struct ServiceStatus {
 
 class ServiceGraph {
 public:
-    ServiceGraph(Figure& figure, const Step& step, shop::RequestNumber request, const Rect& area)
-        : figure_(figure), step_(step), world_(step.after), request_(request) {
+    ServiceGraph(Figure& figure, const Step& step, shop::RequestNumber request, bool showsTiming,
+                 const Rect& area)
+        : figure_(figure),
+          step_(step),
+          world_(step.after),
+          request_(request),
+          showsTiming_(showsTiming) {
         const double radius = std::clamp(
-            std::min(area.width / 14, (area.height - 2 * pillSpace - 6) / 4), 27.5, 48.0);
+            std::min(area.width / 14, (area.height - 2 * pillSpace - 16) / 4), 27.5, 48.0);
         const double pitch = (area.width - 2 * sideMargin) / 3;
         const double rowOffset = std::min(maxRowOffset, area.height / 2 - pillSpace - radius);
         user_ = {{area.x + sideMargin, area.center().y}, radius * 0.9, step.label("User")};
@@ -42,7 +47,7 @@ public:
             nodes_[id.index] = {user_.center + Point{pitch * place.x, rowOffset * place.y}, radius,
                                 step.label(id)};
         }
-        hasEdgeLabels_ = pitch - 2 * radius >= minLabeledEdge;
+        hasEdgeLabels_ = pitch >= minLabeledPitch;
         readStatus();
     }
 
@@ -68,13 +73,18 @@ private:
         for (shop::SpanNumber at = world_.request(request_).firstSpan; at != 0;
              at = world_.span(at).next)
             status_[world_.span(at).service.index].span = &world_.span(at);
+        if (!showsTiming_) return;
         for (const shop::Stretch& stretch : shop::criticalPath(world_, request_))
             status_[world_.span(stretch.span).service.index].isCritical = true;
     }
 
     void addCriticalEdge(const ItemId& id, const Flight& route) {
-        addEdge(figure_, id.child("critical"), route, stroked(Ink::accent, criticalWidth)).reveals =
-            criticalFact;
+        const Point direction = unit(route.to - route.from);
+        Mark& mark = addEdge(figure_, id.child("critical"), {route.from, route.to - direction * 10},
+                             stroked(Ink::accent, criticalWidth));
+        mark.add("arrow", arrowHead(route.to - direction * 7, direction, 15, 16),
+                 filled(Ink::accent));
+        mark.reveals = criticalFact;
     }
 
     void addUser() {
@@ -186,7 +196,7 @@ private:
             addPill(mark, "note", "drops header", at, Ink::candidate);
         } else if (requests > 1) {
             addPill(mark, "note", text::count(requests, "request"), at);
-        } else if (status.span && !status.span->open) {
+        } else if (showsTiming_ && status.span && !status.span->open) {
             addPill(mark, "note", "took " + spanTime(status.span->ended - status.span->began), at,
                     Ink::muted, blameFact);
         }
@@ -216,7 +226,10 @@ private:
                             : answer->failed ? "error"
                                              : "response";
         const ItemId packet{"packet", view.id};
-        const double lift = route.from.y == route.to.y ? 21 : 30;
+        // The labels of front's two sloped edges go on their outer sides.
+        const double slope = std::abs(unit(route.to - route.from).y);
+        const bool isBelow = slope > 0 && gridPlaces[callee.index].y > 0;
+        const double lift = (isBelow ? -1 : 1) * (21 + 36 * slope);
         Mark& pill = addMark(figure_, packet.child("label"), Role::decoration, Layer::labels,
                              between(route.from, route.to, 0.5) - Point{0, lift});
         addPill(pill, "kind", label, {}, hasHeader ? Ink::muted : Ink::candidate);
@@ -226,6 +239,7 @@ private:
     const Step& step_;
     const shop::World& world_;
     shop::RequestNumber request_;
+    bool showsTiming_;
     GraphNode user_;
     std::array<GraphNode, serviceCount> nodes_;
     std::array<ServiceStatus, serviceCount> status_;
@@ -236,9 +250,9 @@ private:
 }  // namespace
 
 void addServiceGraph(Figure& figure, const Moment& moment, shop::RequestNumber request,
-                     const Rect& area) {
+                     bool showsTiming, const Rect& area) {
     const Step step(moment);
-    ServiceGraph(figure, step, request, area).draw(moment);
+    ServiceGraph(figure, step, request, showsTiming, area).draw(moment);
 }
 
 }  // namespace lockstep::figures::observe

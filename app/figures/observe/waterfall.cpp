@@ -59,8 +59,9 @@ public:
             length = std::max(length, span.ended - origin_);
         const double minLength = world_.isRecorded() ? 20 : 200'000;
         axisLength_ = roundUp(std::max(static_cast<double>(length.count()), minLength));
+        const double nameShare = world_.recorded.size() > maxAnnotatedRows ? 0.3 : 0.22;
         // Room for any name, so that no bar moves when a span begins or the trace is scrolled.
-        left_ = area.x + (world_.isRecorded() ? std::max(146.0, area.width * 0.3) : 76);
+        left_ = area.x + (world_.isRecorded() ? std::max(146.0, area.width * nameShare) : 76);
         addHead(request, end - request_.began);
     }
 
@@ -183,9 +184,12 @@ private:
 
     double barHeight() const { return std::min(maxBarHeight, pitch_ * 0.74); }
 
+    // Until a simulated request ends, the time on the network would count as its caller's work.
+    bool isPathKnown() const { return !request_.open || world_.isRecorded(); }
+
     // The critical path passes from one span to the next along these lines.
     void addHandovers() {
-        if (!isAnnotated_) return;
+        if (!isAnnotated_ || !isPathKnown()) return;
         const auto rowY = [&](shop::SpanNumber span) {
             const auto row = std::find_if(rows_.begin(), rows_.end(),
                                           [&](const Row& one) { return one.span == span; });
@@ -202,7 +206,7 @@ private:
                 .lineTo({xOf(path_[i].from), rowY(path_[i].span)});
         }
         if (lines.steps.empty()) return;
-        Mark& mark = addMark(figure_, {"trace", "handovers"}, Role::decoration, Layer::packets);
+        Mark& mark = addMark(figure_, {"trace", "handovers"}, Role::decoration, Layer::links);
         mark.reveals = criticalFact;
         mark.add("lines", lines, stroked(Ink::accent, 2));
     }
@@ -237,7 +241,8 @@ private:
                 .lineTo({to, half})
                 .lineTo({from, half})
                 .close();
-        if (longest) mark.add("waited", path, filled(Ink::accent)).reveals = criticalFact;
+        if (longest && isPathKnown())
+            mark.add("waited", path, filled(Ink::accent)).reveals = criticalFact;
         return longest;
     }
 
@@ -256,8 +261,9 @@ private:
     // Says inside a bar what the span was doing: its own work, or waiting for a child.
     void explainBar(Mark& mark, shop::SpanNumber number, const shop::Stretch& longest) const {
         const std::string time = spanTime(longest.to - longest.from);
-        addBarLabel(mark, "own", longest.from, longest.to, {time + " on the critical path", time},
-                    Ink::accent.on(), blameFact);
+        if (isPathKnown())
+            addBarLabel(mark, "own", longest.from, longest.to,
+                        {time + " on the critical path", time}, Ink::accent.on(), blameFact);
         lockstep::Time free = trace_[number].began;
         for (const Row& row : rows_) {
             const shop::Span& child = world_.span(row.span);
@@ -375,6 +381,9 @@ private:
         const auto critical = addCriticalParts(mark, number);
         const std::string took =
             span.details.incomplete ? "no end" : spanTime(adjusted.ended - adjusted.began);
+        // The plate hides the lines that pass behind the duration.
+        const Rect plate{x + width + 4, -7, textWidth(took, size::small) + 4, 14};
+        mark.add("took-plate", Box{plate, 3}, filled(Ink::panel)).reveals = blameFact;
         mark.write("took", took, {x + width + 6, 4}, size::small, Weight::regular, Ink::muted)
             .reveals = blameFact;
         if (const std::string remark = remarkOf(number); !remark.empty()) {

@@ -58,7 +58,10 @@ void addLaw(Figure& figure, const World& world, const Rect& area) {
     plot.dots("measured", measured, Ink::candidate,
               std::to_string(measured.size()) + " measurements.");
     const Point last = measured.back();
-    if (!elsewhere) plot.note("last", last, text::count(std::lround(last.x), "worker") + ": " + text::decimal(last.y, 1) + " jobs/s");
+    if (!elsewhere)
+        plot.note("last", last,
+                  text::count(std::lround(last.x), "worker") + ": " + text::decimal(last.y, 1) +
+                      " jobs/s");
 }
 
 void addWaits(Figure& figure, const World& world, const Rect& area) {
@@ -101,7 +104,8 @@ void addPercentiles(Figure& figure, const World& world, const Rect& area) {
     Plot plot(figure, area, {"Percentile", 100, "%"}, {"Latency", most, " s"});
     plot.curve("truth", truth, Ink::no, Dash::dashed,
                "The actual latency, including the jobs that the clients did not send.");
-    plot.curve("measured", measured, Ink::accent, Dash::solid, "The latency that the clients measure.");
+    plot.curve("measured", measured, Ink::accent, Dash::solid,
+               "The latency that the clients measure.");
     if (measured.empty()) return;
     constexpr std::size_t labeled = 84;  // the percentile at which the curves are named
     const std::size_t at = std::min(labeled, measured.size() - 1);

@@ -44,9 +44,10 @@ void Plot::addAxes() {
         mark.label(key + "-words", text::decimal(x, 3) + across_.unit, from + Point{0, 13},
                    size::small, Weight::regular, Ink::muted);
     }
-    mark.add(words("title-up", up_.title, {plot_.x - plotLeft + 8, plot_.y - 10}, size::label, Weight::semibold, Ink::text));
-    mark.add(
-        words("title-across", across_.title, {plot_.right(), plot_.bottom() + 31}, size::label, Weight::semibold, Ink::text, Anchor::end));
+    mark.add(words("title-up", up_.title, {plot_.x - plotLeft + 8, plot_.y - 10}, size::label,
+                   Weight::semibold, Ink::text));
+    mark.add(words("title-across", across_.title, {plot_.right(), plot_.bottom() + 31}, size::label,
+                   Weight::semibold, Ink::text, Anchor::end));
 }
 
 void Plot::curve(const ItemId& id, const std::vector<Point>& values, Ink ink, Dash dash,
@@ -83,7 +84,7 @@ void Plot::note(const ItemId& id, Point value, const std::string& words) {
 void Plot::name(const ItemId& id, Point value, const std::string& name, Ink ink,
                 std::string_view reveals) {
     const double width = textWidth(name, size::small, Weight::semibold);
-    Point place = at(value.x, value.y) - Point{6, 9};
+    Point place = at(value.x, value.y) - Point{12, 10};
     place = {std::max(place.x, plot_.x + width + 4), std::max(place.y, plot_.y + 7)};
     Mark& mark = addMark(figure_, id.child("name"), Role::decoration, Layer::labels, place);
     mark.reveals = reveals;
@@ -98,9 +99,11 @@ void Plot::peak(double x) {
                          revealing("peak", words + '.', "The curve is highest here."));
     mark.add("line", segment(foot, {foot.x, plot_.y}), stroked(ink, 1.4, Dash::dashed));
     const bool isRight = foot.x > plot_.center().x;
-    mark.label("words", words, {foot.x + (isRight ? -6.0 : 6.0), foot.y - 12}, size::small,
-               Weight::semibold, ink, isRight ? Anchor::end : Anchor::start)
-        .reveals = "peak";
+    Mark& label = addMark(figure_, {"peak", "label"}, Role::decoration, Layer::labels,
+                          {foot.x + (isRight ? -12.0 : 12.0), foot.y - 12});
+    label.reveals = "peak";
+    label.label("words", words, {}, size::small, Weight::semibold, ink,
+                isRight ? Anchor::end : Anchor::start);
 }
 
 }  // namespace lockstep::figures::scale

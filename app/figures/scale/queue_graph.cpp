@@ -13,7 +13,7 @@ namespace {
 constexpr std::size_t maxWorkersDrawn = 120;
 constexpr double slotWidth = 42;  // for one job, in a queue or in front of a worker
 constexpr double minSlotWidth = 6;
-constexpr double maxJobHeight = 34;
+constexpr double maxJobHeight = 44;
 constexpr double captionLine = 20;
 constexpr double loopHeight = 24;
 constexpr double minOwnQueuePitch = 16;
@@ -37,7 +37,7 @@ struct WorkerGrid {
     Rect jobAt(std::size_t index) const {
         if (!hasSlots) return around(workerAt(index), {radius, radius});
         return around(workerAt(index) - Point{radius + 3 + slotWidth / 2, 0},
-                      {slotWidth - 4, std::min(maxJobHeight, 1.5 * radius)});
+                      {slotWidth - 4, std::min({maxJobHeight, 1.5 * radius, 14 + 0.7 * radius})});
     }
 };
 
@@ -48,13 +48,14 @@ WorkerGrid gridWith(Size room, std::size_t count, std::size_t columns, bool hasS
     const double extra = hasSlots ? slotWidth + 10 : 3;
     grid.radius = std::min({height / 2 - std::min(4.0, height / 12),
                             (room.width / static_cast<double>(columns) - extra) / 2, maxRadius});
-    grid.cell = {2 * grid.radius + extra, std::min(height, 3 * grid.radius)};
+    grid.cell = {2 * grid.radius + extra,
+                 std::min(height, count == 1 ? 2 * grid.radius + 6 : 3 * grid.radius)};
     return grid;
 }
 
 // One column if the workers fit. Otherwise the grid with the largest nodes.
 WorkerGrid chooseGrid(Size room, std::size_t count, bool needsOneColumn, double maxRadius) {
-    constexpr double minColumnRadius = 13;
+    constexpr double minColumnRadius = 15;
     constexpr double minSlotRadius = 11;
     WorkerGrid best = gridWith(room, count, 1, true, maxRadius);
     if (needsOneColumn || best.radius >= minColumnRadius) return best;
@@ -71,11 +72,13 @@ WorkerGrid chooseGrid(Size room, std::size_t count, bool needsOneColumn, double 
 GraphNode sourceNode(const World& world) {
     const core::Settings& settings = world.settings;
     GraphNode node{{}, 0, world.setup->label("Users")};
-    if (settings.clients) node.name = text::count(*settings.clients, "client");
-    if (settings.arrivals) {
-        node.state = (settings.clients ? "+" : "") +
-                     text::decimal(static_cast<double>(*settings.arrivals) / 1e6, 2) + " jobs/s";
-    }
+    std::vector<std::string> load;
+    if (settings.clients) load.push_back(text::count(*settings.clients, "client"));
+    if (settings.arrivals)
+        load.push_back(text::decimal(static_cast<double>(*settings.arrivals) / 1e6, 2) + " jobs/s");
+    // With both kinds of load, the clients take the place of the name.
+    if (load.size() == 2) node.name = load.front();
+    if (!load.empty()) node.state = (load.size() == 2 ? "+" : "") + load.back();
     return node;
 }
 
@@ -111,12 +114,14 @@ public:
         if (hasOwnQueues_)
             count = std::min(count, static_cast<std::size_t>(height / minOwnQueuePitch));
         grid_ = chooseGrid({area.width * 0.38, height}, count, hasOwnQueues_, radius);
-        const double gap = area.width * (grid_.columns == 1 && count > 1 ? 0.06 : 0.04);
+        // Links that fan out to several workers need more room.
+        const bool fansOut = grid_.columns == 1 && count > 1;
+        const double gap = fansOut ? (area.width - 200) * 0.13 : area.width * 0.04;
         const Size used{grid_.cell.width * static_cast<double>(grid_.columns),
                         grid_.cell.height * static_cast<double>(grid_.rows())};
         grid_.bounds = {done_.center.x - done_.radius - gap - used.width, y - used.height / 2,
                         used.width, used.height};
-        queueLeft_ = source_.center.x + radius + gap;
+        queueLeft_ = source_.center.x + radius + (hasOwnQueues_ ? gap : area.width * 0.04);
         queueRight_ = grid_.bounds.x - (hasOwnQueues_ ? 8 : gap);
     }
 
@@ -177,10 +182,11 @@ private:
     void addWorkerCaptions() {
         const core::Settings& settings = world_.settings;
         const Rect& bounds = grid_.bounds;
-        const std::string busy = fmt::format(
-            "{} of {} {}", world_.working,
-            text::count(std::max(settings.workers, world_.working), "worker"),
-            isStalled() ? "stalled" : "busy");
+        const std::uint32_t workers = std::max(settings.workers, world_.working);
+        const std::string busy = workers == 1
+                                     ? "1 worker"
+                                     : fmt::format("{} of {} workers {}", world_.working, workers,
+                                                   isStalled() ? "stalled" : "busy");
         const std::string shown = grid_.count < workersPresent(world_)
                                       ? fmt::format(" ({} shown)", grid_.count)
                                       : std::string();
@@ -212,6 +218,7 @@ private:
         Mark& mark = addWorkerNode(figure_, world_, {"worker", index + 1},
                                    {number, grid_.workerAt(index), grid_.radius, isIdle, state},
                                    workerName(world_, number) + activity);
+        if (!isIdle && !grid_.hasSlots) mark.parts.resize(1);  // the job would cover its name
         if (const Timer* end = world_.ends.find(number)) {
             mark.add("left", Arc{{}, grid_.radius},
                      stroked(isStalled() ? Ink::no : Ink::leader, std::min(5.0, grid_.radius / 4)))
@@ -274,7 +281,8 @@ private:
         const double pitch = std::clamp(room / line.waiting, minSlotWidth, slotWidth);
         const std::uint32_t shown =
             std::min(line.waiting, static_cast<std::uint32_t>(room / pitch + 0.01));
-        const Size card{pitch - std::min(4.0, pitch / 4), box.height - std::min(10.0, box.height / 4)};
+        const Size card{pitch - std::min(4.0, pitch / 4),
+                        box.height - std::min(10.0, box.height / 4)};
         core::Slot slot = line.firstWaiting;
         for (std::uint32_t i = 0; i < shown; ++i, slot = world_.jobs[slot].next)
             addJob(world_.jobs[slot],
@@ -297,8 +305,8 @@ private:
         const core::Line& line = world_.workers[index].line;
         const double pitch = grid_.cell.height;
         const bool hasLabel = pitch >= 54;
-        const Rect box = queueAt(grid_.workerAt(index).y,
-                                 std::min(maxJobHeight + 6, pitch - (hasLabel ? 24 : 4)));
+        const Rect box =
+            queueAt(grid_.workerAt(index).y, std::min(maxJobHeight, pitch - (hasLabel ? 24 : 4)));
         const std::string name = workerName(world_, static_cast<std::uint32_t>(index));
         const Phrase label =
             revealing("waiting", fmt::format("{} waiting at ", line.waiting), "Queue of ") + name;
@@ -311,14 +319,15 @@ private:
     }
 
     void addSharedQueue() {
-        const Phrase waiting = revealing("waiting", text::count(world_.waiting, "job") + " waiting");
+        const Phrase waiting =
+            revealing("waiting", text::count(world_.waiting, "job") + " waiting");
         Point below{area_.x, area_.y + captionLine / 2 - 4};
         if (hasOwnQueues_) {
             addMark(figure_, "queue", Role::note, below, waiting)
-                .label("count", waiting, {}, size::label, Weight::semibold, Ink::text,
-                       Anchor::start);
+                .label("count", waiting + revealing("waiting", " in total"), {}, size::label,
+                       Weight::semibold, Ink::text, Anchor::start);
         } else {
-            const Rect box = queueAt(source_.center.y, maxJobHeight + 10);
+            const Rect box = queueAt(source_.center.y, std::min(maxJobHeight, source_.radius) + 10);
             below = {box.center().x, box.bottom() + 11};
             Mark& mark = addQueueBox("queue", box, waiting);
             mark.label("name", step_.label("Queue"), {below.x, box.y - 11}, size::body,
@@ -342,7 +351,8 @@ private:
         const double y = std::min(area_.bottom() - 9, std::max(top, grid_.bounds.bottom()) + 40);
         const double left = source_.center.x;
         const double right = done_.center.x;
-        const double tip = source_.state.empty() ? top - labelHeight + 7 : top + 5;
+        const bool hasPill = textWidth(source_.state.text, size::small) > 2 * source_.radius - 12;
+        const double tip = hasPill ? top + 5 : top - labelHeight + 7;
         const double turn = std::max(top, y - corner);
         Path path;
         path.moveTo({right, top}).lineTo({right, turn});

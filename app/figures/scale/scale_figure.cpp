@@ -28,7 +28,7 @@ Placement queueGraphPlacement(const World& world) {
     const double loop = world.settings.clients ? 24 : 0;
     return {Dock::center,
             {372, std::clamp(40 + 28 * rows, 110.0, 200.0) + loop},
-            {590, std::clamp(40 + 50 * rows, 160.0, 340.0) + loop}};
+            {590, std::clamp(40 + 60 * rows, 160.0, 340.0) + loop}};
 }
 
 Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
@@ -36,9 +36,8 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     const World& world = step.after;
     Diagram diagram{"No job has arrived yet.", descriptionOf(world), {}};
     const auto drawWith = [](auto* add, const auto& state) {
-        return [add, state = &state](Figure& figure, const Rect& area) {
-            add(figure, *state, area);
-        };
+        return
+            [add, state = &state](Figure& figure, const Rect& area) { add(figure, *state, area); };
     };
     if (showsSplitJob(world)) {
         diagram.panels.push_back(
@@ -67,7 +66,7 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     }
     if (hasJobs) {
         diagram.panels.push_back({"timeline",
-                                  {{Dock::center, {372, 100}, {590, 170}}},
+                                  {{Dock::center, {372, 100}, {590, 140}}},
                                   drawWith(addJobTimeline, moment),
                                   PanelKind::optional});
     }

@@ -18,7 +18,7 @@ constexpr double ruleGap = 8;  // above and below the line between the two group
 constexpr double axisHeight = 24;
 constexpr double nameWidth = 46;
 constexpr double maxLanePitch = 60;
-constexpr double minNodePitch = 27;
+constexpr double minNodePitch = 27.5;
 constexpr double minLabeledPitch = 13;
 // Narrower tasks are merged into one bar.
 constexpr double minTaskWidth = 2;
@@ -176,8 +176,7 @@ public:
         addJob(group);
         if (job_.isRunning()) return;
         const double saved = scale_.x(job_.timeSpent());
-        addSaving(figure_, job_,
-                  {saved, group.top, scale_.x(job_.work) - saved, group.height()});
+        addSaving(figure_, job_, {saved, group.top, scale_.x(job_.work) - saved, group.height()});
     }
 
 private:
@@ -185,7 +184,7 @@ private:
     double addTopGroup() {
         constexpr std::uint32_t maxLanes = 4;
         const std::uint32_t lanes = isPending_ ? std::min(job_.schedule.workers, maxLanes) : 1;
-        const double pitch = std::min(area_.height * 0.105, area_.height * 0.25 / lanes);
+        const double pitch = std::min(area_.height * 0.105, area_.height * 0.255 / lanes);
         // The "now" label needs its own line only if these lanes have a running job.
         const double top = area_.y + headingHeight + (isPending_ ? nowLabelHeight : 4);
         const LaneGroup group{"previous", area_.y, top, pitch, lanes};
@@ -211,7 +210,7 @@ private:
                              "The job has " + timeLabel(job_.work) + " of work.");
         Path links;
         for (std::uint32_t lane = 0; lane < group.lanes; ++lane)
-            addCurvedLink(links, {card.width / 2, 0}, Point{right + 6, group.y(lane)} - mark.place);
+            addCurvedLink(links, {card.width / 2, 0}, Point{right + 4, group.y(lane)} - mark.place);
         mark.add("links", links, stroked(Ink::line, 1.6));
         mark.add("card", Box{around({}, card), 10}, outlined(Ink::panel, Ink::follower, 1.8));
         mark.label("title", world_.setup->label("Job"), {0, -8}, size::body, Weight::bold,
@@ -241,7 +240,8 @@ private:
         const std::string description = name + ' ' + activity + '.';
         if (group.pitch >= minNodePitch) {
             addWorkerNode(figure_, world_, id,
-                          {lane, center, std::min(19.0, group.pitch / 2 - 1), isIdle}, description);
+                          {lane, center, std::min(19.0, group.pitch / 2 - 0.75), isIdle},
+                          description);
             return;
         }
         Mark& mark = addMark(figure_, id, Role::note, center, description);
@@ -284,19 +284,19 @@ private:
                 lookOf(Phase::parallel), {"parallel: " + time, time});
         const std::uint32_t rounds =
             core::roundsDone(schedule) + (schedule.phase == Phase::exchange ? 1 : 0);
-        addTasks(mark, Phase::exchange, extentOf(job_, Phase::exchange, scale_), rounds, height,
-                 [&](std::uint32_t round) -> std::vector<std::string> {
-                     const std::uint32_t receiver = core::receiverOf(schedule, lane, round);
-                     return {"to " + workerName(world_, receiver),
-                             "→" + std::to_string(receiver + 1)};
-                 });
+        addTasks(
+            mark, Phase::exchange, extentOf(job_, Phase::exchange, scale_), rounds, height,
+            [&](std::uint32_t round) -> std::vector<std::string> {
+                const std::uint32_t receiver = core::receiverOf(schedule, lane, round);
+                return {"to " + workerName(world_, receiver), "→" + std::to_string(receiver + 1)};
+            });
     }
 
     void addJob(const LaneGroup& group) {
         constexpr double titleWidth = 112;
-        addSummary(figure_, job_,
-                   {area_.x + titleWidth, group.headingY, area_.width - titleWidth - 12,
-                    headingHeight});
+        addSummary(
+            figure_, job_,
+            {area_.x + titleWidth, group.headingY, area_.width - titleWidth - 12, headingHeight});
         for (const Phase phase : {Phase::serial, Phase::parallel, Phase::exchange})
             addPhase(group, phase);
         for (std::uint32_t lane = 0; lane < group.lanes; ++lane)
@@ -311,7 +311,8 @@ private:
         const std::string name = core::phaseName(phase);
         Mark& mark = addMark(figure_, {"phase", name}, Role::note, Layer::backdrop, {},
                              "The " + name + " phase.");
-        mark.add("area", Box{{extent.left, group.top, extent.right - extent.left, group.height()}, 5},
+        mark.add("area",
+                 Box{{extent.left, group.top, extent.right - extent.left, group.height()}, 5},
                  filled(phase == Phase::serial && group.lanes > 1 ? Ink::lit : Ink::none));
         const std::string label = "messages";
         if (phase != Phase::exchange || job_.isRunning() ||

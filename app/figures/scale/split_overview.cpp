@@ -28,7 +28,7 @@ void addTaskLinks(Figure& figure, const core::SplitJob& job, const Rect& area) {
         const bool isBusy = job.isRunning() && lane < core::busyWorkers(job.schedule);
         Path& path = isBusy ? busy : idle;
         addCurvedLink(path, from, to);
-        path.lineTo({area.right() + 6, to.y});
+        path.lineTo({area.right() + 4, to.y});
         if (!isBusy || phase != Phase::parallel || pitch < pieceSize + 2) continue;
         const Point place = to + Point{pieceSize / 2 - 2, 0};
         Mark& piece = addMark(figure, {"piece", lane + 1}, Role::decoration, Layer::packets, place);
@@ -110,8 +110,8 @@ void addMessages(Figure& figure, const core::SplitJob& job, const Ring& ring) {
     const double head = std::min(13.0, 1.5 * ring.nodeRadius);
     for (std::uint32_t sender = 0; sender < ring.workers; ++sender) {
         const GraphNode from{ring.placeOf(sender), ring.nodeRadius, {}};
-        const GraphNode to{ring.placeOf(core::receiverOf(schedule, sender, done)), ring.nodeRadius,
-                           {}};
+        const GraphNode to{
+            ring.placeOf(core::receiverOf(schedule, sender, done)), ring.nodeRadius, {}};
         const Flight route =
             routeBetween(from, to, job.tasks.started.count(), job.tasks.due.count());
         Mark& mark = addMark(figure, {"message", done, sender}, Role::decoration, Layer::packets,
@@ -127,10 +127,8 @@ void addExchangeGraph(Figure& figure, const World& world, const core::SplitJob& 
     const std::uint32_t workers = job.schedule.workers;
     const double width = area.width - 8;
     const double nodeRadius = std::min(width > 120 ? 17.0 : 10.0, 1.1 * width / workers);
-    const Ring ring{{area.x + width / 2, area.center().y - 10},
-                    width / 2 - nodeRadius,
-                    nodeRadius,
-                    workers};
+    const Ring ring{
+        {area.x + width / 2, area.center().y - 10}, width / 2 - nodeRadius, nodeRadius, workers};
     addMessages(figure, job, ring);
     for (std::uint32_t worker = 0; worker < workers; ++worker) {
         const ItemId id{"worker", worker + 1};

@@ -23,9 +23,10 @@ std::vector<PhaseTime> phaseTimes(const core::SplitJob& job) {
     const std::uint32_t workers = job.schedule.workers;
     std::vector<PhaseTime> phases{
         {Phase::serial, job.serialTime, "Serial part",
-         fmt::format("{} of {} workers idle", workers - 1, workers)},
+         fmt::format("{} of {} workers idle", workers - 1, text::grouped(workers))},
         {Phase::parallel, job.parallelTime, "Parallel part",
-         fmt::format("{} ÷ {} workers", timeLabel(job.work - serialWork(job)), workers)},
+         fmt::format("{} ÷ {} workers", timeLabel(job.work - serialWork(job)),
+                     text::grouped(workers))},
         {Phase::exchange, job.exchangeTime, "Exchange",
          text::count(workers - 1, "message") + " per worker"}};
     std::erase_if(phases, [](const PhaseTime& one) { return one.time == Duration{}; });
@@ -81,9 +82,9 @@ void addBreakdown(Figure& figure, const core::SplitJob& job, const Rect& area) {
     const double rowHeight = std::min(46.0, (area.height - footerHeight - padding) / rows);
     if (area.width < minWidth || rowHeight < 34) return;
     const Size card{std::min(area.width, maxWidth), padding + rows * rowHeight + footerHeight};
-    Mark& mark = addMark(figure, "breakdown", Role::note, Layer::nodes,
-                         {area.right() - card.width, area.center().y - card.height / 2},
-                         describeSplit(job));
+    Mark& mark =
+        addMark(figure, "breakdown", Role::note, Layer::nodes,
+                {area.right() - card.width, area.center().y - card.height / 2}, describeSplit(job));
     mark.reveals = timeFact;
     addCard(mark, {0, 0, card.width, card.height});
     double y = padding + 8;
@@ -137,10 +138,11 @@ void addSummary(Figure& figure, const core::SplitJob& job, const Rect& line) {
         const std::string total = timeLabel(job.timeSpent());
         const std::string sum = sumOfPhases(job, false) + " = " + total;
         const bool showsSum = phaseTimes(job).size() > 1 && fits(sum);
-        label = revealing(timeFact, showsSum ? sum : "Total: " + total);
-        const std::string speedup = " (" + speedupText(job) + ')';
-        if (job.schedule.workers > 1 && fits(label.text + speedup))
-            label += revealing("split.speedup", speedup);
+        const std::string time = showsSum ? sum : "Total: " + total;
+        const std::string speedup = speedupText(job);
+        label = job.schedule.workers > 1 && fits(time + ", " + speedup)
+                    ? revealing(timeFact, time + ", ") + revealing("split.speedup", speedup)
+                    : revealing(timeFact, time);
     }
     addMark(figure, "summary", Role::note, {line.right(), line.center().y}, describeSplit(job))
         .label("status", label, {}, fits(label.text) ? size::body : size::small, Weight::bold,
@@ -151,9 +153,9 @@ void addSaving(Figure& figure, const core::SplitJob& job, const Rect& area) {
     constexpr double arrowHeight = 30;
     constexpr double gap = 8;
     addSavingArrow(figure, job, {area.x + gap, area.y, area.width - gap, arrowHeight});
-    addBreakdown(figure, job,
-                 {area.x + 2 * gap, area.y + arrowHeight, area.width - 2 * gap,
-                  area.height - arrowHeight});
+    addBreakdown(
+        figure, job,
+        {area.x + 2 * gap, area.y + arrowHeight, area.width - 2 * gap, area.height - arrowHeight});
 }
 
 }  // namespace lockstep::figures::scale
