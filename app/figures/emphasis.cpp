@@ -34,14 +34,20 @@ Shape silhouetteOf(const Mark& mark) {
         largestArea = rect.width * rect.height;
     }
     if (!largest) return Box{grown(all, 4), 6};
-    if (mark.role == Role::link && std::holds_alternative<Path>(largest->shape))
-        return largest->shape;
+    if (mark.role == Role::link && std::holds_alternative<Path>(largest->shape)) {
+        Path lines;  // a cut link has two halves
+        for (const Part& part : mark.parts) {
+            if (const auto* path = std::get_if<Path>(&part.shape))
+                lines.steps.insert(lines.steps.end(), path->steps.begin(), path->steps.end());
+        }
+        return lines;
+    }
     const Rect body = boundsOf(*largest);
     const bool isRound = std::holds_alternative<Circle>(largest->shape) ||
                          std::holds_alternative<Arc>(largest->shape);
     if (isRound && (mark.role == Role::node || all.width < 1.5 * body.width))
-        return Circle{body.center(), body.width / 2 + 4};
-    return Box{grown(mark.role == Role::node ? body : all, 4), 8};
+        return Circle{body.center(), body.width / 2 + 2.5};
+    return Box{grown(mark.role == Role::node ? body : all, 1.5), 8};
 }
 
 Point closestPointIn(const Rect& rect, Point point) {
@@ -172,7 +178,8 @@ void addHighlight(Figure& figure, const std::string& item) {
     const Shape shape = silhouetteOf(*target);
     const bool isLine = std::holds_alternative<Path>(shape);
     // The outline keeps the highlight visible without color.
-    halo.add("glow", shape, stroked(Ink::lit, isLine ? 14 : 10));
+    halo.add("glow", shape, stroked(Ink::lit, isLine ? 14 : 8)).style.opacity =
+        0.7;  // text shows through
     halo.add("outline", shape, stroked(Ink::candidate, isLine ? 4 : 2));
     figure.marks.insert(figure.marks.begin() + (target - figure.marks.data()), std::move(halo));
 }

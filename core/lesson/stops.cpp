@@ -196,6 +196,7 @@ private:
         end.title = lesson_.meta.title;
         end.run = run_;
         end.at = positionOf(*run_);
+        end.view.panels = stop_.view.panels;
         for (const std::string& sentence : lesson_.meta.remember)
             append(end.text, textFrom(sentence));
         stops_.push_back(std::move(end));

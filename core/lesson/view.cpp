@@ -28,6 +28,22 @@ bool asksAboutInvariants(const Ask& ask) {
                [&](const Choice& one) { return readsBroken(one.when); });
 }
 
+View viewOfBlocks(const Lesson& lesson, std::size_t page, std::size_t piece) {
+    View view;
+    for (std::size_t number = 0; number <= page; ++number) {
+        for (const ViewBlock& block : lesson.pages[number].views) {
+            if (number == page && block.before > piece) break;
+            if (!block.panels.empty()) view.panels = block.panels;
+            // Emphasis ends with its page, or when a question is answered.
+            const bool isCurrent =
+                number == page &&
+                !hasPiece<Ask>(lesson.pages[page], block.before, piece);
+            view.emphasis = isCurrent ? block.emphasis : Emphasis();
+        }
+    }
+    return view;
+}
+
 }  // namespace
 
 std::vector<std::string> factsReadBy(const Code& code) {
@@ -44,25 +60,27 @@ std::vector<std::string> factsReadBy(const Code& code) {
 }
 
 View viewAt(const Lesson& lesson, std::size_t page, std::size_t piece) {
-    View view;
-    for (std::size_t number = 0; number <= page; ++number) {
-        for (const ViewBlock& block : lesson.pages[number].views) {
-            if (number == page && block.before > piece) break;
-            if (!block.panels.empty()) view.panels = block.panels;
-            // Emphasis ends with its page, or when a question is answered.
-            const bool isCurrent =
-                number == page &&
-                !hasPiece<Ask>(lesson.pages[page], block.before, piece);
-            view.emphasis = isCurrent ? block.emphasis : Emphasis();
-        }
-    }
+    View view = viewOfBlocks(lesson, page, piece);
+    const Page& here = lesson.pages[page];
+    std::size_t first = 0;
+    while (first < here.pieces.size() && !askAt(here, first) &&
+           !goalAt(here, first))
+        ++first;
+    if (piece > first || !askAt(here, first)) return view;
+
+    // The lead-in to a page's first question must not show the answer either.
+    // A lecture has stops of its own there, which may be about the results.
+    const View question = viewOfQuestion(lesson, page, first);
+    view.hidesResults = question.hidesResults && !lesson.meta.isLecture;
+    view.hiddenFacts = question.hiddenFacts;
+    view.shownFacts = question.shownFacts;
     return view;
 }
 
 View viewOfQuestion(const Lesson& lesson, std::size_t page, std::size_t piece) {
     const Page& here = lesson.pages[page];
     const Ask& ask = *askAt(here, piece);
-    View view = viewAt(lesson, page, piece);
+    View view = viewOfBlocks(lesson, page, piece);
     view.hiddenFacts = ask.hiddenFacts;
     view.shownFacts = ask.shownFacts;
     // A goal needs the whole diagram, and it stays open below this question.
@@ -83,8 +101,8 @@ View viewOfFeedback(const Lesson& lesson, std::size_t page, std::size_t piece) {
     const Page& here = lesson.pages[page];
     const Ask& ask = *askAt(here, piece);
     const bool isPrediction = ask.role == AskRole::predict;
-    View view =
-        viewAt(lesson, page, isPrediction ? outcomeOf(here, piece) : piece);
+    View view = viewOfBlocks(lesson, page,
+                             isPrediction ? outcomeOf(here, piece) : piece);
     if (!ask.cause.empty()) view.emphasis = ask.cause;
     return view;
 }

@@ -46,6 +46,11 @@ TEST(LessonView, AnOpenQuestionHidesResultsAndDoesNotShowItsCause) {
     EXPECT_TRUE(view.hidesResults);
 }
 
+TEST(LessonView, TheTextBeforeTheFirstQuestionHidesItsAnswer) {
+    EXPECT_TRUE(viewAt(lessonWithViews(), 0, 0).hidesResults);
+    EXPECT_FALSE(viewAt(lessonWithViews(), 0, 3).hidesResults);
+}
+
 TEST(LessonView, FeedbackShowsTheCauseAndThePanelsOfTheOutcome) {
     const View view = viewOfFeedback(lessonWithViews(), 0, 1);
     EXPECT_THAT(referenceNames(view.panels), ElementsAre("cluster", "logs"));
