@@ -67,9 +67,9 @@ TEST(BreakerFigure, ARefusedCallSaysWhy) {
     lab.plays("run 4 s\ncall\ncall");
     EXPECT_THAT(wordsOf(mark(figureOf(lab), "call/4")), ::testing::HasSubstr("no thread"));
     lab.plays("threads 9\ncall");
-    EXPECT_THAT(wordsOf(mark(figureOf(lab), "call/5")), ::testing::HasSubstr("probes\nare out"));
+    EXPECT_THAT(wordsOf(mark(figureOf(lab), "call/5")), ::testing::HasSubstr("probe\nlimit"));
     lab.plays("open\ncall");
-    EXPECT_THAT(wordsOf(mark(figureOf(lab), "call/6")), ::testing::HasSubstr("by hand"));
+    EXPECT_THAT(wordsOf(mark(figureOf(lab), "call/6")), ::testing::HasSubstr("manual"));
 }
 
 TEST(BreakerFigure, TheWaitRunsOutBetweenSteps) {
@@ -90,7 +90,7 @@ TEST(BreakerFigure, TheWayToHalfOpenNeedsACall) {
     EXPECT_EQ(way("wait 90 s\n", ""), "first call after 90 s\n");
     EXPECT_EQ(way("wait 2 s\nautomatic-half-open on\n", ""), "after 2 s\n");
     EXPECT_EQ(way("wait 2 s\nwait-jitter 50 %\n", ""), "first call after about 2 s\n");
-    EXPECT_EQ(way("wait 2 s\n", "\nhalf-open"), "by hand\n");
+    EXPECT_EQ(way("wait 2 s\n", "\nhalf-open"), "manually\n");
     EXPECT_EQ(way("wait 2 s\n", "\nrun 2 s\ncall"), "first call after 2 s\n");
 }
 
@@ -109,7 +109,7 @@ TEST(BreakerFigure, ADependencyIsGreenOnlyWhereCallsSucceed) {
     EXPECT_TRUE(isGreen(host()));
     lab.plays("fail\nfail\nfail\nexpect dependency = up");
     EXPECT_FALSE(isGreen(host()));
-    EXPECT_THAT(wordsOf(host()), ::testing::HasSubstr("up, calls fail"));
+    EXPECT_THAT(wordsOf(host()), ::testing::HasSubstr("failing"));
     // Refusals say nothing of it, however many they are.
     lab.plays("wait 1 min");
     for (int i = 0; i < 200; ++i)
@@ -138,16 +138,39 @@ TEST(BreakerFigure, EachHostHasItsOwnSign) {
     EXPECT_FALSE(isGreen(mark(figureOf(lab), "server/b")));
 }
 
-// Half-open, the ring is that of the probes, and says how many of them decide.
-TEST(BreakerFigure, TheRingHoldsTheProbes) {
+TEST(BreakerFigure, AHalfOpenBreakersWindowHoldsTheProbes) {
     Lab lab("topic breaker\ntrip count-window 10\nminimum-calls 2\nprobes 4\nwait 1 s\n");
     lab.plays("fail\nfail\nrun 1 s\nfail");
     const Figure figure = figureOf(lab);
-    EXPECT_THAT(wordsOf(mark(figure, "window/header")), ::testing::HasSubstr("THE PROBES"));
-    EXPECT_THAT(wordsOf(mark(figure, "rate")), ::testing::HasSubstr("counts from 2 on"));
-    EXPECT_EQ(wordsOf(mark(figure, "way/half-open/closed")), "2 probes go well\n");
+    EXPECT_EQ(wordsOf(mark(figure, "reason")),
+              "1 probe sent, 4 allowed\nCloses if less than 50% of 2 probes fail.\n");
+    EXPECT_EQ(wordsOf(mark(figure, "way/half-open/closed")), "few of 2 probes fail\n");
     EXPECT_NE(findMark(figure, "slot/3"), nullptr);
     EXPECT_EQ(findMark(figure, "slot/4"), nullptr);
+}
+
+TEST(BreakerFigure, TheReasonForItsStateIsAttachedToTheBreaker) {
+    Lab lab("topic breaker\ntrip count-window 6\nminimum-calls 4\nwait 2 s\n");
+    const auto reason = [&] { return wordsOf(mark(figureOf(lab), "reason")); };
+    lab.plays("succeed\nsucceed\nfail");
+    EXPECT_EQ(reason(),
+              "1 of 3 calls failed (33.3%)\nOpens at 50% failed, after at least 4 calls.\n");
+    lab.plays("fail");
+    EXPECT_EQ(reason(), "2 of 4 calls failed (50%)\nRejects all calls for 2 s.\n");
+    EXPECT_TRUE(drawing::moves(mark(figureOf(lab), "reason")));
+    lab.plays("run 2 s");
+    EXPECT_THAT(reason(), ::testing::HasSubstr("The wait is over"));
+}
+
+TEST(BreakerFigure, ARejectedCallStopsAtTheBreaker) {
+    Lab lab("topic breaker\ntrip consecutive 1\n");
+    lab.plays("fail");
+    const Figure passed = figureOf(lab);
+    EXPECT_GT(mark(passed, "request/1").place.x, mark(passed, "gate").place.x);
+    lab.plays("call");
+    const Figure rejected = figureOf(lab);
+    EXPECT_LT(mark(rejected, "request/2").place.x, mark(rejected, "gate").place.x);
+    EXPECT_EQ(wordsOf(mark(rejected, "asked")), "call 2\nrejected\n");
 }
 
 TEST(BreakerFigure, AnOpenQuestionHidesThresholdsAndCounts) {
@@ -163,10 +186,13 @@ TEST(BreakerFigure, AnOpenQuestionHidesThresholdsAndCounts) {
             all += wordsOf(one) + one.description.text + '\n';
         return all;
     };
-    for (const char* answer : {"opens at", "1 of 3", "1 of 4 threads", "first call after"}) {
+    for (const char* answer : {"Opens at", "1 of 3", "4 passed", "first call after"}) {
         EXPECT_THAT(allText({}), ::testing::HasSubstr(answer));
         EXPECT_THAT(allText({drawing::everyFact}), ::testing::Not(::testing::HasSubstr(answer)));
     }
+    // Plain state stays visible unless the question hides it by name.
+    EXPECT_THAT(allText({drawing::everyFact}), ::testing::HasSubstr("1 of 4 threads"));
+    EXPECT_THAT(allText({"calls"}), ::testing::Not(::testing::HasSubstr("1 of 4 threads")));
 }
 
 TEST(BreakerFigure, NothingLeavesThePicture) {

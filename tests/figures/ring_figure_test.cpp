@@ -11,6 +11,7 @@
 #include "kernel/adapter.h"
 #include "ring/topic.h"
 #include "script/action_text.h"
+#include "scripted_picture.h"
 
 namespace lockstep {
 namespace {
@@ -176,7 +177,7 @@ TEST(RingFigure, AnOpenQuestionHidesCountsAndOwners) {
         }
         return all;
     };
-    for (const char* answer : {"20 points", "theory", "fullest / mean", " moved", " belongs to "}) {
+    for (const char* answer : {"20 points", "theory", "max / mean", " moved", " belongs to "}) {
         EXPECT_NE(allText({}).find(answer), std::string::npos) << answer;
         EXPECT_EQ(allText({drawing::everyFact}).find(answer), std::string::npos) << answer;
     }
@@ -192,6 +193,30 @@ TEST(RingFigure, HiddenOwnersLeaveGrayKeysAndNamedPoints) {
     std::vector<std::string> names = labelsOf(*findMark(figure, "points"));
     std::sort(names.begin(), names.end());
     EXPECT_EQ(names, (std::vector<std::string>{"S1", "S2", "S3"}));
+}
+
+TEST(RingFigure, ShowsLongNamesAndStoryNamesInFull) {
+    for (const char* scheme : {"ring", "mod"}) {
+        for (const char* panel : {"ring", "shares"}) {
+            const testing::ScriptedPicture picture(
+                std::string("topic ring\nservers cache-frankfurt-01 b c\nlabel b \"Box office\"\n"
+                            "vnodes 1\nkeys 6\nscheme ") + scheme,
+                {.size = {744, 474}, .caption = false, .panels = {panel}});
+            std::vector<std::string> labels;
+            for (const Mark& mark : picture.figure.marks)
+                for (const std::string& label : labelsOf(mark))
+                    labels.push_back(label);
+            EXPECT_THAT(labels, ::testing::IsSupersetOf({"cache-frankfurt-01", "Box office"}))
+                << scheme << ' ' << panel;
+        }
+    }
+}
+
+TEST(RingFigure, ABoxStandsForItsServerWithoutTheShares) {
+    const testing::ScriptedPicture picture("topic ring\nservers a b\nscheme mod\nkeys 6",
+                                           {.panels = {"ring"}});
+    EXPECT_EQ(picture.mark("server/a").place, picture.mark("box/a").place);
+    EXPECT_EQ(countOf(RingRun(2, {{"scheme", "mod"}, {"keys", "6"}}).figure(), "server/"), 2U);
 }
 
 TEST(RingFigure, ANewcomerAmongManyHasItsRow) {

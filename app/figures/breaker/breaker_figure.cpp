@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The picture of a circuit breaker: the way of a call with the caller's threads and the switch, the
-// states with the transition just taken, the window as a ring of outcomes, and the calls so far.
+// The circuit breaker's panels: the call graph, the state machine, and the recent calls.
 #include <algorithm>
 
 #include "figures/breaker/scene.h"
@@ -9,10 +8,10 @@ namespace lockstep::figures::breaker {
 namespace {
 
 Phrase describe(const core::World& world) {
-    const std::string calls = "; " + text::count(world.passed, "call") + " passed, " +
-                              std::to_string(world.rejected) + " refused.";
+    const Phrase calls = revealing("passed", "; " + text::count(world.passed, "call") + " passed") +
+                         revealing("rejected", ", " + std::to_string(world.rejected) + " rejected") + '.';
     if (world.guards.size() == 1)
-        return std::string("The breaker is ") + core::stateText(core::shownBreaker(world).state) +
+        return "One breaker" + revealing("state", std::string(", ") + core::stateText(core::shownBreaker(world).state)) +
                calls;
     const auto open =
         std::count_if(world.guards.begin(), world.guards.end(),
@@ -26,8 +25,8 @@ Diagram diagram(const Moment& moment, const ViewState&) {
     const Scene scene{moment, before.as<core::World>(), moment.after->as<core::World>()};
     return {"No call has been made yet.",
             describe(scene.after),
-            {pathPanel(scene), scene.throttles() ? throttlePanel(scene) : statesPanel(scene),
-             scene.throttles() ? refusalPanel(scene) : windowPanel(scene), callsPanel(scene)}};
+            {graphPanel(scene), scene.throttles() ? throttlePanel(scene) : statesPanel(scene),
+             callsPanel(scene)}};
 }
 
 // The rates with their thresholds and the state behind them; what waits; and what comes of it for
@@ -79,7 +78,8 @@ void addTo(FigureCatalog& catalog) {
                             "wait 2 s\n"
                             "arrivals 4\n"
                             "service 200 ms\n"
-                            "errors 40 %\n"});
+                            "errors 40 %\n",
+                 .stateFacts = {"state", "state.BREAKER", "dependency.HOST", "calls", "last"}});
 }
 
 }  // namespace lockstep::figures::breaker

@@ -38,20 +38,20 @@ void refuse(Seen& seen, const Event& event) {
     const Field& last = event.fields[event.fields.size() - 1];
     if (event.fields.size() < 3) {
         seen.state = State::forcedOpen;
-        seen.word = "by hand";
+        seen.word = "manual";
     } else if (last.kind == Field::Kind::duration) {
         seen.state = State::open;
         seen.word = "open for";
         seen.more = shortTime(lockstep::Duration(last.value));
     } else {
         seen.state = State::halfOpen;
-        seen.word = "probes";
-        seen.more = "are out";
+        seen.word = "probe";
+        seen.more = "limit";
     }
 }
 
 void pass(Seen& seen, const core::World& world) {
-    seen.word = "waits";
+    seen.word = "pending";
     seen.throttled = world.around.throttle.has_value();
     if (seen.throttled) return;
     const bool isDisabled = core::shownBreaker(world).state == State::disabled;
@@ -68,26 +68,25 @@ void note(Seen& seen, const Event& event, const core::World& world) {
     if (event.kind == &core::events.probePassed) {
         seen.state = State::halfOpen;
         seen.probe = true;
-        seen.word = "waits";
+        seen.word = "pending";
     }
     if (event.kind == &core::events.refused) refuse(seen, event);
     if (event.kind == &core::events.throttled) {
         end(seen, Sign::refused, "at random");
         seen.throttled = true;
-        seen.more = std::to_string(event.fields[3].value) + " %";
+        seen.more = std::to_string(event.fields[3].value) + '%';
     }
     if (event.kind == &core::events.noThread) end(seen, Sign::starved, "no thread");
     if (event.kind == &core::events.succeeded) end(seen, Sign::good, "success");
     if (event.kind == &core::events.wasSlow) end(seen, Sign::slow, "slow");
     if (event.kind == &core::events.failed) end(seen, Sign::bad, "failed");
     if (event.kind == &core::events.gaveUp) end(seen, Sign::bad, "timeout");
-    if (event.kind == &core::events.turnedAway) end(seen, Sign::bad, "turned");
-    if (event.kind == &core::events.turnedAway) seen.more = "away";
+    if (event.kind == &core::events.turnedAway) end(seen, Sign::bad, "overload");
 }
 
 // The last good answer stands in, whatever became of the call.
 void answerFromStore(Seen& seen) {
-    if (seen.sign == Sign::refused) seen.word = "refused";
+    if (seen.sign == Sign::refused) seen.word = "rejected";
     seen.more = "fallback";
 }
 
@@ -128,8 +127,9 @@ Calls callsOf(const Scene& scene) {
 void addCell(Figure& figure, const Scene& scene, std::int64_t number, const Seen& seen, Point at) {
     Mark& mark = addMark(figure, {"call", number}, Role::entry, at, seen.sentence);
     mark.lit = seen.step == scene.moment.step;
+    mark.reveals = "last";
     const double middle = cellWidth / 2;
-    if (mark.lit) mark.add("lit", Box{{1, -2, cellWidth - 2, 76}, 7}, filled(Ink::lit));
+    if (mark.lit) mark.add("lit", Box{{1, -2, cellWidth - 2, 76}, 7}, outlined(Ink::panel, Ink::line, 1.2));
     mark.write("number", std::to_string(number), {middle, 10}, size::small, Weight::regular,
                Ink::muted, Anchor::middle);
     addSign(mark, seen.sign, {middle, 29}, signRadius, seen.probe);
@@ -162,18 +162,20 @@ void addBand(Figure& figure, const std::vector<Calls::const_iterator>& shown, Po
     }
 }
 
-std::string countsOf(const core::World& world) {
-    std::string text = std::to_string(world.passed) + " passed · " + std::to_string(world.failed) +
-                       " of them failed · " + std::to_string(world.rejected) + " refused";
-    if (world.around.fallback) text += " · " + text::count(world.fallbacks, "fallback");
-    return text;
+Phrase countsOf(const core::World& world) {
+    Phrase counts = revealing("passed", std::to_string(world.passed) + " passed") +
+                    revealing("failed", " · " + std::to_string(world.failed) + " of them failed") +
+                    revealing("rejected", " · " + std::to_string(world.rejected) + " rejected");
+    if (world.around.fallback)
+        counts += revealing("fallbacks", " · " + text::count(world.fallbacks, "fallback"));
+    return counts;
 }
 
 void addCalls(Figure& figure, const Scene& scene, const Rect& area) {
-    const std::string counts = countsOf(scene.after);
+    const Phrase counts = countsOf(scene.after);
     Mark& head = addMark(figure, {"calls", "header"}, Role::note, area.corner(), counts);
     head.add(heading("title", "CALLS", {0, 10}));
-    if (52 + textWidth(counts, size::small, Weight::medium) <= area.width)
+    if (52 + textWidth(counts.text, size::small, Weight::medium) <= area.width)
         head.write("counts", counts, {52, 10}, size::small, Weight::medium, Ink::muted);
     const Calls calls = callsOf(scene);
     const auto room = static_cast<std::size_t>(std::max(1.0, area.width / cellWidth));

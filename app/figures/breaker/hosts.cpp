@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whether the calls to a host fail although it is up: seen from the outside, as its callers do.
+// What recent events say about the hosts: whether their calls fail, and where the latest one went.
 #include <algorithm>
 
 #include "breaker/events.h"
@@ -70,6 +70,46 @@ std::vector<Health> healthOf(const Moment& moment, Step most) {
 }
 
 }  // namespace
+
+std::optional<LatestCall> latestCall(const Moment& moment) {
+    struct Ending {
+        const EventKind* kind;
+        Sign sign;
+        const char* outcome;
+    };
+    const Ending endings[] = {{&core::events.callPassed, Sign::waiting, "pending"},
+                              {&core::events.probePassed, Sign::waiting, "probe"},
+                              {&core::events.refused, Sign::refused, "rejected"},
+                              {&core::events.throttled, Sign::refused, "rejected"},
+                              {&core::events.noThread, Sign::starved, "no thread"},
+                              {&core::events.succeeded, Sign::good, "success"},
+                              {&core::events.wasSlow, Sign::slow, "slow"},
+                              {&core::events.failed, Sign::bad, "failed"},
+                              {&core::events.gaveUp, Sign::bad, "timeout"},
+                              {&core::events.turnedAway, Sign::bad, "overload"}};
+    constexpr Step lookBack = 3;
+    std::optional<LatestCall> latest;
+    if (!moment.history || moment.step == 0) return latest;
+    moment.history->visitSteps(
+        moment.step > lookBack ? moment.step - lookBack : 1, moment.step,
+        [&](Step step, const AnyWorld& from, const AnyWorld& to, const Events& events) {
+            const auto& after = to.as<core::World>();
+            for (const Event& event : events) {
+                // A call to a host that has since changed its state would be misleading.
+                if (event.kind == &core::events.wentDown || event.kind == &core::events.cameUp)
+                    latest.reset();
+                if (event.kind == &core::events.fellBack && latest) latest->outcome = "fallback";
+                for (const Ending& ending : endings) {
+                    if (event.kind != ending.kind) continue;
+                    const std::int64_t number = event.fields[0].value;
+                    const ServerId host = hostOf(from.as<core::World>(), after,
+                                                 moment.history->actionAt(step), number);
+                    latest = LatestCall{number, host, ending.sign, ending.outcome};
+                }
+            }
+        });
+    return latest;
+}
 
 std::vector<bool> failingHosts(const Moment& moment) {
     const auto& world = moment.after->as<core::World>();

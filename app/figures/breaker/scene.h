@@ -2,11 +2,13 @@
 // What the parts of the breaker's picture share: the moment, and how an outcome looks.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "breaker/topic.h"
 #include "figures/cells.h"
+#include "figures/panel.h"
 #include "kernel/moment.h"
 
 namespace lockstep::figures::breaker {
@@ -28,18 +30,28 @@ struct Scene {
     // By which its window goes now.
     core::Rules rules() const { return core::windowRules(breaker(), after.rules); }
     core::Tally tally() const { return core::tallyOf(breaker(), after.rules, after.cluster.now); }
+    // The label that the scenario gives a name, or else the fallback.
+    std::string label(const std::string& name, const std::string& fallback) const {
+        return after.setup->scenario.labels.contains(name) ? after.setup->label(name) : fallback;
+    }
+    std::string hostLabel(ServerId host) const {
+        const std::string& name = after.setup->name(host);
+        return label(name, after.setup->scenario.derivedServers ? "Dependency" : name);
+    }
 };
 
 // For each host, whether it is up although the last calls to it failed.
 std::vector<bool> failingHosts(const Moment& moment);
 
-Panel pathPanel(const Scene& scene);
+Panel graphPanel(const Scene& scene);
 Panel statesPanel(const Scene& scene);
-Panel windowPanel(const Scene& scene);
 Panel callsPanel(const Scene& scene);
-// With adaptive throttling, these replace the states and the window.
+// With adaptive throttling, this replaces the states.
 Panel throttlePanel(const Scene& scene);
-Panel refusalPanel(const Scene& scene);
+
+// The card that says why the breaker is in its state.
+inline constexpr double reasonHeight = 74;
+void addReason(Figure& figure, const Scene& scene, const Rect& area);
 
 Ink inkOf(State state);
 // Closed and disabled let pass; open and forced open do not.
@@ -52,6 +64,15 @@ enum class Sign : std::uint8_t { waiting, good, bad, slow, refused, starved };
 Ink inkOf(Sign sign);
 void addSign(Mark& mark, Sign sign, Point at, double radius, bool probe = false);
 Sign signOf(const core::Outcome& outcome);
+
+// The call that was made or that ended most recently.
+struct LatestCall {
+    std::int64_t number = 0;
+    ServerId host;
+    Sign sign = Sign::waiting;
+    const char* outcome = "";
+};
+std::optional<LatestCall> latestCall(const Moment& moment);
 
 // The switch that gave the breaker its name: its lever lies on the contact, stands up, or hangs
 // between.

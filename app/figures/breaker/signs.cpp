@@ -114,12 +114,6 @@ void addThreadBox(Mark& mark) {
     mark.add("free", Box{{4, -11, 22, 22}, 5}, outlined(Ink::ground, Ink::line, 1.4, Dash::dashed));
 }
 
-void addGaugeRing(Mark& mark) {
-    mark.add("ground", Arc{{}, 15, 0, 360}, stroked(Ink::line, 5));
-    mark.add("rate", Arc{{}, 15, 0, 120}, stroked(Ink::no, 5));
-    mark.add("threshold", segment({0, 9}, {0, 21}), stroked(Ink::text, 2.2));
-}
-
 void addWaitRing(Mark& mark) {
     mark.add("ground", Circle{{}, 13}, stroked(Ink::line, 3));
     mark.add("wait", Arc{{}, 13, 0, 230}, stroked(Ink::no, 3));
@@ -139,20 +133,19 @@ Figure legend(Size room) {
         "circuit breakers",
         {{"",
           {
-              {"Closed", "calls pass, and are counted", lever(State::closed)},
-              {"Open", "calls are refused until the wait is over", lever(State::open)},
-              {"Half-open", "a few calls pass, to find out", lever(State::halfOpen)},
+              {"Closed", "calls pass, and failures are counted", lever(State::closed)},
+              {"Open", "calls are rejected until the wait is over", lever(State::open)},
+              {"Half-open", "a few probes test for recovery", lever(State::halfOpen)},
               {"A breaker", "moves from state to state", addToken},
-              {"Wait", "runs out; then the next call may probe", addWaitRing},
-              {"Rate", "of the calls in the ring; at the line it opens", addGaugeRing},
+              {"Wait", "when it ends, the next call is a probe", addWaitRing},
               {"Succeeded", "in time, without an error", sign(Sign::good)},
-              {"Failed", "by an error, too late, or turned away", sign(Sign::bad)},
+              {"Failed", "an error, a timeout, or an overloaded host", sign(Sign::bad)},
               {"Slow", "succeeded, but took too long", sign(Sign::slow)},
-              {"Refused", "by the breaker; the reason is below it", sign(Sign::refused)},
+              {"Rejected", "the breaker did not let it through", sign(Sign::refused)},
               {"No thread", "all of the caller's threads are busy", sign(Sign::starved)},
-              {"Under way", "has passed, but has no answer yet", sign(Sign::waiting)},
+              {"Pending", "sent, but not answered yet", sign(Sign::waiting)},
               {"Probe", "let through while half-open", sign(Sign::good, true)},
-              {"Threads", "one that waits for a call, one that is free", addThreadBox},
+              {"Threads", "a busy one and a free one", addThreadBox},
           }}},
         room, {.mostColumns = 2});
 }

@@ -13,7 +13,7 @@ namespace lockstep::figures::breaker {
 namespace {
 
 constexpr Size minMachine{372, 140};
-constexpr Size preferredMachine{540, 290};
+constexpr Size preferredMachine{540, 165};
 
 // With several breakers, each is a token below its state. A few carry their names.
 struct TokenGrid {
@@ -120,9 +120,9 @@ private:
         if (rules.trip == core::Trip::consecutive)
             return rules.amount == 1 ? "a call fails"
                                      : std::to_string(rules.amount) + " failures in a row";
-        const std::string fail = percentOf(rules.failureRate, 1'000'000);
+        const std::string fail = text::decimal(static_cast<double>(rules.failureRate) / 1e4, 1) + '%';
         if (rules.slowRate == 1'000'000) return fail + " of calls fail";
-        return fail + " fail, or " + percentOf(rules.slowRate, 1'000'000) + " are slow";
+        return fail + " fail, or " + text::decimal(static_cast<double>(rules.slowRate) / 1e4, 1) + "% are slow";
     }
 
     // An open breaker waits, and then for a call.
@@ -138,13 +138,13 @@ private:
         const bool one = needed == 1;
         const std::string who = one ? theProbe() : std::to_string(needed) + " probes";
         if (row) return who + (one ? " succeeds" : " succeed");
-        return who + (one ? " goes well" : " go well");
+        return one ? who + " succeeds" : "few of " + who + " fail";
     }
 
     std::string badProbesWords() const {
         const core::Rules& rules = scene_.after.rules;
         if (rules.trip == core::Trip::consecutive) return "a probe fails";
-        return core::probesNeeded(rules) == 1 ? "bad probe" : "bad probes";
+        return core::probesNeeded(rules) == 1 ? "probe fails" : "probes fail";
     }
 
     std::string theProbe() const {
@@ -195,14 +195,14 @@ private:
     // What a way that was just taken says instead.
     std::string takenWords(const Way& way) const {
         const State now = scene_.breaker().state;
-        if (now == State::forcedOpen || now == State::disabled) return "by hand";
+        if (now == State::forcedOpen || now == State::disabled) return "manually";
         if (way.from == State::closed) return whyOpened();
         for (const Event& event : *scene_.moment.events) {
-            if (event.kind == &core::events.wasReset) return "by hand";
+            if (event.kind == &core::events.wasReset) return "manually";
             // Who, and how long it waited; by hand there is no wait to tell of.
             if (event.kind == &core::events.halfOpened && way.to == State::halfOpen &&
                 event.fields.size() < 3)
-                return "by hand";
+                return "manually";
             // Only who: no probe has decided.
             if (event.kind == &core::events.opened && event.fields.size() == 1)
                 return "half-open for too long";
@@ -226,7 +226,7 @@ private:
         const Point to = (down ? half_ : closed_) + Point{dx + 8, 12};
         addWay({"way", "by-hand"},
                {now->first, now->second, from, between(from, to, 0.3), between(from, to, 0.7), to,
-                between(from, to, 0.5) + Point{0, 15}, Anchor::middle, "by hand"},
+                between(from, to, 0.5) + Point{0, 15}, Anchor::middle, "manually"},
                true);
     }
 
@@ -235,7 +235,7 @@ private:
         const std::string route =
             std::string("From ") + core::stateText(way.from) + " to " + core::stateText(way.to);
         Mark& mark = addMark(figure_, id, Role::link, Layer::links, {0, 0},
-                             route + revealing("state", ": " + text) + '.');
+                             route + revealing("dial.trip", ": " + text) + '.');
         mark.lit = lit;
         const Ink ink = lit ? inkOf(way.to) : Ink::muted;
         mark.add("line", Path{}.moveTo(way.start).curveTo(way.control1, way.control2, way.end),
@@ -247,7 +247,7 @@ private:
         const double half = textWidth(text, fontSize, weight) / 2;
         const Point at{std::clamp(way.label.x, area_.x + half, area_.right() - half), way.label.y};
         mark.write("words", text, at, fontSize, weight, lit ? Ink::text : Ink::muted, way.anchor)
-            .reveals = "state";
+            .reveals = "dial.trip";
     }
 
     // --- States -------------------------------------------------------------
@@ -269,7 +269,7 @@ private:
         const core::Tally tally = scene_.tally();
         const bool inARow = scene_.after.rules.trip == core::Trip::consecutive;
         if ((inARow ? scene_.breaker().failuresInARow : tally.failures) == 0) return "calls pass";
-        if (inARow) return whyOpened();
+        if (inARow) return revealing("failures", whyOpened(), "calls pass");
         return revealing(
             "failures",
             std::to_string(tally.failures) + " of " + std::to_string(tally.calls) + " failed",
@@ -289,14 +289,14 @@ private:
                 const std::string probes = text::count(scene_.after.rules.probes, "probe");
                 if (!now) return probes;
                 return revealing(
-                    "probes", std::to_string(breaker.probesLetThrough) + " of " + probes + " out");
+                    "probes", std::to_string(breaker.probesLetThrough) + " of " + probes + " sent");
             }
             case State::open:
-                if (!now) return "calls refused";
-                if (breaker.openedAt == core::never) return "for no time at all";
+                if (!now) return "calls rejected";
+                if (breaker.openedAt == core::never) return "no wait recorded";
                 if (scene_.after.cluster.now >= core::waitEnds(breaker, scene_.after.rules))
-                    return "wait is over";
-                return "until " + shortTime(core::waitEnds(breaker, scene_.after.rules));
+                    return revealing("until", "wait is over");
+                return "calls rejected";
             case State::forcedOpen: return "until it is reset";
             case State::disabled: return "counts nothing";
         }
@@ -312,6 +312,7 @@ private:
         Mark& mark =
             addMark(figure_, {"state", idOf(place)}, Role::node, Layer::nodes, placeOf(place),
                     name + (now ? " (the current state): " : ": ") + wordsOf(shown));
+        mark.reveals = "state";
         mark.lit = taken() && placeOf(taken()->second) == placeOf(place);
         const Ink ink = inkOf(place);
         mark.add("body", Box{around({}, capsule_), capsule_.height / 2},
@@ -391,8 +392,8 @@ Panel statesPanel(const Scene& scene) {
     // One row of tokens fits between the upper and the lower states.
     const double height = minMachine.height + depth + std::max(0.0, depth - 24);
     return {"states",
-            {{Dock::center, {minMachine.width, height}, preferredMachine}},
-            [scene](Figure& figure, const Rect& area) { Machine(figure, scene, area).draw(); }};
+            {{Dock::bottom, {minMachine.width, height}, preferredMachine}, {Dock::right, {minMachine.width, height}}},
+            [scene](Figure& figure, const Rect& area) { Machine(figure, scene, area).draw(); }, PanelKind::optional};
 }
 
 }  // namespace lockstep::figures::breaker

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 add_library(lockstep_figures_retry STATIC
-  causes.cpp
-    bars.cpp
-    retry_figure.cpp)
+  call_graph.cpp layer_tree.cpp load_chart.cpp retry_figure.cpp scene.cpp timeline.cpp)
 target_link_libraries(lockstep_figures_retry
   PUBLIC lockstep_figures_catalog PRIVATE lockstep_retry)

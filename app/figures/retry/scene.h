@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Retries in one picture: the attempts of the last calls as bars on one time line, the crowd that
-// they are for the dependency, and what keeps it going: layers that multiply, a loop that feeds
-// itself.
+// What the retry panels share: the recent calls, reconstructed from the events of the last steps.
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <vector>
 
-#include "figures/marks.h"
+#include "figures/graph.h"
+#include "figures/panel.h"
 #include "retry/client.h"
 #include "retry/topic.h"
 
@@ -16,51 +16,81 @@ namespace lockstep::figures::retry {
 
 namespace core = lockstep::retry;
 
-struct Bar {
+enum class Result : std::uint8_t { pending, success, error, timeout, lost };
+
+struct AttemptView {
     lockstep::Time sent{};
     lockstep::Time ended{};
-    enum class End { underWay, success, failure, timeout, lost } end = End::underWay;
-    bool lit = false;
+    Result result = Result::pending;
+    std::optional<Duration> backoff = {};  // the wait that followed it
 };
 
-// A call, as far as one looks back.
-struct Row {
-    std::map<std::int64_t, Bar> bars;  // by attempt
+struct CallView {
+    std::map<std::int64_t, AttemptView> attempts;  // by number; never empty
     bool gaveUp = false;
     bool succeeded = false;
-    // Of a call that is open: when it tries again, and when its deadline is.
-    std::optional<Timer> again;
+    bool changed = false;        // by the current step
+    std::optional<Timer> retry;  // until its next attempt
     std::optional<lockstep::Time> deadline;
+
+    bool isOpen() const { return !gaveUp && !succeeded; }
 };
 
-inline constexpr double leastRow = 27;
+// The latest requests or responses: all those of one instant.
+struct Traffic {
+    std::size_t count = 0;
+    std::int64_t call = 0;
+    std::int64_t attempt = 0;
+    Result result = Result::pending;
+    std::optional<Duration> retryAfter = {};
+    bool forbidsRetry = false;
+    Step step = 0;
+    lockstep::Time time{};
+};
 
 struct Scene {
+    Moment moment;
     const core::World& world;
-    std::map<std::int64_t, Row> rows = {};   // by number of the call
-    std::vector<lockstep::Time> tries = {};  // every attempt that was seen
-    lockstep::Time first{};                  // where the time line begins
-    lockstep::Time last{};                   // and ends
-    Rect line = {};                          // of the time line, in pixels
-    double grow = 1;                         // of a row: a few find more room than many
+    std::map<std::int64_t, CallView> calls = {};
+    Traffic requests = {};
+    Traffic responses = {};
 
-    double rowHeight() const { return leastRow * grow; }
+    bool hasOneClient() const { return world.settings.clients == 1 && !world.settings.arrivals; }
+    // The label that the scenario gives a name, or else the fallback.
+    std::string label(const std::string& name, const std::string& fallback) const;
+    // Layer 0 is the client, and the one below the last layer is the server. Scenarios can label
+    // them as `client`, `layer2` and so on, and by the server's name.
+    std::string layerLabel(std::uint32_t layer) const;
+};
+using SharedScene = std::shared_ptr<const Scene>;
+
+Scene sceneOf(const Moment& moment);
+
+Ink inkOf(Result result);
+// A disc with a symbol, so that color is not the only difference.
+void addResult(Mark& mark, const std::string& key, Result result, Point center, double radius);
+
+// Maps simulated time to x.
+struct TimeScale {
+    lockstep::Time first{};
+    lockstep::Time last{};
+    double left = 0;
+    double width = 0;
 
     double x(lockstep::Time time) const {
-        const double span = std::max(1.0, static_cast<double>((last - first).count()));
-        return line.x + line.width * static_cast<double>((time - first).count()) / span;
+        return left + width * static_cast<double>((time - first).count()) /
+                          static_cast<double>((last - first).count());
     }
 };
+inline constexpr double timeAxisHeight = 24;
+// Adds a card around `area`, with the time axis along its bottom and a line at the current time.
+void addTimeAxis(Figure& figure, const TimeScale& scale, const Rect& area, lockstep::Time now);
 
-// Looks back; keeps the last calls, as many as there is room for.
-Scene sceneOf(const Moment& moment);
-void keepRows(Scene& scene, std::size_t most);
-
-// The most recent calls that fit and, if there is room below them, a histogram of their attempts.
-void addCalls(Figure& figure, Scene scene, const Rect& area);
-// The legend for the ways in which an attempt can end.
-void addSigns(Figure& figure, const Rect& area);
-void addTree(Figure& figure, const Scene& scene, const Rect& area);
-void addLoop(Figure& figure, const core::World& world, const Rect& area);
+Panel graphPanel(const SharedScene& scene);
+Panel layerTreePanel(const SharedScene& scene);
+// Each recent call with its attempts and backoffs, to scale.
+void addTimeline(Figure& figure, const Scene& scene, const Rect& area);
+// Attempts and goodput per second, for when there are too many calls to draw each one.
+void addLoadChart(Figure& figure, const Scene& scene, const Rect& area);
 
 }  // namespace lockstep::figures::retry

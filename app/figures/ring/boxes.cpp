@@ -69,11 +69,16 @@ public:
     }
 
 private:
+    // Long names get wider boxes, in more rows.
+    double minBoxWidth() const {
+        return std::clamp(widestName(scene_, size::small) + 2 * boxSide, leastBox.width, mostBox.width);
+    }
+
     // In as few rows as there is width for, evenly filled.
     void place() {
         const Rect& area = scene_.circle;
         const auto count = static_cast<double>(scene_.size());
-        const double fitting = std::floor((area.width + gap_) / (leastBox.width + gap_));
+        const double fitting = std::floor((area.width + gap_) / (minBoxWidth() + gap_));
         const double rows = std::ceil(count / std::clamp(fitting, 1.0, count));
         across_ = static_cast<std::size_t>(std::ceil(count / rows));
         const auto columns = static_cast<double>(across_);
@@ -91,7 +96,7 @@ private:
     void findTile() {
         const protocol::Keys& keys = *scene_.placement().keys;
         for (protocol::KeyIndex key = 0; key < keys.size(); ++key)
-            tile_ = std::max(tile_, textWidth(keys.names.name(key), size::label, Weight::semibold));
+            tile_ = std::max(tile_, textWidth(scene_.label(keys.names.name(key)), size::label, Weight::semibold));
         tile_ = std::min(tile_ + 16, box_.width - 2 * boxSide);
     }
 
@@ -140,7 +145,7 @@ private:
             .reveals = "dial.scheme";
         if (!scene_.isChange || scene_.after.change->kind == protocol::ChangeKind::otherKeys)
             return;
-        mark.write("moved", revealing("moved", std::to_string(movedFrom_.size()) + " moved"),
+        mark.write("moved", revealing("moved", counted(movedFrom_.size(), "key") + " moved"),
                    {scene_.circle.width - 2, 22}, size::heading, Weight::bold, Ink::accent,
                    Anchor::end);
     }
@@ -157,10 +162,15 @@ private:
         mark.add("body", Box{{0, 0, rect.width, rect.height}, 9},
                  outlined(isOwner ? Ink::lit : Ink::panel, ink, isOwner ? 3.5 : 2));
         const double room = rect.width - 2 * boxSide;
-        mark.write("name", scene_.names.shortened(name, room, size::heading, Weight::bold),
-                   {boxSide, 20}, size::heading, Weight::bold, ink);
+        const std::string label = scene_.label(server);
+        const double nameSize = std::clamp((room - 1) / textWidth(label, 1, Weight::bold), size::small, size::heading);
+        mark.write("name", scene_.names.shortened(label, room, nameSize, Weight::bold),
+                   {boxSide, 20}, nameSize, Weight::bold, ink);
         mark.write("number", numberWords(scene_.after.dials.scheme, server), {boxSide, 37},
                    size::label, Weight::medium, Ink::text);
+        // The server's own item, for when the shares panel is not there to provide it.
+        addMark(figure_, {"server", name}, Role::node, Layer::links, rect.corner(), label + '.')
+            .add("body", Box{{0, 0, rect.width, rect.height}, 9}, filled(Ink::panel));
     }
 
     void addTile(protocol::KeyIndex key, ServerIndex owner, std::size_t at) {
@@ -184,9 +194,9 @@ private:
         // In the ink of the server that it came from.
         if (hasMoved && moved->second != Symbol::none) {
             mark.add("from", Box{{2, 2, 5, tileHeight - 4}, 2}, filled(scene_.ink(moved->second)));
-            mark.description += " It came from " + scene_.name(moved->second) + '.';
+            mark.description += " It came from " + scene_.label(moved->second) + '.';
         }
-        mark.label("name", elided(name, tile_ - 14, size::label, Weight::semibold),
+        mark.label("name", elided(scene_.label(name), tile_ - 14, size::label, Weight::semibold),
                    {tile_ / 2 + (hasMoved ? 2 : 0), tileHeight / 2}, size::label, Weight::semibold,
                    Ink::text);
     }
@@ -208,7 +218,7 @@ private:
         const std::string key = scene_.name(scene_.after.lookedUp);
         const bool isFound = owner_ != protocol::noServer;
         const std::string sum = reckoning(scene_, isFound);
-        const double keyWidth = textWidth(key, size::heading, Weight::bold) + 20;
+        const double keyWidth = textWidth(scene_.label(key), size::heading, Weight::bold) + 20;
         const double width =
             keyWidth + (sum.empty() ? 0 : textWidth(sum, size::heading, Weight::semibold) + 14);
         const Rect& area = scene_.circle;
@@ -220,7 +230,7 @@ private:
                              isFound ? describeKey(scene_, key, owner_) : key + " is looked up.");
         mark.lit = true;
         mark.add("plate", Box{{0, 0, keyWidth, 28}, 6}, outlined(Ink::panel, Ink::request, 2));
-        mark.label("key", key, {keyWidth / 2, 14}, size::heading, Weight::bold, Ink::text);
+        mark.label("key", scene_.label(key), {keyWidth / 2, 14}, size::heading, Weight::bold, Ink::text);
         if (!sum.empty())
             mark.label("sum", sum, {keyWidth + 10, 14}, size::heading, Weight::semibold,
                        Ink::request, Anchor::start);

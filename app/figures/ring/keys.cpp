@@ -83,7 +83,7 @@ void addNames(Figure& figure, const Scene& scene) {
         clear.discs.push_back({mark.place, 5});
         const std::string name(mark.id.name());
         if (name == lookedUp) continue;
-        const double width = textWidth(name, size::small, Weight::medium) + 2;
+        const double width = textWidth(scene.label(name), size::small, Weight::medium) + 2;
         const Point inwards = unit(scene.center - mark.place);
         LabelWish wish{{width, 13}, {mark.place}, {}, 0, 0};
         for (const double away : {15.0, 28.0, 42.0})
@@ -101,7 +101,7 @@ void addNames(Figure& figure, const Scene& scene) {
         Mark& mark = addMark(figure, {"key-name", names[i]}, Role::decoration, Layer::labels,
                              wishes[i].anchors.front() + spots[i]->first);
         mark.of = {"key", names[i]};
-        mark.label("name", names[i], {0, 0}, size::small, Weight::medium, Ink::text);
+        mark.label("name", scene.label(names[i]), {0, 0}, size::small, Weight::medium, Ink::text);
     }
 }
 

@@ -21,7 +21,7 @@ constexpr double badgeOut = bandHalf + 21;  // the numbers of the holders
 // Crosses of points that are passed over, and numbers, keep so many pixels between them.
 constexpr double crossApart = 10;
 constexpr double badgeApart = 2 * badgeRadius + 2;
-constexpr double mostKeyWidth = 90;
+constexpr double mostKeyWidth = 130;
 
 // The walk in degrees, unrolled: each stop further on than the one before it.
 class Walk {
@@ -120,7 +120,7 @@ bool isWalked(const Scene& scene) {
 
 Rect lookupPlate(const Scene& scene) {
     const std::string text =
-        elided(scene.name(scene.after.lookedUp), mostKeyWidth, size::label, Weight::bold);
+        elided(scene.label(scene.after.lookedUp), mostKeyWidth, size::label, Weight::bold);
     const double width = textWidth(text, size::label, Weight::bold) + 12;
     const double inwards = bandHalf + 26 + width / 4;
     return around(scene.at(scene.degreesOf(hashOfLookedUp(scene)), -inwards), {width, 19});
@@ -151,7 +151,7 @@ void addLookup(Figure& figure, const Scene& scene) {
     mark.add("key", Circle{dot, 6}, outlined(Ink::request, Ink::ground, 2));
     const Rect plate = moved(lookupPlate(scene), scene.center * -1);
     const Point label = plate.center();
-    const std::string text = elided(key, mostKeyWidth, size::label, Weight::bold);
+    const std::string text = elided(scene.label(key), mostKeyWidth, size::label, Weight::bold);
     mark.add("plate", Box{plate, 6}, outlined(Ink::panel, Ink::request, 1.2));
     mark.label("label", text, label, size::label, Weight::bold, Ink::text);
 }
@@ -217,7 +217,7 @@ std::string passedText(const Scene& scene, const Stop& stop) {
     const bool table = scene.placement().plan.scheme == Scheme::maglev;
     const std::string what =
         table ? counted(stop.count, "entry", "entries") : counted(stop.count, "point");
-    return what + (stop.kind == StopKind::full ? " of full servers" : " of a holder");
+    return what + (stop.kind == StopKind::full ? " of full servers" : " already used");
 }
 
 std::vector<Line> linesOf(const Scene& scene, const std::string& key) {
@@ -257,7 +257,7 @@ std::vector<Line> linesOf(const Scene& scene, const std::string& key) {
 }
 
 std::string fullText(const Scene& scene, const Line& line) {
-    return (line.server == protocol::noServer ? "" : scene.name(line.server)) + line.text;
+    return (line.server == protocol::noServer ? "" : scene.label(line.server)) + line.text;
 }
 
 // The line, or only its server's name; empty if it does not fit and names no server.
@@ -265,7 +265,7 @@ std::string fittedText(const Scene& scene, const Line& line, double width) {
     const std::string text = fullText(scene, line);
     if (textWidth(text, size::label, Weight::medium) <= width) return text;
     if (line.server == protocol::noServer) return "";
-    return scene.names.shortened(scene.name(line.server), width, size::label, Weight::medium);
+    return scene.names.shortened(scene.label(line.server), width, size::label, Weight::medium);
 }
 
 }  // namespace
@@ -291,7 +291,7 @@ void addRoute(Figure& figure, const Scene& scene, const Rect& area) {
     Mark& mark = addMark(figure, "way", Role::note, Layer::labels, area.corner(),
                          key + (usesRing ? revealing("trace", route) : route) + '.');
     mark.lit = true;
-    mark.write("key", elided(key, area.width, size::heading, Weight::bold), {0, 14}, size::heading,
+    mark.write("key", elided(scene.label(key), area.width, size::heading, Weight::bold), {0, 14}, size::heading,
                Weight::bold, Ink::text);
 
     const double width = area.width - indent;

@@ -13,6 +13,7 @@ namespace {
 // From the ring's middle line to the panel's edge: for names, the lookup's walk and moved arcs.
 constexpr double ringMargin = 38;
 constexpr double minRadius = 99;       // leaves room for a dozen key names
+constexpr double minNameRoom = 110;    // on each side of the ring, if the names need it
 constexpr double minBoxesWidth = 378;  // four boxes
 
 Panel ringPanel(const Scene& scene) {
@@ -20,21 +21,21 @@ Panel ringPanel(const Scene& scene) {
     const auto sideMargin = [widest = widestName(scene, size::small)](double limit) {
         return std::max(ringMargin, outsideGap + std::min(widest, limit) + 1);
     };
-    const double minSide = sideMargin(64);
+    const double minSide = sideMargin(minNameRoom);
     const double minWidth = hasBoxes(scene) ? minBoxesWidth : 2 * (minRadius + minSide);
     const auto draw = [=](Figure& figure, const Rect& area) {
         Scene placed = scene;
         placed.circle = area;
         if (hasBoxes(scene)) return addBoxes(figure, placed);
         placed.center = area.center();
-        const double side = sideMargin(std::max(64.0, area.width / 5));
+        const double side = sideMargin(std::max(minNameRoom, area.width / 4));
         placed.radius = std::min(area.width / 2 - side, area.height / 2 - ringMargin);
         addCircle(figure, placed);
         addMiddle(figure, placed);
         addKeys(figure, placed);
         addLookup(figure, placed);
     };
-    return {"ring", {{Dock::center, {minWidth, 2 * (minRadius + ringMargin)}, {500, 500}}}, draw};
+    return {"ring", {{Dock::center, {minWidth, 2 * (minRadius + ringMargin)}, {440, 400}}}, draw};
 }
 
 Diagram diagram(const Moment& moment, const ViewState& view) {
@@ -47,7 +48,7 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     for (const auto& member : after.members) {
         if (scene.name(member.name) == view.selectedServer)
             scene.picked = static_cast<protocol::ServerIndex>(names.size());
-        names.push_back(scene.name(member.name));
+        names.push_back(scene.label(member.name));
     }
     scene.names = Names(std::move(names));
     return {"Each key belongs to one server. Add a server and see which keys move.",
@@ -162,9 +163,9 @@ Figure legend(Size room) {
                           {"Moved arc", "got a new owner in this step", addMovedArc},
                           {"Box", "a server with its keys, where there is no ring", addBoxIcon},
                           {"Lookup", "from the key clockwise to the next point", addWalkIcon},
-                          {"Holders", "1 is the owner, 2 a copy; skipped points", addHoldersIcon},
+                          {"Replicas", "1 is the owner; a cross is a skipped point", addHoldersIcon},
                           {"Share", "a server's keys, and what would be fair", addShareIcon},
-                          {"Came, lost", "keys that came, from where, and that left", addGainIcon},
+                          {"Gained, lost", "keys that arrived, by source, and that left", addGainIcon},
                       }}},
                     room, {.mostColumns = 2});
 }
@@ -183,7 +184,8 @@ void addTo(FigureCatalog& catalog) {
                             "scheme mod\n"
                             "hash number\n"
                             "vnodes 1\n"
-                            "keys 12\n"});
+                            "keys 12\n",
+                 .stateFacts = {"keys.SERVER"}});
 }
 
 }  // namespace lockstep::figures::ring

@@ -31,6 +31,10 @@ struct Scene {
     std::string name(protocol::ServerIndex server) const {
         return name(protocol::nameOf(after, server));
     }
+    // For text that is shown. Item ids and hashes use the name.
+    std::string label(std::string_view key) const { return after.setup->label(key); }
+    std::string label(Symbol symbol) const { return label(name(symbol)); }
+    std::string label(protocol::ServerIndex server) const { return label(name(server)); }
     // One ink for a server as long as it lives, whoever else comes or goes.
     Ink ink(Symbol server) const;
     Ink ink(protocol::ServerIndex server) const {

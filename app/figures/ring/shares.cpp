@@ -22,6 +22,7 @@ constexpr double leastPiece = 3;
 constexpr double headingHeight = 24;
 constexpr double columnGap = 14;
 constexpr double barHeight = 10;
+constexpr double maxNameWidth = 220;
 constexpr double minPanelWidth = 80;
 constexpr double preferredPanelWidth = 240;
 
@@ -75,7 +76,7 @@ double minCellWidth(const Scene& scene) {
     for (std::size_t i = 0; i < scene.size(); ++i)
         value = std::max(value,
                          textWidth(shortLoadText(scene, static_cast<ServerIndex>(i)), size::small));
-    return std::max(minPanelWidth, std::min(widestName(scene, size::body), 130.0) + 8 + value);
+    return std::max(minPanelWidth, std::min(widestName(scene, size::body), maxNameWidth) + 8 + value);
 }
 
 class Shares {
@@ -95,9 +96,11 @@ public:
 
     void add() {
         const auto& placement = scene_.placement();
+        // The bars take over the servers' items from the boxes.
+        std::erase_if(figure_.marks, [](const Mark& mark) { return mark.id.kind() == "server"; });
         std::vector<std::string> spread;
         if (scene_.size() > 0 && placement.keys->size() > 0)
-            spread = {"fullest / mean " + protocol::fractionText(protocol::spreadOf(placement))};
+            spread = {"max / mean " + protocol::fractionText(protocol::spreadOf(placement))};
         addHeading(figure_, "shares", area_.width >= 210 ? "Keys per server" : "Keys", "spread",
                    spread, area_);
         for (std::size_t row = 0; row < rows_.size(); ++row)
@@ -207,7 +210,7 @@ private:
         const Ink ink = scene_.ink(server);
         const double nameRoom = width - textWidth(shortLoadText(scene_, server), size::small) - 7;
         const std::string name =
-            scene_.names.shortened(scene_.name(server), nameRoom, size::body, Weight::bold);
+            scene_.names.shortened(scene_.label(server), nameRoom, size::body, Weight::bold);
         mark.write("name", name, {0, 0}, size::body, Weight::bold, ink);
         double used = textWidth(name, size::body, Weight::bold) + 7;
         if (holder != 0 && used + 2 * badgeRadius <= nameRoom) {
@@ -215,7 +218,7 @@ private:
             used += 2 * badgeRadius + 4;
         }
         mark.write("keys", valueText(server, width - used), {width, 0}, size::small,
-                   Weight::regular, Ink::text, Anchor::end);
+                   Weight::regular, Ink::text, Anchor::end).reveals = "keys.SERVER";
         const double load = placement.loads[server];
         addBar(mark, {load / keys_, most_, fairShare(server), ink}, width);
         if (const auto loss = lossOf(server)) {
@@ -244,9 +247,9 @@ private:
             Point start = endOfBar(from);
             start.x = std::min(start.x, area_.right() - width);
             mark.flight = {start, mark.place, figure_.time, figure_.time};
-            const std::string source = from == Symbol::none ? "" : " from " + scene_.name(from);
+            const std::string source = from == Symbol::none ? "" : " from " + scene_.label(from);
             mark.description = revealing("moved", counted(count, "key") + " moved" + source +
-                                                      " to " + scene_.name(server) + '.');
+                                                      " to " + scene_.label(server) + '.');
             const Ink ink = from == Symbol::none ? Ink::muted : scene_.ink(from);
             mark.add("keys", Box{{0, 0, width, barHeight}, 2}, outlined(ink, Ink::text, 1.4));
         }
@@ -349,7 +352,7 @@ Panel sharesPanel(const Scene& scene) {
                     headingHeight + rowLeast * std::ceil(count / columns)};
     };
     return {"shares",
-            {{Dock::right, grid(1), {preferredPanelWidth, 340}},
+            {{Dock::right, grid(1), {preferredPanelWidth, 260}},
              {Dock::bottom, grid(std::ceil(count / 2)), {0, 150}},
              {Dock::bottom, grid(count), {0, 150}}},
             [scene](Figure& figure, const Rect& area) { Shares(figure, scene, area).add(); }};

@@ -26,7 +26,7 @@ const char* hashName(HashKind hash) {
 double widestName(const Scene& scene, double fontSize) {
     double widest = 0;
     for (const auto& member : scene.after.members)
-        widest = std::max(widest, textWidth(scene.name(member.name), fontSize, Weight::bold));
+        widest = std::max(widest, textWidth(scene.label(member.name), fontSize, Weight::bold));
     return widest;
 }
 
@@ -78,7 +78,7 @@ std::string describeServer(const protocol::World& world, protocol::ServerIndex s
     const auto& member = world.members[server];
     const double all = std::max(1.0, static_cast<double>(placement.keys->size()));
     const double share = placement.loads[server] / all;
-    std::string text(world.setup->symbols.text(member.name));
+    std::string text = world.setup->label(world.setup->symbols.text(member.name));
     text += " holds " + counted(placement.loads[server], "key") + ", " + text::percent(share);
     if (member.weight != 1) text += ", by weight " + text::grouped(member.weight);
     if (!placement.capacities.empty())
@@ -88,9 +88,9 @@ std::string describeServer(const protocol::World& world, protocol::ServerIndex s
 }
 
 Phrase describeKey(const Scene& scene, const std::string& key, protocol::ServerIndex owner) {
-    if (owner == protocol::noServer) return key + " has no owner.";
-    return revealing("owner.KEY", key + " belongs to " + scene.name(owner) + '.',
-                     "Key " + key + '.');
+    if (owner == protocol::noServer) return scene.label(key) + " has no owner.";
+    return revealing("owner.KEY", scene.label(key) + " belongs to " + scene.label(owner) + '.',
+                     "Key " + scene.label(key) + '.');
 }
 
 Phrase describe(const protocol::World& world) {

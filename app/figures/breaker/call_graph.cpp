@@ -1,0 +1,397 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The caller with its threads, the breaker, and the hosts behind it. The latest call travels as far
+// as it gets, and the reason for the breaker's state hangs below the breaker.
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "figures/breaker/scene.h"
+#include "figures/graph.h"
+#include "figures/packets.h"
+
+namespace lockstep::figures::breaker {
+namespace {
+
+constexpr double minNodeRadius = 34;
+constexpr double notesHeight = 48;  // below the caller and the host
+constexpr double reasonGap = 8;
+constexpr double hostRowHeight = 26;
+constexpr double minLinkLength = 72;  // for the labels of the latest call
+constexpr double minGateWidth = 84;
+constexpr double threadPitch = 23;
+constexpr std::size_t maxHostRows = 8;
+
+std::size_t hostRows(const core::World& world) {
+    return std::min(core::hostCount(world), maxHostRows);
+}
+
+// Up to two hosts are circles, and more are a column of boxes.
+double hostWidth(const Scene& scene) {
+    double name = 0;
+    for (std::size_t i = 0; i < hostRows(scene.after); ++i)
+        name = std::max(name, textWidth(scene.hostLabel(serverAt(i)), size::small, Weight::bold));
+    return hostRows(scene.after) > 2 ? std::max(name + 62, 96.0)
+                                     : std::max(name + 10, 2 * minNodeRadius);
+}
+
+// While `fact` is hidden, the node keeps only its name and a neutral outline.
+void concealState(Mark& mark, std::string_view fact) {
+    Part neutral = part("neutral", mark.parts.front().shape,
+                        outlined(Ink::follower.soft(), Ink::follower, 2));
+    neutral.standsInFor = fact;
+    for (Part& one : mark.parts)
+        if (one.key != "name" && one.reveals.empty()) one.reveals = fact;
+    mark.parts.insert(mark.parts.begin() + 1, std::move(neutral));
+}
+
+class BreakerGraph {
+public:
+    BreakerGraph(Figure& figure, const Scene& scene, const Rect& area)
+        : figure_(figure),
+          scene_(scene),
+          world_(scene.after),
+          area_(area),
+          failing_(failingHosts(scene.moment)),
+          latest_(latestCall(scene.moment)),
+          rows_(hostRows(world_)) {
+        const double height = std::min(area.height - reasonHeight - reasonGap, rows_ > 1 ? 300.0 : 200.0);
+        nodes_ = {area.x, area.y + (area.height - height - reasonHeight - reasonGap) / 2, area.width,
+                  height};
+        radius_ = std::max(minNodeRadius, std::min({(height - notesHeight) / 2, area.width / 11, 58.0}));
+        y_ = rows_ > 1 ? nodes_.center().y : nodes_.y + (height - notesHeight) / 2;
+        const double inset = std::clamp((area.width - 440) / 8, 0.0, 40.0);
+        callerX_ = area.x + inset + radius_;
+        const double hostRadius = std::min(radius_, height / static_cast<double>(rows_) / 2 - 8);
+        hostHalfWidth_ = std::max(hostWidth(scene) / 2, rows_ == 1 ? radius_ : hostRadius);
+        hostX_ = area.right() - inset - hostHalfWidth_;
+        gate_ = around({(callerX_ + radius_ + hostX_ - hostHalfWidth_) / 2, y_},
+                       {std::max(minGateWidth, 2.4 * radius_), 2 * radius_});
+    }
+
+    void draw() {
+        addLinks();
+        addCaller();
+        addThreads();
+        if (hasGatePerHost()) {
+            for (std::size_t row = 0; row < rows_; ++row)
+                addHostGate(row);
+        } else {
+            scene_.many() ? addGateGroup() : addGate();
+        }
+        for (std::size_t row = 0; row < rows_; ++row)
+            addHost(row);
+        if (latest_) addLatestCall(*latest_);
+        const double width = std::min(area_.width, 340.0);
+        const Rect card{std::clamp(gate_.center().x - width / 2, area_.x, area_.right() - width),
+                        nodes_.bottom() + reasonGap, width, reasonHeight};
+        if (!scene_.many())
+            addEdge(figure_, {"reason", "tether"},
+                    {{gate_.center().x, gate_.bottom()}, {gate_.center().x, card.y}},
+                    stroked(Ink::muted, 1.4, Dash::dotted));
+        addReason(figure_, scene_, card);
+    }
+
+private:
+    bool hasGatePerHost() const {
+        return scene_.many() && world_.around.callers == 1 && world_.guards.size() == rows_;
+    }
+    double rowY(std::size_t row) const {
+        if (rows_ == 1) return y_;
+        return nodes_.y + nodes_.height * (static_cast<double>(row) + 0.5) / static_cast<double>(rows_);
+    }
+    // From the caller to the breaker, and from the breaker to the host.
+    Flight inboundLink(std::size_t row) const {
+        return {{callerX_ + radius_, y_}, {gate_.x, hasGatePerHost() ? rowY(row) : y_}};
+    }
+    Flight outboundLink(std::size_t row) const {
+        return {{gate_.right(), hasGatePerHost() ? rowY(row) : y_},
+                {hostX_ - hostHalfWidth_, rowY(row)}};
+    }
+
+    void addLinks() {
+        for (std::size_t row = 0; row < rows_; ++row) {
+            if (row == 0 || hasGatePerHost())
+                addEdge(figure_, {"inbound", row}, inboundLink(row), stroked(Ink::line, 2));
+            addEdge(figure_, {"outbound", row}, outboundLink(row), stroked(Ink::line, 2));
+        }
+    }
+
+    // --- The caller ---------------------------------------------------------
+
+    std::size_t threadLimit() const {
+        return std::size_t{world_.around.threads.value_or(0)} * world_.around.callers;
+    }
+
+    void addCaller() {
+        const std::uint32_t callers = world_.around.callers;
+        GraphNode node{{callerX_, y_}, radius_,
+                       scene_.label("caller", callers == 1 ? "Caller" : "Callers")};
+        if (callers > 1) node.state = "× " + std::to_string(callers);
+        if (threadLimit() > 0 && world_.calls.size() >= threadLimit()) {
+            node.state = revealing("calls", "blocked");
+            node.ink = Ink::no;
+        }
+        addNode(figure_, "caller", node, node.name + '.');
+    }
+
+    // One box per thread. Without a thread limit, one box per call in progress.
+    void addThreads() {
+        const std::size_t busy = world_.calls.size();
+        const std::size_t all = std::max(threadLimit(), busy);
+        const double top = y_ + radius_ + 7;
+        const auto centered = [&](double width) {
+            return std::max(area_.x, callerX_ - width / 2);
+        };
+        Phrase note;
+        if (all > 0) {
+            note = revealing("calls", threadLimit() > 0
+                                          ? fmt::format("{} of {} busy", busy, text::count(all, "thread"))
+                                          : text::count(busy, "call") + " waiting");
+        } else if (world_.around.fallback) {
+            note = world_.answeredAt
+                       ? "cached response" +
+                             revealing("age", ", " + shortTime(world_.cluster.now - *world_.answeredAt) + " old")
+                       : Phrase("no cached response");
+        }
+        if (note.empty()) return;
+        Mark& mark = addMark(figure_, all > 0 ? "threads" : "cache", Role::note, Layer::labels, {}, note);
+        mark.label("note", note,
+                   {centered(textWidth(note.text, size::small, Weight::medium)), top + (all > 0 ? 31 : 8)},
+                   size::small, Weight::medium, Ink::text, Anchor::start);
+        if (all == 0) return;
+        const double room = std::min(gate_.x - area_.x - 8, 8 * threadPitch);
+        const double width = std::min(room, threadPitch * static_cast<double>(all));
+        const Rect row{centered(width), top, width, 20};
+        if (threadPitch * static_cast<double>(all) > room) {
+            mark.add("all", Box{row, 4}, outlined(Ink::ground, Ink::line, 1.4));
+            const double share = static_cast<double>(busy) / static_cast<double>(all);
+            mark.add("busy", Box{{row.x, top, width * share, row.height}, 4},
+                     outlined(Ink::request.soft(), Ink::request, 1.4));
+            return;
+        }
+        mark.add("row", Box{row, 4}, filled(Ink::ground));
+        mark.layer = Layer::nodes;
+        for (std::size_t i = 0; i < all; ++i)
+            addThread(i, {row.x + threadPitch * (static_cast<double>(i) + 0.5), row.center().y});
+    }
+
+    void addThread(std::size_t index, Point center) {
+        const bool isBusy = index < world_.calls.size();
+        const std::string call = isBusy ? std::to_string(world_.calls[index].number) : "";
+        Mark& mark = addMark(figure_, {"thread", index}, Role::entry, center,
+                             isBusy ? revealing("calls", "A thread is waiting for call " + call + '.')
+                                    : Phrase("A thread is free."));
+        mark.add("slot", Box{around({}, {20, 20}), 4},
+                 isBusy ? outlined(Ink::request.soft(), Ink::request, 1.4)
+                        : outlined(Ink::ground, Ink::muted, 1.2, Dash::dashed));
+        if (isBusy && call.size() <= 2)
+            mark.label("call", call, {}, size::small, Weight::semibold, Ink::text).reveals = "calls";
+    }
+
+    // --- Breakers -----------------------------------------------------------
+
+    Mark& addGateBox(ItemId id, Point center, Size box, Ink ink, Phrase description) {
+        Mark& mark = addMark(figure_, std::move(id), Role::node, Layer::nodes, center,
+                             std::move(description));
+        mark.add("body", Box{around({}, box), std::min(12.0, box.height / 3)},
+                 outlined(ink.soft(), ink, 2));
+        return mark;
+    }
+
+    void addGate() {
+        const State state = scene_.breaker().state;
+        const bool throttles = scene_.throttles();
+        const Ink ink = throttles ? Ink::follower : inkOf(state);
+        const std::string name = scene_.label("breaker", throttles ? "Throttle" : "Breaker");
+        const std::string status = throttles ? "adaptive" : core::stateText(state);
+        Mark& mark = addGateBox("gate", gate_.center(), {gate_.width, gate_.height}, ink,
+                                name + revealing("state", ": " + status) + '.');
+        mark.lit = scene_.was() != state;
+        const double textSize = radius_ > 42 ? size::heading : size::label;
+        mark.label("name", name, {0, throttles ? -7 : -0.66 * radius_}, textSize, Weight::bold, Ink::text);
+        mark.label("state", status, {0, throttles ? 10 : 0.64 * radius_}, size::label,
+                   Weight::semibold, ink);
+        if (throttles) return;
+        const double half = 0.42 * radius_;
+        mark.add("in", segment({-gate_.width / 2, 0}, {-half - 4, 3}), stroked(ink, 2));
+        mark.add("out", segment({half + 4, 3}, {gate_.width / 2, 0}), stroked(ink, 2));
+        addSwitch(mark, state, {0, 3}, 2 * half);
+        concealState(mark, "state");
+    }
+
+    void addHostGate(std::size_t row) {
+        const State state = world_.guards[row].breaker.state;
+        const double height = std::min(nodes_.height / static_cast<double>(rows_) - 4, 48.0);
+        const bool isTall = height >= 36;
+        const std::string status = core::stateText(state);
+        Mark& mark = addGateBox({"gate", world_.setup->name(serverAt(row))},
+                                {gate_.center().x, rowY(row)}, {gate_.width, height}, inkOf(state),
+                                "The breaker for " + scene_.hostLabel(serverAt(row)) +
+                                    revealing("state.BREAKER", " is " + status) + '.');
+        mark.lit = scene_.before.guards[row].breaker.state != state;
+        if (isTall) mark.label("name", "Breaker", {0, -8}, size::label, Weight::bold, Ink::text);
+        mark.label("state", status, {0, isTall ? 9.0 : 0.0}, size::small, Weight::semibold,
+                   inkOf(state));
+        concealState(mark, "state.BREAKER");
+    }
+
+    // One dot per breaker, and below them how many are in each state.
+    void addGateGroup() {
+        const std::size_t all = world_.guards.size();
+        const std::string name = text::count(all, "breaker");
+        Mark& mark = addGateBox("gate", gate_.center(), {gate_.width, gate_.height}, Ink::follower,
+                                name + '.');
+        mark.label("name", name, {0, 12 - radius_}, size::small, Weight::bold, Ink::text);
+        const std::size_t dots = std::min<std::size_t>(all, 200);
+        const auto columns = static_cast<std::size_t>(std::ceil(std::sqrt(2.0 * static_cast<double>(dots))));
+        const std::size_t lines = (dots + columns - 1) / columns;
+        const double pitch = std::min((gate_.width - 12) / static_cast<double>(columns),
+                                      (gate_.height - 28) / static_cast<double>(lines));
+        for (std::size_t i = 0; i < dots; ++i) {
+            const std::size_t line = i / columns;
+            const Point center{
+                pitch * (static_cast<double>(i % columns) - static_cast<double>(columns - 1) / 2),
+                9 + pitch * (static_cast<double>(line) - static_cast<double>(lines - 1) / 2)};
+            const State state = world_.guards[i].breaker.state;
+            const Ink ink = inkOf(state);
+            mark.add("dot-" + std::to_string(i), Circle{center, 0.36 * pitch},
+                     outlined(isOpenLike(state) ? Ink::panel : ink, ink, 1.4));
+        }
+        double y = radius_ + 10;
+        for (const State state : {State::closed, State::halfOpen, State::open}) {
+            const auto count =
+                std::count_if(world_.guards.begin(), world_.guards.end(), [&](const auto& guard) {
+                    return inkOf(guard.breaker.state) == inkOf(state);
+                });
+            if (count == 0) continue;
+            mark.label(core::stateText(state), fmt::format("{} {}", count, core::stateText(state)),
+                       {0, y}, size::small, Weight::semibold, inkOf(state));
+            y += 14;
+        }
+        concealState(mark, "state.BREAKER");
+    }
+
+    // --- Hosts --------------------------------------------------------------
+
+    GraphNode hostNode(std::size_t row) const {
+        const ServerId host = serverAt(row);
+        GraphNode node{{hostX_, rowY(row)}, hostHalfWidth_, scene_.hostLabel(host), "up", Ink::leader};
+        const bool isSlow = std::any_of(world_.calls.begin(), world_.calls.end(), [&](const auto& call) {
+            return call.host == host && world_.cluster.now - call.started > world_.rules.slowCall;
+        });
+        if (!core::isUp(world_, host)) {
+            node.state = "down";
+            node.ink = Ink::down;
+            node.isDown = true;
+        } else if (isSlow || failing_[row]) {
+            node.state = isSlow ? "stalled" : "failing";
+            node.ink = Ink::candidate;
+        }
+        return node;
+    }
+
+    void addHost(std::size_t row) {
+        const std::size_t hidden = core::hostCount(world_) - rows_;
+        const GraphNode node = hostNode(row);
+        if (hidden > 0 && row + 1 == rows_) {
+            const std::string rest = fmt::format("{} more hosts", hidden + 1);
+            addMark(figure_, "more-hosts", Role::note, node.center, rest)
+                .label("text", rest, {}, size::small, Weight::medium, Ink::muted);
+            return;
+        }
+        const ServerId host = serverAt(row);
+        const ItemId id{"server", world_.setup->name(host)};
+        const Phrase description =
+            node.name + revealing("dependency.HOST", " is " + node.state.text) + '.';
+        Mark& mark = rows_ <= 2 ? addNode(figure_, id, node, description)
+                                : addGateBox(id, node.center, {2 * node.radius, hostRowHeight - 4},
+                                             node.ink, description);
+        if (rows_ > 2) {
+            mark.label("name", node.name, {8 - node.radius, 0}, size::small, Weight::bold, Ink::text,
+                       Anchor::start);
+            mark.label("state", node.state, {node.radius - 8, 0}, size::small, Weight::regular,
+                       node.ink, Anchor::end);
+        }
+        mark.lit = core::isUp(scene_.before, host) != core::isUp(world_, host);
+        concealState(mark, "dependency.HOST");
+        if (rows_ > 1 || !world_.around.capacity) return;
+        const std::string load =
+            fmt::format("{} of {} slots busy", world_.calls.size(), *world_.around.capacity);
+        const double x = std::min(hostX_, area_.right() - pillSize(load).width / 2);
+        Mark& note = addMark(figure_, "capacity", Role::note, {x, y_ + node.radius + 16}, load);
+        note.reveals = "calls";
+        addPill(note, "pill", load, {});
+    }
+
+    // --- The latest call ----------------------------------------------------
+
+    Mark& addMoving(ItemId id, Point from, Point to) {
+        Mark& mark = addMark(figure_, std::move(id), Role::decoration, Layer::packets, to);
+        // The simulation has no network delay, so the call moves while the step is animated.
+        mark.flight = {from, to, figure_.time, figure_.time};
+        mark.reveals = "last";
+        return mark;
+    }
+
+    void addLatestCall(const LatestCall& call) {
+        const std::size_t row = std::min<std::size_t>(call.host.index, rows_ - 1);
+        const Flight in = inboundLink(row);
+        const Flight out = outboundLink(row);
+        const bool passed = call.sign != Sign::refused && call.sign != Sign::starved;
+        if (call.sign != Sign::starved) {
+            const Flight& link = passed ? out : in;
+            const Point direction = unit(link.to - link.from);
+            const Point start = passed && rows_ > 1 ? out.from : in.from;
+            addPacketShape(addMoving({"request", call.number}, start, link.to - direction * 13),
+                           PacketLook::request, Ink::request, direction);
+        }
+        if (call.sign != Sign::waiting) {
+            const Point from = !passed ? in.to : rows_ > 1 ? in.to : out.to;
+            const Point to = between(in.from, in.to, 0.3);
+            addSign(addMoving({"response", call.number}, call.sign == Sign::starved ? in.from : from, to),
+                    call.sign, {}, 10);
+        }
+        // The labels stay clear of links that fan out to a breaker for each host.
+        const bool fansOut = hasGatePerHost();
+        const Point center = fansOut ? Point{callerX_, y_ - radius_ - 24} : between(in.from, in.to, 0.5);
+        const double offset = fansOut ? 10 : 23;
+        const std::string name = fmt::format("call {}", call.number);
+        Mark& mark = addMark(figure_, "asked", Role::entry, Layer::labels, center,
+                             name + revealing("last", std::string(": ") + call.outcome));
+        addPill(mark, "call", name, {0, -offset}, Ink::request);
+        addPill(mark, "outcome", call.outcome, {0, offset}, inkOf(call.sign), "last");
+    }
+
+    Figure& figure_;
+    const Scene& scene_;
+    const core::World& world_;
+    Rect area_;
+    std::vector<bool> failing_;
+    std::optional<LatestCall> latest_;
+    std::size_t rows_;  // of hosts
+    Rect nodes_;        // the area above the reason
+    Rect gate_;
+    double radius_ = 0;
+    double y_ = 0;  // of the caller's center
+    double callerX_ = 0;
+    double hostX_ = 0;
+    double hostHalfWidth_ = 0;
+};
+
+}  // namespace
+
+Panel graphPanel(const Scene& scene) {
+    const std::size_t rows = hostRows(scene.after);
+    const double host = hostWidth(scene);
+    const double nodes = rows == 1 ? host + notesHeight
+                                   : std::max(rows == 2 ? 2 * host + 24 : 164,
+                                              hostRowHeight * static_cast<double>(rows));
+    const Size minimum{2 * minNodeRadius + 2 * minLinkLength + minGateWidth + host,
+                       nodes + reasonGap + reasonHeight};
+    return {"graph",
+            {{Dock::center, minimum, {540, minimum.height + 40}}},
+            [scene](Figure& figure, const Rect& area) { BreakerGraph(figure, scene, area).draw(); }};
+}
+
+}  // namespace lockstep::figures::breaker

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The card that explains a breaker's state: what it has counted, the outcomes in its window, and
+// the rule that decides what happens next.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "figures/breaker/scene.h"
+#include "figures/graph.h"
+
+namespace lockstep::figures::breaker {
+namespace {
+
+constexpr double cardPadding = 10;
+constexpr double minOutcomePitch = 13;
+constexpr double maxOutcomePitch = 24;
+
+struct Reason {
+    Phrase title;
+    Phrase rule;
+};
+
+std::string percentText(std::int64_t partsPerMillion) {
+    return text::decimal(static_cast<double>(partsPerMillion) / 1e4, 1) + '%';
+}
+
+Phrase evidenceOf(const Scene& scene) {
+    const core::Rules& rules = scene.after.rules;
+    const core::Breaker& breaker = scene.breaker();
+    const auto counted = [](std::string_view fact, std::string count) {
+        return revealing(fact, std::move(count), "Recent calls");
+    };
+    if (rules.trip == core::Trip::consecutive) {
+        const std::uint32_t failures = breaker.failuresInARow;
+        if (breaker.state == State::open && failures < rules.amount)
+            return failures == 0 ? "The probes did not finish in time" : "A probe failed";
+        return counted("failures", text::count(failures, "failure") + " in a row");
+    }
+    const core::Tally tally = scene.tally();
+    if (tally.calls == 0) return "No recent calls";
+    const bool isSlow = tally.slow > tally.failures && !core::tooManyFail(tally, rules);
+    const std::uint32_t bad = isSlow ? tally.slow : tally.failures;
+    return counted(isSlow ? "slow-rate" : "failures",
+                   fmt::format("{} of {} {} ({})", bad, text::count(tally.calls, "call"),
+                               isSlow ? "slow" : "failed",
+                               percentText(std::int64_t{bad} * 1'000'000 / tally.calls)));
+}
+
+std::string tripRule(const core::Rules& rules) {
+    if (rules.trip == core::Trip::consecutive)
+        return rules.amount == 1 ? "Opens after 1 failure."
+                                 : fmt::format("Opens after {} failures in a row.", rules.amount);
+    const std::string slow =
+        rules.slowRate < 1'000'000 ? " or " + percentText(rules.slowRate) + " slow" : "";
+    return fmt::format("Opens at {} failed{}, after at least {}.", percentText(rules.failureRate),
+                       slow, text::count(core::callsNeeded(rules), "call"));
+}
+
+std::string probeRule(const core::Rules& rules) {
+    const std::uint32_t needed = core::probesNeeded(rules);
+    if (needed == 1) return "Closes if a probe succeeds.";
+    if (rules.trip == core::Trip::consecutive)
+        return fmt::format("Closes if {} probes succeed.", needed);
+    return fmt::format("Closes if less than {} of {} probes fail.", percentText(rules.failureRate),
+                       needed);
+}
+
+std::string waitRule(const Scene& scene) {
+    const core::Breaker& breaker = scene.breaker();
+    if (breaker.openedAt == core::never) return "The opening time was not recorded.";
+    const lockstep::Time end = core::waitEnds(breaker, scene.after.rules);
+    if (scene.after.cluster.now >= end) return "The wait is over. The next call is a probe.";
+    return fmt::format("Rejects all calls for {}.", shortTime(end - breaker.openedAt));
+}
+
+Reason reasonOf(const Scene& scene) {
+    const core::World& world = scene.after;
+    if (scene.throttles()) {
+        const auto counts =
+            world.guards[world.shown].throttle.counts(world.cluster.now, world.around.lately);
+        const std::uint32_t chance = core::refusalChance(counts, *world.around.throttle);
+        return {revealing("refusal", "Rejects " + percentText(chance) + " of calls at random",
+                          "Rejects some calls at random"),
+                fmt::format("{} of {} recent requests were accepted.", counts.accepts,
+                            counts.requests)};
+    }
+    switch (scene.breaker().state) {
+        case State::closed: return {evidenceOf(scene), revealing("dial.trip", tripRule(world.rules))};
+        case State::open: return {evidenceOf(scene), revealing("until", waitRule(scene))};
+        case State::halfOpen:
+            return {revealing("probes",
+                              fmt::format("{} sent, {} allowed",
+                                          text::count(scene.breaker().probesLetThrough, "probe"),
+                                          world.rules.probes),
+                              "Testing for recovery"),
+                    revealing("dial.trip", probeRule(world.rules))};
+        case State::forcedOpen: return {"Opened manually", "Rejects all calls until it is reset."};
+        case State::disabled: return {"Disabled manually", "Lets all calls pass."};
+    }
+    return {};
+}
+
+// The newest outcomes that fit, oldest first, and dashed slots for the rest of the window.
+void addOutcomes(Figure& figure, const Scene& scene, const Rect& row) {
+    const core::Rules rules = scene.rules();
+    const State state = scene.breaker().state;
+    std::vector<Sign> signs;
+    scene.breaker().window.visit(rules, scene.after.cluster.now,
+                                 [&](const core::Outcome& one) { signs.push_back(signOf(one)); });
+    std::size_t slots = signs.size();
+    if (state == State::halfOpen) {
+        slots = std::max<std::size_t>(slots, scene.after.rules.probes);
+    } else if (state == State::closed && rules.trip != core::Trip::timeWindow) {
+        slots = std::max(slots, static_cast<std::size_t>(rules.amount));
+    }
+    slots = std::min(slots, static_cast<std::size_t>(row.width / minOutcomePitch));
+    const std::size_t shown = std::min(slots, signs.size());
+    for (std::size_t i = 0; i < slots; ++i) {
+        const double pitch = std::min(maxOutcomePitch, row.width / static_cast<double>(slots));
+        const Point center{row.x + pitch * (static_cast<double>(i) + 0.5), row.center().y};
+        const double radius = 0.42 * pitch;
+        if (i >= shown) {
+            Mark& slot = addMark(figure, {"slot", i}, Role::decoration, center);
+            slot.reveals = "state";
+            slot.add("slot", Circle{{}, radius}, stroked(Ink::line, 1.4, Dash::dashed));
+            continue;
+        }
+        // Numbered among all calls that ended, so that an outcome slides along as it ages.
+        const Sign sign = signs[signs.size() - shown + i];
+        Mark& mark = addMark(figure, {"outcome", scene.after.ended + 1 + i - shown}, Role::entry, center,
+                             sign == Sign::bad    ? "A call failed."
+                             : sign == Sign::slow ? "A call was slow."
+                                                  : "A call succeeded.");
+        mark.reveals = "state";
+        addSign(mark, sign, {}, radius);
+    }
+}
+
+}  // namespace
+
+void addReason(Figure& figure, const Scene& scene, const Rect& area) {
+    const Reason reason = reasonOf(scene);
+    const core::World& world = scene.after;
+    const core::Breaker& breaker = scene.breaker();
+    const Phrase title =
+        (scene.many() ? "Breaker " + world.setup->label(core::nameOf(world, world.shown)) + ": " : "") +
+        reason.title;
+    Mark& mark = addMark(figure, "reason", Role::note, Layer::nodes, {}, title + ". " + reason.rule);
+    mark.reveals = "state";
+    addCard(mark, area, title, scene.was() != breaker.state);
+    mark.label("rule", reason.rule, {area.x + cardPadding, area.bottom() - 13}, size::small,
+               Weight::medium, Ink::muted, Anchor::start);
+    Rect row{area.x + cardPadding, area.y + cardTitleHeight + 2, area.width - 2 * cardPadding, 24};
+    if (scene.throttles()) {
+        const auto counts =
+            world.guards[world.shown].throttle.counts(world.cluster.now, world.around.lately);
+        const double share = core::refusalChance(counts, *world.around.throttle) / 1e6;
+        mark.add("track", Box{{row.x, row.y + 6, row.width, 12}, 4}, filled(Ink::line));
+        mark.add("share", Box{{row.x, row.y + 6, row.width * share, 12}, 4}, filled(Ink::candidate))
+            .reveals = "refusal";
+        return;
+    }
+    if (breaker.state == State::open && breaker.openedAt != core::never) {
+        constexpr double timerRadius = 12;
+        addTimerRing(mark, "wait", {row.right() - timerRadius - 2, row.center().y}, timerRadius,
+                     {breaker.openedAt.count(), core::waitEnds(breaker, world.rules).count()}, Ink::no);
+        row.width -= 2 * timerRadius + 8;
+    }
+    addOutcomes(figure, scene, row);
+}
+
+}  // namespace lockstep::figures::breaker

@@ -1,0 +1,417 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The clients, any layers in between, and the server. Requests travel on the upper lane and
+// responses on the lower one. Each counter is written below the node that it belongs to.
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "figures/packets.h"
+#include "figures/retry/scene.h"
+#include "retry/dependency.h"
+
+namespace lockstep::figures::retry {
+namespace {
+
+constexpr double notesHeight = 56;  // a pill and two lines
+constexpr double noteLineHeight = 15;
+constexpr double laneOffset = 11;
+constexpr double hopLabelHeight = 20;
+constexpr double minHopLength = 30;
+constexpr std::size_t maxClientDots = 30;
+constexpr std::size_t maxPackets = 8;
+
+double minRadiusOf(const Scene& scene) {
+    double widest = 0;
+    for (std::uint32_t layer = 0; layer <= scene.world.settings.layers; ++layer)
+        widest = std::max(widest, textWidth(scene.layerLabel(layer), size::small, Weight::bold));
+    return std::max(33.0, widest / 2 + 5);
+}
+
+// A line of text below a node.
+struct Note {
+    const char* id;
+    std::string text;
+    std::string_view fact = {};
+    Ink ink = Ink::muted;
+};
+
+class CallGraph {
+public:
+    CallGraph(Figure& figure, const Scene& scene, const Rect& area)
+        : figure_(figure),
+          scene_(scene),
+          world_(scene.world),
+          settings_(world_.settings),
+          area_(area),
+          latest_(scene.calls.empty() ? nullptr : &scene.calls.rbegin()->second) {
+        const double top = settings_.layers > 1 ? hopLabelHeight : 5;
+        const double byHeight = (area.height - top - notesHeight) / 2;
+        const double byWidth = area.width / (settings_.layers + 1) * 0.3;
+        radius_ = std::max(minRadiusOf(scene), std::min({byHeight, byWidth, 62.0}));
+        y_ = area.y + top + byHeight;
+        clientHalfWidth_ = isGroup() ? std::max(radius_, std::min(area.width * 0.15, 90.0)) : radius_;
+        const double inset = std::clamp((area.width - 420) / 6, 5.0, 50.0);
+        left_ = area.x + inset + clientHalfWidth_;
+        right_ = area.right() - inset - radius_;
+    }
+
+    void draw() {
+        for (std::uint32_t layer = 0; layer < settings_.layers; ++layer)
+            addHop(layer);
+        isGroup() ? addClientGroup() : addCaller(0);
+        for (std::uint32_t layer = 1; layer < settings_.layers; ++layer)
+            addCaller(layer);
+        addServer();
+        if (settings_.service) addQueue();
+        addNotes(left_, clientNotes());
+        addNotes(right_, serverNotes());
+    }
+
+private:
+    bool isGroup() const {
+        return settings_.clients > 1 && !settings_.arrivals && settings_.layers == 1;
+    }
+    Point centerOf(std::uint32_t layer) const {
+        return {std::lerp(left_, right_, static_cast<double>(layer) / settings_.layers), y_};
+    }
+
+    // --- Nodes --------------------------------------------------------------
+
+    // The attempts of the latest call that reach the server for each attempt by this layer.
+    std::int64_t fanOutBelow(std::uint32_t layer) const {
+        std::int64_t product = 1;
+        for (std::uint32_t below = layer + 1; below < settings_.layers; ++below)
+            product *= settings_.attempts;
+        return product;
+    }
+    std::int64_t sentBy(std::uint32_t layer) const {
+        return latest_ ? (latest_->attempts.rbegin()->first - 1) / fanOutBelow(layer) + 1 : 0;
+    }
+
+    Phrase callerState(std::uint32_t layer) const {
+        if (layer == 0 && settings_.arrivals)
+            return text::decimal(static_cast<double>(*settings_.arrivals) / 1e6, 1) + " calls/s";
+        if (settings_.layers > 1) return text::count(settings_.attempts, "try", "tries");
+        if (!latest_ || !latest_->isOpen()) return "idle";
+        return latest_->retry && !settings_.hedge ? "retrying" : "waiting";
+    }
+
+    void addCaller(std::uint32_t layer) {
+        const GraphNode node{centerOf(layer), radius_, scene_.layerLabel(layer), callerState(layer)};
+        const ItemId id = layer == 0 ? ItemId("client") : ItemId("layer", layer + 1);
+        Mark& mark = addNode(figure_, id, node, node.name + ": " + node.state + '.');
+        if (!scene_.hasOneClient() || settings_.layers > 1 || !latest_ || !latest_->retry) return;
+        addTimerRing(mark, "backoff", {}, radius_ + 3.5,
+                     {latest_->retry->started.count(), latest_->retry->due.count()}, Ink::candidate);
+    }
+
+    // One dot per client. Its ring runs out with its backoff.
+    void addClientGroup() {
+        const Size card{2 * clientHalfWidth_, 2 * radius_};
+        const std::string title = scene_.label("client", text::count(settings_.clients, "client"));
+        Mark& mark = addMark(figure_, "client", Role::node, Layer::nodes, centerOf(0), title + '.');
+        mark.add("body", Box{around({}, card), 12},
+                 outlined(Ink::follower.soft(), Ink::follower, 2));
+        mark.label("name", title, {0, 13 - radius_}, size::label, Weight::bold, Ink::text);
+        const std::size_t count = std::min<std::size_t>(settings_.clients, maxClientDots);
+        const std::size_t rows = count <= 4 ? 1 : count <= 12 ? 2 : 3;
+        const std::size_t columns = (count + rows - 1) / rows;
+        const double pitch = std::min({(card.width - 12) / static_cast<double>(columns),
+                                       (card.height - 27) / static_cast<double>(rows), 34.0});
+        for (std::size_t i = 0; i < count; ++i) {
+            const std::size_t row = i / columns;
+            const Point center{
+                pitch * (static_cast<double>(i % columns) - static_cast<double>(columns - 1) / 2),
+                9 + pitch * (static_cast<double>(row) - static_cast<double>(rows - 1) / 2)};
+            const std::string key = "client-" + std::to_string(i);
+            const auto call = scene_.calls.find(static_cast<std::int64_t>(world_.made + 1 + i) -
+                                                static_cast<std::int64_t>(count));
+            if (call == scene_.calls.end()) {
+                mark.add(key, Circle{center, 0.38 * pitch}, outlined(Ink::panel, Ink::follower, 1.2));
+            } else if (const auto& retry = call->second.retry) {
+                addTimerRing(mark, key + "-backoff", center, 0.33 * pitch,
+                             {retry->started.count(), retry->due.count()}, Ink::candidate);
+            } else {
+                addResult(mark, key, call->second.attempts.rbegin()->second.result, center,
+                          0.38 * pitch);
+            }
+        }
+    }
+
+    void addServer() {
+        GraphNode node{centerOf(settings_.layers), radius_, scene_.layerLabel(settings_.layers),
+                       "up", Ink::leader};
+        const core::Health health = core::seenHealth(world_);
+        if (health == core::Health::down) {
+            node.state = "down";
+            node.isDown = true;
+        } else if (health == core::Health::hangs) {
+            node.state = "paused";
+            node.ink = Ink::candidate;
+        } else if (settings_.errors == 1'000'000 ||
+                   (health == core::Health::byHand && scene_.responses.result == Result::error)) {
+            node.state = "failing";
+            node.ink = Ink::no;
+        }
+        Mark& mark = addNode(figure_, {"server", world_.setup->name(serverAt(0))}, node,
+                             node.name + " is " + node.state + '.');
+        if (world_.served.running)
+            addTimerRing(mark, "service", {}, radius_ + 3.5,
+                         {world_.served.started.count(), world_.served.due.count()}, Ink::request);
+    }
+
+    // --- The queue ----------------------------------------------------------
+
+    double queueWidth() const {
+        const double gap = (right_ - left_) / settings_.layers - radius_ - clientHalfWidth_;
+        return settings_.service ? std::min(0.42 * gap, 150.0) : 0;
+    }
+
+    // One card per queued attempt, the next one on the right. A dashed card's client has given up.
+    void addQueue() {
+        constexpr double cardPitch = 9;
+        const Rect box{-queueWidth(), -17, queueWidth(), 34};
+        const std::string length = text::grouped(world_.waiting) + " queued";
+        Mark& mark = addMark(figure_, "queue", Role::note, Layer::nodes, {right_ - radius_ - 7, y_},
+                             revealing("queue", length));
+        mark.add("box", Box{box, 5}, outlined(Ink::panel, Ink::muted, 1.2));
+        const auto fitting = static_cast<int>((box.width - 4) / cardPitch);
+        core::Slot slot = world_.firstWaiting;
+        for (int i = 1; i <= fitting && slot != core::noSlot; ++i) {
+            const core::Attempt& attempt = world_.attempts[slot];
+            mark.add("card-" + std::to_string(i), Box{{-2 - cardPitch * i, -12, 7, 24}, 2},
+                     attempt.abandoned ? outlined(Ink::no.soft(), Ink::no, 1, Dash::dashed)
+                                       : outlined(Ink::request.soft(), Ink::request, 1))
+                .reveals = "queue";
+            slot = attempt.next;
+        }
+        if (settings_.layers > 1) return;
+        const Duration wait = *settings_.service * world_.waiting;
+        const bool isTooLong = settings_.timeout && wait > *settings_.timeout;
+        const Ink ink = isTooLong ? Ink::no : Ink::muted;
+        const double x = box.center().x;
+        mark.label("length", length, {x, -27}, size::small, Weight::semibold, Ink::text).reveals =
+            "queue";
+        if (world_.waiting == 0) return;
+        mark.label("wait", shortTime(wait) + " wait", {x, 27}, size::small, Weight::medium, ink)
+            .reveals = "queue";
+    }
+
+    // --- Links --------------------------------------------------------------
+
+    bool isRequestPending() const {
+        const auto call = scene_.calls.find(scene_.requests.call);
+        return call != scene_.calls.end() && call->second.isOpen() &&
+               call->second.attempts.rbegin()->second.result == Result::pending;
+    }
+
+    void addHop(std::uint32_t layer) {
+        const bool isLast = layer + 1 == settings_.layers;
+        const double from = centerOf(layer).x + (layer == 0 ? clientHalfWidth_ : radius_) + 3;
+        const double to = centerOf(layer + 1).x - radius_ - 3 -
+                          (isLast && settings_.service ? queueWidth() + 6 : 0);
+        const Flight up{{from, y_ - laneOffset}, {to, y_ - laneOffset}};
+        const Flight down{{to, y_ + laneOffset}, {from, y_ + laneOffset}};
+        addLane({"requests", layer + 1}, up);
+        addLane({"responses", layer + 1}, down);
+        const Traffic& requests = scene_.requests;
+        const Traffic& responses = scene_.responses;
+        const lockstep::Time now = world_.cluster.now;
+        const bool isAnswered = responses.count > 0 && responses.step >= requests.step;
+        if (requests.count > 0 && (requests.time == now || isRequestPending()))
+            addPackets(ItemId("request", layer + 1, settings_.layers > 1 ? sentBy(layer) : requests.step),
+                       up, requests);
+        if (isAnswered && responses.time == now && (isLast || (latest_ && !latest_->isOpen())))
+            addPackets({"response", layer + 1, responses.step}, down, responses);
+
+        const double x = (from + to) / 2;
+        if (settings_.layers > 1) {
+            if (latest_)
+                addLabel({"sent", layer + 1}, {x, y_ - radius_ - 10},
+                         {"", text::count(sentBy(layer), "attempt"), "attempts", Ink::request});
+            return;
+        }
+        if (requests.count > 0) addLabel("request", {x, y_ - laneOffset - 19}, requestNote());
+        if (isAnswered || (settings_.arrivals && responses.count > 0))
+            addLabel("response", {x, y_ + laneOffset + 19}, responseNote());
+    }
+
+    void addLane(ItemId id, const Flight& route) {
+        const Point direction = unit(route.to - route.from);
+        addEdge(figure_, std::move(id), route)
+            .add("head", arrowHead(route.to - direction * 4, direction, 8, 7), filled(Ink::line));
+    }
+
+    // The simulation has no network delay, so packets move while the step is animated.
+    void addPackets(const ItemId& id, const Flight& lane, const Traffic& traffic) {
+        constexpr double spacing = 18;
+        const double span = distance(lane.from, lane.to);
+        const Point direction = unit(lane.to - lane.from);
+        const std::size_t count = std::min(
+            {traffic.count, maxPackets, static_cast<std::size_t>(std::max(1.0, span / spacing - 2))});
+        const double lead = span / 2 + spacing * static_cast<double>(count - 1) / 2;
+        const bool isRequest = traffic.result == Result::pending;
+        for (std::size_t i = 0; i < count; ++i) {
+            const Point place = lane.from + direction * (lead - spacing * static_cast<double>(i));
+            Mark& mark = addMark(figure_, id.child(std::to_string(i)), Role::decoration,
+                                 Layer::packets, place);
+            mark.flight = {lane.from, place, figure_.time, figure_.time};
+            if (isRequest) {
+                addPacketShape(mark, PacketLook::request, Ink::request, direction);
+            } else {
+                addResult(mark, "head", traffic.result, {}, 8);
+            }
+        }
+    }
+
+    Note requestNote() const {
+        const Traffic& requests = scene_.requests;
+        if (settings_.arrivals)
+            return {"", fmt::format("{} attempts/s", world_.rates.attempts.at(world_.cluster.now)),
+                    "load", Ink::request};
+        std::string label = fmt::format("attempt {}", requests.attempt);
+        if (requests.count > 1) {
+            label = fmt::format("{} at once", requests.count);
+        } else if (world_.made > 1) {
+            label = fmt::format("call {}, attempt {}", requests.call, requests.attempt);
+        }
+        return {"", label, "attempts", Ink::request};
+    }
+
+    Note responseNote() const {
+        const Traffic& responses = scene_.responses;
+        if (settings_.arrivals) {
+            const std::uint32_t goodput = world_.rates.goodput.at(world_.cluster.now);
+            return {"", text::count(goodput, "success", "successes") + "/s", {},
+                    goodput == 0 ? Ink::no : Ink::yes};
+        }
+        const char* const names[] = {"", "success", "error", "timeout", "no response"};
+        std::string label = names[static_cast<std::size_t>(responses.result)];
+        if (responses.retryAfter) label = "retry after " + shortTime(*responses.retryAfter);
+        if (responses.forbidsRetry) label = "error, do not retry";
+        if (responses.count > 1) label += fmt::format(" × {}", responses.count);
+        return {"", label, {}, inkOf(responses.result)};
+    }
+
+    // --- Notes --------------------------------------------------------------
+
+    void addLabel(ItemId id, Point center, const Note& note) {
+        Mark& mark = addMark(figure_, std::move(id), Role::note, Layer::labels, center, note.text);
+        mark.reveals = note.fact;
+        addPill(mark, "pill", note.text, {}, note.ink);
+    }
+
+    // The first note is a pill. A note without text keeps its line empty.
+    void addNotes(double x, const std::vector<Note>& notes) {
+        double y = y_ + radius_ + 16;
+        for (const Note& note : notes) {
+            const bool isFirst = &note == &notes.front();
+            const double half = pillSize(note.text).width / 2;
+            const Point center{std::clamp(x, area_.x + half, area_.right() - half), y};
+            y += noteLineHeight + (isFirst ? 3 : 0);
+            if (note.text.empty()) continue;
+            if (isFirst) {
+                addLabel(note.id, center, note);
+                continue;
+            }
+            Mark& mark = addMark(figure_, note.id, Role::note, Layer::labels, center, note.text);
+            mark.reveals = note.fact;
+            mark.label("text", note.text, {}, size::small, Weight::medium, note.ink);
+        }
+    }
+
+    Note clientStatus() const {
+        if (settings_.arrivals && settings_.timeout)
+            return {"status", "timeout: " + shortTime(*settings_.timeout)};
+        if (!scene_.hasOneClient()) {
+            const std::size_t open = world_.made - world_.succeeded - world_.gaveUp;
+            if (world_.retries.empty() || settings_.hedge)
+                return {"status", text::count(open, "call") + " in progress", "open"};
+            return {"status", text::count(world_.retries.size(), "call") + " backing off", "retries",
+                    Ink::candidate};
+        }
+        if (!latest_) return {"status", "no calls yet"};
+        if (latest_->succeeded) return {"status", "call succeeded", "goodput", Ink::yes};
+        if (latest_->gaveUp) return {"status", "gave up", "gaveup", Ink::no};
+        if (!latest_->retry) return {"status", "no response yet"};
+        return {"status",
+                (settings_.hedge ? "hedging after " : "backing off for ") +
+                    shortTime(latest_->retry->due - latest_->retry->started),
+                "delays", Ink::candidate};
+    }
+
+    std::vector<Note> clientNotes() const {
+        std::vector<Note> notes{clientStatus()};
+        const auto tokens = [](std::int64_t millionths) {
+            return text::decimal(static_cast<double>(millionths) / core::token, 1);
+        };
+        if (settings_.budget)
+            notes.push_back({"limit", "retry tokens left: " + tokens(world_.allowance.budget),
+                             "budget-left", Ink::text});
+        if (settings_.throttle)
+            notes.push_back({settings_.budget ? "throttle" : "limit",
+                             fmt::format("throttle: {} of {} tokens",
+                                         tokens(world_.allowance.throttle), *settings_.throttle),
+                             "tokens", Ink::text});
+        if (notes.size() < 3 && world_.made > 1 && world_.succeeded + world_.gaveUp > 0)
+            notes.push_back({"totals",
+                             fmt::format("{} succeeded, {} gave up", text::grouped(world_.succeeded),
+                                         text::grouped(world_.gaveUp)),
+                             "goodput"});
+        return notes;
+    }
+
+    std::vector<Note> serverNotes() const {
+        std::vector<Note> notes{
+            {"received", text::count(world_.tried, "attempt") + " received", "attempts"}};
+        if (settings_.arrivals && settings_.service) {
+            const double capacity = 1e6 / static_cast<double>(settings_.service->count());
+            notes.front() = {"received", "capacity: " + text::decimal(capacity, 1) + " attempts/s"};
+        }
+        const bool hasDuplicates = world_.doneAgain > 0;
+        if (settings_.keys || (!settings_.arrivals && world_.done != world_.succeeded))
+            notes.push_back({"effects",
+                             fmt::format("{}: {}", scene_.label("effects", "calls executed"),
+                                         world_.done),
+                             "effects", hasDuplicates ? Ink::no : Ink::text});
+        if (world_.wasted > 0) {
+            notes.push_back(
+                {"wasted", text::grouped(world_.wasted) + " answered too late", "wasted", Ink::no});
+        } else if (hasDuplicates) {
+            notes.push_back(
+                {"duplicates", text::count(world_.doneAgain, "duplicate"), "duplicates", Ink::no});
+        } else if (settings_.keys && scene_.hasOneClient() && world_.made > 0) {
+            const bool isStored = world_.effects[world_.made - 1].recorded.has_value();
+            notes.push_back({"key", isStored ? "idempotency key stored" : "no key stored"});
+        }
+        return notes;
+    }
+
+    Figure& figure_;
+    const Scene& scene_;
+    const core::World& world_;
+    const core::Settings& settings_;
+    Rect area_;
+    const CallView* latest_;  // null before the first call
+    double radius_ = 0;
+    double clientHalfWidth_ = 0;
+    double y_ = 0;     // of the nodes' centers
+    double left_ = 0;  // the client's center
+    double right_ = 0;
+};
+
+}  // namespace
+
+Panel graphPanel(const SharedScene& scene) {
+    const std::uint32_t layers = scene->world.settings.layers;
+    const double diameter = 2 * minRadiusOf(*scene);
+    const Size minimum{std::max({370.0, (diameter + minHopLength) * (layers + 1) - minHopLength + 10,
+                                 2 * diameter + 200}),
+                       diameter + notesHeight + (layers > 1 ? hopLabelHeight : 5)};
+    return {"graph",
+            {{Dock::top, minimum, {600, minimum.height + 26}}},
+            [scene](Figure& figure, const Rect& area) { CallGraph(figure, *scene, area).draw(); }};
+}
+
+}  // namespace lockstep::figures::retry

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/retry/scene.h"
+
+#include <cmath>
+
+#include "figures/chart.h"
+#include "retry/events.h"
+
+namespace lockstep::figures::retry {
+namespace {
+
+constexpr Step maxLookBack = 600;
+
+class EventReader {
+public:
+    EventReader(Scene& scene, Step step)
+        : scene_(scene), step_(step), time_(scene.moment.history->timeAt(step)) {}
+
+    void read(const Event& event) {
+        const auto field = [&](std::size_t i) { return event.fields[i].value; };
+        const auto is = [&](const EventKind& kind) { return event.kind == &kind; };
+        if (is(core::events.tried)) {
+            scene_.calls[field(0)].attempts[field(1)] = {time_, time_};
+            scene_.calls[field(0)].changed = step_ == scene_.moment.step;
+            record(scene_.requests, field(0), field(1), Result::pending);
+        } else if (is(core::events.succeeded)) {
+            endAttempt(field(0), field(1), Result::success);
+            if (CallView* call = find(field(0))) call->succeeded = true;
+        } else if (is(core::events.failed) || is(core::events.pushedBack) ||
+                   is(core::events.forbidden)) {
+            endAttempt(field(1), field(0), Result::error);
+            scene_.responses.forbidsRetry = is(core::events.forbidden);
+            if (is(core::events.pushedBack)) scene_.responses.retryAfter = Duration(field(2));
+        } else if (is(core::events.timedOut)) {
+            endAttempt(field(1), field(0), Result::timeout);
+        } else if (is(core::events.replyLost)) {
+            endAttempt(field(1), field(0), Result::lost);
+        } else if (is(core::events.crashed)) {
+            if (const CallView* call = find(field(0)))
+                endAttempt(field(0), call->attempts.rbegin()->first, Result::lost);
+        } else if (is(core::events.backsOff)) {
+            if (CallView* call = find(field(0)))
+                call->attempts.rbegin()->second.backoff = Duration(field(1));
+        } else if (is(core::events.gaveUp)) {
+            if (CallView* call = find(field(0))) call->gaveUp = true;
+        }
+    }
+
+private:
+    // Null if all of the call's attempts were sent before the look-back begins.
+    CallView* find(std::int64_t number) {
+        const auto found = scene_.calls.find(number);
+        if (found == scene_.calls.end()) return nullptr;
+        found->second.changed = step_ == scene_.moment.step;
+        return &found->second;
+    }
+
+    void record(Traffic& traffic, std::int64_t call, std::int64_t attempt, Result result) const {
+        const bool isTogether =
+            traffic.time == time_ && traffic.result == result && traffic.attempt == attempt &&
+            traffic.call != call;
+        traffic = {isTogether ? traffic.count + 1 : 1, call, attempt, result, {}, false, step_,
+                   time_};
+    }
+
+    void endAttempt(std::int64_t number, std::int64_t attempt, Result result) {
+        record(scene_.responses, number, attempt, result);
+        CallView* call = find(number);
+        if (!call || !call->attempts.contains(attempt)) return;
+        AttemptView& view = call->attempts[attempt];
+        view.ended = time_;
+        // A lost response is followed by a timeout, but the loss is the cause.
+        if (view.result != Result::lost) view.result = result;
+    }
+
+    Scene& scene_;
+    Step step_;
+    lockstep::Time time_;
+};
+
+void addTimers(Scene& scene) {
+    const core::World& world = scene.world;
+    for (core::Slot slot = 0; slot < world.calls.size(); ++slot) {
+        const core::Call& call = world.calls[slot];
+        const auto view = scene.calls.find(call.number);
+        if (view == scene.calls.end()) continue;
+        if (const Timer* retry = world.retries.find(slot)) view->second.retry = *retry;
+        if (world.settings.deadline)
+            view->second.deadline = call.started + *world.settings.deadline;
+    }
+}
+
+}  // namespace
+
+std::string Scene::label(const std::string& name, const std::string& fallback) const {
+    return world.setup->scenario.labels.contains(name) ? world.setup->label(name) : fallback;
+}
+
+std::string Scene::layerLabel(std::uint32_t layer) const {
+    if (layer == 0) return label("client", hasOneClient() ? "Client" : "Clients");
+    const std::string number = std::to_string(layer + 1);
+    if (layer < world.settings.layers) return label("layer" + number, "Layer " + number);
+    const std::string& name = world.setup->name(serverAt(0));
+    return label(name, world.setup->scenario.derivedServers ? "Dependency" : name);
+}
+
+Scene sceneOf(const Moment& moment) {
+    Scene scene{moment, moment.after->as<core::World>()};
+    if (!moment.history) return scene;
+    const Step last = moment.step;
+    for (Step step = last > maxLookBack ? last - maxLookBack : 1; step <= last; ++step) {
+        EventReader reader(scene, step);
+        for (const Event& event : moment.history->eventsAt(step))
+            reader.read(event);
+    }
+    addTimers(scene);
+    return scene;
+}
+
+Ink inkOf(Result result) {
+    switch (result) {
+        case Result::pending: return Ink::request;
+        case Result::success: return Ink::yes;
+        case Result::error: return Ink::no;
+        case Result::timeout:
+        case Result::lost: return Ink::candidate;
+    }
+    return Ink::text;
+}
+
+void addResult(Mark& mark, const std::string& key, Result result, Point center, double radius) {
+    constexpr double minSymbolRadius = 5;
+    const Ink ink = inkOf(result);
+    const bool isSolid = result == Result::success || result == Result::error;
+    mark.add(key, Circle{center, radius},
+             isSolid ? filled(ink)
+                     : outlined(ink.soft(), ink, 1.4,
+                                result == Result::lost ? Dash::dashed : Dash::solid));
+    if (radius < minSymbolRadius || result == Result::pending) return;
+    Path symbol = result == Result::success ? checkGlyph(center, radius)
+                                            : crossGlyph(center, radius);
+    if (result == Result::timeout) {
+        symbol = segment(center + Point{0, -0.6 * radius}, center);
+        symbol.lineTo(center + Point{0.45 * radius, 0.25 * radius});
+    }
+    mark.add(key + "-symbol", symbol, stroked(isSolid ? ink.on() : ink, 1.7));
+}
+
+void addTimeAxis(Figure& figure, const TimeScale& scale, const Rect& area, lockstep::Time now) {
+    constexpr double tickSpacing = 56;
+    const double y = area.bottom() - timeAxisHeight;
+    const auto span = static_cast<double>((scale.last - scale.first).count());
+    const std::int64_t step = std::max<std::int64_t>(
+        10, std::llround(axisTop(span * tickSpacing / std::max(scale.width, tickSpacing))));
+    const bool isSeconds = step >= 500'000 || scale.last.count() >= 10'000'000;
+    Mark& axis = addMark(figure, "axis", Role::decoration, Layer::backdrop);
+    addCard(axis, area);
+    axis.add("line", segment({scale.left, y}, {scale.left + scale.width, y}),
+             stroked(Ink::line, 1.2));
+    axis.label("title", isSeconds ? "Time (s)" : "Time (ms)", {area.x + 8, y + 12}, size::small,
+               Weight::regular, Ink::muted, Anchor::start);
+    for (std::int64_t tick = (scale.first.count() + step - 1) / step * step;
+         tick <= scale.last.count(); tick += step) {
+        const double x = scale.x(lockstep::Time(tick));
+        const std::string key = std::to_string(tick);
+        const std::string value =
+            text::decimal(static_cast<double>(tick) / (isSeconds ? 1e6 : 1e3), 3);
+        axis.add("tick-" + key, segment({x, y}, {x, y + 4}), stroked(Ink::muted, 1));
+        const double half = textWidth(value, size::small) / 2;
+        if (x - half > area.x + 62 && x + half < area.right())
+            axis.label("time-" + key, value, {x, y + 12}, size::small, Weight::regular, Ink::muted);
+    }
+    if (now > scale.last) return;
+    Mark& line = addMark(figure, "now", Role::decoration, Layer::links, {scale.x(now), area.y});
+    line.add("line", segment({0, 17}, {0, y - area.y}), stroked(Ink::accent, 1, Dash::dotted));
+    line.label("text", "now", {0, 10}, size::small, Weight::semibold, Ink::accent);
+}
+
+}  // namespace lockstep::figures::retry

@@ -1,0 +1,221 @@
+# How the sandbox presents this topic. See ../README.md for the format.
+scenarios:
+  - name: Flaky dependency
+    description: Three failures in a row open the breaker, and a successful probe closes it.
+    script: |
+      topic breaker
+      trip consecutive 3
+      wait 2 s
+      arrivals 4
+      service 200 ms
+      errors 40 %
+  - name: Outage
+    description: The dependency is down, so every probe fails. Start it to see the breaker recover.
+    script: |
+      topic breaker
+      trip count-window 10
+      wait 2 s
+      arrivals 4
+      service 200 ms
+      run 1 s
+      down
+  - name: Hung dependency
+    description: Without a timeout, calls never fail and use up every thread. Set a timeout to fix it.
+    script: |
+      topic breaker
+      trip consecutive 3
+      threads 4
+      arrivals 4
+      service 1000 s
+  - name: One bad host
+    description: Each host has its own breaker, so calls to the healthy hosts keep working.
+    script: |
+      topic breaker
+      servers a b c
+      scope host
+      trip consecutive 3
+      wait 2 s
+      arrivals 6
+      service 100 ms
+      down b
+  - name: Adaptive throttling
+    description: Instead of a breaker, the caller rejects a share of calls to an overloaded dependency.
+    script: |
+      topic breaker
+      throttle 2
+      lately 10 s
+      arrivals 20
+      service 500 ms
+      capacity 2
+
+actions:
+  - verb: succeed
+    label: Successful call
+  - verb: fail
+    label: Failed call
+  - verb: down
+    label: Stop the dependency
+  - verb: up
+    label: Start the dependency
+
+settings:
+  - name: trip
+    label: Trip rule
+    tooltip: What opens the breaker, either consecutive failures or the failure rate in a window of calls or time.
+    main: yes
+    when: dial.throttle = none
+  - name: wait
+    label: Open duration
+    tooltip: How long an open breaker rejects calls before it allows a probe.
+    main: yes
+    when: dial.throttle = none
+  - name: errors
+    label: Error rate
+    tooltip: The percentage of calls that the dependency answers with an error.
+    main: yes
+    when: dial.service != none
+  - name: timeout
+    label: Call timeout
+    tooltip: How long the caller waits before it counts a call as failed.
+    main: yes
+  - name: failure-rate
+    label: Failure threshold
+    tooltip: The breaker opens when this percentage of the calls in its window have failed.
+    when: not dial.trip contains consecutive
+  - name: minimum-calls
+    label: Minimum calls
+    tooltip: How many calls the window must hold before its rates count.
+    when: not dial.trip contains consecutive
+  - name: slow-call
+    label: Slow call duration
+    tooltip: A call that takes longer than this counts as slow.
+  - name: slow-rate
+    label: Slow call threshold
+    tooltip: The breaker opens when this percentage of the calls in its window are slow.
+    when: not dial.trip contains consecutive
+  - name: wait-jitter
+    label: Open duration jitter
+    tooltip: Randomly lengthens or shortens each wait by up to this percentage.
+    when: dial.throttle = none
+  - name: probes
+    label: Probes
+    tooltip: How many calls a half-open breaker lets through.
+    when: dial.throttle = none
+  - name: automatic-half-open
+    label: Half-open on a timer
+    tooltip: Becomes half-open as soon as the wait ends, rather than at the next call.
+    when: dial.throttle = none
+  - name: half-open-wait
+    label: Half-open time limit
+    tooltip: The breaker reopens if its probes have not finished after this time.
+    when: dial.throttle = none
+  - name: late-outcomes
+    label: Late results
+    tooltip: What to do with the result of a call that began before the last state change.
+    when: dial.throttle = none
+    choices:
+      - value: ignored
+        label: Ignore (gobreaker)
+        description: Only calls that began in the current state count.
+      - value: counted
+        label: Count (Resilience4j)
+        description: Every result counts toward the current state.
+  - name: callers
+    label: Callers
+    tooltip: How many callers there are. Each has its own breaker and threads.
+  - name: scope
+    label: Breaker scope
+    tooltip: Which calls one breaker counts.
+    choices:
+      - value: service
+        label: Whole service
+        description: One breaker counts the calls to all hosts.
+      - value: host
+        label: Per host
+        description: Each host has its own breaker.
+  - name: arrivals
+    label: Calls per second
+    tooltip: The average rate of calls that arrive on their own.
+  - name: threads
+    label: Caller threads
+    tooltip: How many calls a caller can have in progress at once.
+  - name: service
+    label: Response time
+    tooltip: How long the dependency takes to respond. With none, you finish each call yourself.
+  - name: capacity
+    label: Host capacity
+    tooltip: How many calls a host can handle at once. Any more fail immediately.
+  - name: fallback
+    label: Fallback
+    tooltip: Returns the last good response when a call fails or is rejected.
+  - name: throttle
+    label: Adaptive throttling (K)
+    tooltip: Replaces the breaker. The caller sends about K requests for each one that is accepted.
+  - name: lately
+    label: Throttling window
+    tooltip: How far back adaptive throttling counts requests.
+    when: dial.throttle != none
+
+rules:
+  - title: A call arrives
+    code: breaker/calls#ask
+    lines:
+      - text: "if no thread is free: fail"
+        events: [breaker.no_thread]
+        values: "all {threads} are busy"
+      - text: "otherwise ask the breaker"
+  - title: Breaker is closed
+    code: breaker/breaker#let-through
+    lines:
+      - text: "let the call through"
+        events: [breaker.call_passed]
+        values: "call {call}"
+  - title: A call ends
+    code: breaker/breaker#record
+    lines:
+      - text: "on success: record it"
+        events: [breaker.call_succeeded, breaker.call_slow]
+      - text: "on error or timeout: record a failure"
+        events: [breaker.call_failed, breaker.call_timed_out, breaker.turned_away]
+      - text: "if the state has changed: ignore it"
+        events: [breaker.outcome_ignored]
+  - title: Breaker checks its trip rule
+    code: breaker/breaker#judge-window
+    lines:
+      - text: "if too few calls so far: stay closed"
+        events: [breaker.below_minimum]
+        values: "{calls} < {needed}"
+      - text: "if too many failed or were slow:"
+      - text: "  open, and start the wait"
+        events: [breaker.opened]
+  - title: Breaker is open
+    code: breaker/breaker#let-through
+    lines:
+      - text: "until the wait is over: reject calls"
+        events: [breaker.call_refused]
+      - text: "then become half-open"
+        events: [breaker.half_opened]
+  - title: Breaker is half-open
+    code: breaker/breaker#judge-probes
+    lines:
+      - text: "let a few probes through"
+        events: [breaker.probe_passed]
+        values: "probe {number} of {probes}"
+      - text: "reject all other calls"
+      - text: "if the probes succeed: close"
+        events: [breaker.closed]
+      - text: "otherwise open again"
+  - title: Without a response
+    code: breaker/calls#fall-back
+    lines:
+      - text: "use the last good one, if enabled"
+        events: [breaker.fell_back]
+        values: "{age} old"
+  - title: Adaptive throttling instead
+    code: breaker/throttle#refusal-chance
+    lines:
+      - text: "excess = requests - K * accepts"
+      - text: "p = max(0, excess / (requests + 1))"
+      - text: "reject the call with probability p"
+        events: [breaker.throttled]
+        values: "p = {percent}%"

@@ -1,0 +1,258 @@
+# How the sandbox presents this topic. See ../README.md for the format.
+scenarios:
+  - name: Flaky service
+    description: Some attempts fail, and the clients retry with exponential backoff.
+    script: |
+      topic retry
+      arrivals 2
+      service 200 ms
+      errors 40 %
+  - name: Exponential backoff
+    description: The service is down, so one client doubles its wait after every attempt.
+    script: |
+      topic retry
+      base 200 ms
+      attempts 5
+      down
+      call
+  - name: Thundering herd
+    description: Twelve clients fail together and retry together. Turn on jitter and call again.
+    script: |
+      topic retry
+      clients 12
+      base 400 ms
+      attempts 4
+      down
+      call
+  - name: Retry storm
+    description: After a short pause, retries keep the service overloaded. Try a retry budget.
+    script: |
+      topic retry
+      arrivals 35
+      service 20 ms
+      timeout 500 ms
+      backoff constant
+      base 10 ms
+      run 1 s
+      hang
+      run 1500 ms
+      up
+  - name: Retries in every layer
+    description: Three layers with three attempts each turn one call into 27 attempts.
+    script: |
+      topic retry
+      layers 3
+      attempts 3
+      label dependency Database
+      down
+      call
+
+actions:
+  - verb: call
+    label: Make a call
+  - verb: down
+    label: Stop the service
+  - verb: up
+    label: Start the service
+  - verb: hang
+    label: Pause the service
+
+settings:
+  - name: backoff
+    label: Backoff
+    tooltip: How the wait grows from one retry to the next.
+    main: yes
+    choices:
+      - value: constant
+        label: Constant
+        description: Always waits for the initial delay.
+      - value: linear
+        label: Linear
+        description: Adds the initial delay after each failure.
+      - value: exponential
+        label: Exponential
+        description: Multiplies the wait after each failure.
+  - name: jitter
+    label: Jitter
+    tooltip: Randomizes the wait so that clients do not retry at the same time.
+    main: yes
+    choices:
+      - value: none
+        label: None
+        description: Waits for exactly the calculated delay.
+      - value: full
+        label: Full
+        description: Waits between zero and the full delay.
+      - value: equal
+        label: Equal
+        description: Waits between half of the delay and the full delay.
+      - value: decorrelated
+        label: Decorrelated
+        description: Waits between the initial delay and three times the previous wait.
+      - value: fifth
+        label: ±20% (gRPC)
+        description: Waits up to 20% more or less than the delay.
+  - name: attempts
+    label: Maximum attempts
+    tooltip: How many attempts a call may make, including the first.
+    main: yes
+  - name: errors
+    label: Error rate
+    tooltip: The percentage of attempts that the service answers with an error.
+    main: yes
+  - name: base
+    label: Initial delay
+    tooltip: The wait before the first retry.
+  - name: factor
+    label: Backoff multiplier
+    tooltip: Each wait is this many times as long as the previous one.
+    when: dial.backoff = exponential
+  - name: cap
+    label: Maximum delay
+    tooltip: The longest that a client backs off.
+  - name: timeout
+    label: Attempt timeout
+    tooltip: How long a client waits for the response to one attempt.
+  - name: deadline
+    label: Call deadline
+    tooltip: How long a call may take, including all of its attempts.
+  - name: hedge
+    label: Hedging delay
+    tooltip: Sends another attempt if there is no response after this time, without canceling the first.
+  - name: budget
+    label: Retry budget
+    tooltip: The retries allowed, as a percentage of calls. All clients and layers share it.
+  - name: burst
+    label: Budget tokens
+    tooltip: How many retries the budget can save up. It starts full.
+    when: dial.budget != none
+  - name: throttle
+    label: Throttle tokens
+    tooltip: The size of gRPC's retry throttle. Retries stop while half of the tokens or fewer are left.
+  - name: token-ratio
+    label: Tokens per success
+    tooltip: What a success adds to the throttle. A retryable error costs one token.
+    when: dial.throttle != none
+  - name: clients
+    label: Clients
+    tooltip: How many clients call at the same time when you make a call.
+  - name: layers
+    label: Layers that retry
+    tooltip: Each layer retries the one below it, so the attempts multiply.
+  - name: arrivals
+    label: Calls per second
+    tooltip: The average rate of calls that arrive on their own.
+  - name: service
+    label: Service time
+    tooltip: How long the service takes for one attempt. It handles one at a time.
+  - name: queue
+    label: Queue limit
+    tooltip: How many attempts can wait at the service. Any more are rejected.
+    when: dial.service != none
+  - name: permanent
+    label: Permanent errors
+    tooltip: The percentage of errors that no retry can fix.
+    when: dial.errors != "0 %"
+  - name: lost-replies
+    label: Lost responses
+    tooltip: The percentage of responses that are lost after the work is done.
+  - name: keys
+    label: Idempotency keys
+    tooltip: Gives each call a key, so that the service executes it only once.
+  - name: key-required
+    label: Require a key
+    tooltip: The service rejects calls without an idempotency key (HTTP 400).
+  - name: key-store
+    label: Key storage
+    tooltip: How the service records a key along with the call's effect.
+    when: dial.keys = on
+    choices:
+      - value: together
+        label: One transaction
+        description: A crash leaves both the effect and the key, or neither.
+      - value: apart
+        label: Separate writes
+        description: A crash can leave the effect without its key.
+  - name: key-expiry
+    label: Key lifetime
+    tooltip: How long the service remembers a key.
+    when: dial.keys = on
+  - name: crash-at
+    label: Crash point
+    tooltip: Where the service crashes during the next attempt. It restarts immediately.
+    choices:
+      - value: none
+        label: No crash
+        description: The service handles the attempt normally.
+      - value: before
+        label: Before the effect
+        description: Nothing is written.
+      - value: between
+        label: Between effect and key
+        description: The key has not been written yet.
+      - value: after
+        label: After both writes
+        description: Only the response is lost.
+  - name: rest
+    label: Retry-After delay
+    tooltip: How long the service asks clients to wait after a retryable error.
+  - name: forbidden
+    label: Do-not-retry errors
+    tooltip: The percentage of retryable errors with which the service asks clients not to retry.
+
+rules:
+  - title: Client sends an attempt
+    code: retry/client#attempt
+    lines:
+      - text: "send the request"
+        events: [retry.attempt]
+        values: "call {call}, attempt {attempt}"
+      - text: "start the timeout, if there is one"
+  - title: Service receives an attempt
+    code: retry/dependency#take
+    lines:
+      - text: "if down: return an error"
+        events: [retry.dependency_down]
+      - text: "if the queue is full: return an error"
+        events: [retry.dropped]
+      - text: "otherwise queue it"
+  - title: Service handles an attempt
+    code: retry/dependency#perform
+    lines:
+      - text: "if its key is stored: reply again"
+        events: [retry.recognized]
+      - text: "otherwise do the work, store the key"
+        events: [retry.done_again, retry.reply_lost, retry.crashed]
+      - text: "even if the client has timed out"
+        events: [retry.wasted]
+  - title: Client gets the result
+    code: retry/client#hear
+    lines:
+      - text: "on success: the call is done"
+        events: [retry.succeeded]
+        values: "attempt {attempt}"
+      - text: "on error: consider a retry"
+        events: [retry.failed, retry.pushed_back, retry.forbidden]
+        values: "attempt {attempt}"
+      - text: "on timeout: consider a retry"
+        events: [retry.timed_out]
+        values: "attempt {attempt}"
+  - title: Client considers a retry
+    code: retry/client#retry
+    lines:
+      - text: "give up if"
+        events: [retry.gave_up]
+        values: "after attempt {attempts}"
+      - text: "  no attempts are left, or"
+      - text: "  the error is not retryable, or"
+      - text: "  the budget or throttle says no, or"
+      - text: "  the wait would pass the deadline"
+  - title: Client backs off
+    code: retry/policy#backoff
+    lines:
+      - text: "delay = base, grown for each retry"
+      - text: "delay = min(delay, cap), with jitter"
+      - text: "if the service set a delay: use that"
+      - text: "wait, then send the next attempt"
+        events: [retry.backs_off]
+        values: "{delay} before attempt {next}"
