@@ -156,7 +156,7 @@ TEST(BreakerFigure, TheReasonForItsStateIsAttachedToTheBreaker) {
     EXPECT_EQ(reason(),
               "1 of 3 calls failed (33.3%)\nOpens at 50% failed, after at least 4 calls.\n");
     lab.plays("fail");
-    EXPECT_EQ(reason(), "2 of 4 calls failed (50%)\nRejects all calls for 2 s.\n");
+    EXPECT_EQ(reason(), "2 of 4 calls failed (50%)\nRejects all calls for 2 s.\nwait\n");
     EXPECT_TRUE(drawing::moves(mark(figureOf(lab), "reason")));
     lab.plays("run 2 s");
     EXPECT_THAT(reason(), ::testing::HasSubstr("The wait is over"));
@@ -166,11 +166,12 @@ TEST(BreakerFigure, ARejectedCallStopsAtTheBreaker) {
     Lab lab("topic breaker\ntrip consecutive 1\n");
     lab.plays("fail");
     const Figure passed = figureOf(lab);
-    EXPECT_GT(mark(passed, "request/1").place.x, mark(passed, "gate").place.x);
+    EXPECT_GT(mark(passed, "response/1").place.x, mark(passed, "gate").place.x);
     lab.plays("call");
     const Figure rejected = figureOf(lab);
     EXPECT_LT(mark(rejected, "request/2").place.x, mark(rejected, "gate").place.x);
-    EXPECT_EQ(wordsOf(mark(rejected, "asked")), "call 2\nrejected\n");
+    EXPECT_LT(mark(rejected, "response/2").place.x, mark(rejected, "gate").place.x);
+    EXPECT_EQ(wordsOf(mark(rejected, "asked")), "rejected\n");
 }
 
 TEST(BreakerFigure, AnOpenQuestionHidesThresholdsAndCounts) {

@@ -200,7 +200,8 @@ TEST(RingFigure, ShowsLongNamesAndStoryNamesInFull) {
         for (const char* panel : {"ring", "shares"}) {
             const testing::ScriptedPicture picture(
                 std::string("topic ring\nservers cache-frankfurt-01 b c\nlabel b \"Box office\"\n"
-                            "vnodes 1\nkeys 6\nscheme ") + scheme,
+                            "vnodes 1\nkeys 6\nscheme ") +
+                    scheme,
                 {.size = {744, 474}, .caption = false, .panels = {panel}});
             std::vector<std::string> labels;
             for (const Mark& mark : picture.figure.marks)

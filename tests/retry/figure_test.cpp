@@ -12,8 +12,8 @@ namespace {
 
 using ::testing::AllOf;
 using ::testing::HasSubstr;
-using ::testing::Not;
 using testing::Lab;
+using ::testing::Not;
 
 drawing::Figure figureOf(const Lab& lab, const figures::View& view = {}) {
     static const figures::FigureCatalog catalog = figures::allFigures();

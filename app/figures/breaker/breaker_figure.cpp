@@ -8,10 +8,13 @@ namespace lockstep::figures::breaker {
 namespace {
 
 Phrase describe(const core::World& world) {
-    const Phrase calls = revealing("passed", "; " + text::count(world.passed, "call") + " passed") +
-                         revealing("rejected", ", " + std::to_string(world.rejected) + " rejected") + '.';
+    const Phrase calls =
+        revealing("passed", "; " + text::count(world.passed, "call") + " passed") +
+        revealing("rejected", ", " + std::to_string(world.rejected) + " rejected") + '.';
     if (world.guards.size() == 1)
-        return "One breaker" + revealing("state", std::string(", ") + core::stateText(core::shownBreaker(world).state)) +
+        return "One breaker" +
+               revealing("state",
+                         std::string(", ") + core::stateText(core::shownBreaker(world).state)) +
                calls;
     const auto open =
         std::count_if(world.guards.begin(), world.guards.end(),

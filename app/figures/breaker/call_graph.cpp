@@ -14,7 +14,7 @@ namespace lockstep::figures::breaker {
 namespace {
 
 constexpr double minNodeRadius = 34;
-constexpr double notesHeight = 48;  // below the caller and the host
+constexpr double notesHeight = 49;  // below the caller and the host
 constexpr double reasonGap = 8;
 constexpr double hostRowHeight = 26;
 constexpr double minLinkLength = 72;  // for the labels of the latest call
@@ -37,8 +37,8 @@ double hostWidth(const Scene& scene) {
 
 // While `fact` is hidden, the node keeps only its name and a neutral outline.
 void concealState(Mark& mark, std::string_view fact) {
-    Part neutral = part("neutral", mark.parts.front().shape,
-                        outlined(Ink::follower.soft(), Ink::follower, 2));
+    Part neutral =
+        part("neutral", mark.parts.front().shape, outlined(Ink::follower.soft(), Ink::follower, 2));
     neutral.standsInFor = fact;
     for (Part& one : mark.parts)
         if (one.key != "name" && one.reveals.empty()) one.reveals = fact;
@@ -55,10 +55,12 @@ public:
           failing_(failingHosts(scene.moment)),
           latest_(latestCall(scene.moment)),
           rows_(hostRows(world_)) {
-        const double height = std::min(area.height - reasonHeight - reasonGap, rows_ > 1 ? 300.0 : 200.0);
-        nodes_ = {area.x, area.y + (area.height - height - reasonHeight - reasonGap) / 2, area.width,
-                  height};
-        radius_ = std::max(minNodeRadius, std::min({(height - notesHeight) / 2, area.width / 11, 58.0}));
+        const double height =
+            std::min(area.height - reasonHeight - reasonGap, rows_ > 1 ? 300.0 : 200.0);
+        nodes_ = {area.x, area.y + (area.height - height - reasonHeight - reasonGap) / 2,
+                  area.width, height};
+        radius_ =
+            std::max(minNodeRadius, std::min({(height - notesHeight) / 2, area.width / 11, 58.0}));
         y_ = rows_ > 1 ? nodes_.center().y : nodes_.y + (height - notesHeight) / 2;
         const double inset = std::clamp((area.width - 440) / 8, 0.0, 40.0);
         callerX_ = area.x + inset + radius_;
@@ -98,7 +100,8 @@ private:
     }
     double rowY(std::size_t row) const {
         if (rows_ == 1) return y_;
-        return nodes_.y + nodes_.height * (static_cast<double>(row) + 0.5) / static_cast<double>(rows_);
+        return nodes_.y +
+               nodes_.height * (static_cast<double>(row) + 0.5) / static_cast<double>(rows_);
     }
     // From the caller to the breaker, and from the breaker to the host.
     Flight inboundLink(std::size_t row) const {
@@ -125,8 +128,8 @@ private:
 
     void addCaller() {
         const std::uint32_t callers = world_.around.callers;
-        GraphNode node{{callerX_, y_}, radius_,
-                       scene_.label("caller", callers == 1 ? "Caller" : "Callers")};
+        GraphNode node{
+            {callerX_, y_}, radius_, scene_.label("caller", callers == 1 ? "Caller" : "Callers")};
         if (callers > 1) node.state = "× " + std::to_string(callers);
         if (threadLimit() > 0 && world_.calls.size() >= threadLimit()) {
             node.state = revealing("calls", "blocked");
@@ -139,26 +142,28 @@ private:
     void addThreads() {
         const std::size_t busy = world_.calls.size();
         const std::size_t all = std::max(threadLimit(), busy);
-        const double top = y_ + radius_ + 7;
-        const auto centered = [&](double width) {
-            return std::max(area_.x, callerX_ - width / 2);
-        };
+        const double top = y_ + radius_ + 10;
+        const auto centered = [&](double width) { return std::max(area_.x, callerX_ - width / 2); };
         Phrase note;
         if (all > 0) {
-            note = revealing("calls", threadLimit() > 0
-                                          ? fmt::format("{} of {} busy", busy, text::count(all, "thread"))
-                                          : text::count(busy, "call") + " waiting");
+            note = revealing("calls", threadLimit() > 0 ? fmt::format("{} of {} busy", busy,
+                                                                      text::count(all, "thread"))
+                                                        : text::count(busy, "call") + " waiting");
         } else if (world_.around.fallback) {
             note = world_.answeredAt
                        ? "cached response" +
-                             revealing("age", ", " + shortTime(world_.cluster.now - *world_.answeredAt) + " old")
+                             revealing(
+                                 "age",
+                                 ", " + shortTime(world_.cluster.now - *world_.answeredAt) + " old")
                        : Phrase("no cached response");
         }
         if (note.empty()) return;
-        Mark& mark = addMark(figure_, all > 0 ? "threads" : "cache", Role::note, Layer::labels, {}, note);
-        mark.label("note", note,
-                   {centered(textWidth(note.text, size::small, Weight::medium)), top + (all > 0 ? 31 : 8)},
-                   size::small, Weight::medium, Ink::text, Anchor::start);
+        Mark& mark =
+            addMark(figure_, all > 0 ? "threads" : "cache", Role::note, Layer::labels, {}, note);
+        mark.label(
+            "note", note,
+            {centered(textWidth(note.text, size::small, Weight::medium)), top + (all > 0 ? 31 : 8)},
+            size::small, Weight::medium, Ink::text, Anchor::start);
         if (all == 0) return;
         const double room = std::min(gate_.x - area_.x - 8, 8 * threadPitch);
         const double width = std::min(room, threadPitch * static_cast<double>(all));
@@ -179,14 +184,16 @@ private:
     void addThread(std::size_t index, Point center) {
         const bool isBusy = index < world_.calls.size();
         const std::string call = isBusy ? std::to_string(world_.calls[index].number) : "";
-        Mark& mark = addMark(figure_, {"thread", index}, Role::entry, center,
-                             isBusy ? revealing("calls", "A thread is waiting for call " + call + '.')
-                                    : Phrase("A thread is free."));
+        Mark& mark =
+            addMark(figure_, {"thread", index}, Role::entry, center,
+                    isBusy ? revealing("calls", "A thread is waiting for call " + call + '.')
+                           : Phrase("A thread is free."));
         mark.add("slot", Box{around({}, {20, 20}), 4},
                  isBusy ? outlined(Ink::request.soft(), Ink::request, 1.4)
                         : outlined(Ink::ground, Ink::muted, 1.2, Dash::dashed));
         if (isBusy && call.size() <= 2)
-            mark.label("call", call, {}, size::small, Weight::semibold, Ink::text).reveals = "calls";
+            mark.label("call", call, {}, size::small, Weight::semibold, Ink::text).reveals =
+                "calls";
     }
 
     // --- Breakers -----------------------------------------------------------
@@ -209,7 +216,8 @@ private:
                                 name + revealing("state", ": " + status) + '.');
         mark.lit = scene_.was() != state;
         const double textSize = radius_ > 42 ? size::heading : size::label;
-        mark.label("name", name, {0, throttles ? -7 : -0.66 * radius_}, textSize, Weight::bold, Ink::text);
+        mark.label("name", name, {0, throttles ? -7 : -0.66 * radius_}, textSize, Weight::bold,
+                   Ink::text);
         mark.label("state", status, {0, throttles ? 10 : 0.64 * radius_}, size::label,
                    Weight::semibold, ink);
         if (throttles) return;
@@ -244,7 +252,8 @@ private:
                                 name + '.');
         mark.label("name", name, {0, 12 - radius_}, size::small, Weight::bold, Ink::text);
         const std::size_t dots = std::min<std::size_t>(all, 200);
-        const auto columns = static_cast<std::size_t>(std::ceil(std::sqrt(2.0 * static_cast<double>(dots))));
+        const auto columns =
+            static_cast<std::size_t>(std::ceil(std::sqrt(2.0 * static_cast<double>(dots))));
         const std::size_t lines = (dots + columns - 1) / columns;
         const double pitch = std::min((gate_.width - 12) / static_cast<double>(columns),
                                       (gate_.height - 28) / static_cast<double>(lines));
@@ -260,10 +269,9 @@ private:
         }
         double y = radius_ + 10;
         for (const State state : {State::closed, State::halfOpen, State::open}) {
-            const auto count =
-                std::count_if(world_.guards.begin(), world_.guards.end(), [&](const auto& guard) {
-                    return inkOf(guard.breaker.state) == inkOf(state);
-                });
+            const auto count = std::count_if(
+                world_.guards.begin(), world_.guards.end(),
+                [&](const auto& guard) { return inkOf(guard.breaker.state) == inkOf(state); });
             if (count == 0) continue;
             mark.label(core::stateText(state), fmt::format("{} {}", count, core::stateText(state)),
                        {0, y}, size::small, Weight::semibold, inkOf(state));
@@ -276,16 +284,21 @@ private:
 
     GraphNode hostNode(std::size_t row) const {
         const ServerId host = serverAt(row);
-        GraphNode node{{hostX_, rowY(row)}, hostHalfWidth_, scene_.hostLabel(host), "up", Ink::leader};
-        const bool isSlow = std::any_of(world_.calls.begin(), world_.calls.end(), [&](const auto& call) {
-            return call.host == host && world_.cluster.now - call.started > world_.rules.slowCall;
-        });
+        GraphNode node{
+            {hostX_, rowY(row)}, hostHalfWidth_, scene_.hostLabel(host), "up", Ink::leader};
+        const bool isSlow =
+            std::any_of(world_.calls.begin(), world_.calls.end(), [&](const auto& call) {
+                return call.host == host &&
+                       world_.cluster.now - call.started > world_.rules.slowCall;
+            });
+        const auto& capacity = world_.around.capacity;
+        const bool isFull = capacity && core::callsAt(world_, host) >= *capacity;
         if (!core::isUp(world_, host)) {
             node.state = "down";
             node.ink = Ink::down;
             node.isDown = true;
-        } else if (isSlow || failing_[row]) {
-            node.state = isSlow ? "stalled" : "failing";
+        } else if (isSlow || isFull || failing_[row]) {
+            node.state = isSlow ? "stalled" : isFull ? "full" : "failing";
             node.ink = Ink::candidate;
         }
         return node;
@@ -308,8 +321,8 @@ private:
                                 : addGateBox(id, node.center, {2 * node.radius, hostRowHeight - 4},
                                              node.ink, description);
         if (rows_ > 2) {
-            mark.label("name", node.name, {8 - node.radius, 0}, size::small, Weight::bold, Ink::text,
-                       Anchor::start);
+            mark.label("name", node.name, {8 - node.radius, 0}, size::small, Weight::bold,
+                       Ink::text, Anchor::start);
             mark.label("state", node.state, {node.radius - 8, 0}, size::small, Weight::regular,
                        node.ink, Anchor::end);
         }
@@ -339,28 +352,39 @@ private:
         const Flight in = inboundLink(row);
         const Flight out = outboundLink(row);
         const bool passed = call.sign != Sign::refused && call.sign != Sign::starved;
+        const bool isPending = call.sign == Sign::waiting;
+        // A request stops where it is now, and a result comes back from where the call ended.
+        const Flight& link = isPending ? out : in;
+        const Point direction = unit(link.to - link.from);
         if (call.sign != Sign::starved) {
-            const Flight& link = passed ? out : in;
-            const Point direction = unit(link.to - link.from);
-            const Point start = passed && rows_ > 1 ? out.from : in.from;
-            addPacketShape(addMoving({"request", call.number}, start, link.to - direction * 13),
-                           PacketLook::request, Ink::request, direction);
+            const Point start = rows_ > 1 ? link.from : in.from;
+            const Point end = passed ? between(link.from, link.to, 0.6) : link.to - direction * 12;
+            addPacketShape(addMoving({"request", call.number}, start, end), PacketLook::request,
+                           Ink::request, direction, largePacket);
         }
-        if (call.sign != Sign::waiting) {
-            const Point from = !passed ? in.to : rows_ > 1 ? in.to : out.to;
-            const Point to = between(in.from, in.to, 0.3);
-            addSign(addMoving({"response", call.number}, call.sign == Sign::starved ? in.from : from, to),
-                    call.sign, {}, 10);
+        if (!isPending) {
+            const Flight& back = passed ? out : in;
+            addSign(
+                addMoving({"response", call.number}, call.sign == Sign::starved ? in.from : back.to,
+                          between(back.from, back.to, passed ? 0.5 : 0.3)),
+                call.sign, {}, 11);
         }
-        // The labels stay clear of links that fan out to a breaker for each host.
-        const bool fansOut = hasGatePerHost();
-        const Point center = fansOut ? Point{callerX_, y_ - radius_ - 24} : between(in.from, in.to, 0.5);
-        const double offset = fansOut ? 10 : 23;
+        // The labels stay clear of links that fan out.
+        const Point nearCaller = between(in.from, in.to, 0.5);
+        const Point nearHost = rows_ > 1 ? nearCaller : between(out.from, out.to, 0.5);
+        Point nameAt = (isPending ? nearHost : nearCaller) - Point{0, 24};
+        Point outcomeAt = (passed ? nearHost : nearCaller) + Point{0, 24};
+        if (hasGatePerHost()) {
+            nameAt = {callerX_, y_ - radius_ - 34};
+            outcomeAt = nameAt + Point{0, 20};
+        }
         const std::string name = fmt::format("call {}", call.number);
-        Mark& mark = addMark(figure_, "asked", Role::entry, Layer::labels, center,
-                             name + revealing("last", std::string(": ") + call.outcome));
-        addPill(mark, "call", name, {0, -offset}, Ink::request);
-        addPill(mark, "outcome", call.outcome, {0, offset}, inkOf(call.sign), "last");
+        const std::string outcome = call.outcome;
+        addPill(addMark(figure_, {"asked", "name"}, Role::decoration, nameAt), "pill", name, {},
+                Ink::request);
+        Mark& mark = addMark(figure_, "asked", Role::entry, outcomeAt, name + ": " + outcome);
+        mark.reveals = "last";
+        addPill(mark, "pill", outcome, {}, passed ? inkOf(call.sign) : Ink::no);
     }
 
     Figure& figure_;
@@ -389,9 +413,10 @@ Panel graphPanel(const Scene& scene) {
                                               hostRowHeight * static_cast<double>(rows));
     const Size minimum{2 * minNodeRadius + 2 * minLinkLength + minGateWidth + host,
                        nodes + reasonGap + reasonHeight};
-    return {"graph",
-            {{Dock::center, minimum, {540, minimum.height + 40}}},
-            [scene](Figure& figure, const Rect& area) { BreakerGraph(figure, scene, area).draw(); }};
+    return {
+        "graph",
+        {{Dock::center, minimum, {540, minimum.height + 40}}},
+        [scene](Figure& figure, const Rect& area) { BreakerGraph(figure, scene, area).draw(); }};
 }
 
 }  // namespace lockstep::figures::breaker

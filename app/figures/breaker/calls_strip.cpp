@@ -129,7 +129,8 @@ void addCell(Figure& figure, const Scene& scene, std::int64_t number, const Seen
     mark.lit = seen.step == scene.moment.step;
     mark.reveals = "last";
     const double middle = cellWidth / 2;
-    if (mark.lit) mark.add("lit", Box{{1, -2, cellWidth - 2, 76}, 7}, outlined(Ink::panel, Ink::line, 1.2));
+    if (mark.lit)
+        mark.add("lit", Box{{1, -2, cellWidth - 2, 76}, 7}, outlined(Ink::panel, Ink::line, 1.2));
     mark.write("number", std::to_string(number), {middle, 10}, size::small, Weight::regular,
                Ink::muted, Anchor::middle);
     addSign(mark, seen.sign, {middle, 29}, signRadius, seen.probe);

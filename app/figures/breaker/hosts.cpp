@@ -88,6 +88,8 @@ std::optional<LatestCall> latestCall(const Moment& moment) {
                               {&core::events.gaveUp, Sign::bad, "timeout"},
                               {&core::events.turnedAway, Sign::bad, "overload"}};
     constexpr Step lookBack = 3;
+    constexpr Duration maxAge{1'000'000};  // of a call that has ended
+    const lockstep::Time now = moment.after->as<core::World>().cluster.now;
     std::optional<LatestCall> latest;
     if (!moment.history || moment.step == 0) return latest;
     moment.history->visitSteps(
@@ -105,6 +107,8 @@ std::optional<LatestCall> latestCall(const Moment& moment) {
                     const ServerId host = hostOf(from.as<core::World>(), after,
                                                  moment.history->actionAt(step), number);
                     latest = LatestCall{number, host, ending.sign, ending.outcome};
+                    if (ending.sign != Sign::waiting && now - moment.history->timeAt(step) > maxAge)
+                        latest.reset();
                 }
             }
         });

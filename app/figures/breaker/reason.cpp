@@ -12,7 +12,7 @@ namespace lockstep::figures::breaker {
 namespace {
 
 constexpr double cardPadding = 10;
-constexpr double minOutcomePitch = 13;
+constexpr double minOutcomePitch = 15;
 constexpr double maxOutcomePitch = 24;
 
 struct Reason {
@@ -85,7 +85,8 @@ Reason reasonOf(const Scene& scene) {
                             counts.requests)};
     }
     switch (scene.breaker().state) {
-        case State::closed: return {evidenceOf(scene), revealing("dial.trip", tripRule(world.rules))};
+        case State::closed:
+            return {evidenceOf(scene), revealing("dial.trip", tripRule(world.rules))};
         case State::open: return {evidenceOf(scene), revealing("until", waitRule(scene))};
         case State::halfOpen:
             return {revealing("probes",
@@ -127,10 +128,11 @@ void addOutcomes(Figure& figure, const Scene& scene, const Rect& row) {
         }
         // Numbered among all calls that ended, so that an outcome slides along as it ages.
         const Sign sign = signs[signs.size() - shown + i];
-        Mark& mark = addMark(figure, {"outcome", scene.after.ended + 1 + i - shown}, Role::entry, center,
-                             sign == Sign::bad    ? "A call failed."
-                             : sign == Sign::slow ? "A call was slow."
-                                                  : "A call succeeded.");
+        Mark& mark =
+            addMark(figure, {"outcome", scene.after.ended + 1 + i - shown}, Role::entry, center,
+                    sign == Sign::bad    ? "A call failed."
+                    : sign == Sign::slow ? "A call was slow."
+                                         : "A call succeeded.");
         mark.reveals = "state";
         addSign(mark, sign, {}, radius);
     }
@@ -143,11 +145,14 @@ void addReason(Figure& figure, const Scene& scene, const Rect& area) {
     const core::World& world = scene.after;
     const core::Breaker& breaker = scene.breaker();
     const Phrase title =
-        (scene.many() ? "Breaker " + world.setup->label(core::nameOf(world, world.shown)) + ": " : "") +
+        (scene.many() ? "Breaker " + world.setup->label(core::nameOf(world, world.shown)) + ": "
+                      : "") +
         reason.title;
-    Mark& mark = addMark(figure, "reason", Role::note, Layer::nodes, {}, title + ". " + reason.rule);
+    Mark& mark =
+        addMark(figure, "reason", Role::note, Layer::nodes, {}, title + ". " + reason.rule);
     mark.reveals = "state";
-    addCard(mark, area, title, scene.was() != breaker.state);
+    addCard(mark, area, title);
+    if (!scene.throttles()) mark.parts.front().style.stroke = inkOf(breaker.state);
     mark.label("rule", reason.rule, {area.x + cardPadding, area.bottom() - 13}, size::small,
                Weight::medium, Ink::muted, Anchor::start);
     Rect row{area.x + cardPadding, area.y + cardTitleHeight + 2, area.width - 2 * cardPadding, 24};
@@ -163,8 +168,11 @@ void addReason(Figure& figure, const Scene& scene, const Rect& area) {
     if (breaker.state == State::open && breaker.openedAt != core::never) {
         constexpr double timerRadius = 12;
         addTimerRing(mark, "wait", {row.right() - timerRadius - 2, row.center().y}, timerRadius,
-                     {breaker.openedAt.count(), core::waitEnds(breaker, world.rules).count()}, Ink::no);
-        row.width -= 2 * timerRadius + 8;
+                     {breaker.openedAt.count(), core::waitEnds(breaker, world.rules).count()},
+                     Ink::no);
+        mark.label("wait-text", "wait", {row.right() - 2 * timerRadius - 8, row.center().y},
+                   size::small, Weight::medium, Ink::muted, Anchor::end);
+        row.width -= 2 * timerRadius + 38;
     }
     addOutcomes(figure, scene, row);
 }

@@ -50,7 +50,7 @@ Panel callsPanel(const Scene& scene);
 Panel throttlePanel(const Scene& scene);
 
 // The card that says why the breaker is in its state.
-inline constexpr double reasonHeight = 74;
+inline constexpr double reasonHeight = 73;
 void addReason(Figure& figure, const Scene& scene, const Rect& area);
 
 Ink inkOf(State state);

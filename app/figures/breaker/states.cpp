@@ -120,9 +120,11 @@ private:
         if (rules.trip == core::Trip::consecutive)
             return rules.amount == 1 ? "a call fails"
                                      : std::to_string(rules.amount) + " failures in a row";
-        const std::string fail = text::decimal(static_cast<double>(rules.failureRate) / 1e4, 1) + '%';
+        const std::string fail =
+            text::decimal(static_cast<double>(rules.failureRate) / 1e4, 1) + '%';
         if (rules.slowRate == 1'000'000) return fail + " of calls fail";
-        return fail + " fail, or " + text::decimal(static_cast<double>(rules.slowRate) / 1e4, 1) + "% are slow";
+        return fail + " fail, or " + text::decimal(static_cast<double>(rules.slowRate) / 1e4, 1) +
+               "% are slow";
     }
 
     // An open breaker waits, and then for a call.
@@ -392,8 +394,10 @@ Panel statesPanel(const Scene& scene) {
     // One row of tokens fits between the upper and the lower states.
     const double height = minMachine.height + depth + std::max(0.0, depth - 24);
     return {"states",
-            {{Dock::bottom, {minMachine.width, height}, preferredMachine}, {Dock::right, {minMachine.width, height}}},
-            [scene](Figure& figure, const Rect& area) { Machine(figure, scene, area).draw(); }, PanelKind::optional};
+            {{Dock::bottom, {minMachine.width, height}, preferredMachine},
+             {Dock::right, {minMachine.width, height}}},
+            [scene](Figure& figure, const Rect& area) { Machine(figure, scene, area).draw(); },
+            PanelKind::optional};
 }
 
 }  // namespace lockstep::figures::breaker

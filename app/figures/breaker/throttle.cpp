@@ -47,10 +47,10 @@ void addThrottle(Figure& figure, const Scene& scene, const Rect& area) {
            text::decimal(k) + " × " + std::to_string(counts.accepts) + " accepted", at, width,
            allowed / most, Ink::leader);
     Mark& rule = addMark(figure, {"throttle", "rule"}, Role::note, at + Point{0, 64});
-    rule.write(
-        "rule",
-        "Probability of rejecting a call" + revealing("refusal", ": " + text::percent(refusalChanceOf(scene.after) / 1e6)),
-        {0, 0}, size::small, Weight::regular, Ink::muted);
+    rule.write("rule",
+               "Probability of rejecting a call" +
+                   revealing("refusal", ": " + text::percent(refusalChanceOf(scene.after) / 1e6)),
+               {0, 0}, size::small, Weight::regular, Ink::muted);
     rule.add(code("formula", "max(0, (requests − K × accepts) / (requests + 1))", {0, 17},
                   size::small, Ink::text));
 }
@@ -60,7 +60,8 @@ void addThrottle(Figure& figure, const Scene& scene, const Rect& area) {
 Panel throttlePanel(const Scene& scene) {
     return {"throttle",
             {{Dock::right, {330, throttleHeight}}, {Dock::bottom, {330, throttleHeight}}},
-            [scene](Figure& figure, const Rect& area) { addThrottle(figure, scene, area); }, PanelKind::optional};
+            [scene](Figure& figure, const Rect& area) { addThrottle(figure, scene, area); },
+            PanelKind::optional};
 }
 
 }  // namespace lockstep::figures::breaker

@@ -13,9 +13,10 @@
 namespace lockstep::figures::retry {
 namespace {
 
-constexpr double notesHeight = 56;  // a pill and two lines
-constexpr double noteLineHeight = 15;
-constexpr double laneOffset = 11;
+constexpr double notesHeight = 64;  // a pill and two lines
+constexpr double noteLineHeight = 19;
+constexpr double laneOffset = 10;
+constexpr double laneLabelOffset = laneOffset + 22;
 constexpr double hopLabelHeight = 20;
 constexpr double minHopLength = 30;
 constexpr std::size_t maxClientDots = 30;
@@ -50,7 +51,8 @@ public:
         const double byWidth = area.width / (settings_.layers + 1) * 0.3;
         radius_ = std::max(minRadiusOf(scene), std::min({byHeight, byWidth, 62.0}));
         y_ = area.y + top + byHeight;
-        clientHalfWidth_ = isGroup() ? std::max(radius_, std::min(area.width * 0.15, 90.0)) : radius_;
+        clientHalfWidth_ =
+            isGroup() ? std::max(radius_, std::min(area.width * 0.15, 90.0)) : radius_;
         const double inset = std::clamp((area.width - 420) / 6, 5.0, 50.0);
         left_ = area.x + inset + clientHalfWidth_;
         right_ = area.right() - inset - radius_;
@@ -98,12 +100,14 @@ private:
     }
 
     void addCaller(std::uint32_t layer) {
-        const GraphNode node{centerOf(layer), radius_, scene_.layerLabel(layer), callerState(layer)};
+        const GraphNode node{centerOf(layer), radius_, scene_.layerLabel(layer),
+                             callerState(layer)};
         const ItemId id = layer == 0 ? ItemId("client") : ItemId("layer", layer + 1);
         Mark& mark = addNode(figure_, id, node, node.name + ": " + node.state + '.');
         if (!scene_.hasOneClient() || settings_.layers > 1 || !latest_ || !latest_->retry) return;
         addTimerRing(mark, "backoff", {}, radius_ + 3.5,
-                     {latest_->retry->started.count(), latest_->retry->due.count()}, Ink::candidate);
+                     {latest_->retry->started.count(), latest_->retry->due.count()},
+                     Ink::candidate);
     }
 
     // One dot per client. Its ring runs out with its backoff.
@@ -128,7 +132,8 @@ private:
             const auto call = scene_.calls.find(static_cast<std::int64_t>(world_.made + 1 + i) -
                                                 static_cast<std::int64_t>(count));
             if (call == scene_.calls.end()) {
-                mark.add(key, Circle{center, 0.38 * pitch}, outlined(Ink::panel, Ink::follower, 1.2));
+                mark.add(key, Circle{center, 0.38 * pitch},
+                         outlined(Ink::panel, Ink::follower, 1.2));
             } else if (const auto& retry = call->second.retry) {
                 addTimerRing(mark, key + "-backoff", center, 0.33 * pitch,
                              {retry->started.count(), retry->due.count()}, Ink::candidate);
@@ -173,8 +178,8 @@ private:
         constexpr double cardPitch = 9;
         const Rect box{-queueWidth(), -17, queueWidth(), 34};
         const std::string length = text::grouped(world_.waiting) + " queued";
-        Mark& mark = addMark(figure_, "queue", Role::note, Layer::nodes, {right_ - radius_ - 7, y_},
-                             revealing("queue", length));
+        Mark& mark = addMark(figure_, "queue", Role::note, Layer::nodes,
+                             {right_ - radius_ - 11, y_}, revealing("queue", length));
         mark.add("box", Box{box, 5}, outlined(Ink::panel, Ink::muted, 1.2));
         const auto fitting = static_cast<int>((box.width - 4) / cardPitch);
         core::Slot slot = world_.firstWaiting;
@@ -210,18 +215,22 @@ private:
         const bool isLast = layer + 1 == settings_.layers;
         const double from = centerOf(layer).x + (layer == 0 ? clientHalfWidth_ : radius_) + 3;
         const double to = centerOf(layer + 1).x - radius_ - 3 -
-                          (isLast && settings_.service ? queueWidth() + 6 : 0);
+                          (isLast && settings_.service ? queueWidth() + 10 : 0);
         const Flight up{{from, y_ - laneOffset}, {to, y_ - laneOffset}};
         const Flight down{{to, y_ + laneOffset}, {from, y_ + laneOffset}};
-        addLane({"requests", layer + 1}, up);
-        addLane({"responses", layer + 1}, down);
         const Traffic& requests = scene_.requests;
         const Traffic& responses = scene_.responses;
         const lockstep::Time now = world_.cluster.now;
         const bool isAnswered = responses.count > 0 && responses.step >= requests.step;
+        addLane({"requests", layer + 1}, up, requests.count > 0 ? Ink::request : Ink::line);
+        addLane({"responses", layer + 1}, down,
+                settings_.arrivals ? responseNote().ink
+                : isAnswered       ? inkOf(responses.result)
+                                   : Ink::line);
         if (requests.count > 0 && (requests.time == now || isRequestPending()))
-            addPackets(ItemId("request", layer + 1, settings_.layers > 1 ? sentBy(layer) : requests.step),
-                       up, requests);
+            addPackets(
+                ItemId("request", layer + 1, settings_.layers > 1 ? sentBy(layer) : requests.step),
+                up, requests);
         if (isAnswered && responses.time == now && (isLast || (latest_ && !latest_->isOpen())))
             addPackets({"response", layer + 1, responses.step}, down, responses);
 
@@ -232,15 +241,15 @@ private:
                          {"", text::count(sentBy(layer), "attempt"), "attempts", Ink::request});
             return;
         }
-        if (requests.count > 0) addLabel("request", {x, y_ - laneOffset - 19}, requestNote());
+        if (requests.count > 0) addLabel("request", {x, y_ - laneLabelOffset}, requestNote());
         if (isAnswered || (settings_.arrivals && responses.count > 0))
-            addLabel("response", {x, y_ + laneOffset + 19}, responseNote());
+            addLabel("response", {x, y_ + laneLabelOffset}, responseNote());
     }
 
-    void addLane(ItemId id, const Flight& route) {
+    void addLane(ItemId id, const Flight& route, Ink ink) {
         const Point direction = unit(route.to - route.from);
-        addEdge(figure_, std::move(id), route)
-            .add("head", arrowHead(route.to - direction * 4, direction, 8, 7), filled(Ink::line));
+        addEdge(figure_, std::move(id), route, stroked(ink, 1.2))
+            .add("head", arrowHead(route.to - direction * 4, direction, 8, 7), filled(ink));
     }
 
     // The simulation has no network delay, so packets move while the step is animated.
@@ -248,8 +257,9 @@ private:
         constexpr double spacing = 18;
         const double span = distance(lane.from, lane.to);
         const Point direction = unit(lane.to - lane.from);
-        const std::size_t count = std::min(
-            {traffic.count, maxPackets, static_cast<std::size_t>(std::max(1.0, span / spacing - 2))});
+        const std::size_t count =
+            std::min({traffic.count, maxPackets,
+                      static_cast<std::size_t>(std::max(1.0, span / spacing - 2))});
         const double lead = span / 2 + spacing * static_cast<double>(count - 1) / 2;
         const bool isRequest = traffic.result == Result::pending;
         for (std::size_t i = 0; i < count; ++i) {
@@ -258,7 +268,7 @@ private:
                                  Layer::packets, place);
             mark.flight = {lane.from, place, figure_.time, figure_.time};
             if (isRequest) {
-                addPacketShape(mark, PacketLook::request, Ink::request, direction);
+                addPacketShape(mark, PacketLook::request, Ink::request, direction, largePacket);
             } else {
                 addResult(mark, "head", traffic.result, {}, 8);
             }
@@ -283,7 +293,9 @@ private:
         const Traffic& responses = scene_.responses;
         if (settings_.arrivals) {
             const std::uint32_t goodput = world_.rates.goodput.at(world_.cluster.now);
-            return {"", text::count(goodput, "success", "successes") + "/s", {},
+            return {"",
+                    text::count(goodput, "success", "successes") + "/s",
+                    {},
                     goodput == 0 ? Ink::no : Ink::yes};
         }
         const char* const names[] = {"", "success", "error", "timeout", "no response"};
@@ -297,25 +309,24 @@ private:
     // --- Notes --------------------------------------------------------------
 
     void addLabel(ItemId id, Point center, const Note& note) {
-        Mark& mark = addMark(figure_, std::move(id), Role::note, Layer::labels, center, note.text);
+        Mark& mark = addMark(figure_, std::move(id), Role::note, Layer::table, center, note.text);
         mark.reveals = note.fact;
         addPill(mark, "pill", note.text, {}, note.ink);
     }
 
-    // The first note is a pill. A note without text keeps its line empty.
+    // The first note is a pill.
     void addNotes(double x, const std::vector<Note>& notes) {
         double y = y_ + radius_ + 16;
         for (const Note& note : notes) {
             const bool isFirst = &note == &notes.front();
             const double half = pillSize(note.text).width / 2;
             const Point center{std::clamp(x, area_.x + half, area_.right() - half), y};
-            y += noteLineHeight + (isFirst ? 3 : 0);
-            if (note.text.empty()) continue;
+            y += noteLineHeight + (isFirst ? 2 : 0);
             if (isFirst) {
                 addLabel(note.id, center, note);
                 continue;
             }
-            Mark& mark = addMark(figure_, note.id, Role::note, Layer::labels, center, note.text);
+            Mark& mark = addMark(figure_, note.id, Role::note, Layer::table, center, note.text);
             mark.reveals = note.fact;
             mark.label("text", note.text, {}, size::small, Weight::medium, note.ink);
         }
@@ -328,8 +339,8 @@ private:
             const std::size_t open = world_.made - world_.succeeded - world_.gaveUp;
             if (world_.retries.empty() || settings_.hedge)
                 return {"status", text::count(open, "call") + " in progress", "open"};
-            return {"status", text::count(world_.retries.size(), "call") + " backing off", "retries",
-                    Ink::candidate};
+            return {"status", text::count(world_.retries.size(), "call") + " backing off",
+                    "retries", Ink::candidate};
         }
         if (!latest_) return {"status", "no calls yet"};
         if (latest_->succeeded) return {"status", "call succeeded", "goodput", Ink::yes};
@@ -355,10 +366,15 @@ private:
                                          tokens(world_.allowance.throttle), *settings_.throttle),
                              "tokens", Ink::text});
         if (notes.size() < 3 && world_.made > 1 && world_.succeeded + world_.gaveUp > 0)
-            notes.push_back({"totals",
-                             fmt::format("{} succeeded, {} gave up", text::grouped(world_.succeeded),
-                                         text::grouped(world_.gaveUp)),
-                             "goodput"});
+            notes.push_back(
+                {"totals",
+                 fmt::format("{} succeeded, {} gave up", text::grouped(world_.succeeded),
+                             text::grouped(world_.gaveUp)),
+                 "goodput"});
+        if (notes.size() < 3 && settings_.layers == 1 && !settings_.arrivals)
+            notes.insert(
+                notes.begin() + 1,
+                {"policy", "up to " + text::count(settings_.attempts, "attempt") + " per call"});
         return notes;
     }
 
@@ -370,19 +386,21 @@ private:
             notes.front() = {"received", "capacity: " + text::decimal(capacity, 1) + " attempts/s"};
         }
         const bool hasDuplicates = world_.doneAgain > 0;
-        if (settings_.keys || (!settings_.arrivals && world_.done != world_.succeeded))
-            notes.push_back({"effects",
-                             fmt::format("{}: {}", scene_.label("effects", "calls executed"),
-                                         world_.done),
-                             "effects", hasDuplicates ? Ink::no : Ink::text});
+        const bool isNamed = world_.setup->scenario.labels.contains("effects");
+        if (isNamed || settings_.keys || (!settings_.arrivals && world_.done != world_.succeeded))
+            notes.push_back(
+                {"effects",
+                 fmt::format("{}: {}", scene_.label("effects", "calls executed"), world_.done),
+                 "effects", hasDuplicates ? Ink::no : Ink::text});
         if (world_.wasted > 0) {
             notes.push_back(
                 {"wasted", text::grouped(world_.wasted) + " answered too late", "wasted", Ink::no});
         } else if (hasDuplicates) {
             notes.push_back(
                 {"duplicates", text::count(world_.doneAgain, "duplicate"), "duplicates", Ink::no});
-        } else if (settings_.keys && scene_.hasOneClient() && world_.made > 0) {
-            const bool isStored = world_.effects[world_.made - 1].recorded.has_value();
+        } else if (settings_.keys && scene_.hasOneClient()) {
+            const bool isStored =
+                world_.made > 0 && world_.effects[world_.made - 1].recorded.has_value();
             notes.push_back({"key", isStored ? "idempotency key stored" : "no key stored"});
         }
         return notes;
@@ -406,9 +424,10 @@ private:
 Panel graphPanel(const SharedScene& scene) {
     const std::uint32_t layers = scene->world.settings.layers;
     const double diameter = 2 * minRadiusOf(*scene);
-    const Size minimum{std::max({370.0, (diameter + minHopLength) * (layers + 1) - minHopLength + 10,
-                                 2 * diameter + 200}),
-                       diameter + notesHeight + (layers > 1 ? hopLabelHeight : 5)};
+    const Size minimum{
+        std::max({370.0, (diameter + minHopLength) * (layers + 1) - minHopLength + 10,
+                  2 * diameter + 200}),
+        diameter + notesHeight + (layers > 1 ? hopLabelHeight : 5)};
     return {"graph",
             {{Dock::top, minimum, {600, minimum.height + 26}}},
             [scene](Figure& figure, const Rect& area) { CallGraph(figure, *scene, area).draw(); }};

@@ -16,7 +16,7 @@ struct Level {
 };
 
 // The attempts that were made are solid, and the remaining ones are faint.
-void addLevel(Mark& mark, const Level& level, const Level* above, const Rect& tree,
+void addLevel(Mark& mark, Mark& edges, const Level& level, const Level* above, const Rect& tree,
               std::uint64_t made) {
     const double step = tree.width / static_cast<double>(level.count);
     const double radius = std::clamp(step * 0.38, 1.2, 8.0);
@@ -29,7 +29,8 @@ void addLevel(Mark& mark, const Level& level, const Level* above, const Rect& tr
             const std::uint64_t parent = i / (level.count / above->count);
             const double parentStep = tree.width / static_cast<double>(above->count);
             const Point from{tree.x + parentStep * (static_cast<double>(parent) + 0.5), above->y};
-            mark.add("edge-" + key, segment(from, center), stroked(ink, isMade ? 1.2 : 0.8));
+            edges.add(std::to_string(edges.parts.size()), segment(from, center),
+                      stroked(ink, isMade ? 1.2 : 0.8));
         }
         mark.add("node-" + key, Circle{center, radius},
                  isMade ? filled(ink) : outlined(Ink::panel, Ink::muted, 0.8));
@@ -45,7 +46,8 @@ void addTree(Figure& figure, const Scene& scene, const Rect& area) {
             area);
     double nameWidth = 70;
     for (std::uint32_t depth = 0; depth <= settings.layers; ++depth)
-        nameWidth = std::max(nameWidth, textWidth(scene.layerLabel(depth), size::label, Weight::bold));
+        nameWidth =
+            std::max(nameWidth, textWidth(scene.layerLabel(depth), size::label, Weight::bold));
     const Rect tree{area.x + nameWidth + 18, area.y + 21, area.width - nameWidth - 28,
                     area.height - 42};
     std::vector<Level> levels{{1, core::attemptsAllowed(settings), tree.y}};
@@ -55,21 +57,23 @@ void addTree(Figure& figure, const Scene& scene, const Rect& area) {
         levels.push_back({above.count * settings.attempts, above.leaves / settings.attempts,
                           tree.y + tree.height * depth / settings.layers});
     }
-    // From the bottom up, so that a level's nodes cover the edges below them.
-    for (std::uint32_t depth = settings.layers + 1; depth-- > 0;) {
+    Mark edges = markAt({"layers", "edges"}, Role::decoration, Layer::links);
+    for (std::uint32_t depth = 0; depth <= settings.layers; ++depth) {
         const Level& level = levels[depth];
         const std::uint64_t received = (made + level.leaves - 1) / level.leaves;
         const Phrase count =
             revealing("attempts", text::count(received, depth == 0 ? "call" : "attempt"));
         Mark& mark = addMark(figure, {"level", depth + 1}, Role::note, Layer::nodes, {},
                              scene.layerLabel(depth) + ": " + count);
-        if (level.count <= maxTreeNodes)
-            addLevel(mark, level, depth > 0 ? &levels[depth - 1] : nullptr, tree, made);
+        // Before the first call, the shape of the tree would answer how many attempts it makes.
+        if (level.count <= maxTreeNodes && (made > 0 || depth == 0))
+            addLevel(mark, edges, level, depth > 0 ? &levels[depth - 1] : nullptr, tree, made);
         mark.label("name", scene.layerLabel(depth), {area.x + 8, level.y - 7}, size::label,
                    Weight::bold, Ink::text, Anchor::start);
         mark.label("count", count, {area.x + 8, level.y + 7}, size::small, Weight::medium,
                    Ink::request, Anchor::start);
     }
+    figure.marks.push_back(std::move(edges));
 }
 
 }  // namespace

@@ -19,7 +19,8 @@ std::vector<double> samplesOf(const Moment& moment, std::string_view id, lockste
     static const auto gauges = core::gauges();
     const auto gauge = std::find_if(gauges.begin(), gauges.end(),
                                     [&](const auto& one) { return one.spec.id == id; });
-    std::vector<double> values(static_cast<std::size_t>((moment.time - first) / sampleInterval) + 1);
+    std::vector<double> values(static_cast<std::size_t>((moment.time - first) / sampleInterval) +
+                               1);
     if (!moment.history) return values;
     const auto sample = [&](std::span<const GaugePoint> points) {
         lockstep::Time time = first;
@@ -49,8 +50,9 @@ void addOutages(Figure& figure, const Scene& scene, const TimeScale& scale, cons
                         width * static_cast<double>(end - begin), plot.height};
         begin = std::find_if(end, health.end(), isOut);
         const bool isLast = begin == health.end();
-        Mark& mark = addMark(figure, isLast ? ItemId("outage") : ItemId("outage", end - health.begin()),
-                             Role::note, Layer::backdrop, {}, "The server was unavailable.");
+        Mark& mark =
+            addMark(figure, isLast ? ItemId("outage") : ItemId("outage", end - health.begin()),
+                    Role::note, Layer::backdrop, {}, "The server was unavailable.");
         mark.add("band", Box{band, 0}, filled(Ink::no.soft()));
         if (isLast)
             mark.label("text", "outage", {band.center().x, plot.y + 8}, size::small, Weight::medium,
@@ -94,6 +96,7 @@ void addLoadChart(Figure& figure, const Scene& scene, const Rect& area) {
     top = axisTop(std::max(top, showsCapacity ? 1.5 * capacity : 0) / 4) * 4;
     const auto yOf = [&](double value) { return plot.bottom() - plot.height * value / top; };
 
+    const double lineEnd = std::max(scale.x(now), plot.x + 56);
     Mark& frame = addMark(figure, {"load", "axis"}, Role::decoration, Layer::links);
     frame.label("title", "Load (requests/s)", {area.x + 8, area.y + 14}, size::label, Weight::bold,
                 Ink::text, Anchor::start);
@@ -103,7 +106,7 @@ void addLoadChart(Figure& figure, const Scene& scene, const Rect& area) {
     if (showsCapacity) {
         Mark& line = addMark(figure, "capacity", Role::link, Layer::links, {0, yOf(capacity)},
                              "The server's capacity.");
-        line.add("line", segment({plot.x, 0}, {area.right() - 8, 0}),
+        line.add("line", segment({plot.x, 0}, {lineEnd + 4, 0}),
                  stroked(Ink::no, 1.2, Dash::dashed));
         line.label("text", "capacity", {plot.x + 3, -8}, size::small, Weight::medium, Ink::no,
                    Anchor::start);
@@ -126,8 +129,8 @@ void addLoadChart(Figure& figure, const Scene& scene, const Rect& area) {
                              std::string(series.name) + " per second");
         mark.reveals = series.fact;
         mark.add("line", path, stroked(series.ink, 2, series.dash));
-        mark.label("name", series.name, {std::max(scale.x(now), plot.x + 56) + 8, labelY},
-                   size::small, Weight::semibold, series.ink, Anchor::start);
+        mark.label("name", series.name, {lineEnd + 8, labelY}, size::small, Weight::semibold,
+                   series.ink, Anchor::start);
     }
 }
 

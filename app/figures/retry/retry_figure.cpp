@@ -36,7 +36,9 @@ Figure legend(Size room) {
     const auto icon = [](Result result) {
         return [result](Mark& mark) { addResult(mark, "result", result, {}, 11); };
     };
-    const auto backoff = [](Mark& mark) { addPill(mark, "wait", "wait 100 ms", {}, Ink::candidate); };
+    const auto backoff = [](Mark& mark) {
+        addPill(mark, "wait", "wait 100 ms", {}, Ink::candidate);
+    };
     const auto abandoned = [](Mark& mark) {
         mark.add("card", Box{around({}, {9, 26}), 2},
                  outlined(Ink::no.soft(), Ink::no, 1, Dash::dashed));
@@ -96,18 +98,18 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    catalog.add({.topic = "retry",
-                 .diagram = retryDiagram,
-                 .legend = legend,
-                 .charts = charts(),
-                 .emblem = emblem,
-                 .pace = 0.5,
-                 .opening = "topic retry\n"
-                            "arrivals 2\n"
-                            "service 200 ms\n"
-                            "errors 40 %\n",
-                 .stateFacts = {"attempts", "delays", "open", "queue", "load", "tokens",
-                                "budget-left"}});
+    catalog.add(
+        {.topic = "retry",
+         .diagram = retryDiagram,
+         .legend = legend,
+         .charts = charts(),
+         .emblem = emblem,
+         .pace = 0.5,
+         .opening = "topic retry\n"
+                    "arrivals 2\n"
+                    "service 200 ms\n"
+                    "errors 40 %\n",
+         .stateFacts = {"attempts", "delays", "open", "queue", "load", "tokens", "budget-left"}});
 }
 
 }  // namespace lockstep::figures::retry

@@ -56,11 +56,10 @@ private:
     }
 
     void record(Traffic& traffic, std::int64_t call, std::int64_t attempt, Result result) const {
-        const bool isTogether =
-            traffic.time == time_ && traffic.result == result && traffic.attempt == attempt &&
-            traffic.call != call;
-        traffic = {isTogether ? traffic.count + 1 : 1, call, attempt, result, {}, false, step_,
-                   time_};
+        const bool isTogether = traffic.time == time_ && traffic.result == result &&
+                                traffic.attempt == attempt && traffic.call != call;
+        traffic = {
+            isTogether ? traffic.count + 1 : 1, call, attempt, result, {}, false, step_, time_};
     }
 
     void endAttempt(std::int64_t number, std::int64_t attempt, Result result) {
@@ -137,8 +136,8 @@ void addResult(Mark& mark, const std::string& key, Result result, Point center, 
                      : outlined(ink.soft(), ink, 1.4,
                                 result == Result::lost ? Dash::dashed : Dash::solid));
     if (radius < minSymbolRadius || result == Result::pending) return;
-    Path symbol = result == Result::success ? checkGlyph(center, radius)
-                                            : crossGlyph(center, radius);
+    Path symbol =
+        result == Result::success ? checkGlyph(center, radius) : crossGlyph(center, radius);
     if (result == Result::timeout) {
         symbol = segment(center + Point{0, -0.6 * radius}, center);
         symbol.lineTo(center + Point{0.45 * radius, 0.25 * radius});
@@ -172,7 +171,7 @@ void addTimeAxis(Figure& figure, const TimeScale& scale, const Rect& area, locks
     }
     if (now > scale.last) return;
     Mark& line = addMark(figure, "now", Role::decoration, Layer::links, {scale.x(now), area.y});
-    line.add("line", segment({0, 17}, {0, y - area.y}), stroked(Ink::accent, 1, Dash::dotted));
+    line.add("line", segment({0, 17}, {0, y - area.y - 24}), stroked(Ink::accent, 1, Dash::dotted));
     line.label("text", "now", {0, 10}, size::small, Weight::semibold, Ink::accent);
 }
 

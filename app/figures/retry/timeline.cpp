@@ -24,7 +24,8 @@ struct VisibleCall {
 
 Phrase describeCall(const VisibleCall& call) {
     return fmt::format("Call {}", call.number) +
-           revealing("attempts", ", " + text::count(call.view->attempts.rbegin()->first, "attempt")) +
+           revealing("attempts",
+                     ", " + text::count(call.view->attempts.rbegin()->first, "attempt")) +
            (call.view->succeeded ? ": succeeded."
             : call.view->gaveUp  ? ": gave up."
                                  : ": in progress.");
@@ -118,10 +119,11 @@ private:
             const double to = scale_.x(std::min(attempt.ended + *attempt.backoff, scale_.last));
             const bool isRunning = call.retry && number == call.attempts.rbegin()->first;
             const std::string key = std::to_string(number);
-            mark.add("wait-" + key,
-                     Box{{from, -radius, to - from, 2 * radius}, std::min(radius / 2, (to - from) / 2)},
-                     outlined(isRunning && isSequence_ ? Ink::lit : Ink::candidate.soft(),
-                              Ink::candidate, radius < minNumberRadius ? 0.6 : 1.1));
+            mark.add(
+                "wait-" + key,
+                Box{{from, -radius, to - from, 2 * radius}, std::min(radius / 2, (to - from) / 2)},
+                outlined(isRunning && isSequence_ ? Ink::lit : Ink::candidate.soft(),
+                         Ink::candidate, radius < minNumberRadius ? 0.6 : 1.1));
             if (isRunning && isSequence_)
                 mark.add("next", Circle{{to, 0}, radius},
                          outlined(Ink::panel, Ink::request, 1.4, Dash::dashed));
@@ -133,7 +135,7 @@ private:
             if (widthOf("wait " + length) + 8 <= room) length.insert(0, "wait ");
             const WaitLabel label{(from + to) / 2, widthOf(length) > room};
             const bool fitsAbove = hasRoomAbove && label.x - widthOf(length) / 2 > freeFrom;
-            if (radius < 5 || (label.isAbove && !fitsAbove)) continue;
+            if (radius < 6 || (label.isAbove && !fitsAbove)) continue;
             if (label.isAbove) freeFrom = label.x + widthOf(length) / 2 + 4;
             mark.label("length-" + key, length, {label.x, label.isAbove ? -radius - 8 : 0},
                        size::small, Weight::semibold, Ink::candidate)
@@ -193,6 +195,13 @@ private:
 
     void addGrowth(const CallView& call, const std::map<std::int64_t, WaitLabel>& labels,
                    double y) {
+        // If the settings have changed since, they do not explain these backoffs.
+        const auto ruleAfter = [&](std::int64_t number) {
+            return growthText(*call.attempts.at(number).backoff,
+                              *call.attempts.at(number + 1).backoff);
+        };
+        for (const auto& entry : labels)
+            if (labels.contains(entry.first + 1) && ruleAfter(entry.first).empty()) return;
         Mark& mark = addMark(figure_, "growth", Role::note, Layer::nodes, {0, y},
                              "Each backoff is calculated from the one before it.");
         mark.reveals = "delays";
@@ -203,16 +212,16 @@ private:
         for (const auto& [number, label] : labels) {
             const auto next = labels.find(number + 1);
             if (next == labels.end()) continue;
-            const std::string rule = growthText(*call.attempts.at(number).backoff,
-                                                *call.attempts.at(number + 1).backoff);
+            const std::string rule = ruleAfter(number);
             const Point from = footOf(label, 5);
             const Point to = footOf(next->second, -5) - Point{0, 3};
-            if (rule.empty() || to.x - from.x < pillSize(rule).width + 4) continue;
+            if (to.x - from.x < pillSize(rule).width + 4) continue;
             const std::string key = std::to_string(number);
             const Point control{to.x - 12, top - 6};
             mark.add("arc-" + key, Path{}.moveTo(from).curveTo({from.x + 12, top - 6}, control, to),
                      stroked(Ink::candidate, 1.3));
-            mark.add("head-" + key, arrowHead(to, unit(to - control), 8, 7), filled(Ink::candidate));
+            mark.add("head-" + key, arrowHead(to, unit(to - control), 8, 7),
+                     filled(Ink::candidate));
             addPill(mark, "rule-" + key, rule, {(from.x + to.x) / 2, top}, Ink::candidate);
         }
     }
@@ -257,8 +266,8 @@ private:
 
     void addRows() {
         if (calls_.empty()) return;
-        const double height = std::min(
-            64.0, (lanes_.height - histogramHeight_) / static_cast<double>(calls_.size()));
+        const double height =
+            std::min(64.0, (lanes_.height - histogramHeight_) / static_cast<double>(calls_.size()));
         const double radius = std::min(maxDiscRadius, height * 0.45);
         const bool hasRoomAbove = height >= 38;
         const auto namedEvery = static_cast<std::size_t>(std::ceil(minNamedRowHeight / height));
@@ -269,14 +278,17 @@ private:
                                  {0, y + (hasRoomAbove ? 6 : 0)}, describeCall(call));
             mark.lit = call.view->changed;
             // The whole row can be clicked and highlighted.
-            mark.add("row", Box{{area_.x + 5, -radius, area_.width - 10, 2 * radius}, radius / 2},
-                     filled(Ink::ground));
+            const double top = -radius - (hasRoomAbove ? 15 : 0);
+            if (namedEvery == 1)
+                mark.add("row", Box{{area_.x + 5, top, area_.width - 10, radius - top}, radius / 2},
+                         filled(Ink::ground));
             if (row % namedEvery == 0)
                 mark.label("name", fmt::format("Call {}", call.number), {area_.x + 8, 0},
                            size::small, Weight::semibold, Ink::text, Anchor::start);
             addWaits(mark, *call.view, radius, hasRoomAbove);
             for (const auto& entry : call.view->attempts)
-                addRowAttempt(mark, *call.view, entry.first, radiusOf(*call.view, entry.first, radius));
+                addRowAttempt(mark, *call.view, entry.first,
+                              radiusOf(*call.view, entry.first, radius));
         }
     }
 
@@ -286,7 +298,8 @@ private:
         const Point from{scale_.x(attempt.sent), 0};
         const Point to{scale_.x(endOf(call, attempt)), 0};
         if (to.x > from.x) {
-            mark.add("work-" + key, segment(from, to), stroked(Ink::request, std::min(3.0, radius)));
+            mark.add("work-" + key, segment(from, to),
+                     stroked(Ink::request, std::min(3.0, radius)));
             mark.add("attempt-" + key, Circle{from, std::min(radius, dotRadius)},
                      filled(Ink::request));
         }
@@ -310,11 +323,11 @@ private:
                    Ink::text, Anchor::start);
         lane.label("unit", "attempts", {area_.x + 8, ground - 9}, size::small, Weight::regular,
                    Ink::muted, Anchor::start);
-        Mark& mark = addMark(figure_, "crowd", Role::note, {0, ground},
-                             revealing("peak", "The tallest spike has " +
-                                                   text::count(tallest, "attempt") + '.'));
+        Mark& mark = addMark(
+            figure_, "crowd", Role::note, {0, ground},
+            revealing("peak", "The tallest spike has " + text::count(tallest, "attempt") + '.'));
         const double unitHeight =
-            (histogramHeight_ - 6) / static_cast<double>(std::max<std::size_t>(tallest, 4));
+            (histogramHeight_ - 6) / static_cast<double>(std::max<std::size_t>(tallest, 2));
         double freeFrom = 0;
         for (const auto& [bin, count] : bins) {
             const double x = scale_.left + binWidth * static_cast<double>(bin);

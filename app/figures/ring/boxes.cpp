@@ -71,7 +71,8 @@ public:
 private:
     // Long names get wider boxes, in more rows.
     double minBoxWidth() const {
-        return std::clamp(widestName(scene_, size::small) + 2 * boxSide, leastBox.width, mostBox.width);
+        return std::clamp(widestName(scene_, size::small) + 2 * boxSide, leastBox.width,
+                          mostBox.width);
     }
 
     // In as few rows as there is width for, evenly filled.
@@ -96,7 +97,8 @@ private:
     void findTile() {
         const protocol::Keys& keys = *scene_.placement().keys;
         for (protocol::KeyIndex key = 0; key < keys.size(); ++key)
-            tile_ = std::max(tile_, textWidth(scene_.label(keys.names.name(key)), size::label, Weight::semibold));
+            tile_ = std::max(tile_, textWidth(scene_.label(keys.names.name(key)), size::label,
+                                              Weight::semibold));
         tile_ = std::min(tile_ + 16, box_.width - 2 * boxSide);
     }
 
@@ -163,7 +165,8 @@ private:
                  outlined(isOwner ? Ink::lit : Ink::panel, ink, isOwner ? 3.5 : 2));
         const double room = rect.width - 2 * boxSide;
         const std::string label = scene_.label(server);
-        const double nameSize = std::clamp((room - 1) / textWidth(label, 1, Weight::bold), size::small, size::heading);
+        const double nameSize =
+            std::clamp((room - 1) / textWidth(label, 1, Weight::bold), size::small, size::heading);
         mark.write("name", scene_.names.shortened(label, room, nameSize, Weight::bold),
                    {boxSide, 20}, nameSize, Weight::bold, ink);
         mark.write("number", numberWords(scene_.after.dials.scheme, server), {boxSide, 37},
@@ -230,7 +233,8 @@ private:
                              isFound ? describeKey(scene_, key, owner_) : key + " is looked up.");
         mark.lit = true;
         mark.add("plate", Box{{0, 0, keyWidth, 28}, 6}, outlined(Ink::panel, Ink::request, 2));
-        mark.label("key", scene_.label(key), {keyWidth / 2, 14}, size::heading, Weight::bold, Ink::text);
+        mark.label("key", scene_.label(key), {keyWidth / 2, 14}, size::heading, Weight::bold,
+                   Ink::text);
         if (!sum.empty())
             mark.label("sum", sum, {keyWidth + 10, 14}, size::heading, Weight::semibold,
                        Ink::request, Anchor::start);

@@ -54,7 +54,8 @@ Part outsideLabel(const Scene& scene, std::string key, const std::string& name, 
     const Point outward = onCircle({}, 1, degrees);
     const Point edge = outward * (scene.radius + outsideGap);
     const double room = (scene.circle.width - 2 * std::abs(edge.x)) / (1 + std::abs(outward.x));
-    const std::string shown = scene.names.shortened(scene.label(name), room, nameSize, Weight::bold);
+    const std::string shown =
+        scene.names.shortened(scene.label(name), room, nameSize, Weight::bold);
     const Point middle =
         edge + Point{outward.x * textWidth(shown, nameSize, Weight::bold) / 2, outward.y * 9};
     return words(std::move(key), shown, {middle.x, baselineAt(middle.y, nameSize)}, nameSize,
@@ -81,8 +82,8 @@ void addServerNames(Mark& mark, const Scene& scene, std::vector<Sector> sectors)
         const auto [from, to] = withoutTicks(scene, sector);
         if ((to - from) / 180 * 3.14159265 * scene.radius < width + 10) continue;
         const Ink own = scene.ink(sector.server);
-        mark.label("name-" + keyOf(name, sector), scene.label(name), onCircle({}, scene.radius, (from + to) / 2),
-                   nameSize, Weight::bold,
+        mark.label("name-" + keyOf(name, sector), scene.label(name),
+                   onCircle({}, scene.radius, (from + to) / 2), nameSize, Weight::bold,
                    scene.shade(sector.server) == own ? own.on() : Ink::text);
         named[sector.server] = true;
     }

@@ -291,8 +291,8 @@ void addRoute(Figure& figure, const Scene& scene, const Rect& area) {
     Mark& mark = addMark(figure, "way", Role::note, Layer::labels, area.corner(),
                          key + (usesRing ? revealing("trace", route) : route) + '.');
     mark.lit = true;
-    mark.write("key", elided(scene.label(key), area.width, size::heading, Weight::bold), {0, 14}, size::heading,
-               Weight::bold, Ink::text);
+    mark.write("key", elided(scene.label(key), area.width, size::heading, Weight::bold), {0, 14},
+               size::heading, Weight::bold, Ink::text);
 
     const double width = area.width - indent;
     std::erase_if(lines, [&](const Line& line) { return fittedText(scene, line, width).empty(); });

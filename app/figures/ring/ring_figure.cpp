@@ -35,7 +35,11 @@ Panel ringPanel(const Scene& scene) {
         addKeys(figure, placed);
         addLookup(figure, placed);
     };
-    return {"ring", {{Dock::center, {minWidth, 2 * (minRadius + ringMargin)}, {440, 400}}}, draw};
+    // A few boxes need less room than the ring, so they are drawn larger.
+    const bool isSmall =
+        hasBoxes(scene) && scene.size() <= 4 && scene.placement().keys->size() <= mostNames;
+    const Size preferred = isSmall ? Size{460, 290} : Size{440, 400};
+    return {"ring", {{Dock::center, {minWidth, 2 * (minRadius + ringMargin)}, preferred}}, draw};
 }
 
 Diagram diagram(const Moment& moment, const ViewState& view) {
@@ -152,22 +156,23 @@ void addShareIcon(Mark& mark) {
 }
 
 Figure legend(Size room) {
-    return legendOf("consistent hashing",
-                    {{"",
-                      {
-                          {"Arcs", "belong to the server whose point ends them", addArcsIcon},
-                          {"Points", "a server's places on the ring", addPointsIcon},
-                          {"Keys", "at their hashes, in their owners' colors", addSomeKeys},
-                          {"Many keys", "how many are where, and how many moved", addDensityIcon},
-                          {"Moved key", "got a new owner in this step", addMovedKey},
-                          {"Moved arc", "got a new owner in this step", addMovedArc},
-                          {"Box", "a server with its keys, where there is no ring", addBoxIcon},
-                          {"Lookup", "from the key clockwise to the next point", addWalkIcon},
-                          {"Replicas", "1 is the owner; a cross is a skipped point", addHoldersIcon},
-                          {"Share", "a server's keys, and what would be fair", addShareIcon},
-                          {"Gained, lost", "keys that arrived, by source, and that left", addGainIcon},
-                      }}},
-                    room, {.mostColumns = 2});
+    return legendOf(
+        "consistent hashing",
+        {{"",
+          {
+              {"Arcs", "belong to the server whose point ends them", addArcsIcon},
+              {"Points", "a server's places on the ring", addPointsIcon},
+              {"Keys", "at their hashes, in their owners' colors", addSomeKeys},
+              {"Many keys", "how many are where, and how many moved", addDensityIcon},
+              {"Moved key", "got a new owner in this step", addMovedKey},
+              {"Moved arc", "got a new owner in this step", addMovedArc},
+              {"Box", "a server with its keys, where there is no ring", addBoxIcon},
+              {"Lookup", "from the key clockwise to the next point", addWalkIcon},
+              {"Replicas", "1 is the owner; a cross is a skipped point", addHoldersIcon},
+              {"Share", "a server's keys, and what would be fair", addShareIcon},
+              {"Gained, lost", "keys that arrived, by source, and that left", addGainIcon},
+          }}},
+        room, {.mostColumns = 2});
 }
 
 }  // namespace

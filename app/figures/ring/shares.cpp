@@ -76,7 +76,8 @@ double minCellWidth(const Scene& scene) {
     for (std::size_t i = 0; i < scene.size(); ++i)
         value = std::max(value,
                          textWidth(shortLoadText(scene, static_cast<ServerIndex>(i)), size::small));
-    return std::max(minPanelWidth, std::min(widestName(scene, size::body), maxNameWidth) + 8 + value);
+    return std::max(minPanelWidth,
+                    std::min(widestName(scene, size::body), maxNameWidth) + 8 + value);
 }
 
 class Shares {
@@ -218,7 +219,8 @@ private:
             used += 2 * badgeRadius + 4;
         }
         mark.write("keys", valueText(server, width - used), {width, 0}, size::small,
-                   Weight::regular, Ink::text, Anchor::end).reveals = "keys.SERVER";
+                   Weight::regular, Ink::text, Anchor::end)
+            .reveals = "keys.SERVER";
         const double load = placement.loads[server];
         addBar(mark, {load / keys_, most_, fairShare(server), ink}, width);
         if (const auto loss = lossOf(server)) {
