@@ -4,6 +4,7 @@ scenarios:
     description: Some attempts fail, and the clients retry with exponential backoff.
     script: |
       topic retry
+      label dependency Service
       arrivals 2
       service 200 ms
       errors 40 %
@@ -11,6 +12,7 @@ scenarios:
     description: The service is down, so one client doubles its wait after every attempt.
     script: |
       topic retry
+      label dependency Service
       base 200 ms
       attempts 5
       down
@@ -19,6 +21,7 @@ scenarios:
     description: Twelve clients fail together and retry together. Turn on jitter and call again.
     script: |
       topic retry
+      label dependency Service
       clients 12
       base 400 ms
       attempts 4
@@ -28,6 +31,7 @@ scenarios:
     description: After a short pause, retries keep the service overloaded. Try a retry budget.
     script: |
       topic retry
+      label dependency Service
       arrivals 35
       service 20 ms
       timeout 500 ms

@@ -37,10 +37,7 @@ std::string wordsOf(const Mark& mark) {
 void expectInside(const Figure& figure, const std::string& what) {
     const drawing::Rect page{-0.5, -0.5, figure.size.width + 1, figure.size.height + 1};
     for (const Mark& mark : figure.marks) {
-        drawing::Rect rect;
-        for (const drawing::Part& part : mark.parts)
-            rect = drawing::united(rect, drawing::boundsOf(part));
-        EXPECT_TRUE(contains(page, drawing::moved(rect, mark.place)))
+        EXPECT_TRUE(contains(page, drawing::boundsOf(drawing::at(mark, figure.time))))
             << mark.id.key() << " leaves the picture: " << what;
     }
 }

@@ -55,12 +55,13 @@ public:
           failing_(failingHosts(scene.moment)),
           latest_(latestCall(scene.moment)),
           rows_(hostRows(world_)) {
-        const double height =
-            std::min(area.height - reasonHeight - reasonGap, rows_ > 1 ? 300.0 : 200.0);
+        const double maxRadius = std::clamp(area.width / 11, minNodeRadius, 58.0);
+        const double maxHeight =
+            rows_ > 1 ? 300 : std::max(2 * maxRadius, hostWidth(scene)) + notesHeight + 14;
+        const double height = std::min(area.height - reasonHeight - reasonGap, maxHeight);
         nodes_ = {area.x, area.y + (area.height - height - reasonHeight - reasonGap) / 2,
                   area.width, height};
-        radius_ =
-            std::max(minNodeRadius, std::min({(height - notesHeight) / 2, area.width / 11, 58.0}));
+        radius_ = std::clamp((height - notesHeight) / 2, minNodeRadius, maxRadius);
         y_ = rows_ > 1 ? nodes_.center().y : nodes_.y + (height - notesHeight) / 2;
         const double inset = std::clamp((area.width - 440) / 8, 0.0, 40.0);
         callerX_ = area.x + inset + radius_;
@@ -90,7 +91,8 @@ public:
         if (!scene_.many())
             addEdge(figure_, {"reason", "tether"},
                     {{gate_.center().x, gate_.bottom()}, {gate_.center().x, card.y}},
-                    stroked(Ink::muted, 1.4, Dash::dotted));
+                    stroked(Ink::muted, 1.4, Dash::dotted))
+                .reveals = "state";
         addReason(figure_, scene_, card);
     }
 
@@ -226,6 +228,8 @@ private:
         mark.add("out", segment({half + 4, 3}, {gate_.width / 2, 0}), stroked(ink, 2));
         addSwitch(mark, state, {0, 3}, 2 * half);
         concealState(mark, "state");
+        mark.label("unknown", "?", {0, 6}, size::title, Weight::bold, Ink::muted).standsInFor =
+            "state";
     }
 
     void addHostGate(std::size_t row) {
@@ -239,8 +243,9 @@ private:
                                     revealing("state.BREAKER", " is " + status) + '.');
         mark.lit = scene_.before.guards[row].breaker.state != state;
         if (isTall) mark.label("name", "Breaker", {0, -8}, size::label, Weight::bold, Ink::text);
-        mark.label("state", status, {0, isTall ? 9.0 : 0.0}, size::small, Weight::semibold,
-                   inkOf(state));
+        const bool hasRoom = !isTall && gate_.width >= 108;
+        mark.label("state", hasRoom ? "breaker " + status : status, {0, isTall ? 9.0 : 0.0},
+                   size::small, Weight::semibold, inkOf(state));
         concealState(mark, "state.BREAKER");
     }
 
@@ -267,7 +272,7 @@ private:
             mark.add("dot-" + std::to_string(i), Circle{center, 0.36 * pitch},
                      outlined(isOpenLike(state) ? Ink::panel : ink, ink, 1.4));
         }
-        double y = radius_ + 10;
+        double y = radius_ + 17;
         for (const State state : {State::closed, State::halfOpen, State::open}) {
             const auto count = std::count_if(
                 world_.guards.begin(), world_.guards.end(),
@@ -275,7 +280,7 @@ private:
             if (count == 0) continue;
             mark.label(core::stateText(state), fmt::format("{} {}", count, core::stateText(state)),
                        {0, y}, size::small, Weight::semibold, inkOf(state));
-            y += 14;
+            y += 13;
         }
         concealState(mark, "state.BREAKER");
     }

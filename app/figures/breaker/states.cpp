@@ -298,7 +298,7 @@ private:
                 if (breaker.openedAt == core::never) return "no wait recorded";
                 if (scene_.after.cluster.now >= core::waitEnds(breaker, scene_.after.rules))
                     return revealing("until", "wait is over");
-                return "calls rejected";
+                return "rejecting";
             case State::forcedOpen: return "until it is reset";
             case State::disabled: return "counts nothing";
         }

@@ -374,7 +374,8 @@ private:
         if (notes.size() < 3 && settings_.layers == 1 && !settings_.arrivals)
             notes.insert(
                 notes.begin() + 1,
-                {"policy", "up to " + text::count(settings_.attempts, "attempt") + " per call"});
+                {"policy", "up to " + text::count(settings_.attempts, "attempt") + " per call",
+                 "attempts"});
         return notes;
     }
 
