@@ -207,7 +207,9 @@ private:
         const unsigned holder = holderNumber(server);
         mark.lit = holder != 0 || was == protocol::noServer ||
                    scene_.before.placement->loads[was] != placement.loads[server];
-        if (mark.lit) mark.add("halo", Box{{-6, -14, width + 12, rowLeast}, 6}, filled(Ink::lit));
+        // Every row has this background, so that a highlight surrounds the whole row.
+        mark.add("halo", Box{{-6, -14, width + 12, rowLeast}, 6},
+                 filled(mark.lit ? Ink::lit : Ink::ground));
         const Ink ink = scene_.ink(server);
         const double nameRoom = width - textWidth(shortLoadText(scene_, server), size::small) - 7;
         const std::string name =
