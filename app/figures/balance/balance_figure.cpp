@@ -1,118 +1,86 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The picture of a balancer: requests come from the left, the balancer picks, and each server has
-// a lane with what the policy saw of it, what it has in hand, and what became of the rest.
+// The load balancer's diagram: clients, the load balancer with the reason for its pick, and the
+// servers with their connections and requests.
 #include <algorithm>
-#include <cmath>
 
 #include "figures/balance/scene.h"
 #include "figures/legend.h"
+#include "figures/packets.h"
 
 namespace lockstep::figures::balance {
 namespace {
 
-constexpr double headingHeight = 18;
-constexpr double footerHeight = 14;  // for a note below the lanes
-constexpr double minLane = 22;
-constexpr double maxLane = 116;
-constexpr Size balancerSize{92, 76};
-constexpr double clientsHeight = 68;  // above the balancer
-constexpr double minFanWidth = 22;    // of the links from the balancer to the lanes
-constexpr double minBoxWidth = 80;
-constexpr double minDotsWidth = 68;
-constexpr double columnGap = 8;
-constexpr Size spreadSize{200, 110};
+constexpr std::size_t maxServerRows = 16;
+constexpr double minServerRow = 24;
+constexpr double maxServerRow = 170;
+constexpr double cardTail = 16;       // from the card to the load balancer
+constexpr double ratePillSpace = 18;  // below the clients
+constexpr double clientsInset = 46;
+constexpr double tileHeadingHeight = 18;
 
-// Turns and counts are short; other policies compare more.
-double minScoreWidth(const core::Settings& settings) {
-    using core::Policy;
-    if (settings.policy == Policy::smoothWeightedRoundRobin) return 128;
-    const bool isShort =
-        settings.policy == Policy::random || settings.policy == Policy::roundRobin ||
-        settings.policy == Policy::leastConnections || settings.policy == Policy::twoChoices;
-    return isShort && !settings.slowStart ? 80 : 104;
+void addLeftColumn(Figure& figure, Scene& scene, const Rect& area) {
+    const double width = std::clamp(area.width * 0.35, 150.0, 280.0);
+    const double radius = std::clamp(std::min(width * 0.18, area.height * 0.11), 29.0, 44.0);
+    const double below = cardTail + 2 * radius + ratePillSpace;
+    const Size available{width, area.height - below};
+    const double cardHeight = decisionCardSize(scene, available).height;
+    const double cardY = area.y + (available.height - cardHeight) * 0.3;
+    const double y = cardY + cardHeight + cardTail + radius;
+    scene.balancer = {{area.x + width - radius * 0.6, y}, radius, {}};
+    scene.clients = {{area.x + clientsInset, y}, radius * 0.85, {}};
+    addDecisionCard(figure, scene, {area.x, cardY}, available);
+    addClientsAndBalancer(figure, scene);
 }
 
-double minWidth(const core::Settings& settings) {
-    return balancerSize.width + minFanWidth + minScoreWidth(settings) + minBoxWidth + minDotsWidth +
-           2 * columnGap;
-}
-
-// Spare width goes to the shares, then to the counts, and the rest to the links and the requests.
-Columns columnsIn(const Rect& area, const core::Settings& settings) {
-    double spare = area.width - minWidth(settings);
-    const bool hasCounts = spare >= 400;
-    Columns c;
-    c.countWidth = hasCounts ? 50 : 0;
-    c.shareWidth = hasCounts ? 140 : spare >= 150 ? 112 : 0;
-    c.counts = hasCounts ? area.right() - 3 * c.countWidth : 0;
-    c.share = area.right() - 3 * c.countWidth - c.shareWidth;
-    const double dotsEnd = c.share - (c.shareWidth > 0 ? columnGap : 0);
-    spare -= area.right() - dotsEnd;
-    c.score = area.x + balancerSize.width + minFanWidth + spare * 0.35;
-    c.scoreWidth = minScoreWidth(settings) + std::min(spare * 0.12, 24.0);
-    c.box = c.score + c.scoreWidth + columnGap;
-    c.boxWidth = minBoxWidth + std::min(spare * 0.04, 8.0);
-    c.dots = c.box + c.boxWidth + columnGap;
-    c.dotsWidth = dotsEnd - c.dots;
-    return c;
-}
-
-void placeBalancer(Scene& scene, const Rect& area, double middle) {
-    const double top = std::max(area.y + clientsHeight, middle - balancerSize.height / 2);
-    scene.box = {area.x, top, balancerSize.width, balancerSize.height};
-}
-
-// Each server has a lane if there is room, and a tile otherwise.
-void addServers(Figure& figure, Scene scene, const Rect& area) {
+void addGraph(Figure& figure, Scene scene, const Rect& area) {
+    addLeftColumn(figure, scene, area);
+    const double rim = scene.balancer.center.x + scene.balancer.radius;
+    const double rest = area.right() - rim;
     const auto count = static_cast<double>(scene.size());
-    scene.servers = {area.x, area.y + headingHeight, area.width,
-                     area.height - headingHeight - footerHeight};
-    scene.bottom = area.bottom();
-    if (scene.servers.height >= minLane * count) {
-        scene.lane = std::min(maxLane, std::floor(scene.servers.height / count));
-        scene.servers.y += std::floor((scene.servers.height - scene.lane * count) * 0.4);
-        scene.columns = columnsIn(area, scene.after.settings);
-        placeBalancer(scene, area, scene.servers.y + scene.lane * count / 2);
-        addBalancer(figure, scene);
-        addLanes(figure, scene);
-        addScores(figure, scene);
-        addUsers(figure, scene);
+    if (scene.size() <= maxServerRows && area.height >= minServerRow * count) {
+        const double left = rim + rest * (rest > 400 ? 0.36 : 0.2);
+        scene.rowHeight = std::min(maxServerRow, area.height / count);
+        const double height = scene.rowHeight * count;
+        scene.servers = {left, area.center().y - height / 2, area.right() - left, height};
+        scene.serverRadius =
+            std::min({scene.rowHeight / 2 - 1, std::max(24.0, scene.servers.width * 0.135), 42.0});
+        addServerRows(figure, scene);
     } else {
-        const double spreadTop = clientsHeight + balancerSize.height + 28;
-        const bool hasSpread =
-            area.width >= 3 * spreadSize.width && area.height >= spreadTop + spreadSize.height;
-        const double left = (hasSpread ? spreadSize.width : balancerSize.width) + 30;
-        scene.servers.x += left;
-        scene.servers.width -= left + rowNameWidth;
+        const double left = rim + rest * 0.06;
+        scene.servers = {left, area.y + tileHeadingHeight, area.right() - left,
+                         area.height - tileHeadingHeight};
         placeField(scene);
-        placeBalancer(scene, area, hasSpread ? area.y : scene.servers.center().y);
-        addBalancer(figure, scene);
+        if (scene.hasCells()) {
+            scene.servers = {left, area.y + tileHeadingHeight, area.right() - left - rowNameWidth,
+                             area.height - tileHeadingHeight};
+            placeField(scene);
+        }
         addField(figure, scene);
-        if (hasSpread)
-            addSpread(figure, scene,
-                      {area.x, area.y + spreadTop, spreadSize.width, area.height - spreadTop});
     }
-    addRequests(figure, scene);
-}
-
-Panel serversPanel(const Scene& scene) {
-    // Up to twelve servers always get lanes, and up to five get lanes with two lines of text.
-    const auto count = static_cast<double>(std::min<std::size_t>(scene.size(), 12));
-    const double height = headingHeight + footerHeight + std::max(180.0, minLane * count);
-    return {"servers",
-            {{Dock::center, {minWidth(scene.after.settings), height}, {860, 400}}},
-            [scene](Figure& figure, const Rect& area) { addServers(figure, scene, area); }};
+    addTraffic(figure, scene);
 }
 
 Diagram diagram(const Moment& moment, const ViewState&) {
     const Scene scene(moment);
-    Diagram result{"No request has arrived yet.",
-                   "A load balancer that uses " + policyName(scene.after.settings.policy) +
-                       ", with " + text::count(scene.size(), "server") + " and " +
-                       text::count(scene.after.open, "open request") + '.',
-                   {serversPanel(scene)}};
+    // Up to twelve servers always get rows.
+    const auto rows = static_cast<double>(std::min<std::size_t>(scene.size(), 12));
+    Diagram result{
+        "No request has arrived yet.",
+        "A load balancer in front of " + text::count(scene.size(), "server") +
+            ". Algorithm: " + policyName(scene.after.settings.policy) + '.',
+        {{"servers",
+          {{Dock::center, {372, std::max(270.0, minServerRow * rows)}, {712, 400}}},
+          [scene](Figure& figure, const Rect& area) { addGraph(figure, scene, area); }}}};
     if (auto lookup = lookupPanel(scene)) result.panels.push_back(std::move(*lookup));
     result.panels.push_back(picksPanel(scene));
+    result.panels.push_back(totalsPanel(scene));
+    if (scene.size() > maxServerRows) {
+        result.panels.push_back(
+            {"spread",
+             {{Dock::right, {200, 110}}},
+             [scene](Figure& figure, const Rect& area) { addSpread(figure, scene, area); },
+             PanelKind::optional});
+    }
     return result;
 }
 
@@ -137,22 +105,36 @@ void emblem(Mark& mark) {
 }
 
 Figure legend(Size room) {
-    return legendOfCells(
-        {{"✓ 3 open", Ink::text, Ink::accent, "The pick", "who was picked, and why"},
-         {"2 open", Ink::muted, Ink::none, "A score", "what the policy saw at another server"},
-         {"12", Ink::request.on(), Ink::request, "A request",
-          "at work; the larger, the more work, and its ring shows how much is left"},
-         {"13", Ink::request, Ink::none, "Hollow", "waiting in a queue, or next to come"},
-         {"✓", Ink::yes, Ink::yes, "Done", "on its way back, which takes no time in the run"},
-         {"✕", Ink::no, Ink::no, "Lost", "failed, timed out, dropped or rejected"},
-         {"▬▬│", Ink::text, Ink::none, "Share", "of the picks; the line is its share by weight"},
-         {"a", Ink::text, Ink::series(0), "A server", "looks the same in lane, strip and chart"},
-         {"5", Ink::text, Ink::none, "People",
-          "each waits for an answer of the server in whose ink they are; solid: for long"},
-         {"▪ 9", Ink::request.on(), Ink::request, "A cell",
-          "one of very many servers; the darker, the more requests"},
-         {"× failed", Ink::no, Ink::none, "Dashed", "broken, or it gets no requests, and why"},
-         {"┈┈", Ink::muted, Ink::none, "Dotted link", "the balancer does not pick this server"}},
+    const auto request = [](bool isServed) {
+        return [=](Mark& mark) {
+            mark.add("body", Circle{{}, 12},
+                     outlined(isServed ? Ink::request : Ink::panel, Ink::request, 1.6));
+            mark.label("number", "7", {}, size::label, Weight::semibold,
+                       isServed ? Ink::request.on() : Ink::request);
+        };
+    };
+    const auto link = [](Ink ink, Dash dash) {
+        return [=](Mark& mark) {
+            mark.add("line", segment({-36, 0}, {36, 0}), stroked(ink, 1.8, dash));
+        };
+    };
+    const auto packet = [](PacketLook look) { return packetIcon(look, inkOfPacket(look)); };
+    const auto cell = [](Mark& mark) {
+        mark.add("cell", Box{around({}, {18, 18}), 0}, filled(Ink::request));
+    };
+    return legendOf(
+        "Load balancing",
+        {{"LINKS",
+          {{"Connection", "one line for each open request", link(Ink::follower, Dash::solid)},
+           {"No connection", "the server has no open request", link(Ink::line, Dash::dashed)},
+           {"Skipped", "the load balancer does not pick it", link(Ink::no, Dash::dotted)},
+           {"Request", "on its way to a server", packet(PacketLook::request)},
+           {"Response", "the request succeeded", packet(PacketLook::yes)},
+           {"Error", "failed, timed out, or dropped", packet(PacketLook::no)}}},
+         {"SERVERS",
+          {{"In service", "its ring shows the remaining work", request(true)},
+           {"Waiting", "in the server's queue", request(false)},
+           {"One of many servers", "darker means more open requests", cell}}}},
         room);
 }
 
@@ -183,7 +165,9 @@ void addTo(FigureCatalog& catalog) {
                             "arrivals 12\n"
                             "service 50..250 ms\n"
                             "\n"
-                            "slow b x4\n"});
+                            "slow b x4\n",
+                 .stateFacts = {"active.SERVER", "queue.SERVER", "current.SERVER", "weight.SERVER",
+                                "speed.SERVER", "health.SERVER", "state.SERVER"}});
 }
 
 }  // namespace lockstep::figures::balance

@@ -51,14 +51,13 @@ void addHeading(Figure& figure, const Scene& scene) {
               : "Each tile is a server. It fills up with the requests that the server has open.";
     const std::string count = std::to_string(scene.size()) + " SERVERS";
     const double width = scene.tileWide * static_cast<double>(scene.across);
-    const std::string full = std::to_string(Shade(scene.after).full()) + "+ OPEN";
-    const std::string longer = cells ? " · EACH CELL IS ONE, ITS SHADE SHOWS OPEN REQUESTS"
-                                     : " · FILLED BY OPEN REQUESTS · FULL: " + full;
-    const std::string shorter = cells ? " · SHADE: OPEN REQUESTS" : " · FULL: " + full;
+    const std::string full = std::to_string(Shade(scene.after).full());
+    const std::string longer = cells ? " · DARKER MEANS MORE OPEN REQUESTS"
+                                     : " · OPEN REQUESTS (A FULL BAR IS " + full + ')';
+    const std::string shorter = " · OPEN REQUESTS";
     for (const std::string& more : {longer, shorter, std::string()}) {
         Part title = heading("title", count + more, {});
-        const double ramp = cells && !more.empty() ? 210 : 0;
-        const bool fits = textWidth(std::get<Text>(title.shape)) + ramp <= width;
+        const bool fits = textWidth(std::get<Text>(title.shape)) <= width;
         if (!more.empty() && !fits) continue;
         mark.add(std::move(title));
         break;
@@ -93,6 +92,12 @@ void placeField(Scene& scene) {
 
 void addField(Figure& figure, const Scene& scene) {
     addHeading(figure, scene);
+    if (!scene.picks.empty()) {
+        // The link lies on top of the tiles, where it can be seen.
+        addEdge(figure, {"link", "the pick"}, scene.routeTo(scene.picks.back().server),
+                stroked(Ink::request, 1.6))
+            .layer = Layer::packets;
+    }
     scene.hasCells() ? addShades(figure, scene) : addTiles(figure, scene);
 }
 
@@ -100,30 +105,30 @@ namespace {
 
 // Below the name.
 constexpr double head = 18;
-constexpr double leastForCount = 58;
 
 void addWords(Mark& mark, const Scene& scene, ServerId id, double width) {
-    const core::Server& server = scene.after.server(id);
-    const bool counts = width >= leastForCount;
-    const std::string open = counts ? std::to_string(server.conns) : "";
-    const double room = width - 8 - (counts ? textWidth(open, size::small) + 4 : 0);
-    const double x = counts ? 4 : width / 2;
-    mark.write("name", scene.names.shortened(scene.name(id), room, size::small, Weight::semibold),
-               {x, 13}, size::small, Weight::semibold, Ink::text,
-               counts ? Anchor::start : Anchor::middle);
-    if (counts)
-        mark.write("count", open, {width - 4, 13}, size::small, Weight::regular, Ink::muted,
-                   Anchor::end);
+    mark.write("name",
+               scene.names.shortened(scene.label(id), width - 6, size::small, Weight::semibold),
+               {width / 2, 13}, size::small, Weight::semibold, Ink::text, Anchor::middle);
 }
 
-// Over the gauge what is the matter with a server that works, such as its being slow.
+// The server's condition and its open requests, on top of the bar.
 void addState(Mark& mark, const Scene& scene, ServerId id, const Rect& gauge) {
-    const std::string state = stateWord(scene.after, id);
-    const double width = textWidth(state, size::small, Weight::semibold) + 8;
-    if (state.empty() || width > gauge.width || gauge.height < 18) return;
-    const Rect plate = around(gauge.center(), {width, 16});
-    mark.add("state-plate", Box{plate, 3}, outlined(Ink::panel, Ink::candidate, 1));
-    mark.label("state", state, plate.center(), size::small, Weight::semibold, Ink::candidate);
+    constexpr double plateHeight = 16;
+    double y = gauge.bottom() - plateHeight / 2 - 2;
+    const auto add = [&](const std::string& key, const Phrase& text, Ink ink) {
+        const double width = textWidth(text.text, size::small, Weight::semibold) + 6;
+        if (text.empty() || width > gauge.width || y - plateHeight / 2 < gauge.y) return;
+        const Point center{gauge.center().x, y};
+        const std::string_view fact = text.spoilers.front().fact;
+        mark.add(key + "-plate", Box{around(center, {width, plateHeight}), 3}, filled(Ink::panel))
+            .reveals = fact;
+        mark.label(key, text, center, size::small, Weight::semibold, ink);
+        y -= plateHeight + 2;
+    };
+    if (const std::uint32_t open = scene.after.server(id).conns; open > 0)
+        add("count", revealing("active.SERVER", std::to_string(open) + " open"), Ink::text);
+    add("state", conditionOf(scene.after, id), Ink::candidate);
 }
 
 Mark tileMark(const Scene& scene, ServerId id, const Shade& shade) {
@@ -166,7 +171,7 @@ namespace {
 // A thousand of these are written in each step.
 std::string shortly(const Scene& scene, ServerId id) {
     const core::Server& server = scene.after.server(id);
-    std::string text = scene.name(id);
+    std::string text = scene.label(id);
     const auto add = [&](const char* before, std::uint64_t number, const char* after) {
         text += before;
         text += std::to_string(number);
@@ -210,7 +215,7 @@ void addRowNames(Figure& figure, const Scene& scene) {
         const std::size_t end = std::min(scene.size(), (row + 1) * scene.across);
         mark.label(
             "row-" + std::to_string(row),
-            scene.names.shortened(scene.name(serverAt(end - 1)), rowNameWidth - 6, size::small),
+            scene.names.shortened(scene.label(serverAt(end - 1)), rowNameWidth - 6, size::small),
             {scene.tileWide * static_cast<double>(scene.across) + 4,
              scene.tile * (static_cast<double>(row) + 0.5) - 1},
             size::small, Weight::regular, Ink::muted, Anchor::start);
@@ -228,14 +233,14 @@ void addPicked(Figure& figure, const Scene& scene) {
     ring.lit = true;
     ring.add("ring", Box{grown({0, 0, rect.width, rect.height}, 2), 2}, stroked(Ink::accent, 2.5));
     const std::string text =
-        scene.name(id) + " · " + std::to_string(scene.after.server(id).conns) + " open";
+        scene.label(id) + ": " + std::to_string(scene.after.server(id).conns) + " open";
     const double width = textWidth(text, size::label, Weight::semibold) + 14;
     const double right = scene.servers.x + scene.tileWide * static_cast<double>(scene.across);
     const bool above = rect.y - 28 > scene.servers.y;
     Mark& name = addMark(figure, "picked-name", Role::note, Layer::front,
                          {std::max(scene.servers.x, std::min(rect.x - width / 2, right - width)),
                           above ? rect.y - 28 : rect.bottom() + 6},
-                         scene.name(id) + " was picked.");
+                         scene.label(id) + " was picked.");
     name.of = {"server", scene.name(id)};
     name.lit = true;
     name.add("plate", Box{{0, 0, width, 22}, 5}, outlined(Ink::panel, Ink::accent, 1.5));

@@ -3,6 +3,8 @@
 // steps just before.
 #include "figures/balance/scene.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <set>
 
@@ -109,10 +111,6 @@ bool Scene::usable(const core::World& world, ServerId id) const {
     return !world.server(id).down && (all || core::healthy(world, id));
 }
 
-double Scene::middle(ServerId id) const {
-    return servers.y + lane * (static_cast<double>(id.index) + 0.5);
-}
-
 Rect Scene::tileOf(ServerId id) const {
     const std::size_t row = id.index / across;
     const std::size_t column = id.index % across;
@@ -120,69 +118,71 @@ Rect Scene::tileOf(ServerId id) const {
             servers.y + tile * static_cast<double>(row), tileWide - 2, tile - 2};
 }
 
-Rect Scene::boxOf(ServerId id) const {
-    if (lane == 0) return tileOf(id);
-    const double height = std::min(std::max(50.0, lane * 0.56), lane - 4);
-    return {columns.box, middle(id) - height / 2, columns.boxWidth, height};
+Point Scene::centerOf(ServerId id) const {
+    if (!hasRows()) return tileOf(id).center();
+    return {servers.x + serverRadius, servers.y + rowHeight * (id.index + 0.5)};
 }
 
-Point Scene::entry(ServerId id) const {
-    if (lane == 0) return {tileOf(id).x - 2, tileOf(id).center().y};
-    return {columns.score - 2, middle(id)};
+Flight Scene::routeTo(ServerId id) const {
+    return routeBetween(balancer, {centerOf(id), serverRadius, {}});
+}
+
+Point pointAtX(const Flight& route, double x) {
+    const double share = (x - route.from.x) / std::max(1.0, route.to.x - route.from.x);
+    return between(route.from, route.to, std::clamp(share, 0.0, 1.0));
 }
 
 std::string policyName(core::Policy policy) {
     switch (policy) {
-        case core::Policy::random: return "random";
-        case core::Policy::roundRobin: return "round robin";
-        case core::Policy::weightedRoundRobin: return "weighted round robin";
-        case core::Policy::smoothWeightedRoundRobin: return "smooth weighted round robin";
-        case core::Policy::dynamicWeightedRoundRobin: return "dynamic weighted round robin";
-        case core::Policy::leastConnections: return "least connections";
-        case core::Policy::weightedLeastConnections: return "weighted least connections";
-        case core::Policy::twoChoices: return "two choices";
-        case core::Policy::ewma: return "peak EWMA";
-        case core::Policy::sourceHash: return "source hash";
-        case core::Policy::ringHash: return "ring hash";
-        case core::Policy::boundedHash: return "bounded-load hash";
+        case core::Policy::random: return "Random";
+        case core::Policy::roundRobin: return "Round robin";
+        case core::Policy::weightedRoundRobin: return "Weighted round robin";
+        case core::Policy::smoothWeightedRoundRobin: return "Smooth weighted round robin";
+        case core::Policy::dynamicWeightedRoundRobin: return "Dynamic weighted round robin";
+        case core::Policy::leastConnections: return "Least connections";
+        case core::Policy::weightedLeastConnections: return "Weighted least connections";
+        case core::Policy::twoChoices: return "Power of two choices";
+        case core::Policy::ewma: return "Peak EWMA";
+        case core::Policy::sourceHash: return "Source hash";
+        case core::Policy::ringHash: return "Ring hash";
+        case core::Policy::boundedHash: return "Bounded-load hash";
         case core::Policy::maglev: return "Maglev";
     }
     return {};
 }
 
-// What is the matter with a server, or how it differs from others; empty if nothing.
-std::string stateWord(const core::World& world, ServerId id) {
+Phrase conditionOf(const core::World& world, ServerId id) {
     const core::Server& server = world.server(id);
-    if (!world.up(id)) return "crashed";
-    if (server.hangs) return "hangs";
-    if (server.down) return "taken out";
-    if (server.checkedDown) return "checks fail";
-    if (server.ejected) return "ejected";
-    if (!core::healthy(world, id)) return "failed";
-    const auto slow = world.cluster.machine(id).slow;
-    if (slow > 1) return "slow ×" + std::to_string(slow);
-    const std::int64_t warmth = core::warmth(world, id);
-    if (warmth < 1000) return "warm " + std::to_string(warmth / 10) + " %";
-    const std::string speed = "×" + std::to_string(server.speed);
-    if (server.weight == 1) return server.speed == 1 ? "" : "fast " + speed;
-    const bool lessened = server.effectiveWeight != server.weight;
-    const std::string weight = "weight " +
-                               (lessened ? std::to_string(server.effectiveWeight) + " of " : "") +
-                               std::to_string(server.weight);
-    return server.speed == 1 ? weight : weight + " · " + speed;
+    if (!world.up(id)) return revealing("state.SERVER", "crashed");
+    if (server.hangs) return revealing("state.SERVER", "hung");
+    if (const auto slow = world.cluster.machine(id).slow; slow > 1)
+        return revealing("mean.SERVER", "slow ×" + std::to_string(slow));
+    if (server.speed > 1) return revealing("speed.SERVER", "fast ×" + std::to_string(server.speed));
+    if (server.weight == 1) return {};
+    return revealing("weight.SERVER", "weight " + std::to_string(server.weight));
 }
 
-std::string describe(const core::World& world, ServerId id) {
+std::string exclusionOf(const core::World& world, ServerId id) {
     const core::Server& server = world.server(id);
-    const std::string state = stateWord(world, id);
-    std::string text = world.setup->name(id) + (state.empty() ? "" : ", " + state) + ": " +
-                       std::to_string(server.conns) + " open";
-    if (server.waiting > 0) text += ", " + std::to_string(server.waiting) + " of them waiting";
-    text += "; picked " + text::count(server.picks, "time") + ", " +
-            percentOf(server.picks, world.picked) + " of all";
-    text += "; " + std::to_string(server.finished) + " done, " + std::to_string(server.failed) +
-            " failed, " + std::to_string(server.dropped) + " dropped";
-    return text + '.';
+    if (server.down) return "removed";
+    if (server.checkedDown) return "failed checks";
+    if (server.ejected) return "ejected";
+    return core::healthy(world, id) ? "" : "marked down";
+}
+
+Phrase describe(const core::World& world, ServerId id) {
+    const core::Server& server = world.server(id);
+    Phrase sentence = "Server " + world.setup->label(id) + '.';
+    if (const Phrase condition = conditionOf(world, id); !condition.empty())
+        sentence += revealing(condition.spoilers.front().fact, " State: " + condition.text + '.');
+    if (const std::string exclusion = exclusionOf(world, id); !exclusion.empty())
+        sentence += revealing("health.SERVER", " Health: " + exclusion + '.');
+    return sentence +
+           revealing("active.SERVER", ' ' + text::count(server.conns, "open request") + '.') +
+           revealing("queue.SERVER", fmt::format(" {} waiting.", server.waiting)) +
+           revealing("picks.SERVER",
+                     fmt::format(" Received {}: {} finished, {} failed, {} dropped.", server.picks,
+                                 server.finished, server.failed, server.dropped));
 }
 
 // Three digits are enough to see.

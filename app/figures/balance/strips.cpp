@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Below the servers: the sums and the picks so far; and of a policy that hashes how it found the
-// server: the places behind the hash on the ring, or the entries around the one it points at.
+// The panels below the graph: recent picks, totals, and the part of the ring or of Maglev's table
+// that led to the server.
 #include <algorithm>
 
 #include "balance/hashing.h"
@@ -13,31 +13,42 @@ namespace {
 constexpr double leastWidth = 32;
 constexpr Size stripSize{340, 68};
 
-// The most important first, because a narrow panel leaves out the rest.
-std::vector<std::string> totalsOf(const core::World& world) {
-    std::vector<std::string> totals{text::count(world.asked, "request"),
-                                    std::to_string(world.open) + " open",
-                                    std::to_string(world.finished) + " done"};
-    if (world.failed > 0) totals.push_back(std::to_string(world.failed) + " failed");
-    if (world.rejected > 0) totals.push_back(std::to_string(world.rejected) + " rejected");
-    for (const int percent : {50, 95, 99}) {
+void addTotals(Figure& figure, const core::World& world, const Rect& area) {
+    constexpr double gap = 18;
+    double x = area.x;
+    // The most important come first, because a narrow panel leaves out the rest.
+    const auto add = [&](const char* fact, const std::string& title, const std::string& value) {
+        const double titleWidth = textWidth(title + ": ", size::label);
+        const double width = titleWidth + textWidth(value, size::label, Weight::bold);
+        if (x + width > area.right()) return;
+        Mark& mark = addMark(figure, {"total", fact}, Role::note, {x, area.center().y},
+                             title + ": " + revealing(fact, value, "hidden") + '.');
+        mark.label("title", title + ':', {}, size::label, Weight::regular, Ink::muted,
+                   Anchor::start);
+        mark.label("value", revealing(fact, value, "?"), {titleWidth, 0}, size::label, Weight::bold,
+                   Ink::text, Anchor::start);
+        x += width + gap;
+    };
+    add("requests", "Total requests", std::to_string(world.asked));
+    add("failed", "Failed", std::to_string(world.failed));
+    if (world.rejected > 0) add("rejected", "Rejected", std::to_string(world.rejected));
+    for (const auto& [fact, percent] : {std::pair("p50", 50), {"p99", 99}, {"p95", 95}}) {
         const auto time = world.latencies.percentile(percent);
         if (time && time->count() > 0)
-            totals.push_back('p' + std::to_string(percent) + ' ' + shortDuration(*time));
+            add(fact, std::string(fact) + " latency", shortDuration(*time));
     }
-    return totals;
 }
 
 // Wide enough for the longest name and the last number.
 double pickWidth(const Scene& scene) {
     double most = textWidth(std::to_string(scene.after.picked), size::label);
     for (std::size_t i = 0; i < scene.size(); ++i)
-        most = std::max(most, textWidth(scene.name(serverAt(i)), size::label, Weight::semibold));
+        most = std::max(most, textWidth(scene.label(serverAt(i)), size::label, Weight::semibold));
     return std::clamp(most + 12, leastWidth, 3 * leastWidth);
 }
 
 std::string nameIn(const Scene& scene, ServerId id, double width) {
-    return scene.names.shortened(scene.name(id), width - cellPadding, size::label,
+    return scene.names.shortened(scene.label(id), width - cellPadding, size::label,
                                  Weight::semibold);
 }
 
@@ -50,7 +61,7 @@ std::vector<StripCell> picksOf(const Scene& scene, std::size_t room, double widt
         const ServerId id{world.picks[number % core::picksKept]};
         StripCell cell;
         cell.id = {"pick", number + 1};
-        cell.description = "Pick " + std::to_string(number + 1) + " was " + scene.name(id) + '.';
+        cell.description = "Pick " + std::to_string(number + 1) + " was " + scene.label(id) + '.';
         cell.top = {std::to_string(number + 1), Ink::muted};
         cell.bottom = {nameIn(scene, id, width), Ink::text, Scene::ink(id), true};
         cell.lit = number >= scene.before.picked;
@@ -60,16 +71,9 @@ std::vector<StripCell> picksOf(const Scene& scene, std::size_t room, double widt
 }
 
 void addPicks(Figure& figure, const Scene& scene, const Rect& area) {
-    constexpr double titleWidth = 52;
-    std::vector<std::string> totals = totalsOf(scene.after);
-    const auto line = [&] { return text::join(totals, " · "); };
-    Mark& mark = addMark(figure, "totals", Role::note, Layer::labels, area.corner(), line() + '.');
-    while (titleWidth + textWidth(line(), size::small, Weight::medium) > area.width)
-        totals.pop_back();
-    mark.write("totals", line(), {titleWidth, 12}, size::small, Weight::medium, Ink::text);
     const double width = pickWidth(scene);
     const auto room = static_cast<std::size_t>(area.width / width);
-    addStrip(figure, "PICKS", picksOf(scene, room, width), area, width);
+    addStrip(figure, "RECENT PICKS", picksOf(scene, room, width), area, width);
 }
 
 using core::Policy;
@@ -85,7 +89,7 @@ StripCell cellOf(const Scene& scene, std::size_t number, const std::string& abov
     cell.top = {above, Ink::muted};
     cell.bottom = {nameIn(scene, id, lookupWidth(scene)), Ink::text, Scene::ink(id), wins};
     cell.lit = wins;
-    cell.description = scene.name(id) + (above.empty() ? "." : ": " + above + '.');
+    cell.description = scene.label(id) + (above.empty() ? "." : ": " + above + '.');
     return cell;
 }
 
@@ -129,7 +133,7 @@ void addLookup(Figure& figure, const Scene& scene, const Rect& area) {
     if (ring == scene.after.lookup.value->ring.empty()) return;
     const double cellWidth = lookupWidth(scene);
     const auto room = static_cast<std::size_t>(area.width / cellWidth);
-    const std::string client = pick.client.empty() ? "NOBODY" : "“" + pick.client + "”";
+    const std::string client = "“" + scene.after.setup->label(pick.client) + "”";
     const std::size_t header = figure.marks.size();
     if (ring) {
         addStrip(figure, "THE RING, FROM THE HASH OF " + client + " →", walked(scene, pick, room),
@@ -150,6 +154,14 @@ Panel picksPanel(const Scene& scene) {
     return {"picks",
             {{Dock::bottom, stripSize}},
             [scene](Figure& figure, const Rect& area) { addPicks(figure, scene, area); },
+            PanelKind::optional};
+}
+
+Panel totalsPanel(const Scene& scene) {
+    const core::World& world = scene.after;
+    return {"totals",
+            {{Dock::bottom, {stripSize.width, 18}}},
+            [&world](Figure& figure, const Rect& area) { addTotals(figure, world, area); },
             PanelKind::optional};
 }
 

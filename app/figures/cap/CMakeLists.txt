@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 add_library(lockstep_figures_cap STATIC
   cap_figure.cpp
+  clients.cpp
   imported.cpp
   lanes.cpp
   models.cpp

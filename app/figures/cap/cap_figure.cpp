@@ -6,6 +6,7 @@
 #include "cap/topic.h"
 #include "figures/cap/imported.h"
 #include "figures/cap/scene.h"
+#include "figures/graph.h"
 #include "figures/legend.h"
 
 namespace lockstep::figures::cap {
@@ -21,18 +22,19 @@ bool isRecorded(const core::World& world) {
 Phrase describe(const core::World& world) {
     std::vector<std::string> replicas;
     for (const ServerId id : world.allServers())
-        replicas.push_back(world.setup->name(id) + " has " + textOf(world, world.at(id).copy.rows) +
-                           '.');
+        replicas.push_back(world.setup->label(id) + " has " +
+                           textOf(world, world.at(id).copy.rows) + '.');
     const char* const verdict =
         world.history.isUndecided()      ? " It is unknown whether the history is linearizable."
         : world.history.isLinearizable() ? " The history is linearizable."
                                          : " The history is not linearizable.";
-    return text::join(replicas, " ") + revealing("linearizable", verdict);
+    return revealing("SERVER.kv.KEY", text::join(replicas, " ")) +
+           revealing("linearizable", verdict);
 }
 
-Panel modelsPanel(const core::World& world) {
+Panel modelsPanel(const core::World& world, double preferredWidth) {
     return {"models",
-            {{Dock::right, {160, 172}, {310, 230}}},
+            {{Dock::right, {160, 172}, {preferredWidth, 230}}},
             [&world](Figure& figure, const Rect& area) { addModels(figure, world, area); },
             PanelKind::optional};
 }
@@ -50,36 +52,54 @@ std::vector<Panel> recordedPanels(const Step& step) {
     panels.push_back({"history",
                       {{Dock::center, {360, 220}, {540, 420}}},
                       [step](Figure& figure, const Rect& area) {
-                          addLanes(figure, step, addHint(figure, step.after, area));
+                          addLanes(figure, step, addHint(figure, step.after, area), true);
                       }});
-    panels.push_back(modelsPanel(step.after));
+    panels.push_back(modelsPanel(step.after, 310));
     return panels;
 }
 
-std::vector<Panel> simulatedPanels(const Moment& moment) {
+// The history is in a card. It has the linearization points only if the consistency models are
+// shown too, which are drawn first.
+void addHistoryCard(Figure& figure, const Moment& moment, const Rect& area) {
+    constexpr double padding = 8;
+    const bool showsModels = findMark(figure, "models") != nullptr;
+    addCard(addMark(figure, "history", Role::note, Layer::backdrop, {},
+                    "The history of the clients' operations."),
+            area);
+    addLanes(
+        figure, moment,
+        {area.x + padding, area.y + padding, area.width - 2 * padding, area.height - padding - 3},
+        showsModels);
+}
+
+std::vector<Panel> simulatedPanels(const Moment& moment, const ViewState& state) {
     const auto& world = moment.after->as<core::World>();
     const auto servers = static_cast<double>(world.servers.size());
     const auto clients = static_cast<double>(world.clients.size());
     // Each server has a column that is wide enough for its clients.
     const double width = std::clamp(64 * servers * std::ceil(clients / servers), 360.0, 500.0);
     const double lanes = std::clamp(clients, 2.0, 5.0);
-    return {{"cluster",
-             {{Dock::center, {width, 232}, {540, 360}}},
-             [&moment](Figure& figure, const Rect& area) { addNetwork(figure, moment, area); }},
-            {"history",
-             {{Dock::bottom, {360, 20 + 24 * lanes}, {360, 20 + 38 * lanes}}},
-             [&moment](Figure& figure, const Rect& area) { addLanes(figure, moment, area); }},
-            modelsPanel(world),
-            {"costs",
-             {{Dock::right, {190, 108}}},
-             [&world](Figure& figure, const Rect& area) { addCosts(figure, world, area); },
-             PanelKind::optional}};
+    const auto rows = static_cast<std::size_t>(state.reserved.empty() ? 0 : state.reserved.front());
+    return {
+        {"cluster",
+         {{Dock::center, {width, 232}, {540, 330}}},
+         [&moment, rows](Figure& figure, const Rect& area) {
+             addNetwork(figure, moment, area, rows);
+         }},
+        modelsPanel(world, 170),
+        {"costs",
+         {{Dock::right, {170, 100}}},
+         [&world](Figure& figure, const Rect& area) { addCosts(figure, world, area); },
+         PanelKind::optional},
+        {"history",
+         {{Dock::bottom, {360, 29 + 22 * lanes}, {360, 32 + 34 * lanes}}},
+         [&moment](Figure& figure, const Rect& area) { addHistoryCard(figure, moment, area); }}};
 }
 
-Diagram capDiagram(const Moment& moment, const ViewState&) {
+Diagram capDiagram(const Moment& moment, const ViewState& state) {
     const auto& world = moment.after->as<core::World>();
     return {"No requests yet. Click a client to write or read.", describe(world),
-            isRecorded(world) ? recordedPanels(moment) : simulatedPanels(moment)};
+            isRecorded(world) ? recordedPanels(moment) : simulatedPanels(moment, state)};
 }
 
 std::function<void(Mark&)> bar(BarLook look, const char* text) {
@@ -90,31 +110,34 @@ std::function<void(Mark&)> packet(PacketLook look) { return packetIcon(look, ink
 
 Figure capLegend(Size room) {
     const auto server = [](Mark& mark) { addServerShape(mark, true, 18, "S1"); };
-    const auto client = [](Mark& mark) { addClientShape(mark, true, "C1", false); };
-    const auto waits = [](Mark& mark) { addClientShape(mark, true, "C1", true); };
+    const auto client = [](const char* state, Ink ink) {
+        return [=](Mark& mark) { addClientShape(mark, {84, 38}, "C1", state, ink); };
+    };
     const auto chip = [](std::optional<bool> kept) {
         return [=](Mark& mark) { addChipShape(mark, kept, around({}, {iconWidth, 24}), "causal"); };
     };
-    return legendOf("CAP",
-                    {{"STORE",
-                      {{"Server", "with its copy below it", server},
-                       {"Client", "asks the servers that it reaches", client},
-                       {"It waits", "for enough answers", waits},
-                       {"Side", "of a partition", addSideIcon},
-                       {"Question", "read, or write", packet(PacketLook::request)},
-                       {"Answer", "a value, or written", packet(PacketLook::yes)},
-                       {"Everything", "that a server has, for another", packet(PacketLook::row)}}},
-                     {"HISTORY",
-                      {{"Write", "from the question to the answer", bar(BarLook::write, "x=1")},
-                       {"Read", "with ! if it missed a finished write", bar(BarLook::read, "x: 1")},
-                       {"Open", "not answered yet", bar(BarLook::open, "x=2")},
-                       {"No answer", "it may have had an effect", bar(BarLook::unavailable, "x=2")},
-                       {"No order", "explains these together", bar(BarLook::offending, "x: 1")},
-                       {"Linearization point", "when it could have taken effect", addPointShape},
-                       {"Nemesis", "a fault injected by a Jepsen test", addNemesisIcon},
-                       {"Satisfied", "by this history so far", chip(true)},
-                       {"Violated", "by at least one response", chip(false)}}}},
-                    room);
+    return legendOf(
+        "CAP",
+        {{"STORE",
+          {{"Server", "with its data above it", server},
+           {"Client", "with its last operation below it", client("client", Ink::request)},
+           {"Waiting client", "needs a quorum of replies",
+            client("1 of 2 replies", Ink::candidate)},
+           {"Side", "of a network partition", addSideIcon},
+           {"Request", "a read or a write", packet(PacketLook::request)},
+           {"Response", "a value or an acknowledgment", packet(PacketLook::yes)},
+           {"Sync", "all of a server's data", packet(PacketLook::row)}}},
+         {"HISTORY",
+          {{"Write", "from the request to the response", bar(BarLook::write, "x=1")},
+           {"Read", "with ! if it is stale", bar(BarLook::read, "x: 1")},
+           {"Pending", "no response yet", bar(BarLook::open, "x=2")},
+           {"No response", "it may have taken effect", bar(BarLook::unavailable, "x=2")},
+           {"Conflict", "no ordering explains these", bar(BarLook::offending, "x: 1")},
+           {"Linearization point", "when it could have taken effect", addPointShape},
+           {"Nemesis", "a fault injected by a Jepsen test", addNemesisIcon},
+           {"Satisfied", "by this history so far", chip(true)},
+           {"Violated", "by at least one response", chip(false)}}}},
+        room);
 }
 
 // A network cut in two.
@@ -132,11 +155,22 @@ void emblem(Mark& mark) {
 
 }  // namespace
 
+std::size_t storedRows(const core::World& world) {
+    std::size_t most = 0;
+    for (const core::Server& server : world.servers)
+        most = std::max<std::size_t>(most, server.copy.rows.size());
+    return most;
+}
+
 void addTo(FigureCatalog& catalog) {
     TopicFigures figures{"cap"};
     figures.diagram = capDiagram;
     figures.legend = capLegend;
     figures.emblem = emblem;
+    figures.measure = [](const AnyWorld& world) {
+        return std::vector{static_cast<double>(storedRows(world.as<core::World>()))};
+    };
+    figures.stateFacts = {"SERVER.kv.KEY", "SERVER.stamp.KEY", "CLIENT.answer"};
     figures.isImported = [](const Moment& moment) {
         return beginsWith(moment, core::CapVerb::asked) ||
                beginsWith(moment, core::CapVerb::initial) ||

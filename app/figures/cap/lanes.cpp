@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What each client asked and heard. Bars that overlap happened at the same time; between others
-// there is a gap, however short it was.
+// The history: each client's operations. Bars overlap if the operations were concurrent; between
+// others there is a gap, however short it was.
 #include <algorithm>
+#include <cmath>
 
 #include "figures/cap/imported.h"
 #include "figures/cap/scene.h"
@@ -12,9 +13,10 @@ namespace {
 using core::Operation;
 using core::Outcome;
 
-constexpr double nameWidth = 40;
-constexpr double column = 104;
-constexpr double headHeight = 20;
+constexpr double minNameWidth = 40;
+constexpr double minColumn = 104;
+constexpr double maxColumn = 150;
+constexpr double headHeight = 18;
 // More than the widest diagram can show, and few enough to lay out for every frame.
 constexpr std::uint32_t mostShown = 256;
 
@@ -48,29 +50,33 @@ public:
           area_(area),
           showsAll_(history_.size() == 0 || !showsPartOnly(history_)),
           places_(shownOf(history_)) {
+        for (const core::Client& client : world_.clients) {
+            const double width = textWidth(step.label(client.self), size::label, Weight::semibold);
+            nameWidth_ = std::clamp(width + 14, nameWidth_, std::max(nameWidth_, area.width / 3));
+        }
         setColumns();
         setLanes();
     }
 
-    void draw() {
+    void draw(bool showsPoints) {
         addHeading();
         for (std::size_t i = 0; i < clients_.size(); ++i)
             addLane(i);
         const double height = pitch_ * static_cast<double>(clients_.size());
         addNemesisBands(
             figure_, world_,
-            {area_.x + nameWidth, area_.y + headHeight, area_.width - nameWidth, height},
+            {area_.x + nameWidth_, area_.y + headHeight, area_.width - nameWidth_, height},
             [&](std::uint32_t count) { return xOf(momentAfter(count)); });
         for (std::size_t i = 0; i < places_.size(); ++i)
             addBar(i);
-        addPoints(figure_, history_, bars_, area_.x + nameWidth, area_);
+        if (showsPoints) addPoints(figure_, history_, bars_, area_.x + nameWidth_, area_);
     }
 
 private:
     void addHeading() {
         const char* const title = history_.isUndecided()
                                       ? "LINEARIZABILITY UNKNOWN: SEARCH LIMIT REACHED"
-                                  : showsAll_ ? "HISTORY"
+                                  : showsAll_ ? "HISTORY (TIME →)"
                                               : "CONFLICTING OPERATIONS";
         addMark(figure_, "lanes", Role::decoration, area_.corner())
             .add(heading("title", title, {0, 9}));
@@ -97,7 +103,11 @@ private:
             }
             begins_.push_back(at);
         }
-        const double room = (area_.width - nameWidth) / column;
+        // A whole number of columns, so that bars are rarely cut off at the left edge.
+        const double width = area_.width - nameWidth_;
+        const double room = std::clamp(at + 1, width / maxColumn,
+                                       std::max(width / maxColumn, std::floor(width / minColumn)));
+        column_ = width / room;
         first_ = std::max(0.0, at + 1 - room);
     }
 
@@ -149,7 +159,7 @@ private:
             return std::min(between, begins_[next - 1] + 0.43);
         return isLast && !showsAll_ && count > places_.back() ? area_.width : between;
     }
-    double xOf(double at) const { return area_.x + nameWidth + (at - first_) * column; }
+    double xOf(double at) const { return area_.x + nameWidth_ + (at - first_) * column_; }
     double yOf(std::size_t lane) const {
         return area_.y + headHeight + pitch_ * (static_cast<double>(lane) + 0.5);
     }
@@ -158,13 +168,12 @@ private:
         const std::string name(world_.setup->symbols.text(clients_[lane]));
         Mark& mark = addMark(figure_, {"lane", name}, Role::decoration, Layer::backdrop,
                              {area_.x, yOf(lane)});
-        mark.label("name", name, {0, 0}, size::label, Weight::semibold, Ink::text, Anchor::start);
-        mark.add("line", segment({nameWidth - 6, 0}, {area_.width, 0}), stroked(Ink::line, 1));
+        mark.label("name", step_.label(name), {0, 0}, size::label, Weight::semibold, Ink::text,
+                   Anchor::start);
+        mark.add("line", segment({nameWidth_ - 6, 0}, {area_.width, 0}), stroked(Ink::line, 1));
     }
 
-    std::string valueOf(Symbol value) const {
-        return value == Symbol::none ? "none" : std::string(world_.setup->symbols.text(value));
-    }
+    std::string valueOf(Symbol value) const { return symbolText(world_, value); }
 
     struct OperationText {
         std::string verb;
@@ -174,7 +183,7 @@ private:
     };
 
     OperationText wordsOf(const Operation& one) const {
-        const std::string key(world_.setup->symbols.text(one.key));
+        const std::string key = valueOf(one.key);
         const std::string value = valueOf(one.value);
         switch (one.what) {
             case core::What::write: return {"write", key + '=' + value};
@@ -185,12 +194,17 @@ private:
         return {"read", one.outcome == Outcome::ok ? key + ": " + value : key};
     }
 
-    // The verb is left out if it does not fit, because the arguments' punctuation implies it.
+    // The longest wording that fits. The arguments' punctuation implies the verb.
     std::string fittingWords(const Operation& one, double width) const {
-        OperationText label = wordsOf(one);
-        if (one.missed) label.arguments += " !";
-        const bool fits = textWidth(label.full(), size::small, Weight::medium) <= width - 8;
-        return fits ? label.full() : label.arguments;
+        const OperationText label = wordsOf(one);
+        const std::string stale = one.missed ? " !" : "";
+        std::vector<std::string> texts{label.full() + stale};
+        if (!one.isReported && (one.changes() || one.outcome == Outcome::ok))
+            texts.push_back(label.verb + ' ' + valueOf(one.value) + stale);
+        texts.push_back(label.arguments + stale);
+        for (const std::string& text : texts)
+            if (textWidth(text, size::small, Weight::medium) <= width - 8) return text;
+        return one.isReported ? texts.back() : "";
     }
 
     BarLook lookOf(std::uint32_t place) const {
@@ -202,10 +216,10 @@ private:
     }
 
     std::string sentenceOf(const Operation& one) const {
-        std::string text(world_.setup->symbols.text(one.client));
+        std::string text = valueOf(one.client);
         text += ": " + wordsOf(one).full();
-        if (one.isWaiting()) return text + ", and waits.";
-        if (one.outcome != Outcome::ok) return text + ", without an answer to go by.";
+        if (one.isWaiting()) return text + ", pending.";
+        if (one.outcome != Outcome::ok) return text + ", with an unknown result.";
         return text + (one.missed ? ", which is stale." : ".");
     }
 
@@ -215,7 +229,7 @@ private:
         bars_.push_back({place, xOf(begins_[i]), std::min(xOf(endOf(i)), area_.right())});
         const auto lane = std::find(clients_.begin(), clients_.end(), one.client);
         if (lane == clients_.end() || !isInSight(i)) return;
-        const double left = std::max(bars_.back().left, area_.x + nameWidth);
+        const double left = std::max(bars_.back().left, area_.x + nameWidth_);
         const double right = bars_.back().right;
         if (right - left < 6) return;
         const Point at{left, yOf(static_cast<std::size_t>(lane - clients_.begin()))};
@@ -227,9 +241,6 @@ private:
                     fittingWords(one, right - left));
         bars_.back().bottom = at.y + height / 2;
         bars_.back().isDrawn = true;
-        if (mark.lit)
-            mark.add("lit", Box{{-2, -height / 2 - 2, right - left + 4, height + 4}, 7},
-                     stroked(Ink::accent, 1.6));
     }
 
     Figure& figure_;
@@ -242,6 +253,8 @@ private:
     std::vector<double> begins_;  // in columns
     std::vector<Symbol> clients_;
     std::vector<Bar> bars_;
+    double nameWidth_ = minNameWidth;
+    double column_ = minColumn;
     double first_ = 0;
     double pitch_ = 0;
 };
@@ -262,8 +275,8 @@ void addBarShape(Mark& mark, BarLook look, const Rect& rect, const std::string& 
                size::small, Weight::medium, Ink::text);
 }
 
-void addLanes(Figure& figure, const Step& step, const Rect& area) {
-    Lanes(figure, step, aboveNemesisLabels(step.after, area)).draw();
+void addLanes(Figure& figure, const Step& step, const Rect& area, bool showsPoints) {
+    Lanes(figure, step, aboveNemesisLabels(step.after, area)).draw(showsPoints);
 }
 
 }  // namespace lockstep::figures::cap

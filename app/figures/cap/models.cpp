@@ -112,34 +112,29 @@ void addModels(Figure& figure, const core::World& world, const Rect& area) {
 }
 
 void addCosts(Figure& figure, const core::World& world, const Rect& area) {
-    Mark& mark = addMark(figure, "price", Role::note, area.corner());
-    mark.add(heading("title", "COSTS", {0, 9}));
-    const auto count = static_cast<std::int64_t>(std::max(1U, world.answers));
-    const std::string time = world.answers == 0 ? "–" : shortTime(Duration(world.waited / count));
-    struct Cell {
-        std::string number;
-        const char* words;
-        bool isBad;
+    Mark& mark = addMark(figure, "price", Role::note, area.corner(), "Totals of all clients.");
+    mark.add(heading("title", "ALL CLIENTS", {0, 9}));
+    const double pitch = std::min((area.height - titleHeight) / 4, 28.0);
+    double y = titleHeight + pitch / 2;
+    const auto add = [&](const char* fact, const std::string& title, const std::string& value,
+                         bool isBad) {
+        mark.label(std::string(fact) + "-title", title, {0, y}, size::label, Weight::regular,
+                   Ink::muted, Anchor::start);
+        mark.label(fact, value, {area.width, y}, size::body, Weight::bold,
+                   isBad ? Ink::no : Ink::text, Anchor::end)
+            .reveals = fact;
+        mark.description += revealing(fact, ' ' + title + ": " + value + '.');
+        y += pitch;
     };
-    const core::History& history = world.history;
-    const std::uint32_t lost = core::lostWrites(world);
-    const std::array<Cell, 4> cells{
-        {{time, "mean latency", false},
-         {std::to_string(history.unavailable), "unanswered", history.unavailable != 0},
-         {std::to_string(history.missed), "stale reads", history.missed != 0},
-         {std::to_string(lost), "writes lost", lost != 0}}};
-    const double width = area.width / 2;
-    for (std::size_t i = 0; i < cells.size(); ++i) {
-        const Cell& cell = cells[i];
-        const Point at{i % 2 == 0 ? 0 : width, i < 2 ? 42.0 : 88.0};
-        const std::string key = std::to_string(i);
-        mark.write("number-" + key, cell.number, at, size::title, Weight::semibold,
-                   cell.isBad ? Ink::no : Ink::text);
-        mark.write("words-" + key, cell.words, at + Point{0, 16}, size::small, Weight::regular,
-                   Ink::muted);
-        mark.description += std::string(i == 0 ? "" : ", ") + cell.words + ": " + cell.number;
-    }
-    mark.description += '.';
+    const auto addCount = [&](const char* fact, const std::string& title, std::uint32_t count) {
+        add(fact, title, std::to_string(count), count != 0);
+    };
+    add("latency", "Mean latency",
+        world.answers == 0 ? "–" : shortTime(Duration(world.waited / world.answers)), false);
+    addCount("unavailable", "Timeouts", world.history.unavailable);
+    addCount("stale", "Stale reads", world.history.missed);
+    // Not "lost", which would be mistaken for lost updates: there the store keeps every write.
+    addCount("lost", "Discarded writes", core::lostWrites(world));
 }
 
 }  // namespace lockstep::figures::cap

@@ -1,34 +1,54 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Servers on an arc, each with its clients below it, the links between them and what is on its way.
+// The servers with their stored values, each server's clients below it with what they last read or
+// wrote, and the messages between them.
 #include <cmath>
-#include <map>
+#include <numbers>
 
 #include "figures/cap/scene.h"
+#include "figures/graph.h"
 
 namespace lockstep::figures::cap {
 namespace {
 
-constexpr double rowHeight = 15;
-constexpr double sideMargin = 14;
+constexpr double noteHeight = 14;
+constexpr double storeGap = 7;  // between a server and its values
+constexpr double resultPillSpace = 24;
+constexpr double linkRim = 16;  // links end beneath the nodes
+constexpr std::size_t maxStoredRows = 3;
+
+// The first of the texts that fits; empty if none does.
+Phrase firstFitting(const std::vector<Phrase>& texts, double width) {
+    for (const Phrase& text : texts)
+        if (textWidth(text.text, size::small, Weight::medium) <= width) return text;
+    return {};
+}
 
 class Network {
 public:
-    Network(Figure& figure, const Moment& moment, const Rect& area)
-        : figure_(figure), moment_(moment), step_(moment), world_(step_.after), area_(area) {
-        // Many servers are smaller, and still apart.
-        const double room = area.width / static_cast<double>(world_.servers.size());
-        radius_ = std::min(std::clamp(area.height / 14, 18.0, 25.0), room / 2 - 5);
-        plateWidth_ = std::min(std::clamp(room - 36, 80.0, 112.0), room - 6);
+    Network(Figure& figure, const Moment& moment, const Rect& area, std::size_t reservedRows)
+        : figure_(figure),
+          moment_(moment),
+          step_(moment),
+          world_(step_.after),
+          area_(area),
+          column_(area.width / static_cast<double>(world_.servers.size())),
+          radius_(std::min(std::clamp(area.height / 9, 26.0, 46.0), column_ / 2 - 5)),
+          valueSize_(area.height >= 270 && column_ >= 150 ? size::heading : size::label),
+          clientHeight_(area.height >= 270 ? 50 : 38) {
+        rows_ = std::clamp<std::size_t>(std::max(reservedRows, storedRows(world_)), 1,
+                                        area.height < 260 ? 2 : maxStoredRows);
+        for (const ServerId id : world_.allServers())
+            showsClocks_ = showsClocks_ || clockError(id).count() != 0;
         ring_.area = area;
         ring_.isLinked = [this](std::size_t a, std::size_t b) {
             return isLinked(serverAt(std::min(a, b)), serverAt(std::max(a, b)));
         };
-        ring_.rim = radius_ + 7;
+        ring_.rim = std::min(linkRim, radius_);
         ring_.partitioned = world_.cluster.partitioned;
         for (const ServerId id : world_.cluster.servers()) {
             const Machine& machine = world_.cluster.machine(id);
             const Point place = placeOf(id);
-            ring_.servers.push_back({step_.name(id), place, plateOf(id, place), machine.up,
+            ring_.servers.push_back({step_.name(id), place, moved(extentOf(id), place), machine.up,
                                      machine.cutTo, machine.group});
         }
     }
@@ -38,172 +58,307 @@ public:
         addLinks(figure_, ring_);
         for (const ServerId id : world_.allServers())
             addServer(id);
-        for (const core::Client& client : world_.clients)
+        for (const core::Client& client : world_.clients) {
             addClient(client);
+            addLastExchange(client);
+        }
         addTraffic();
     }
 
 private:
+    bool serversTalk() const {
+        const core::Settings& settings = world_.settings;
+        return settings.mode == core::Mode::local || settings.sync || settings.handoff;
+    }
+
     // Servers are numbered before clients. Clients do not talk to each other, and in local mode
     // each talks only to its own server.
     bool isLinked(ServerId lower, ServerId higher) const {
-        if (world_.isServer(higher)) return true;
+        if (world_.isServer(higher)) {
+            return serversTalk() || ring_.isCut(lower.index, higher.index) ||
+                   ring_.isCut(higher.index, lower.index);
+        }
         if (world_.settings.mode == core::Mode::local) return world_.client(higher).home == lower;
         return world_.isServer(lower);
     }
 
-    double columnOf(ServerId server) const {
-        const auto count = static_cast<double>(world_.servers.size());
-        return area_.x + area_.width * (server.index + 0.5) / count;
+    Duration clockError(ServerId id) const {
+        return Duration(core::clockOf(world_, id) - world_.cluster.now.count());
+    }
+    // Timestamps matter only if they come from clocks that disagree.
+    bool showsTimestamps() const {
+        return showsClocks_ && (world_.settings.mode != core::Mode::linearizable ||
+                                world_.flaws.has(core::Flaw::skewedClocks));
     }
 
-    // The ones in the middle stand higher, so that no link runs through a server.
+    double columnOf(ServerId server) const { return area_.x + column_ * (server.index + 0.5); }
+
+    // The horizontal space of each client of a server.
+    double clientSpace(ServerId home) const {
+        const auto count = std::count_if(world_.clients.begin(), world_.clients.end(),
+                                         [&](const core::Client& one) { return one.home == home; });
+        return column_ / std::max(1.0, static_cast<double>(count));
+    }
+    Size clientSize(const core::Client& client) const {
+        return {std::min(clientSpace(client.home) - 8, 104.0), clientHeight_};
+    }
+
+    // Relative to the server.
+    Rect storeRect() const {
+        const double notes = (showsClocks_ ? 1 : 0) + (showsTimestamps() ? 1 : 0);
+        const double height =
+            (valueSize_ + 5) * static_cast<double>(rows_) + noteHeight * notes + 9;
+        const double width = std::min(column_ - (column_ > 100 ? 16 : 4), valueSize_ * 10);
+        return {-width / 2, -radius_ - storeGap - height, width, height};
+    }
+
+    // What messages and their labels must not cover, relative to the node.
+    Rect extentOf(ServerId id) const {
+        if (world_.isServer(id)) return united(storeRect(), around({}, {radius_, 2 * radius_ - 8}));
+        Rect rect = around({}, clientSize(world_.client(id)));
+        rect.height += resultPillSpace;
+        return rect;
+    }
+
+    // If servers are linked, the middle ones stand higher, so that no link runs through a server.
     Point placeOf(ServerId id) const {
         const auto count = static_cast<double>(world_.servers.size());
         if (world_.isServer(id)) {
-            const double turn = count > 1 ? id.index / (count - 1) : 0.5;
-            const double arc = count > 2 ? 2 * radius_ + 14 : 0;
-            return {columnOf(id), area_.y + radius_ + 6 + arc * (1 - std::sin(turn * 3.14159265))};
+            const double arc = count > 2 && serversTalk() ? radius_ + 8 : 0;
+            const double turn = id.index / std::max(1.0, count - 1);
+            return {columnOf(id),
+                    area_.y + 4 - storeRect().y + arc * (1 - std::sin(turn * std::numbers::pi))};
         }
         const core::Client& client = world_.client(id);
-        double before = 0;
-        double all = 0;
-        for (const core::Client& other : world_.clients) {
-            if (other.home != client.home) continue;
-            before += other.self < id ? 1 : 0;
-            ++all;
-        }
-        const double room = area_.width / count / std::max(all, 1.0);
-        const double x = columnOf(client.home) + (before - (all - 1) / 2) * room;
-        return {x, area_.bottom() - 38};
+        const auto before = std::count_if(world_.clients.begin(), world_.clients.end(),
+                                          [&](const core::Client& other) {
+                                              return other.home == client.home && other.self < id;
+                                          });
+        return {columnOf(client.home) - column_ / 2 +
+                    clientSpace(client.home) * (static_cast<double>(before) + 0.5),
+                area_.bottom() - resultPillSpace - 2 - clientHeight_ / 2};
     }
 
-    std::vector<std::string> linesOf(ServerId id) const {
+    // Neighboring servers on the same side share a box, with their clients. A client on another
+    // side than its server gets a box of its own.
+    void addPartition() {
+        if (!ring_.partitioned) return;
+        std::vector<std::pair<int, Rect>> boxes;
+        for (const ServerId id : world_.allServers()) {
+            const int side = ring_.servers[id.index].side;
+            const Rect rect{columnOf(id) - column_ / 2 + 3, area_.y, column_ - 6, area_.height};
+            if (!boxes.empty() && boxes.back().first == side) {
+                boxes.back().second = united(boxes.back().second, rect);
+            } else {
+                boxes.emplace_back(side, rect);
+            }
+        }
+        if (boxes.size() > 1) addPartitionLabel(boxes.front().second.right() + 3);
+        for (const core::Client& client : world_.clients) {
+            const auto& node = ring_.servers[client.self.index];
+            if (node.side != ring_.servers[client.home.index].side)
+                boxes.emplace_back(node.side, grown(node.plate, 3));
+        }
+        for (std::size_t i = 0; i < boxes.size(); ++i) {
+            const std::string letter(1, static_cast<char>('A' + i));
+            Mark& mark = addMark(figure_, {"side", letter}, Role::decoration, Layer::backdrop, {},
+                                 "One side of the network partition.");
+            mark.add("ground", Box{boxes[i].second, 12}, filled(Ink::accent.soft())).style.opacity =
+                0.45;
+            mark.add("edge", Box{boxes[i].second, 12}, stroked(Ink::accent, 1, Dash::dashed));
+        }
+    }
+
+    void addPartitionLabel(double x) {
+        addMark(figure_, {"partition", "line"}, Role::decoration, Layer::backdrop)
+            .add("line", segment({x, area_.y}, {x, area_.bottom()}), stroked(Ink::no, 3));
+        const Phrase text =
+            firstFitting({"network partition", "partition"}, column_ - 2 * radius_ - 16);
+        if (text.empty()) return;
+        const Point at{x, placeOf(serverAt(0)).y + radius_ * 0.5};
+        addPill(addMark(figure_, "partition", Role::note, Layer::labels, at,
+                        "A network partition separates the servers."),
+                "name", text, {}, Ink::no);
+        // Labels of messages keep clear of a server's plate, and so of this.
+        Rect& plate = ring_.servers.front().plate;
+        plate = united(plate, around(at, pillSize(text.text)));
+    }
+
+    std::vector<std::string> storedLines(ServerId id, double width) const {
         std::vector<std::string> lines;
-        const std::size_t mostLines = area_.height < 260 ? 2 : 3;
         const core::Rows& rows = world_.at(id).copy.rows;
         for (const core::Row& row : rows) {
-            if (lines.size() + 1 == mostLines && rows.size() > mostLines) {
-                lines.push_back(std::to_string(rows.size() - lines.size()) + " more");
+            if (lines.size() + 1 == rows_ && rows.size() > rows_) {
+                lines.push_back(text::count(rows.size() - lines.size(), "more key"));
                 break;
             }
-            lines.push_back(textOf(world_, row));
+            const std::string line = rowText(row, " = ");
+            const bool fits = textWidth(line, size::small, Weight::bold) <= width;
+            lines.push_back(fits ? line : rowText(row, "="));
         }
         return lines;
     }
 
-    Rect plateOf(ServerId id, Point place) const {
-        if (!world_.isServer(id)) return around(place + Point{0, 26}, {plateWidth_, 16});
-        const auto lines = static_cast<double>(std::max<std::size_t>(1, linesOf(id).size()));
-        const double height = rowHeight * lines + 5;
-        return {place.x - plateWidth_ / 2, place.y + radius_ + 6, plateWidth_, height};
-    }
-
-    // So that a side holds a server or a client together with its words.
-    void enclose(std::vector<Point>& hull, ServerId id) const {
-        const auto& one = ring_.servers[id.index];
-        const Rect body = around(one.place, {2 * radius_, 2 * radius_});
-        const Rect all = grown(united(body, one.plate), 5 - sideMargin);
-        for (const double x : {all.x, all.right()})
-            for (const double y : {all.y, all.bottom()})
-                hull.push_back({x, y});
-    }
-
-    // A side is drawn around each server with its clients; neighbours on one side share it.
-    void addPartition() {
-        if (!ring_.partitioned) return;
-        std::map<int, std::vector<std::vector<Point>>> sides;
-        int last = -1;
-        for (const ServerId id : world_.allServers()) {
-            const int side = ring_.servers[id.index].side;
-            auto& hulls = sides[side];
-            if (side != last) hulls.emplace_back();
-            enclose(hulls.back(), id);
-            last = side;
-            for (const core::Client& client : world_.clients) {
-                if (client.home != id) continue;
-                const auto& place = ring_.servers[client.self.index];
-                if (place.side == side) {
-                    enclose(hulls.back(), client.self);
-                } else {
-                    enclose(sides[place.side].emplace_back(), client.self);
-                }
-            }
-        }
-        char letter = 'A';
-        for (const auto& [side, hulls] : sides) {
-            Mark& mark =
-                addMark(figure_, {"side", std::string(1, letter)}, Role::decoration,
-                        Layer::backdrop, {}, std::string("Side ") + letter + " of the partition.");
-            int count = 0;
-            for (const auto& places : hulls) {
-                const std::string key = "hull-" + std::to_string(++count);
-                const Path hull = softHull(places, sideMargin);
-                mark.add(key, hull, filled(Ink::accent.soft())).style.opacity = 0.6;
-                mark.add(key + "-edge", hull, stroked(Ink::accent, 1.2, Dash::dashed));
-            }
-            ++letter;
-        }
+    std::string rowText(const core::Row& row, const char* equals) const {
+        std::vector<std::string> values;
+        values.reserve(row.versions.size());
+        for (const core::Version& version : row.versions)
+            values.push_back(symbolText(world_, version.value));
+        return symbolText(world_, row.key) + equals +
+               (values.empty() ? "none" : text::join(values, ", "));
     }
 
     void addServer(ServerId id) {
         const auto& server = ring_.servers[id.index];
-        const std::vector<std::string> lines = linesOf(id);
+        const core::Rows& rows = world_.at(id).copy.rows;
+        const std::string role = step_.label("server");
+        GraphNode node{server.place, radius_, step_.label(id)};
+        node.isDown = !server.up;
+        node.state = firstFitting({server.up ? role : "down"}, radius_ < 22 ? 0 : 2 * radius_ - 13);
+        // The values are above the node, so a long name goes below it.
+        const bool isLong = textWidth(node.name, size::small, Weight::bold) > 2 * radius_ - 7;
+        if (isLong) node.name.clear();
         Mark& mark =
-            addMark(figure_, {"server", server.name}, Role::node, Layer::nodes, server.place,
-                    server.name + (server.up ? " has " : " is down. It has ") +
-                        (lines.empty() ? "nothing" : text::join(lines, " ")) + '.');
-        addServerShape(mark, server.up, radius_, server.name, step_.names);
-        mark.lit = step_.before.cluster.up(id) != server.up ||
-                   step_.before.at(id).copy != step_.after.at(id).copy;
-        const Rect plate = moved(server.plate, Point{} - server.place);
-        mark.add("plate", Box{plate, 5},
-                 outlined(Ink::panel, mark.lit ? Ink::accent : Ink::line, mark.lit ? 1.8 : 1));
-        double y = plate.y + 2 + rowHeight / 2;
-        for (std::size_t i = 0; i < lines.size(); ++i, y += rowHeight) {
-            mark.label("row-" + std::to_string(i),
-                       elided(lines[i], plateWidth_ - 8, size::small, Weight::medium), {0, y},
-                       size::small, Weight::medium, Ink::text);
+            addNode(figure_, {"server", server.name}, node,
+                    step_.label(id) + (server.up ? " has " : " is down. It has ") +
+                        revealing("SERVER.kv.KEY", rows.empty() ? "nothing" : textOf(world_, rows),
+                                  "data") +
+                        '.');
+        mark.lit = step_.before.cluster.up(id) != server.up;
+        if (isLong) {
+            mark.label(
+                "long-name",
+                step_.names.shortened(step_.label(id), column_ - 4, size::small, Weight::bold),
+                {0, radius_ + 9}, size::small, Weight::bold, Ink::text);
         }
-        if (lines.empty())
-            mark.label("row", "empty", {0, y}, size::small, Weight::regular, Ink::muted);
-        addClock(mark, id, plate);
+        addStore(id);
     }
 
-    // Only a clock that is wrong is worth a look.
-    void addClock(Mark& mark, ServerId id, const Rect& plate) const {
-        const Duration wrong(core::clockOf(world_, id) - world_.cluster.now.count());
-        if (wrong.count() == 0) return;
-        const std::string text = (wrong.count() > 0 ? "+" : "") + shortTime(wrong);
-        mark.label("clock", "clock " + text, {0, plate.bottom() + 9}, size::small, Weight::medium,
-                   Ink::candidate);
-        mark.description += " Its clock is wrong by " + toText(wrong) + '.';
+    void addStore(ServerId id) {
+        const Rect rect = storeRect();
+        const double width = rect.width - 8;
+        const core::Rows& rows = world_.at(id).copy.rows;
+        Mark& mark = addMark(figure_, {"store", step_.name(id)}, Role::note, Layer::nodes,
+                             ring_.servers[id.index].place, "The data at " + step_.label(id) + '.');
+        mark.of = {"server", step_.name(id)};
+        mark.lit = step_.before.at(id).copy != world_.at(id).copy;
+        addCard(mark, rect, {}, mark.lit);
+        std::vector<std::string> lines = storedLines(id, width);
+        if (lines.empty()) lines.emplace_back("empty");
+        const double pitch = valueSize_ + 5;
+        double y = rect.y + 4.5 + pitch * (static_cast<double>(rows_ - lines.size()) + 1) / 2;
+        for (std::size_t i = 0; i < lines.size(); ++i, y += pitch) {
+            const double size = std::clamp(width / textWidth(lines[i], 1, Weight::bold) - 0.01,
+                                           size::small, valueSize_);
+            mark.label("row-" + std::to_string(i),
+                       revealing("SERVER.kv.KEY", elided(lines[i], width, size, Weight::bold), "?"),
+                       {0, y}, size, rows.empty() ? Weight::regular : Weight::bold,
+                       rows.empty() ? Ink::muted : Ink::text);
+        }
+        if (showsClocks_) addClockNotes(mark, id);
+    }
+
+    void addClockNotes(Mark& mark, ServerId id) const {
+        const Rect rect = storeRect();
+        const Duration error = clockError(id);
+        const bool isRight = error.count() == 0;
+        const std::string skew =
+            isRight ? "correct"
+                    : shortTime(std::chrono::abs(error)) + (error.count() > 0 ? " fast" : " slow");
+        mark.label("clock", firstFitting({"clock: " + skew, skew}, rect.width - 4),
+                   {0, rect.bottom() - 11}, size::small, Weight::medium,
+                   isRight ? Ink::muted : Ink::candidate);
+        mark.description += " Its clock is " + skew + '.';
+        const core::Rows& rows = world_.at(id).copy.rows;
+        if (!showsTimestamps() || rows.size() != 1 || rows.front().versions.size() != 1) return;
+        const std::string time = shortTime(Duration(rows.front().versions.front().stamp.clock));
+        mark.label("timestamp", firstFitting({"timestamp: " + time, "at " + time}, rect.width - 4),
+                   {0, rect.bottom() - 11 - noteHeight}, size::small, Weight::medium, Ink::text)
+            .reveals = "SERVER.stamp.KEY";
     }
 
     void addClient(const core::Client& client) {
-        const auto& place = ring_.servers[client.self.index];
+        const auto& node = ring_.servers[client.self.index];
+        const std::string name = step_.label(client.self);
         const std::uint32_t last = world_.history.lastOf(client.name);
-        std::string state = "idle";
-        Ink ink = Ink::muted;
-        if (client.asked != 0) {
-            state = "waiting";
-        } else if (last != 0 && world_.history.at(last).outcome == core::Outcome::unavailable) {
-            state = "no answer";
-            ink = Ink::no;
-        } else if (last != 0 && !world_.history.at(last).changes()) {
-            const Symbol value = world_.history.at(last).value;
-            state = "read ";
-            state += value == Symbol::none ? "none" : world_.setup->symbols.text(value);
-        } else if (last != 0) {
-            state = "wrote";
-        }
-        Mark& mark = addMark(figure_, {"server", place.name}, Role::node, Layer::nodes, place.place,
-                             place.name + ", a client: " + state + '.');
-        addClientShape(mark, place.up, place.name, client.asked != 0, std::min(44.0, plateWidth_));
-        mark.label("state", elided(state, plateWidth_, size::small, Weight::medium), {0, 27},
-                   size::small, Weight::medium, ink);
-        const core::Client& before = step_.before.client(client.self);
-        mark.lit = before.asked != client.asked;
+        const std::vector<Phrase> results =
+            last == 0 ? std::vector<Phrase>() : resultOf(world_, last);
+        const bool waits = client.asked != 0;
+        const Size box = clientSize(client);
+        Mark& mark = addMark(
+            figure_, {"server", node.name}, Role::node, Layer::nodes, node.place,
+            name + ", a client" + (results.empty() ? Phrase() : ": " + results.front()) + '.');
+        mark.lit = step_.before.client(client.self).asked != client.asked;
+        std::vector<Phrase> states{node.up ? step_.label("client") : "down"};
+        if (waits) states = progressOf(world_, client);
+        addClientShape(mark, box, name, firstFitting(states, box.width - 6),
+                       !node.up ? Ink::down
+                       : waits  ? Ink::candidate
+                                : Ink::request);
+
+        const Phrase result = firstFitting(results, clientSpace(client.home) - 20);
+        if (result.empty()) return;
+        const core::Operation& one = world_.history.at(last);
+        Mark& pill =
+            addMark(figure_, {"result", node.name}, Role::note, Layer::nodes,
+                    node.place + Point{0, box.height / 2 + 13}, name + ": " + result + '.');
+        pill.of = {"server", node.name};
+        pill.reveals = "CLIENT.answer";
+        const bool hasFailed = !one.isWaiting() && one.outcome != core::Outcome::ok;
+        addPill(pill, "result", result, {}, hasFailed ? Ink::no : Ink::muted);
+    }
+
+    // In local mode a client's last operation was one exchange with its own server. While the
+    // network is quiet, an arrow shows which way the value went.
+    void addLastExchange(const core::Client& client) {
+        const std::uint32_t last = world_.history.lastOf(client.name);
+        const std::size_t number = client.self.index - world_.servers.size();
+        const bool hasMoved = client.home.index != number % world_.servers.size();
+        if (world_.settings.mode != core::Mode::local || last == 0 || hasMoved) return;
+        const core::Operation& one = world_.history.at(last);
+        if (one.outcome != core::Outcome::ok || !world_.cluster.packets.empty()) return;
+        const Point server = ring_.servers[client.home.index].place;
+        const Point place = ring_.servers[client.self.index].place;
+        const Point along = unit(server - place);
+        const double inClient =
+            std::min(clientHeight_ / 2 / std::max(0.01, std::abs(along.y)),
+                     clientSize(client).width / 2 / std::max(0.01, std::abs(along.x)));
+        Point from = place + along * (inClient + 3);
+        Point to = server - along * (radius_ + 3);
+        if (!one.changes()) std::swap(from, to);
+        const Point direction = unit(to - from);
+        const std::string text =
+            (one.changes() ? "write " : "value ") + symbolText(world_, one.value);
+        Mark& mark = addMark(figure_, {"exchange", step_.name(client.self)}, Role::note,
+                             Layer::links, {}, step_.label(client.self) + ": " + text + '.');
+        mark.reveals = "CLIENT.answer";
+        mark.add("line", segment(from, to - direction * 10), stroked(Ink::request, 2.4));
+        mark.add("head", arrowHead(to - direction * 7, direction, 14, 13), filled(Ink::request));
+        if (distance(from, to) > 60 && pillSize(text).width < clientSpace(client.home) * 0.55)
+            addPill(mark, "value", text, between(from, to, one.changes() ? 0.4 : 0.5));
+    }
+
+    std::string labelOf(const core::Message& body) const {
+        const auto isForWrite = [&](std::uint32_t place) {
+            return world_.history.at(place).changes();
+        };
+        const auto brief = [&](const core::Row& row) {
+            return area_.width > 500 && world_.cluster.packets.size() <= 4
+                       ? rowText(row, " = ")
+                       : step_.label(textOf(world_, row.versions));
+        };
+        return std::visit(
+            Overloaded{[&](const core::Write& write) { return "write " + brief(write.row); },
+                       [](const core::Written&) { return std::string("ack"); },
+                       [&](const core::Read& read) {
+                           return std::string(isForWrite(read.asked) ? "get version" : "read");
+                       },
+                       [&](const core::Found& found) {
+                           return isForWrite(found.asked) ? "version"
+                                                          : "value: " + brief(found.row);
+                       },
+                       [](const core::Sync&) { return std::string("sync"); }},
+            body);
     }
 
     FlyingMessage flying(const Packet<core::Message>& packet) const {
@@ -216,11 +371,7 @@ private:
         message.look = isAnswer                                          ? PacketLook::yes
                        : std::holds_alternative<core::Sync>(packet.body) ? PacketLook::row
                                                                          : PacketLook::request;
-        message.label = view.kind;
-        if (const auto* write = std::get_if<core::Write>(&packet.body))
-            message.label = textOf(world_, write->row);
-        if (const auto* found = std::get_if<core::Found>(&packet.body))
-            message.label = textOf(world_, found->row);
+        message.label = labelOf(packet.body);
         message.description = words.sentence();
         message.tip = words.tip(packet.sent, packet.due, packet.id);
         message.isNew = !step_.before.cluster.find(packet.id);
@@ -251,22 +402,19 @@ private:
     Step step_;
     const core::World& world_;
     Rect area_;
+    double column_;
+    double radius_;
+    double valueSize_;
+    double clientHeight_;
+    std::size_t rows_ = 1;  // of values above each server
+    bool showsClocks_ = false;
     ServerRing ring_;
-    double radius_ = 0;
-    double plateWidth_ = 0;
 };
 
 }  // namespace
 
-void addClientShape(Mark& mark, bool up, const std::string& name, bool waits, double width) {
-    const Ink ink = !up ? Ink::down : waits ? Ink::candidate : Ink::leader;
-    mark.add("body", Box{around({}, {width, 30}), 9},
-             outlined(ink.soft(), ink, 2, up && !waits ? Dash::solid : Dash::dashed));
-    mark.label("name", name, {}, size::body, Weight::bold, up ? Ink::text : Ink::down);
-}
-
-void addNetwork(Figure& figure, const Moment& moment, const Rect& area) {
-    Network(figure, moment, area).draw();
+void addNetwork(Figure& figure, const Moment& moment, const Rect& area, std::size_t reservedRows) {
+    Network(figure, moment, area, reservedRows).draw();
 }
 
 }  // namespace lockstep::figures::cap

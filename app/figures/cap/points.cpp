@@ -69,22 +69,17 @@ void addPoints(Figure& figure, const core::History& history, const std::vector<B
         positions = spread(order, spacing, edge);
         spacing /= 2;
     }
-    Path line;
+    bool hasPoints = false;
     for (std::size_t i = 0; i < positions.size(); ++i) {
         if (!order[i].isDrawn || positions[i] < edge) continue;
-        const Point at{positions[i], order[i].bottom};
-        line.steps.empty() ? line.moveTo(at) : line.lineTo(at);
-        Mark& point = addMark(figure, {"point", order[i].place}, Role::note, Layer::labels, at,
+        Mark& point = addMark(figure, {"point", order[i].place}, Role::note, Layer::labels,
+                              {positions[i], order[i].bottom},
                               "Linearization point: the operation could have taken effect here.");
         point.reveals = "linearization";
         addPointShape(point);
+        hasPoints = true;
     }
-    if (line.steps.empty()) return;
-    Mark& mark = addMark(figure, {"point", "order"}, Role::decoration, Layer::packets);
-    mark.reveals = "linearization";
-    // Faint, because it crosses the labels of the bars.
-    mark.add("line", line, stroked(Ink::text, 1.2)).style.opacity = 0.35;
-    addKey(figure, area);
+    if (hasPoints) addKey(figure, area);
 }
 
 }  // namespace lockstep::figures::cap

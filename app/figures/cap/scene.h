@@ -13,10 +13,20 @@ namespace lockstep::figures::cap {
 namespace core = lockstep::cap;
 using Step = StepOf<core::World>;
 
-void addNetwork(Figure& figure, const Moment& moment, const Rect& area);
+// The most keys that any server stores.
+std::size_t storedRows(const core::World& world);
+void addNetwork(Figure& figure, const Moment& moment, const Rect& area, std::size_t reservedRows);
 
-// A lane for each client, with a bar for each operation from the question to the answer.
-void addLanes(Figure& figure, const Step& step, const Rect& area);
+// A key or a value, by its label.
+std::string symbolText(const core::World& world, Symbol symbol);
+// These two list their wordings from the longest to the shortest.
+// How far a waiting client is from its quorum: "1 of 2 replies".
+std::vector<Phrase> progressOf(const core::World& world, const core::Client& client);
+// What an operation did: "read x = 1".
+std::vector<Phrase> resultOf(const core::World& world, std::uint32_t place);
+
+// A lane for each client, with a bar for each operation from its request to its response.
+void addLanes(Figure& figure, const Step& step, const Rect& area, bool showsPoints);
 // A bar of those lanes, which may reach beyond the left edge of the area.
 struct Bar {
     std::uint32_t place = 0;
@@ -25,17 +35,17 @@ struct Bar {
     double bottom = 0;
     bool isDrawn = false;
 };
-// Marks the linearization point on each bar, and joins the points in their order. The bars are
-// sorted by place, and nothing is drawn left of `edge`.
+// Marks the linearization point on each bar. The bars are sorted by place, and nothing is drawn
+// left of `edge`.
 void addPoints(Figure& figure, const core::History& history, const std::vector<Bar>& bars,
                double edge, const Rect& area);
 
 void addModels(Figure& figure, const core::World& world, const Rect& area);
-// The average latency, and the counts of timeouts, stale reads and lost writes.
+// The average latency, and the counts of timeouts, stale reads and discarded writes.
 void addCosts(Figure& figure, const core::World& world, const Rect& area);
 
 // What the legend shows too.
-void addClientShape(Mark& mark, bool up, const std::string& name, bool waits, double width = 44);
+void addClientShape(Mark& mark, Size box, const std::string& name, const Phrase& state, Ink ink);
 enum class BarLook { write, read, open, unavailable, offending };
 void addBarShape(Mark& mark, BarLook look, const Rect& rect, const std::string& text);
 void addPointShape(Mark& mark);

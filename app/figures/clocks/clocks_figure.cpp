@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The clocks topic has one panel, the space-time diagram.
+// The space-time diagram, and a panel for each kind of clock.
 #include <algorithm>
 
 #include "figures/clocks/diagram.h"
 #include "figures/clocks/gestures.h"
 #include "figures/clocks/icons.h"
+#include "figures/clocks/keys.h"
 #include "figures/clocks/log_overview.h"
 
 namespace lockstep::figures::clocks {
@@ -15,11 +16,8 @@ using lockstep::clocks::World;
 std::string describe(const World& world) {
     std::vector<std::string> sentences;
     for (const ServerId id : world.cluster.servers()) {
-        const auto& process = world.at(id);
-        sentences.push_back(world.setup->name(id) + " has " +
-                            text::count(process.events.size(), "event") + ", Lamport clock " +
-                            std::to_string(process.stamps.lamport) + ", vector " +
-                            textOf(world, process.stamps.vector) + '.');
+        sentences.push_back(world.setup->label(id) + " has " +
+                            text::count(world.at(id).events.size(), "event") + '.');
     }
     return text::join(sentences, " ");
 }
@@ -29,13 +27,19 @@ Diagram clocksDiagram(const Moment& moment, const ViewState& state) {
     // Up to four processes keep room for their timestamps. Even the largest minimum fits a slide.
     const auto processes = static_cast<double>(world.processes.size());
     const Size minimum{world.eventCount > 5 ? 420.0 : 372.0,
-                       std::min(processes * (stampsPitch + 1), 356.0)};
+                       std::min(processes * (stampsPitch + 1) + timeLabelHeight, 334.0)};
     const auto draw = [&moment, state](Figure& figure, const Rect& area) {
         drawDiagram(figure, moment, state, area);
     };
+    // The events come last, because they depend on which clocks are shown.
+    std::vector<Panel> panels = clockPanels(world, isImportedLog(moment));
+    panels.push_back({"events", {{Dock::center, minimum, {868, 544}}}, draw});
     return {"No events yet. Click a line to add an event, or drag between lines to send a message.",
-            describe(world),
-            {{"events", {{Dock::center, minimum, {868, 544}}}, draw}}};
+            describe(world), std::move(panels)};
+}
+
+std::vector<double> measure(const AnyWorld& world) {
+    return {static_cast<double>(columnsNeeded(world.as<World>()))};
 }
 
 }  // namespace
@@ -44,9 +48,11 @@ void addTo(FigureCatalog& catalog) {
     catalog.add({.topic = "clocks",
                  .diagram = clocksDiagram,
                  .legend = clocksLegend,
+                 .measure = measure,
                  .emblem = emblem,
                  .act = actionOf,
-                 .isImported = isImportedLog});
+                 .isImported = isImportedLog,
+                 .stateFacts = {"lamport.EVENT", "vector.EVENT", "hybrid.EVENT", "SERVER.clock"}});
 }
 
 }  // namespace lockstep::figures::clocks

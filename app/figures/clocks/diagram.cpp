@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A line for each process, time running to the right. Each event stands on its line with its
-// stamps; an arrow leads from each sending to its receipts. The past and the future of the event
-// pointed at are lit.
+// A line for each process, with time running to the right. Each event is a circle on its line, and
+// an arrow leads from each send to its receipts. The past and the future of the event under the
+// pointer are highlighted.
 #include "figures/clocks/diagram.h"
 
 #include <algorithm>
 #include <set>
 
 #include "clocks/cut.h"
+#include "figures/clocks/event_labels.h"
 #include "figures/clocks/gestures.h"
 #include "figures/clocks/log_overview.h"
 #include "figures/clocks/process_labels.h"
+#include "figures/graph.h"
 #include "figures/light.h"
 
 namespace lockstep::figures::clocks {
@@ -23,31 +25,34 @@ using time::Occurrence;
 using time::World;
 using Step = StepOf<World>;
 
-constexpr double usualRadius = 15;
-constexpr double leastPitch = 40;
-constexpr double mostPitch = 104;
-constexpr double widestVector = 92;  // longer ones stand in the tip only
-constexpr double clockRoom = 52;     // at the right: what the physical clocks show
+constexpr double maxEventRadius = 18;
+constexpr double plainEventRadius = 12;  // without a Lamport timestamp inside
+constexpr double minColumnWidth = 40;
+constexpr double minColumns = 3;
+constexpr double maxRowHeight = 220;
+constexpr double maxVectorWidth = 104;  // longer vectors are only in the tooltip
+constexpr double physicalClockWidth = 56;
 
 class EventLines {
 public:
-    EventLines(Figure& figure, const Step& step, const ViewState& state, const Rect& area,
-               bool isLog)
+    EventLines(Figure& figure, const Step& step, const ViewState& state, const Rect& area)
         : figure_(figure),
           step_(step),
           world_(step.after),
           area_(area),
-          isLog_(isLog),
+          clocks_(shownClocks(figure)),
           pointed_(eventOf(world_, state.hovered)) {
         placeLines();
-        placeColumns(state.firstColumn);
+        placeColumns(state);
     }
 
     void draw() {
         noteArrows();
         addGround();
-        for (const ServerId id : world_.cluster.servers())
+        for (const ServerId id : world_.cluster.servers()) {
             addLine(id);
+            addProcess(id);
+        }
         for (const ServerId id : world_.cluster.servers())
             addEvents(id);
         if (world_.cut) addCut(*world_.cut);
@@ -68,30 +73,40 @@ private:
         double widest = 0;
         double vector = 0;
         for (const ServerId id : world_.cluster.servers()) {
-            widest = std::max(widest, textWidth(labels_[id.index], size::heading, Weight::bold));
-            vector = std::max(vector, textWidth(textOf(world_, world_.at(id).stamps.vector),
+            widest = std::max(widest, textWidth(labels_[id.index], 1, Weight::bold));
+            vector = std::max(vector, textWidth(vectorText(world_, world_.at(id).stamps.vector),
                                                 size::small, Weight::medium, Face::code));
-            // As long as all clocks stand at 0, they only count.
-            hasHybrids_ |= world_.at(id).stamps.hybrid.milliseconds > 0;
         }
-        left_ = area_.x + std::clamp(widest + 26, 50.0, std::max(150.0, area_.width * 0.3));
-        rowPitch_ = std::min(area_.height / count, 170.0);
-        top_ = area_.y + (area_.height - rowPitch_ * count) / 2 + rowPitch_ / 2;
-        radius_ = std::clamp(rowPitch_ * 0.3, 4.0, usualRadius);
-        hasStamps_ = rowPitch_ >= stampsPitch;
-        hasVectors_ = hasStamps_ && vector <= widestVector;
-        const double least = hasVectors_ ? vector + 12 : 2 * radius_ + 8;
-        pitch_ = std::max(hasStamps_ ? leastPitch : 2 * radius_ + 6, least);
+        const double height = area_.height - timeLabelHeight;
+        rowPitch_ = std::min(height / count, maxRowHeight);
+        top_ = area_.y + timeLabelHeight + (height - rowPitch_ * count) / 2 + rowPitch_ / 2;
+        // Processes are nodes if their names fit inside.
+        nodeRadius_ = std::min({rowPitch_ / 2 - 4, std::max(25.0, area_.width * 0.05), 38.0});
+        if (widest * size::small > 2 * nodeRadius_ - 7 || nodeRadius_ < 14) nodeRadius_ = 0;
+        left_ = area_.x + (nodeRadius_ > 0 ? 2 * nodeRadius_ + 2
+                                           : std::clamp(widest * size::heading + 26, 50.0,
+                                                        std::max(150.0, area_.width * 0.3)));
+        const double largest = std::min(maxEventRadius, std::max(15.0, area_.width / 40));
+        radius_ = std::clamp(rowPitch_ * 0.3, 4.0, clocks_.lamport ? largest : plainEventRadius);
+        hasLabels_ = rowPitch_ >= stampsPitch;
+        clocks_.vector = clocks_.vector && hasLabels_ && vector <= maxVectorWidth;
+        pitch_ = std::max(hasLabels_ ? minColumnWidth : 0, 2 * radius_ + 8);
+        if (clocks_.vector) pitch_ = std::max(pitch_, vector + 5);
     }
 
-    // A long run shows its end, or what follows the column asked for.
-    void placeColumns(std::uint32_t wanted) {
+    // A short run is spread over the whole width. A long one shows its end, or what follows the
+    // column that the view asks for.
+    void placeColumns(const ViewState& state) {
+        constexpr double spare = 0.25;
         const double room = end() - 6 - left_;
-        const double all = std::max<double>(world_.eventCount + 1, 6);
-        pitch_ = std::clamp(room / all, pitch_, std::max(pitch_, mostPitch));
-        const auto shown = static_cast<std::uint32_t>(std::max(1.0, room / pitch_ - 0.6));
+        const double reserved = state.reserved.empty() ? 0 : state.reserved.front();
+        const double own = std::max<double>(columnsNeeded(world_), minColumns);
+        pitch_ = std::max(pitch_, room / (std::max(own, reserved) + spare));
+        const double pending = columnsNeeded(world_) - world_.eventCount;
+        const auto shown =
+            static_cast<std::uint32_t>(std::max(1.0, room / pitch_ - pending - spare + 0.01));
         first_ = world_.eventCount > shown ? world_.eventCount - shown + 1 : 1;
-        if (wanted > 0) first_ = std::min(first_, wanted);
+        if (state.firstColumn > 0) first_ = std::min(first_, state.firstColumn);
         last_ = std::min(world_.eventCount, first_ + shown - 1);
     }
 
@@ -109,7 +124,7 @@ private:
         return {columnOf(std::min(place, last_ + 1)), rowOf(id.process)};
     }
     double now() const { return columnOf(std::max(world_.eventCount + 1, first_)); }
-    double end() const { return area_.right() - (isLog_ ? 0 : clockRoom) + 6; }
+    double end() const { return area_.right() - (clocks_.physical ? physicalClockWidth : 0) + 6; }
 
     // The number of the first event of a process for which something holds, which from there on
     // holds of all; one more than there are if it never does.
@@ -132,14 +147,17 @@ private:
     void addGround() {
         Mark& mark = addMark(figure_, {"cell", "time", first_}, Role::decoration, Layer::table);
         mark.add("area", Box{area_, 0}, filled(Ink::none));
+        mark.label("time", "Time →", {area_.right(), area_.y + 7}, size::label, Weight::medium,
+                   Ink::muted, Anchor::end);
     }
 
     void addLine(ServerId id) {
         const std::string& name = step_.name(id);
         const bool up = world_.cluster.up(id);
         const double y = rowOf(id);
-        Mark& line = addMark(figure_, {"line", name}, Role::node, Layer::backdrop, {left_, y},
-                             "The line of " + name + ". A click makes an event.");
+        Mark& line =
+            addMark(figure_, {"line", name}, Role::node, Layer::backdrop, {left_, y},
+                    "The timeline of " + labels_[id.index] + ". Click it to add an event.");
         // Unseen, and wide enough for the mouse.
         Style reach = stroked(Ink::ground, std::min(26.0, rowPitch_ * 0.6));
         reach.opacity = 0;
@@ -147,20 +165,37 @@ private:
         line.add("line", segment({0, 0}, {end() - left_ - 6, 0}),
                  stroked(up ? Ink::muted : Ink::down, 1.8, up ? Dash::solid : Dash::dotted));
         if (pointed_) addLight(id);
+    }
 
-        Mark& mark =
-            addMark(figure_, {"server", name}, Role::node, Layer::nodes, {left_ - 14, y},
-                    name + " has " + text::count(world_.at(id).events.size(), "event") + '.');
-        const double room = left_ - 18 - area_.x;
-        mark.label("name", names_.shortened(labels_[id.index], room, size::heading, Weight::bold),
-                   {0, 0}, size::heading, Weight::bold, up ? Ink::text : Ink::down, Anchor::end);
-        mark.tip = name + stampsIn(world_.at(id).stamps);
-        // A log has no physical clocks.
-        if (isLog_) return;
-        const Duration clock = world_.at(id).clockAt(world_.cluster.now);
-        mark.label("clock", shortTime(clock), {area_.right() - mark.place.x, 0}, size::label,
-                   Weight::medium, Ink::muted, Anchor::end);
-        mark.tip += "\nphysical clock " + toMilliseconds(clock) + " ms";
+    void addProcess(ServerId id) {
+        const std::string& label = labels_[id.index];
+        const bool up = world_.cluster.up(id);
+        const ItemId item("server", step_.name(id));
+        const std::string description =
+            label + " has " + text::count(world_.at(id).events.size(), "event") + '.';
+        if (nodeRadius_ > 0) {
+            addNode(figure_, item,
+                    {{left_ - nodeRadius_, rowOf(id)}, nodeRadius_, label, {}, Ink::follower, !up},
+                    description);
+        } else {
+            addMark(figure_, item, Role::node, Layer::nodes, {left_ - 14, rowOf(id)}, description)
+                .label("name",
+                       names_.shortened(label, left_ - 18 - area_.x, size::heading, Weight::bold),
+                       {}, size::heading, Weight::bold, up ? Ink::text : Ink::down, Anchor::end);
+        }
+        figure_.marks.back().tip = step_.label(id) + timestampsTip(world_, world_.at(id).stamps);
+        if (!clocks_.physical) return;
+        const std::string time = shortTime(world_.at(id).clockAt(world_.cluster.now));
+        Mark& clock = addMark(figure_, {"physical", step_.name(id)}, Role::note, Layer::nodes,
+                              {area_.right() - physicalClockWidth / 2 + 1, rowOf(id)},
+                              "The physical clock of " + label + " shows " + time + '.');
+        clock.reveals = "SERVER.clock";
+        const bool isTall = rowPitch_ >= 40;
+        if (isTall) {
+            addCard(clock, around({}, {physicalClockWidth - 2, 36}));
+            clock.label("title", "clock", {0, -8}, size::small, Weight::regular, Ink::muted);
+        }
+        clock.label("time", time, {0, isTall ? 7.0 : 0.0}, size::label, Weight::bold, Ink::text);
     }
 
     // The past is the beginning of each line, the future its end; what is between is concurrent.
@@ -261,69 +296,53 @@ private:
             isOnTheWay ? (lightOf(id) == Light::past ? Light::past : Light::future) : Light::none;
         Mark& mark =
             addMark(figure_, {"message", arrival.message}, Role::decoration, Layer::links, {},
-                    nameOf(world_, arrival.sent) + " was received as " + nameOf(world_, id) + '.');
+                    "A message from " + labelOf(arrival.sent) + " to " + labelOf(id) + '.');
         mark.of = {"event", nameOf(world_, id)};
         const Ink ink = isWrong ? Ink::no : inkIn(light, Ink::request);
-        const double width = isWrong ? 3.4 : light != Light::none ? 2.8 : 1.8;
+        const double width = isWrong ? 3.4 : light != Light::none ? 3 : 2.2;
         const double gap = shows(world_.event(arrival.sent)) ? radius_ + 2 : 0;
         Path way = segment(from + unit(first - from) * gap, to - along * (radius_ + 8));
         if (swerve.x > 0)
             way.steps.back() = {drawing::Verb::curve, way.steps.back().to, first, second};
         mark.add("way", way, stroked(ink, width));
-        mark.add("tip", arrowHead(to - along * (radius_ + 6), along, 10, 9), filled(ink));
+        mark.add("tip", arrowHead(to - along * (radius_ + 7), along, 12, 11), filled(ink));
     }
 
-    std::string stampsIn(const time::Stamps& stamps) const {
-        return "\nLamport " + std::to_string(stamps.lamport) + "\nvector " +
-               textOf(world_, stamps.vector) + "\nhybrid " + textOf(world_, stamps.hybrid);
+    std::string labelOf(EventId id) const { return eventLabel(world_, id); }
+
+    // The horizontal space that an event has up to halfway to its neighbors on the line.
+    double labelWidth(EventId id) const {
+        const double x = placeOf(id).x;
+        double width = std::min(2 * pitch_, 2 * (x - area_.x));
+        for (const std::uint32_t number : {id.number - 1, id.number + 1}) {
+            if (world_.has({id.process, number}) && shows(world_.event({id.process, number})))
+                width = std::min(width, std::abs(placeOf({id.process, number}).x - x));
+        }
+        return std::min({width, 2 * (end() - x), 2 * (x - left_) + 20}) - 4;
     }
 
     void addEvent(EventId id) {
         const Occurrence& event = world_.event(id);
-        const std::string name = nameOf(world_, id);
-        const std::string lamport = std::to_string(event.stamps.lamport);
-        const std::string vector = textOf(world_, event.stamps.vector);
         const std::string text(world_.setup->symbols.text(event.text));
-        Mark& mark = addMark(figure_, {"event", name}, Role::event, Layer::nodes, placeOf(id),
-                             "Event " + name + (text.empty() ? "" : ", " + text) +
-                                 ": Lamport number " + lamport + ", vector " + vector +
-                                 ", hybrid time " + textOf(world_, event.stamps.hybrid) + '.');
-        mark.tip = name + (text.empty() ? "" : '\n' + text) + stampsIn(event.stamps);
+        Mark& mark = addMark(figure_, {"event", nameOf(world_, id)}, Role::event, Layer::nodes,
+                             placeOf(id), describeEvent(world_, id, clocks_));
+        mark.tip =
+            labelOf(id) + (text.empty() ? "" : '\n' + text) + timestampsTip(world_, event.stamps);
         const auto& before = step_.before.processes;
         mark.lit =
             id.process.index >= before.size() || id.number > before[id.process.index].events.size();
-        if (mark.lit) mark.add("halo", Circle{{}, radius_ + 6}, filled(Ink::lit));
         const bool isPointed = pointed_ == id;
-        const Ink ink = isPointed ? Ink::accent : inkIn(lightOf(id), Ink::follower);
+        const Ink ink = isPointed ? Ink::accent : inkIn(lightOf(id), Ink::request);
         mark.add("dot", Circle{{}, radius_}, outlined(ink.soft(), ink, isPointed ? 3.2 : 2));
-        if (radius_ >= 10) mark.label("lamport", lamport, {}, size::body, Weight::bold, Ink::text);
-        if (hasStamps_) addStamps(mark, id, name);
-    }
-
-    void addStamps(Mark& mark, EventId id, const std::string& name) const {
-        const time::Stamps& stamps = world_.event(id).stamps;
-        const double side = arrowBelow_.contains({id.process, id.number}) ? -1 : 1;
-        double away = radius_ + 12;
-        const auto add = [&](const std::string& key, const std::string& text, Face face) {
-            const bool fits =
-                away + 7 < rowPitch_ / 2 && textWidth(text, size::small, Weight::medium) < pitch_;
-            if (!fits) return;
-            addWords(mark, key, text, side * away, face);
-            away += 14;
-        };
-        if (hasVectors_) add("vector", textOf(world_, stamps.vector), Face::code);
-        if (hasHybrids_) add("hybrid", textOf(world_, stamps.hybrid), Face::code);
-        add("name", name, Face::words);
-    }
-
-    // On a ground of their own, for arrows run below them.
-    static void addWords(Mark& mark, const std::string& key, const std::string& text, double y,
-                         Face face) {
-        const double width = textWidth(text, size::small, Weight::medium, face) + 5;
-        mark.add(key + "-ground", Box{around({0, y}, {width, 14}), 3}, filled(Ink::ground));
-        Part& part = mark.label(key, text, {0, y}, size::small, Weight::medium,
-                                face == Face::code ? Ink::text : Ink::muted);
-        std::get<Text>(part.shape).face = face;
+        if (clocks_.lamport && radius_ >= 10) {
+            mark.label("lamport", std::to_string(event.stamps.lamport), {},
+                       radius_ > 16 ? size::heading : size::body, Weight::bold, Ink::text)
+                .reveals = "lamport.EVENT";
+        }
+        if (!hasLabels_) return;
+        addEventLabels(mark, world_, id, clocks_,
+                       {labelWidth(id), radius_ + 3, rowPitch_ / 2,
+                        arrowBelow_.contains({id.process, id.number})});
     }
 
     // On its way to the end of the line, which is now.
@@ -332,34 +351,31 @@ private:
         const Point end{now(), rowOf(packet.to)};
         const Point along = unit(end - from);
         const double whole = distance(from, end);
-        const Point to = from + along * std::max(radius_ + 24, whole * 0.72);
+        const Point to = from + along * std::max(radius_ + 24, whole - radius_ - 16);
         Mark& mark = addMark(
             figure_, {"packet", packet.id}, Role::packet, Layer::packets, to,
-            nameOf(world_, packet.body.sent) + " is on its way to " + step_.name(packet.to) + '.');
+            labelOf(packet.body.sent) + " is on its way to " + step_.label(packet.to) + '.');
         mark.lit = !step_.before.cluster.find(packet.id);
         mark.add("way", segment(from + along * (radius_ + 2) - to, {}),
-                 stroked(Ink::request, 1.8, Dash::dashed));
+                 stroked(Ink::request, 2.2, Dash::dashed));
         mark.add("head", arrowHead({}, along, 14, 12), filled(Ink::request));
     }
 
-    // Arrived, and waiting for its cause.
+    // A message that has arrived before its cause.
     void addHeld(ServerId id) {
-        double x = now() + 6;
-        int piled = world_.at(id).held.size() > 1 ? 1 : 0;
-        for (const time::Held& held : world_.at(id).held) {
-            const std::string sent = nameOf(world_, held.letter.sent);
-            Mark& mark =
-                addMark(figure_, {"held", held.message}, Role::note, Layer::front, {x, rowOf(id)},
-                        step_.name(id) + " holds back " + sent + " until what caused it is here.");
-            const std::string waits = "waits: " + sent;
-            const double width = textWidth(waits, size::small, Weight::semibold) + 16;
-            // Without room on the line they pile up above its end.
-            if (x + width / 2 > area_.right() + 4)
-                mark.place = {area_.right() + 4 - width / 2, rowOf(id) - 26 * piled++};
-            mark.add("plate", Box{around({}, {width, 24}), 6},
-                     outlined(Ink::candidate.soft(), Ink::candidate, 1.6, Dash::dashed));
-            mark.label("words", waits, {}, size::small, Weight::semibold, Ink::text);
-            x += width + 6;
+        const auto& held = world_.at(id).held;
+        for (std::size_t i = 0; i < held.size(); ++i) {
+            const EventId sent = held[i].letter.sent;
+            const std::string text = "held back: " + step_.label(nameOf(world_, sent));
+            const double x = std::min(now(), end() - 6 - pillSize(text).width / 2);
+            const Point at{x, rowOf(id) + 20 * static_cast<double>(i)};
+            if (at.y + 10 > area_.bottom()) return;
+            Mark& mark = addMark(
+                figure_, {"held", held[i].message}, Role::note, Layer::front, at,
+                step_.label(id) + " holds back " + labelOf(sent) + " until its cause has arrived.");
+            addPill(mark, "plate", text, {}, Ink::candidate);
+            addMark(figure_, {"message", held[i].message}, Role::decoration, Layer::links)
+                .add("way", segment(placeOf(sent), at), stroked(Ink::candidate, 2.2));
         }
     }
 
@@ -378,7 +394,23 @@ private:
             way.push_back({x, rowOf(id) + reach});
         }
         way.push_back(way.back() + Point{0, above - reach});
-        addCutLine(figure_, way, spoilersOf(world_, cut).size());
+        std::vector<Point> inside = way;
+        inside.push_back({left_, way.back().y});
+        inside.push_back({left_, way.front().y});
+        addMark(figure_, {"cut", "inside"}, Role::decoration, Layer::backdrop)
+            .add("ground", polygon(inside), filled(Ink::accent.soft()))
+            .style.opacity = 0.6;
+        const std::size_t spoilers = spoilersOf(world_, cut).size();
+        addCutLine(figure_, way, spoilers);
+        const std::string verdict = spoilers == 0 ? "consistent cut" : "inconsistent cut";
+        const double half = pillSize(verdict).width / 2;
+        const double x =
+            std::max(area_.x + half, std::min(way.front().x, area_.right() - half - 56));
+        Mark& mark = addMark(figure_, {"cut", "verdict"}, Role::note, Layer::labels,
+                             {x, std::max(area_.y + 9, way.front().y - 10)},
+                             spoilers == 0 ? "The cut is consistent." : "The cut is inconsistent.");
+        mark.reveals = "snapshot";
+        addPill(mark, "verdict", verdict, {}, spoilers == 0 ? Ink::yes : Ink::no);
     }
 
     Figure& figure_;
@@ -387,15 +419,14 @@ private:
     std::vector<std::string> labels_ = processLabels(*world_.setup);
     Names names_{labels_};
     Rect area_;
-    bool isLog_;
+    ShownClocks clocks_;
     double left_ = 0;
-    double pitch_ = mostPitch;
+    double pitch_ = 0;
     double rowPitch_ = 0;
     double top_ = 0;
-    double radius_ = usualRadius;
-    bool hasStamps_ = true;   // beside each event
-    bool hasVectors_ = true;  // among them
-    bool hasHybrids_ = false;
+    double radius_ = 0;
+    double nodeRadius_ = 0;    // 0 if processes are only named
+    bool hasLabels_ = true;    // above and below each event
     std::uint32_t first_ = 1;  // the events that have a column
     std::uint32_t last_ = 0;
     std::set<std::pair<ServerId, std::uint32_t>> arrowBelow_;
@@ -404,6 +435,13 @@ private:
 
 }  // namespace
 
+std::uint32_t columnsNeeded(const World& world) {
+    const bool isPending = !world.cluster.packets.empty() ||
+                           std::any_of(world.processes.begin(), world.processes.end(),
+                                       [](const time::Process& one) { return !one.held.empty(); });
+    return world.eventCount + (isPending ? 1 : 0);
+}
+
 // A log that does not fit gets an overview above the enlarged events. With many processes there is
 // room for only one of the two, and the last step, where an imported log opens, has the overview.
 void drawDiagram(Figure& figure, const Moment& moment, const ViewState& state, const Rect& area) {
@@ -411,15 +449,14 @@ void drawDiagram(Figure& figure, const Moment& moment, const ViewState& state, c
     constexpr double overviewRowHeight = 16;
     const Step step(moment);
     const bool isLog = isImportedLog(moment);
-    EventLines whole(figure, step, state, area, isLog);
+    EventLines whole(figure, step, state, area);
     if (!isLog || whole.showsAll()) return whole.draw();
     const double top = area.height * overviewShare;
     if (top / static_cast<double>(step.after.processes.size() + 1) < overviewRowHeight) {
         if (moment.step < moment.history->stepCount()) return whole.draw();
         return addLogOverview(figure, step, area, whole.left(), {});
     }
-    EventLines detail(figure, step, state, {area.x, area.y + top, area.width, area.height - top},
-                      true);
+    EventLines detail(figure, step, state, {area.x, area.y + top, area.width, area.height - top});
     addLogOverview(figure, step, {area.x, area.y, area.width, top - 8}, detail.left(),
                    detail.shown());
     detail.draw();

@@ -2,6 +2,7 @@
 // The space-time diagram of the clocks topic.
 #pragma once
 
+#include "clocks/world.h"
 #include "figures/catalog.h"
 
 namespace lockstep::figures::clocks {
@@ -11,5 +12,11 @@ inline constexpr double stampsPitch = 78;
 
 void drawDiagram(drawing::Figure& figure, const Moment& moment, const ViewState& state,
                  const drawing::Rect& area);
+
+// At the top of the diagram.
+inline constexpr double timeLabelHeight = 18;
+
+// One for each event, and one for the messages that have not been received.
+std::uint32_t columnsNeeded(const lockstep::clocks::World& world);
 
 }  // namespace lockstep::figures::clocks

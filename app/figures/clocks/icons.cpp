@@ -36,14 +36,14 @@ Figure clocksLegend(Size room) {
     };
     return legendOf("Clocks",
                     {{"EVENTS",
-                      {{"Event", "in the circle its Lamport number", dot(Ink::follower)},
-                       {"Numbers beside it", "its vector, one for each process", number("2 5 1")},
-                       {"With a point", "its hybrid clock: ms, and a counter", number("10.6")},
-                       {"Cut", "whole if no effect is without its cause", cut}}},
+                      {{"Event", "with its Lamport timestamp inside", dot(Ink::request)},
+                       {"Vector clock", "one entry for each process", number("[2 5 1]")},
+                       {"Hybrid clock", "milliseconds and a counter", number("10.6")},
+                       {"Cut", "solid if consistent, dashed if not", cut}}},
                      {"POINT AT AN EVENT",
                       {{"Its past", "all that can have caused it", light(Light::past)},
                        {"Its future", "all that it can have caused", light(Light::future)},
-                       {"Plain", "concurrent: neither before nor after", dot(Ink::follower)}}}},
+                       {"Plain", "concurrent: neither before nor after", dot(Ink::request)}}}},
                     room);
 }
 

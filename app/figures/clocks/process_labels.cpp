@@ -24,8 +24,8 @@ std::vector<std::string> processLabels(const Setup& setup) {
     std::vector<std::string> names;
     std::vector<std::string> labels;
     for (const ScenarioServer& server : setup.scenario.servers) {
-        names.push_back(server.name);
-        labels.push_back(threadNameIn(server.name));
+        names.push_back(setup.label(server.name));
+        labels.push_back(threadNameIn(names.back()));
     }
     const std::set<std::string> distinct(labels.begin(), labels.end());
     return distinct.size() == labels.size() ? labels : names;

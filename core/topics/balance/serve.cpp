@@ -322,11 +322,6 @@ Slot send(World& world, Request request, Tried tried, const Playing& playing) {
 
 }  // namespace
 
-Duration workOf(const Settings& settings, const Request& request) {
-    Random lot(request.lot);
-    return drawWork(settings, lot);
-}
-
 Slot arriveRequest(World& world, Symbol key, std::uint32_t client,
                    const Playing& playing) {
     const Request request = drawRequest(world, key, client, playing);

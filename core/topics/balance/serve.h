@@ -12,10 +12,6 @@ namespace lockstep::balance {
 Slot arriveRequest(World& world, Symbol key, std::uint32_t client,
                    const Playing& playing);
 
-// What a request takes at a server of the usual speed, where the settings say
-// how long that is.
-Duration workOf(const Settings& settings, const Request& request);
-
 // How an open request ends. To hang up says nothing of the server.
 enum class Ending : std::uint8_t { finish, fail, abandon, hangUp };
 void endRequest(World& world, Slot slot, Ending ending, const Playing& playing);

@@ -1,0 +1,289 @@
+scenarios:
+  - name: One slow server
+    description: Round robin keeps sending b a third of the requests, so its queue grows.
+    script: |
+      topic balance
+      servers a b c
+      arrivals 6
+      service 150..450 ms
+      slow b x3
+  - name: Least connections
+    description: The same traffic, but the load balancer avoids the server with the most open connections.
+    script: |
+      topic balance
+      servers a b c
+      policy least-connections
+      arrivals 6
+      service 150..450 ms
+      slow b x3
+  - name: Weighted servers
+    description: Server a is three times as fast and has weight 3. Smooth weighted round robin spreads out its turns.
+    script: |
+      topic balance
+      servers a:3 b:1 c:1
+      policy smooth-weighted-round-robin
+      arrivals 4
+      service 600..1200 ms
+      given a speed=3
+  - name: A server crashes
+    description: Requests to b fail until three health checks in a row take it out.
+    script: |
+      topic balance
+      servers a b c
+      arrivals 4
+      service 150..450 ms
+      max-fails 0
+      health-check 1 s
+      crash b
+  - name: Power of two choices
+    description: The load balancer samples two of eight servers and picks the less busy one.
+    script: |
+      topic balance
+      servers 8
+      policy two-choices
+      arrivals 6
+      service 600..1600 ms
+actions:
+  - verb: request
+    label: Send a request
+  - verb: slow
+    label: Slow down a server
+  - verb: crash
+    label: Crash a server
+  - verb: restart
+    label: Restart a server
+settings:
+  - name: policy
+    label: Algorithm
+    tooltip: How the load balancer picks a server for each request.
+    main: yes
+    choices:
+      - value: random
+        label: Random
+        description: Picks any server with equal probability.
+      - value: round-robin
+        label: Round robin
+        description: The servers take turns.
+      - value: weighted-round-robin
+        label: Weighted round robin
+        description: Each server gets as many turns in a row as its weight.
+      - value: smooth-weighted-round-robin
+        label: Smooth weighted round robin
+        description: Interleaves the weighted turns, as nginx does.
+      - value: dynamic-weighted-round-robin
+        label: Dynamic weighted round robin
+        description: Derives each server's weight from its last three response times.
+      - value: least-connections
+        label: Least connections
+        description: Picks the server with the fewest open requests.
+      - value: weighted-least-connections
+        label: Weighted least connections
+        description: Picks the lowest ratio of open requests to weight.
+      - value: two-choices
+        label: Power of two choices
+        description: Samples servers at random and picks the least busy.
+      - value: ewma
+        label: Lowest latency (Peak EWMA)
+        description: Samples servers at random and compares their average latency times their load.
+      - value: source-hash
+        label: Source hash
+        description: Takes the client's hash modulo the number of servers.
+      - value: ring-hash
+        label: Ring hash
+        description: Consistent hashing. When a server leaves, only its own clients move.
+      - value: bounded-hash
+        label: Bounded-load hash
+        description: Consistent hashing that skips servers with too many open requests.
+      - value: maglev
+        label: Maglev
+        description: Looks up the client's hash in a table that the servers share evenly.
+  - name: arrivals
+    label: Request rate (per second)
+    tooltip: The average number of requests per second. With none, you send each request yourself.
+    main: yes
+    when: dial.loop = open
+  - name: service
+    label: Service time
+    tooltip: How long a server works on a request. With none, requests stay open until you finish them.
+    main: yes
+  - name: health-check
+    label: Health check interval
+    tooltip: How often the load balancer checks that each server responds.
+    main: yes
+  - name: choices
+    label: Servers sampled
+    tooltip: How many random servers are compared for each request.
+    when: dial.policy = two-choices or dial.policy = ewma
+  - name: decay
+    label: Latency decay time
+    tooltip: How quickly the moving average forgets a server's old response times.
+    when: dial.policy = ewma
+  - name: vnodes
+    label: Virtual nodes per server
+    tooltip: How many points a server has on the ring for each unit of its weight.
+    when: dial.policy = ring-hash or dial.policy = bounded-hash
+  - name: bound
+    label: Load bound
+    tooltip: How many times its fair share of the open requests a server may have.
+    when: dial.policy = bounded-hash
+  - name: table-size
+    label: Lookup table size
+    tooltip: The number of entries in Maglev's table, which must be prime.
+    when: dial.policy = maglev
+  - name: max-fails
+    label: Failures before marking down
+    tooltip: How many failed requests mark a server as down. With 0, failures are ignored.
+  - name: fail-timeout
+    label: Time marked down
+    tooltip: How long a server that was marked down gets no requests, in whole seconds.
+    when: dial.max-fails != 0
+  - name: next-server
+    label: Retry on another server
+    tooltip: Sends a request that fails or times out to a different server.
+  - name: next-tries
+    label: Maximum attempts
+    tooltip: How many servers a request may try. With none, it tries each server once.
+    when: dial.next-server = on
+  - name: fall
+    label: Failed checks to remove
+    tooltip: How many failed health checks in a row take a server out.
+    when: dial.health-check != none
+  - name: rise
+    label: Passed checks to restore
+    tooltip: How many successful health checks in a row bring a server back.
+    when: dial.health-check != none
+  - name: outlier
+    label: Failures before ejection
+    tooltip: How many failed requests in a row eject a server. Envoy uses 5.
+  - name: ejection-time
+    label: Base ejection time
+    tooltip: How long the first ejection lasts. Each further one lasts that much longer.
+    when: dial.outlier != none
+  - name: ejection-most
+    label: Maximum ejected
+    tooltip: The percentage of servers that may be ejected at once, rounded down to whole servers.
+    when: dial.outlier != none
+  - name: always-one
+    label: Always allow one ejection
+    tooltip: Lets one server be ejected even if that exceeds the maximum.
+    when: dial.outlier != none
+  - name: sweep
+    label: Ejection check interval
+    tooltip: How often the load balancer looks for ejections that have expired.
+    when: dial.outlier != none
+  - name: panic
+    label: Panic threshold
+    tooltip: If fewer than this percentage of servers are healthy, all servers are used. Envoy uses 50%.
+  - name: slow-start
+    label: Slow start period
+    tooltip: How long a new or recovered server takes to go from 10% of its weight to 100%.
+    when: dial.policy != source-hash and dial.policy != ring-hash and dial.policy != bounded-hash and dial.policy != maglev
+  - name: loop
+    label: Client behavior
+    tooltip: Whether clients wait for a response before they send another request.
+    choices:
+      - value: open
+        label: Open loop
+        description: Requests arrive at a fixed average rate, however slow the servers are.
+      - value: closed
+        label: Closed loop
+        description: Each client waits for its response before it sends another request.
+  - name: clients
+    label: Clients
+    tooltip: How many different clients send requests.
+    when: dial.loop = closed or dial.policy = source-hash or dial.policy = ring-hash or dial.policy = bounded-hash or dial.policy = maglev
+  - name: think
+    label: Think time
+    tooltip: How long a client waits between a response and its next request.
+    when: dial.loop = closed
+  - name: service-distribution
+    label: Service time distribution
+    tooltip: How service times vary from request to request.
+    when: dial.service != none
+    choices:
+      - value: uniform
+        label: Uniform
+        description: Every time in the range is equally likely.
+      - value: exponential
+        label: Exponential
+        description: Most requests are short and a few are very long. The mean is the middle of the range.
+  - name: errors
+    label: Error rate
+    tooltip: The percentage of requests that fail at a server.
+    when: dial.service != none
+  - name: timeout
+    label: Request timeout
+    tooltip: How long a request may stay at a server before it counts as failed.
+  - name: workers
+    label: Workers per server
+    tooltip: How many requests a server handles at the same time.
+    when: dial.service != none or dial.queue != none
+  - name: queue
+    label: Queue limit
+    tooltip: How many requests can wait at a server. Any more are dropped.
+rules:
+  - title: A request arrives
+    code: balance/serve#take-request
+    lines:
+      - text: "pool = the healthy servers"
+        events: [balance.burst]
+      - text: "if pool is empty: reject it"
+        events: [balance.rejected, balance.crashed]
+      - text: "server = algorithm.pick(pool)"
+        events: [balance.picked]
+        values: "request {request} → {server}"
+      - text: "send the request to server"
+  - title: A server receives a request
+    code: balance/serve#drop
+    lines:
+      - text: "if a worker is free: start it"
+        events: [balance.begun]
+      - text: "else if the queue has room: wait"
+        events: [balance.queued]
+        values: "behind {before} others"
+      - text: "else: drop it"
+        events: [balance.dropped]
+  - title: A request ends
+    code: balance/serve#end-request
+    lines:
+      - text: "on success: respond to the client"
+        events: [balance.finished]
+        values: "request {request} at {server}"
+      - text: "on error or timeout: count a failure"
+        events: [balance.failed, balance.timed_out, balance.failed_with_server]
+      - text: "  if retries are on: pick again"
+        events: [balance.next_server]
+      - text: "  if none is left: return an error"
+        events: [balance.lost]
+  - title: Passive health checks
+    code: balance/health#max-fails
+    lines:
+      - text: "if failures >= maxFails:"
+      - text: "  skip the server for failTimeout"
+        events: [balance.disabled]
+        values: "{fails} failures: {time}"
+  - title: Active health checks
+    code: balance/health#checks
+    lines:
+      - text: "after enough failed checks: remove it"
+        events: [balance.found_down]
+      - text: "after enough passed checks: restore"
+        events: [balance.found_up]
+  - title: Outlier ejection
+    code: balance/health#outlier
+    lines:
+      - text: "if too many failures in a row:"
+      - text: "  if too many are ejected: keep it"
+        events: [balance.not_ejected]
+      - text: "  else: eject it, longer each time"
+        events: [balance.ejected]
+        values: "{failures} failures: {time}"
+      - text: "when its time is up: restore it"
+        events: [balance.came_back]
+  - title: An operator changes the pool
+    code: balance/health#slow-start
+    lines:
+      - text: "remove: send it no new requests"
+        events: [balance.down]
+      - text: "add: ramp up during slow start"
+        events: [balance.up]

@@ -1,0 +1,197 @@
+scenarios:
+  - name: Quorum reads and writes
+    description: One client writes while another reads. Each waits for a majority of the servers.
+    script: |
+      topic cap
+      clients 2
+      write C1 x=1
+      settle
+      read C2 x
+      settle
+      write C2 x=2
+      read C1 x
+  - name: Partition with consistency
+    description: The client on the minority side times out, while the majority side keeps working.
+    script: |
+      topic cap
+      clients 2
+      timeout 100 ms
+      write C2 x=1
+      settle
+      partition S1 | S2 S3
+      write C1 x=2
+      write C2 x=3
+  - name: Partition with availability
+    description: Both sides accept writes and diverge. Heal the network to see one write overwrite the other.
+    script: |
+      topic cap
+      clients 2
+      mode local
+      sync 100 ms
+      partition S1 | S2 S3
+      write C1 x=1
+      write C2 x=2
+      run 50 ms
+      read C1 x
+      read C2 x
+  - name: Lost update
+    description: Two clients read 10 and both write 9.
+    script: |
+      topic cap
+      servers 1
+      clients 2
+      mode local
+      write C1 tickets=10
+      settle
+      read C1 tickets
+      read C2 tickets
+      settle
+      write C1 tickets=9
+      write C2 tickets=9
+  - name: Clock skew
+    description: S1's clock is fast, so an earlier write wins over a later one.
+    script: |
+      topic cap
+      clients 2
+      mode quorum
+      offset S1 500 ms
+      write C1 price=10
+      settle
+      write C2 price=12
+      settle
+      read C2 price
+actions:
+  - verb: write
+    label: Write
+  - verb: read
+    label: Read
+  - verb: partition
+    label: Partition the network
+  - verb: heal
+    label: Heal the network
+settings:
+  - name: mode
+    label: Consistency mode
+    tooltip: How many servers a client waits for, and what it does with their responses.
+    main: yes
+    choices:
+      - value: linearizable
+        label: Linearizable
+        description: Uses quorums and version numbers, and readers write back what they find.
+      - value: quorum
+        label: Quorum
+        description: Waits for one quorum per operation, and orders writes by clock timestamps.
+      - value: local
+        label: Local server only
+        description: Waits only for the client's own server, so it stays available during a partition.
+  - name: read-quorum
+    label: Read quorum (R)
+    tooltip: How many servers must respond to a read.
+    main: yes
+    when: dial.mode != local
+  - name: write-quorum
+    label: Write quorum (W)
+    tooltip: How many servers must acknowledge a write.
+    main: yes
+    when: dial.mode != local
+  - name: conflict
+    label: Conflict resolution
+    tooltip: What a server does with two concurrent writes to the same key.
+    main: yes
+    when: dial.mode != linearizable
+    choices:
+      - value: last-write
+        label: Last write wins
+        description: Keeps the value with the higher timestamp and discards the other.
+      - value: siblings
+        label: Keep siblings
+        description: Keeps both values until a client that has read them writes a new one.
+  - name: sync
+    label: Anti-entropy interval
+    tooltip: How often each server sends its data to all the others.
+    main: yes
+  - name: clients
+    label: Clients
+    tooltip: The number of clients.
+  - name: repair
+    label: Read repair
+    tooltip: After a read, the client sends the newest value to the servers without waiting for them.
+    when: dial.mode = quorum or dial.mode = local or flaws contains no-write-back
+  - name: handoff
+    label: Hinted handoff
+    tooltip: Another server stands in for an unreachable one and passes on its writes later.
+  - name: timeout
+    label: Client timeout
+    tooltip: How long a client waits for enough responses before it gives up.
+  - name: offset
+    label: Clock offset
+    tooltip: How far a server's clock is ahead. A negative offset puts it behind.
+  - name: claim
+    label: Invariant to check
+    tooltip: Which guarantee the history is checked against.
+    choices:
+      - value: promised
+        label: What the mode guarantees
+        description: Requires linearizability only if the settings guarantee it.
+      - value: linearizable
+        label: Always linearizability
+        description: Reports a violation in any mode.
+rules:
+  - title: Client starts an operation
+    code: cap/client#quorum
+    lines:
+      - text: "send to all servers (local: to one)"
+        events: [cap.asked]
+      - text: "wait for a quorum of responses"
+        events: [cap.counted]
+        values: "from {copies}"
+      - text: "ignore any later responses"
+        events: [cap.late]
+      - text: "on timeout: give up"
+        events: [cap.unavailable]
+  - title: Client chooses a version
+    code: cap/client#next-stamp
+    lines:
+      - text: "if linearizable: ask a quorum, then"
+      - text: "  version = highest found + 1"
+        events: [cap.stamped]
+        values: "{row}"
+      - text: "else: version = own server's clock"
+  - title: Server handles a request
+    code: cap/server#serve
+    lines:
+      - text: "read: return the stored value"
+        events: [cap.found]
+      - text: "write: if it is newer, store it"
+        events: [cap.stored]
+        values: "{row}"
+      - text: "  else keep the stored value"
+        events: [cap.older]
+        values: "{row}"
+      - text: "  acknowledge it either way"
+  - title: Client finishes an operation
+    code: cap/client#write-back
+    lines:
+      - text: "read: take the highest version"
+      - text: "  if linearizable: write it back"
+        events: [cap.written_back]
+        values: "{row}"
+      - text: "  else if read repair: send it out"
+        events: [cap.repaired]
+      - text: "return the result"
+        events: [cap.answered, cap.stale_read, cap.not_linearizable]
+  - title: Servers synchronize
+    code: cap/server#sync
+    lines:
+      - text: "send all data to the other servers"
+        events: [cap.synced]
+      - text: "on receipt: merge newer versions"
+        events: [cap.merged]
+      - text: "  ignore the rest"
+        events: [cap.alike]
+  - title: Hinted handoff
+    code: cap/server#hand-over
+    lines:
+      - text: "when the owner is reachable again:"
+      - text: "  send it the writes kept for it"
+        events: [cap.handed_over]

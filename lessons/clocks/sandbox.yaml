@@ -1,0 +1,129 @@
+scenarios:
+  - name: Messages between three processes
+    description: Each message carries timestamps that move the receiving clocks forward.
+    script: |
+      topic clocks
+      servers A B C
+      event A
+      send A B
+      event C
+      settle
+      send B C
+      settle
+      broadcast C
+  - name: Answer before question
+    description: Ben's answer reaches Cleo before Ann's question does.
+    script: |
+      topic clocks
+      servers Ann Ben Cleo
+      label Ann-1 "question"
+      label Ben-2 "answer"
+      broadcast Ann
+      deliver event Ann->Ben
+      broadcast Ben
+      deliver event Ben->Cleo
+  - name: Causal delivery
+    description: Cleo holds back Ben's answer until Ann's question has arrived.
+    script: |
+      topic clocks
+      servers Ann Ben Cleo
+      order causal
+      label Ann-1 "question"
+      label Ben-2 "answer"
+      broadcast Ann
+      deliver event Ann->Ben
+      broadcast Ben
+      deliver event Ben->Cleo
+  - name: Clock skew
+    description: A's clock is 50 ms fast, and its message pulls B's hybrid clock ahead.
+    script: |
+      topic clocks
+      servers A B
+      given A clock=50
+      event B
+      send A B
+      settle
+      event B
+      send B A
+  - name: Inconsistent snapshot
+    description: The cut includes the receipt of a payment but not its sending.
+    script: |
+      topic clocks
+      servers Bank Shop
+      label Bank-1 "sends 10"
+      label Shop-1 "receives 10"
+      send Bank Shop
+      settle
+      snapshot Bank=0 Shop=1
+actions:
+  - verb: event
+    label: Add a local event
+  - verb: send
+    label: Send a message
+  - verb: broadcast
+    label: Broadcast
+  - verb: clock
+    label: Set a clock
+settings:
+  - name: order
+    label: Broadcast delivery
+    tooltip: When a process delivers a broadcast that it has received. This can be changed only before the first event.
+    main: yes
+    choices:
+      - value: none
+        label: On arrival
+        description: Delivers each message at once, even before the message that caused it.
+      - value: causal
+        label: In causal order
+        description: Holds a message back until everything that its sender had seen has been delivered.
+  - name: drift
+    label: Clock speed
+    tooltip: How fast a process's physical clock runs. At 1, it keeps exact time.
+    main: yes
+rules:
+  - title: Local event
+    code: clocks/stamps#lamport
+    lines:
+      - text: "lamport = lamport + 1"
+        events: [clocks.event]
+        values: "lamport = {lamport}"
+      - text: "vector[self] = vector[self] + 1"
+  - title: Send a message
+    code: clocks/stamps#lamport
+    lines:
+      - text: "count the send as a local event"
+      - text: "attach the timestamps to the message"
+        events: [clocks.sent, clocks.broadcast]
+        values: "lamport = {lamport}"
+  - title: Receive a message
+    code: clocks/stamps#vector
+    lines:
+      - text: "lamport = max(lamport, msg) + 1"
+        events: [clocks.received]
+        values: "msg = {sent}, lamport = {lamport}"
+      - text: "vector[i] = max(vector[i], msg[i])"
+      - text: "vector[self] = vector[self] + 1"
+  - title: Hybrid clock, at every event
+    code: clocks/stamps#hybrid
+    lines:
+      - text: "time = max(time, msg, physical clock)"
+        events: [clocks.clock_set]
+      - text: "if only the physical clock is ahead:"
+      - text: "  counter = 0"
+      - text: "else: counter = highest at time + 1"
+  - title: Causal delivery
+    code: clocks/happen#deliver-causally
+    lines:
+      - text: "if already received: ignore it"
+        events: [clocks.repeated]
+      - text: "if a cause is missing: hold it back"
+        events: [clocks.held]
+      - text: "else: deliver it, recheck held ones"
+  - title: Check a cut
+    code: clocks/cut#consistent-cut
+    lines:
+      - text: "if a message is received inside"
+      - text: "  but sent outside: inconsistent"
+        events: [clocks.cut_inconsistent]
+      - text: "else: consistent"
+        events: [clocks.cut_consistent]
