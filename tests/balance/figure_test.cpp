@@ -7,6 +7,7 @@
 
 #include "balance/world.h"
 #include "drawing/bounds.h"
+#include "drawing/legibility.h"
 #include "drawing/motion.h"
 #include "drawing/spoilers.h"
 #include "figures/view.h"
@@ -17,6 +18,7 @@ namespace {
 
 using drawing::Figure;
 using drawing::Mark;
+using ::testing::HasSubstr;
 using testing::Lab;
 
 Figure figureOf(Lab& lab, const figures::View& view = {}) {
@@ -45,35 +47,51 @@ drawing::Rect rectOf(const Mark& mark) {
 void expectTidy(const Figure& figure, const std::string& what) {
     const drawing::Rect page{-0.5, -0.5, figure.size.width + 1, figure.size.height + 1};
     std::set<std::string> ids;
-    std::vector<const Mark*> apart;
     for (const Mark& mark : figure.marks) {
         EXPECT_TRUE(ids.insert(mark.id.key()).second) << mark.id.key() << " twice: " << what;
         EXPECT_TRUE(drawing::contains(page, rectOf(mark))) << mark.id.key() << " outside: " << what;
-        const bool stands = mark.layer == drawing::Layer::labels ||
-                            mark.role == drawing::Role::node || mark.id == "balancer";
-        if (stands && mark.id != "headings") apart.push_back(&mark);
     }
-    for (const Mark* a : apart) {
-        for (const Mark* b : apart) {
-            if (a >= b || a->lit || b->lit) continue;
-            EXPECT_FALSE(overlap(drawing::grown(rectOf(*a), -1), drawing::grown(rectOf(*b), -1)))
-                << a->id.key() << " on " << b->id.key() << ": " << what;
-        }
-    }
+    EXPECT_THAT(drawing::legibilityProblems(figure, 0), ::testing::IsEmpty()) << what;
 }
 
 // SCENARIOS D3.9, as the picture tells it.
 TEST(BalanceFigure, SmoothWeightsAreSeenBeforeAndAfter) {
     Lab lab("topic balance\nservers a:5 b:1 c:1\npolicy smooth-weighted-round-robin\n");
     lab.plays("request");
-    EXPECT_EQ(wordsOf(figureOf(lab), "score/a"), "0|+5|✓ 5|−2");
-    EXPECT_EQ(wordsOf(figureOf(lab), "score/b"), "0|+1|1|1");
+    EXPECT_EQ(wordsOf(figureOf(lab), "score/a"), "a|0 + 5 = 5|highest");
+    EXPECT_EQ(wordsOf(figureOf(lab), "score/b"), "b|0 + 1 = 1");
     lab.plays("request\nrequest");
-    EXPECT_EQ(wordsOf(figureOf(lab), "score/a"), "−4|+5|1|1");
-    EXPECT_EQ(wordsOf(figureOf(lab), "score/b"), "2|+1|✓ 3|−4");
-    EXPECT_EQ(wordsOf(figureOf(lab), "paid"), "the highest wins and pays 7, the total");
+    EXPECT_EQ(wordsOf(figureOf(lab), "score/a"), "a|−4 + 5 = 1");
+    EXPECT_EQ(wordsOf(figureOf(lab), "score/b"), "b|2 + 1 = 3|highest");
+    EXPECT_THAT(wordsOf(figureOf(lab), "decision"), HasSubstr("b pays 7 and has −4"));
     lab.plays("flaw own-weight on\nrequest");
-    EXPECT_EQ(wordsOf(figureOf(lab), "paid"), "the highest wins and pays 5, its own");
+    EXPECT_THAT(wordsOf(figureOf(lab), "decision"), HasSubstr("a pays 5 and has 1"));
+}
+
+TEST(BalanceFigure, EachOpenRequestIsAConnection) {
+    Lab lab("topic balance\nservers a b\nlabel b Backup\n");
+    lab.plays("burst 5");
+    const Figure figure = figureOf(lab);
+    EXPECT_EQ(drawing::findMark(figure, "link/a")->parts.size(), 3U);
+    EXPECT_EQ(wordsOf(figure, "connections/b"), "2 open");
+    EXPECT_EQ(wordsOf(figure, "server/b"), "Backup|busy");
+}
+
+TEST(BalanceFigure, TheCardShowsWhatTheLoadBalancerBelieves) {
+    Lab lab("topic balance\nservers a b\npolicy least-connections\nflaw stale-counts on\n");
+    lab.plays("burst 4");
+    EXPECT_EQ(wordsOf(figureOf(lab), "score/a"), "a|0 open");
+    EXPECT_EQ(wordsOf(figureOf(lab), "connections/a"), "2 open");
+}
+
+TEST(BalanceFigure, AnOpenQuestionHidesWhichServerIsSlow) {
+    Lab lab("topic balance\nservers a b\nservice 100 ms\n");
+    lab.plays("slow b x4");
+    EXPECT_EQ(wordsOf(figureOf(lab), "server/b"), "b|slow ×4");
+    EXPECT_THAT(wordsOf(figureOf(lab), "requests/b"), HasSubstr("400 ms"));
+    const Figure asking = figureOf(lab, {.hiddenFacts = {drawing::everyFact}});
+    EXPECT_EQ(wordsOf(asking, "server/b"), "b|idle");
+    EXPECT_EQ(wordsOf(asking, "requests/b"), wordsOf(asking, "requests/a"));
 }
 
 TEST(BalanceFigure, APickShowsItsCandidates) {
@@ -84,8 +102,8 @@ TEST(BalanceFigure, APickShowsItsCandidates) {
     int won = 0;
     for (const char* server : {"a", "b", "c", "d"}) {
         const std::string words = wordsOf(figure, std::string("score/") + server);
-        drawn += words != "not drawn";
-        won += words.rfind("✓", 0) == 0;
+        drawn += !words.ends_with("not sampled");
+        won += words.ends_with("fewest");
     }
     EXPECT_EQ(drawn, 2);
     EXPECT_EQ(won, 1);
@@ -99,10 +117,10 @@ TEST(BalanceFigure, SlowStartIsSeenInWhatIsCompared) {
         expectTidy(figureOf(lab), policy);
         return wordsOf(figureOf(lab), "score/b");
     };
-    EXPECT_EQ(cellOf("least-connections"), "✓ 2 at 10 %");
-    EXPECT_EQ(cellOf("two-choices"), "✓ 2 at 10 %");
-    EXPECT_EQ(cellOf("weighted-least-connections"), "✓ 2 / 0.1");
-    EXPECT_EQ(cellOf("ewma"), "✓ ? at 10 %");
+    EXPECT_EQ(cellOf("least-connections"), "b|2 open, 10% warm|fewest");
+    EXPECT_EQ(cellOf("two-choices"), "b|2 open, 10% warm|fewest");
+    EXPECT_EQ(cellOf("weighted-least-connections"), "b|2 open ÷ 0.1|lowest");
+    EXPECT_EQ(cellOf("ewma"), "b|no data, 10% warm|lowest");
 }
 
 TEST(BalanceFigure, WhoIsNextInTurnIsNext) {
@@ -112,7 +130,7 @@ TEST(BalanceFigure, WhoIsNextInTurnIsNext) {
         std::string next;
         for (const char* server : {"a", "b", "c"}) {
             const std::string words = wordsOf(figureOf(lab), std::string("score/") + server);
-            if (words == "next") next = server;
+            if (words.ends_with("next in turn")) next = server;
         }
         lab.plays("request");
         const std::string picks = lab.fact("picks");
@@ -127,12 +145,12 @@ TEST(BalanceFigure, WhoIsNextInTurnIsNext) {
 TEST(BalanceFigure, AnOpenQuestionHidesWhoIsNext) {
     Lab lab("topic balance\nservers a b c\n");
     lab.plays("request");
-    EXPECT_EQ(wordsOf(figureOf(lab), "score/b"), "next");
-    EXPECT_THAT(wordsOf(figureOf(lab), "server/a"), ::testing::HasSubstr("100"));
+    EXPECT_EQ(wordsOf(figureOf(lab), "score/b"), "b|next in turn");
+    EXPECT_THAT(wordsOf(figureOf(lab), "requests/a"), HasSubstr("100%"));
     const Figure asking = figureOf(lab, {.hiddenFacts = {drawing::everyFact}});
-    EXPECT_EQ(drawing::findMark(asking, "score/b"), nullptr);
-    EXPECT_EQ(wordsOf(asking, "score/a"), "✓ its turn");
-    EXPECT_THAT(wordsOf(asking, "server/a"), ::testing::Not(::testing::HasSubstr("100")));
+    EXPECT_THAT(wordsOf(asking, "score/b"), ::testing::Not(HasSubstr("next")));
+    EXPECT_EQ(wordsOf(asking, "score/a"), "a|its turn: picked");
+    EXPECT_THAT(wordsOf(asking, "requests/a"), ::testing::Not(HasSubstr("100%")));
 }
 
 // The narration names only twelve servers, and seeking replays earlier steps without it.
@@ -140,8 +158,9 @@ TEST(BalanceFigure, EveryScoreIsShownAfterSteppingBack) {
     Lab lab("topic balance\nservers 14\npolicy least-connections\n");
     lab.plays("burst 14\nrequest\nrequest");
     ASSERT_TRUE(lab.timeline().back());
-    EXPECT_EQ(wordsOf(figureOf(lab), "score/S1"), "✓ 1 open");
-    EXPECT_EQ(wordsOf(figureOf(lab), "score/S14"), "1 open");
+    const Figure figure = figureOf(lab, {.caption = false, .panels = {"servers"}});
+    EXPECT_EQ(wordsOf(figure, "score/S1"), "S1|1 open|fewest");
+    EXPECT_EQ(wordsOf(figure, "score/S14"), "S14|1 open");
 }
 
 // A request that failed and went on lies where it is now, and its failure is seen.
@@ -164,7 +183,7 @@ TEST(BalanceFigure, ARequestThatWentOnIsOpenAndAFailure) {
 
 TEST(BalanceFigure, ARequestLiesWhereItIs) {
     Lab lab("topic balance\nservers a b\nqueue 2\n");
-    EXPECT_NE(drawing::findMark(figureOf(lab), "request/1"), nullptr) << "it comes next";
+    EXPECT_EQ(wordsOf(figureOf(lab), "next"), "request 1");
     lab.plays("burst 3");
     Figure figure = figureOf(lab);
     EXPECT_EQ(drawing::findMark(figure, "request/1")->of, drawing::ItemId("server", "a"));
@@ -180,7 +199,7 @@ TEST(BalanceFigure, WhatComesByItselfFlies) {
     Lab lab("topic balance\nservers a b\nservice 100 ms\narrivals 5\n");
     lab.timeline().stepClock();
     const Figure figure = figureOf(lab);
-    const Mark* request = drawing::findMark(figure, "request/1");
+    const Mark* request = drawing::findMark(figure, "sent/1");
     ASSERT_TRUE(request && request->flight);
     const auto start = drawing::placeAt(*request, figure.time);
     const auto end = drawing::placeAt(*request, figure.time + 25'000);
@@ -213,7 +232,7 @@ TEST(BalanceFigure, AmongAThousandThePickIsNamedAndACellAnswers) {
     Lab lab("topic balance\nservers 1000\npolicy round-robin\n");
     lab.plays("burst 641\nrequest");
     const Figure figure = figureOf(lab, {.size = {1920, 1080}});
-    EXPECT_EQ(wordsOf(figure, "picked-name"), "S642 · 1 open");
+    EXPECT_EQ(wordsOf(figure, "picked-name"), "S642: 1 open");
     const Mark* cell = drawing::findMark(figure, "server/S7");
     const drawing::Point middle = rectOf(*cell).center();
     EXPECT_EQ(drawing::markAt(figure, middle, figure.time, 6), cell);

@@ -128,6 +128,28 @@ TEST_F(CapFigure, HidesTheLinearizationPointsWhileAQuestionIsOpen) {
     EXPECT_THAT(figure.description.text, ::testing::Not(HasSubstr("linearizable")));
 }
 
+TEST_F(CapFigure, ALostUpdateShowsWhatEachClientReadAndWrote) {
+    Lab lab("topic cap\nservers 1\nmode local\nlabel C2 Desk");
+    lab.plays("write C1 n=10\nsettle\nread C1 n\nread C2 n\nsettle");
+    EXPECT_EQ(drawing::findMark(drawn(lab), "result/C2")->description.text, "Desk: read n = 10.");
+    lab.plays("write C1 n=9\nsettle\nwrite C2 n=9\nsettle");
+    const drawing::Figure figure = drawn(lab, {.panels = {"cluster", "history"}});
+    EXPECT_EQ(drawing::findMark(figure, "result/C2")->description.text, "Desk: read 10, wrote 9.");
+    EXPECT_EQ(drawing::findMark(figure, "exchange/C2")->description.text, "Desk: write 9.");
+    EXPECT_EQ(drawing::findMark(figure, "point/1"), nullptr) << "only beside the models";
+}
+
+TEST_F(CapFigure, AWaitingClientCountsItsRepliesButHidesTheQuorumFromAQuestion) {
+    Lab lab("topic cap");
+    lab.plays("partition S1 | S2 S3\nread C1 x\nrun 100 ms");
+    const auto stateIn = [](const drawing::Figure& figure) {
+        const drawing::Part& state = drawing::findMark(figure, "server/C1")->parts.back();
+        return std::get<drawing::Text>(state.shape).words;
+    };
+    EXPECT_EQ(stateIn(drawn(lab)), "1 of 2 replies");
+    EXPECT_EQ(stateIn(drawnHiding(lab, drawing::everyFact)), "1 reply");
+}
+
 TEST_F(CapFigure, HasALegend) {
     EXPECT_FALSE(catalog_.find("cap")->legend({960, 640}).marks.empty());
 }

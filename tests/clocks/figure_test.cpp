@@ -117,6 +117,36 @@ TEST(ClocksFigure, TheMessageThatSpoilsACutIsMarked) {
     EXPECT_GT(spoiler.style.width, other.style.width);
 }
 
+std::vector<std::string> textsOf(const Figure& figure, const std::string& id) {
+    std::vector<std::string> texts;
+    for (const drawing::Part& part : findMark(figure, id)->parts)
+        if (const auto* text = std::get_if<drawing::Text>(&part.shape))
+            texts.push_back(text->words);
+    return texts;
+}
+
+TEST(ClocksFigure, AViewShowsOnlyTheClocksThatItLists) {
+    using ::testing::ElementsAre;
+    const Lab lab("topic clocks\nservers A B\nlabel B-1 paid\nevent A\nsend A B\nsettle");
+    const auto showing = [&](const char* clock) {
+        return buildFigure(clockFigures(), lab.timeline().moment(), {.panels = {"events", clock}});
+    };
+    const Figure lamport = showing("lamport");
+    EXPECT_THAT(textsOf(lamport, "event/B-1"), ElementsAre("3"));
+    EXPECT_THAT(textsOf(lamport, "labels/B-1"), ElementsAre("paid"));
+    EXPECT_EQ(textsOf(lamport, "clock/lamport").back(), "B takes max(own 0, message 2) + 1 = 3");
+    const Figure vector = showing("vector");
+    EXPECT_THAT(textsOf(vector, "event/B-1"), ::testing::IsEmpty());
+    EXPECT_THAT(textsOf(vector, "labels/B-1"), ElementsAre("[2 1]", "paid"));
+    EXPECT_EQ(findMark(vector, "physical/A"), nullptr);
+    EXPECT_NE(findMark(figureOf(lab), "physical/A"), nullptr);
+}
+
+TEST(ClocksFigure, AShortRunFillsTheWidth) {
+    const Figure figure = figureOf(Lab("topic clocks\nevent A\nevent B\nevent C"));
+    EXPECT_GT(findMark(figure, "event/C-1")->place.x, figure.size.width * 0.7);
+}
+
 TEST(ClocksFigure, ALongRunIsReadInParts) {
     Lab lab("topic clocks\nservers 30", {.narrate = true, .check = false});
     for (int i = 1; i <= 400; ++i)

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t maxServerRows = 16;
 constexpr double minServerRow = 24;
-constexpr double maxServerRow = 170;
+constexpr double maxServerRow = 220;
 constexpr double cardTail = 16;       // from the card to the load balancer
 constexpr double ratePillSpace = 18;  // below the clients
 constexpr double clientsInset = 46;
@@ -24,7 +24,7 @@ void addLeftColumn(Figure& figure, Scene& scene, const Rect& area) {
     const double below = cardTail + 2 * radius + ratePillSpace;
     const Size available{width, area.height - below};
     const double cardHeight = decisionCardSize(scene, available).height;
-    const double cardY = area.y + (available.height - cardHeight) * 0.3;
+    const double cardY = area.y + (available.height - cardHeight) * 0.35;
     const double y = cardY + cardHeight + cardTail + radius;
     scene.balancer = {{area.x + width - radius * 0.6, y}, radius, {}};
     scene.clients = {{area.x + clientsInset, y}, radius * 0.85, {}};
@@ -126,7 +126,7 @@ Figure legend(Size room) {
         "Load balancing",
         {{"LINKS",
           {{"Connection", "one line for each open request", link(Ink::follower, Dash::solid)},
-           {"No connection", "the server has no open request", link(Ink::line, Dash::dashed)},
+           {"No connection", "the server has no open request", link(Ink::muted, Dash::dashed)},
            {"Skipped", "the load balancer does not pick it", link(Ink::no, Dash::dotted)},
            {"Request", "on its way to a server", packet(PacketLook::request)},
            {"Response", "the request succeeded", packet(PacketLook::yes)},

@@ -18,7 +18,7 @@ using core::Policy;
 constexpr double cardPadding = 10;
 constexpr double cardLine = 16;
 constexpr double minCardRow = 16;
-constexpr double maxCardRow = 36;
+constexpr double maxCardRow = 40;
 constexpr std::size_t maxCardRows = 16;
 constexpr std::size_t sampledCardRows = 5;  // if there are more servers than that
 constexpr std::int64_t fullyWarm = 1000;
@@ -31,7 +31,7 @@ struct PolicyText {
 PolicyText policyText(Policy policy) {
     switch (policy) {
         case Policy::random: return {"Pick any server at random.", "picked"};
-        case Policy::roundRobin: return {"Pick the server after the previous one.", "picked"};
+        case Policy::roundRobin: return {"Pick the server after the previous one.", ""};
         case Policy::weightedRoundRobin:
             return {"Give each server as many turns in a row as its weight.", "its turn"};
         case Policy::smoothWeightedRoundRobin:
@@ -138,6 +138,7 @@ public:
 
     void draw() {
         addFrame();
+        addTail();
         const std::vector<ServerId> shown = shownServers();
         for (const ServerId id : shown)
             nameWidth_ =
@@ -233,9 +234,9 @@ private:
         switch (policy_) {
             case Policy::random: return {warmthText(id).empty() ? "equal odds" : "lower odds"};
             case Policy::roundRobin:
-                if (wins(id)) return {"its turn"};
-                if (next_ == id) return {revealing("picks", "next")};
-                return {lastPicked_ == id ? "previous" : ""};
+                if (wins(id)) return {"its turn: picked"};
+                if (next_ == id) return {revealing("picks", "next in turn")};
+                return {lastPicked_ == id ? Phrase("previous pick") : revealing("picks", "later")};
             case Policy::weightedRoundRobin:
                 if (world_.turn.last == id.index)
                     return {text::count(world_.turn.left, "turn") + " left"};
@@ -285,7 +286,7 @@ private:
         }
         const std::string reason = policyText(policy_).reason;
         const double reasonWidth = textWidth(reason, size::small, Weight::bold);
-        if (wins(id) && reasonWidth <= right - left) {
+        if (wins(id) && !reason.empty() && reasonWidth <= right - left) {
             mark.label("reason", reason, {right, 0}, size::small, Weight::bold, Ink::yes,
                        Anchor::end);
             right -= reasonWidth + 6;
@@ -306,8 +307,9 @@ private:
         if (!pick_) return {};
         const std::string hash = "hash(" + world_.setup->label(pick_->client) + ')';
         if (policy_ == Policy::sourceHash) {
-            return fmt::format("{} mod {} = {}", hash, usableBefore(scene_.size()),
-                               usableBefore(pick_->server.index));
+            return revealing("open",
+                             fmt::format("{} mod {} = {}", hash, usableBefore(scene_.size()),
+                                         usableBefore(pick_->server.index)));
         }
         const auto& lookup = world_.lookup.value;
         if (policy_ == Policy::maglev && lookup && !lookup->table.empty())
@@ -320,16 +322,20 @@ private:
                                      score->value.value_or(0) - left, signedText(left)));
     }
 
+    void addTail() {
+        const Point tip = scene_.balancer.center - Point{0, scene_.balancer.radius + 2};
+        const double y = rect_.bottom() - 1;
+        addMark(figure_, {"decision", "tail"}, Role::decoration, Layer::nodes)
+            .add("tail", segment({tip.x - 9, y}, tip).lineTo({tip.x + 9, y}),
+                 outlined(Ink::panel, Ink::muted, 1.2));
+    }
+
     void addFrame() {
         const PolicyText text = policyText(policy_);
         Mark& mark = addMark(figure_, "decision", Role::note, Layer::nodes, rect_.corner(),
                              policyName(policy_) + ". " + text.rule);
         addCard(mark, {0, 0, rect_.width, rect_.height});
-        const Point tip =
-            scene_.balancer.center - Point{0, scene_.balancer.radius + 2} - mark.place;
-        Path tail = segment({tip.x - 9, rect_.height - 1}, tip);
-        mark.add("tail", tail.lineTo({tip.x + 9, rect_.height - 1}),
-                 outlined(Ink::panel, Ink::line, 1.2));
+        mark.parts.front().style.stroke = Ink::muted;
         double y = cardPadding - 2;
         const auto addLine = [&](const std::string& key, const Phrase& line, double size,
                                  Weight weight, Ink ink) {

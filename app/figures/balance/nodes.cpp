@@ -10,7 +10,9 @@ namespace lockstep::figures::balance {
 namespace {
 
 constexpr std::uint32_t maxConnectionLines = 8;
-constexpr double trayGap = 8;
+// With more servers, a count on a link would seem to belong to a neighbor.
+constexpr std::size_t maxServersWithPills = 4;
+constexpr double trayGap = 12;
 constexpr double trayPadding = 8;
 constexpr double trayLine = 18;
 constexpr double trayNoteWidth = 54;
@@ -60,7 +62,7 @@ public:
           server_(scene.after.server(id)),
           center_(scene.centerOf(id)),
           condition_(conditionOf(scene.after, id)),
-          hasPill_(scene.linkWidth() >= minWidthForPills && scene.rowHeight >= 32),
+          hasPill_(scene.linkWidth() >= minWidthForPills && scene.size() <= maxServersWithPills),
           showsState_(scene.rowHeight >= 2 * scene.serverRadius + 26 || scene.serverRadius >= 34) {}
 
     // Returns the part of the tray that is left for the requests.
@@ -80,17 +82,20 @@ private:
         const Flight route = scene_.routeTo(id_);
         const Point to = center_ - scene_.balancer.center;
         const Point along = unit(to);
-        const double spacing = std::min(5.5, scene_.serverRadius / 5);
+        const double spacing =
+            scene_.serverRadius / (scene_.size() <= maxServersWithPills ? 6.5 : 9);
         const bool isUsable = scene_.usable(scene_.after, id_);
         Mark& link = addMark(figure_, {"link", scene_.name(id_)}, Role::decoration, Layer::links,
                              scene_.balancer.center);
         link.lit = scene_.isPicked(id_);
         if (server_.conns == 0) {
             link.add("idle", segment(route.from - link.place, route.to - link.place),
-                     isUsable ? stroked(Ink::line, 1.6, Dash::dashed)
-                              : stroked(Ink::no, 1.6, Dash::dotted));
+                     isUsable ? stroked(Ink::muted, 1.2, Dash::dashed)
+                              : stroked(Ink::no, 1.8, Dash::dotted))
+                .style.opacity = 0.6;
         } else if (server_.conns > maxConnectionLines) {
-            link.add("band", segment({}, to), stroked(Ink::follower, spacing * maxConnectionLines))
+            link.add("band", segment({}, to),
+                     stroked(Ink::follower, spacing * maxConnectionLines * 0.7))
                 .style.opacity = 0.45;
         } else {
             for (std::uint32_t i = 0; i < server_.conns; ++i) {
@@ -104,7 +109,7 @@ private:
         const Phrase text = openText();
         Mark& pill =
             addMark(figure_, {"connections", scene_.name(id_)}, Role::note, Layer::labels,
-                    pointAtX(route, scene_.servers.x - 34), scene_.label(id_) + ": " + text + '.');
+                    pointAtX(route, scene_.servers.x - 30), scene_.label(id_) + ": " + text + '.');
         pill.reveals = "active.SERVER";
         addPill(pill, "count", text, {});
     }
@@ -144,9 +149,12 @@ private:
             const std::string count = "Received " + std::to_string(server_.picks);
             const double share = static_cast<double>(server_.picks) /
                                  std::max(1.0, static_cast<double>(scene_.after.picked));
-            return revealing("picks.SERVER",
-                             fitting(count + " (" + text::percent(share) + " of all)", count),
-                             "Open requests");
+            return revealing(
+                "picks.SERVER",
+                fitting(server_.picks == 0 ? "No requests yet"
+                                           : count + " (" + text::percent(share) + " of all)",
+                        count),
+                "Open requests");
         }
         const std::string time = shortTime((service->low + service->high) / 2 *
                                            scene_.after.cluster.machine(id_).slow / server_.speed);
@@ -164,14 +172,15 @@ private:
             footer += revealing(count.spoilers.front().fact, gap + count.text);
         };
         if (!showsState_ && !condition_.empty()) add(condition_);
-        if (!hasPill_) add(openText());
+        if (!hasPill_ && server_.conns > 0) add(openText());
         if (server_.waiting > 0)
             add(revealing("queue.SERVER", fmt::format("{} waiting", server_.waiting)));
         if (server_.failed > 0)
             add(revealing("failed.SERVER", fmt::format("{} failed", server_.failed)));
         if (server_.dropped > 0)
             add(revealing("dropped.SERVER", fmt::format("{} dropped", server_.dropped)));
-        add(revealing("finished.SERVER", fmt::format("{} finished", server_.finished)));
+        if (server_.finished > 0)
+            add(revealing("finished.SERVER", fmt::format("{} finished", server_.finished)));
         return footer;
     }
 
@@ -180,10 +189,12 @@ private:
         const double height =
             std::min(scene_.rowHeight - std::min(10.0, scene_.rowHeight / 8), maxTrayHeight);
         const Rect card{0, -height / 2, scene_.servers.right() - left, height};
+        addEdge(figure_, {"stem", scene_.name(id_)}, {center_, {left, center_.y}},
+                stroked(Ink::follower, 1.6));
         Mark& mark = addMark(figure_, {"requests", scene_.name(id_)}, Role::note, Layer::nodes,
                              {left, center_.y}, "The requests at " + scene_.label(id_) + '.');
         mark.of = {"server", scene_.name(id_)};
-        mark.add("stem", segment({-trayGap, 0}, {}), stroked(Ink::follower, 1.6));
+
         addCard(mark, card);
         Rect rest{trayPadding, card.y + 2, card.width - 2 * trayPadding, height - 4};
         const bool hasTitle = height >= 2 * trayLine + 30;

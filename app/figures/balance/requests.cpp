@@ -32,14 +32,15 @@ std::vector<std::vector<core::Slot>> openRequestsOf(const core::World& world) {
     return open;
 }
 
-// A grid of tokens, as large as lets all of them fit.
+// A server's requests as a grid of tokens.
 class TokenGrid {
 public:
     TokenGrid(Figure& figure, const Scene& scene, ServerId id, const Rect& area)
         : figure_(figure), scene_(scene), world_(scene.after), id_(id), area_(area) {}
 
-    void draw(const std::vector<core::Slot>& open) {
-        choosePitch(open);
+    // Tokens are sized for the longest list of any server, so that the trays can be compared.
+    void draw(const std::vector<core::Slot>& open, std::size_t longest) {
+        choosePitch(open, longest);
         std::size_t shown = open.size();
         if (shown > capacity()) {
             const std::string most = '+' + std::to_string(open.size());
@@ -69,7 +70,7 @@ private:
         return world_.setup->label(world_.setup->symbols.text(request.key));
     }
 
-    void choosePitch(const std::vector<core::Slot>& open) {
+    void choosePitch(const std::vector<core::Slot>& open, std::size_t longest) {
         double nameWidth = 0;
         for (std::size_t i = 0; i < std::min(open.size(), maxOnLinks); ++i) {
             const std::string client = clientOf(world_.requests[open[i]]);
@@ -81,7 +82,7 @@ private:
         hasNames_ = false;
         for (const double pitch : {36.0, 25.0, 16.0, smallTokenPitch}) {
             pitch_ = {pitch, pitch};
-            if (std::max<std::size_t>(1, open.size()) <= capacity()) return;
+            if (longest <= capacity()) return;
         }
     }
 
@@ -112,8 +113,8 @@ private:
         const double width = hasNames_ ? pitch_.width - 4 : 2 * radius();
         const Style style = outlined(request.waits ? Ink::panel : Ink::request, Ink::request, 1.4);
         mark.add("body", Box{around({}, {width, 2 * radius()}), radius()}, style);
-        const std::string text = hasNames_ ? clientOf(request) : number;
-        if (radius() > 8 && textWidth(text, size::small, Weight::semibold) <= width - 3) {
+        const Phrase text = hasNames_ ? revealing("open", clientOf(request), number) : number;
+        if (radius() > 8 && textWidth(text.text, size::small, Weight::semibold) <= width - 3) {
             mark.label("number", text, {}, size::small, Weight::semibold,
                        request.waits ? Ink::request : Ink::request.on());
         }
@@ -236,8 +237,8 @@ void addResponses(Figure& figure, const Scene& scene) {
                                  isRejected ? route.to + unit(route.from - route.to) * away
                                             : route.from + unit(route.to - route.from) * away);
         if (scene.travel > 0 && !isRejected)
-            mark.flight =
-                Flight{route.to, scene.balancer.center, gone.when, gone.when + scene.travel};
+            mark.flight = Flight{route.to + unit(route.from - route.to) * pitch,
+                                 scene.balancer.center, gone.when, gone.when + scene.travel};
     }
 }
 
@@ -245,8 +246,11 @@ void addResponses(Figure& figure, const Scene& scene) {
 
 void addOpenRequests(Figure& figure, const Scene& scene, const std::vector<Rect>& trays) {
     const auto open = openRequestsOf(scene.after);
+    std::size_t longest = 1;
+    for (const auto& slots : open)
+        longest = std::max(longest, slots.size());
     for (std::size_t i = 0; i < open.size(); ++i)
-        TokenGrid(figure, scene, serverAt(i), trays[i]).draw(open[i]);
+        TokenGrid(figure, scene, serverAt(i), trays[i]).draw(open[i], longest);
 }
 
 void addTraffic(Figure& figure, const Scene& scene) {

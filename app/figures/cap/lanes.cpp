@@ -70,9 +70,21 @@ public:
         for (std::size_t i = 0; i < places_.size(); ++i)
             addBar(i);
         if (showsPoints) addPoints(figure_, history_, bars_, area_.x + nameWidth_, area_);
+        if (!showsPoints && !places_.empty()) addNow(height);
     }
 
 private:
+    void addNow(double height) {
+        constexpr double titleWidth = 130;
+        const double x = xOf(begins_.back() + 0.94);
+        Mark& mark =
+            addMark(figure_, {"lanes", "now"}, Role::decoration, {x, area_.y + headHeight});
+        mark.add("line", segment({0, -3}, {0, height}), stroked(Ink::accent, 1.6));
+        // The heading has its title on the left and may have a verdict on the right.
+        if (x < area_.x + titleWidth || history_.isViolated() || history_.isUndecided()) return;
+        mark.label("name", "now", {2, -12}, size::small, Weight::bold, Ink::accent, Anchor::end);
+    }
+
     void addHeading() {
         const char* const title = history_.isUndecided()
                                       ? "LINEARIZABILITY UNKNOWN: SEARCH LIMIT REACHED"
@@ -271,8 +283,11 @@ void addBarShape(Mark& mark, BarLook look, const Rect& rect, const std::string& 
     mark.add("bar", Box{rect, 6},
              outlined(ink.soft(), ink, look == BarLook::offending ? 2.4 : 1.4,
                       ended ? Dash::solid : Dash::dashed));
-    mark.label("words", elided(text, rect.width - 8, size::small, Weight::medium), rect.center(),
-               size::small, Weight::medium, Ink::text);
+    const bool isRoomy =
+        rect.height >= 24 && textWidth(text, size::label, Weight::medium) <= rect.width - 10;
+    const double size = isRoomy ? size::label : size::small;
+    mark.label("words", elided(text, rect.width - 8, size, Weight::medium), rect.center(), size,
+               Weight::medium, Ink::text);
 }
 
 void addLanes(Figure& figure, const Step& step, const Rect& area, bool showsPoints) {

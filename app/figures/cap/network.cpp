@@ -11,7 +11,7 @@ namespace lockstep::figures::cap {
 namespace {
 
 constexpr double noteHeight = 14;
-constexpr double storeGap = 7;  // between a server and its values
+constexpr double storeGap = 10;  // between a server and its values
 constexpr double resultPillSpace = 24;
 constexpr double linkRim = 16;  // links end beneath the nodes
 constexpr std::size_t maxStoredRows = 3;
@@ -55,7 +55,15 @@ public:
 
     void draw() {
         addPartition();
+        const std::size_t firstLink = figure_.marks.size();
         addLinks(figure_, ring_);
+        // There are few links, and they show who can reach whom, so they are darker than usual.
+        for (std::size_t i = firstLink; i < figure_.marks.size(); ++i) {
+            Style& style = figure_.marks[i].parts.front().style;
+            if (style.stroke != Paint(Ink::line)) continue;
+            style.stroke = Ink::muted;
+            style.opacity *= 0.45;
+        }
         for (const ServerId id : world_.allServers())
             addServer(id);
         for (const core::Client& client : world_.clients) {
@@ -153,7 +161,14 @@ private:
                 boxes.emplace_back(side, rect);
             }
         }
-        if (boxes.size() > 1) addPartitionLabel(boxes.front().second.right() + 3);
+        const std::size_t columns = boxes.size();
+        for (std::size_t i = 1; i < columns; ++i) {
+            const double x = boxes[i].second.x - 3;
+            addMark(figure_, {"partition", i}, Role::decoration, Layer::links)
+                .add("line", segment({x, area_.y}, {x, area_.bottom()}),
+                     stroked(Ink::no, 3, Dash::dashed));
+            if (i == 1) addPartitionLabel(x);
+        }
         for (const core::Client& client : world_.clients) {
             const auto& node = ring_.servers[client.self.index];
             if (node.side != ring_.servers[client.home.index].side)
@@ -165,17 +180,16 @@ private:
                                  "One side of the network partition.");
             mark.add("ground", Box{boxes[i].second, 12}, filled(Ink::accent.soft())).style.opacity =
                 0.45;
-            mark.add("edge", Box{boxes[i].second, 12}, stroked(Ink::accent, 1, Dash::dashed));
+            if (i >= columns)
+                mark.add("edge", Box{boxes[i].second, 12}, stroked(Ink::accent, 1, Dash::dashed));
         }
     }
 
     void addPartitionLabel(double x) {
-        addMark(figure_, {"partition", "line"}, Role::decoration, Layer::backdrop)
-            .add("line", segment({x, area_.y}, {x, area_.bottom()}), stroked(Ink::no, 3));
         const Phrase text =
-            firstFitting({"network partition", "partition"}, column_ - 2 * radius_ - 16);
+            firstFitting({"network partition", "partition"}, column_ - radius_ - 20);
         if (text.empty()) return;
-        const Point at{x, placeOf(serverAt(0)).y + radius_ * 0.5};
+        const Point at{x, placeOf(serverAt(0)).y + radius_ + 2};
         addPill(addMark(figure_, "partition", Role::note, Layer::labels, at,
                         "A network partition separates the servers."),
                 "name", text, {}, Ink::no);
@@ -250,11 +264,14 @@ private:
         for (std::size_t i = 0; i < lines.size(); ++i, y += pitch) {
             const double size = std::clamp(width / textWidth(lines[i], 1, Weight::bold) - 0.01,
                                            size::small, valueSize_);
-            mark.label("row-" + std::to_string(i),
-                       revealing("SERVER.kv.KEY", elided(lines[i], width, size, Weight::bold), "?"),
+            mark.label("row-" + std::to_string(i), elided(lines[i], width, size, Weight::bold),
                        {0, y}, size, rows.empty() ? Weight::regular : Weight::bold,
-                       rows.empty() ? Ink::muted : Ink::text);
+                       rows.empty() ? Ink::muted : Ink::text)
+                .reveals = "SERVER.kv.KEY";
         }
+        mark.label("hidden", "?", {0, rect.y + 4.5 + pitch / 2}, valueSize_, Weight::bold,
+                   Ink::muted)
+            .standsInFor = "SERVER.kv.KEY";
         if (showsClocks_) addClockNotes(mark, id);
     }
 
@@ -328,14 +345,18 @@ private:
         if (!one.changes()) std::swap(from, to);
         const Point direction = unit(to - from);
         const std::string text =
-            (one.changes() ? "write " : "value ") + symbolText(world_, one.value);
-        Mark& mark = addMark(figure_, {"exchange", step_.name(client.self)}, Role::note,
-                             Layer::links, {}, step_.label(client.self) + ": " + text + '.');
-        mark.reveals = "CLIENT.answer";
-        mark.add("line", segment(from, to - direction * 10), stroked(Ink::request, 2.4));
-        mark.add("head", arrowHead(to - direction * 7, direction, 14, 13), filled(Ink::request));
-        if (distance(from, to) > 60 && pillSize(text).width < clientSpace(client.home) * 0.55)
-            addPill(mark, "value", text, between(from, to, one.changes() ? 0.4 : 0.5));
+            (one.changes() ? "write " : "returned ") + symbolText(world_, one.value);
+        const std::string& name = step_.name(client.self);
+        Mark& arrow = addMark(figure_, {"arrow", name}, Role::decoration, Layer::links);
+        arrow.add("line", segment(from, to - direction * 10), stroked(Ink::request, 2.4));
+        arrow.add("head", arrowHead(to - direction * 7, direction, 14, 13), filled(Ink::request));
+        if (distance(from, to) < 60 || pillSize(text).width > clientSpace(client.home) * 0.5)
+            return;
+        Mark& label =
+            addMark(figure_, {"exchange", name}, Role::note, Layer::labels, between(from, to, 0.45),
+                    step_.label(client.self) + ": " + text + '.');
+        label.reveals = "CLIENT.answer";
+        addPill(label, "value", text, {}, Ink::request);
     }
 
     std::string labelOf(const core::Message& body) const {

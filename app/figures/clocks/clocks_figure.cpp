@@ -28,12 +28,14 @@ Diagram clocksDiagram(const Moment& moment, const ViewState& state) {
     const auto processes = static_cast<double>(world.processes.size());
     const Size minimum{world.eventCount > 5 ? 420.0 : 372.0,
                        std::min(processes * (stampsPitch + 1) + timeLabelHeight, 334.0)};
+    const bool isLog = isImportedLog(moment);
+    const Size preferred = isLog || processes > 3 ? Size{868, 544} : Size{600, 310};
     const auto draw = [&moment, state](Figure& figure, const Rect& area) {
         drawDiagram(figure, moment, state, area);
     };
     // The events come last, because they depend on which clocks are shown.
-    std::vector<Panel> panels = clockPanels(world, isImportedLog(moment));
-    panels.push_back({"events", {{Dock::center, minimum, {868, 544}}}, draw});
+    std::vector<Panel> panels = clockPanels(world, isLog);
+    panels.push_back({"events", {{Dock::center, minimum, preferred}}, draw});
     return {"No events yet. Click a line to add an event, or drag between lines to send a message.",
             describe(world), std::move(panels)};
 }

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "clocks/cut.h"
+#include "figures/clocks/cut_marks.h"
 #include "figures/clocks/event_labels.h"
 #include "figures/clocks/gestures.h"
 #include "figures/clocks/log_overview.h"
@@ -40,7 +41,7 @@ public:
           step_(step),
           world_(step.after),
           area_(area),
-          clocks_(shownClocks(figure)),
+          clocks_(shownClocks(figure, step.after)),
           pointed_(eventOf(world_, state.hovered)) {
         placeLines();
         placeColumns(state);
@@ -249,6 +250,9 @@ private:
         }
         for (const auto& packet : world_.cluster.packets)
             note(packet.body.sent, {packet.to, 0});
+        for (const ServerId id : world_.cluster.servers())
+            for (const time::Held& held : world_.at(id).held)
+                note(held.letter.sent, {id, 0});
     }
 
     void addEvents(ServerId id) {
@@ -274,7 +278,7 @@ private:
             if ((rowOf(id) - from.y) * (rowOf(id) - to.y) >= 0) continue;
             const Point crossing = between(from, to, (rowOf(id) - from.y) / (to.y - from.y));
             eachShown(id, [&](EventId event) {
-                if (distance(placeOf(event), crossing) < radius_) swerve.x = 3.6 * radius_;
+                if (distance(placeOf(event), crossing) < radius_) swerve.x = -0.62 * pitch_;
             });
         }
         return swerve;
@@ -302,7 +306,7 @@ private:
         const double width = isWrong ? 3.4 : light != Light::none ? 3 : 2.2;
         const double gap = shows(world_.event(arrival.sent)) ? radius_ + 2 : 0;
         Path way = segment(from + unit(first - from) * gap, to - along * (radius_ + 8));
-        if (swerve.x > 0)
+        if (swerve.x < 0)
             way.steps.back() = {drawing::Verb::curve, way.steps.back().to, first, second};
         mark.add("way", way, stroked(ink, width));
         mark.add("tip", arrowHead(to - along * (radius_ + 7), along, 12, 11), filled(ink));
@@ -318,7 +322,7 @@ private:
             if (world_.has({id.process, number}) && shows(world_.event({id.process, number})))
                 width = std::min(width, std::abs(placeOf({id.process, number}).x - x));
         }
-        return std::min({width, 2 * (end() - x), 2 * (x - left_) + 20}) - 4;
+        return std::min({width, 2 * (end() - x), 2 * (x - left_) + 8}) - 4;
     }
 
     void addEvent(EventId id) {
@@ -340,25 +344,30 @@ private:
                 .reveals = "lamport.EVENT";
         }
         if (!hasLabels_) return;
-        addEventLabels(mark, world_, id, clocks_,
-                       {labelWidth(id), radius_ + 3, rowPitch_ / 2,
+        Mark& labels =
+            addMark(figure_, {"labels", nameOf(world_, id)}, Role::decoration, placeOf(id));
+        addEventLabels(labels, world_, id, clocks_,
+                       {labelWidth(id), radius_ + 5, rowPitch_ / 2,
                         arrowBelow_.contains({id.process, id.number})});
     }
 
-    // On its way to the end of the line, which is now.
+    // A message in transit heads for the receiver's line at the present.
     void addFlying(const Packet<time::Letter>& packet) {
         const Point from = placeOf(packet.body.sent);
         const Point end{now(), rowOf(packet.to)};
         const Point along = unit(end - from);
-        const double whole = distance(from, end);
-        const Point to = from + along * std::max(radius_ + 24, whole - radius_ - 16);
+        const double gap =
+            std::min(rowPitch_ * 0.36 / std::abs(along.y), distance(from, end) * 0.4);
+        const Point to = end - along * gap;
+        addMark(figure_, {"transit", packet.id}, Role::decoration, Layer::links)
+            .add("way", segment(from + along * (radius_ + 2), to),
+                 stroked(Ink::request, 2.2, Dash::dashed));
         Mark& mark = addMark(
             figure_, {"packet", packet.id}, Role::packet, Layer::packets, to,
             labelOf(packet.body.sent) + " is on its way to " + step_.label(packet.to) + '.');
         mark.lit = !step_.before.cluster.find(packet.id);
-        mark.add("way", segment(from + along * (radius_ + 2) - to, {}),
-                 stroked(Ink::request, 2.2, Dash::dashed));
-        mark.add("head", arrowHead({}, along, 14, 12), filled(Ink::request));
+        mark.add("head", arrowHead({}, along, 16, 14), filled(Ink::request));
+        if (hasLabels_) addTransitLabel(figure_, world_, packet.body, clocks_, area_);
     }
 
     // A message that has arrived before its cause.
@@ -394,23 +403,8 @@ private:
             way.push_back({x, rowOf(id) + reach});
         }
         way.push_back(way.back() + Point{0, above - reach});
-        std::vector<Point> inside = way;
-        inside.push_back({left_, way.back().y});
-        inside.push_back({left_, way.front().y});
-        addMark(figure_, {"cut", "inside"}, Role::decoration, Layer::backdrop)
-            .add("ground", polygon(inside), filled(Ink::accent.soft()))
-            .style.opacity = 0.6;
-        const std::size_t spoilers = spoilersOf(world_, cut).size();
-        addCutLine(figure_, way, spoilers);
-        const std::string verdict = spoilers == 0 ? "consistent cut" : "inconsistent cut";
-        const double half = pillSize(verdict).width / 2;
-        const double x =
-            std::max(area_.x + half, std::min(way.front().x, area_.right() - half - 56));
-        Mark& mark = addMark(figure_, {"cut", "verdict"}, Role::note, Layer::labels,
-                             {x, std::max(area_.y + 9, way.front().y - 10)},
-                             spoilers == 0 ? "The cut is consistent." : "The cut is inconsistent.");
-        mark.reveals = "snapshot";
-        addPill(mark, "verdict", verdict, {}, spoilers == 0 ? Ink::yes : Ink::no);
+        addCutMarks(figure_, way, spoilersOf(world_, cut).size(),
+                    {left_, area_.y, area_.right() - left_, area_.height});
     }
 
     Figure& figure_;

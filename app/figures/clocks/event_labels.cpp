@@ -5,6 +5,9 @@
 #include <array>
 #include <limits>
 
+#include "drawing/bounds.h"
+#include "figures/graph.h"
+
 namespace lockstep::figures::clocks {
 namespace {
 
@@ -105,6 +108,39 @@ void addEventLabels(Mark& mark, const World& world, EventId id, const ShownClock
     const double large = space.farthest >= roomyHeight ? size::body : size::small;
     for (const EventText& label : labels) {
         if (!place(label, large, 0) && !place(label, size::small, 0)) place(label, size::small, 1);
+    }
+}
+
+void addTransitLabel(Figure& figure, const World& world, const lockstep::clocks::Letter& message,
+                     const ShownClocks& clocks, const Rect& area) {
+    constexpr std::size_t maxLabeled = 6;
+    if (world.cluster.packets.size() > maxLabeled) return;
+    const Phrase text =
+        clocks.lamport
+            ? revealing("lamport.EVENT", "carries " + std::to_string(message.stamps.lamport),
+                        "in transit")
+        : clocks.vector
+            ? revealing("vector.EVENT", "carries " + vectorText(world, message.stamps.vector),
+                        "in transit")
+        : clocks.hybrid ? revealing("hybrid.EVENT",
+                                    "carries " + textOf(world, message.stamps.hybrid), "in transit")
+                        : Phrase("in transit");
+    const Size size = pillSize(text.text);
+    const auto isFree = [&](const Rect& rect) {
+        return contains(area, rect) &&
+               std::none_of(figure.marks.begin(), figure.marks.end(), [&](const Mark& mark) {
+                   return mark.layer >= Layer::nodes && mark.id.kind() != "cell" &&
+                          overlap(boundsOf(mark), rect);
+               });
+    };
+    const ItemId packet = figure.marks.back().id;
+    const Point head = figure.marks.back().place;
+    for (const double side : {1.0, -1.0}) {
+        const Point at = head + Point{side * (size.width / 2 + 12), 0};
+        if (!isFree(around(at, size))) continue;
+        Mark& label = addMark(figure, packet.child("label"), Role::decoration, Layer::labels, at);
+        label.of = packet;
+        return addPill(label, "carries", text, {});
     }
 }
 

@@ -24,4 +24,9 @@ struct LabelSpace {
 void addEventLabels(Mark& mark, const lockstep::clocks::World& world, lockstep::clocks::EventId id,
                     const ShownClocks& clocks, const LabelSpace& space);
 
+// Says what the figure's last mark, a message in transit, carries, if there is room beside it.
+void addTransitLabel(Figure& figure, const lockstep::clocks::World& world,
+                     const lockstep::clocks::Letter& message, const ShownClocks& clocks,
+                     const Rect& area);
+
 }  // namespace lockstep::figures::clocks

@@ -107,13 +107,7 @@ ClockKey vectorKey(const model::World& world, const std::optional<Receipt>& rece
 std::vector<Panel> clockPanels(const model::World& world, bool isLog) {
     const std::optional<Receipt> receipt = isLog ? std::nullopt : newestReceipt(world);
     std::vector<ClockKey> keys{lamportKey(world, receipt), vectorKey(world, receipt)};
-    // Until some physical clock has left 0, hybrid clocks only count.
-    const bool hasTime =
-        std::any_of(world.processes.begin(), world.processes.end(), [&](const model::Process& one) {
-            return one.stamps.hybrid.milliseconds > 0 || one.clockAt(world.cluster.now).count() > 0;
-        });
-    if (!isLog && hasTime)
-        keys.push_back({"hybrid", "Hybrid clock", {"milliseconds, a point, and a counter"}});
+    if (!isLog) keys.push_back({"hybrid", "Hybrid clock", {"40.2 means time 40 ms, counter 2"}});
     if (!isLog) keys.push_back({"physical", "Physical clock", {"at the end of each line"}});
     std::vector<Panel> panels;
     panels.reserve(keys.size() + 1);
@@ -126,11 +120,18 @@ std::vector<Panel> clockPanels(const model::World& world, bool isLog) {
     return panels;
 }
 
-ShownClocks shownClocks(const Figure& figure) {
+ShownClocks shownClocks(const Figure& figure, const model::World& world) {
     const auto has = [&](const char* name) {
         return findMark(figure, ItemId("clock", name).key()) != nullptr;
     };
-    return {has("lamport"), has("vector"), has("hybrid"), has("physical")};
+    ShownClocks shown{has("lamport"), has("vector"), has("hybrid"), has("physical")};
+    // Until a physical clock has left 0, hybrid clocks only count, like the others.
+    const auto onlyCounts = [](const model::Process& one) {
+        return one.stamps.hybrid.milliseconds == 0;
+    };
+    if (shown.lamport && std::all_of(world.processes.begin(), world.processes.end(), onlyCounts))
+        shown.hybrid = false;
+    return shown;
 }
 
 std::string vectorText(const model::World& world, const model::Counts& vector) {

@@ -21,7 +21,7 @@ struct ShownClocks {
 // A log has only Lamport and vector clocks.
 std::vector<Panel> clockPanels(const lockstep::clocks::World& world, bool isLog);
 // The clocks whose panels have been drawn.
-ShownClocks shownClocks(const Figure& figure);
+ShownClocks shownClocks(const Figure& figure, const lockstep::clocks::World& world);
 
 // "[2 0 1]"
 std::string vectorText(const lockstep::clocks::World& world,
