@@ -5,9 +5,9 @@ scenarios:
       topic cap
       clients 2
       write C1 x=1
-      settle
+      run 150 ms
       read C2 x
-      settle
+      run 150 ms
       write C2 x=2
       read C1 x
   - name: Partition with consistency

@@ -7,9 +7,9 @@ scenarios:
       event A
       send A B
       event C
-      settle
+      run 40 ms
       send B C
-      settle
+      run 40 ms
       broadcast C
   - name: Answer before question
     description: Ben's answer reaches Cleo before Ann's question does.

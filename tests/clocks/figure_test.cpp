@@ -44,13 +44,14 @@ drawing::Rect bandOf(const Figure& figure, const std::string& id) {
 TEST(ClocksFigure, LightsThePastAndTheFutureOfAnEventAndNothingElse) {
     const Lab lab(chain);
     const Figure figure = figureOf(lab, {"event", "B-1"});
+    const double halfBand = bandOf(figure, "past/A").height / 2 + 0.01;
     const auto placeOf = [&](const std::string& event) {
         return findMark(figure, "event/" + event)->place.x;
     };
-    EXPECT_NEAR(bandOf(figure, "past/A").right(), placeOf("A-1"), 6)
+    EXPECT_NEAR(bandOf(figure, "past/A").right(), placeOf("A-1"), halfBand)
         << "A-2 came after it was sent";
     EXPECT_TRUE(bandOf(figure, "past/C").isEmpty());
-    EXPECT_NEAR(bandOf(figure, "future/C").x, placeOf("C-2"), 6) << "C-1 is concurrent";
+    EXPECT_NEAR(bandOf(figure, "future/C").x, placeOf("C-2"), halfBand) << "C-1 is concurrent";
     EXPECT_TRUE(bandOf(figure, "future/A").isEmpty());
     EXPECT_TRUE(bandOf(figureOf(lab), "past/A").isEmpty()) << "nothing is pointed at";
 }

@@ -167,7 +167,7 @@ void addTo(FigureCatalog& catalog) {
                             "\n"
                             "slow b x4\n",
                  .stateFacts = {"active.SERVER", "queue.SERVER", "current.SERVER", "weight.SERVER",
-                                "speed.SERVER", "health.SERVER", "state.SERVER"}});
+                                "speed.SERVER", "health.SERVER", "state.SERVER", "requests"}});
 }
 
 }  // namespace lockstep::figures::balance

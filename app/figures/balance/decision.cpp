@@ -57,6 +57,11 @@ PolicyText policyText(Policy policy) {
     return {"", ""};
 }
 
+bool countsConnections(Policy policy) {
+    return policy == Policy::leastConnections || policy == Policy::weightedLeastConnections ||
+           policy == Policy::twoChoices;
+}
+
 struct CardLayout {
     std::vector<std::string> title;
     double titleSize = size::heading;
@@ -78,7 +83,8 @@ CardLayout layOutCard(const Scene& scene, Size available) {
     const double width = available.width - 2 * cardPadding;
     const bool hasDetail = settings.policy == Policy::smoothWeightedRoundRobin ||
                            settings.policy == Policy::sourceHash ||
-                           settings.policy == Policy::maglev || settings.panic ||
+                           settings.policy == Policy::maglev ||
+                           countsConnections(settings.policy) || settings.panic ||
                            scene.after.has(core::Flaw::staleCounts);
     CardLayout card;
     card.titleSize = width > 190 ? size::heading : size::label;
@@ -235,8 +241,9 @@ private:
             case Policy::random: return {warmthText(id).empty() ? "equal odds" : "lower odds"};
             case Policy::roundRobin:
                 if (wins(id)) return {"its turn: picked"};
-                if (next_ == id) return {revealing("picks", "next in turn")};
-                return {lastPicked_ == id ? Phrase("previous pick") : revealing("picks", "later")};
+                if (next_ == id) return {revealing("picks", "next in turn", "in rotation")};
+                return {lastPicked_ == id ? Phrase("previous pick")
+                                          : revealing("picks", "later", "in rotation")};
             case Policy::weightedRoundRobin:
                 if (world_.turn.last == id.index)
                     return {text::count(world_.turn.left, "turn") + " left"};
@@ -305,6 +312,7 @@ private:
         if (scene_.panics) return revealing("panic", "Panic: using all servers");
         if (world_.has(core::Flaw::staleCounts)) return "Counts up to 1 s old";
         if (!pick_) return {};
+        if (countsConnections(policy_)) return "Counts before this pick";
         const std::string hash = "hash(" + world_.setup->label(pick_->client) + ')';
         if (policy_ == Policy::sourceHash) {
             return revealing("open",

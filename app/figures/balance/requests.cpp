@@ -80,7 +80,7 @@ private:
         pitch_ = {nameWidth + 14, 22};
         if (hasNames_ && open.size() <= capacity()) return;
         hasNames_ = false;
-        for (const double pitch : {36.0, 25.0, 16.0, smallTokenPitch}) {
+        for (const double pitch : {32.0, 25.0, 16.0, smallTokenPitch}) {
             pitch_ = {pitch, pitch};
             if (longest <= capacity()) return;
         }
@@ -237,7 +237,7 @@ void addResponses(Figure& figure, const Scene& scene) {
                                  isRejected ? route.to + unit(route.from - route.to) * away
                                             : route.from + unit(route.to - route.from) * away);
         if (scene.travel > 0 && !isRejected)
-            mark.flight = Flight{route.to + unit(route.from - route.to) * pitch,
+            mark.flight = Flight{pointAtX(route, scene.servers.x - scene.linkWidth() * 0.4),
                                  scene.balancer.center, gone.when, gone.when + scene.travel};
     }
 }

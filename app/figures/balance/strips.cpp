@@ -32,7 +32,7 @@ void addTotals(Figure& figure, const core::World& world, const Rect& area) {
     add("requests", "Total requests", std::to_string(world.asked));
     add("failed", "Failed", std::to_string(world.failed));
     if (world.rejected > 0) add("rejected", "Rejected", std::to_string(world.rejected));
-    for (const auto& [fact, percent] : {std::pair("p50", 50), {"p99", 99}, {"p95", 95}}) {
+    for (const auto& [fact, percent] : {std::pair("p50", 50), {"p95", 95}, {"p99", 99}}) {
         const auto time = world.latencies.percentile(percent);
         if (time && time->count() > 0)
             add(fact, std::string(fact) + " latency", shortDuration(*time));

@@ -57,8 +57,10 @@ public:
         addPartition();
         const std::size_t firstLink = figure_.marks.size();
         addLinks(figure_, ring_);
-        // There are few links, and they show who can reach whom, so they are darker than usual.
-        for (std::size_t i = firstLink; i < figure_.marks.size(); ++i) {
+        // Links show who can reach whom, so they are darker than usual unless there are many.
+        constexpr std::size_t maxDarkLinks = 24;
+        const bool areFew = figure_.marks.size() - firstLink <= maxDarkLinks;
+        for (std::size_t i = firstLink; areFew && i < figure_.marks.size(); ++i) {
             Style& style = figure_.marks[i].parts.front().style;
             if (style.stroke != Paint(Ink::line)) continue;
             style.stroke = Ink::muted;

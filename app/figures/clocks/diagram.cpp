@@ -62,6 +62,7 @@ public:
             addFlying(packet);
         for (const ServerId id : world_.cluster.servers())
             addHeld(id);
+        if (hasLabels_) addTransitLabels(figure_, world_, clocks_, area_);
     }
 
     double left() const { return left_; }
@@ -299,7 +300,8 @@ private:
         const Light light =
             isOnTheWay ? (lightOf(id) == Light::past ? Light::past : Light::future) : Light::none;
         Mark& mark =
-            addMark(figure_, {"message", arrival.message}, Role::decoration, Layer::links, {},
+            addMark(figure_, {"message", arrival.message}, Role::decoration,
+                    hasLabels_ ? Layer::table : Layer::links, {},
                     "A message from " + labelOf(arrival.sent) + " to " + labelOf(id) + '.');
         mark.of = {"event", nameOf(world_, id)};
         const Ink ink = isWrong ? Ink::no : inkIn(light, Ink::request);
@@ -344,8 +346,8 @@ private:
                 .reveals = "lamport.EVENT";
         }
         if (!hasLabels_) return;
-        Mark& labels =
-            addMark(figure_, {"labels", nameOf(world_, id)}, Role::decoration, placeOf(id));
+        Mark& labels = addMark(figure_, {"labels", nameOf(world_, id)}, Role::decoration,
+                               Layer::packets, placeOf(id));
         addEventLabels(labels, world_, id, clocks_,
                        {labelWidth(id), radius_ + 5, rowPitch_ / 2,
                         arrowBelow_.contains({id.process, id.number})});
@@ -356,8 +358,10 @@ private:
         const Point from = placeOf(packet.body.sent);
         const Point end{now(), rowOf(packet.to)};
         const Point along = unit(end - from);
-        const double gap =
-            std::min(rowPitch_ * 0.36 / std::abs(along.y), distance(from, end) * 0.4);
+        // Messages from different senders stop at different heights.
+        const double height =
+            rowPitch_ * (std::abs(end.y - from.y) > rowPitch_ * 1.5 ? 0.55 : 0.28);
+        const double gap = std::min(height / std::abs(along.y), distance(from, end) * 0.4);
         const Point to = end - along * gap;
         addMark(figure_, {"transit", packet.id}, Role::decoration, Layer::links)
             .add("way", segment(from + along * (radius_ + 2), to),
@@ -367,7 +371,6 @@ private:
             labelOf(packet.body.sent) + " is on its way to " + step_.label(packet.to) + '.');
         mark.lit = !step_.before.cluster.find(packet.id);
         mark.add("head", arrowHead({}, along, 16, 14), filled(Ink::request));
-        if (hasLabels_) addTransitLabel(figure_, world_, packet.body, clocks_, area_);
     }
 
     // A message that has arrived before its cause.
@@ -395,7 +398,7 @@ private:
         const double reach = std::min(22.0, rowPitch_ * 0.35);
         for (const ServerId id : world_.cluster.servers()) {
             const std::uint32_t inside = cut[id.index];
-            double x = left_ + 4;
+            double x = left_ + pitch_ * 0.15;
             if (inside > 0) x = std::max(x, placeOf({id, inside}).x + pitch_ * 0.45);
             x = std::min(x, end());
             if (way.empty()) way.push_back({x, rowOf(id) - above});

@@ -20,6 +20,7 @@ struct EventText {
     Face face = Face::words;
     Ink ink = Ink::text;
     std::string_view reveals = {};
+    bool mayCoverArrows = true;
 };
 
 // Words are wrapped and timestamps are not. Empty if a line is too wide.
@@ -46,6 +47,17 @@ void addLines(Mark& mark, const EventText& label, const std::vector<std::string>
         part.reveals = label.reveals;
         std::get<Text>(part.shape).face = label.face;
     }
+}
+
+Phrase transitText(const World& world, const lockstep::clocks::Stamps& stamps,
+                   const ShownClocks& clocks) {
+    const auto carries = [](std::string_view fact, const std::string& timestamp) {
+        return revealing(fact, "carries " + timestamp, "in transit");
+    };
+    if (clocks.lamport) return carries("lamport.EVENT", std::to_string(stamps.lamport));
+    if (clocks.vector) return carries("vector.EVENT", vectorText(world, stamps.vector));
+    if (clocks.hybrid) return carries("hybrid.EVENT", textOf(world, stamps.hybrid));
+    return "in transit";
 }
 
 }  // namespace
@@ -93,7 +105,8 @@ void addEventLabels(Mark& mark, const World& world, EventId id, const ShownClock
         labels.push_back(
             {"hybrid", textOf(world, stamps.hybrid), Face::code, Ink::request, "hybrid.EVENT"});
     }
-    labels.push_back({"name", story, Face::words, story == name ? Ink::muted : Ink::text});
+    labels.push_back(
+        {"name", story, Face::words, story == name ? Ink::muted : Ink::text, {}, story != name});
 
     std::array<double, 2> used{space.nearest, space.nearest};  // the preferred side, and the other
     const auto place = [&](const EventText& label, double size, std::size_t side) {
@@ -107,40 +120,39 @@ void addEventLabels(Mark& mark, const World& world, EventId id, const ShownClock
     };
     const double large = space.farthest >= roomyHeight ? size::body : size::small;
     for (const EventText& label : labels) {
-        if (!place(label, large, 0) && !place(label, size::small, 0)) place(label, size::small, 1);
+        if (place(label, large, 0) || place(label, size::small, 0)) continue;
+        if (label.mayCoverArrows) place(label, size::small, 1);
     }
 }
 
-void addTransitLabel(Figure& figure, const World& world, const lockstep::clocks::Letter& message,
-                     const ShownClocks& clocks, const Rect& area) {
+void addTransitLabels(Figure& figure, const World& world, const ShownClocks& clocks,
+                      const Rect& area) {
     constexpr std::size_t maxLabeled = 6;
     if (world.cluster.packets.size() > maxLabeled) return;
-    const Phrase text =
-        clocks.lamport
-            ? revealing("lamport.EVENT", "carries " + std::to_string(message.stamps.lamport),
-                        "in transit")
-        : clocks.vector
-            ? revealing("vector.EVENT", "carries " + vectorText(world, message.stamps.vector),
-                        "in transit")
-        : clocks.hybrid ? revealing("hybrid.EVENT",
-                                    "carries " + textOf(world, message.stamps.hybrid), "in transit")
-                        : Phrase("in transit");
-    const Size size = pillSize(text.text);
     const auto isFree = [&](const Rect& rect) {
+        const auto covers = [&](const Mark& mark) {
+            const bool isSolid = mark.layer >= Layer::nodes && mark.layer != Layer::table;
+            return isSolid && overlap(boundsOf(mark), rect);
+        };
         return contains(area, rect) &&
-               std::none_of(figure.marks.begin(), figure.marks.end(), [&](const Mark& mark) {
-                   return mark.layer >= Layer::nodes && mark.id.kind() != "cell" &&
-                          overlap(boundsOf(mark), rect);
-               });
+               std::none_of(figure.marks.begin(), figure.marks.end(), covers);
     };
-    const ItemId packet = figure.marks.back().id;
-    const Point head = figure.marks.back().place;
-    for (const double side : {1.0, -1.0}) {
-        const Point at = head + Point{side * (size.width / 2 + 12), 0};
-        if (!isFree(around(at, size))) continue;
-        Mark& label = addMark(figure, packet.child("label"), Role::decoration, Layer::labels, at);
-        label.of = packet;
-        return addPill(label, "carries", text, {});
+    for (const auto& packet : world.cluster.packets) {
+        const ItemId id("packet", packet.id);
+        const Phrase text = transitText(world, packet.body.stamps, clocks);
+        const Size size = pillSize(text.text);
+        const Point head = findMark(figure, id.key())->place;
+        const Point offset{size.width / 2 + 13, 0};
+        // A message that comes from farther up or down has other arrows on its right.
+        const bool prefersLeft = std::abs(packet.from.index - packet.to.index) > 1;
+        for (const double side : {1.0, -1.0}) {
+            const Point at = head + offset * (prefersLeft ? -side : side);
+            if (!isFree(around(at, size))) continue;
+            Mark& label = addMark(figure, id.child("label"), Role::decoration, Layer::labels, at);
+            label.of = id;
+            addPill(label, "carries", text, {});
+            break;
+        }
     }
 }
 

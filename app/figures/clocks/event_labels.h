@@ -24,9 +24,8 @@ struct LabelSpace {
 void addEventLabels(Mark& mark, const lockstep::clocks::World& world, lockstep::clocks::EventId id,
                     const ShownClocks& clocks, const LabelSpace& space);
 
-// Says what the figure's last mark, a message in transit, carries, if there is room beside it.
-void addTransitLabel(Figure& figure, const lockstep::clocks::World& world,
-                     const lockstep::clocks::Letter& message, const ShownClocks& clocks,
-                     const Rect& area);
+// Says what each message in transit carries, if there is room beside its arrowhead.
+void addTransitLabels(Figure& figure, const lockstep::clocks::World& world,
+                      const ShownClocks& clocks, const Rect& area);
 
 }  // namespace lockstep::figures::clocks
