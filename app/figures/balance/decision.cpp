@@ -146,10 +146,14 @@ public:
         addFrame();
         addTail();
         const std::vector<ServerId> shown = shownServers();
+        const double maxNameWidth = rect_.width * 0.5;
+        hasLongNames_ = std::any_of(shown.begin(), shown.end(), [&](ServerId id) {
+            return textWidth(scene_.label(id), size::body, Weight::bold) > maxNameWidth * 0.7;
+        });
         for (const ServerId id : shown)
             nameWidth_ =
                 std::max(nameWidth_, textWidth(scene_.label(id), textSize(), Weight::bold));
-        nameWidth_ = std::min(nameWidth_, rect_.width * 0.42);
+        nameWidth_ = std::min(nameWidth_, maxNameWidth);
         double y = rect_.y + layout_.header() + layout_.rowHeight / 2;
         for (const ServerId id : shown) {
             addRow(id, y);
@@ -163,7 +167,8 @@ public:
 
 private:
     double textSize() const {
-        return layout_.rowHeight >= 22 && rect_.width > 200 ? size::body : size::small;
+        return layout_.rowHeight >= 22 && rect_.width > 200 && !hasLongNames_ ? size::body
+                                                                              : size::small;
     }
 
     // If not all fit: the last pick, and the servers that it was compared with or that follow it.
@@ -288,7 +293,7 @@ private:
         const double width = textWidth(input.text.text, size, weight);
         if (width <= right - left) {
             mark.label("input", input.text, {right, 0}, size, weight,
-                       scene_.usable(seen_, id) ? Ink::text : Ink::no, Anchor::end);
+                       wins(id) || scene_.usable(seen_, id) ? Ink::text : Ink::no, Anchor::end);
             right -= width + 8;
         }
         const std::string reason = policyText(policy_).reason;
@@ -382,6 +387,7 @@ private:
     std::optional<ServerId> lastPicked_;
     std::optional<ServerId> next_;
     double nameWidth_ = 0;
+    bool hasLongNames_ = false;
 };
 
 }  // namespace

@@ -44,7 +44,7 @@ double pickWidth(const Scene& scene) {
     double most = textWidth(std::to_string(scene.after.picked), size::label);
     for (std::size_t i = 0; i < scene.size(); ++i)
         most = std::max(most, textWidth(scene.label(serverAt(i)), size::label, Weight::semibold));
-    return std::clamp(most + 12, leastWidth, 3 * leastWidth);
+    return std::clamp(most + 12, leastWidth, 5 * leastWidth);
 }
 
 std::string nameIn(const Scene& scene, ServerId id, double width) {
