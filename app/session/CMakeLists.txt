@@ -8,5 +8,9 @@ add_library(lockstep_session STATIC
     mend.cpp
     narration.cpp
     playback.cpp
-    run.cpp)
+    run.cpp
+    sandbox_actions.cpp
+    sandbox_model.cpp
+    sandbox_rules.cpp
+    sandbox_settings.cpp)
 target_link_libraries(lockstep_session PUBLIC lockstep_lesson)

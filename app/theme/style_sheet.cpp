@@ -20,6 +20,7 @@ QMainWindow, QDialog, QMessageBox { background: $ground; }
 QFrame[role="panel"], QWidget[role="panel"] { background: $panel; }
 QFrame[role="ground"], QWidget[role="ground"] { background: $ground; }
 QFrame[role="bar"], QWidget[role="bar"] { background: $panel; border-bottom: 1px solid $line; }
+QWidget[role="footer"] { background: $panel; border-top: 1px solid $line; }
 QFrame[role="card"] { background: $panel; border: 1px solid $line; border-radius: {8}; }
 QFrame[role="card"]:hover { border-color: $accent; }
 QFrame[role="callout"] { background: $accentSoft; border: none; border-radius: {10}; }
@@ -36,6 +37,7 @@ QLabel[role="muted"] { color: $muted; }
 QLabel[role="small"] { color: $muted; font-size: {12}; }
 QLabel[role="caps"] { color: $muted; font-size: {11}; font-weight: 600; letter-spacing: {0.8}; }
 QLabel[role="code"] { font-family: "JetBrains Mono"; font-size: {12}; }
+QLabel[state="active"] { color: $text; font-weight: 600; }
 QLabel[state="yes"] { color: $yes; }
 QLabel[state="no"] { color: $no; }
 QLabel:disabled { color: $muted; }
@@ -76,6 +78,13 @@ QPushButton[role="link"]:hover, QToolButton[role="link"]:hover { background: $ac
 QPushButton[role="link"]:focus, QToolButton[role="link"]:focus { border: 2px solid $accent;
     padding: {4} {5}; }
 QPushButton[role="link"]:disabled { color: $faint; }
+QPushButton[state="failure"] { background: $noSoft; color: $no; border-color: $no; }
+QPushButton[role="flat"], QPushButton[role="disclosure"] { background: transparent;
+    border: 2px solid transparent; padding: {4} {6}; font-weight: 500; }
+QPushButton[role="disclosure"] { color: $accent; font-weight: 600; padding: {2} {4}; }
+QPushButton[role="flat"]:hover, QPushButton[role="disclosure"]:hover { background: $accentSoft; }
+QPushButton[role="flat"]:focus, QPushButton[role="disclosure"]:focus { border-color: $accent; }
+QPushButton[role="step"] { padding: {4} 0; min-width: {26}; border-radius: {6}; }
 QToolButton[role="tool"] { padding: {5} {8}; min-width: {18}; }
 QToolButton[role="tool"]:focus { padding: {4} {7}; }
 QFileDialog QToolButton, QFileDialog QToolButton:focus { padding: {2}; }
@@ -111,6 +120,7 @@ QTextBrowser { background: transparent; border: none; padding: 0; font-size: {13
 QTextBrowser:focus { border: none; padding: 0; }
 QLabel[isRead="true"], QTextBrowser[isRead="true"] { background: $lit; border-radius: {4}; }
 QComboBox { combobox-popup: 0; }
+QComboBox[role="strong"] { font-weight: 600; }
 QComboBox::drop-down { border: none; width: {20}; }
 QComboBox QAbstractItemView { background: $panel; border: 1px solid $line; outline: none;
     selection-background-color: $accentSoft; selection-color: $text; }

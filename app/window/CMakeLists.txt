@@ -3,7 +3,7 @@
 add_library(lockstep_window STATIC
     action_menus.cpp columns.cpp commands.cpp comparison.cpp
     focus_keys.cpp look.cpp main_window.cpp run.cpp settings.cpp stage_view.cpp
-    folder_lock.cpp session.cpp side_by_side.cpp
+    folder_lock.cpp panel_choice.cpp session.cpp side_by_side.cpp
     start_page.cpp window_commands.cpp workspace.cpp workspace_columns.cpp
     dialogs/export_dialog.cpp dialogs/export_source.cpp dialogs/help_pages.cpp
     dialogs/picture_data.cpp
@@ -14,10 +14,11 @@ add_library(lockstep_window STATIC
     lesson/reading_look.cpp lesson/report.cpp lesson/report_file.cpp lesson/shelf.cpp
     lesson/text.cpp lesson/trial_view.cpp lesson/trial_words.cpp
     next/asker.cpp next/card.cpp
-    panels/action_bar.cpp panels/charts_panel.cpp panels/code_panel.cpp panels/dials_panel.cpp
-    panels/explore_page.cpp panels/fact_panels.cpp panels/flaws_panel.cpp panels/header_bar.cpp
+    panels/action_bar.cpp panels/action_line.cpp panels/charts_panel.cpp panels/code_panel.cpp
+    panels/explore_page.cpp panels/fact_panels.cpp panels/failure_bar.cpp panels/header_bar.cpp
     panels/lesson_bar.cpp panels/lit_rule.cpp panels/log_panel.cpp panels/narration_bar.cpp
-    panels/rule_finder.cpp
+    panels/panels_menu.cpp panels/rule_finder.cpp panels/rules_panel.cpp
+    panels/settings_panel.cpp panels/side_panel.cpp
     panels/session_panel.cpp panels/space_time_view.cpp panels/status_line.cpp
     panels/task_bar.cpp panels/timeline_strip.cpp panels/transport_bar.cpp
     presenting/presenter_window.cpp presenting/presenting.cpp

@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "script/action_text.h"
+#include "session/sandbox_actions.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
@@ -192,15 +193,6 @@ void ActionMenus::heal() {
     session_.tell(tr("Nothing to heal: %1.").arg(refusal));
 }
 
-std::optional<Action> ActionMenus::cutInTwo() const {
-    if (!session_.topic().network) return std::nullopt;
-    const Setup& setup = session_.timeline().setup();
-    QStringList half;
-    for (std::uint16_t i = 0; i < session_.timeline().world().serverCount() / 2; ++i)
-        half << nameOf(ServerId{i}, setup);
-    return partedFromTheRest(half);
-}
-
 QMenu* ActionMenus::newMenu() {
     auto* menu = new QMenu(window_);
     menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -218,13 +210,6 @@ void ActionMenus::addCrashes(QMenu& menu) {
     }
 }
 
-void ActionMenus::popUpCrash(QPoint at) {
-    QMenu* menu = newMenu();
-    addCrashes(*menu);
-    menu->popup(at);
-    makeFirstActive(*menu);
-}
-
 void ActionMenus::popUpWorld(QPoint at) {
     if (!session_.hasRun()) return;
     const auto offers = offersAtWorld(session_.timeline().world(), session_.topic());
@@ -234,9 +219,9 @@ void ActionMenus::popUpWorld(QPoint at) {
     }
     QMenu* menu = newMenu();
     addOffers(*menu, offers, at);
-    if (const auto parted = cutInTwo()) {
+    if (const auto parted = session::partitionInHalf(session_.timeline())) {
         menu->addSeparator();
-        addOffer(*menu, tr("Cut in two"), {{}, *parted}, at);
+        addOffer(*menu, tr("Partition the network"), {{}, *parted}, at);
     }
     if (session_.topic().machines) addCrashes(*menu->addMenu(tr("Crash")));
     menu->popup(at);

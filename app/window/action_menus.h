@@ -40,8 +40,8 @@ public:
     void popUp(const drawing::ItemId& item, const QStringList& selectedServers, QPoint at);
     // What can be done to no server in particular.
     void popUpWorld(QPoint at);
-    // Which server is to crash.
-    void popUpCrash(QPoint at);
+    // Adds an entry for each offer. One that needs input asks for it at this position.
+    void addOffers(QMenu& menu, const std::vector<Offer>& offers, QPoint at);
     // Does it, or says why it is refused.
     void perform(const Action& action);
     // The same, asking first for what it leaves open.
@@ -49,16 +49,12 @@ public:
     // Parts servers from each other, or from all others; nothing if there is nobody on a side.
     void part(const QStringList& oneSide, const QStringList& otherSide);
     std::optional<Action> partedFromTheRest(const QStringList& servers) const;
-    // The first half of the servers cut off from the others; nothing without a network or with
-    // one server.
-    std::optional<Action> cutInTwo() const;
     // Ends partition and cuts, or says that there are none.
     void heal();
     // Why there is nothing to heal; empty if there is.
     QString healRefusal() const;
 
 private:
-    void addOffers(QMenu& menu, const std::vector<Offer>& offers, QPoint at);
     void addOffer(QMenu& menu, const QString& label, const Offer& offer, QPoint at);
     void addPartition(QMenu& menu, const QStringList& servers);
     void addCrashes(QMenu& menu);

@@ -15,7 +15,7 @@
 #include "window/lesson/page.h"
 #include "window/lesson/text.h"
 #include "window/panels/code_panel.h"
-#include "window/panels/dials_panel.h"
+#include "window/panels/settings_panel.h"
 #include "window/stage_view.h"
 #include "window/widgets/dial_editor.h"
 #include "window/widgets/sheet.h"
@@ -84,9 +84,9 @@ bool FocusKeys::eventFilter(QObject* watched, QEvent* event) {
         auto* button = qobject_cast<QAbstractButton*>(watched);
         const int key = static_cast<QKeyEvent*>(event)->key();
         const bool enter = key == Qt::Key_Return || key == Qt::Key_Enter;
-        // Whoever has set a dial steps on.
+        // After a setting is entered, the keys control the run again.
         auto* field = qobject_cast<QLineEdit*>(watched);
-        if (enter && field && workspace_.dials().isAncestorOf(field)) {
+        if (enter && field && workspace_.settings().isAncestorOf(field)) {
             QWidget* stage = workspace_.stage().stage();
             QMetaObject::invokeMethod(stage, "setFocus", Qt::QueuedConnection);
         }

@@ -10,7 +10,6 @@
 #include <algorithm>
 
 #include "platform/desktop.h"
-#include "session/first_run.h"
 #include "theme/style_sheet.h"
 #include "window/learn/learn_page.h"
 #include "window/lesson/page.h"
@@ -20,6 +19,7 @@
 #include "window/next/card.h"
 #include "window/panels/header_bar.h"
 #include "window/panels/narration_bar.h"
+#include "window/panels/status_line.h"
 #include "window/presenting/presenting.h"
 #include "window/quit_on_signal.h"
 #include "window/review/beliefs.h"
@@ -85,9 +85,7 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
                  std::clamp(room.height() * 85 / 100, 720, 1600))
                .boundedTo(room));
     restoreGeometry(settings_.geometry());
-    workspace_->setLeftShown(settings_.panelShown(u"left"_s));
-    workspace_->setRightShown(settings_.panelShown(u"right"_s));
-    workspace_->tabs()->setCurrentIndex(settings_.tab());
+    workspace_->setUserLayout(settings_.layout());
     goHome();
     focusKeys_ = std::make_unique<FocusKeys>(
         sheets_, *workspace_, std::vector{&lessonPanel_->page(), &reviewPage_->page()});
@@ -110,6 +108,7 @@ void MainWindow::build() {
     below->addWidget(banner_, 0, 0, Qt::AlignTop);
     startPage_ = new StartPage(catalog_, figures_, look_, pages_);
     workspace_ = new Workspace(session_, look_, figures_, menus_, pages_);
+    header_->setStatus(&workspace_->status());
     lessonPanel_ = new LessonPanel(session_, look_, workspace_);
     workspace_->setLessonPanel(lessonPanel_);
     trials_ = new Trials(session_, figures_, look_, lessonPanel_->page(), workspace_);
@@ -159,7 +158,7 @@ void MainWindow::connectParts() {
     connect(startPage_, &StartPage::playAsked, this, &MainWindow::play);
     connect(presenting_.get(), &Presenting::workspaceAsked, this, &MainWindow::enterWorkspace);
     connect(presenting_.get(), &Presenting::topicAsked, this, [this] {
-        chooseTopic(tr("What to step through"), [this](const TopicInterface& topic) {
+        chooseTopic(tr("Choose a topic to present"), [this](const TopicInterface& topic) {
             startTopic(topic, false);
             if (session_.hasRun()) presenting_->presentRun();
         });
@@ -238,10 +237,6 @@ void MainWindow::enterWorkspace() {
     if (session_.lesson().isOnPage()) {
         workspace_->showLesson();
     } else if (!session_.lesson().isOpen()) {
-        if (!workspace_->showsImport()) {
-            workspace_->showDials();
-            workspace_->setLeftShown(settings_.panelShown(u"left"_s));
-        }
         workspace_->showPicture();
     }
     enableCommands();
@@ -315,29 +310,16 @@ void MainWindow::showBeliefs(const QString& first) {
 }
 
 void MainWindow::play() {
-    // Whoever comes to play sees something happen at once.
-    chooseTopic(tr("What to play with"),
-                [this](const TopicInterface& topic) { startTopic(topic, true); });
+    chooseTopic(tr("Choose a topic"), [this](const TopicInterface& topic) { startTopic(topic); });
 }
 
 void MainWindow::startTopic(const TopicInterface& topic, bool playing) {
-    const figures::TopicFigures* drawn = figures_.find(topic.info().id);
-    if (drawn && !drawn->opening.empty()) {
-        OpenedRun run = openRun(QByteArray::fromStdString(drawn->opening),
-                                QString::fromStdString(topic.info().title), catalog_);
-        if (!run.timeline) return banner_->complain(run.fault);
-        session_.run().adopt(std::move(run.timeline), {});
-    } else {
-        Scenario scenario;
-        scenario.topic = topic.info().id;
-        scenario.seed = session::firstRunOf(topic).seed;
-        const QString why = QString::fromStdString(session_.run().start(scenario));
-        if (!why.isEmpty()) return banner_->complain(why);
-    }
+    const std::string error = session_.sandbox().openTopic(topic);
+    if (!error.empty()) return banner_->complain(QString::fromStdString(error));
     enterWorkspace();
-    workspace_->showDials();
+    workspace_->setLeftShown(false);
     workspace_->showPicture();
-    if (playing && session_.run().canStep()) session_.playback().play();
+    if (playing && !look_.reducedMotion() && session_.run().canStep()) session_.playback().play();
 }
 
 // Each topic is played as fast as suits it, or as it was last time.
@@ -355,7 +337,7 @@ void MainWindow::chooseTopic(const QString& title,
                              const std::function<void(const TopicInterface&)>& then) {
     if (catalog_.topics().empty()) return;
     if (catalog_.topics().size() == 1) return then(*catalog_.topics().front());
-    auto* picker = new TopicPicker(catalog_, look_);
+    auto* picker = new TopicPicker(catalog_, figures_, look_, width());
     connect(
         picker, &TopicPicker::chosen, this,
         [this, then](const TopicInterface* topic) {
@@ -363,7 +345,7 @@ void MainWindow::chooseTopic(const QString& title,
             then(*topic);
         },
         Qt::QueuedConnection);
-    sheets_.open(title, {}, picker, 860);
+    sheets_.open(title, {}, picker, TopicPicker::preferredWidth);
     picker->focusFirst();
 }
 
@@ -383,10 +365,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
 
 void MainWindow::keepSettings() {
     settings_.setGeometry(saveGeometry());
-    const Workspace::Layout layout = workspace_->userLayout();
-    settings_.setPanelShown(u"left"_s, layout.left);
-    settings_.setPanelShown(u"right"_s, layout.right);
-    settings_.setTab(layout.tab);
+    settings_.setLayout(workspace_->userLayout());
 }
 
 void MainWindow::dragEnterEvent(QDragEnterEvent* event) {

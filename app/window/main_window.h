@@ -78,6 +78,7 @@ public:
     // To the next part of the window, or to the previous one if `by` is -1.
     void moveFocus(int by);
     void enterWorkspace();
+    // Opens the sandbox on the topic's first scenario. It does not play while motion is reduced.
     void startTopic(const TopicInterface& topic, bool playing = true);
     void play();
     // With one topic there is nothing to choose.

@@ -42,7 +42,9 @@ Session::Session(const Catalog& catalog, QObject* parent) : QObject(parent), run
     lesson_.changed.subscribe([this] { Q_EMIT lessonChanged(); });
     lesson_.viewChanged.subscribe([this] { Q_EMIT askingChanged(); });
     lesson_.heldBack.subscribe([this] { Q_EMIT heldBack(); });
-    lesson_.runLeft.subscribe([this](const session::LeftRun& left) { Q_EMIT runLeft(left); });
+    lesson_.runLeft.subscribe([this](const session::LeftRun& left) {
+        if (!sandbox_.isUnchangedScenario(*left.timeline)) Q_EMIT runLeft(left);
+    });
 }
 
 void Session::setFocusServer(const QString& name) {

@@ -12,6 +12,7 @@
 #include "session/lesson_flow.h"
 #include "session/playback.h"
 #include "session/run.h"
+#include "session/sandbox_model.h"
 
 namespace lockstep::window {
 
@@ -28,12 +29,19 @@ public:
     const session::Playback& playback() const { return playback_; }
     session::LessonFlow& lesson() { return lesson_; }
     const session::LessonFlow& lesson() const { return lesson_; }
+    session::SandboxModel& sandbox() { return sandbox_; }
+    const session::SandboxModel& sandbox() const { return sandbox_; }
 
     // Shortcuts that nearly every view needs.
     const Catalog& catalog() const { return run_.catalog(); }
     bool hasRun() const { return run_.hasTimeline(); }
     const Timeline& timeline() const { return run_.timeline(); }
     const TopicInfo& topic() const { return timeline().topic().info(); }
+
+    // False for a lesson page or a built-in scenario that the user has not changed.
+    bool isOwnWork() const {
+        return lesson_.isOwnWork() && !sandbox_.isUnchangedScenario(timeline());
+    }
 
     // The same as in Run, with Qt strings.
     QString runName() const { return QString::fromStdString(run_.file().path); }
@@ -73,6 +81,7 @@ private:
     session::Run run_;
     session::Playback playback_{run_};
     session::LessonFlow lesson_{run_};
+    session::SandboxModel sandbox_{run_};
     QString focusServer_;
     QTimer frameTimer_;
     QElapsedTimer sinceFrame_;

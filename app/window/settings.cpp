@@ -50,13 +50,22 @@ void Settings::setSpeed(const QString& topic, double speed) { set(u"speed/"_s + 
 QByteArray Settings::geometry() const { return store_.value("window/geometry").toByteArray(); }
 void Settings::setGeometry(const QByteArray& geometry) { set(u"window/geometry"_s, geometry); }
 
-bool Settings::panelShown(const QString& name) const {
-    return store_.value(u"window/"_s + name, true).toBool();
+Settings::Layout Settings::layout() const {
+    // Versions up to 0.3.0 had two side columns, and the tabs Code (the default), State and Log.
+    const bool hadColumn =
+        store_.value("window/left", true).toBool() || store_.value("window/right", true).toBool();
+    const int oldTab = store_.value("window/tab", 0).toInt();
+    const int migratedTab = oldTab == 1 || oldTab == 2 ? oldTab + 1 : 0;
+    return {store_.value("sandbox/sidePanel", hadColumn).toBool(),
+            store_.value("sandbox/chartsBeside", false).toBool(),
+            store_.value("sandbox/tab", migratedTab).toInt()};
 }
-void Settings::setPanelShown(const QString& name, bool shown) { set(u"window/"_s + name, shown); }
 
-int Settings::tab() const { return store_.value("window/tab", 0).toInt(); }
-void Settings::setTab(int tab) { set(u"window/tab"_s, tab); }
+void Settings::setLayout(const Layout& layout) {
+    set(u"sandbox/sidePanel"_s, layout.sidePanel);
+    set(u"sandbox/chartsBeside"_s, layout.chartsBeside);
+    set(u"sandbox/tab"_s, layout.tab);
+}
 
 QStringList Settings::recentFiles() const {
     QStringList files = store_.value("files/recent").toStringList();

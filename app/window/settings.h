@@ -31,10 +31,14 @@ public:
 
     QByteArray geometry() const;
     void setGeometry(const QByteArray& geometry);
-    bool panelShown(const QString& name) const;
-    void setPanelShown(const QString& name, bool shown);
-    int tab() const;
-    void setTab(int tab);
+    // The sandbox's layout. `tab` is the index of a SidePanel::Tab.
+    struct Layout {
+        bool sidePanel = true;
+        bool chartsBeside = false;
+        int tab = 0;
+    };
+    Layout layout() const;
+    void setLayout(const Layout& layout);
 
     // The files opened or saved last, the latest first; those that are gone are left out.
     QStringList recentFiles() const;

@@ -51,6 +51,8 @@ StageView::StageView(Session& session, const Look& look, const figures::FigureCa
     connect(&session_, &Session::runChanged, this, [this] {
         tableFirst_ = 0;
         pointed_ = {};
+        if (std::exchange(panelsChosenFor_, &session_.topic()) != &session_.topic())
+            panelChoice_.reset();
         stage_->setDiagram(diagram() != nullptr, true);
         stage_->highlight({});
         stage_->setKnife(false);
@@ -228,14 +230,46 @@ std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool cap
     if (!session_.hasRun()) return std::nullopt;
     const figures::TopicFigures* topic = figures_.find(session_.topic().id);
     if (!topic) return std::nullopt;
+    const Moment moment = session_.timeline().moment();
+    figures::View view = viewFor(size, caption);
+    if (isSandbox_ && hasChosenPanels())
+        panelChoice_.apply(topic->diagram(moment, view.state), view);
+    return figures::buildFigure(*topic, moment, view);
+}
+
+figures::View StageView::viewFor(drawing::Size size, bool caption) const {
     figures::View view{size, caption};
     view.state = viewState();
+    if (isSandbox_ && !session_.lesson().isOnPage()) view.minScale = 1;
     // On a projector, legible text matters more than optional panels, unless a lesson needs them.
     const bool isProjected = look_.theme().kind == theme::Kind::projector;
     if (wallScale_ || (isProjected && !session_.lesson().isOnPage()))
         view.minScale = figures::slideMinScale;
     slides::applyLessonView(view, session_.lesson().view(), session_.topic());
-    return figures::buildFigure(*topic, session_.timeline().moment(), view);
+    return view;
+}
+
+void StageView::setSandbox(bool isSandbox) {
+    isSandbox_ = isSandbox;
+    rebuild(false);
+}
+
+std::vector<PanelChoice::Entry> StageView::panels() const {
+    const figures::TopicFigures* topic = figures_.find(session_.topic().id);
+    if (!topic) return {};
+    const Moment moment = session_.timeline().moment();
+    const figures::View view = viewFor(roomForFigure(), false);
+    return panelChoice_.list(topic->diagram(moment, view.state), view);
+}
+
+void StageView::showPanel(const std::string& name, bool shown) {
+    panelChoice_.set(name, shown);
+    rebuild(true);
+}
+
+void StageView::resetPanels() {
+    panelChoice_.reset();
+    rebuild(true);
 }
 
 figures::ViewState StageView::viewState() const {

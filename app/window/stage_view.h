@@ -11,6 +11,7 @@
 #include "slides/slide.h"
 #include "stage/stage.h"
 #include "window/look.h"
+#include "window/panel_choice.h"
 #include "window/session.h"
 
 namespace lockstep::window {
@@ -54,6 +55,14 @@ public:
     // In a presentation, the diagram is this many times as large and may leave out panels.
     void setWallScale(double scale);
 
+    // The sandbox leaves out optional panels that would make text too small, unless the user
+    // chooses them. The choice lasts until the topic changes.
+    void setSandbox(bool isSandbox);
+    std::vector<PanelChoice::Entry> panels() const;
+    void showPanel(const std::string& name, bool shown);
+    void resetPanels();
+    bool hasChosenPanels() const { return !panelChoice_.isAutomatic(); }
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
     void showEvent(QShowEvent* event) override;
@@ -72,6 +81,7 @@ private:
     bool isTaken(const QString& markId) const;
     const std::vector<double>& roomOfPage() const;
     figures::ViewState viewState() const;
+    figures::View viewFor(drawing::Size size, bool caption) const;
 
     Session& session_;
     const Look& look_;
@@ -82,6 +92,9 @@ private:
     std::function<bool(const QString&)> picker_;
     bool stale_ = true;
     std::optional<double> wallScale_;
+    bool isSandbox_ = false;
+    PanelChoice panelChoice_;
+    const TopicInfo* panelsChosenFor_ = nullptr;
     std::uint32_t tableFirst_ = 0;  // as ViewState has it
     drawing::ItemId pointed_;       // the same
     // The room that a lesson's page needs, and the page that it was measured on.

@@ -120,7 +120,7 @@ void StartPage::buildDoors(QVBoxLayout* column) {
     learn_ = new Door(look_, Door::Sign::book, tr("Learn"),
                       tr("Lessons of a few minutes: predict, step, see."), this);
     play_ = new Door(look_, Door::Sign::hand, tr("Play"),
-                     tr("A cluster of your own, to run, crash and cut in two."), this);
+                     tr("A sandbox with running examples to change and break."), this);
     present_ = new Door(look_, Door::Sign::screen, tr("Present"),
                         tr("The picture on a projector, stepped with a clicker."), this);
     for (Door* door : {learn_, play_, present_}) {

@@ -11,9 +11,9 @@
 #include "window/main_window.h"
 #include "window/next/asker.h"
 #include "window/panels/action_bar.h"
+#include "window/panels/action_line.h"
 #include "window/panels/code_panel.h"
 #include "window/panels/explore_page.h"
-#include "window/panels/flaws_panel.h"
 #include "window/panels/header_bar.h"
 #include "window/panels/log_panel.h"
 #include "window/panels/status_line.h"
@@ -48,7 +48,8 @@ WindowCommands::WindowCommands(MainWindow& window)
     addHelpCommands();
     addRefusals();
     window_.header().menuButton()->setMenu(makeMenu([this] { return window_.isInWorkspace(); }));
-    connect(&workspace_.flaws(), &FlawsPanel::searchAsked, this, &WindowCommands::openSearch);
+    connect(&workspace_.actionBar(), &ActionBar::searchRequested, this,
+            &WindowCommands::openSearch);
 }
 
 void WindowCommands::addRunCommands() {
@@ -112,8 +113,9 @@ void WindowCommands::addViewCommands() {
     add(u"legend"_s, tr("Legend"), {u"L"_s},
         [this] { toggleLegend(sheets_, look_, window_.figures(), session_); });
     add(u"protocol"_s, tr("The protocol on one page"), {u"P"_s}, [this] { toggleProtocol(); });
-    add(u"dials"_s, tr("Dials"), {u"D"_s}, [&w] { w.toggleDials(); });
-    addTab(u"code"_s, tr("Code"), u"Alt+1"_s, Workspace::Tab::code);
+    add(u"dials"_s, tr("Advanced settings"), {u"D"_s}, [&w] { w.toggleAdvancedSettings(); });
+    addTab(u"rules"_s, tr("Rules"), u"Alt+0"_s, Workspace::Tab::rules);
+    addTab(u"code"_s, tr("C++"), u"Alt+1"_s, Workspace::Tab::code);
     addTab(u"state"_s, tr("State"), u"Alt+2"_s, Workspace::Tab::state);
     addTab(u"log"_s, tr("Log"), u"Alt+3"_s, Workspace::Tab::log);
     add(u"searchLog"_s, tr("Search the log"), {u"Ctrl+F"_s}, [&w] {
@@ -125,8 +127,8 @@ void WindowCommands::addViewCommands() {
     add(u"charts"_s, tr("Charts"), {u"G"_s}, [&w] { w.setChartsShown(!w.areChartsShown()); });
     add(u"compare"_s, tr("Compare side by side"), {u"C"_s},
         [this] { window_.comparison().choose(); });
-    add(u"left"_s, tr("Left column"), {u"F8"_s}, [&w] { w.toggleLeft(); });
-    add(u"right"_s, tr("Right column"), {u"F9"_s}, [&w] { w.toggleRight(); });
+    add(u"left"_s, tr("Lesson text"), {u"F8"_s}, [&w] { w.toggleLeft(); });
+    add(u"right"_s, tr("Side panel"), {u"F9"_s}, [&w] { w.toggleRight(); });
     add(u"fit"_s, tr("Zoom to fit"), {u"F"_s, u"0"_s}, [&w] { w.stage().stage()->zoomToFit(); });
     add(u"zoomIn"_s, tr("Zoom in"), {u"Z"_s}, [&w] { w.stage().stage()->zoomIn(); });
     add(u"zoomOut"_s, tr("Zoom out"), {u"Shift+Z"_s}, [&w] { w.stage().stage()->zoomOut(); });
@@ -194,7 +196,7 @@ void WindowCommands::addLessonCommands() {
     beginGroup(tr("Learn and present"), true);
     add(u"return"_s, tr("Switch between the lesson and your own run"), {u"R"_s},
         [this] { switchLessonAndOwnRun(); });
-    add(u"workshop"_s, tr("Open or close the workshop"), {u"O"_s},
+    add(u"workshop"_s, tr("Open or close the sandbox"), {u"O"_s},
         [this] { workspace_.toggleWorkshop(); });
     beginGroup(tr("Learn and present"), false);
     add(u"present"_s, tr("Start or stop presenting"), {u"F5"_s},
@@ -280,7 +282,7 @@ void WindowCommands::addRefusals() {
     unless(tr("this topic stores no rows"), {u"loadRows"_s, u"saveRows"_s},
            [this] { return window_.rows().canHaveRows(); });
     refuse({u"heal"_s}, [this] { return window_.menus().healRefusal(); });
-    refuse({u"return"_s, u"workshop"_s}, [this] { return switchRefusal(); });
+    refuse({u"return"_s, u"workshop"_s, u"left"_s}, [this] { return switchRefusal(); });
 }
 
 // --- Sheets -------------------------------------------------------------------------------------

@@ -8,14 +8,14 @@
 #include "window/columns.h"
 #include "window/lesson/panel.h"
 #include "window/panels/action_bar.h"
+#include "window/panels/action_line.h"
 #include "window/panels/charts_panel.h"
 #include "window/panels/code_panel.h"
-#include "window/panels/dials_panel.h"
-#include "window/panels/fact_panels.h"
-#include "window/panels/flaws_panel.h"
+#include "window/panels/failure_bar.h"
 #include "window/panels/lesson_bar.h"
 #include "window/panels/log_panel.h"
 #include "window/panels/narration_bar.h"
+#include "window/panels/panels_menu.h"
 #include "window/panels/space_time_view.h"
 #include "window/panels/status_line.h"
 #include "window/panels/task_bar.h"
@@ -66,13 +66,11 @@ Workspace::Workspace(Session& session, const Look& look, const figures::FigureCa
     columns_->add(buildLeft(), Columns::Rank::side);
     columns_->add(buildCentre(figures, menus), Columns::Rank::main);
     columns_->add(buildRight(), Columns::Rank::side);
-    columns_->setTitle(left_, tr("Dials"));
-    columns_->setTitle(centre_, tr("Picture"));
-    columns_->setTitle(right_, tr("Code and state"));
+    columns_->setTitle(left_, tr("Lesson"));
+    columns_->setTitle(centre_, tr("Diagram"));
+    columns_->setTitle(right_, tr("Rules and settings"));
+    columns_->setWanted(left_, false);
     columnIn(this)->addWidget(columns_);
-    connect(left_, &QStackedWidget::currentChanged, this, [this] {
-        columns_->setTitle(left_, left_->currentWidget() == dials_ ? tr("Dials") : tr("Lesson"));
-    });
     connect(columns_->splitter(), &QSplitter::splitterMoved, this, [this] { dragged_ = true; });
     connect(&session_, &Session::moved, this, [this] {
         if (isVisible()) narration_->readAloud();
@@ -84,22 +82,23 @@ Workspace::Workspace(Session& session, const Look& look, const figures::FigureCa
 }
 
 QWidget* Workspace::buildLeft() {
-    left_ = new QStackedWidget(this);
+    left_ = new QWidget(this);
     setRole(left_, "panel");
-    dials_ = new DialsPanel(session_, look_, left_);
-    left_->addWidget(dials_);
-    connect(dials_, &DialsPanel::lessonAsked, this, &Workspace::showLesson);
+    columnIn(left_);
     return left_;
 }
 
 QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, ActionMenus& menus) {
     auto* centre = new QWidget(this);
     centre_ = centre;
+    // The main window moves this into its header.
     status_ = new StatusLine(session_, look_, centre);
+    QWidget* actionRow = buildActionRow(menus, centre);
     pictures_ = new QSplitter(Qt::Horizontal, centre);
     pictures_->setChildrenCollapsible(false);
     pictures_->setHandleWidth(1);
     stage_ = new StageView(session_, look_, figures, &menus, pictures_);
+    stage_->setSandbox(true);
     spaceTime_ = new SpaceTimeView(session_, look_, menus, *stage_->stage(), pictures_);
     spaceTime_->hide();
     pictures_->addWidget(stage_);
@@ -109,11 +108,10 @@ QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, ActionMen
     pictures_->addWidget(charts_);
     connect(&session_, &Session::runChanged, this, &Workspace::showPictures);
     failure_ = new FailureBar(session_, look_, centre);
-    actionBar_ = new ActionBar(session_, look_, menus, centre);
     taskBar_ = new TaskBar(session_, look_, menus, centre);
     stage_->setPicker([this](const QString& markId) { return taskBar_->takeMark(markId); });
     connect(status_->lessonButton(), &QPushButton::clicked, this, &Workspace::closeWorkshop);
-    ofWorkshop_ = {inOneColumn({status_, failure_, actionBar_}, centre)};
+    ofWorkshop_ = {inOneColumn({actionRow, failure_}, centre)};
     auto* column = columnIn(centre);
     column->addWidget(ofWorkshop_.front());
     column->addWidget(taskBar_);
@@ -128,7 +126,7 @@ QWidget* Workspace::buildFoot(const figures::FigureCatalog& figures, QWidget* ce
     setRole(foot, "panel");
     narration_ = new NarrationBar(session_, look_, 1, foot);
     strip_ = new TimelineStrip(session_, look_, figures, foot);
-    transport_ = new TransportBar(session_, look_, foot);
+    transport_ = new TransportBar(session_, look_, strip_, foot);
     lessonBar_ = new LessonBar(session_, look_, foot);
     lessonBar_->hide();
     connect(lessonBar_->workshopButton(), &QPushButton::clicked, this, &Workspace::openWorkshop);
@@ -138,42 +136,45 @@ QWidget* Workspace::buildFoot(const figures::FigureCatalog& figures, QWidget* ce
     for (QWidget* part : std::initializer_list<QWidget*>{transport_, lessonBar_, actionLine_})
         controls->addWidget(part, 0, 0);
     auto* above = new Separator(look_, foot);
-    auto* between = new Separator(look_, foot);
     auto* lower = columnIn(foot);
-    for (QWidget* part : std::initializer_list<QWidget*>{above, narration_, between, strip_})
+    for (QWidget* part : std::initializer_list<QWidget*>{above, narration_})
         lower->addWidget(part);
     lower->addLayout(controls);
-    ofWorkshop_.insert(ofWorkshop_.end(), {between, strip_, transport_});
+    ofWorkshop_.push_back(transport_);
+    connect(actionBar_, &ActionBar::commandLineRequested, actionLine_, &ActionLine::open);
     return foot;
 }
 
+QWidget* Workspace::buildActionRow(ActionMenus& menus, QWidget* centre) {
+    auto* holder = new QWidget(centre);
+    actionBar_ = new ActionBar(session_, look_, menus, holder);
+    panelsButton_ = makeMenuButton(tr("Panels"), look_, holder);
+    setRole(panelsButton_, "flat");
+    panelsButton_->setToolTip(tr("Choose what the diagram shows"));
+    connect(panelsButton_->menu(), &QMenu::aboutToShow, this,
+            [this] { fillPanelsMenu(*panelsButton_->menu(), *this, session_); });
+    auto* row = rowIn(holder, {}, 6);
+    row->addWidget(actionBar_, 1);
+    row->addStretch(0);
+    row->addWidget(panelsButton_);
+    const auto applyLook = [this, row] {
+        row->setContentsMargins(look_.pixels(16), look_.air(8), look_.pixels(10), 0);
+    };
+    connect(&look_, &Look::changed, holder, applyLook);
+    applyLook();
+    return holder;
+}
+
 QWidget* Workspace::buildRight() {
-    right_ = new QWidget(this);
-    setRole(right_, "panel");
-    tabs_ = new QTabWidget(right_);
-    code_ = new CodePanel(session_, look_, tabs_);
-    state_ = new StatePanel(session_, look_, tabs_);
-    log_ = new LogPanel(session_, look_, tabs_);
-    tabs_->addTab(code_, tr("Code"));
-    tabs_->addTab(state_, tr("State"));
-    tabs_->addTab(log_, tr("Log"));
-    connect(log_, &LogPanel::left, this, [this] { stage_->stage()->setFocus(); });
-    tabs_->setDocumentMode(true);
-    tabs_->setAccessibleName(tr("Code, state and log"));
-    changed_ = new ChangedPanel(session_, look_, right_);
-    flaws_ = new FlawsPanel(session_, look_, right_);
-    auto* column = columnIn(right_);
-    column->addWidget(tabs_, 5);
-    belowTabs_ = {new Separator(look_, right_), changed_, new Separator(look_, right_)};
-    for (QWidget* part : belowTabs_)
-        column->addWidget(part);
-    column->addWidget(flaws_, 2);
+    right_ = new SidePanel(session_, look_, this);
+    connect(right_, &SidePanel::tabChanged, this, &Workspace::layOut);
+    connect(&right_->log(), &LogPanel::left, this, [this] { stage_->stage()->setFocus(); });
     return right_;
 }
 
 void Workspace::setLessonPanel(LessonPanel* panel) {
     lesson_ = panel;
-    left_->addWidget(panel);
+    left_->layout()->addWidget(panel);
     panel->setAside(buildLessonCode());
     // What is to be watched is seen, and so is the question that comes of it.
     connect(panel, &LessonPanel::watching, this, [this](bool isWatching) {
@@ -202,7 +203,6 @@ void Workspace::addBelowPicture(QWidget* widget) {
 
 void Workspace::showLesson() {
     if (!lesson_) return;
-    left_->setCurrentWidget(lesson_);
     setLeftShown(true);
 }
 
@@ -228,8 +228,8 @@ void Workspace::noticeLesson() {
 
 void Workspace::applyFace() {
     const auto run = lessonRun_.lock();
-    const bool isLesson = !workshopOpen_ && lesson_ && left_->currentWidget() == lesson_ && run &&
-                          run == session_.run().sharedTimeline();
+    const bool isLesson =
+        !workshopOpen_ && lesson_ && run && run == session_.run().sharedTimeline();
     const Face face = isLesson ? Face::lesson : Face::workshop;
     if (face == face_) return;
     face_ = face;
@@ -241,6 +241,7 @@ void Workspace::applyFace() {
     shareFoot();
     if (!isLesson && lessonCodeBox_) lessonCodeBox_->hide();
     narration_->setPlain(isLesson);
+    stage_->setSandbox(!isLesson);
     columns_->setWanted(right_, rightWanted_ && !isLesson);
     showPictures();
     layOut();

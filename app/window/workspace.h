@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two faces. A lesson has its text beside one large picture, and two buttons to step. The workshop
-// has three columns: what one does on the left, the stage in the middle, what lies behind it on the
-// right; the outer two can be put away.
+// The workspace has two faces. A lesson has its text beside one large diagram. The sandbox has the
+// diagram with its actions and timeline beside one side panel, and the lesson's text if one is
+// open.
 #pragma once
 
+#include <QPushButton>
 #include <QSplitter>
-#include <QStackedWidget>
 #include <QTabWidget>
 #include <QWidget>
 #include <memory>
@@ -14,27 +14,23 @@
 #include "figures/catalog.h"
 #include "lesson/tools.h"
 #include "window/look.h"
+#include "window/panels/side_panel.h"
 #include "window/session.h"
+#include "window/settings.h"
 
 namespace lockstep::window {
 
 class ActionBar;
 class ActionLine;
 class ActionMenus;
-class ChangedPanel;
 class ChartsPanel;
-class CodePanel;
 class Columns;
-class DialsPanel;
 class FailureBar;
-class FlawsPanel;
 class LessonBar;
 class LessonPanel;
-class LogPanel;
 class NarrationBar;
 class SpaceTimeView;
 class StageView;
-class StatePanel;
 class StatusLine;
 class TaskBar;
 class TimelineStrip;
@@ -44,7 +40,7 @@ class Workspace final : public QWidget {
     Q_OBJECT
 
 public:
-    enum class Tab { code, state, log, charts };  // charts: where they are one
+    using Tab = SidePanel::Tab;
 
     Workspace(Session& session, const Look& look, const figures::FigureCatalog& figures,
               ActionMenus& menus, QWidget* parent = nullptr);
@@ -57,31 +53,24 @@ public:
     void closeWorkshop();
     void toggleWorkshop();
 
-    // Puts the lesson's panel into the left column, beside the dials.
+    // Puts the lesson's panel into the left column.
     void setLessonPanel(LessonPanel* panel);
     // Puts something between the picture and what is said of it.
     void addBelowPicture(QWidget* widget);
     void showLesson();
     // What the page's goals need at hand; `open` once there is one.
     void showTools(const std::vector<lesson::Tool>& tools, bool open);
-    void showDials();
-    bool showsDials() const;
-    // The dials, or the lesson in their place, or neither.
-    void toggleDials();
+    void showSettings();
+    void toggleAdvancedSettings();
 
     // An imported run opens with the diagram alone. The user's layout returns with the next run.
     bool showsImport() const { return layoutBeforeImport_.has_value(); }
-    struct Layout {
-        bool left = true;
-        bool right = true;
-        bool charts = true;
-        int tab = 0;
-    };
-    Layout userLayout() const;
+    Settings::Layout userLayout() const;
+    void setUserLayout(const Settings::Layout& layout);
 
+    // The left column is the lesson's text, and the right column is the side panel.
     void setLeftShown(bool shown);
     void setRightShown(bool shown);
-    bool isLeftShown() const { return leftWanted_; }
     bool isRightShown() const { return rightWanted_; }
     // Away with it if it is to be seen; else it comes, where columns take turns in another's place.
     void toggleLeft();
@@ -95,26 +84,27 @@ public:
     void bringForward(const QWidget* area);
     // A rule by its link, "raft/election#grant-vote"; in a lesson below its text.
     void showCode(const QString& link);
-    QTabWidget* tabs() { return tabs_; }
+    QTabWidget* tabs() { return right_->tabs(); }
 
     // The space-time diagram beside the stage; only for topics with messages.
     void setSpaceTimeShown(bool shown);
     bool isSpaceTimeShown() const;
 
-    // The charts beside the stage, or where that is narrow, beside the code; only for topics that
-    // have some.
+    // The charts are a tab of the side panel, unless the user moves them beside the diagram.
+    void setChartsBesideDiagram(bool beside);
+    bool areChartsBesideDiagram() const { return chartsBeside_; }
     void setChartsShown(bool shown);
     bool areChartsShown() const;
 
     StageView& stage() { return *stage_; }
     ChartsPanel& charts() { return *charts_; }
     SpaceTimeView& spaceTime() { return *spaceTime_; }
-    CodePanel& code() { return *code_; }
-    StatePanel& state() { return *state_; }
-    LogPanel& log() { return *log_; }
-    ChangedPanel& changedFacts() { return *changed_; }
-    FlawsPanel& flaws() { return *flaws_; }
-    DialsPanel& dials() { return *dials_; }
+    SidePanel& sidePanel() { return *right_; }
+    CodePanel& code() { return right_->code(); }
+    StatePanel& state() { return right_->state(); }
+    LogPanel& log() { return right_->log(); }
+    SettingsPanel& settings() { return right_->settings(); }
+    QPushButton* panelsButton() { return panelsButton_; }
     NarrationBar& narration() { return *narration_; }
     TimelineStrip& strip() { return *strip_; }
     TransportBar& transport() { return *transport_; }
@@ -137,6 +127,7 @@ protected:
 private:
     QWidget* buildLeft();
     QWidget* buildCentre(const figures::FigureCatalog& figures, ActionMenus& menus);
+    QWidget* buildActionRow(ActionMenus& menus, QWidget* centre);
     QWidget* buildRight();
     QWidget* buildFoot(const figures::FigureCatalog& figures, QWidget* centre);
     QWidget* buildLessonCode();
@@ -146,34 +137,22 @@ private:
     void showPictures();
     void layOut();
     void sharePictures();
-    bool hasRoomForCharts() const;
-    void placeCharts();
-    void placeRules();
-    void showFlaws();
     void shareFoot();
-    bool areChartsATab() const;
 
     Session& session_;
     const Look& look_;
     const figures::FigureCatalog& figures_;
     Columns* columns_;
-    QStackedWidget* left_ = nullptr;
+    QWidget* left_ = nullptr;
     QWidget* centre_ = nullptr;
     QWidget* foot_ = nullptr;  // what is said of the picture, and what steps it
-    QWidget* right_ = nullptr;
-    QTabWidget* tabs_ = nullptr;
+    SidePanel* right_ = nullptr;
     StageView* stage_ = nullptr;
     QSplitter* pictures_ = nullptr;
     SpaceTimeView* spaceTime_ = nullptr;
     ChartsPanel* charts_ = nullptr;
-    bool chartsWanted_ = true;
-    CodePanel* code_ = nullptr;
-    StatePanel* state_ = nullptr;
-    LogPanel* log_ = nullptr;
-    ChangedPanel* changed_ = nullptr;
-    FlawsPanel* flaws_ = nullptr;
-    std::vector<QWidget*> belowTabs_;
-    DialsPanel* dials_ = nullptr;
+    bool chartsBeside_ = false;
+    QPushButton* panelsButton_ = nullptr;
     NarrationBar* narration_ = nullptr;
     TimelineStrip* strip_ = nullptr;
     TransportBar* transport_ = nullptr;
@@ -197,9 +176,9 @@ private:
         Step step = 0;
     };
     Place openedAt_;
-    bool leftWanted_ = true;
+    bool leftWanted_ = false;
     bool rightWanted_ = true;
-    std::optional<Layout> layoutBeforeImport_;
+    std::optional<Settings::Layout> layoutBeforeImport_;
     bool dragged_ = false;  // the columns have the widths that the user gave them
 };
 

@@ -1,18 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What stands beside what in the workspace, and what gives way where there is no room.
 #include <algorithm>
-#include <array>
 
 #include "window/columns.h"
 #include "window/lesson/panel.h"
 #include "window/panels/action_bar.h"
 #include "window/panels/charts_panel.h"
 #include "window/panels/code_panel.h"
-#include "window/panels/dials_panel.h"
-#include "window/panels/fact_panels.h"
-#include "window/panels/flaws_panel.h"
-#include "window/panels/log_panel.h"
 #include "window/panels/narration_bar.h"
+#include "window/panels/settings_panel.h"
 #include "window/panels/space_time_view.h"
 #include "window/panels/task_bar.h"
 #include "window/stage_view.h"
@@ -20,9 +16,20 @@
 
 namespace lockstep::window {
 
-Workspace::Layout Workspace::userLayout() const {
+Settings::Layout Workspace::userLayout() const {
     return layoutBeforeImport_.value_or(
-        Layout{leftWanted_, rightWanted_, chartsWanted_, tabs_->currentIndex()});
+        Settings::Layout{rightWanted_, chartsBeside_, static_cast<int>(right_->chosenTab())});
+}
+
+void Workspace::setUserLayout(const Settings::Layout& layout) {
+    const bool isTab = layout.tab >= 0 && layout.tab < tabs()->count();
+    right_->chooseTab(isTab ? static_cast<Tab>(layout.tab) : Tab::rules);
+    chartsBeside_ = layout.chartsBeside;
+    rightWanted_ = layout.sidePanel;
+    columns_->setWanted(right_, rightWanted_ && face_ == Face::workshop);
+    dragged_ = false;
+    layOut();
+    showPictures();
 }
 
 // Settings, actions, flaws and code belong to the simulation, and say nothing about imported data.
@@ -31,42 +38,24 @@ void Workspace::applyImportLayout() {
         session_.hasRun() ? figures_.find(session_.topic().id) : nullptr;
     const bool isImport = topic && topic->isImported && !session_.lesson().isOpen() &&
                           topic->isImported(session_.timeline().moment());
-    if (isImport) actionBar_->hide();
     if (isImport == showsImport()) return;
-    const Layout layout =
-        isImport ? Layout{false, false, false, tabs_->indexOf(log_)} : userLayout();
-    layoutBeforeImport_ = isImport ? std::optional(userLayout()) : std::nullopt;
-    if (isImport) left_->setCurrentWidget(dials_);
-    tabs_->setTabVisible(tabs_->indexOf(code_), !isImport);
-    tabs_->setCurrentIndex(layout.tab);
-    showFlaws();
-    chartsWanted_ = layout.charts;
-    leftWanted_ = layout.left;
-    rightWanted_ = layout.right;
-    columns_->setWanted(left_, leftWanted_);
-    columns_->setWanted(right_, rightWanted_ && face_ == Face::workshop);
-    dragged_ = false;
-    layOut();
-    showPictures();
+    const Settings::Layout saved = userLayout();
+    layoutBeforeImport_ = isImport ? std::optional(saved) : std::nullopt;
+    actionBar_->setVisible(!isImport);
+    right_->setImported(isImport);
+    setUserLayout(isImport ? Settings::Layout{false, false, static_cast<int>(Tab::log)} : saved);
 }
 
-void Workspace::showFlaws() {
-    const int tab = tabs_->indexOf(flaws_);
-    tab >= 0 ? tabs_->setTabVisible(tab, !showsImport()) : flaws_->setVisible(!showsImport());
+void Workspace::showSettings() {
+    setRightShown(true);
+    right_->showSettings();
 }
 
-void Workspace::showDials() {
-    left_->setCurrentWidget(dials_);
-    setLeftShown(true);
-}
-
-bool Workspace::showsDials() const {
-    return columns_->isInSight(left_) && left_->currentWidget() == dials_;
-}
-
-void Workspace::toggleDials() {
-    if (!showsDials()) return showDials();
-    session_.lesson().isOpen() ? showLesson() : setLeftShown(false);
+void Workspace::toggleAdvancedSettings() {
+    QPushButton* advanced = settings().advancedButton();
+    const bool wasOpen = settings().isVisible() && advanced->isChecked();
+    showSettings();
+    advanced->setChecked(!wasOpen);
 }
 
 void Workspace::toggleLeft() { setLeftShown(!columns_->isInSight(left_)); }
@@ -79,12 +68,11 @@ void Workspace::showPicture() {
 }
 
 void Workspace::setLeftShown(bool shown) {
-    leftWanted_ = shown;
-    columns_->setWanted(left_, shown);
-    if (shown) columns_->bringForward(left_);
+    leftWanted_ = shown && session_.lesson().isOpen();
+    columns_->setWanted(left_, leftWanted_);
+    if (leftWanted_) columns_->bringForward(left_);
     applyFace();
     layOut();
-    placeCharts();
 }
 
 void Workspace::setRightShown(bool shown) {
@@ -96,7 +84,6 @@ void Workspace::setRightShown(bool shown) {
     columns_->setWanted(right_, shown);
     if (shown) columns_->bringForward(right_);
     layOut();
-    placeCharts();
 }
 
 void Workspace::setSpaceTimeShown(bool shown) {
@@ -111,18 +98,19 @@ void Workspace::setSpaceTimeShown(bool shown) {
 }
 
 void Workspace::showPictures() {
-    placeCharts();
     const bool isWorkshop = face_ == Face::workshop;
     const bool hasRun = session_.hasRun();
-    if (!areChartsATab())
-        charts_->setVisible(isWorkshop && chartsWanted_ && hasRoomForCharts() && hasRun &&
-                            !session_.topic().gauges.empty());
+    const bool hasCharts = hasRun && !session_.topic().gauges.empty();
+    right_->setCharts(hasCharts && !chartsBeside_ ? charts_ : nullptr);
+    if (chartsBeside_) {
+        if (pictures_->indexOf(charts_) < 0) pictures_->addWidget(charts_);
+        charts_->setVisible(isWorkshop && hasCharts);
+    } else if (!hasCharts) {
+        charts_->hide();
+    }
     if (!isWorkshop || (hasRun && !session_.topic().network)) spaceTime_->hide();
     sharePictures();
 }
-
-// Charts that nobody asked for do not make the picture too small to read.
-bool Workspace::hasRoomForCharts() const { return pictures_->width() >= look_.pixels(900); }
 
 // The stage keeps the larger part of the room.
 void Workspace::sharePictures() {
@@ -138,31 +126,14 @@ void Workspace::setChartsShown(bool shown) {
         return;
     }
     if (shown && face_ == Face::lesson) openWorkshop();
-    chartsWanted_ = shown;
-    if (areChartsATab()) {
-        showTab(shown ? Tab::charts : Tab::code);
-        return;
-    }
-    charts_->setVisible(shown);
-    sharePictures();
+    if (!chartsBeside_) return showTab(shown ? Tab::charts : Tab::rules);
+    if (!shown) setChartsBesideDiagram(false);
 }
 
-// Beside a narrow picture they are a tab beside code, state and log: the picture keeps its room.
-void Workspace::placeCharts() {
-    const bool asTab = session_.hasRun() && !session_.topic().gauges.empty() && !hasRoomForCharts();
-    if (asTab == areChartsATab()) return;
-    const bool shown = areChartsShown();
-    if (asTab) {
-        tabs_->addTab(charts_, tr("Charts"));
-    } else {
-        tabs_->removeTab(tabs_->indexOf(charts_));
-        pictures_->addWidget(charts_);
-        charts_->setVisible(shown);
-    }
-    sharePictures();
+void Workspace::setChartsBesideDiagram(bool beside) {
+    chartsBeside_ = beside;
+    showPictures();
 }
-
-bool Workspace::areChartsATab() const { return tabs_->indexOf(charts_) >= 0; }
 
 bool Workspace::areChartsShown() const { return charts_->isVisibleTo(this); }
 
@@ -170,9 +141,7 @@ bool Workspace::isSpaceTimeShown() const { return !spaceTime_->isHidden(); }
 
 void Workspace::showTab(Tab tab) {
     setRightShown(true);
-    if (tab == Tab::code && showsImport()) tab = Tab::log;
-    const std::array<QWidget*, 4> all{code_, state_, log_, charts_};
-    tabs_->setCurrentWidget(all[static_cast<std::size_t>(tab)]);
+    right_->chooseTab(tab);
 }
 
 void Workspace::showCode(const QString& link) {
@@ -182,18 +151,16 @@ void Workspace::showCode(const QString& link) {
         return;
     }
     showTab(Tab::code);
-    code_->showRule(link);
+    code().showRule(link);
 }
 
 void Workspace::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     layOut();
-    placeCharts();
 }
 
-// The stage gets about half; the columns are as wide as reading wants, within the room there is.
+// From 1366x768 up, the sandbox's diagram gets at least 60% of the window's area.
 void Workspace::layOut() {
-    placeRules();
     const int total = width();
     const bool isLesson = face_ == Face::lesson;
     columns_->setMost(total < look_.pixels(640)                 ? 1
@@ -206,17 +173,17 @@ void Workspace::layOut() {
         left_->setMinimumWidth(look_.pixels(280));
         return share(total * 38 / 100, 0, total * 38 / 100);
     }
-    // Where words are large and the window is not, the columns take no more than their part.
-    const int leastLeft = std::min(look_.pixels(252), total * 27 / 100);
-    const int leastRight = std::min(look_.pixels(288), total * 32 / 100);
+    // The side panel is just wide enough for the pseudocode, and widens for 80 columns of C++.
+    const int narrowest = look_.pixels(308);
+    const bool widens = right_->currentTab() == Tab::code && !leftWanted_;
+    const int right = widens ? std::clamp(total * 43 / 100, narrowest, look_.pixels(600))
+                             : std::clamp(total * 22 / 100, narrowest, look_.pixels(420));
+    const int left = std::clamp(total * 24 / 100, look_.pixels(280), look_.pixels(400));
     left_->setMinimumWidth(look_.pixels(220));
-    right_->setMinimumWidth(look_.pixels(260));
-    // Where they take turns, one of the two stands beside the picture.
-    const int either = total * 38 / 100;
-    if (columns_->isFolded()) return share(either, either, either);
-    const int left = std::clamp(total * 235 / 1000, leastLeft, look_.pixels(380));
-    const int right = std::clamp(total * 307 / 1000, leastRight, look_.pixels(640));
-    share(left, right, (leftWanted_ ? left : 0) + (rightWanted_ ? right : 0));
+    right_->setMinimumWidth(look_.pixels(280));
+    // Where they take turns, only one of the two is beside the diagram.
+    if (columns_->isFolded()) return share(right, right, right + 1);
+    share(left, right, (leftWanted_ ? left + 1 : 0) + (rightWanted_ ? right + 1 : 0));
 }
 
 std::vector<QWidget*> Workspace::areas() {
@@ -232,21 +199,6 @@ std::vector<QWidget*> Workspace::areas() {
 void Workspace::bringForward(const QWidget* area) {
     for (const QWidget* column : std::initializer_list<const QWidget*>{left_, centre_, right_})
         if (column == area || column->isAncestorOf(area)) columns_->bringForward(column);
-}
-
-// In a low window the rules to break are a tab; what has changed is seen among the state.
-void Workspace::placeRules() {
-    const bool asTab = look_.height() != Look::Height::usual;
-    if (asTab == (tabs_->indexOf(flaws_) >= 0)) return;
-    for (QWidget* part : belowTabs_)
-        part->setVisible(!asTab);
-    if (asTab) {
-        tabs_->addTab(flaws_, tr("Rules"));
-    } else {
-        tabs_->removeTab(tabs_->indexOf(flaws_));
-        static_cast<QVBoxLayout*>(right_->layout())->addWidget(flaws_, 2);
-    }
-    showFlaws();
 }
 
 // In a very low window what is to be done takes the place of what is said of the picture.

@@ -6,4 +6,5 @@ lockstep_test(test_session
   narration_test.cpp
   playback_test.cpp
   run_test.cpp
+  sandbox_test.cpp
   LIBS lockstep_session)

@@ -23,6 +23,7 @@ if(TARGET lockstep_window)
     reviewing_test.cpp
     room_test.cpp
     rule_finder_test.cpp
+    sandbox_test.cpp
     space_time_test.cpp
     searching_test.cpp
     starting_test.cpp

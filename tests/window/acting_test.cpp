@@ -4,13 +4,11 @@
 #include "window/lesson/page.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
-#include "window/panels/action_bar.h"
-#include "window/panels/dials_panel.h"
-#include "window/panels/flaws_panel.h"
+#include "window/panels/action_line.h"
 #include "window/panels/header_bar.h"
+#include "window/panels/settings_panel.h"
 #include "window/panels/status_line.h"
 #include "window/widgets/dial_editor.h"
-#include "window/widgets/toggle_switch.h"
 
 namespace lockstep::testing {
 namespace {
@@ -186,13 +184,14 @@ TEST_F(Acting, AQuestionHasItsKeysAndTheStageIsOneKeyAway) {
     EXPECT_TRUE(lessons.page().asks().front()->primary()->isEnabled());
 }
 
-TEST_F(Acting, FromTheDialsAndFromTheListOneComesBackToTheLesson) {
+TEST_F(Acting, TheSettingsAndTheLessonListLeadBackToTheLesson) {
     auto& lessons = window->lessonPanel();
     ASSERT_EQ(lessons.openLesson(u"raft/timeouts"_s), QString());
     window->enterWorkspace();
-    workspace().showDials();
-    ASSERT_TRUE(workspace().dials().backButton()->isVisible());
-    workspace().dials().backButton()->click();
+    workspace().showSettings();
+    EXPECT_TRUE(workspace().settings().isVisible());
+    ASSERT_TRUE(workspace().status().lessonButton()->isVisible());
+    workspace().status().lessonButton()->click();
     EXPECT_TRUE(lessons.page().isVisible());
     window->commands().find(u"lessons"_s)->trigger();
     QTest::qWait(20);
@@ -245,7 +244,7 @@ TEST_F(Acting, AnActionCanBeTyped) {
 }
 
 TEST_F(Acting, ADialTurnedIsAStepThatCanBeUndone) {
-    window::DialEditor* latency = workspace().dials().editor(u"latency"_s);
+    window::DialEditor* latency = workspace().settings().editor(u"latency"_s);
     ASSERT_NE(latency, nullptr);
     latency->type(u"1..2 ms"_s);
     EXPECT_EQ(step(), 1u);
@@ -258,16 +257,17 @@ TEST_F(Acting, ADialTurnedIsAStepThatCanBeUndone) {
 
 TEST_F(Acting, ServersAndSeedStartTheRunAgain) {
     session().run().step();
-    workspace().dials().servers()->setValue(3);
+    workspace().settings().servers()->setValue(3);
     EXPECT_EQ(step(), 0u);
     EXPECT_EQ(session().timeline().setup().serverCount(), 3u);
-    workspace().dials().seed()->setText(u"42"_s);
-    Q_EMIT workspace().dials().seed()->editingFinished();
+    workspace().settings().seed()->setText(u"42"_s);
+    Q_EMIT workspace().settings().seed()->editingFinished();
     EXPECT_EQ(session().timeline().setup().scenario.seed, 42u);
 }
 
 TEST_F(Acting, AfterEnterInADialTheKeysStepAgain) {
-    auto* seed = workspace().dials().seed();
+    workspace().toggleAdvancedSettings();
+    auto* seed = workspace().settings().seed();
     seed->setFocus();
     seed->setText(u"42"_s);
     QTest::keyClick(seed, Qt::Key_Return);
@@ -278,50 +278,48 @@ TEST_F(Acting, AfterEnterInADialTheKeysStepAgain) {
     EXPECT_EQ(step(), 1u);
 }
 
-TEST_F(Acting, TheRuleThatIsBrokenIsInSight) {
-    auto* last = workspace().flaws().toggle(session().topic().flaws.size() - 1);
-    EXPECT_TRUE(last->visibleRegion().isEmpty()) << "it would be seen anyhow";
+TEST_F(Acting, TheFlawsButtonCountsTheBrokenRules) {
+    QPushButton* button = workspace().actionBar().flawsButton();
+    EXPECT_EQ(button->text(), u"Break a rule"_s);
     ASSERT_EQ(session().act(u"flaw leaves-at-once on"_s), QString());
-    EXPECT_TRUE(QTest::qWaitFor([&] { return !last->visibleRegion().isEmpty(); }));
+    EXPECT_EQ(button->text(), u"1 rule broken"_s);
+    flawsMenu()->actions().front()->trigger();
+    EXPECT_EQ(button->text(), u"2 rules broken"_s);
+    flawsMenu()->actions().front()->trigger();
+    EXPECT_EQ(button->text(), u"1 rule broken"_s);
 }
 
-TEST_F(Acting, ABrokenRuleTurnsItsLightRedAndAClickGoesThere) {
-    click(workspace().flaws().toggle(0));  // leads without counting votes
+TEST_F(Acting, TheHeaderReportsAViolationAndLeadsToIt) {
+    QPushButton* summary = window->header().lights()->summaryButton();
+    EXPECT_TRUE(summary->text().endsWith(u"invariants hold"_s));
+    flawsMenu()->actions().front()->trigger();  // leads without counting votes
     EXPECT_TRUE(session().timeline().world().flaws().has(0));
     ASSERT_EQ(session().act(u"timeout S1"_s), QString());
     ASSERT_EQ(session().act(u"timeout S2"_s), QString());
-    const auto& lights = window->header().lights()->lights();
-    const auto red = std::find_if(lights.begin(), lights.end(),
-                                  [](const auto* light) { return light->isBroken(); });
-    ASSERT_NE(red, lights.end());
-    EXPECT_TRUE((*red)->toolTip().contains(u"Broken at step"_s));
-    const Step broken = (*red)->brokenAt();
+    EXPECT_TRUE(summary->text().endsWith(u"violated"_s));
+    const Break violation = session().timeline().breaks().front();
     session().run().step();
     session().run().step();
-    click(*red);
-    EXPECT_EQ(step(), broken);
+    QAction* listed = menuOf(summary)->actions().at(violation.invariant);
+    EXPECT_TRUE(listed->toolTip().contains(u"Violated at step"_s));
+    listed->trigger();
+    EXPECT_EQ(step(), violation.step);
     session().run().goTo(0);
-    EXPECT_FALSE((*red)->isBroken());
+    EXPECT_TRUE(summary->text().endsWith(u"invariants hold"_s));
 }
 
-TEST_F(Acting, AClaimThatIsNotMadeHereHasAGreyLightThatSaysWhy) {
-    Scenario scenario;
-    scenario.topic = "ring";
-    ASSERT_EQ(session().run().start(scenario), "");
-    const auto* lights = window->header().lights();
-    const auto* toNewcomer = lights->lights()[0];
-    EXPECT_TRUE(toNewcomer->isMade());
+TEST_F(Acting, AnInvariantThatDoesNotApplySaysWhy) {
+    enter("ring");
+    const auto first = [&] {
+        return menuOf(window->header().lights()->summaryButton())->actions().front();
+    };
     ASSERT_EQ(session().act(u"hash md5-ketama"_s), QString());
-    EXPECT_TRUE(toNewcomer->isMade());
+    EXPECT_TRUE(first()->text().endsWith(u"holds"_s));
     ASSERT_EQ(session().act(u"weight S1 3"_s), QString());
-    EXPECT_FALSE(toNewcomer->isMade());
-    EXPECT_FALSE(toNewcomer->isBroken());
-    EXPECT_TRUE(toNewcomer->toolTip().contains(u"Does not apply here, because"_s));
-    EXPECT_TRUE(toNewcomer->accessibleName().endsWith(u"does not apply here"_s));
-    EXPECT_TRUE(toNewcomer->accessibleDescription().contains(u"md5-ketama"_s));
+    EXPECT_TRUE(first()->text().endsWith(u"does not apply here"_s));
+    EXPECT_TRUE(first()->toolTip().contains(u"md5-ketama"_s));
     session().run().goTo(0);
-    EXPECT_TRUE(toNewcomer->isMade());
-    EXPECT_TRUE(toNewcomer->accessibleName().endsWith(u"holds"_s));
+    EXPECT_TRUE(first()->text().endsWith(u"holds"_s));
 }
 
 TEST(Marks, HaveMeanings) {

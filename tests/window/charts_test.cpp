@@ -3,7 +3,6 @@
 
 #include "window/opened_window.h"
 #include "window/panels/charts_panel.h"
-#include "window/panels/code_panel.h"
 
 namespace lockstep::testing {
 namespace {
@@ -23,6 +22,7 @@ protected:
         enter();
     }
     void callTwice() {
+        workspace().setChartsShown(true);
         session().act(u"fail"_s);
         session().run().change([](Timeline& timeline) { timeline.runUntil(Time{2'000'000}); });
         session().act(u"succeed"_s);
@@ -30,47 +30,42 @@ protected:
     window::ChartsPanel& panel() { return workspace().charts(); }
 };
 
-TEST_F(ChartsBeside, ATopicWithNumbersShowsItsCharts) {
-    EXPECT_FALSE(workspace().areChartsShown()) << "Raft has none";
+TEST_F(ChartsBeside, TheyAreATabAndTheDiagramKeepsItsSize) {
+    const auto hasTab = [&] {
+        return workspace().tabs()->isTabVisible(static_cast<int>(window::Workspace::Tab::charts));
+    };
     type('g');
-    EXPECT_FALSE(workspace().areChartsShown());
+    EXPECT_FALSE(hasTab() || workspace().areChartsShown()) << "Raft has none";
     open("breaker");
+    settle();
+    EXPECT_TRUE(hasTab());
+    EXPECT_FALSE(workspace().areChartsShown());
+    const int width = workspace().stage().width();
+    type('g');
+    settle();
     EXPECT_TRUE(workspace().areChartsShown());
     EXPECT_GT(panel().count(), 0u);
+    EXPECT_EQ(workspace().stage().width(), width);
     type('g');
     EXPECT_FALSE(workspace().areChartsShown());
 }
 
-TEST_F(ChartsBeside, InASmallWindowThePictureKeepsItsRoomUntilTheyAreAskedFor) {
-    window->resize(1366, 768);
+TEST_F(ChartsBeside, ThePanelsMenuMovesThemBesideTheDiagram) {
     open("breaker");
-    EXPECT_FALSE(workspace().areChartsShown());
-    // The columns settle, however busy the machine is.
-    int width = 0;
-    while (std::exchange(width, workspace().stage().width()) != workspace().stage().width())
-        QTest::qWait(100);
-    type('g');
+    settle();
+    const int width = workspace().stage().width();
+    entry(menuOf(workspace().panelsButton()), u"Charts"_s)->trigger();
+    settle();
     EXPECT_TRUE(workspace().areChartsShown());
-    EXPECT_EQ(workspace().stage().width(), width) << "they are a tab beside the code";
-    type('g');
-    EXPECT_FALSE(workspace().areChartsShown());
-    EXPECT_TRUE(workspace().code().isVisible());
-}
-
-TEST_F(ChartsBeside, TheirTabIsThereForWhoHasChartsAndANarrowPicture) {
-    const auto hasTab = [&] { return workspace().tabs()->count() == 4; };
-    open("breaker");
-    EXPECT_FALSE(hasTab());
-    window->resize(1366, 768);
-    EXPECT_TRUE(hasTab());
+    EXPECT_LT(workspace().stage().width(), width);
     open("raft");
-    EXPECT_FALSE(hasTab());
+    EXPECT_FALSE(workspace().areChartsShown());
     open("breaker");
-    EXPECT_TRUE(hasTab());
-    window->resize(1920, 1080);
-    EXPECT_FALSE(hasTab());
-    type('g');
     EXPECT_TRUE(workspace().areChartsShown());
+    type('g');
+    settle();
+    EXPECT_FALSE(workspace().areChartsShown());
+    EXPECT_EQ(workspace().stage().width(), width);
 }
 
 TEST_F(ChartsBeside, TheyFollowTheTimelineBothWays) {

@@ -11,8 +11,7 @@ class DiagramOnStage : public OpenedWindow {
 protected:
     void SetUp() override {
         OpenedWindow::SetUp();
-        window->startTopic(*catalog.find("clocks"));
-        session().playback().pause();
+        enter("clocks");
     }
 
     stage::Stage* stage() { return workspace().stage().stage(); }

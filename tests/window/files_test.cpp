@@ -13,7 +13,6 @@
 #include "window/dialogs/export_dialog.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
-#include "window/panels/flaws_panel.h"
 #include "window/runs/run_files.h"
 #include "window/runs/run_opening.h"
 #include "window/widgets/banner.h"
@@ -64,8 +63,9 @@ void pickSoon(const QString& path, const std::function<void()>& look = {}) {
 TEST_F(Files, TheRuleThatAScriptBreaksIsInSight) {
     ASSERT_TRUE(window->files().open(
         write(u"broken.lockstep"_s, "topic raft\nservers 5\nflaw leaves-at-once\n")));
-    auto* last = workspace().flaws().toggle(session().topic().flaws.size() - 1);
-    EXPECT_TRUE(QTest::qWaitFor([&] { return !last->visibleRegion().isEmpty(); }));
+    EXPECT_EQ(workspace().actionBar().flawsButton()->text(), u"1 rule broken"_s);
+    const auto last = static_cast<qsizetype>(session().topic().flaws.size() - 1);
+    EXPECT_TRUE(flawsMenu()->actions().at(last)->isChecked());
 }
 
 // Its last step alone uses up the budget of the linearizability search.
@@ -105,8 +105,7 @@ TEST_F(Files, ASavedRunOpensToTheSameState) {
 }
 
 TEST_F(Files, RowsComeFromAFileAndGoIntoOne) {
-    window->startTopic(*catalog.find("shard"));
-    session().playback().pause();
+    enter("shard");
     pickSoon(write(u"rows.csv"_s, "key,value\nfoo,1\n\"a b\",2\n"));
     window->commands().find(u"loadRows"_s)->trigger();
     EXPECT_EQ(fact("value.foo"), "1");
@@ -122,8 +121,7 @@ TEST_F(Files, RowsComeFromAFileAndGoIntoOne) {
 }
 
 TEST_F(Files, RowsThatAreWrongChangeNothing) {
-    window->startTopic(*catalog.find("shard"));
-    session().playback().pause();
+    enter("shard");
     const std::uint64_t before = digest();
     EXPECT_FALSE(window->rows().load(write(u"half.csv"_s, "key,value\nfoo,1\nbar\n")));
     EXPECT_TRUE(window->banner().text().startsWith(u"half.csv:3:1: "_s))

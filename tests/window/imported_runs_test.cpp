@@ -3,10 +3,8 @@
 #include "script/importing.h"
 #include "window/opened_window.h"
 #include "window/panels/action_bar.h"
-#include "window/panels/code_panel.h"
-#include "window/panels/dials_panel.h"
-#include "window/panels/flaws_panel.h"
 #include "window/panels/log_panel.h"
+#include "window/panels/settings_panel.h"
 #include "window/runs/run_files.h"
 
 namespace lockstep::testing {
@@ -35,10 +33,13 @@ protected:
         settle();
     }
 
-    // How many of the simulation's four panels are on screen.
+    // How many of the simulation's three panels are on screen.
     int simulationPanels() {
-        return workspace().dials().isVisible() + workspace().code().isVisible() +
-               workspace().flaws().isVisible() + workspace().actionBar().isVisible();
+        const QTabWidget* tabs = workspace().tabs();
+        const bool offersCode =
+            tabs->isVisible() && tabs->isTabVisible(static_cast<int>(window::Workspace::Tab::code));
+        return workspace().settings().isVisible() + offersCode +
+               workspace().actionBar().isVisible();
     }
 };
 
@@ -56,7 +57,7 @@ TEST_F(ImportedRuns, OpenWithoutTheSimulationsPanels) {
             EXPECT_TRUE(workspace().log().isVisible());
             EXPECT_EQ(simulationPanels(), 0);
             openText("topic raft\n");
-            EXPECT_EQ(simulationPanels(), 4);
+            EXPECT_EQ(simulationPanels(), 3);
         }
     }
 }
@@ -67,7 +68,7 @@ TEST_F(ImportedRuns, DoNotChangeTheSavedLayout) {
     window.reset();
     open();
     openText("topic raft\n");
-    EXPECT_EQ(simulationPanels(), 4);
+    EXPECT_EQ(simulationPanels(), 3);
 }
 
 }  // namespace

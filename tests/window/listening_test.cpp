@@ -8,11 +8,11 @@
 #include "window/lesson/page.h"
 #include "window/lesson/panel.h"
 #include "window/lesson/report.h"
-#include "window/panels/action_bar.h"
-#include "window/panels/dials_panel.h"
+#include "window/panels/action_line.h"
 #include "window/panels/header_bar.h"
 #include "window/panels/lesson_bar.h"
 #include "window/panels/narration_bar.h"
+#include "window/panels/settings_panel.h"
 #include "window/panels/transport_bar.h"
 #include "window/widgets/dial_editor.h"
 
@@ -230,7 +230,8 @@ TEST_F(Listening, WhatIsSaidInPassingIsReadAloud) {
 
 TEST_F(Listening, SlidersSayWhatTheyAreAndWhereTheyStand) {
     enter();
-    auto* latency = workspace().dials().editor(u"latency"_s);
+    workspace().toggleAdvancedSettings();
+    auto* latency = workspace().settings().editor(u"latency"_s);
     ASSERT_NE(latency, nullptr);
     auto* slider = latency->findChild<window::RangeSlider*>();
     ASSERT_NE(slider, nullptr);

@@ -11,8 +11,10 @@
 
 #include "catalog/catalog.h"
 #include "figures/catalog.h"
+#include "session/first_run.h"
 #include "window/action_menus.h"
 #include "window/main_window.h"
+#include "window/panels/action_bar.h"
 #include "window/stage_view.h"
 #include "window/start_page.h"
 #include "window/workspace.h"
@@ -37,10 +39,13 @@ protected:
         ASSERT_TRUE(QTest::qWaitForWindowExposed(window.get()));
     }
 
-    // Through the door, and quiet.
-    void enter() {
-        window->startTopic(*catalog.find("raft"));
-        session().playback().pause();
+    // Opens the sandbox on a paused run of the topic's defaults, without a scenario's script.
+    void enter(const std::string& topic = "raft") {
+        Scenario defaults;
+        defaults.topic = topic;
+        defaults.seed = session::firstRunOf(*catalog.find(topic)).seed;
+        ASSERT_EQ(session().run().start(defaults), "");
+        window->enterWorkspace();
         settle();
     }
     // Nested layouts take a turn of the event loop each. In between a button may have no height.
@@ -86,6 +91,12 @@ protected:
         }
         return nullptr;
     }
+    // A button's menu, filled as if it had been opened.
+    static QMenu* menuOf(QPushButton* button) {
+        Q_EMIT button->menu()->aboutToShow();
+        return button->menu();
+    }
+    QMenu* flawsMenu() { return menuOf(workspace().actionBar().flawsButton()); }
     std::unique_ptr<QMenu> menuFor(const QString& mark, const QStringList& selected = {}) {
         return std::unique_ptr<QMenu>(
             window->menus().menuFor(window->workspace().stage().stage()->itemOf(mark), selected));

@@ -13,10 +13,10 @@
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
 #include "window/panels/code_panel.h"
-#include "window/panels/dials_panel.h"
 #include "window/panels/fact_panels.h"
 #include "window/panels/log_panel.h"
 #include "window/panels/rule_finder.h"
+#include "window/panels/settings_panel.h"
 #include "window/panels/transport_bar.h"
 #include "window/runs/run_files.h"
 #include "window/widgets/dial_editor.h"
@@ -31,6 +31,8 @@ protected:
     void SetUp() override {
         OpenedWindow::SetUp();
         enter();
+        workspace().showTab(window::Workspace::Tab::code);
+        settle();
     }
 };
 
@@ -157,7 +159,7 @@ TEST_F(Panels, ACrashAtTheStartIsNoRule) {
 }
 
 TEST_F(Panels, TheCodeOfALookUpIsTheRuleOfTheScheme) {
-    window->startTopic(*catalog.find("ring"));
+    enter("ring");
     const std::pair<QString, QString> schemes[] = {{u"ring"_s, u"find-owner"_s},
                                                    {u"bounded"_s, u"bounded"_s},
                                                    {u"mod"_s, u"mod"_s},
@@ -203,7 +205,7 @@ TEST_F(Panels, WhatASheetCoversKeepsStillAndGetsTheKeyboardBack) {
     QWidget* const before = QApplication::focusWidget();
     ASSERT_NE(before, nullptr);
     const Step still = step();
-    const bool dials = workspace().showsDials();
+    const QPushButton* advanced = workspace().settings().advancedButton();
     for (const char opener : {'l', 'e', 'c'}) {
         type(opener);
         ASSERT_NE(window->sheet(), nullptr) << opener;
@@ -212,7 +214,7 @@ TEST_F(Panels, WhatASheetCoversKeepsStillAndGetsTheKeyboardBack) {
         type('.');
         type('d');
         EXPECT_EQ(step(), still) << opener;
-        EXPECT_EQ(workspace().showsDials(), dials) << opener;
+        EXPECT_FALSE(advanced->isChecked()) << opener;
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
         EXPECT_EQ(QApplication::focusWidget(), before) << opener;
         QApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
@@ -249,14 +251,17 @@ TEST_F(Panels, EachRuleOfTheProtocolLeadsToItsCodeAndItsFirstStep) {
     EXPECT_EQ(step(), session().timeline().find("raft.election_started", 1));
 }
 
-TEST_F(Panels, DialsAndColumnsHaveKeys) {
-    EXPECT_TRUE(workspace().showsDials());
+TEST_F(Panels, AdvancedSettingsAndTheSidePanelHaveKeys) {
+    const QLineEdit* seed = workspace().settings().seed();
+    EXPECT_FALSE(seed->isVisible());
     type('d');
-    EXPECT_FALSE(workspace().showsDials());
+    EXPECT_TRUE(seed->isVisible());
     type('d');
-    EXPECT_TRUE(workspace().showsDials());
-    key(Qt::Key_F8);
-    EXPECT_FALSE(workspace().isLeftShown());
+    EXPECT_FALSE(seed->isVisible());
+    key(Qt::Key_F9);
+    EXPECT_FALSE(workspace().settings().isVisible());
+    type('d');
+    EXPECT_TRUE(seed->isVisible());
 }
 
 TEST_F(Panels, ThemesAndTextSizesChangeAtOnce) {
@@ -345,7 +350,7 @@ TEST_F(Panels, EveryControlHasANameForThoseWhoDoNotSee) {
 }
 
 TEST_F(Panels, ADialTakesADecimalComma) {
-    window::DialEditor* loss = workspace().dials().editor(u"loss"_s);
+    window::DialEditor* loss = workspace().settings().editor(u"loss"_s);
     loss->type(u"2,5 %"_s);
     EXPECT_EQ(loss->findChild<QLineEdit*>()->text(), u"2.5 %"_s);
     const window::LineResult result = window::runLine(session(), u"loss 7,5 %"_s);

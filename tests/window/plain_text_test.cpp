@@ -9,7 +9,7 @@
 #include <QToolTip>
 
 #include "window/opened_window.h"
-#include "window/panels/action_bar.h"
+#include "window/panels/action_line.h"
 #include "window/panels/status_line.h"
 #include "window/widgets/plain_text.h"
 

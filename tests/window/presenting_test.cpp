@@ -6,7 +6,7 @@
 #include "window/dialogs/export_dialog.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
-#include "window/panels/action_bar.h"
+#include "window/panels/action_line.h"
 #include "window/presenting/presenting.h"
 #include "window/presenting/talk_picker.h"
 #include "window/presenting/wall_commands.h"

@@ -65,12 +65,24 @@ TEST_F(ReleasedData, TheSingleSpeedOf020AppliesUntilATopicHasItsOwn) {
     EXPECT_DOUBLE_EQ(session().playback().speed(), 2);
 }
 
+TEST_F(ReleasedData, TheSidePanelIsShownIfEitherOldColumnWas) {
+    startWithHomeOf("0.2.0", "[window]\nleft=true\nright=false\ntab=0\n");
+    EXPECT_TRUE(workspace().isRightShown());
+    EXPECT_EQ(workspace().sidePanel().chosenTab(), window::Workspace::Tab::rules);
+}
+
+TEST_F(ReleasedData, TheSidePanelIsHiddenIfBothOldColumnsWere) {
+    startWithHomeOf("0.2.0", "[window]\nleft=false\nright=false\ntab=1\n");
+    EXPECT_FALSE(workspace().isRightShown());
+    EXPECT_EQ(workspace().sidePanel().chosenTab(), window::Workspace::Tab::state);
+}
+
 TEST_F(ReleasedData, Version030KeepsItsSettingsAndRuns) {
     startWithHomeOf("0.3.0");
     EXPECT_EQ(window->look().theme().kind, theme::Kind::dark);
     EXPECT_DOUBLE_EQ(window->look().textSize(), 1.1);
     EXPECT_TRUE(window->look().reducedMotion());
-    EXPECT_EQ(workspace().tabs()->currentIndex(), 2);
+    EXPECT_EQ(workspace().sidePanel().currentTab(), window::Workspace::Tab::log);
     EXPECT_DOUBLE_EQ(session().playback().speed(), 0.05);
     EXPECT_EQ(session().timeline().setup().scenario.seed, 2U);
     EXPECT_EQ(step(), 6U);

@@ -115,13 +115,13 @@ TEST_P(InARoom, ARunIsWholeAndCanBeStepped) {
     EXPECT_TRUE(isInSight(*workspace().transport().stepButton()));
     EXPECT_TRUE(isInSight(*workspace().transport().playButton()));
     EXPECT_GE(workspace().stage().height(), window->height() / 4);
-    for (const auto tab : {window::Workspace::Tab::code, window::Workspace::Tab::state,
-                           window::Workspace::Tab::log}) {
+    for (const auto tab : {window::Workspace::Tab::rules, window::Workspace::Tab::code,
+                           window::Workspace::Tab::state, window::Workspace::Tab::log}) {
         workspace().showTab(tab);
         expectWhole("code, state and log");
     }
-    workspace().showDials();
-    expectWhole("dials");
+    workspace().toggleAdvancedSettings();
+    expectWhole("settings");
 }
 
 TEST_P(InARoom, ALessonIsWholeAndItsPictureToo) {

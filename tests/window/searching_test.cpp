@@ -2,7 +2,7 @@
 // Breaking a rule, finding the failure and mending it.
 #include "window/opened_window.h"
 #include "window/panels/explore_page.h"
-#include "window/panels/flaws_panel.h"
+#include "window/panels/failure_bar.h"
 #include "window/panels/header_bar.h"
 #include "window/widgets/sheet.h"
 #include "window/widgets/toggle_switch.h"
@@ -35,9 +35,9 @@ protected:
 };
 
 TEST_F(Searching, BreakARuleFindTheFailureMendItIsThreeClicks) {
-    click(workspace().flaws().toggle(flaw("forgets-vote")));
+    flawsMenu()->actions().at(static_cast<qsizetype>(flaw("forgets-vote")))->trigger();
     const std::uint64_t own = digest();
-    click(workspace().flaws().findButton());
+    entry(flawsMenu(), u"Find a violation"_s)->trigger();
     ASSERT_TRUE(waitForEnd());
     QCoreApplication::processEvents();
     // What was found has not taken the place of one's own run for good.
@@ -61,18 +61,6 @@ TEST_F(Searching, BreakARuleFindTheFailureMendItIsThreeClicks) {
     EXPECT_GT(step(), 0u);
     EXPECT_LE(step(), brokenAt);
     EXPECT_FALSE(workspace().failure().isVisible());
-}
-
-TEST_F(Searching, ASwitchAtTheEdgeOfTheListStaysUnderTheMouseThatPressesIt) {
-    window->activateWindow();
-    ASSERT_TRUE(QTest::qWaitForWindowActive(window.get()));
-    QAbstractButton* last = nullptr;
-    for (QAbstractButton* one : workspace().flaws().findChildren<window::ToggleSwitch*>())
-        if (!one->visibleRegion().isEmpty()) last = one;
-    ASSERT_NE(last, nullptr);
-    const QPoint at = last->mapTo(window.get(), last->visibleRegion().boundingRect().center());
-    QTest::mouseClick(window->windowHandle(), Qt::LeftButton, {}, at);
-    EXPECT_TRUE(last->isChecked());
 }
 
 TEST_F(Searching, WithEveryRuleInForceItSaysHowMuchItSaw) {

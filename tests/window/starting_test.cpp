@@ -95,7 +95,7 @@ TEST_F(Starting, WhatGoesOnByItselfComesFirst) {
 TEST_F(Starting, TheChoiceSaysWhatItIsFor) {
     click(window->startPage().playDoor());
     ASSERT_NE(window->sheet(), nullptr);
-    EXPECT_EQ(window->sheet()->title(), u"What to play with"_s);
+    EXPECT_EQ(window->sheet()->title(), u"Choose a topic"_s);
     QTest::keyClick(window->sheet(), Qt::Key_Escape);
     QApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     click(window->startPage().presentDoor());
@@ -104,6 +104,7 @@ TEST_F(Starting, TheChoiceSaysWhatItIsFor) {
 }
 
 TEST_F(Starting, TwoClicksToPlayAndTheFirstElectionComesByItself) {
+    window->look().setReducedMotion(false);
     click(window->startPage().playDoor());
     ASSERT_NE(choice(u"Raft"_s), nullptr);
     click(choice(u"Raft"_s));
@@ -112,13 +113,18 @@ TEST_F(Starting, TwoClicksToPlayAndTheFirstElectionComesByItself) {
     EXPECT_TRUE(session().playback().isPlaying());
     EXPECT_FALSE(window->startPage().demo().playback().isPlaying());
     double seconds = 0;
-    while (session().timeline().find("raft.leader_elected", 1) == 0 && seconds < 20) {
+    const auto isElected = [&] {
+        const Step elected = session().timeline().find("raft.leader_elected", 1);
+        return elected > 0 && elected <= step();
+    };
+    while (!isElected() && seconds < 20) {
         session().playback().advance(0.016);
         seconds += 0.016;
     }
     EXPECT_LT(seconds, 20);
-    // An easy one to watch first: one candidate, nobody against it.
-    EXPECT_EQ(session().timeline().find("raft.election_started", 2), 0u);
+    // The first election is easy to follow: it has one candidate.
+    const Step second = session().timeline().find("raft.election_started", 2);
+    EXPECT_TRUE(second == 0 || second > session().timeline().find("raft.leader_elected", 1));
 }
 
 TEST_F(Starting, TheKeyboardAloneWillDo) {

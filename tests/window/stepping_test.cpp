@@ -169,17 +169,21 @@ TEST_F(Stepping, WhereNoMilestoneComesItIsSaid) {
 }
 
 TEST_F(Stepping, NarrationCodeAndFactsFollow) {
+    workspace().showTab(window::Workspace::Tab::code);
     session().act(u"timeout S3"_s);
     EXPECT_TRUE(workspace().narration().what().contains(u"S3 starts an election"_s));
     EXPECT_FALSE(workspace().narration().why().isEmpty());
     EXPECT_EQ(workspace().code().ruleNames().front(), u"start-election"_s);
     EXPECT_FALSE(workspace().code().litLines().isEmpty());
-    EXPECT_EQ(workspace().changedFacts().server(), u"S3"_s);
-    const auto& facts = workspace().changedFacts().view().facts();
-    ASSERT_GT(facts.rowCount(), 2);
-    EXPECT_EQ(facts.line(0).name, u"role"_s);
-    EXPECT_EQ(facts.line(0).value, u"follower → candidate"_s);
-    EXPECT_EQ(facts.line(0).kind, window::FactLine::Kind::changed);
+    workspace().showTab(window::Workspace::Tab::state);
+    const auto& facts = workspace().state().view().facts();
+    QStringList changes;
+    for (int row = 0; row < facts.rowCount(); ++row) {
+        const window::FactLine line = facts.line(row);
+        if (line.kind == window::FactLine::Kind::changed)
+            changes << line.fullName + u": "_s + line.value;
+    }
+    EXPECT_TRUE(changes.contains(u"S3.role: follower → candidate"_s));
 }
 
 TEST_F(Stepping, RGoesToTheLessonAndBackToTheOwnRun) {

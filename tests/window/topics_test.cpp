@@ -5,7 +5,6 @@
 #include "counter_topic.h"
 #include "session/first_run.h"
 #include "window/opened_window.h"
-#include "window/panels/action_bar.h"
 #include "window/widgets/entry_button.h"
 #include "window/widgets/sheet.h"
 
@@ -25,6 +24,7 @@ protected:
         OpenedWindow::SetUp();
         window.reset();
         window = std::make_unique<window::MainWindow>(two, figures);
+        session().sandbox().define("raft", {});
         window->resize(1366, 768);
         window->show();
         ASSERT_TRUE(QTest::qWaitForWindowExposed(window.get()));
@@ -44,7 +44,7 @@ protected:
         QCoreApplication::processEvents();
         ASSERT_FALSE(window->isOnStartPage());
     }
-    QPushButton* button(const QString& label) { return workspace().actionBar().button(label); }
+    QPushButton* button(const std::string& verb) { return workspace().actionBar().button(verb); }
 
     const Catalog two = withCounter();
 };
@@ -61,13 +61,13 @@ TEST_F(Topics, WithSeveralThereIsAChoice) {
 TEST_F(Topics, WhatHappensToNoServerHasButtons) {
     choose(u"Counter"_s);
     ASSERT_TRUE(workspace().actionBar().isVisible());
-    EXPECT_FALSE(button(u"Take one away"_s)->isEnabled());
-    EXPECT_EQ(button(u"Take one away"_s)->toolTip(), u"there is nothing to take"_s);
-    click(button(u"Count"_s));
-    click(button(u"Count"_s));
+    EXPECT_FALSE(button("take")->isEnabled());
+    EXPECT_EQ(button("take")->toolTip(), u"there is nothing to take"_s);
+    click(button("count"));
+    click(button("count"));
     EXPECT_EQ(fact("count"), "2");
-    EXPECT_TRUE(button(u"Take one away"_s)->isEnabled());
-    click(button(u"Take one away"_s));
+    EXPECT_TRUE(button("take")->isEnabled());
+    click(button("take"));
     EXPECT_EQ(fact("count"), "1");
     session().run().back();
     EXPECT_EQ(fact("count"), "2");
@@ -75,7 +75,7 @@ TEST_F(Topics, WhatHappensToNoServerHasButtons) {
 
 TEST_F(Topics, WhatAnActionLeavesOpenIsAskedFor) {
     choose(u"Counter"_s);
-    click(button(u"Name it"_s));
+    click(button("name"));
     auto* popup = window->findChild<window::InputPopup*>();
     ASSERT_NE(popup, nullptr);
     popup->field()->setText(u"seven"_s);
@@ -98,20 +98,20 @@ TEST_F(Topics, NothingIsOfferedThatATopicDoesNotHave) {
     EXPECT_EQ(menuFor(u"server/S1"_s), nullptr);
     choose(u"Raft"_s);
     session().playback().pause();
-    EXPECT_EQ(button(u"Count"_s), nullptr);
+    EXPECT_EQ(button("count"), nullptr);
 }
 
 TEST_F(Topics, ACrashAndACutAreOnTheStageWhereThereIsANetwork) {
     choose(u"Counter"_s);
-    EXPECT_EQ(button(u"Cut in two"_s), nullptr);
+    EXPECT_EQ(button("partition"), nullptr);
     choose(u"Raft"_s);
     session().playback().pause();
-    click(button(u"Cut in two"_s));
+    click(button("partition"));
     EXPECT_EQ(fact("partition"), "S1 S2 | S3 S4 S5");
-    EXPECT_EQ(button(u"Cut in two"_s)->text(), u"Heal everything"_s);
-    click(button(u"Cut in two"_s));
+    EXPECT_EQ(button("partition")->text(), u"Heal the network"_s);
+    click(button("partition"));
     EXPECT_EQ(fact("partition"), "none");
-    click(button(u"Crash"_s));
+    click(button("crash"));
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     ASSERT_NE(menu, nullptr);
     entry(menu, u"S2"_s)->trigger();
@@ -125,7 +125,7 @@ TEST_F(Topics, FreeRoomOffersTheCut) {
     Q_EMIT workspace().stage().stage()->contextRequested({}, window->mapToGlobal(QPoint(9, 9)));
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     ASSERT_NE(menu, nullptr);
-    entry(menu, u"Cut in two"_s)->trigger();
+    entry(menu, u"Partition the network"_s)->trigger();
     menu->close();
     EXPECT_EQ(fact("partition"), "S1 S2 | S3 S4 S5");
 }

@@ -1,55 +1,58 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/panels/action_bar.h"
 
-#include <QAbstractItemView>
+#include <QEvent>
 #include <QHBoxLayout>
-#include <QKeyEvent>
+#include <bit>
 
-#include "kernel/network_dials.h"
-#include "script/action_text.h"
 #include "window/action_menus.h"
-#include "window/runs/run_files.h"
+#include "window/panels/explore_page.h"
+#include "window/widgets/icons.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
-constexpr int mostMessages = 60;
+QPoint pointBelow(const QWidget& widget) { return widget.mapToGlobal(QPoint(0, widget.height())); }
 
 }  // namespace
+
+QPushButton* makeMenuButton(const QString& label, const Look& look, QWidget* parent) {
+    auto* button = new QPushButton(label, parent);
+    button->setMenu(new QMenu(parent));
+    button->menu()->setToolTipsVisible(true);
+    button->menu()->setAccessibleName(label);
+    button->setLayoutDirection(Qt::RightToLeft);  // puts the icon after the text
+    const auto applyLook = [button, &look] {
+        button->setIcon(iconFor(Sign::chevron, look, drawing::Ink::muted));
+        button->setIconSize(QSize(look.pixels(12), look.pixels(12)));
+    };
+    QObject::connect(&look, &Look::changed, button, applyLook);
+    applyLook();
+    return button;
+}
 
 ActionBar::ActionBar(Session& session, const Look& look, ActionMenus& menus, QWidget* parent)
     : QWidget(parent),
       session_(session),
-      look_(look),
       menus_(menus),
-      more_(new QPushButton(tr("More …"), this)) {
+      flaws_(makeMenuButton(tr("Break a rule"), look, this)),
+      more_(makeMenuButton(tr("More"), look, this)) {
     setAccessibleName(tr("Actions"));
-    auto* row = new QHBoxLayout(this);
-    row->setSpacing(6);
+    auto* row = rowIn(this, {}, 6);
     row->setSizeConstraint(QLayout::SetNoConstraint);
+    row->addWidget(flaws_);
     row->addWidget(more_);
     row->addStretch(1);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    more_->setToolTip(tr("All actions that do not belong to one server  W"));
-    connect(more_, &QPushButton::clicked, this,
-            [this] { menus_.popUpWorld(more_->mapToGlobal(QPoint(0, more_->height()))); });
+    flaws_->setToolTip(tr("Switch on a flaw to see why the protocol needs that rule"));
+    more_->setToolTip(tr("All other actions"));
+    connect(flaws_->menu(), &QMenu::aboutToShow, this, [this] { fillFlaws(*flaws_->menu()); });
+    connect(more_->menu(), &QMenu::aboutToShow, this, &ActionBar::fillMore);
     connect(&session_, &Session::runChanged, this, &ActionBar::rebuild);
     connect(&session_, &Session::moved, this, &ActionBar::refresh);
-    connect(&look_, &Look::changed, this, &ActionBar::applyLook);
-    applyLook();
-    rebuild();
-}
-
-void ActionBar::applyLook() {
-    const int side = look_.pixels(24);
-    const int edge = look_.pixels(4);
-    layout()->setContentsMargins(side, edge, side, edge);
-    fit();
 }
 
 QSize ActionBar::minimumSizeHint() const { return {0, sizeHint().height()}; }
@@ -60,233 +63,131 @@ bool ActionBar::event(QEvent* event) {
     return QWidget::event(event);
 }
 
-// One row, so that the picture keeps its room; what does not fit is a press away.
+// The bar never wraps. Buttons that do not fit move to the More menu.
 void ActionBar::fit() {
-    const QMargins margins = layout()->contentsMargins();
-    const int room = width() - margins.left() - margins.right();
-    const int gap = layout()->spacing();
-    int all = -gap;
-    for (const QPushButton* button : buttons_)
-        all += button->sizeHint().width() + gap;
-    const bool fits = all <= room;
-    int left = fits ? room : room - more_->sizeHint().width() - gap;
-    for (QPushButton* button : buttons_) {
-        left -= button->sizeHint().width();
-        button->setVisible(left >= 0);
-        left -= gap;
+    int room = width() - more_->sizeHint().width();
+    const auto showIfRoom = [&](QPushButton* button) {
+        room -= button->sizeHint().width() + layout()->spacing();
+        button->setVisible(room >= 0);
+    };
+    if (builtFor_ && !builtFor_->flaws.empty()) {
+        showIfRoom(flaws_);
+    } else {
+        flaws_->hide();
     }
-    more_->setVisible(!fits);
-}
-
-// The topic's own verbs; what joins servers has its place elsewhere.
-void ActionBar::readOffers() {
-    const TopicInfo& topic = session_.topic();
-    offers_ = offersAtWorld(session_.timeline().world(), topic);
-    std::erase_if(offers_, [&](const Offer& offer) {
-        return !isTopicVerb(offer.action.verb) || introduces(offer.action, topic);
-    });
-}
-
-QPushButton* ActionBar::addButton(const QString& label, const QString& accessibleName) {
-    auto* button = new QPushButton(withoutKey(label), this);
-    button->setAccessibleName(accessibleName);
-    static_cast<QHBoxLayout*>(layout())->insertWidget(static_cast<int>(buttons_.size()), button);
-    buttons_.push_back(button);
-    return button;
-}
-
-// One button cuts the network and heals it again.
-void ActionBar::addNetworkButtons() {
-    cut_ = nullptr;
-    if (!session_.topic().network) return;
-    if (session_.topic().machines) {
-        QPushButton* crash = addButton(tr("Crash …"), tr("Crash"));
-        crash->setToolTip(tr("Choose a server that crashes"));
-        connect(crash, &QPushButton::clicked, this, [this, crash] {
-            menus_.popUpCrash(crash->mapToGlobal(QPoint(0, crash->height())));
-        });
-    }
-    if (!menus_.cutInTwo()) return;
-    cut_ = addButton(tr("Cut in two"), tr("Cut in two"));
-    connect(cut_, &QPushButton::clicked, this, [this] {
-        if (menus_.healRefusal().isEmpty()) return menus_.heal();
-        if (const auto parted = menus_.cutInTwo()) menus_.perform(*parted);
-    });
+    for (QPushButton* button : buttons_)
+        showIfRoom(button);
 }
 
 void ActionBar::rebuild() {
-    if (!session_.hasRun()) return hide();
-    if (builtFor_ != &session_.topic()) {
-        builtFor_ = &session_.topic();
-        for (QPushButton* button : buttons_) {
-            button->hide();
-            button->deleteLater();
-        }
-        buttons_.clear();
-        readOffers();
-        for (std::size_t i = 0; i < offers_.size(); ++i) {
-            const QString label = QString::fromStdString(offers_[i].label);
-            QPushButton* button = addButton(label, label);
-            connect(button, &QPushButton::clicked, this, [this, i, button] {
-                const Offer offer = offers_[i];
-                menus_.perform(offer, button->mapToGlobal(QPoint(0, button->height())));
-            });
-        }
-        addNetworkButtons();
+    if (builtFor_ == &session_.topic()) return;
+    builtFor_ = &session_.topic();
+    for (QPushButton* button : buttons_) {
+        button->hide();
+        button->deleteLater();
     }
-    setVisible(!buttons_.empty());
+    buttons_.clear();
+    actions_ = session::listActions(session_.sandbox().content(), session_.topic());
+    for (std::size_t i = 0; i < actions_.size() && actions_[i].isMain; ++i) {
+        auto* button = new QPushButton(withoutKey(QString::fromStdString(actions_[i].label)), this);
+        button->setToolTip(QString::fromStdString(actions_[i].tooltip));
+        connect(button, &QPushButton::clicked, this, [this, i] { trigger(i); });
+        static_cast<QHBoxLayout*>(layout())->insertWidget(static_cast<int>(i), button);
+        setTabOrder(buttons_.empty() ? tabStopBefore(flaws_) : buttons_.back(), button);
+        buttons_.push_back(button);
+    }
     fit();
-    refresh();
 }
 
 void ActionBar::refresh() {
-    if (buttons_.empty() || !session_.hasRun()) return;
-    readOffers();
-    for (std::size_t i = 0; i < offers_.size(); ++i) {
-        const std::string& refusal = offers_[i].refusal;
-        const OfferText text = toText(offers_[i], session_.topic(), session_.timeline().setup());
-        buttons_[i]->setEnabled(refusal.empty());
-        buttons_[i]->setToolTip(QString::fromStdString(refusal.empty() ? text.line() : refusal));
+    for (std::size_t i = 0; i < buttons_.size(); ++i) {
+        if (actions_[i].needsTarget) continue;
+        const Offer offer = session::offersFor(actions_[i], session_.timeline()).front();
+        const bool isPossible = offer.refusal.empty();
+        buttons_[i]->setText(withoutKey(QString::fromStdString(offer.label)));
+        buttons_[i]->setEnabled(isPossible);
+        buttons_[i]->setToolTip(
+            QString::fromStdString(isPossible ? actions_[i].tooltip : offer.refusal));
     }
-    if (!cut_) return;
-    const bool isCut = menus_.healRefusal().isEmpty();
-    cut_->setText(isCut ? tr("Heal everything") : tr("Cut in two"));
-    cut_->setToolTip(isCut ? tr("Every server reaches every other again  H")
-                           : tr("Half of the servers are cut off from the others. To draw the cut "
-                                "yourself, press K"));
+    const int broken = std::popcount(session_.timeline().world().flaws().bits());
+    flaws_->setText(broken == 0   ? tr("Break a rule")
+                    : broken == 1 ? tr("1 rule broken")
+                                  : tr("%1 rules broken").arg(broken));
+    setState(flaws_, broken == 0 ? "" : "failure");
 }
 
-QPushButton* ActionBar::button(const QString& label) const {
-    for (QPushButton* button : buttons_) {
-        if (button->accessibleName() == label) return button;
+void ActionBar::trigger(std::size_t index) {
+    const std::vector<Offer> offers = session::offersFor(actions_[index], session_.timeline());
+    if (!actions_[index].needsTarget)
+        return menus_.perform(offers.front(), pointBelow(*buttons_[index]));
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setAccessibleName(buttons_[index]->text());
+    addTargets(*menu, offers, *buttons_[index]);
+    menu->popup(pointBelow(*buttons_[index]));
+    if (QAction* first = menu->actions().front(); first->isEnabled()) menu->setActiveAction(first);
+}
+
+void ActionBar::addTargets(QMenu& menu, const std::vector<Offer>& offers, const QWidget& anchor) {
+    menus_.addOffers(menu, offers, pointBelow(anchor));
+    if (offers.empty()) menu.addAction(tr("Nothing to choose from right now"))->setEnabled(false);
+}
+
+void ActionBar::fillFlaws(QMenu& menu) {
+    menu.clear();
+    const FlawSet flaws = session_.timeline().world().flaws();
+    std::uint32_t index = 0;
+    for (const FlawSpec& flaw : session_.topic().flaws) {
+        QAction* entry = menu.addAction(withoutKey(QString::fromUtf8(flaw.title)));
+        entry->setToolTip(QString::fromUtf8(flaw.summary));
+        entry->setCheckable(true);
+        entry->setChecked(flaws.has(static_cast<int>(index)));
+        connect(entry, &QAction::triggered, this, [this, index](bool on) {
+            menus_.perform(Action{Verb::setFlaw, {}, {}, index, on});
+        });
+        ++index;
     }
+    if (!ExplorePage::refusal(session_).isEmpty()) return;
+    menu.addSeparator();
+    QAction* search = menu.addAction(tr("Find a violation …"));
+    search->setToolTip(tr("Searches for the shortest run that violates an invariant"));
+    connect(search, &QAction::triggered, this,
+            [this, atOnce = flaws.bits() != 0] { Q_EMIT searchRequested(atOnce); });
+}
+
+void ActionBar::fillMore() {
+    QMenu& menu = *more_->menu();
+    qDeleteAll(menu.findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
+    menu.clear();
+    for (std::size_t i = 0; i < actions_.size(); ++i) {
+        if (i < buttons_.size() && !buttons_[i]->isHidden()) continue;
+        const std::vector<Offer> offers = session::offersFor(actions_[i], session_.timeline());
+        if (actions_[i].needsTarget) {
+            QMenu* targets = menu.addMenu(withoutKey(QString::fromStdString(actions_[i].label)));
+            targets->menuAction()->setToolTip(QString::fromStdString(actions_[i].tooltip));
+            targets->setEnabled(!offers.empty());
+            addTargets(*targets, offers, *more_);
+        } else {
+            // Healing has its own entry, so a partitioned network does not list it twice.
+            const bool heals = offers.front().action.verb == Verb::healAll;
+            if (heals && actions_[i].verb == "partition") continue;
+            menus_.addOffers(menu, offers, pointBelow(*more_));
+        }
+    }
+    if (flaws_->isHidden() && !session_.topic().flaws.empty()) {
+        QMenu* flaws = menu.addMenu(tr("Break a rule"));
+        flaws->setToolTipsVisible(true);
+        fillFlaws(*flaws);
+    }
+    menu.addSeparator();
+    connect(menu.addAction(tr("Type an action …")), &QAction::triggered, this,
+            &ActionBar::commandLineRequested);
+}
+
+QPushButton* ActionBar::button(const std::string& verb) const {
+    for (std::size_t i = 0; i < buttons_.size(); ++i)
+        if (actions_[i].verb == verb) return buttons_[i];
     return nullptr;
-}
-
-ActionLine::ActionLine(Session& session, const Look& look, QWidget* parent)
-    : QFrame(parent),
-      session_(session),
-      look_(look),
-      field_(new QLineEdit(this)),
-      answer_(new QLabel(this)),
-      lines_(new QStringListModel(this)) {
-    setRole(this, "panel");
-    // Its room is that of the buttons it lies over.
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    field_->setPlaceholderText(
-        tr("What should happen: crash S3, run 200 ms, partition S1 S2 | S3 …"));
-    field_->setAccessibleName(tr("Action"));
-    setRole(answer_, "small");
-    answer_->setWordWrap(true);
-    auto* completer = new QCompleter(lines_, this);
-    completer->setCaseSensitivity(Qt::CaseInsensitive);
-    completer->setFilterMode(Qt::MatchContains);
-    completer->setMaxVisibleItems(12);
-    field_->setCompleter(completer);
-    completer->popup()->installEventFilter(this);
-    field_->installEventFilter(this);
-    auto* layout = rowIn(this, {24, 4, 24, 12}, -1);
-    layout->addWidget(field_, 1);
-    layout->addWidget(answer_, 1);
-    connect(field_, &QLineEdit::returnPressed, this, &ActionLine::perform);
-    // In another run neither what was typed nor what was answered means anything.
-    connect(&session_, &Session::runChanged, this, [this] {
-        field_->clear();
-        if (isVisible()) refresh();
-    });
-    hide();
-}
-
-void ActionLine::refresh() {
-    lines_->setStringList(possibleLines());
-    answer_->setText(tr("Enter does it, Esc closes"));
-    answer_->setToolTip({});
-    setState(answer_, "");
-}
-
-void ActionLine::open() {
-    refresh();
-    show();
-    field_->setFocus();
-    field_->selectAll();
-}
-
-QStringList ActionLine::possibleLines() const {
-    QStringList lines;
-    const Timeline& timeline = session_.timeline();
-    const AnyWorld& world = timeline.world();
-    const TopicInfo& topic = session_.topic();
-    const auto add = [&](const std::vector<Offer>& offers) {
-        for (const Offer& offer : offers) {
-            if (!offer.refusal.empty()) continue;
-            lines << QString::fromStdString(toText(offer, topic, timeline.setup()).line());
-        }
-    };
-    const auto count = static_cast<std::uint16_t>(world.serverCount());
-    for (std::uint16_t i = 0; i < count; ++i)
-        add(offersAtServer(world, topic, ServerId{i}));
-    add(offersAtWorld(world, topic));
-    int messages = 0;
-    world.visitMessages([&](const MessageView& message) {
-        if (messages++ < mostMessages) add(offersAtMessage(world, message.id));
-    });
-    for (std::uint16_t i = 0; i < count; ++i) {
-        for (std::uint16_t j = static_cast<std::uint16_t>(i + 1); j < count; ++j) {
-            add(offersAtLink(world, ServerId{i}, ServerId{j}));
-        }
-    }
-    for (std::size_t i = topic.network ? 0 : networkDialCount; i < topic.dials.size(); ++i) {
-        if (topic.dials[i].headOnly) continue;
-        lines << QString::fromStdString(topic.dials[i].name + " " +
-                                        toText(topic.dials[i], world.dial(i), &timeline.setup()));
-    }
-    for (const FlawSpec& flaw : topic.flaws)
-        lines << u"flaw %1 on"_s.arg(QLatin1StringView(flaw.name));
-    lines << u"heal"_s << u"settle"_s << u"run 200 ms"_s << u"step 10"_s;
-    lines.removeDuplicates();
-    return lines;
-}
-
-void ActionLine::perform() {
-    const QString line = field_->text().trimmed();
-    if (line.isEmpty()) return;
-    const LineResult result = runLine(session_, line);
-    answer_->setText(result.text.isEmpty() ? tr("Done.") : result.text);
-    answer_->setToolTip(result.text);
-    setState(answer_, result.failed ? "no" : "");
-    if (result.failed) return;
-    field_->clear();
-    lines_->setStringList(possibleLines());
-}
-
-// Enter does what was typed, unless something was picked from the list. Who goes on elsewhere in
-// the window has done typing, and gets the buttons back.
-bool ActionLine::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == field_ && event->type() == QEvent::FocusOut) {
-        const Qt::FocusReason reason = static_cast<QFocusEvent*>(event)->reason();
-        if (reason == Qt::MouseFocusReason || reason == Qt::TabFocusReason ||
-            reason == Qt::BacktabFocusReason)
-            hide();
-    }
-    auto* list = qobject_cast<QAbstractItemView*>(watched);
-    if (list && event->type() == QEvent::KeyPress && !list->currentIndex().isValid()) {
-        const int key = static_cast<QKeyEvent*>(event)->key();
-        if (key == Qt::Key_Return || key == Qt::Key_Enter) {
-            list->hide();
-            perform();
-            return true;
-        }
-    }
-    return QFrame::eventFilter(watched, event);
-}
-
-void ActionLine::keyPressEvent(QKeyEvent* event) {
-    if (event->key() == Qt::Key_Escape) {
-        hide();
-        if (parentWidget()) parentWidget()->setFocus();
-        return;
-    }
-    QFrame::keyPressEvent(event);
 }
 
 }  // namespace lockstep::window

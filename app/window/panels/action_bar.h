@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What can be done, above the stage and below it: buttons, and a line to type.
+// The row of buttons above the sandbox's diagram: the topic's main actions, Break a rule, and More.
 #pragma once
 
-#include <QCompleter>
-#include <QFrame>
-#include <QLabel>
-#include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
-#include <QStringListModel>
 #include <QWidget>
 #include <vector>
 
-#include "kernel/offers.h"
+#include "session/sandbox_actions.h"
 #include "window/look.h"
 #include "window/session.h"
 
@@ -19,64 +15,43 @@ namespace lockstep::window {
 
 class ActionMenus;
 
-// A line to type what is to happen: "crash S3", "run 200 ms", "go raft.leader_elected". It
-// completes what is possible now, so that every action can be reached without the mouse.
-class ActionLine final : public QFrame {
-    Q_OBJECT
+// A button that opens its own menu, marked with a chevron.
+QPushButton* makeMenuButton(const QString& label, const Look& look, QWidget* parent);
 
-public:
-    ActionLine(Session& session, const Look& look, QWidget* parent);
-
-    void open();
-    QLineEdit* field() { return field_; }
-    QString answer() const { return answer_->text(); }
-
-protected:
-    void keyPressEvent(QKeyEvent* event) override;
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
-private:
-    void refresh();
-    void perform();
-    QStringList possibleLines() const;
-
-    Session& session_;
-    const Look& look_;
-    QLineEdit* field_;
-    QLabel* answer_;
-    QStringListModel* lines_;
-};
-
-// Buttons for what happens to no server in particular: a call, a request, a lookup; and, where
-// there is a network, for a crash and a cut. Topics without any have no bar.
 class ActionBar final : public QWidget {
     Q_OBJECT
 
 public:
     ActionBar(Session& session, const Look& look, ActionMenus& menus, QWidget* parent = nullptr);
 
-    // The button with this label; null if there is none.
-    QPushButton* button(const QString& label) const;
+    // The button of a main action, by its verb; null if there is none.
+    QPushButton* button(const std::string& verb) const;
+    QPushButton* flawsButton() { return flaws_; }
+    QPushButton* moreButton() { return more_; }
     QSize minimumSizeHint() const override;
+
+Q_SIGNALS:
+    // Asks for a search for a violation, which starts at once if a flaw is already on.
+    void searchRequested(bool atOnce);
+    void commandLineRequested();
 
 protected:
     bool event(QEvent* event) override;
 
 private:
     void fit();
-    void readOffers();
-    QPushButton* addButton(const QString& label, const QString& accessibleName);
-    void addNetworkButtons();
     void rebuild();
     void refresh();
-    void applyLook();
+    void trigger(std::size_t index);
+    void addTargets(QMenu& menu, const std::vector<Offer>& offers, const QWidget& anchor);
+    void fillFlaws(QMenu& menu);
+    void fillMore();
 
     Session& session_;
-    const Look& look_;
     ActionMenus& menus_;
-    std::vector<Offer> offers_;
-    std::vector<QPushButton*> buttons_;  // one for each, then crash and cut
-    QPushButton* cut_ = nullptr;
+    std::vector<session::SandboxAction> actions_;
+    std::vector<QPushButton*> buttons_;  // for the main actions, which come first in actions_
+    QPushButton* flaws_;
     QPushButton* more_;
     const TopicInfo* builtFor_ = nullptr;
 };

@@ -101,24 +101,4 @@ private:
     FactView* view_;
 };
 
-// What the last step changed, at a glance: the server it happened at, its new values lit.
-class ChangedPanel final : public SessionPanel {
-    Q_OBJECT
-
-public:
-    ChangedPanel(Session& session, const Look& look, QWidget* parent = nullptr);
-
-    QString server() const { return server_->text(); }
-    const FactView& view() const { return *view_; }
-
-private:
-    void refresh() override;
-    void applyLook();
-    std::string chooseServer() const;
-
-    QLabel* server_;
-    QLabel* caption_;
-    FactView* view_;
-};
-
 }  // namespace lockstep::window

@@ -2,10 +2,12 @@
 #include "window/panels/header_bar.h"
 
 #include <QFileInfo>
+#include <QMenu>
 #include <QPainter>
 #include <algorithm>
 
 #include "window/widgets/icons.h"
+#include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -19,9 +21,10 @@ HeaderBar::HeaderBar(Session& session, const Look& look, QWidget* parent)
       look_(look),
       home_(new QPushButton(tr("Lockstep"), this)),
       crumbs_(new QLabel(this)),
+      status_(new QWidget(this)),
       lights_(new InvariantLights(session, look, this)),
-      present_(new QPushButton(this)),
-      export_(new QPushButton(this)),
+      present_(new QPushButton(tr("Present"), this)),
+      export_(new QPushButton(tr("Export"), this)),
       menu_(new QToolButton(this)) {
     setRole(this, "panel");
     setRole(home_, "link");
@@ -29,9 +32,9 @@ HeaderBar::HeaderBar(Session& session, const Look& look, QWidget* parent)
     home_->setAccessibleName(tr("Lockstep: to the start page"));
     setRole(present_, "quiet");
     present_->setAccessibleName(tr("Present"));
-    present_->setToolTip(tr("The picture on the full screen, for an audience  F5"));
+    present_->setToolTip(tr("Show the diagram full screen  F5"));
     export_->setAccessibleName(tr("Export"));
-    export_->setToolTip(tr("Save the picture as SVG, PDF or PNG  Ctrl+E"));
+    export_->setToolTip(tr("Save the diagram as SVG, PDF or PNG  Ctrl+E"));
     setRole(menu_, "tool");
     menu_->setAccessibleName(tr("Menu"));
     menu_->setToolTip(tr("Menu  F10"));
@@ -41,7 +44,11 @@ HeaderBar::HeaderBar(Session& session, const Look& look, QWidget* parent)
     auto* layout = new QHBoxLayout(this);
     layout->addWidget(home_);
     layout->addWidget(crumbs_);
-    layout->addWidget(lights_, 1);
+    rowIn(status_);
+    status_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    layout->addWidget(status_, 1);
+    layout->addStretch(0);
+    layout->addWidget(lights_);
     layout->addWidget(present_);
     layout->addWidget(export_);
     layout->addWidget(menu_);
@@ -54,7 +61,7 @@ HeaderBar::HeaderBar(Session& session, const Look& look, QWidget* parent)
 void HeaderBar::applyLook() {
     layout()->setContentsMargins(look_.pixels(14), 0, look_.pixels(16), 0);
     layout()->setSpacing(look_.pixels(10));
-    setFixedHeight(look_.pixels(34) + look_.air(14));
+    setFixedHeight(look_.pixels(34) + look_.air(10));
     menu_->setIcon(iconFor(Sign::menu, look_, Ink::text));
     menu_->setIconSize(QSize(look_.pixels(16), look_.pixels(16)));
     home_->setStyleSheet(
@@ -68,27 +75,31 @@ void HeaderBar::resizeEvent(QResizeEvent* event) {
     fit();
 }
 
-// The keys stand on the buttons where there is room for the claims as well. Where there is less and
-// less, what the menu has too goes first, then where one is, then the claims that hold.
+// As the window narrows, the header drops the buttons that the menu also has, then the text of the
+// invariant summary, and then the breadcrumbs.
 void HeaderBar::fit() {
-    const bool roomy = width() >= look_.pixels(1560);
-    present_->setText(roomy ? tr("Present  F5") : tr("Present"));
-    export_->setText(roomy ? tr("Export  Ctrl+E") : tr("Export"));
-    for (int left = 4; left >= 0; --left) {
-        export_->setVisible(runShown_ && !plain_ && left > 3);
-        present_->setVisible(runShown_ && !plain_ && left > 2);
-        crumbs_->setVisible(runShown_ && left > 1);
-        lights_->setOnlyBroken(plain_ || left == 0);
-        lights_->updateGeometry();
+    using Mode = InvariantLights::Mode;
+    const bool isSandbox = runShown_ && !plain_;
+    status_->setVisible(isSandbox);
+    const int statusWidth = isSandbox ? look_.pixels(260) : 0;
+    for (int level = 4; level >= 0; --level) {
+        export_->setVisible(isSandbox && level > 3);
+        present_->setVisible(isSandbox && level > 2);
+        crumbs_->setVisible(runShown_ && level > 0);
+        lights_->setMode(!runShown_  ? Mode::hidden
+                         : plain_    ? Mode::violations
+                         : level > 1 ? Mode::summary
+                                     : Mode::icon);
         layout()->invalidate();
         const int words = crumbs_->isHidden() ? 0 : crumbs_->sizeHint().width();
-        if (layout()->minimumSize().width() + words <= width()) return;
+        if (layout()->minimumSize().width() + words + statusWidth <= width()) return;
     }
 }
 
+void HeaderBar::setStatus(QWidget* status) { status_->layout()->addWidget(status); }
+
 void HeaderBar::setRunShown(bool shown) {
     runShown_ = shown;
-    lights_->setShown(shown);
     refresh();
     fit();
 }
@@ -101,7 +112,7 @@ void HeaderBar::setPlain(bool plain) {
 void HeaderBar::refresh() {
     if (!session_.hasRun()) return;
     const QString topic = QString::fromStdString(session_.topic().title).toHtmlEscaped();
-    QString where = tr("Free play");
+    QString where = tr("Sandbox");
     if (session_.lesson().isOnPage()) {
         where = QString::fromStdString(session_.lesson().title());
     } else if (!session_.runName().isEmpty()) {
@@ -121,222 +132,158 @@ void HeaderBar::paintEvent(QPaintEvent* event) {
 
 QString wordsOfClaims(const Timeline& timeline) {
     const std::size_t all = timeline.topic().info().invariants.size();
-    int notMade = 0;
+    std::size_t applying = 0;
     for (std::size_t i = 0; i < all; ++i)
-        if (timeline.whyNotMade(i)) ++notMade;
-    if (notMade == 0) return HeaderBar::tr("All claims hold");
-    const int holding = static_cast<int>(all) - notMade;
-    return HeaderBar::tr("%1 of %2 claims hold, the others do not apply here")
-        .arg(holding)
-        .arg(all);
+        if (!timeline.whyNotMade(i)) ++applying;
+    if (applying == 0) return HeaderBar::tr("No invariants apply");
+    if (applying == 1) return HeaderBar::tr("1 invariant holds");
+    return applying == all ? HeaderBar::tr("All %1 invariants hold").arg(all)
+                           : HeaderBar::tr("%1 invariants hold").arg(applying);
 }
 
-InvariantLight::InvariantLight(const Look& look, const InvariantSpec& claim, QWidget* parent)
-    : QAbstractButton(parent), look_(look), claim_(claim) {
+InvariantLight::InvariantLight(const Look& look, const InvariantSpec& invariant, QWidget* parent)
+    : QAbstractButton(parent), look_(look), invariant_(invariant) {
     setFocusPolicy(Qt::TabFocus);
     setCursor(Qt::PointingHandCursor);
-    setText(QString::fromUtf8(claim.title));
-    setVerdict(nullptr, nullptr);
+    setText(QString::fromUtf8(invariant.title));
+    setViolation(nullptr);
 }
 
-void InvariantLight::setVerdict(const Break* found, const char* whyNotMade) {
-    step_ = found ? found->step : 0;
-    if (found) {
-        const QString explanation = QString::fromStdString(found->explanation);
-        say(State::broken, tr("broken at step %1").arg(step_), explanation,
-            tr("Broken at step %1: %2\nClick to go there.").arg(step_).arg(explanation));
-    } else if (whyNotMade) {
-        const QString why =
-            tr("Does not apply here, because %1.").arg(QString::fromUtf8(whyNotMade));
-        say(State::notMade, tr("does not apply here"), why, why);
+void InvariantLight::setViolation(const Break* violation) {
+    isBroken_ = violation != nullptr;
+    step_ = violation ? violation->step : 0;
+    QString tip =
+        QString::fromUtf8(invariant_.claim) + u'\n' + QString::fromUtf8(invariant_.source);
+    if (violation) {
+        const QString explanation = QString::fromStdString(violation->explanation);
+        tip += tr("\n\nViolated at step %1: %2\nClick to go there.").arg(step_).arg(explanation);
+        setAccessibleName(tr("%1: violated at step %2").arg(text(), QString::number(step_)));
+        setAccessibleDescription(explanation);
     } else {
-        say(State::holds, tr("holds"), QString::fromUtf8(claim_.claim), {});
+        setAccessibleName(tr("%1: holds").arg(text()));
     }
-}
-
-void InvariantLight::say(State state, const QString& words, const QString& reason,
-                         const QString& tip) {
-    state_ = state;
-    const QString claim =
-        QString::fromUtf8(claim_.claim) + u'\n' + QString::fromUtf8(claim_.source);
-    setToolTip(tip.isEmpty() ? claim : claim + u"\n\n"_s + tip);
-    setAccessibleName(text() + u": "_s + words);
-    setAccessibleDescription(reason);
-    update();
-}
-
-void InvariantLight::setWordy(bool wordy) {
-    wordy_ = wordy;
-    updateGeometry();
-    update();
-}
-
-int InvariantLight::wordyWidth() const {
-    return QFontMetrics(look_.words(12, QFont::Medium)).horizontalAdvance(text()) +
-           look_.pixels(30);
+    setToolTip(tip);
 }
 
 QSize InvariantLight::sizeHint() const {
-    return {wordy_ || isBroken() ? wordyWidth() : look_.pixels(22), look_.pixels(26)};
+    const int words = QFontMetrics(look_.words(12, QFont::Medium)).horizontalAdvance(text());
+    return {words + look_.pixels(34), look_.pixels(26)};
 }
 
-Ink InvariantLight::ink() const {
-    switch (state_) {
-        case State::holds: return Ink::yes;
-        case State::broken: return Ink::no;
-        case State::notMade: break;
-    }
-    return Ink::muted;
-}
-
-// A sign beside the colour: a tick, a cross, a dash.
-void InvariantLight::paintSign(QPainter& painter, QPointF center, double size) const {
-    switch (state_) {
-        case State::holds:
-            painter.drawPolyline(QPolygonF{center + QPointF(-size, 0),
-                                           center + QPointF(-size * 0.2, size * 0.8),
-                                           center + QPointF(size, -size * 0.8)});
-            return;
-        case State::broken:
-            painter.drawLine(center + QPointF(-size, -size), center + QPointF(size, size));
-            painter.drawLine(center + QPointF(-size, size), center + QPointF(size, -size));
-            return;
-        case State::notMade:
-            painter.drawLine(center + QPointF(-size, 0), center + QPointF(size, 0));
-            return;
-    }
-}
+QSize InvariantLight::minimumSizeHint() const { return {look_.pixels(26), look_.pixels(26)}; }
 
 void InvariantLight::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    if (underMouse() || hasFocus() || isBroken()) {
-        painter.setPen(hasFocus() ? QPen(look_.color(Ink::accent), 2) : QPen(Qt::NoPen));
-        painter.setBrush(look_.color(isBroken() ? Ink::no.soft() : Ink::panel.soft()));
-        painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
-    }
-    const double radius = look_.pixels(11) / 2.0;
-    const QPointF center(look_.pixels(11), height() / 2.0);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(look_.color(ink()));
-    painter.drawEllipse(center, radius, radius);
-    painter.setPen(QPen(look_.color(Ink::panel), look_.pixels(1.5), Qt::SolidLine, Qt::RoundCap,
-                        Qt::RoundJoin));
-    paintSign(painter, center, radius * 0.45);
-    if (!wordy_ && !isBroken()) return;
+    painter.setPen(hasFocus() ? QPen(look_.color(Ink::accent), 2) : QPen(Qt::NoPen));
+    painter.setBrush(look_.color(Ink::no.soft()));
+    painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
+    const int side = look_.pixels(14);
+    iconFor(Sign::violated, look_, Ink::no)
+        .paint(&painter, look_.pixels(6), (height() - side) / 2, side, side);
+    if (width() < sizeHint().width()) return;
     painter.setFont(look_.words(12, QFont::Medium));
-    painter.setPen(look_.color(isBroken() ? Ink::no : Ink::muted));
-    painter.drawText(rect().adjusted(look_.pixels(22), 0, 0, 0), Qt::AlignVCenter, text());
+    painter.setPen(look_.color(Ink::no));
+    painter.drawText(rect().adjusted(look_.pixels(25), 0, 0, 0), Qt::AlignVCenter, text());
 }
 
 InvariantLights::InvariantLights(Session& session, const Look& look, QWidget* parent)
-    : QWidget(parent), session_(session), look_(look) {
+    : QWidget(parent), session_(session), look_(look), summary_(new QPushButton(this)) {
     setAccessibleName(tr("Invariants"));
+    setRole(summary_, "flat");
+    summary_->setToolTip(tr("Invariants are checked after every step. Click to list them."));
+    summary_->setMenu(new QMenu(summary_));
+    summary_->menu()->setToolTipsVisible(true);
+    summary_->hide();
+    rowIn(this, {}, 4)->addWidget(summary_, 0, Qt::AlignVCenter);
+    connect(summary_->menu(), &QMenu::aboutToShow, this, &InvariantLights::fillMenu);
     connect(&session_, &Session::runChanged, this, &InvariantLights::rebuild);
     connect(&session_, &Session::moved, this, &InvariantLights::refresh);
-    connect(&session_, &Session::askingChanged, this, &InvariantLights::layOut);
-    connect(&look_, &Look::changed, this, &InvariantLights::layOut);
-    rebuild();
+    connect(&session_, &Session::askingChanged, this, &InvariantLights::showLights);
+    connect(&look_, &Look::changed, this, &InvariantLights::applyLook);
+    applyLook();
 }
 
-void InvariantLights::setShown(bool shown) {
-    shown_ = shown;
-    layOut();
-}
-
-void InvariantLights::setOnlyBroken(bool only) {
-    if (onlyBroken_ == only) return;
-    onlyBroken_ = only;
+void InvariantLights::setMode(Mode mode) {
+    mode_ = mode;
+    showLights();
     updateGeometry();
-    layOut();
 }
 
 void InvariantLights::rebuild() {
     qDeleteAll(lights_);
     lights_.clear();
-    if (!session_.hasRun()) return;
-    for (const InvariantSpec& claim : session_.topic().invariants) {
-        auto* light = new InvariantLight(look_, claim, this);
+    for (const InvariantSpec& invariant : session_.topic().invariants) {
+        auto* light = new InvariantLight(look_, invariant, this);
         connect(light, &InvariantLight::clicked, this, [this, light] {
             if (light->isBroken()) session_.run().goTo(light->brokenAt());
         });
-        light->show();
+        static_cast<QHBoxLayout*>(layout())->addWidget(light, 0, Qt::AlignVCenter);
         lights_.push_back(light);
     }
-    updateGeometry();
     refresh();
-    layOut();
 }
 
 void InvariantLights::refresh() {
-    if (!session_.hasRun()) return;
     const auto breaks = session_.timeline().breaks();
     const Step here = session_.timeline().step();
-    bool changed = false;
     for (std::size_t i = 0; i < lights_.size(); ++i) {
         const auto found = std::find_if(breaks.begin(), breaks.end(), [&](const Break& one) {
             return one.invariant == static_cast<int>(i) && one.step <= here;
         });
-        const bool broken = found != breaks.end();
-        const char* whyNotMade = session_.timeline().whyNotMade(i);
-        const bool held = lights_[i]->isMade() && !lights_[i]->isBroken();
-        if (!broken && !whyNotMade && held) continue;
-        lights_[i]->setVerdict(broken ? &*found : nullptr, whyNotMade);
-        changed = true;
+        const bool isBroken = found != breaks.end();
+        if (isBroken || lights_[i]->isBroken())
+            lights_[i]->setViolation(isBroken ? &*found : nullptr);
     }
-    if (changed) layOut();
+    showLights();
 }
 
-QSize InvariantLights::sizeHint() const {
-    int width = 0;
-    for (const InvariantLight* light : lights_)
-        width += light->wordyWidth();
-    return {width, look_.pixels(28)};
-}
-
-QSize InvariantLights::minimumSizeHint() const {
-    const auto seen = std::count_if(lights_.begin(), lights_.end(),
-                                    [this](const auto* light) { return isSeen(*light); });
-    return {look_.pixels(22) * static_cast<int>(seen), look_.pixels(28)};
-}
-
-void InvariantLights::resizeEvent(QResizeEvent*) { layOut(); }
-
-void InvariantLights::layOut() {
-    const bool wordy = sizeHint().width() <= width();
-    int total = 0;
-    int broken = 0;
+void InvariantLights::showLights() {
+    const Mode mode = session_.lesson().view().hidesInvariants ? Mode::hidden : mode_;
+    int violated = 0;
     for (InvariantLight* light : lights_) {
-        light->setVisible(isSeen(*light));
-        light->setWordy(wordy);
-        if (!isSeen(*light)) continue;
-        total += light->sizeHint().width();
-        if (light->isBroken()) ++broken;
+        light->setVisible(mode == Mode::violations && light->isBroken());
+        if (light->isBroken()) ++violated;
     }
-    // Without their words one sentence says it for all.
-    summary_ = wordy || onlyBroken_ || !shown_ || lights_.empty() ? QString()
-               : broken == 0 ? wordsOfClaims(session_.timeline())
-                             : tr("%n broken", nullptr, broken);
-    const int words = QFontMetrics(look_.words(12, QFont::Medium)).horizontalAdvance(summary_);
-    if (total + words + look_.pixels(12) > width()) summary_.clear();
-    if (!summary_.isEmpty()) total += words + look_.pixels(8);
-    int left = std::max(0, (width() - total) / 2);
-    for (InvariantLight* light : lights_) {
-        if (!isSeen(*light)) continue;
-        const QSize size = light->sizeHint();
-        light->setGeometry(left, (height() - size.height()) / 2, size.width(), size.height());
-        left += size.width();
-    }
-    summaryLeft_ = left + look_.pixels(8);
-    update();
+    const bool hasSummary = (mode == Mode::summary || mode == Mode::icon) && !lights_.empty();
+    summary_->setVisible(hasSummary);
+    if (!hasSummary) return;
+    const QString words = violated == 0   ? wordsOfClaims(session_.timeline())
+                          : violated == 1 ? tr("1 invariant violated")
+                                          : tr("%1 invariants violated").arg(violated);
+    summary_->setText(mode == Mode::summary ? u' ' + words : QString());
+    summary_->setAccessibleName(words);
+    // Setting an icon lays the header out again, which is too slow to do on every step.
+    if (showsViolation_ == (violated > 0)) return;
+    showsViolation_ = violated > 0;
+    applyLook();
 }
 
-void InvariantLights::paintEvent(QPaintEvent*) {
-    if (summary_.isEmpty()) return;
-    QPainter painter(this);
-    painter.setFont(look_.words(12, QFont::Medium));
-    painter.setPen(look_.color(Ink::muted));
-    painter.drawText(rect().adjusted(summaryLeft_, 0, 0, 0), Qt::AlignVCenter, summary_);
+void InvariantLights::applyLook() {
+    summary_->setIcon(!showsViolation_ ? iconFor(Sign::holds, look_, Ink::yes)
+                                       : iconFor(Sign::violated, look_, Ink::no));
+    summary_->setIconSize(QSize(look_.pixels(16), look_.pixels(16)));
+}
+
+void InvariantLights::fillMenu() {
+    QMenu* menu = summary_->menu();
+    menu->clear();
+    for (std::size_t i = 0; i < lights_.size(); ++i) {
+        InvariantLight* light = lights_[i];
+        QAction* entry = menu->addAction(withoutKey(light->accessibleName()));
+        entry->setToolTip(light->toolTip());
+        if (light->isBroken()) {
+            entry->setIcon(iconFor(Sign::violated, look_, Ink::no));
+            connect(entry, &QAction::triggered, light, &InvariantLight::clicked);
+        } else if (const char* reason = session_.timeline().whyNotMade(i)) {
+            entry->setText(withoutKey(tr("%1: does not apply here").arg(light->text())));
+            entry->setToolTip(
+                tr("Does not apply here, because %1.").arg(QString::fromUtf8(reason)));
+            entry->setEnabled(false);
+        } else {
+            entry->setIcon(iconFor(Sign::holds, look_, Ink::yes));
+        }
+    }
 }
 
 }  // namespace lockstep::window

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The window's head: where one is, whether the claims hold, and the ways out to wall and slide.
+// The window's header: where the user is, whether the invariants hold, and the main menu.
 #pragma once
 
 #include <QAbstractButton>
@@ -14,77 +14,60 @@
 
 namespace lockstep::window {
 
-// While no claim is broken: "All claims hold", or how many, if some are not made here.
+// While no invariant is violated: "All 6 invariants hold", or how many of them apply.
 QString wordsOfClaims(const Timeline& timeline);
 
-// A light for each invariant: green while its claim holds, red with the explanation and the step
-// once it is broken; a click goes there. Where the claim is not made it is grey and says why.
-// Without room for all words, the lights stand alone.
+// Names a violated invariant in a lesson. Clicking it goes to the violation.
 class InvariantLight final : public QAbstractButton {
     Q_OBJECT
 
 public:
-    InvariantLight(const Look& look, const InvariantSpec& claim, QWidget* parent);
+    InvariantLight(const Look& look, const InvariantSpec& invariant, QWidget* parent);
 
-    // Null what is not so: `whyNotMade` are the words after "because".
-    void setVerdict(const Break* found, const char* whyNotMade);
-    bool isBroken() const { return state_ == State::broken; }
-    bool isMade() const { return state_ != State::notMade; }
+    // Null while the invariant holds.
+    void setViolation(const Break* violation);
+    bool isBroken() const { return isBroken_; }
     Step brokenAt() const { return step_; }
-    void setWordy(bool wordy);
-    int wordyWidth() const;
-    QSize sizeHint() const override;
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
-private:
-    enum class State { holds, broken, notMade };
-
-    void say(State state, const QString& words, const QString& reason, const QString& tip);
-    drawing::Ink ink() const;
-    void paintSign(QPainter& painter, QPointF center, double size) const;
-
-    const Look& look_;
-    const InvariantSpec& claim_;
-    State state_ = State::holds;
-    bool wordy_ = true;
-    Step step_ = 0;
-};
-
-class InvariantLights final : public QWidget {
-    Q_OBJECT
-
-public:
-    InvariantLights(Session& session, const Look& look, QWidget* parent = nullptr);
-
-    const std::vector<InvariantLight*>& lights() const { return lights_; }
-    void setShown(bool shown);
-    // In a lesson a light is there once its promise is broken.
-    void setOnlyBroken(bool only);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 protected:
-    void resizeEvent(QResizeEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
+
+private:
+    const Look& look_;
+    const InvariantSpec& invariant_;
+    bool isBroken_ = false;
+    Step step_ = 0;
+};
+
+// The sandbox shows one summary button, whose menu lists every invariant. A lesson shows only the
+// invariants that are violated.
+class InvariantLights final : public QWidget {
+    Q_OBJECT
+
+public:
+    enum class Mode { hidden, violations, icon, summary };
+
+    InvariantLights(Session& session, const Look& look, QWidget* parent = nullptr);
+
+    const std::vector<InvariantLight*>& lights() const { return lights_; }
+    QPushButton* summaryButton() { return summary_; }
+    void setMode(Mode mode);
 
 private:
     void rebuild();
     void refresh();
-    void layOut();
-    bool isSeen(const InvariantLight& light) const {
-        if (session_.lesson().view().hidesInvariants) return false;
-        return shown_ && (!onlyBroken_ || light.isBroken());
-    }
+    void showLights();
+    void applyLook();
+    void fillMenu();
 
     Session& session_;
     const Look& look_;
-    bool shown_ = true;
-    bool onlyBroken_ = false;
+    Mode mode_ = Mode::hidden;
     std::vector<InvariantLight*> lights_;
-    QString summary_;
-    int summaryLeft_ = 0;
+    QPushButton* summary_;
+    bool showsViolation_ = false;
 };
 
 class HeaderBar final : public QWidget {
@@ -97,6 +80,8 @@ public:
     void setRunShown(bool shown);
     // In a lesson: where one is, and what is broken.
     void setPlain(bool plain);
+    // Shows this widget in the middle of the header while the sandbox is open.
+    void setStatus(QWidget* status);
     InvariantLights* lights() { return lights_; }
     QToolButton* menuButton() { return menu_; }
     QPushButton* presentButton() { return present_; }
@@ -118,6 +103,7 @@ private:
     bool runShown_ = true;
     QPushButton* home_;
     QLabel* crumbs_;
+    QWidget* status_;
     InvariantLights* lights_;
     QPushButton* present_;
     QPushButton* export_;

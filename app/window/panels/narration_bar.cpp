@@ -68,7 +68,7 @@ int NarrationBar::leastHeight() const {
     // A sentence and two lines of why, or the other way round.
     if (plain_) return look_.pixels(72) + look_.air(12);
     if (enlargement_ > 1) return look_.pixels(78 * enlargement_);
-    return look_.pixels(width() < look_.pixels(720) ? 76 : 60);
+    return look_.pixels(width() < look_.pixels(720) ? 60 : 45);
 }
 
 QSize NarrationBar::sizeHint() const { return {200, std::max(leastHeight(), minimumHeight())}; }
@@ -102,7 +102,7 @@ bool NarrationBar::isFixed() const { return plain_ || look_.height() == Look::He
 
 int NarrationBar::heightOf(const Lines& lines) const {
     const int bottom = narration_.why.empty() ? lines.what.bottom() : lines.why.bottom();
-    return bottom + 1 + look_.pixels(10);
+    return bottom + 1 + look_.pixels(isCompact() ? 1 : 10);
 }
 
 void NarrationBar::resizeEvent(QResizeEvent* event) {
@@ -126,8 +126,9 @@ NarrationBar::Lines NarrationBar::linesFor(int width) const {
         return QFontMetrics(font).boundingRect(room, Qt::TextWordWrap | Qt::AlignLeft, words);
     };
     constexpr int high = 10'000;
-    const int indent = look_.pixels(24) + look_.pixels(18 * enlargement_);
-    QRect words(indent, look_.pixels(4) + look_.air(6),
+    const int indent =
+        isCompact() ? look_.pixels(28) : look_.pixels(24) + look_.pixels(18 * enlargement_);
+    QRect words(indent, isCompact() ? look_.pixels(6) : look_.pixels(4) + look_.air(6),
                 std::max(40, width - indent - look_.pixels(24)), high);
     Lines lines;
     if (const QString more = moreText(); !more.isEmpty()) {
@@ -143,9 +144,25 @@ NarrationBar::Lines NarrationBar::linesFor(int width) const {
     lines.what.setBottom(std::min(lines.what.bottom(), last));
     lines.why = words;
     lines.why.setTop(lines.what.bottom() + 1 + look_.pixels(2 * enlargement_));
-    lines.why.setHeight(wrapped(smallFont(), lines.why, why()).height());
+    if (isCompact() && !isFixed()) startWhyOnFirstLine(lines);
+    lines.why.setHeight(wrapped(smallFont(), lines.why, why().mid(lines.startLength)).height());
     lines.why.setBottom(std::min(lines.why.bottom(), last));
     return lines;
+}
+
+// Keeps the sandbox's caption at two lines, so that the diagram keeps its size.
+void NarrationBar::startWhyOnFirstLine(Lines& lines) const {
+    const QFontMetrics large(largeFont());
+    const QFontMetrics small(smallFont());
+    const QString explanation = why();
+    if (small.horizontalAdvance(explanation) <= lines.why.width()) return;
+    lines.whyStart = lines.what.adjusted(large.horizontalAdvance(what()) + look_.pixels(8),
+                                         large.ascent() - small.ascent(), 0, 0);
+    for (qsizetype space = explanation.indexOf(u' '); space >= 0;
+         space = explanation.indexOf(u' ', space + 1)) {
+        if (small.horizontalAdvance(explanation.left(space)) > lines.whyStart.width()) break;
+        lines.startLength = space + 1;
+    }
 }
 
 // As many whole words as there is room for.
@@ -169,8 +186,11 @@ void NarrationBar::paintEvent(QPaintEvent*) {
     const int barHeight = height() - look_.pixels(26);
     painter.setPen(Qt::NoPen);
     painter.setBrush(look_.color(ink_));
-    painter.drawRoundedRect(QRectF(look_.pixels(24), look_.pixels(13), look_.pixels(5), barHeight),
-                            2.5, 2.5);
+    const QRect bar =
+        isCompact()
+            ? QRect(look_.pixels(16), look_.pixels(8), look_.pixels(4), height() - look_.pixels(11))
+            : QRect(look_.pixels(24), look_.pixels(13), look_.pixels(5), barHeight);
+    painter.drawRoundedRect(bar, 2.5, 2.5);
 
     constexpr auto flags = Qt::TextWordWrap | Qt::AlignLeft | Qt::AlignTop;
     painter.setFont(largeFont());
@@ -179,7 +199,9 @@ void NarrationBar::paintEvent(QPaintEvent*) {
     painter.setFont(smallFont());
     painter.setPen(look_.color(Ink::muted));
     if (lines_.why.height() >= QFontMetrics(smallFont()).height())
-        painter.drawText(lines_.why, flags, cutTo(lines_.why, smallFont(), why()));
+        painter.drawText(lines_.why, flags,
+                         cutTo(lines_.why, smallFont(), why().mid(lines_.startLength)));
+    painter.drawText(lines_.whyStart, Qt::AlignLeft | Qt::AlignTop, why().left(lines_.startLength));
     if (lines_.more.isEmpty()) return;
     painter.setPen(look_.color(Ink::accent));
     painter.drawText(lines_.more, Qt::AlignRight | Qt::AlignTop, moreText());

@@ -44,8 +44,13 @@ private:
         QRect what;
         QRect why;
         QRect more;
+        // A long explanation starts beside the first sentence, with this many characters.
+        QRect whyStart;
+        qsizetype startLength = 0;
     };
     Lines linesFor(int width) const;
+    bool isCompact() const { return !plain_ && enlargement_ == 1; }
+    void startWhyOnFirstLine(Lines& lines) const;
     int heightOf(const Lines& lines) const;
     QString moreText() const;
     bool isFixed() const;

@@ -22,14 +22,11 @@ StatusLine::StatusLine(Session& session, const Look& look, QWidget* parent)
       text_(new QLabel(this)),
       way_(new QPushButton(this)),
       branch_(new QToolButton(this)),
-      speed_(new QLabel(this)),
       lesson_(new QPushButton(tr("Back to the lesson"), this)) {
     setRole(text_, "small");
     text_->setAccessibleName(tr("Where you are"));
     text_->setMinimumWidth(10);
     text_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
-    setRole(speed_, "small");
-    speed_->setAccessibleName(tr("Slow motion"));
     setRole(way_, "link");
     branch_->setPopupMode(QToolButton::InstantPopup);
     setRole(branch_, "link");
@@ -37,12 +34,11 @@ StatusLine::StatusLine(Session& session, const Look& look, QWidget* parent)
     branch_->setToolTip(tr("The branches of this run  B"));
     branch_->setMenu(new QMenu(branch_));
     connect(branch_->menu(), &QMenu::aboutToShow, this, &StatusLine::fillBranches);
-    auto* layout = new QHBoxLayout(this);
+    auto* layout = rowIn(this, {12, 0, 0, 0}, 4);
     layout->addWidget(text_);
     layout->addWidget(way_);
     layout->addStretch(1);
     layout->addWidget(branch_);
-    layout->addWidget(speed_);
     layout->addWidget(lesson_);
     setRole(lesson_, "quiet");
     lesson_->setToolTip(tr("The lesson alone, at the same place  O"));
@@ -56,25 +52,17 @@ StatusLine::StatusLine(Session& session, const Look& look, QWidget* parent)
         if (go) go();
     });
     connect(&session_, &Session::moved, this, [this] {
-        passing_.stop();
+        // While the run plays, a message stays long enough to be read.
+        if (!session_.playback().isPlaying()) passing_.stop();
         refresh();
     });
     connect(&session_, &Session::historyChanged, this, &StatusLine::refresh);
     connect(&session_, &Session::lessonChanged, this, &StatusLine::refresh);
     connect(&session_, &Session::told, this, &StatusLine::say);
-    connect(&session_, &Session::playbackChanged, this, &StatusLine::showSpeed);
-    connect(&session_, &Session::timeShown, this, &StatusLine::showSpeed);
-    connect(&session_, &Session::runChanged, this, &StatusLine::showSpeed);
-    connect(&look_, &Look::changed, this, &StatusLine::applyLook);
-    applyLook();
+    connect(&session_, &Session::playbackChanged, this, &StatusLine::refresh);
+    connect(&session_, &Session::runChanged, &passing_, &QTimer::stop);
+    connect(&look_, &Look::changed, this, [this] { write(words_); });
     refresh();
-    showSpeed();
-}
-
-void StatusLine::applyLook() {
-    setFixedHeight(look_.pixels(28) + look_.air(8));
-    write(words_);
-    layout()->setContentsMargins(look_.pixels(24), 0, look_.pixels(24), 0);
 }
 
 void StatusLine::say(const QString& sentence) {
@@ -95,12 +83,15 @@ void StatusLine::refresh() {
     const bool inLesson = session_.lesson().isOnPage();
     lesson_->setVisible(inLesson);
     if (passing_.isActive()) return;
+    // A scenario's script is recorded ahead of the user, who has not stepped back to get here.
+    const bool isInPast = !session_.timeline().atTip() && !session_.playback().isPlaying() &&
+                          !session_.sandbox().isUnchangedScenario(session_.timeline());
     QString text;
     if (session_.lesson().hasLeft()) {
         text = tr("You have left the lesson.");
         offer(tr("Return"), [this] { session_.lesson().returnToPage(); });
-    } else if (!session_.timeline().atTip() && !inLesson) {
-        text = tr("You are in the past: acting here opens a branch.");
+    } else if (isInPast && !inLesson) {
+        text = tr("You are in the past. Acting here starts a branch.");
         offer(tr("To the end"), [this] { session_.run().goToTip(); });
     } else if (session_.timeline().branches().size() > 1) {
         const auto branches = session_.timeline().branches();
@@ -117,16 +108,25 @@ void StatusLine::refresh() {
 // What has no room ends in dots, and the tooltip has all of it.
 void StatusLine::write(const QString& sentence) {
     words_ = sentence;
-    // Where there is hardly any room, it is there while it has something to say.
-    setVisible(look_.height() != Look::Height::lowest || !sentence.isEmpty());
     text_->setToolTip(sentence);
     const QMargins margins = layout()->contentsMargins();
-    int room = width() - margins.left() - margins.right() - speed_->sizeHint().width() -
-               3 * layout()->spacing();
+    int room = width() - margins.left() - margins.right() - layout()->spacing();
     for (const QWidget* beside : std::initializer_list<const QWidget*>{way_, branch_, lesson_}) {
         if (!beside->isHidden()) room -= beside->sizeHint().width() + layout()->spacing();
     }
-    text_->setText(text_->fontMetrics().elidedText(sentence, Qt::ElideRight, std::max(80, room)));
+    // The header has room for two lines.
+    const QFontMetrics metrics = text_->fontMetrics();
+    QString shown;
+    room = std::max(80, room);
+    if (metrics.horizontalAdvance(sentence) > room && height() >= 2 * metrics.height()) {
+        const qsizetype fitting = metrics.elidedText(sentence, Qt::ElideRight, room).size() - 1;
+        const qsizetype space = std::max(sentence.lastIndexOf(u' ', fitting), qsizetype{0});
+        shown = sentence.left(space) + u'\n' +
+                metrics.elidedText(sentence.mid(space).trimmed(), Qt::ElideRight, room);
+    } else {
+        shown = metrics.elidedText(sentence, Qt::ElideRight, room);
+    }
+    text_->setText(shown);
 }
 
 void StatusLine::resizeEvent(QResizeEvent* event) {
@@ -168,17 +168,6 @@ void StatusLine::fillBranches() {
 void StatusLine::openBranches() {
     if (branch_->isVisible()) return branch_->showMenu();
     say(tr("This run has one branch: act in the past to open another."));
-}
-
-void StatusLine::showSpeed() {
-    const session::Playback& playback = session_.playback();
-    // Without messages in flight nobody has to know how much slower they fly.
-    const bool tells = session_.hasRun() && session_.topic().network;
-    QString words =
-        tells ? QString::fromStdString(session::speedMeaning(playback.speed())) : QString();
-    // A glide is faster than that, and says so.
-    if (playback.isGliding()) words = tr("nothing happens: skipping to the next event");
-    if (speed_->text() != words) speed_->setText(words);
 }
 
 }  // namespace lockstep::window

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Says where the run stands: at the end, in the past, out of the lesson; and how slow the slow
-// motion is. A sentence in passing takes its place for a few seconds.
+// The header's status text, which says when the user is in the past, on a branch or away from the
+// lesson. A message replaces it for a few seconds.
 #pragma once
 
 #include <QLabel>
@@ -38,8 +38,6 @@ private:
     void write(const QString& sentence);
     void showBranch();
     void fillBranches();
-    void showSpeed();
-    void applyLook();
     void offer(const QString& words, std::function<void()> way);
 
     Session& session_;
@@ -48,7 +46,6 @@ private:
     QLabel* text_;
     QPushButton* way_;
     QToolButton* branch_;
-    QLabel* speed_;
     QPushButton* lesson_;
     QTimer passing_;
     std::function<void()> goWay_;

@@ -34,12 +34,11 @@ TimelineStrip::TimelineStrip(Session& session, const Look& look,
     setAccessibleDescription(
         tr("The steps of the run. Left and Right step, Home and End go to "
            "its start and end."));
-    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
     connect(&session_, &Session::historyChanged, this, &TimelineStrip::readHistory);
     connect(&session_, &Session::moved, this, &TimelineStrip::follow);
     connect(&session_, &Session::timeShown, this, [this] { update(); });
     connect(&look_, &Look::changed, this, [this] {
-        setMaximumHeight(look_.height() == Look::Height::lowest ? 0 : look_.pixels(46));
         updateGeometry();
         update();
     });
@@ -48,7 +47,7 @@ TimelineStrip::TimelineStrip(Session& session, const Look& look,
     readHistory();
 }
 
-QSize TimelineStrip::sizeHint() const { return {200, look_.pixels(46)}; }
+QSize TimelineStrip::sizeHint() const { return {look_.pixels(180), look_.pixels(42)}; }
 
 void TimelineStrip::readHistory() {
     if (!session_.hasRun()) return;
@@ -99,15 +98,15 @@ void TimelineStrip::follow() {
 }
 
 QRectF TimelineStrip::barRect() const {
-    const double left = look_.pixels(24);
-    return {left, static_cast<double>(look_.pixels(19)), width() - 2 * left,
+    const double left = look_.pixels(12);
+    return {left, static_cast<double>(look_.pixels(17)), width() - 2 * left,
             static_cast<double>(look_.pixels(9))};
 }
 
 QRectF TimelineStrip::laneRect(std::size_t lane) const {
     const Lane& one = lanes_[lane];
     const double top =
-        barRect().bottom() + look_.pixels(4) + static_cast<double>(lane) * look_.pixels(5);
+        barRect().bottom() + look_.pixels(3) + static_cast<double>(lane) * look_.pixels(5);
     return {placeOf(one.from), top, std::max(6.0, placeOf(one.to) - placeOf(one.from)),
             static_cast<double>(look_.pixels(3))};
 }
@@ -196,7 +195,7 @@ void TimelineStrip::paintEras(QPainter& painter, const QRectF& bar) {
         const double left = std::min(from, bar.right() - room);
         if (left < labelsEnd) continue;  // no room: the next one that has some is written
         painter.setPen(look_.era(eras_[i].era));
-        painter.drawText(QPointF(left, bar.top() - look_.pixels(6)), label);
+        painter.drawText(QPointF(left, bar.top() - look_.pixels(5)), label);
         labelsEnd = left + room + look_.pixels(8);
     }
 }

@@ -17,7 +17,7 @@ constexpr int sliderSteps = 200;
 
 }  // namespace
 
-TransportBar::TransportBar(Session& session, const Look& look, QWidget* parent)
+TransportBar::TransportBar(Session& session, const Look& look, QWidget* timeline, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
@@ -29,7 +29,7 @@ TransportBar::TransportBar(Session& session, const Look& look, QWidget* parent)
       speed_(new QSlider(Qt::Horizontal, this)),
       speedText_(new QLabel(this)),
       place_(new QLabel(this)) {
-    build();
+    build(timeline);
     connect(previous_, &QToolButton::clicked, this, [this] { session_.run().previousMilestone(); });
     connect(back_, &QPushButton::clicked, this, [this] { session_.run().back(); });
     connect(play_, &QPushButton::clicked, this, [this] { session_.playback().toggle(); });
@@ -48,7 +48,7 @@ TransportBar::TransportBar(Session& session, const Look& look, QWidget* parent)
     showPlace();
 }
 
-void TransportBar::build() {
+void TransportBar::build(QWidget* timeline) {
     previous_->setToolTip(tr("Previous milestone  ["));
     next_->setToolTip(tr("Next milestone  ]"));
     previous_->setAccessibleName(tr("Previous milestone"));
@@ -66,19 +66,20 @@ void TransportBar::build() {
     speed_->setPageStep(20);
     speed_->setAccessibleName(tr("Speed"));
     speed_->setToolTip(tr("Speed, from 1/1000 to 10  − and +"));
-    setRole(speedText_, "body");
-    setRole(place_, "body");
+    setRole(speedText_, "muted");
+    setRole(place_, "muted");
     place_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
 
     auto* layout = new QHBoxLayout(this);
     for (QWidget* widget : std::initializer_list<QWidget*>{previous_, back_, play_, step_, next_}) {
         layout->addWidget(widget);
     }
-    layout->addSpacing(2);
+    layout->addWidget(timeline, 1);
+    layout->addWidget(place_);
+    layout->addSpacing(6);
     layout->addWidget(speed_);
     layout->addWidget(speedText_);
-    layout->addStretch(1);
-    layout->addWidget(place_);
+    setTabOrder(next_, timeline);
 }
 
 void TransportBar::addSwitch(QAction* action, const QString& words) {
@@ -90,7 +91,8 @@ void TransportBar::addSwitch(QAction* action, const QString& words) {
     connect(switch_, &QToolButton::clicked, action, &QAction::trigger);
     connect(action, &QAction::toggled, switch_, &QToolButton::setChecked);
     switchWords_ = words;
-    static_cast<QHBoxLayout*>(layout())->insertWidget(layout()->indexOf(next_) + 1, switch_);
+    layout()->addWidget(switch_);
+    setTabOrder(speed_, switch_);
     fit();
 }
 
@@ -118,12 +120,13 @@ void TransportBar::fit() {
 
 void TransportBar::layOut() {
     auto* row = static_cast<QHBoxLayout*>(layout());
-    const int side = look_.pixels(compact_ ? 12 : 24);
-    row->setContentsMargins(side, look_.air(4), side, look_.air(12));
-    row->setSpacing(look_.pixels(compact_ ? 4 : snug_ ? 6 : 8));
-    back_->setText(compact_ ? tr("‹") : tr("‹ Step"));
+    const int side = look_.pixels(compact_ ? 12 : 16);
+    row->setContentsMargins(side, 0, side, 0);
+    setMinimumHeight(look_.pixels(36) + look_.air(6));
+    row->setSpacing(look_.pixels(compact_ ? 4 : 6));
+    back_->setText(compact_ ? tr("‹") : tr("‹ Back"));
     step_->setText(compact_ ? tr("›") : tr("Step ›"));
-    play_->setMinimumWidth(compact_ ? 0 : look_.pixels(snug_ ? 78 : 88));
+    play_->setMinimumWidth(compact_ ? 0 : look_.pixels(84));
     for (QPushButton* button : {back_, play_, step_}) {
         button->setMaximumWidth(compact_ ? look_.pixels(46) : 16777215);
     }
@@ -136,15 +139,15 @@ void TransportBar::layOut() {
     next_->setIcon(iconFor(Sign::toNext, look_, drawing::Ink::text));
     if (switch_) switch_->setText(compact_ || snug_ ? u"?"_s : switchWords_);
     showPlayback();
-    // How slow it is stands above the picture as well; the keys are + and -.
+    // The keys + and - also change the speed.
     speed_->setVisible(!tight_);
     speedText_->setVisible(!tight_);
-    speed_->setFixedWidth(look_.pixels(compact_ || snug_ ? 46 : 76));
-    speedText_->setFixedWidth(look_.pixels(46));
+    speed_->setFixedWidth(look_.pixels(compact_ || snug_ ? 46 : 60));
+    speedText_->setFixedWidth(look_.pixels(50));
     // Room for all numbers from the start, so that nothing beside them ever moves.
-    const QString longest = tight_     ? tr("99999.9 ms")
-                            : compact_ ? tr("99999 · 99999.9 ms")
-                                       : tr("step 99999 · 99999.9 ms");
+    const QString longest = tight_     ? tr("9999.9 ms")
+                            : compact_ ? tr("99999 · 9999.9 ms")
+                                       : tr("Step 99999 · 9999.9 ms");
     place_->setFixedWidth(QFontMetrics(look_.words(13)).horizontalAdvance(longest) +
                           look_.pixels(4));
     updateGeometry();
@@ -159,8 +162,10 @@ void TransportBar::showPlayback() {
     const QSignalBlocker quiet(speed_);
     speed_->setValue(
         static_cast<int>(std::lround(session::speedToPlace(playback.speed()) * sliderSteps)));
-    speedText_->setText(QString::fromStdString(session::speedText(playback.speed())));
-    speedText_->setToolTip(QString::fromStdString(session::speedMeaning(playback.speed())));
+    speedText_->setText(QString::fromStdString(session::speedText(playback.speed())) + u'×');
+    speedText_->setToolTip(
+        tr("%1. Long idle periods play faster.")
+            .arg(QString::fromStdString(session::speedMeaning(playback.speed()))));
 }
 
 void TransportBar::showPlace() {
@@ -168,7 +173,7 @@ void TransportBar::showPlace() {
     const Timeline& timeline = session_.timeline();
     // Tenths of a millisecond are enough while it moves.
     const double shown = static_cast<double>(session_.run().shownTime().count()) / 1000;
-    const QString words = tight_ ? tr("%1\n%2") : compact_ ? tr("%1 · %2") : tr("step %1 · %2");
+    const QString words = tight_ ? tr("%1\n%2") : compact_ ? tr("%1 · %2") : tr("Step %1 · %2");
     const QString time = shown < 10'000 ? tr("%1 ms").arg(shown, 0, 'f', 1)
                                         : tr("%1 s").arg(shown / 1000, 0, 'f', 3);
     place_->setText(words.arg(timeline.step()).arg(time));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Step, step back, milestones, play and its speed; where one is, on the right.
+// The sandbox's playback row: step and play buttons, the timeline, the position and the speed.
 #pragma once
 
 #include <QLabel>
@@ -17,7 +17,7 @@ class TransportBar final : public QWidget {
     Q_OBJECT
 
 public:
-    TransportBar(Session& session, const Look& look, QWidget* parent = nullptr);
+    TransportBar(Session& session, const Look& look, QWidget* timeline, QWidget* parent);
 
     // A switch of the window's, with what it says where there is room.
     void addSwitch(QAction* action, const QString& words);
@@ -32,7 +32,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void build();
+    void build(QWidget* timeline);
     void fit();
     void layOut();
     void showPlace();

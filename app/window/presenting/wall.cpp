@@ -15,7 +15,7 @@
 #include "window/action_menus.h"
 #include "window/next/asker.h"
 #include "window/next/card.h"
-#include "window/panels/action_bar.h"
+#include "window/panels/action_line.h"
 #include "window/panels/charts_panel.h"
 #include "window/panels/space_time_view.h"
 #include "window/presenting/wall_commands.h"

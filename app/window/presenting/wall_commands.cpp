@@ -7,7 +7,7 @@
 #include "window/action_menus.h"
 #include "window/dialogs/help_pages.h"
 #include "window/next/asker.h"
-#include "window/panels/action_bar.h"
+#include "window/panels/action_line.h"
 #include "window/panels/code_panel.h"
 #include "window/presenting/wall.h"
 #include "window/presenting/wall_cover.h"

@@ -236,7 +236,7 @@ void RunKeeper::keep() {
     if (opening_.isCatchingUp()) {
         run = coming_;
         recording = [text = run.recording] { return text.toStdString(); };
-    } else if (session_.lesson().isOwnWork()) {
+    } else if (session_.isOwnWork()) {
         run = describe(session_.timeline(), session_.run().file());
         recording = script::snapshotSession(session_.timeline());
         earlier = autosave_.forget(session_.run().sharedTimeline());

@@ -14,14 +14,20 @@ class ChoiceBox final : public QComboBox {
 public:
     ChoiceBox(const Look& look, QWidget* parent) : QComboBox(parent), look_(look) {}
 
+    // Adds an item whose description appears below its name in the list.
+    void addChoice(const QString& name, const QString& description);
+
     // May be narrower than its longest choice, which its list shows whole.
     QSize minimumSizeHint() const override;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+    void showPopup() override;
+    void wheelEvent(QWheelEvent* event) override;
 
 private:
     const Look& look_;
+    bool hasDescriptions_ = false;
 };
 
 }  // namespace lockstep::window

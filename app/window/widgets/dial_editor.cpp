@@ -5,8 +5,10 @@
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QPushButton>
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "window/widgets/choice_box.h"
 #include "window/widgets/plain_text.h"
@@ -68,6 +70,18 @@ QAccessibleInterface* makeAccessible(const QString&, QObject* object) {
     return slider ? new AccessibleRange(slider) : nullptr;
 }
 
+// Passes the wheel on to the surrounding panel, so that scrolling does not change a value.
+class WheelGuard final : public QObject {
+public:
+    using QObject::QObject;
+
+    bool eventFilter(QObject*, QEvent* event) override {
+        if (event->type() != QEvent::Wheel) return false;
+        event->ignore();
+        return true;
+    }
+};
+
 // Nobody drags to ten minutes: what is beyond is typed.
 double farthestOf(const DialInfo& dial) {
     const double most = static_cast<double>(dial.most.low);
@@ -78,16 +92,59 @@ double farthestOf(const DialInfo& dial) {
 }  // namespace
 
 QString dialTitle(const std::string& name) {
-    QString title = QString::fromStdString(name).replace(u'-', u' ');
-    if (!title.isEmpty()) title[0] = title[0].toUpper();
-    return title;
+    return QString::fromStdString(session::labelFromName(name));
+}
+
+QWidget* makeStepper(const Look& look, QSpinBox* field, QWidget* parent) {
+    auto* stepper = new QWidget(parent);
+    field->setKeyboardTracking(false);
+    field->setButtonSymbols(QAbstractSpinBox::NoButtons);
+    field->setAlignment(Qt::AlignCenter);
+    field->setFocusPolicy(Qt::StrongFocus);
+    field->installEventFilter(new WheelGuard(field));
+    auto* row = rowIn(stepper, {}, 2);
+    const auto addButton = [&](const QString& sign, const QString& name, auto slot) {
+        auto* button = new QPushButton(sign, stepper);
+        setRole(button, "step");
+        button->setAccessibleName(name.arg(field->accessibleName()));
+        // The arrow keys do the same in the field.
+        button->setFocusPolicy(Qt::NoFocus);
+        QObject::connect(button, &QPushButton::clicked, field, slot);
+        row->addWidget(button);
+    };
+    addButton(u"−"_s, DialEditor::tr("Decrease: %1"), &QSpinBox::stepDown);
+    row->addWidget(field);
+    addButton(u"+"_s, DialEditor::tr("Increase: %1"), &QSpinBox::stepUp);
+    const auto applyLook = [field, &look] { field->setFixedWidth(look.pixels(48)); };
+    QObject::connect(&look, &Look::changed, field, applyLook);
+    applyLook();
+    return stepper;
 }
 
 DialEditor::DialEditor(const Look& look, const DialInfo& dial, QWidget* parent)
-    : QWidget(parent), look_(look), dial_(dial) {
-    const QString summary = QString::fromStdString(dial_.summary);
-    setToolTip(tr("%1\nUsually %2.").arg(summary, QString::fromStdString(dial_.defaultText)));
+    : QWidget(parent), look_(look), dial_(dial), labels_(session::describeSetting(dial, nullptr)) {
+    build();
+}
+
+DialEditor::DialEditor(const Look& look, const DialInfo& dial, session::SettingText text,
+                       QWidget* parent)
+    : QWidget(parent), look_(look), dial_(dial), labels_(std::move(text)), isRow_(true) {
+    build();
+}
+
+void DialEditor::build() {
+    QString usual = QString::fromStdString(dial_.defaultText);
+    for (std::size_t i = 0; i < dial_.choices.size(); ++i)
+        if (dial_.choices[i] == dial_.defaultText)
+            usual = QString::fromStdString(labels_.choices[i].label);
+    QString tip = tr("%1\nDefault: %2").arg(QString::fromStdString(labels_.tooltip), usual);
+    if (dial_.headOnly) tip += tr("\nChanging this setting restarts the run.");
+    setToolTip(tip);
     columnIn(this);
+    constexpr std::int64_t largestStepped = 20;
+    const bool isSmallCount =
+        dial_.kind == DialKind::number && dial_.unset.empty() && dial_.most.low <= largestStepped;
+    if (isRow_ && isSmallCount) return buildStepper();
     switch (dial_.kind) {
         case DialKind::choice: buildChoice(); break;
         case DialKind::amount:
@@ -100,65 +157,90 @@ DialEditor::DialEditor(const Look& look, const DialInfo& dial, QWidget* parent)
     }
 }
 
+QLabel* DialEditor::makeNameLabel() {
+    auto* label = new QLabel(QString::fromStdString(labels_.label), this);
+    label->setWordWrap(true);
+    if (!isRow_) label->setMinimumWidth(20);
+    return label;
+}
+
+void DialEditor::buildStepper() {
+    QLabel* label = makeNameLabel();
+    stepper_ = new QSpinBox(this);
+    stepper_->setAccessibleName(label->text());
+    stepper_->setRange(static_cast<int>(dial_.least.low), static_cast<int>(dial_.most.low));
+    auto* row = rowIn(nullptr, {}, 6);
+    row->addWidget(label, 1);
+    row->addWidget(makeStepper(look_, stepper_, this));
+    static_cast<QVBoxLayout*>(layout())->addLayout(row);
+    connect(stepper_, &QSpinBox::valueChanged, this, [this](int value) { ask({value, value}); });
+}
+
 void DialEditor::buildChoice() {
     const bool isSwitch = dial_.choices == std::vector<std::string>{"off", "on"};
     if (isSwitch) {
-        toggle_ = new ToggleSwitch(look_, dialTitle(dial_.name), false, this);
+        toggle_ = new ToggleSwitch(look_, QString::fromStdString(labels_.label), false, this);
         layout()->addWidget(toggle_);
         connect(toggle_, &ToggleSwitch::clicked, this, [this](bool on) { ask({on, on}); });
         return;
     }
-    auto* label = new QLabel(dialTitle(dial_.name), this);
-    label->setMinimumWidth(20);
-    label->setWordWrap(true);
+    QLabel* label = makeNameLabel();
     choice_ = new ChoiceBox(look_, this);
     choice_->setAccessibleName(label->text());
     std::size_t longest = 0;
-    for (const std::string& choice : dial_.choices) {
-        choice_->addItem(QString::fromStdString(choice));
-        longest = std::max(longest, choice.size());
+    for (const session::SettingText::Choice& choice : labels_.choices) {
+        choice_->addChoice(QString::fromStdString(choice.label),
+                           QString::fromStdString(choice.description));
+        longest = std::max(longest, choice.label.size());
     }
-    // Long names have no room beside the dial's own.
-    constexpr std::size_t longName = 16;
-    auto* row =
-        new QBoxLayout(longest > longName ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    // A list with long names goes below its label.
+    constexpr std::size_t charactersPerRow = 34;
+    const bool fitsOneRow = longest + labels_.label.size() <= charactersPerRow;
+    auto* row = new QBoxLayout(fitsOneRow ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    row->setSpacing(4);
     row->addWidget(label, 1);
     row->addWidget(choice_);
     static_cast<QVBoxLayout*>(layout())->addLayout(row);
     connect(choice_, &QComboBox::activated, this, [this](int index) { ask({index, index}); });
 }
 
-void DialEditor::buildText() {
-    auto* row = new QHBoxLayout;
-    auto* label = new QLabel(dialTitle(dial_.name), this);
+QHBoxLayout* DialEditor::buildText() {
+    auto* row = rowIn(nullptr, {}, isRow_ ? 4 : -1);
+    QLabel* label = makeNameLabel();
     text_ = new QLineEdit(this);
     text_->setAccessibleName(label->text());
     text_->setAlignment(Qt::AlignRight);
-    text_->setFont(look_.code(12));
-    label->setMinimumWidth(20);
-    label->setWordWrap(true);
     row->addWidget(label, 1);
     row->addWidget(text_);
     static_cast<QVBoxLayout*>(layout())->addLayout(row);
     connect(text_, &QLineEdit::editingFinished, this, &DialEditor::typed);
-    // Wide enough for what usually stands there, and for what does now.
+    // The field is wide enough for both the default and the current value.
     const auto fit = [this] {
         const QFontMetrics metrics(look_.words(13));
         const int words =
             std::max(metrics.horizontalAdvance(QString::fromStdString(dial_.defaultText)),
                      metrics.horizontalAdvance(text_->text()));
-        text_->setFixedWidth(std::max(look_.pixels(104), words + look_.pixels(22)));
+        const int needed = std::max(look_.pixels(isRow_ ? 72 : 104), words + look_.pixels(24));
+        text_->setFixedWidth(isRow_ ? std::min(needed, look_.pixels(160)) : needed);
     };
     connect(&look_, &Look::changed, this, fit);
     connect(text_, &QLineEdit::textChanged, this, fit);
     fit();
+    return row;
 }
 
 void DialEditor::buildSlider() {
-    buildText();
+    QHBoxLayout* row = buildText();
     slider_ = new RangeSlider(look_, dial_, this);
     slider_->setAccessibleName(text_->accessibleName());
-    layout()->addWidget(slider_);
+    if (isRow_) {
+        const auto applyLook = [this] { slider_->setFixedWidth(look_.pixels(72)); };
+        connect(&look_, &Look::changed, this, applyLook);
+        applyLook();
+        row->insertWidget(1, slider_);
+    } else {
+        layout()->addWidget(slider_);
+    }
     connect(slider_, &RangeSlider::moved, this,
             [this](DialValue value) { text_->setText(QString::fromStdString(written(value))); });
     connect(slider_, &RangeSlider::chosen, this, &DialEditor::ask);
@@ -182,6 +264,7 @@ void DialEditor::show(DialValue value, const Setup& setup) {
         text_->setText(QString::fromStdString(written(value)));
     }
     if (slider_ && value.isSet()) slider_->setValue(value);
+    if (stepper_ && stepper_->value() != value.low) stepper_->setValue(static_cast<int>(value.low));
     if (choice_) choice_->setCurrentIndex(static_cast<int>(value.low));
     if (toggle_) toggle_->setChecked(value.low != 0);
 }
@@ -202,13 +285,15 @@ void DialEditor::typed() {
 }
 
 void DialEditor::type(const QString& text) {
+    if (stepper_) return stepper_->setValue(text.toInt());
     text_->setText(text);
     text_->setModified(true);
     typed();
 }
 
 void DialEditor::ask(DialValue value) {
-    if (value != value_) Q_EMIT turned(value);
+    const bool isSame = stepper_ ? value.low == value_.low : value == value_;
+    if (!isSame) Q_EMIT turned(value);
 }
 
 RangeSlider::RangeSlider(const Look& look, const DialInfo& dial, QWidget* parent)

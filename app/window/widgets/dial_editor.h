@@ -3,16 +3,20 @@
 #pragma once
 
 #include <QComboBox>
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
+#include <QSpinBox>
 #include <QWidget>
 #include <cstdint>
 
 #include "kernel/dial.h"
+#include "session/sandbox_settings.h"
 #include "window/look.h"
 
 namespace lockstep::window {
 
+class ChoiceBox;
 class ToggleSwitch;
 
 // A slider with one handle or two, on a scale that is finer near the small values.
@@ -58,12 +62,17 @@ private:
 // "Election timeout" of "election-timeout".
 QString dialTitle(const std::string& name);
 
+// Puts a number field between a minus and a plus button. Returns the widget that holds all three.
+QWidget* makeStepper(const Look& look, QSpinBox* field, QWidget* parent);
+
 class DialEditor final : public QWidget {
     Q_OBJECT
 
 public:
     // The dial's description must outlive the editor.
     DialEditor(const Look& look, const DialInfo& dial, QWidget* parent = nullptr);
+    // The sandbox's version, which has the given text and takes a single row.
+    DialEditor(const Look& look, const DialInfo& dial, session::SettingText text, QWidget* parent);
 
     const DialInfo& dial() const { return dial_; }
     // As narrow as its name and its field allow, for a row of tools.
@@ -79,8 +88,11 @@ Q_SIGNALS:
     void faulty(const QString& why);
 
 private:
+    void build();
+    QLabel* makeNameLabel();
+    void buildStepper();
     void buildChoice();
-    void buildText();
+    QHBoxLayout* buildText();
     void buildSlider();
     std::string written(DialValue value) const;
     void typed();
@@ -88,11 +100,14 @@ private:
 
     const Look& look_;
     const DialInfo& dial_;
+    session::SettingText labels_;
+    bool isRow_ = false;
     DialValue value_;
     const Setup* setup_ = nullptr;
     QLineEdit* text_ = nullptr;
     RangeSlider* slider_ = nullptr;
-    QComboBox* choice_ = nullptr;
+    QSpinBox* stepper_ = nullptr;
+    ChoiceBox* choice_ = nullptr;
     ToggleSwitch* toggle_ = nullptr;
 };
 

@@ -3,7 +3,9 @@
 
 #include <QPainter>
 #include <algorithm>
+#include <utility>
 
+#include "theme/figure_painter.h"
 #include "window/widgets/button_frame.h"
 
 namespace lockstep::window {
@@ -31,14 +33,15 @@ QSize EntryButton::sizeHint() const {
 QSize EntryButton::minimumSizeHint() const { return {look_.pixels(120), look_.pixels(60)}; }
 
 int EntryButton::heightForWidth(int width) const {
-    return titleHeight(width) + lineHeight(width) + look_.pixels(28);
+    return emblemHeight() + titleHeight(width) + lineHeight(width) + look_.pixels(28);
 }
 
 void EntryButton::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     paintButtonFrame(painter, *this, look_);
     const int side = look_.pixels(14);
-    QRect room = rect().adjusted(side, look_.pixels(11), -side, 0);
+    QRect room = rect().adjusted(side, look_.pixels(11) + emblemHeight(), -side, 0);
+    if (hasEmblem()) paintEmblem(painter);
     painter.setFont(look_.words(13.5, QFont::DemiBold));
     painter.setPen(look_.color(Ink::text));
     painter.drawText(room, Qt::TextWordWrap | Qt::AlignTop, title_);
@@ -46,6 +49,27 @@ void EntryButton::paintEvent(QPaintEvent*) {
     painter.setFont(look_.words(12));
     painter.setPen(look_.color(Ink::muted));
     painter.drawText(room, Qt::TextWordWrap | Qt::AlignTop, line_);
+}
+
+void EntryButton::setEmblem(drawing::Mark emblem) {
+    emblem_ = std::move(emblem);
+    updateGeometry();
+}
+
+int EntryButton::emblemHeight() const { return hasEmblem() ? look_.pixels(80) : 0; }
+
+void EntryButton::paintEmblem(QPainter& painter) const {
+    const double inset = look_.pixels(5);
+    const QRectF area(inset, inset, width() - 2 * inset, emblemHeight());
+    painter.save();
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(look_.color(Ink::ground));
+    painter.drawRoundedRect(area, 7, 7);
+    painter.translate(area.center());
+    const double zoom = 0.9 * look_.scale();
+    painter.scale(zoom, zoom);
+    theme::FigurePainter(painter, look_.theme()).paint(emblem_);
+    painter.restore();
 }
 
 int EntryButton::wordsHeight(int width, const QFont& font, const QString& words) const {

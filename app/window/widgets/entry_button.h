@@ -4,6 +4,7 @@
 
 #include <QAbstractButton>
 
+#include "drawing/figure.h"
 #include "window/look.h"
 
 namespace lockstep::window {
@@ -15,6 +16,10 @@ public:
     EntryButton(const Look& look, const QString& title, const QString& line,
                 QWidget* parent = nullptr);
 
+    // Shows a topic's emblem (see TopicFigures::emblem) above the title.
+    void setEmblem(drawing::Mark emblem);
+    bool hasEmblem() const { return !emblem_.parts.empty(); }
+
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
     bool hasHeightForWidth() const override { return true; }
@@ -25,12 +30,15 @@ protected:
 
 private:
     int wordsHeight(int width, const QFont& font, const QString& words) const;
+    int emblemHeight() const;
+    void paintEmblem(QPainter& painter) const;
     int titleHeight(int width) const;
     int lineHeight(int width) const;
 
     const Look& look_;
     QString title_;
     QString line_;
+    drawing::Mark emblem_;
 };
 
 }  // namespace lockstep::window

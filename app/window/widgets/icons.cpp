@@ -27,6 +27,24 @@ void paintLines(QPainter& painter, const QColor& color, std::initializer_list<QL
         painter.drawLine(line);
 }
 
+// A filled circle with these lines cut out of it.
+void paintBadge(QPainter& painter, std::initializer_list<QLineF> lines) {
+    // Path operations lose precision in a unit square.
+    constexpr double enlargement = 100;
+    QPainterPathStroker stroker;
+    stroker.setWidth(0.13 * enlargement);
+    stroker.setCapStyle(Qt::RoundCap);
+    QPainterPath badge;
+    badge.addEllipse(QRectF(0, 0, enlargement, enlargement));
+    for (const QLineF& line : lines) {
+        QPainterPath stroke(line.p1() * enlargement);
+        stroke.lineTo(line.p2() * enlargement);
+        badge -= stroker.createStroke(stroke);
+    }
+    painter.scale(1 / enlargement, 1 / enlargement);
+    painter.drawPath(badge);
+}
+
 // Vectors in a unit square, sharp at every size.
 class SignEngine final : public QIconEngine {
 public:
@@ -73,6 +91,15 @@ public:
                 break;
             case Sign::chevron:
                 paintLines(*painter, color, {{0.22, 0.38, 0.5, 0.66}, {0.5, 0.66, 0.78, 0.38}});
+                break;
+            case Sign::chevronRight:
+                paintLines(*painter, color, {{0.38, 0.22, 0.66, 0.5}, {0.66, 0.5, 0.38, 0.78}});
+                break;
+            case Sign::holds:
+                paintBadge(*painter, {{0.29, 0.52, 0.44, 0.67}, {0.44, 0.67, 0.72, 0.36}});
+                break;
+            case Sign::violated:
+                paintBadge(*painter, {{0.33, 0.33, 0.67, 0.67}, {0.33, 0.67, 0.67, 0.33}});
                 break;
             case Sign::cross:
                 paintLines(*painter, color, {{0.22, 0.22, 0.78, 0.78}, {0.22, 0.78, 0.78, 0.22}});

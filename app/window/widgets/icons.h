@@ -13,7 +13,18 @@ namespace lockstep::window {
 // Paints a glyph of about this size around a point.
 void paintGlyph(QPainter& painter, const Look& look, Glyph glyph, QPointF center, double size);
 
-enum class Sign { play, pause, toPrevious, toNext, menu, chevron, cross };
+enum class Sign {
+    play,
+    pause,
+    toPrevious,
+    toNext,
+    menu,
+    chevron,
+    chevronRight,
+    cross,
+    holds,
+    violated
+};
 
 // In the colour that `ink` has now; make it anew when the look changes.
 QIcon iconFor(Sign sign, const Look& look, drawing::Ink ink);

@@ -47,6 +47,14 @@ void keepFocusInSight(QScrollArea* area, int margin) {
     });
 }
 
+QWidget* tabStopBefore(QWidget* widget) {
+    QWidget* previous = widget->previousInFocusChain();
+    while (previous != widget &&
+           ((previous->focusPolicy() & Qt::TabFocus) == 0 || previous->focusProxy()))
+        previous = previous->previousInFocusChain();
+    return previous;
+}
+
 QVBoxLayout* columnIn(QWidget* widget, const QMargins& margins, int gap) {
     auto* layout = new QVBoxLayout(widget);
     layout->setContentsMargins(margins);

@@ -21,6 +21,10 @@ QScrollArea* makeScrollArea(QWidget* content, QWidget* parent);
 // Scrolls to what gets the keyboard in it, which Qt does not where Tab comes from outside.
 void keepFocusInSight(QScrollArea* area, int margin);
 
+// The last widget before this one that Tab can reach. Widgets that are created later use it with
+// setTabOrder(), because they would otherwise come last in the window.
+QWidget* tabStopBefore(QWidget* widget);
+
 // The layout of a widget, or of its own if there is none. Below 0 the gap is the style's.
 QVBoxLayout* columnIn(QWidget* widget, const QMargins& margins = {}, int gap = 0);
 QHBoxLayout* rowIn(QWidget* widget, const QMargins& margins = {}, int gap = 0);

@@ -2,8 +2,10 @@
 #include "window/widgets/topic_picker.h"
 
 #include <QGridLayout>
+#include <QKeyEvent>
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "session/first_run.h"
 #include "window/widgets/entry_button.h"
@@ -29,37 +31,55 @@ std::vector<const TopicInterface*> topicsByGroup(const Catalog& catalog) {
     return topics;
 }
 
-TopicPicker::TopicPicker(const Catalog& catalog, const Look& look, QWidget* parent)
-    : QWidget(parent) {
-    // Two beside each other: all of them are seen at once in a low window too.
-    constexpr int inRow = 2;
+TopicPicker::TopicPicker(const Catalog& catalog, const figures::FigureCatalog& figures,
+                         const Look& look, int windowWidth) {
+    constexpr int maxColumns = 5;
+    constexpr int sheetMargins = 90;
+    constexpr double narrowestCard = 200;
+    columns_ = std::clamp((windowWidth - sheetMargins) / look.pixels(narrowestCard), 1, maxColumns);
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 8, 0);
     grid->setSpacing(8);
-    std::string tab;
-    int place = 0;
     for (const TopicInterface* topic : topicsByGroup(catalog)) {
         const TopicInfo& info = topic->info();
-        if (info.tab != tab) {
-            tab = info.tab;
-            auto* heading = new QLabel(QString::fromStdString(tab).toUpper(), this);
-            setRole(heading, "caps");
-            grid->addWidget(heading, grid->rowCount(), 0, 1, inRow);
-            place = 0;
+        auto* card = new EntryButton(look, QString::fromStdString(info.title),
+                                     QString::fromStdString(info.summary), this);
+        if (const auto* drawn = figures.find(info.id); drawn && drawn->emblem) {
+            drawing::Mark emblem;
+            drawn->emblem(emblem);
+            card->setEmblem(std::move(emblem));
         }
-        auto* entry = new EntryButton(look, QString::fromStdString(info.title),
-                                      QString::fromStdString(info.summary), this);
-        const int column = place++ % inRow;
-        grid->addWidget(entry, column == 0 ? grid->rowCount() : grid->rowCount() - 1, column);
-        connect(entry, &QAbstractButton::clicked, this, [this, topic] { Q_EMIT chosen(topic); });
+        const auto index = static_cast<int>(cards_.size());
+        grid->addWidget(card, index / columns_, index % columns_);
+        card->installEventFilter(this);
+        connect(card, &QAbstractButton::clicked, this, [this, topic] { Q_EMIT chosen(topic); });
+        cards_ << card;
     }
-    for (int column = 0; column < inRow; ++column)
+    for (int column = 0; column < columns_; ++column)
         grid->setColumnStretch(column, 1);
-    grid->setRowStretch(grid->rowCount(), 1);
 }
 
 void TopicPicker::focusFirst() {
-    if (auto* first = findChild<EntryButton*>()) first->setFocus();
+    if (!cards_.isEmpty()) cards_.front()->setFocus();
+}
+
+bool TopicPicker::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() != QEvent::KeyPress) return false;
+    qsizetype next = cards_.indexOf(static_cast<QWidget*>(watched));
+    switch (static_cast<QKeyEvent*>(event)->key()) {
+        case Qt::Key_Left: --next; break;
+        case Qt::Key_Right: ++next; break;
+        case Qt::Key_Up: next -= columns_; break;
+        case Qt::Key_Down: next += columns_; break;
+        default: return false;
+    }
+    if (QWidget* card = cards_.value(next)) {
+        card->setFocus(Qt::TabFocusReason);
+        // In a small window, the sheet scrolls.
+        if (auto* area = qobject_cast<QScrollArea*>(parentWidget()->parentWidget()))
+            area->ensureWidgetVisible(card, 0, 0);
+    }
+    return true;
 }
 
 }  // namespace lockstep::window

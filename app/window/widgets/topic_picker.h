@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What there is to play with: the topics, in their groups.
+// A grid of all topics, each with its picture, name and summary. The arrow keys move in the grid.
 #pragma once
 
 #include <QWidget>
 
 #include "catalog/catalog.h"
+#include "figures/catalog.h"
 #include "window/look.h"
 
 namespace lockstep::window {
@@ -16,12 +17,24 @@ class TopicPicker final : public QWidget {
     Q_OBJECT
 
 public:
-    TopicPicker(const Catalog& catalog, const Look& look, QWidget* parent = nullptr);
+    // The widest that the grid gets, at scale 1.
+    static constexpr int preferredWidth = 1240;
+
+    // `windowWidth` decides the number of columns.
+    TopicPicker(const Catalog& catalog, const figures::FigureCatalog& figures, const Look& look,
+                int windowWidth);
 
     void focusFirst();
 
 Q_SIGNALS:
     void chosen(const lockstep::TopicInterface* topic);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    QList<QWidget*> cards_;
+    int columns_;
 };
 
 }  // namespace lockstep::window

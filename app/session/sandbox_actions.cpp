@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/sandbox_actions.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lockstep::session {
+namespace {
+
+// Longer menus are unusable. Any link or message can still be clicked in the diagram.
+constexpr std::size_t maxLinksOrMessages = 40;
+
+std::vector<SandboxAction> allActions(const TopicInfo& topic) {
+    std::vector<SandboxAction> actions;
+    for (const VerbSpec& verb : topic.verbs) {
+        if (verb.unlisted) continue;
+        const bool atServer =
+            !verb.shape.empty() && verb.shape.front() == Argument::server && !verb.introduces;
+        actions.push_back(
+            {verb.name, verb.label, verb.summary, !atServer && !verb.introduces, atServer});
+    }
+    const auto add = [&](const char* verb, const char* label, const char* tooltip) {
+        actions.push_back({verb, label, tooltip, false, true});
+    };
+    if (topic.machines) {
+        add("crash", "Crash a server", "Crashes a server, or restarts one that is down.");
+        actions.back().isMain = true;
+        add("restart", "Restart a server", "Restarts a server that has crashed.");
+    }
+    if (topic.machines || topic.slows)
+        add("slow", "Slow down a server", "Makes a server ten times slower, or undoes that.");
+    if (!topic.network) return actions;
+    actions.push_back({"partition", "Partition the network",
+                       "Separates half of the servers from the rest. Press K to draw your own "
+                       "partition.",
+                       true, false});
+    actions.push_back({"heal", "Heal the network", "Reconnects all servers.", false, false});
+    add("cut", "Cut a link", "Blocks all messages between two servers.");
+    add("deliver", "Deliver a message now", "Delivers a message that is in flight.");
+    add("drop", "Drop a message", "Discards a message that is in flight.");
+    add("delay", "Delay a message", "Delays a message by 50 ms.");
+    add("duplicate", "Duplicate a message", "Makes a message arrive twice.");
+    return actions;
+}
+
+// The kernel's verb for a script's word, if the word is a topic's own or takes a target.
+std::optional<Verb> verbNamed(const std::string& name, const TopicInfo& topic) {
+    for (std::size_t i = 0; i < topic.verbs.size(); ++i)
+        if (name == topic.verbs[i].name) return topicVerb(static_cast<std::uint16_t>(i));
+    const std::pair<const char*, Verb> common[] = {
+        {"crash", Verb::crash},        {"restart", Verb::restart},     {"slow", Verb::slow},
+        {"cut", Verb::cutBoth},        {"deliver", Verb::deliver},     {"drop", Verb::drop},
+        {"delay", Verb::delay},        {"duplicate", Verb::duplicate}, {"heal", Verb::healAll},
+        {"partition", Verb::partition}};
+    for (const auto& entry : common)
+        if (name == entry.first) return entry.second;
+    return std::nullopt;
+}
+
+std::vector<Offer> serverOffers(Verb verb, const Timeline& timeline) {
+    const AnyWorld& world = timeline.world();
+    std::vector<Offer> offers;
+    for (std::size_t i = 0; i < world.serverCount(); ++i) {
+        const ServerId server{static_cast<std::uint16_t>(i)};
+        const std::string name = timeline.setup().label(server);
+        for (Offer& offer : offersAtServer(world, timeline.topic().info(), server)) {
+            const Action& action = offer.action;
+            const bool undoesCrash =
+                verb == Verb::crash && action.verb == Verb::restart && action.n == 0;
+            if (action.verb != verb && !undoesCrash) continue;
+            offer.label = name;
+            if (undoesCrash) offer.label.insert(0, "Restart ");
+            if (verb == Verb::restart && action.n == 1) offer.label += " with an empty disk";
+            if (verb == Verb::slow && action.n == 1) offer.label += ": back to normal speed";
+            offers.push_back(std::move(offer));
+        }
+    }
+    return offers;
+}
+
+std::vector<Offer> linkOffers(const Timeline& timeline) {
+    const AnyWorld& world = timeline.world();
+    const auto count = static_cast<std::uint16_t>(world.serverCount());
+    std::vector<Offer> offers;
+    for (std::uint16_t a = 0; a < count; ++a) {
+        for (auto b = static_cast<std::uint16_t>(a + 1); b < count; ++b) {
+            if (offers.size() == maxLinksOrMessages) return offers;
+            const Action cut{Verb::cutBoth, {a}, {b}, 0, 0};
+            offers.push_back({timeline.setup().label(cut.a) + " – " + timeline.setup().label(cut.b),
+                              cut,
+                              {},
+                              world.refusal(cut)});
+        }
+    }
+    return offers;
+}
+
+std::vector<Offer> messageOffers(Verb verb, const Timeline& timeline) {
+    std::vector<Offer> offers;
+    timeline.world().visitMessages([&](const MessageView& message) {
+        if (offers.size() == maxLinksOrMessages) return;
+        for (Offer& offer : offersAtMessage(timeline.world(), message.id)) {
+            if (offer.action.verb != verb) continue;
+            offer.label = toText(message, timeline.setup());
+            offers.push_back(std::move(offer));
+        }
+    });
+    return offers;
+}
+
+std::vector<Offer> targetOffers(Verb verb, const Timeline& timeline) {
+    if (verb == Verb::cutBoth) return linkOffers(timeline);
+    const bool atMessage = verb == Verb::deliver || verb == Verb::drop || verb == Verb::delay ||
+                           verb == Verb::duplicate;
+    return atMessage ? messageOffers(verb, timeline) : serverOffers(verb, timeline);
+}
+
+Offer untargetedOffer(const SandboxAction& action, Verb verb, const Timeline& timeline) {
+    const Verb wanted = verb == Verb::partition ? Verb::healAll : verb;
+    Offer result;
+    for (Offer& offer : offersAtWorld(timeline.world(), timeline.topic().info()))
+        if (offer.action.verb == wanted) result = std::move(offer);
+    result.label = action.label;
+    if (verb != Verb::partition) return result;
+    if (result.refusal.empty()) return {"Heal the network", result.action};
+    const std::optional<Action> split = partitionInHalf(timeline);
+    if (!split) return {action.label, {}, {}, "there is only one server"};
+    return {action.label, *split, {}, timeline.world().refusal(*split)};
+}
+
+}  // namespace
+
+std::vector<SandboxAction> listActions(const lesson::Sandbox& content, const TopicInfo& topic) {
+    std::vector<SandboxAction> actions = allActions(topic);
+    if (content.actions.empty()) {
+        std::stable_partition(actions.begin(), actions.end(),
+                              [](const SandboxAction& action) { return action.isMain; });
+        return actions;
+    }
+    for (SandboxAction& action : actions)
+        action.isMain = false;
+    auto next = actions.begin();
+    for (const lesson::Sandbox::Button& button : content.actions) {
+        const auto found = std::find_if(next, actions.end(), [&](const SandboxAction& action) {
+            return action.verb == button.verb.name;
+        });
+        if (found == actions.end()) continue;
+        found->label = button.label;
+        found->isMain = true;
+        std::rotate(next++, found, found + 1);
+    }
+    return actions;
+}
+
+std::vector<Offer> offersFor(const SandboxAction& action, const Timeline& timeline) {
+    const std::optional<Verb> verb = verbNamed(action.verb, timeline.topic().info());
+    if (!verb) return {};
+    if (!action.needsTarget) return {untargetedOffer(action, *verb, timeline)};
+    std::vector<Offer> offers = targetOffers(*verb, timeline);
+    const auto isRefused = [](const Offer& offer) { return !offer.refusal.empty(); };
+    if (!std::all_of(offers.begin(), offers.end(), isRefused)) std::erase_if(offers, isRefused);
+    return offers;
+}
+
+std::optional<Action> partitionInHalf(const Timeline& timeline) {
+    const std::size_t count = timeline.world().serverCount();
+    if (!timeline.topic().info().network || count < 2) return std::nullopt;
+    std::vector<std::vector<ServerId>> sides(2);
+    for (std::size_t i = 0; i < count; ++i)
+        sides[i < count / 2 ? 0 : 1].push_back({static_cast<std::uint16_t>(i)});
+    return partition(sides, timeline.setup());
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The sandbox's action buttons and More menu, and what each of them can do at the current step.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "kernel/offers.h"
+#include "kernel/timeline.h"
+#include "lesson/sandbox.h"
+
+namespace lockstep::session {
+
+struct SandboxAction {
+    std::string verb;  // as in scripts
+    std::string label;
+    std::string tooltip;
+    bool isMain = false;  // the others are in the More menu
+    // The user picks a server, a link or a message. Listing those can be slow in a large cluster.
+    bool needsTarget = false;
+};
+
+// The main actions come first, in the file's order. Without a file, they are the actions that need
+// no target, and crashing a server.
+std::vector<SandboxAction> listActions(const lesson::Sandbox& content, const TopicInfo& topic);
+
+// For an action that needs a target, there is one offer for each possible target, labeled with its
+// name; if none is possible, the refused ones say why. Any other action has one offer, and
+// "partition" offers to heal the network while it is partitioned.
+std::vector<Offer> offersFor(const SandboxAction& action, const Timeline& timeline);
+
+// Separates the first half of the servers from the rest. Requires a network and two servers.
+std::optional<Action> partitionInHalf(const Timeline& timeline);
+
+}  // namespace lockstep::session

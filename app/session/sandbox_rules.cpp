@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/sandbox_rules.h"
+
+#include <algorithm>
+
+#include "kernel/step_words.h"
+
+namespace lockstep::session {
+namespace {
+
+// Events of one kind can have different fields. The result is empty if this one lacks a field.
+std::string fillValues(std::string_view pattern, const Event& event, const Setup& setup) {
+    if (pattern.empty()) return {};
+    const auto fields = fieldsOf(event, setup);
+    std::string result;
+    while (true) {
+        const std::size_t open = pattern.find('{');
+        const std::size_t close = pattern.find('}', open);
+        if (close == std::string_view::npos) return result.append(pattern);
+        const std::string_view name = pattern.substr(open + 1, close - open - 1);
+        const auto field = std::find_if(fields.begin(), fields.end(),
+                                        [&](const auto& one) { return one.first == name; });
+        if (field == fields.end()) return {};
+        result.append(pattern.substr(0, open)).append(field->second);
+        pattern.remove_prefix(close + 1);
+    }
+}
+
+void addLinesOf(const Event& event, const lesson::Sandbox& content, const Setup& setup,
+                std::vector<ActiveLine>& active) {
+    const auto isThisEvent = [&](const lesson::Reference& id) { return id.name == event.kind->id; };
+    for (std::size_t rule = 0; rule < content.rules.size(); ++rule) {
+        const auto& lines = content.rules[rule].lines;
+        for (std::size_t line = 0; line < lines.size(); ++line) {
+            const auto& events = lines[line].events;
+            const auto isThisLine = [&](const ActiveLine& one) {
+                return one.rule == rule && one.line == line;
+            };
+            if (std::none_of(events.begin(), events.end(), isThisEvent) ||
+                std::any_of(active.begin(), active.end(), isThisLine))
+                continue;
+            active.push_back({rule, line, event.atServer ? setup.label(event.where) : std::string(),
+                              fillValues(lines[line].values, event, setup)});
+        }
+    }
+}
+
+}  // namespace
+
+std::vector<ActiveLine> activeLines(const lesson::Sandbox& content, const Timeline& timeline) {
+    std::vector<ActiveLine> active;
+    const Event* primary = mainEvent(timeline.events());
+    if (primary) addLinesOf(*primary, content, timeline.setup(), active);
+    for (const Event& event : timeline.events())
+        if (&event != primary) addLinesOf(event, content, timeline.setup(), active);
+    return active;
+}
+
+}  // namespace lockstep::session

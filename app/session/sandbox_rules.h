@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Finds the lines of a protocol's pseudocode that a step executed.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "kernel/timeline.h"
+#include "lesson/sandbox.h"
+
+namespace lockstep::session {
+
+struct ActiveLine {
+    std::size_t rule = 0;
+    std::size_t line = 0;
+    std::string actor;   // the node that executed it; empty if the event is not at a node
+    std::string values;  // such as "1.P1 < 1.P2"; may be empty
+
+    bool operator==(const ActiveLine&) const = default;
+};
+
+// Each line appears once. The lines of the step's main event come first.
+std::vector<ActiveLine> activeLines(const lesson::Sandbox& content, const Timeline& timeline);
+
+}  // namespace lockstep::session

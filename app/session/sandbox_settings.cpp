@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/sandbox_settings.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "kernel/network_dials.h"
+#include "lesson/run.h"
+
+namespace lockstep::session {
+namespace {
+
+constexpr std::size_t mainSettingCount = 4;
+
+bool canHaveEffect(const TopicInfo& topic, std::size_t index) {
+    const DialInfo& dial = topic.dials[index];
+    const bool hasOneValue = dial.most.low > 0 && dial.least.low == dial.most.low;
+    return !hasOneValue && (topic.network || index >= networkDialCount);
+}
+
+SettingRow makeRow(const lesson::Sandbox& content, const Timeline& timeline, std::size_t index) {
+    const TopicInfo& topic = timeline.topic().info();
+    const lesson::Sandbox::Control* control = content.find(topic.dials[index].name);
+    SettingRow row{index, describeSetting(topic.dials[index], control), SettingGroup::advanced, {}};
+    if (control && control->isMain) row.group = SettingGroup::main;
+    if (!canHaveEffect(topic, index)) row.group = SettingGroup::hidden;
+    // A condition that names something this run does not have leaves the setting visible.
+    std::vector<Fault> ignored;
+    if (control && !control->when.empty())
+        row.when = lesson::readCondition(control->when, timeline, ignored);
+    return row;
+}
+
+SettingGroup groupOfServerCount(const SettingList& list, const Timeline& timeline) {
+    const TopicInfo& topic = timeline.topic().info();
+    // Where the topic names the servers, its own settings say how many there are.
+    if (timeline.setup().scenario.derivedServers || topic.fewestServers == topic.mostServers)
+        return SettingGroup::hidden;
+    std::size_t shown = 0;
+    for (const SettingRow& row : list.rows)
+        if (row.groupAt(timeline) == SettingGroup::main) ++shown;
+    const bool isMain = topic.usualServers > 1 && shown <= mainSettingCount;
+    return isMain ? SettingGroup::main : SettingGroup::advanced;
+}
+
+}  // namespace
+
+std::string labelFromName(std::string name) {
+    std::replace(name.begin(), name.end(), '-', ' ');
+    if (!name.empty() && name[0] >= 'a' && name[0] <= 'z')
+        name[0] = static_cast<char>(name[0] - 'a' + 'A');
+    return name;
+}
+
+SettingText describeSetting(const DialInfo& dial, const lesson::Sandbox::Control* control) {
+    SettingText result{control ? control->label : labelFromName(dial.name),
+                       control ? control->tooltip : dial.summary,
+                       {}};
+    result.choices.reserve(dial.choices.size());
+    for (const std::string& value : dial.choices) {
+        SettingText::Choice& choice = result.choices.emplace_back();
+        choice.label = labelFromName(value);
+        if (!control) continue;
+        for (const lesson::Sandbox::Option& option : control->options)
+            if (option.value.name == value) choice = {option.label, option.description};
+    }
+    return result;
+}
+
+SettingGroup SettingRow::groupAt(const Timeline& timeline) const {
+    return !when || when->holds(timeline) ? group : SettingGroup::hidden;
+}
+
+SettingList listSettings(const lesson::Sandbox& content, const Timeline& timeline) {
+    const std::vector<DialInfo>& dials = timeline.topic().info().dials;
+    SettingList list;
+    list.rows.reserve(dials.size());
+    for (std::size_t i = 0; i < dials.size(); ++i)
+        list.rows.push_back(makeRow(content, timeline, i));
+
+    // The file's order comes first, and the network's settings come last unless the file has them.
+    const auto position = [&](const SettingRow& row) {
+        const lesson::Sandbox::Control* control = content.find(dials[row.dial].name);
+        return control ? control - content.settings.data() : -1;
+    };
+    std::stable_sort(list.rows.begin(), list.rows.end(),
+                     [&](const auto& a, const auto& b) { return position(a) < position(b); });
+
+    const auto isMain = [](const SettingRow& row) { return row.group == SettingGroup::main; };
+    if (std::none_of(list.rows.begin(), list.rows.end(), isMain)) {
+        std::size_t promoted = 0;
+        for (SettingRow& row : list.rows) {
+            if (row.group == SettingGroup::hidden || promoted == mainSettingCount) continue;
+            row.group = SettingGroup::main;
+            ++promoted;
+        }
+    }
+    list.serverCount = groupOfServerCount(list, timeline);
+    return list;
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Decides which settings the sandbox shows, in what order, and with what text.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "kernel/timeline.h"
+#include "lesson/sandbox.h"
+#include "script/expression.h"
+
+namespace lockstep::session {
+
+// Turns "election-timeout" into "Election timeout", for things that have no label of their own.
+std::string labelFromName(std::string name);
+
+struct SettingText {
+    struct Choice {
+        std::string label;
+        std::string description;
+    };
+
+    std::string label;
+    std::string tooltip;
+    std::vector<Choice> choices;  // in the order of DialInfo::choices
+};
+
+// `control` is null for a setting that the sandbox file does not describe.
+SettingText describeSetting(const DialInfo& dial, const lesson::Sandbox::Control* control);
+
+enum class SettingGroup { hidden, main, advanced };
+
+struct SettingRow {
+    std::size_t dial = 0;  // the index in TopicInfo::dials
+    SettingText text;
+    SettingGroup group = SettingGroup::advanced;
+    std::optional<script::Expression> when;
+
+    // The row's group, or `hidden` while the setting has no effect.
+    SettingGroup groupAt(const Timeline& timeline) const;
+};
+
+struct SettingList {
+    std::vector<SettingRow> rows;  // one for each setting, in display order
+    SettingGroup serverCount = SettingGroup::hidden;
+};
+
+SettingList listSettings(const lesson::Sandbox& content, const Timeline& timeline);
+
+}  // namespace lockstep::session

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/panels/settings_panel.h"
+
+#include <QEvent>
+#include <QRandomGenerator>
+#include <algorithm>
+
+#include "window/widgets/dial_editor.h"
+#include "window/widgets/icons.h"
+#include "window/widgets/roles.h"
+
+namespace lockstep::window {
+
+using session::SettingGroup;
+
+SettingsPanel::SettingsPanel(Session& session, const Look& look, QWidget* parent)
+    : SessionPanel(session, look, parent),
+      content_(new QWidget(this)),
+      area_(makeScrollArea(content_, this)),
+      mainRows_(columnIn(nullptr, {}, 3)),
+      advancedRows_(columnIn(nullptr, {}, 3)),
+      advanced_(new QPushButton(tr("Advanced"), content_)),
+      error_(makeLabel({}, "small", content_)) {
+    setAccessibleName(tr("Settings"));
+    auto* title = new QLabel(tr("Settings"), content_);
+    setRole(title, "heading");
+    setRole(advanced_, "disclosure");
+    advanced_->setCheckable(true);
+    setState(error_, "no");
+    error_->hide();
+    buildServersRow();
+    buildSeedRow();
+
+    auto* heading = rowIn(nullptr);
+    heading->addWidget(title, 1);
+    heading->addWidget(advanced_);
+    auto* column = columnIn(content_, {}, 3);
+    column->addLayout(heading);
+    column->addWidget(error_);
+    column->addLayout(mainRows_);
+    column->addLayout(advancedRows_);
+    column->addStretch(1);
+    columnIn(this)->addWidget(area_);
+    area_->setFocusPolicy(Qt::NoFocus);
+    keepFocusInSight(area_, 20);
+    content_->installEventFilter(this);
+
+    connect(advanced_, &QPushButton::toggled, this, [this] {
+        applyLook();
+        invalidate();
+    });
+    connect(&session_, &Session::runChanged, this, [this] { isNewRun_ = true; });
+    connect(&look_, &Look::changed, this, &SettingsPanel::applyLook);
+    applyLook();
+}
+
+void SettingsPanel::buildServersRow() {
+    serversRow_ = new QWidget(content_);
+    serversRow_->setToolTip(tr("The number of servers. Changing it restarts the run."));
+    servers_ = new QSpinBox(serversRow_);
+    servers_->setAccessibleName(tr("Number of servers"));
+    auto* row = rowIn(serversRow_);
+    row->addWidget(new QLabel(tr("Servers"), serversRow_), 1);
+    row->addWidget(makeStepper(look_, servers_, serversRow_));
+    connect(servers_, &QSpinBox::valueChanged, this, &SettingsPanel::changeServers);
+}
+
+void SettingsPanel::buildSeedRow() {
+    seedRow_ = new QWidget(content_);
+    seedRow_->setToolTip(
+        tr("The same seed always gives the same delays and timeouts. Changing it restarts the "
+           "run."));
+    seed_ = new QLineEdit(seedRow_);
+    seed_->setAccessibleName(tr("Random seed"));
+    seed_->setAlignment(Qt::AlignRight);
+    newSeed_ = new QPushButton(tr("New"), seedRow_);
+    newSeed_->setAccessibleName(tr("New random seed"));
+    setRole(newSeed_, "link");
+    auto* row = rowIn(seedRow_, {}, 4);
+    row->addWidget(new QLabel(tr("Random seed"), seedRow_), 1);
+    row->addWidget(newSeed_);
+    row->addWidget(seed_);
+    connect(seed_, &QLineEdit::editingFinished, this, &SettingsPanel::changeSeed);
+    connect(newSeed_, &QPushButton::clicked, this, [this] {
+        const std::uint64_t drawn = QRandomGenerator::global()->bounded(1u, 10'000u);
+        restart([drawn](Scenario& scenario) { scenario.seed = drawn; });
+    });
+}
+
+void SettingsPanel::applyLook() {
+    content_->layout()->setContentsMargins(look_.pixels(14), look_.pixels(6), look_.pixels(12),
+                                           look_.pixels(10));
+    seed_->setFixedWidth(look_.pixels(72));
+    advanced_->setIcon(iconFor(advanced_->isChecked() ? Sign::chevron : Sign::chevronRight, look_,
+                               drawing::Ink::accent));
+    advanced_->setIconSize(QSize(look_.pixels(12), look_.pixels(12)));
+}
+
+QSize SettingsPanel::sizeHint() const {
+    const QLayout* rows = content_->layout();
+    return {look_.pixels(240), rows->hasHeightForWidth() ? rows->totalHeightForWidth(width())
+                                                         : rows->totalSizeHint().height()};
+}
+
+bool SettingsPanel::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize) updateGeometry();
+    return SessionPanel::eventFilter(watched, event);
+}
+
+// Editors outlive a restart of the same topic, because one of them may have caused it.
+void SettingsPanel::rebuild() {
+    isNewRun_ = false;
+    list_ = session::listSettings(session_.sandbox().content(), session_.timeline());
+    if (builtFor_ == &session_.topic()) return;
+    builtFor_ = &session_.topic();
+    qDeleteAll(editors_);
+    editors_.clear();
+    const auto rowsFor = [this](SettingGroup group) {
+        return group == SettingGroup::main ? mainRows_ : advancedRows_;
+    };
+    for (QVBoxLayout* rows : {mainRows_, advancedRows_}) {
+        rows->removeWidget(serversRow_);
+        rows->removeWidget(seedRow_);
+    }
+    rowsFor(list_.serverCount)->addWidget(serversRow_);
+    isServerCountMain_ = list_.serverCount == SettingGroup::main;
+    for (const session::SettingRow& row : list_.rows) {
+        auto* editor = new DialEditor(look_, builtFor_->dials[row.dial], row.text, content_);
+        connect(editor, &DialEditor::turned, this,
+                [this, index = row.dial](DialValue value) { change(index, value); });
+        connect(editor, &DialEditor::faulty, this, &SettingsPanel::showError);
+        rowsFor(row.group)->addWidget(editor);
+        editors_.push_back(editor);
+    }
+    advancedRows_->addWidget(seedRow_);
+
+    // New widgets would otherwise come last in the whole window's tab order.
+    QWidget* previous = advanced_;
+    for (const QVBoxLayout* rows : {mainRows_, advancedRows_}) {
+        for (int i = 0; i < rows->count(); ++i) {
+            for (QWidget* part : rows->itemAt(i)->widget()->findChildren<QWidget*>()) {
+                const bool isTabStop = (part->focusPolicy() & Qt::TabFocus) != 0;
+                if (!isTabStop || part->focusProxy() || part->window() != window()) continue;
+                setTabOrder(previous, part);
+                previous = part;
+            }
+        }
+    }
+}
+
+void SettingsPanel::refresh() {
+    if (isNewRun_) rebuild();
+    error_->hide();
+    const Timeline& timeline = session_.timeline();
+    const bool showsAdvanced = advanced_->isChecked();
+    const Scenario& scenario = timeline.setup().scenario;
+    const QSignalBlocker quiet(servers_);
+    servers_->setRange(session_.topic().fewestServers, session_.topic().mostServers);
+    const auto serverCount = static_cast<int>(scenario.servers.size());
+    if (servers_->value() != serverCount) servers_->setValue(serverCount);
+    serversRow_->setVisible(list_.serverCount != SettingGroup::hidden &&
+                            (isServerCountMain_ || showsAdvanced));
+    seedRow_->setVisible(showsAdvanced);
+    if (!seed_->hasFocus()) seed_->setText(QString::number(scenario.seed));
+    for (std::size_t i = 0; i < editors_.size(); ++i) {
+        const session::SettingRow& row = list_.rows[i];
+        editors_[i]->show(timeline.world().dial(row.dial), timeline.setup());
+        const bool isListed = row.group == SettingGroup::main || showsAdvanced;
+        editors_[i]->setVisible(isListed && row.groupAt(timeline) != SettingGroup::hidden);
+    }
+}
+
+DialEditor* SettingsPanel::editor(const QString& name) {
+    for (DialEditor* editor : editors_) {
+        if (editor->dial().name == name.toStdString()) return editor;
+    }
+    return nullptr;
+}
+
+void SettingsPanel::change(std::size_t index, DialValue value) {
+    const DialInfo& dial = session_.topic().dials[index];
+    const Setup& setup = session_.timeline().setup();
+    const std::string text = toText(dial, value, &setup);
+    if (!dial.headOnly) {
+        const std::uint32_t symbol = fieldOf(setup.symbols.intern(text));
+        const auto number = static_cast<std::uint32_t>(index);
+        return showError(session_.act(Action{Verb::setDial, {}, {}, number, symbol}));
+    }
+    restart([&](Scenario& scenario) {
+        std::erase_if(scenario.dials,
+                      [&](const Setting& setting) { return setting.name == dial.name; });
+        scenario.dials.push_back({dial.name, text, {}, {}});
+    });
+}
+
+void SettingsPanel::restart(const std::function<void(Scenario&)>& change) {
+    const bool wasPlaying = session_.playback().isPlaying();
+    showError(QString::fromStdString(session_.sandbox().restart(change)));
+    if (wasPlaying && session_.run().canStep()) session_.playback().play();
+}
+
+// After an error, the editors go back to the values that are in effect.
+void SettingsPanel::showError(const QString& error) {
+    if (error.isEmpty()) return;
+    refresh();
+    error_->setText(error);
+    error_->show();
+    session_.tell(error);
+}
+
+void SettingsPanel::changeServers() {
+    const int wanted = servers_->value();
+    restart([wanted](Scenario& scenario) {
+        // Existing servers keep their names.
+        const auto numbered = numberedServers(wanted);
+        const auto kept = std::min(scenario.servers.size(), numbered.size());
+        scenario.servers.resize(kept);
+        scenario.servers.insert(scenario.servers.end(),
+                                numbered.begin() + static_cast<std::ptrdiff_t>(kept),
+                                numbered.end());
+    });
+}
+
+void SettingsPanel::changeSeed() {
+    if (!session_.hasRun()) return;
+    bool isNumber = false;
+    const qulonglong wanted = seed_->text().trimmed().toULongLong(&isNumber);
+    if (!isNumber) {
+        seed_->setText(QString::number(session_.timeline().setup().scenario.seed));
+        showError(tr("A seed is a whole number, such as 7."));
+        return;
+    }
+    if (wanted == session_.timeline().setup().scenario.seed) return;
+    restart([wanted](Scenario& scenario) { scenario.seed = wanted; });
+}
+
+}  // namespace lockstep::window

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The sandbox's settings: a few main ones, and the rest under Advanced. Changing a setting is a
+// step like any other, except for those that shape the cluster, which restart the run.
+#pragma once
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QSpinBox>
+#include <QVBoxLayout>
+#include <vector>
+
+#include "session/sandbox_settings.h"
+#include "window/panels/session_panel.h"
+
+namespace lockstep::window {
+
+class DialEditor;
+
+class SettingsPanel final : public SessionPanel {
+    Q_OBJECT
+
+public:
+    SettingsPanel(Session& session, const Look& look, QWidget* parent = nullptr);
+
+    QSpinBox* servers() { return servers_; }
+    QLineEdit* seed() { return seed_; }
+    // The editor of a setting, such as "latency"; null if there is none.
+    DialEditor* editor(const QString& name);
+    QPushButton* advancedButton() { return advanced_; }
+
+    // Tall enough for all visible rows. With less room, the panel scrolls.
+    QSize sizeHint() const override;
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void buildServersRow();
+    void buildSeedRow();
+    void applyLook();
+    void rebuild();
+    void refresh() override;
+    void change(std::size_t index, DialValue value);
+    void changeServers();
+    void changeSeed();
+    void restart(const std::function<void(Scenario&)>& change);
+    void showError(const QString& error);
+
+    QWidget* content_;
+    QScrollArea* area_;
+    QVBoxLayout* mainRows_;
+    QVBoxLayout* advancedRows_;
+    QPushButton* advanced_;
+    QLabel* error_;
+    QWidget* serversRow_ = nullptr;
+    QSpinBox* servers_ = nullptr;
+    QWidget* seedRow_ = nullptr;
+    QLineEdit* seed_ = nullptr;
+    QPushButton* newSeed_ = nullptr;
+    session::SettingList list_;
+    std::vector<DialEditor*> editors_;  // one for each row of list_
+    const TopicInfo* builtFor_ = nullptr;
+    bool isNewRun_ = true;
+    bool isServerCountMain_ = false;
+};
+
+}  // namespace lockstep::window

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gmock/gmock.h>
+
+#include "session/running.h"
+#include "session/sample_sandbox.h"
+#include "session/sandbox_actions.h"
+#include "session/sandbox_model.h"
+#include "session/sandbox_rules.h"
+#include "session/sandbox_settings.h"
+
+namespace lockstep::testing {
+namespace {
+
+using session::SettingGroup;
+using ::testing::ElementsAre;
+
+class SandboxContent : public Running {
+protected:
+    void SetUp() override {
+        sandbox.define("paxos", samplePaxosSandbox());
+        ASSERT_EQ(sandbox.openTopic(*catalog.find("paxos")), "");
+    }
+
+    std::vector<std::string> settingsIn(SettingGroup group) const {
+        std::vector<std::string> labels;
+        const session::SettingList list = session::listSettings(sandbox.content(), run.timeline());
+        for (const session::SettingRow& row : list.rows)
+            if (row.groupAt(run.timeline()) == group) labels.push_back(row.text.label);
+        return labels;
+    }
+    std::vector<std::string> offersOf(const std::string& verb) const {
+        std::vector<std::string> labels;
+        for (const auto& action :
+             session::listActions(sandbox.content(), run.timeline().topic().info())) {
+            if (action.verb != verb) continue;
+            for (const Offer& offer : session::offersFor(action, run.timeline()))
+                labels.push_back(offer.label);
+        }
+        return labels;
+    }
+
+    session::SandboxModel sandbox{run};
+};
+
+TEST_F(SandboxContent, ATopicOpensAtTheStartOfItsFirstScenario) {
+    EXPECT_EQ(sandbox.scenario(), 0U);
+    EXPECT_EQ(run.timeline().step(), 0U);
+    run.goToTip();
+    EXPECT_EQ(fact("chosen"), "x");
+    ASSERT_EQ(sandbox.openScenario(1), "");
+    run.goToTip();
+    EXPECT_EQ(fact("chosen"), "y");
+}
+
+TEST_F(SandboxContent, WatchingLeavesAScenarioUnchangedButActingDoesNot) {
+    run.goToTip();
+    run.back();
+    EXPECT_TRUE(sandbox.isUnchangedScenario(run.timeline()));
+    ASSERT_EQ(run.act("crash A1"), "");
+    EXPECT_FALSE(sandbox.isUnchangedScenario(run.timeline()));
+    EXPECT_EQ(sandbox.scenario(), 0U);
+}
+
+TEST_F(SandboxContent, ARestartReplaysTheScriptAsFarAsItStillApplies) {
+    ASSERT_EQ(sandbox.openScenario(1), "");
+    const auto setAcceptors = [&](const char* count) {
+        return sandbox.restart([&](Scenario& head) {
+            head.dials = {{"acceptors", count, {}, {}}};
+        });
+    };
+    ASSERT_EQ(setAcceptors("5"), "");
+    EXPECT_EQ(run.timeline().step(), 0U);
+    EXPECT_FALSE(sandbox.isUnchangedScenario(run.timeline()));
+    run.goToTip();
+    EXPECT_EQ(fact("chosen"), "y");
+    ASSERT_EQ(setAcceptors("2"), "");
+    EXPECT_EQ(run.timeline().stepCount(), 1U) << "there is no A3 to crash";
+}
+
+TEST_F(SandboxContent, ASettingIsHiddenWhileItHasNoEffect) {
+    EXPECT_THAT(settingsIn(SettingGroup::main), ElementsAre("Acceptors", "Retry with backoff"));
+    EXPECT_THAT(settingsIn(SettingGroup::hidden), ElementsAre("Message loss"));
+    EXPECT_THAT(settingsIn(SettingGroup::advanced), ::testing::Contains("Message delay"));
+    ASSERT_EQ(run.act("backoff on"), "");
+    EXPECT_THAT(settingsIn(SettingGroup::main), ::testing::Contains("Message loss"));
+}
+
+TEST_F(SandboxContent, ATopicWithoutAFileGetsLabelsFromItsNames) {
+    sandbox.define("raft", {});
+    ASSERT_EQ(sandbox.openTopic(*catalog.find("raft")), "");
+    EXPECT_FALSE(sandbox.scenario());
+    EXPECT_THAT(settingsIn(SettingGroup::main),
+                ElementsAre("Latency", "Loss", "Duplicate", "Reorder"));
+    EXPECT_THAT(settingsIn(SettingGroup::advanced), ::testing::Contains("Election timeout"));
+}
+
+TEST(SettingText, ChoicesHaveTheFilesNamesAndDescriptions) {
+    DialInfo dial;
+    dial.choices = {"round-robin", "ewma"};
+    lesson::Sandbox::Control control;
+    control.options.push_back({{"ewma", {}}, "Lowest latency", "Prefers fast servers."});
+    const session::SettingText described = session::describeSetting(dial, &control);
+    EXPECT_EQ(described.choices[0].label, "Round robin");
+    EXPECT_EQ(described.choices[1].label, "Lowest latency");
+    EXPECT_EQ(described.choices[1].description, "Prefers fast servers.");
+}
+
+TEST_F(SandboxContent, AStepHighlightsItsLinesWithTheActorAndTheValues) {
+    EXPECT_TRUE(session::activeLines(sandbox.content(), run.timeline()).empty());
+    run.goTo(run.timeline().find("paxos.promised", 1));
+    const std::string acceptor = run.timeline().setup().name(run.timeline().events()[0].where);
+    EXPECT_THAT(session::activeLines(sandbox.content(), run.timeline()),
+                ElementsAre(session::ActiveLine{1, 1, acceptor, "b = 1.P1"},
+                            session::ActiveLine{1, 2, acceptor, ""}));
+}
+
+TEST_F(SandboxContent, ActionsOfferOnlyPossibleTargets) {
+    const auto actions = session::listActions(sandbox.content(), run.timeline().topic().info());
+    EXPECT_EQ(actions[0].label, "Propose a value");
+    EXPECT_EQ(actions[1].label, "Crash a node");
+    EXPECT_FALSE(actions[2].isMain);
+    EXPECT_THAT(offersOf("propose"), ElementsAre("P1", "P2"));
+    ASSERT_EQ(run.act("crash A2"), "");
+    EXPECT_THAT(offersOf("crash"), ::testing::Contains("Restart A2"));
+    EXPECT_THAT(offersOf("restart"), ::testing::Each(::testing::StartsWith("A2")));
+    EXPECT_THAT(offersOf("partition"), ElementsAre("Partition the network"));
+    ASSERT_EQ(run.act(*session::partitionInHalf(run.timeline())), "");
+    EXPECT_THAT(offersOf("partition"), ElementsAre("Heal the network"));
+}
+
+}  // namespace
+}  // namespace lockstep::testing

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The sandbox's layout, scenarios, settings and rules, and the topic picker.
+#include <QScrollBar>
+
+#include "session/sample_sandbox.h"
+#include "window/opened_window.h"
+#include "window/panels/code_panel.h"
+#include "window/panels/rules_panel.h"
+#include "window/panels/settings_panel.h"
+#include "window/runs/last_runs.h"
+#include "window/widgets/choice_box.h"
+#include "window/widgets/dial_editor.h"
+#include "window/widgets/entry_button.h"
+
+namespace lockstep::testing {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+class Sandbox : public OpenedWindow {
+protected:
+    void start(const std::string& topic) {
+        window->startTopic(*catalog.find(topic));
+        settle();
+    }
+    void startSample(lesson::Sandbox content = samplePaxosSandbox()) {
+        session().sandbox().define("paxos", std::move(content));
+        start("paxos");
+    }
+    window::SidePanel& side() { return workspace().sidePanel(); }
+
+    double diagramShare() {
+        const QSizeF diagram = workspace().stage().size();
+        return diagram.width() * diagram.height() / window->width() / window->height();
+    }
+    int visibleSettings() {
+        int count = workspace().settings().servers()->isVisible() ? 1 : 0;
+        for (const auto* editor : workspace().settings().findChildren<window::DialEditor*>())
+            count += editor->isVisible() ? 1 : 0;
+        return count;
+    }
+};
+
+TEST_F(Sandbox, EveryTopicOpensWithALargeDiagramItsActionsAndAFewSettings) {
+    for (const auto& topic : catalog.topics()) {
+        SCOPED_TRACE(topic->info().id);
+        start(topic->info().id);
+        EXPECT_GE(diagramShare(), 0.6);
+        EXPECT_THAT(visibleSettings(), ::testing::AllOf(::testing::Ge(1), ::testing::Le(6)));
+        const lesson::Sandbox& content = session().sandbox().content();
+        for (const lesson::Sandbox::Button& action : content.actions) {
+            const QPushButton* button = workspace().actionBar().button(action.verb.name);
+            ASSERT_NE(button, nullptr) << action.label;
+            EXPECT_TRUE(button->isVisible()) << action.label;
+        }
+        EXPECT_EQ(side().rules().isVisible(), !content.rules.empty());
+        if (content.scenarios.empty()) continue;
+        for (const window::RuleBlock* rule : side().rules().blocks())
+            EXPECT_TRUE(rule->fitsWidth()) << rule->accessibleName().toStdString();
+        session().playback().play();
+        for (int frame = 0; frame < 50; ++frame)
+            session().playback().advance(0.1);
+        EXPECT_GT(step(), 0U) << "something happens within five seconds";
+    }
+}
+
+TEST_F(Sandbox, TheDiagramKeepsItsShareInLargerWindows) {
+    startSample();
+    for (const QSize size : {QSize(1440, 768), QSize(1920, 1080), QSize(2560, 1440)}) {
+        window->resize(size);
+        settle();
+        EXPECT_GE(diagramShare(), 0.6) << size.width();
+    }
+}
+
+TEST_F(Sandbox, ThePanelsMenuBringsBackAPanelThatDoesNotFit) {
+    window->resize(900, 600);
+    enter();
+    window::StageView& stage = workspace().stage();
+    const auto panels = stage.panels();
+    const auto missing = std::find_if(panels.begin(), panels.end(),
+                                      [](const auto& panel) { return !panel.isShown; });
+    ASSERT_NE(missing, panels.end());
+    const std::size_t marks = stage.stage()->figure()->marks.size();
+    menuOf(workspace().panelsButton())->actions().at(missing - panels.begin())->trigger();
+    EXPECT_GT(stage.stage()->figure()->marks.size(), marks);
+    entry(menuOf(workspace().panelsButton()), u"Reset"_s)->trigger();
+    EXPECT_EQ(stage.stage()->figure()->marks.size(), marks);
+}
+
+TEST_F(Sandbox, AScenarioPlaysUnlessMotionIsReduced) {
+    startSample();
+    EXPECT_FALSE(session().playback().isPlaying());
+    EXPECT_TRUE(side().scenarios().isVisible());
+    EXPECT_EQ(side().scenarios().currentText(), u"One proposer"_s);
+    window->look().setReducedMotion(false);
+    QTest::keyClick(&side().scenarios(), Qt::Key_Down);
+    EXPECT_EQ(side().description(), u"A majority is enough."_s);
+    EXPECT_TRUE(session().playback().isPlaying());
+    start("paxos");
+    EXPECT_EQ(side().scenarios().currentText(), u"One proposer"_s);
+    EXPECT_TRUE(session().playback().isPlaying());
+}
+
+TEST_F(Sandbox, AScenarioIsAutosavedOnlyOnceItIsChanged) {
+    startSample();
+    session().run().goToTip();
+    start("paxos");
+    EXPECT_TRUE(window->lastRuns().keeper().runs().empty());
+    ASSERT_EQ(session().act(u"crash A1"_s), QString());
+    start("paxos");
+    EXPECT_EQ(window->lastRuns().keeper().runs().size(), 1U);
+    session().run().goToTip();
+    window->close();
+    window.reset();
+    open();
+    EXPECT_FALSE(window->lastRuns().restore());
+    EXPECT_EQ(window->lastRuns().keeper().runs().size(), 1U);
+}
+
+TEST_F(Sandbox, MainActionsAreButtonsAndTheRestAreUnderMore) {
+    startSample();
+    window::ActionBar& bar = workspace().actionBar();
+    EXPECT_EQ(bar.button("crash")->text(), u"Crash a node"_s);
+    EXPECT_TRUE(bar.flawsButton()->isVisible());
+    EXPECT_EQ(bar.button("partition"), nullptr);
+    QMenu* more = menuOf(bar.moreButton());
+    EXPECT_EQ(entry(more, u"Crash a node"_s), nullptr);
+    entry(more, u"Partition the network"_s)->trigger();
+    EXPECT_NE(fact("partition"), "none");
+}
+
+TEST_F(Sandbox, SettingsAppearWhenTheyHaveAnEffect) {
+    startSample();
+    window::SettingsPanel& settings = workspace().settings();
+    EXPECT_TRUE(settings.editor(u"acceptors"_s)->toolTip().startsWith(u"The number of"_s));
+    EXPECT_EQ(visibleSettings(), 2);
+    click(settings.advancedButton());
+    EXPECT_TRUE(settings.editor(u"latency"_s)->isVisible());
+    EXPECT_FALSE(settings.editor(u"loss"_s)->isVisible());
+    ASSERT_EQ(session().act(u"backoff on"_s), QString());
+    EXPECT_TRUE(settings.editor(u"loss"_s)->isVisible());
+    settings.editor(u"acceptors"_s)->type(u"5"_s);
+    EXPECT_EQ(fact("A5.promised"), "none");
+    EXPECT_GT(session().timeline().stepCount(), 0U) << "the scenario is replayed";
+}
+
+TEST_F(Sandbox, TheActiveRuleScrollsIntoViewAndLeadsToItsCode) {
+    lesson::Sandbox content = samplePaxosSandbox();
+    const lesson::Sandbox::Rule filler = content.rules.front();
+    content.rules.insert(content.rules.begin(), 20, filler);
+    startSample(std::move(content));
+    window::RuleBlock* promise = side().rules().blocks().back();
+    EXPECT_TRUE(promise->visibleRegion().isEmpty());
+    session().run().goTo(session().timeline().find("paxos.promised", 1));
+    settle();
+    EXPECT_TRUE(promise->isActive());
+    EXPECT_FALSE(side().rules().blocks().front()->isActive());
+    EXPECT_EQ(promise->visibleRegion().boundingRect(), promise->rect());
+    EXPECT_TRUE(promise->fitsWidth());
+    EXPECT_TRUE(side().rules().summary().endsWith(u": b = 1.P1"_s));
+    click(promise);
+    EXPECT_TRUE(workspace().code().isVisible());
+    EXPECT_EQ(workspace().code().ruleNames(), QStringList{u"promise"_s});
+}
+
+TEST_F(Sandbox, TheTopicPickerFitsOnOneScreenAndWorksByKeyboard) {
+    window->play();
+    settle();
+    const auto cards = window->sheet()->findChildren<window::EntryButton*>();
+    ASSERT_EQ(static_cast<std::size_t>(cards.size()), catalog.topics().size());
+    for (const window::EntryButton* card : cards) {
+        EXPECT_TRUE(card->hasEmblem()) << card->accessibleName().toStdString();
+        EXPECT_GE(card->height(), card->heightForWidth(card->width()));
+    }
+    EXPECT_EQ(window->sheet()->findChild<QScrollArea*>()->verticalScrollBar()->maximum(), 0);
+    for (const Qt::Key arrow : {Qt::Key_Down, Qt::Key_Right})
+        QTest::keyClick(QApplication::focusWidget(), arrow);
+    const QString title = cards[6]->accessibleName();
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+    settle();
+    ASSERT_TRUE(window->isInWorkspace());
+    EXPECT_EQ(session().topic().title, title.toStdString());
+}
+
+}  // namespace
+}  // namespace lockstep::testing
