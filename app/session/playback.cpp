@@ -97,7 +97,7 @@ void Playback::advance(double seconds) {
     const auto next = run_.nextTime();
     if (!next) {
         pause();
-        message.notify("Nothing more happens by itself.");
+        message.notify("The simulation is idle.");
         return;
     }
     const double moved = seconds * 1e6 * paceTowards(next) + rest_;

@@ -182,8 +182,8 @@ std::optional<Time> Run::nextTime() const {
 bool Run::checkCanStep() {
     if (canStep()) return true;
     message.notify(
-        "Nothing happens by itself now. Click a server, change a dial, or let time pass: press A "
-        "and type run 1 s.");
+        "The simulation is idle. Choose an action, or press A and type \"run 1 s\" to let time "
+        "pass.");
     return false;
 }
 

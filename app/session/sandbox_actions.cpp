@@ -122,15 +122,14 @@ Offer untargetedOffer(const SandboxAction& action, Verb verb, const Timeline& ti
         if (offer.action.verb == wanted) result = std::move(offer);
     result.label = action.label;
     if (verb != Verb::partition) return result;
-    if (result.refusal.empty()) return {"Heal the network", result.action};
+    if (action.alsoHeals && result.refusal.empty()) return {"Heal the network", result.action};
     const std::optional<Action> split = partitionInHalf(timeline);
     if (!split) return {action.label, {}, {}, "there is only one server"};
     return {action.label, *split, {}, timeline.world().refusal(*split)};
 }
 
-}  // namespace
-
-std::vector<SandboxAction> listActions(const lesson::Sandbox& content, const TopicInfo& topic) {
+std::vector<SandboxAction> mainActionsFirst(const lesson::Sandbox& content,
+                                            const TopicInfo& topic) {
     std::vector<SandboxAction> actions = allActions(topic);
     if (content.actions.empty()) {
         std::stable_partition(actions.begin(), actions.end(),
@@ -149,6 +148,18 @@ std::vector<SandboxAction> listActions(const lesson::Sandbox& content, const Top
         found->isMain = true;
         std::rotate(next++, found, found + 1);
     }
+    return actions;
+}
+
+}  // namespace
+
+std::vector<SandboxAction> listActions(const lesson::Sandbox& content, const TopicInfo& topic) {
+    std::vector<SandboxAction> actions = mainActionsFirst(content, topic);
+    const bool hasHealButton = std::any_of(actions.begin(), actions.end(), [](const auto& action) {
+        return action.isMain && action.verb == "heal";
+    });
+    for (SandboxAction& action : actions)
+        action.alsoHeals = action.isMain && action.verb == "partition" && !hasHealButton;
     return actions;
 }
 

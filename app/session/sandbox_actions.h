@@ -19,6 +19,8 @@ struct SandboxAction {
     bool isMain = false;  // the others are in the More menu
     // The user picks a server, a link or a message. Listing those can be slow in a large cluster.
     bool needsTarget = false;
+    // A partition button heals a partitioned network, unless healing has a button of its own.
+    bool alsoHeals = false;
 };
 
 // The main actions come first, in the file's order. Without a file, they are the actions that need
@@ -26,8 +28,7 @@ struct SandboxAction {
 std::vector<SandboxAction> listActions(const lesson::Sandbox& content, const TopicInfo& topic);
 
 // For an action that needs a target, there is one offer for each possible target, labeled with its
-// name; if none is possible, the refused ones say why. Any other action has one offer, and
-// "partition" offers to heal the network while it is partitioned.
+// name; if none is possible, the refused ones say why. Any other action has one offer.
 std::vector<Offer> offersFor(const SandboxAction& action, const Timeline& timeline);
 
 // Separates the first half of the servers from the rest. Requires a network and two servers.

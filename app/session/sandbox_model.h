@@ -22,7 +22,7 @@ public:
 
     // The content for the current topic. Requires a run.
     const lesson::Sandbox& content() const { return contentOf(run_.timeline().topic()); }
-    // Uses this content in place of the topic's built-in file. Call it before the topic is opened.
+    // Uses this content in place of the topic's built-in file.
     void define(const std::string& topic, lesson::Sandbox content);
 
     // Opens the topic's first scenario, or its default run if it has no scenarios.

@@ -37,6 +37,7 @@ QLabel[role="muted"] { color: $muted; }
 QLabel[role="small"] { color: $muted; font-size: {12}; }
 QLabel[role="caps"] { color: $muted; font-size: {11}; font-weight: 600; letter-spacing: {0.8}; }
 QLabel[role="code"] { font-family: "JetBrains Mono"; font-size: {12}; }
+QLabel[role="summary"] { color: $muted; font-size: {12}; border-top: 1px solid $lineSoft; }
 QLabel[state="active"] { color: $text; font-weight: 600; }
 QLabel[state="yes"] { color: $yes; }
 QLabel[state="no"] { color: $no; }
@@ -85,6 +86,8 @@ QPushButton[role="disclosure"] { color: $accent; font-weight: 600; padding: {2} 
 QPushButton[role="flat"]:hover, QPushButton[role="disclosure"]:hover { background: $accentSoft; }
 QPushButton[role="flat"]:focus, QPushButton[role="disclosure"]:focus { border-color: $accent; }
 QPushButton[role="step"] { padding: {4} 0; min-width: {26}; border-radius: {6}; }
+QPushButton[hasChevron="true"] { padding-right: {25}; text-align: left; }
+QPushButton[hasChevron="true"]:focus { padding-right: {24}; }
 QToolButton[role="tool"] { padding: {5} {8}; min-width: {18}; }
 QToolButton[role="tool"]:focus { padding: {4} {7}; }
 QFileDialog QToolButton, QFileDialog QToolButton:focus { padding: {2}; }
@@ -176,7 +179,11 @@ QMenu::item { padding: {5} {24} {5} {12}; border-radius: {5}; }
 QMenu::item:selected { background: $accentSoft; color: $accent; }
 QMenu::item:disabled { color: $faint; background: transparent; }
 QMenu::separator { height: 1px; background: $line; margin: {4} {8}; }
-QMenu::indicator { width: {12}; height: {12}; left: {2}; }
+QMenu::indicator { width: {12}; height: {12}; left: {8}; border: 1px solid $muted;
+    border-radius: {3}; }
+QMenu::indicator:checked { background: $accent; border-color: $accent; }
+QMenu::indicator:checked:disabled { background: $line; border-color: $line; }
+QMenu::icon { left: {8}; }
 )"_s;
 
 QColor mixed(const QColor& a, const QColor& b, double share) {

@@ -29,6 +29,7 @@ add_library(lockstep_window STATIC
     runs/run_opening.cpp
     widgets/announce.cpp widgets/banner.cpp widgets/button_frame.cpp widgets/choice_box.cpp
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp
+    widgets/menu_button.cpp
     widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/topic_picker.cpp)
 target_link_libraries(lockstep_window
     PUBLIC lockstep_publish lockstep_session lockstep_theme

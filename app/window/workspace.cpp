@@ -22,6 +22,8 @@
 #include "window/panels/timeline_strip.h"
 #include "window/panels/transport_bar.h"
 #include "window/stage_view.h"
+#include "window/widgets/choice_box.h"
+#include "window/widgets/menu_button.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -148,7 +150,7 @@ QWidget* Workspace::buildFoot(const figures::FigureCatalog& figures, QWidget* ce
 QWidget* Workspace::buildActionRow(ActionMenus& menus, QWidget* centre) {
     auto* holder = new QWidget(centre);
     actionBar_ = new ActionBar(session_, look_, menus, holder);
-    panelsButton_ = makeMenuButton(tr("Panels"), look_, holder);
+    panelsButton_ = new MenuButton(tr("Panels"), look_, holder);
     setRole(panelsButton_, "flat");
     panelsButton_->setToolTip(tr("Choose what the diagram shows"));
     connect(panelsButton_->menu(), &QMenu::aboutToShow, this,
@@ -168,7 +170,9 @@ QWidget* Workspace::buildActionRow(ActionMenus& menus, QWidget* centre) {
 QWidget* Workspace::buildRight() {
     right_ = new SidePanel(session_, look_, this);
     connect(right_, &SidePanel::tabChanged, this, &Workspace::layOut);
-    connect(&right_->log(), &LogPanel::left, this, [this] { stage_->stage()->setFocus(); });
+    const auto focusDiagram = [this] { stage_->stage()->setFocus(); };
+    connect(&right_->log(), &LogPanel::left, this, focusDiagram);
+    connect(&right_->scenarios(), &ChoiceBox::chosenFromList, this, focusDiagram);
     return right_;
 }
 

@@ -123,9 +123,17 @@ TEST_F(SandboxContent, ActionsOfferOnlyPossibleTargets) {
     ASSERT_EQ(run.act("crash A2"), "");
     EXPECT_THAT(offersOf("crash"), ::testing::Contains("Restart A2"));
     EXPECT_THAT(offersOf("restart"), ::testing::Each(::testing::StartsWith("A2")));
-    EXPECT_THAT(offersOf("partition"), ElementsAre("Partition the network"));
+}
+
+TEST_F(SandboxContent, ThePartitionButtonHealsUnlessHealingHasItsOwn) {
     ASSERT_EQ(run.act(*session::partitionInHalf(run.timeline())), "");
+    lesson::Sandbox content;
+    content.actions.push_back({{"partition", {}}, "Split"});
+    sandbox.define("paxos", content);
     EXPECT_THAT(offersOf("partition"), ElementsAre("Heal the network"));
+    content.actions.push_back({{"heal", {}}, "Heal"});
+    sandbox.define("paxos", content);
+    EXPECT_THAT(offersOf("partition"), ElementsAre("Split"));
 }
 
 }  // namespace

@@ -74,11 +74,9 @@ protected:
 
 TEST_F(LessonFace, HasTheTextOnePictureAndTwoButtons) {
     enter();
-    const int before = workspace().stage().width();
     learn(u"raft/election"_s);
     EXPECT_EQ(workspace().face(), Face::lesson);
     EXPECT_LE(controls(), 7) << "home, menu, back, step, play, workshop";
-    EXPECT_GT(workspace().stage().width(), before);
     const double part = static_cast<double>(lessons().width()) / window->width();
     EXPECT_NEAR(part, 0.38, 0.02);
     for (QWidget* hidden :

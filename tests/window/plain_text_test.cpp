@@ -109,7 +109,8 @@ TEST_F(PlainText, LabelsAndTooltipsReadNoMarkup) {
     session().setFocusServer(u"<b>x</b>"_s);
     session().act(u"timeout \"<b>x</b>\""_s);
     QApplication::processEvents();
-    EXPECT_TRUE(visibleTexts().contains(u"<b>x</b>"_s)) << "the heading of what changed";
+    session().tell(u"<b>x</b>"_s);
+    EXPECT_TRUE(visibleTexts().contains(u"<b>x</b>"_s)) << "the header's status";
 
     window::ActionLine& line = workspace().actionLine();
     line.open();

@@ -7,6 +7,7 @@
 #include "window/panels/code_panel.h"
 #include "window/panels/rules_panel.h"
 #include "window/panels/settings_panel.h"
+#include "window/panels/status_line.h"
 #include "window/runs/last_runs.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/dial_editor.h"
@@ -99,6 +100,17 @@ TEST_F(Sandbox, AScenarioPlaysUnlessMotionIsReduced) {
     EXPECT_TRUE(session().playback().isPlaying());
     start("paxos");
     EXPECT_EQ(side().scenarios().currentText(), u"One proposer"_s);
+    EXPECT_TRUE(session().playback().isPlaying());
+}
+
+TEST_F(Sandbox, AScenarioThatHasEndedCanBeReplayed) {
+    startSample();
+    QPushButton* replay = workspace().status().wayButton();
+    EXPECT_FALSE(replay->isVisible());
+    session().run().goToTip();
+    ASSERT_TRUE(replay->isVisible());
+    replay->click();
+    EXPECT_EQ(step(), 0U);
     EXPECT_TRUE(session().playback().isPlaying());
 }
 

@@ -7,7 +7,7 @@
 
 #include "window/action_menus.h"
 #include "window/panels/explore_page.h"
-#include "window/widgets/icons.h"
+#include "window/widgets/menu_button.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
@@ -19,27 +19,12 @@ QPoint pointBelow(const QWidget& widget) { return widget.mapToGlobal(QPoint(0, w
 
 }  // namespace
 
-QPushButton* makeMenuButton(const QString& label, const Look& look, QWidget* parent) {
-    auto* button = new QPushButton(label, parent);
-    button->setMenu(new QMenu(parent));
-    button->menu()->setToolTipsVisible(true);
-    button->menu()->setAccessibleName(label);
-    button->setLayoutDirection(Qt::RightToLeft);  // puts the icon after the text
-    const auto applyLook = [button, &look] {
-        button->setIcon(iconFor(Sign::chevron, look, drawing::Ink::muted));
-        button->setIconSize(QSize(look.pixels(12), look.pixels(12)));
-    };
-    QObject::connect(&look, &Look::changed, button, applyLook);
-    applyLook();
-    return button;
-}
-
 ActionBar::ActionBar(Session& session, const Look& look, ActionMenus& menus, QWidget* parent)
     : QWidget(parent),
       session_(session),
       menus_(menus),
-      flaws_(makeMenuButton(tr("Break a rule"), look, this)),
-      more_(makeMenuButton(tr("More"), look, this)) {
+      flaws_(new MenuButton(tr("Break a rule"), look, this)),
+      more_(new MenuButton(tr("More"), look, this)) {
     setAccessibleName(tr("Actions"));
     auto* row = rowIn(this, {}, 6);
     row->setSizeConstraint(QLayout::SetNoConstraint);
@@ -168,9 +153,6 @@ void ActionBar::fillMore() {
             targets->setEnabled(!offers.empty());
             addTargets(*targets, offers, *more_);
         } else {
-            // Healing has its own entry, so a partitioned network does not list it twice.
-            const bool heals = offers.front().action.verb == Verb::healAll;
-            if (heals && actions_[i].verb == "partition") continue;
             menus_.addOffers(menu, offers, pointBelow(*more_));
         }
     }

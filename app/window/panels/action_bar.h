@@ -15,9 +15,6 @@ namespace lockstep::window {
 
 class ActionMenus;
 
-// A button that opens its own menu, marked with a chevron.
-QPushButton* makeMenuButton(const QString& label, const Look& look, QWidget* parent);
-
 class ActionBar final : public QWidget {
     Q_OBJECT
 

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "window/widgets/icons.h"
+#include "window/widgets/menu_button.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
@@ -188,12 +189,13 @@ void InvariantLight::paintEvent(QPaintEvent*) {
 }
 
 InvariantLights::InvariantLights(Session& session, const Look& look, QWidget* parent)
-    : QWidget(parent), session_(session), look_(look), summary_(new QPushButton(this)) {
+    : QWidget(parent),
+      session_(session),
+      look_(look),
+      summary_(new MenuButton(tr("Invariants"), look, this)) {
     setAccessibleName(tr("Invariants"));
     setRole(summary_, "flat");
     summary_->setToolTip(tr("Invariants are checked after every step. Click to list them."));
-    summary_->setMenu(new QMenu(summary_));
-    summary_->menu()->setToolTipsVisible(true);
     summary_->hide();
     rowIn(this, {}, 4)->addWidget(summary_, 0, Qt::AlignVCenter);
     connect(summary_->menu(), &QMenu::aboutToShow, this, &InvariantLights::fillMenu);

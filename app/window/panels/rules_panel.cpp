@@ -161,8 +161,9 @@ RulesPanel::RulesPanel(Session& session, const Look& look, QWidget* parent)
     : SessionPanel(session, look, parent),
       list_(new QWidget(this)),
       area_(makeScrollArea(list_, this)),
-      summary_(makeLabel({}, "small", this)) {
+      summary_(makeLabel({}, "summary", this)) {
     setAccessibleName(tr("Rules"));
+    summary_->setIndent(0);
     columnIn(list_, {0, 4, 0, 4});
     area_->setFocusPolicy(Qt::NoFocus);
     keepFocusInSight(area_, 0);
@@ -178,8 +179,8 @@ RulesPanel::RulesPanel(Session& session, const Look& look, QWidget* parent)
 }
 
 void RulesPanel::applyLook() {
-    summary_->setContentsMargins(look_.pixels(rule_layout::left), look_.pixels(5),
-                                 look_.pixels(rule_layout::right), look_.pixels(5));
+    summary_->setStyleSheet(u"QLabel { padding: %1px %2px; }"_s.arg(look_.pixels(5))
+                                .arg(look_.pixels(rule_layout::left)));
 }
 
 void RulesPanel::rebuild() {

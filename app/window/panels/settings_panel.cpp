@@ -90,7 +90,7 @@ void SettingsPanel::buildSeedRow() {
 void SettingsPanel::applyLook() {
     content_->layout()->setContentsMargins(look_.pixels(14), look_.pixels(6), look_.pixels(12),
                                            look_.pixels(10));
-    seed_->setFixedWidth(look_.pixels(72));
+    seed_->setFixedWidth(look_.pixels(84));
     advanced_->setIcon(iconFor(advanced_->isChecked() ? Sign::chevron : Sign::chevronRight, look_,
                                drawing::Ink::accent));
     advanced_->setIconSize(QSize(look_.pixels(12), look_.pixels(12)));
@@ -98,8 +98,9 @@ void SettingsPanel::applyLook() {
 
 QSize SettingsPanel::sizeHint() const {
     const QLayout* rows = content_->layout();
-    return {look_.pixels(240), rows->hasHeightForWidth() ? rows->totalHeightForWidth(width())
-                                                         : rows->totalSizeHint().height()};
+    return {look_.pixels(240), rows->hasHeightForWidth()
+                                   ? rows->totalHeightForWidth(content_->width())
+                                   : rows->totalSizeHint().height()};
 }
 
 bool SettingsPanel::eventFilter(QObject* watched, QEvent* event) {

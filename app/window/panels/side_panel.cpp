@@ -64,15 +64,15 @@ SidePanel::SidePanel(Session& session, const Look& look, QWidget* parent)
 void SidePanel::buildScenarioChooser() {
     scenarioBox_ = new QWidget(this);
     setRole(scenarioBox_, "bar");
-    auto* label = new QLabel(tr("Scenario"), scenarioBox_);
-    setRole(label, "muted");
+    scenarioLabel_ = new QLabel(tr("Scenario"), scenarioBox_);
+    setRole(scenarioLabel_, "muted");
     scenarios_ = new ChoiceBox(look_, scenarioBox_);
     setRole(scenarios_, "strong");
     scenarios_->setAccessibleName(tr("Scenario"));
     scenarios_->setPlaceholderText(tr("Choose a scenario"));
     description_ = makeLabel({}, "small", scenarioBox_);
     auto* row = rowIn(nullptr, {}, 8);
-    row->addWidget(label);
+    row->addWidget(scenarioLabel_);
     row->addWidget(scenarios_, 1);
     auto* column = columnIn(scenarioBox_, {}, 5);
     column->addLayout(row);
@@ -94,6 +94,10 @@ void SidePanel::showScenario() {
     const std::optional<std::size_t> current = session_.sandbox().scenario();
     scenarios_->setCurrentIndex(current ? static_cast<int>(*current) : -1);
     description_->setText(current ? QString::fromStdString(all[*current].description) : QString());
+    // The label gives its room to a long name.
+    const QFontMetrics metrics(look_.words(13, QFont::DemiBold));
+    scenarioLabel_->setVisible(metrics.horizontalAdvance(scenarios_->currentText()) <=
+                               look_.pixels(180));
     description_->setVisible(current.has_value() && look_.height() == Look::Height::usual);
     scenarioBox_->setVisible(!all.empty() && !isImported_);
 }

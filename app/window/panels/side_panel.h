@@ -60,6 +60,7 @@ private:
     Session& session_;
     const Look& look_;
     QWidget* scenarioBox_ = nullptr;
+    QLabel* scenarioLabel_ = nullptr;
     ChoiceBox* scenarios_ = nullptr;
     QLabel* description_ = nullptr;
     QTabWidget* tabs_ = nullptr;

@@ -66,7 +66,7 @@ StatusLine::StatusLine(Session& session, const Look& look, QWidget* parent)
 }
 
 void StatusLine::say(const QString& sentence) {
-    offer({}, {});
+    offerReplay();
     write(sentence);
     passing_.start();
 }
@@ -75,6 +75,15 @@ void StatusLine::offer(const QString& words, std::function<void()> way) {
     way_->setText(words);
     way_->setVisible(!words.isEmpty());
     goWay_ = std::move(way);
+}
+
+// Offers nothing unless a scenario has played to its end.
+void StatusLine::offerReplay() {
+    if (!session_.sandbox().scenario() || session_.run().canStep()) return offer({}, {});
+    offer(tr("Replay"), [this] {
+        session_.run().goToStart();
+        session_.playback().play();
+    });
 }
 
 void StatusLine::refresh() {
@@ -100,7 +109,7 @@ void StatusLine::refresh() {
                        branches[static_cast<std::size_t>(session_.timeline().branch())].name));
         offer({}, {});
     } else {
-        offer({}, {});
+        offerReplay();
     }
     write(text);
 }

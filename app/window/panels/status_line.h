@@ -36,6 +36,7 @@ protected:
 private:
     void refresh();
     void write(const QString& sentence);
+    void offerReplay();
     void showBranch();
     void fillBranches();
     void offer(const QString& words, std::function<void()> way);

@@ -12,7 +12,7 @@ class ChoiceBox final : public QComboBox {
     Q_OBJECT
 
 public:
-    ChoiceBox(const Look& look, QWidget* parent) : QComboBox(parent), look_(look) {}
+    ChoiceBox(const Look& look, QWidget* parent);
 
     // Adds an item whose description appears below its name in the list.
     void addChoice(const QString& name, const QString& description);
@@ -20,14 +20,20 @@ public:
     // May be narrower than its longest choice, which its list shows whole.
     QSize minimumSizeHint() const override;
 
+Q_SIGNALS:
+    // The user picked from the open list rather than with the arrow keys.
+    void chosenFromList();
+
 protected:
     void paintEvent(QPaintEvent* event) override;
     void showPopup() override;
+    void keyPressEvent(QKeyEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
 
 private:
     const Look& look_;
     bool hasDescriptions_ = false;
+    bool wasListOpened_ = false;
 };
 
 }  // namespace lockstep::window

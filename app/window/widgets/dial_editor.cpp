@@ -220,7 +220,7 @@ QHBoxLayout* DialEditor::buildText() {
         const int words =
             std::max(metrics.horizontalAdvance(QString::fromStdString(dial_.defaultText)),
                      metrics.horizontalAdvance(text_->text()));
-        const int needed = std::max(look_.pixels(isRow_ ? 72 : 104), words + look_.pixels(24));
+        const int needed = std::max(look_.pixels(isRow_ ? 84 : 104), words + look_.pixels(24));
         text_->setFixedWidth(isRow_ ? std::min(needed, look_.pixels(160)) : needed);
     };
     connect(&look_, &Look::changed, this, fit);
@@ -234,7 +234,7 @@ void DialEditor::buildSlider() {
     slider_ = new RangeSlider(look_, dial_, this);
     slider_->setAccessibleName(text_->accessibleName());
     if (isRow_) {
-        const auto applyLook = [this] { slider_->setFixedWidth(look_.pixels(72)); };
+        const auto applyLook = [this] { slider_->setFixedWidth(look_.pixels(68)); };
         connect(&look_, &Look::changed, this, applyLook);
         applyLook();
         row->insertWidget(1, slider_);
