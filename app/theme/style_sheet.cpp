@@ -86,7 +86,7 @@ QPushButton[role="disclosure"] { color: $accent; font-weight: 600; padding: {2} 
 QPushButton[role="flat"]:hover, QPushButton[role="disclosure"]:hover { background: $accentSoft; }
 QPushButton[role="flat"]:focus, QPushButton[role="disclosure"]:focus { border-color: $accent; }
 QPushButton[role="step"] { padding: {4} 0; min-width: {26}; border-radius: {6}; }
-QPushButton[hasChevron="true"] { padding-right: {25}; text-align: left; }
+QPushButton[hasChevron="true"] { padding-right: {25}; }
 QPushButton[hasChevron="true"]:focus { padding-right: {24}; }
 QToolButton[role="tool"] { padding: {5} {8}; min-width: {18}; }
 QToolButton[role="tool"]:focus { padding: {4} {7}; }
@@ -175,7 +175,7 @@ QMenuBar { background: $panel; border-bottom: 1px solid $line; padding: {2} {8};
 QMenuBar::item { padding: {4} {8}; border-radius: {5}; background: transparent; }
 QMenuBar::item:selected { background: $accentSoft; color: $accent; }
 QMenu { background: $panel; border: 1px solid $line; padding: {4}; }
-QMenu::item { padding: {5} {24} {5} {12}; border-radius: {5}; }
+QMenu::item { padding: {5} {24} {5} {14}; border-radius: {5}; }
 QMenu::item:selected { background: $accentSoft; color: $accent; }
 QMenu::item:disabled { color: $faint; background: transparent; }
 QMenu::separator { height: 1px; background: $line; margin: {4} {8}; }

@@ -35,6 +35,7 @@ std::vector<ServerId> idsOf(const QStringList& names, const Setup& setup) {
 QString suggestionFor(const QString& open) {
     if (open == "KEY=VALUE"_L1) return u"x=1"_s;
     if (open == "KEY"_L1) return u"x"_s;
+    if (open == "VALUE"_L1) return u"z"_s;
     return {};
 }
 
@@ -284,11 +285,12 @@ InputPopup::InputPopup(Session& session, const Offer& offer, QWidget* parent)
       offer_(offer),
       field_(new QLineEdit(this)),
       fault_(new QLabel(this)),
-      go_(new QPushButton(tr("Do it"), this)) {
+      go_(new QPushButton(tr("Apply"), this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setRole(this, "card");
     const OfferText text = toText(offer_, session_.topic(), session_.timeline().setup());
-    const QString title = QString::fromStdString(offer_.label);
+    const VerbSpec& verb = session_.topic().verbs[topicVerbIndex(offer_.action.verb)];
+    const QString title = QString::fromUtf8(verb.label);
     const QString open = QString::fromStdString(text.open);
     auto* label = new QLabel(tr("%1 (%2)").arg(title, QString::fromStdString(text.given)), this);
     setRole(label, "small");

@@ -138,6 +138,7 @@ void DialEditor::build() {
         if (dial_.choices[i] == dial_.defaultText)
             usual = QString::fromStdString(labels_.choices[i].label);
     QString tip = tr("%1\nDefault: %2").arg(QString::fromStdString(labels_.tooltip), usual);
+    if (isOfServer(dial_.kind)) tip += tr("\nEach server has its own. Type a name, then a value.");
     if (dial_.headOnly) tip += tr("\nChanging this setting restarts the run.");
     setToolTip(tip);
     columnIn(this);
