@@ -78,6 +78,9 @@ bool FocusKeys::eventFilter(QObject* watched, QEvent* event) {
             event->accept();
             return true;
         }
+        // Enter closes a drop-down list, and must not also trigger the window's shortcut.
+        const QWidget* owner = static_cast<QWidget*>(watched)->window()->parentWidget();
+        if (key->key() == Qt::Key_Return && qobject_cast<const QComboBox*>(owner)) event->accept();
     }
     // Enter presses a button as Space does, and answers with a choice that is taken already.
     if (event->type() == QEvent::KeyPress) {

@@ -172,7 +172,8 @@ QWidget* Workspace::buildRight() {
     connect(right_, &SidePanel::tabChanged, this, &Workspace::layOut);
     const auto focusDiagram = [this] { stage_->stage()->setFocus(); };
     connect(&right_->log(), &LogPanel::left, this, focusDiagram);
-    connect(&right_->scenarios(), &ChoiceBox::chosenFromList, this, focusDiagram);
+    connect(&right_->scenarios(), &ChoiceBox::chosenFromList, this, focusDiagram,
+            Qt::QueuedConnection);
     return right_;
 }
 
