@@ -98,7 +98,8 @@ TEST_F(Sandbox, AScenarioPlaysUnlessMotionIsReduced) {
     QTest::keyClick(&side().scenarios(), Qt::Key_Down);
     EXPECT_EQ(side().description(), u"A majority is enough."_s);
     EXPECT_TRUE(session().playback().isPlaying());
-    start("paxos");
+    // Without processing events, because this short scenario would play to its end.
+    window->startTopic(*catalog.find("paxos"));
     EXPECT_EQ(side().scenarios().currentText(), u"One proposer"_s);
     EXPECT_TRUE(session().playback().isPlaying());
 }
