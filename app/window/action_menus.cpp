@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "script/action_text.h"
+#include "session/sandbox_actions.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
@@ -34,6 +35,7 @@ std::vector<ServerId> idsOf(const QStringList& names, const Setup& setup) {
 QString suggestionFor(const QString& open) {
     if (open == "KEY=VALUE"_L1) return u"x=1"_s;
     if (open == "KEY"_L1) return u"x"_s;
+    if (open == "VALUE"_L1) return u"z"_s;
     return {};
 }
 
@@ -192,15 +194,6 @@ void ActionMenus::heal() {
     session_.tell(tr("Nothing to heal: %1.").arg(refusal));
 }
 
-std::optional<Action> ActionMenus::cutInTwo() const {
-    if (!session_.topic().network) return std::nullopt;
-    const Setup& setup = session_.timeline().setup();
-    QStringList half;
-    for (std::uint16_t i = 0; i < session_.timeline().world().serverCount() / 2; ++i)
-        half << nameOf(ServerId{i}, setup);
-    return partedFromTheRest(half);
-}
-
 QMenu* ActionMenus::newMenu() {
     auto* menu = new QMenu(window_);
     menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -218,13 +211,6 @@ void ActionMenus::addCrashes(QMenu& menu) {
     }
 }
 
-void ActionMenus::popUpCrash(QPoint at) {
-    QMenu* menu = newMenu();
-    addCrashes(*menu);
-    menu->popup(at);
-    makeFirstActive(*menu);
-}
-
 void ActionMenus::popUpWorld(QPoint at) {
     if (!session_.hasRun()) return;
     const auto offers = offersAtWorld(session_.timeline().world(), session_.topic());
@@ -234,9 +220,9 @@ void ActionMenus::popUpWorld(QPoint at) {
     }
     QMenu* menu = newMenu();
     addOffers(*menu, offers, at);
-    if (const auto parted = cutInTwo()) {
+    if (const auto parted = session::partitionInHalf(session_.timeline())) {
         menu->addSeparator();
-        addOffer(*menu, tr("Cut in two"), {{}, *parted}, at);
+        addOffer(*menu, tr("Partition the network"), {{}, *parted}, at);
     }
     if (session_.topic().machines) addCrashes(*menu->addMenu(tr("Crash")));
     menu->popup(at);
@@ -299,11 +285,12 @@ InputPopup::InputPopup(Session& session, const Offer& offer, QWidget* parent)
       offer_(offer),
       field_(new QLineEdit(this)),
       fault_(new QLabel(this)),
-      go_(new QPushButton(tr("Do it"), this)) {
+      go_(new QPushButton(tr("Apply"), this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setRole(this, "card");
     const OfferText text = toText(offer_, session_.topic(), session_.timeline().setup());
-    const QString title = QString::fromStdString(offer_.label);
+    const VerbSpec& verb = session_.topic().verbs[topicVerbIndex(offer_.action.verb)];
+    const QString title = QString::fromUtf8(verb.label);
     const QString open = QString::fromStdString(text.open);
     auto* label = new QLabel(tr("%1 (%2)").arg(title, QString::fromStdString(text.given)), this);
     setRole(label, "small");
