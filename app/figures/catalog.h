@@ -48,8 +48,6 @@ struct TopicFigures {
     std::function<std::string(const AnyWorld&, const drawing::Figure&, const Gesture&)> act = {};
     // How fast it is played at first: simulated seconds for each one that passes here.
     double pace = 0.01;
-    // The run that Play begins with, as a script; empty: the topic's usual one.
-    std::string opening = {};
     // Whether the run replays data from another program rather than a simulation. The window then
     // leaves out the simulation's settings and code.
     std::function<bool(const Moment&)> isImported = {};

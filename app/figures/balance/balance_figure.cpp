@@ -160,12 +160,6 @@ void addTo(FigureCatalog& catalog) {
                  .charts = charts(),
                  .emblem = emblem,
                  .pace = 1,
-                 .opening = "topic balance\n"
-                            "servers a b c\n"
-                            "arrivals 12\n"
-                            "service 50..250 ms\n"
-                            "\n"
-                            "slow b x4\n",
                  .stateFacts = {"active.SERVER", "queue.SERVER", "current.SERVER", "weight.SERVER",
                                 "speed.SERVER", "health.SERVER", "state.SERVER", "requests"}});
 }

@@ -76,12 +76,6 @@ void addTo(FigureCatalog& catalog) {
                  .charts = charts(),
                  .emblem = emblem,
                  .pace = 0.5,
-                 .opening = "topic breaker\n"
-                            "trip consecutive 3\n"
-                            "wait 2 s\n"
-                            "arrivals 4\n"
-                            "service 200 ms\n"
-                            "errors 40 %\n",
                  .stateFacts = {"state", "state.BREAKER", "dependency.HOST", "calls", "last"}});
 }
 

@@ -153,7 +153,6 @@ void addTo(FigureCatalog& catalog) {
                  .legend = eventualLegend,
                  .charts = charts(),
                  .emblem = emblem,
-                 .opening = "topic eventual\ntype set\nadd S1 milk\nadd S2 bread\n",
                  .stateFacts = {"SERVER.value", "SERVER.state", "SERVER.seen"}});
 }
 

@@ -167,7 +167,6 @@ void addTo(FigureCatalog& catalog) {
     figures.stateFacts = {"took.REQUEST", "log.REQUEST", "SERVER.PERCENTILE",
                           "budget",       "page",        "ticket"};
     figures.pace = 0.1;
-    figures.opening = "topic observe\narrivals 2\n";
     figures.isImported = [](const Moment& moment) {
         return moment.after->as<lockstep::observe::World>().isRecorded();
     };

@@ -110,7 +110,6 @@ void addTo(FigureCatalog& catalog) {
                  .charts = charts(),
                  .emblem = emblem,
                  .pace = 0.5,
-                 .opening = "topic queue\narrivals 4\n",
                  .stateFacts = {"waiting", "in-flight", "blocked", "dead", "calls.waiting",
                                 "SERVER.message", "SERVER.threads"}});
 }

@@ -105,10 +105,6 @@ void addTo(FigureCatalog& catalog) {
          .charts = charts(),
          .emblem = emblem,
          .pace = 0.5,
-         .opening = "topic retry\n"
-                    "arrivals 2\n"
-                    "service 200 ms\n"
-                    "errors 40 %\n",
          .stateFacts = {"attempts", "delays", "open", "queue", "load", "tokens", "budget-left"}});
 }
 

@@ -184,12 +184,6 @@ void addTo(FigureCatalog& catalog) {
                  .charts = charts(),
                  .emblem = emblem,
                  .pace = 0.02,
-                 .opening = "topic ring\n"
-                            "servers 3\n"
-                            "scheme mod\n"
-                            "hash number\n"
-                            "vnodes 1\n"
-                            "keys 12\n",
                  .stateFacts = {"keys.SERVER"}});
 }
 

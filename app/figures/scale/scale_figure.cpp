@@ -142,7 +142,6 @@ void addTo(FigureCatalog& catalog) {
     figures.stateFacts = {"throughput", "busy",    "wait",     "p99",
                           "waiting",    "working", "finished", "rejected"};
     figures.pace = 0.2;
-    figures.opening = "topic scale\nworkers 2\narrivals 18\n";
     figures.isImported = [](const Moment& moment) {
         return beginsWith(moment, lockstep::scale::ScaleVerb::points);
     };

@@ -125,15 +125,6 @@ void addTo(FigureCatalog& catalog) {
                  .charts = charts(),
                  .emblem = emblem,
                  .pace = 0.5,
-                 .opening = "topic system\n"
-                            "servers a b c\n"
-                            "arrivals 6\n"
-                            "service 200 ms\n"
-                            "timeout 600 ms\n"
-                            "shards 3\n"
-                            "replicas 2\n"
-                            "\n"
-                            "hang b\n",
                  .stateFacts = {"state", "state.SERVER", "health.SERVER", "active.SERVER",
                                 "role.SERVER", "rows.SERVER", "orders.open"}});
 }
