@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "figures/packets.h"
+#include "figures/paxos/scene.h"
 #include "paxos/text.h"
 
 namespace lockstep::figures::paxos {
@@ -31,7 +32,7 @@ std::string reportOf(const World& world, const Promise& promise) {
     if (promise.accepted.size() > 1) return std::to_string(promise.accepted.size()) + " slots";
     const Proposal& one = promise.accepted.front();
     const std::string slot = world.dials.multi ? std::to_string(one.slot) + ':' : "";
-    return slot + textOf(world, one.vote());
+    return slot + voteWords(world, one.vote());
 }
 
 // Follows the messages through the steps.
@@ -76,6 +77,13 @@ private:
                            [&](const Event& event) { return lostIn(event) == id; });
     }
 
+    static int acceptances(const Attempt& attempt) {
+        const std::vector<Leg>& legs = attempt.of(Rung::accepted);
+        return static_cast<int>(std::count_if(legs.begin(), legs.end(), [](const Leg& leg) {
+            return leg.delivery == Delivery::arrived && !leg.refused;
+        }));
+    }
+
     void end(const Packet<Message>& packet, bool lost, bool lit) {
         Attempt& attempt = at(0, packet.body);
         Leg* leg = legOf(attempt, packet);
@@ -83,14 +91,16 @@ private:
         if (!lost) leg->delivery = Delivery::arrived;
         if (lost && leg->delivery != Delivery::arrived) leg->delivery = Delivery::lost;
         leg->lit = leg->lit || lit;
+        // With a log, the proposer's own count is of whichever slot it heard about last.
+        if (now_.dials.multi) attempt.accepts = std::min(acceptances(attempt), now_.quorum2());
     }
 
     void count(const World& before, const Proposer& proposer) {
         for (Attempt& attempt : attempts_) {
             if (attempt.ballot != proposer.ballot) continue;
             attempt.promises = std::max(attempt.promises, proposer.promises.size());
-            const bool isLatest = !now_.dials.multi || attempt.value == proposer.value;
-            if (isLatest) attempt.accepts = std::max(attempt.accepts, proposer.accepts.size());
+            if (!now_.dials.multi)
+                attempt.accepts = std::max(attempt.accepts, proposer.accepts.size());
             const Proposer& was = before.proposers[proposer.number];
             const bool ended = was.ballot == proposer.ballot && was.phase != Phase::idle &&
                                proposer.phase == Phase::idle;

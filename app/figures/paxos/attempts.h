@@ -20,7 +20,7 @@ struct Leg {
     Delivery delivery = Delivery::absent;
     bool refused = false;  // a nack, in place of a promise or an accepted
     bool lit = false;      // it arrived, or was lost, in this step
-    std::string report;    // what a promise tells of: "1.P1=x"
+    std::string report;    // what a promise tells of: "x (1.P1)"
 };
 
 // The phases of a ballot. A leg for each acceptor; of the learners' a leg for each of both.

@@ -60,11 +60,12 @@ private:
     }
 
     Mark head(char letter, ServerId server, std::uint16_t number, double x) {
-        title_ = protocol::roleName(letter, number);
+        const std::string name = protocol::roleName(letter, number);
+        title_ = scene_.label(name);
         const ItemId id{"server", scene_.name(server)};
-        const bool first = std::none_of(figure_.marks.begin(), figure_.marks.end(),
-                                        [&](const Mark& other) { return other.id == id; });
-        Mark mark = markAt(first ? id : ItemId("role", title_), Role::node, Layer::nodes,
+        const bool first = !drawn_.contains(server);
+        drawn_.insert(server);
+        Mark mark = markAt(first ? id : ItemId("role", name), Role::node, Layer::nodes,
                            {x, scene_.heads.y + headRadius + 4});
         if (!first) mark.of = id;
         return mark;
@@ -85,36 +86,39 @@ private:
                          ? code(key, shown, {0, y}, size, paint, Anchor::middle)
                          : words(key, shown, {0, y}, size, weight, paint, Anchor::middle));
             y += 14;
+            return &mark.parts.back();
         };
-        if (!phase.empty()) line("phase", phase, Face::words, up ? ink : Ink::down);
-        if (!value.empty()) line("value", value, Face::code, Ink::text);
+        if (!phase.empty())
+            line("phase", phase, Face::words, up ? ink : Ink::down)->reveals = phaseFact;
+        if (!value.empty()) line("value", value, Face::code, Ink::text)->reveals = valueFact;
         if (phase.empty() && !up) line("down", "down", Face::words, Ink::down);
         const auto& cluster = scene_.after.cluster;
         if (scene_.after.dials.together)
-            line("server", "on " + scene_.name(server), Face::words, Ink::muted);
+            line("server", "on " + scene_.label(server), Face::words, Ink::muted);
         if (cluster.partitioned)
             line("side", std::string("side ") + sideOf(cluster, server), Face::words, Ink::muted);
         if (const int slow = cluster.machine(server).slow; slow > 1)
             line("slow", "slow ×" + std::to_string(slow), Face::words, Ink::muted);
-        figure_.marks.push_back(std::move(mark));
+        addLadderMark(figure_, std::move(mark));
     }
 
     Figure& figure_;
     const Scene& scene_;
     std::string title_;
+    ServerSet drawn_;
 };
 
 }  // namespace
 
 void addHeadShape(Mark& mark, Look look, Ink ink, bool up, const std::string& name) {
     const Style style = outlined(ink.soft(), ink, up ? 2.2 : 1.6, up ? Dash::solid : Dash::dashed);
-    const Rect box = around({}, {2 * headRadius + 6, 2 * headRadius - 6});
-    switch (look) {
-        case Look::proposer: mark.add("body", Box{box, 7}, style); break;
-        case Look::acceptor: mark.add("body", Circle{{}, headRadius}, style); break;
-        case Look::learner: mark.add("body", Box{box, 17}, style); break;
-    }
-    mark.label("name", name, {0, 0}, size::body, Weight::bold, up ? Ink::text : Ink::down);
+    if (look == Look::proposer)
+        mark.add("body", hexagon({}, headRadius + 2), style);
+    else
+        mark.add("body", Circle{{}, headRadius}, style);
+    const bool fits = textWidth(name, size::body, Weight::bold) < 2 * headRadius - 4;
+    mark.label("name", name, {0, 0}, fits ? size::body : size::small, Weight::bold,
+               up ? Ink::text : Ink::down);
 }
 
 void addHeads(Figure& figure, const Scene& scene) { Heads(figure, scene).add(); }
@@ -148,18 +152,17 @@ void addAcceptor(Figure& figure, const Scene& scene, std::size_t i, double width
                        sentenceOf(world, acceptor));
     mark.of = {"server", scene.name(acceptor.server)};
     mark.lit = was.promised != acceptor.promised || !(was.accepted == acceptor.accepted);
-    std::string accepted = vote.none() ? "–" : protocol::textOf(world, vote);
+    std::string accepted = vote.none() ? "–" : voteWords(world, vote);
     if (world.dials.multi && !vote.none()) {
         const std::string slot = std::to_string(acceptor.accepted.last());
-        const bool fits =
-            textWidth("slot " + slot, size::label, Weight::semibold, Face::code) <= width - 8;
+        const bool fits = textWidth("slot " + slot, size::label, Weight::semibold) <= width - 8;
         accepted = fits ? "slot " + slot : slot;
     }
     addRegister(mark, around({}, {width, scene.feet.height}),
                 acceptor.promised.none() ? "–" : protocol::ballotText(acceptor.promised),
                 inkOf(world, acceptor.promised), accepted, inkOf(world, vote.ballot), mark.lit,
                 up ? 1 : 0.5);
-    figure.marks.push_back(std::move(mark));
+    addLadderMark(figure, std::move(mark));
 }
 
 void addLearner(Figure& figure, const Scene& scene, std::size_t i, double width) {
@@ -169,9 +172,9 @@ void addLearner(Figure& figure, const Scene& scene, std::size_t i, double width)
     const Symbol value = learner.learned(1);
     const bool knows = multi ? learner.executed > 0 : value != Symbol::none;
     const bool up = world.up(learner.server);
-    Mark& mark = addMark(figure, {"learned", protocol::roleName('L', learner.number)}, Role::note,
-                         {scene.learners[i], scene.feet.y + scene.feet.height / 2},
-                         sentenceOf(world, learner));
+    Mark mark = markAt({"learned", protocol::roleName('L', learner.number)}, Role::note,
+                       {scene.learners[i], scene.feet.y + scene.feet.height / 2},
+                       sentenceOf(world, learner));
     mark.of = {"server", scene.name(learner.server)};
     mark.lit = !(scene.before.learners[i].tallies == learner.tallies);
     const Rect rect = around({}, {width, scene.feet.height});
@@ -181,18 +184,16 @@ void addLearner(Figure& figure, const Scene& scene, std::size_t i, double width)
     style.opacity = up ? 1 : 0.6;
     mark.add("card", Box{rect, 6}, style);
     const double quarter = scene.feet.height / 4;
-    const bool isNarrow = textWidth("executed to", size::small, Weight::medium) > width - 6;
-    mark.label("title",
-               !multi     ? "learned"
-               : isNarrow ? "run to"
-                          : "executed to",
-               {0, -quarter + 1}, size::small, Weight::medium, Ink::muted);
+    mark.label("title", multi ? "executed" : "learned", {0, -quarter + 1}, size::small,
+               Weight::medium, Ink::muted);
     const std::string text = multi   ? (knows ? std::to_string(learner.executed) : "–")
                              : knows ? valueWords(world, value)
                                      : "–";
     const std::string shown = elided(text, width - 8, size::label, Weight::semibold, Face::code);
     mark.add(code("value", shown, {0, baselineAt(quarter - 1, size::label)}, size::label,
-                  knows ? Ink::text : Ink::muted, Anchor::middle, Weight::semibold));
+                  knows ? Ink::text : Ink::muted, Anchor::middle, Weight::semibold))
+        .reveals = multi ? executedFact : learnedFact;
+    addLadderMark(figure, std::move(mark));
 }
 
 // An eye: what no server has.
@@ -211,7 +212,8 @@ void addEye(Mark& mark, Point at, Ink ink) {
 void addObserver(Figure& figure, const StepOf<protocol::World>& step, const Rect& area) {
     const ObserverWords now = observerWords(step.after);
     const ObserverWords was = observerWords(step.before);
-    const Phrase full = now.text + now.detail;
+    const Phrase verdict = revealing(chosenFact, now.text, "?");
+    const Phrase full = verdict + now.detail;
     const Ink ink = now.broken ? Ink::no : now.chosen ? Ink::leader : Ink::down;
     const Rect rect{0, 0, area.width, std::min(area.height, 36.0)};
     Mark& mark = addMark(figure, "observer", Role::note,
@@ -222,12 +224,14 @@ void addObserver(Figure& figure, const StepOf<protocol::World>& step, const Rect
                 !(step.after.ghosts.observer.tallies == step.before.ghosts.observer.tallies));
     mark.tip =
         full +
-        ".\nAn observer sees each acceptance the moment it happens.\nNo server knows as much.";
-    if (mark.lit) mark.add("lit", Box{grown(rect, 4), 10}, filled(Ink::lit));
+        ".\nAn observer sees each acceptance the moment it happens.\nNo server has this view.";
+    mark.add("blank", Box{rect, 7}, outlined(Ink::panel, Ink::down, 1.4, Dash::dashed))
+        .standsInFor = chosenFact;
     mark.add("bar", Box{rect, 7},
-             outlined(now.chosen ? ink.soft() : Ink::panel, ink, 1.6,
-                      now.chosen ? Dash::solid : Dash::dashed));
-    addEye(mark, {22, rect.height / 2}, ink);
+             outlined(now.chosen ? ink.soft() : Ink::panel, ink, 1.4,
+                      now.chosen ? Dash::solid : Dash::dashed))
+        .reveals = chosenFact;
+    addEye(mark, {22, rect.height / 2}, Ink::muted);
     double x = 40;
     const std::string who = "Observer";
     mark.label("who", who, {x, rect.height / 2}, size::small, Weight::semibold, Ink::muted,
@@ -235,9 +239,10 @@ void addObserver(Figure& figure, const StepOf<protocol::World>& step, const Rect
     x += textWidth(who, size::small, Weight::semibold) + 12;
     const double width = rect.width - x - 12;
     const bool fits = textWidth(full.text, size::body, Weight::semibold) <= width;
-    mark.label("text", fits ? full : elided(now.text, width, size::body, Weight::semibold),
-               {x, rect.height / 2}, size::body, Weight::semibold, now.chosen ? ink : Ink::muted,
-               Anchor::start);
+    const Phrase brief =
+        revealing(chosenFact, elided(now.text, width, size::body, Weight::semibold), "?");
+    mark.label("text", fits ? full : brief, {x, rect.height / 2}, size::body, Weight::semibold,
+               now.chosen ? ink : Ink::muted, Anchor::start);
 }
 
 void addRegister(Mark& mark, const Rect& rect, const std::string& promised, Ink promisedInk,
@@ -251,18 +256,17 @@ void addRegister(Mark& mark, const Rect& rect, const std::string& promised, Ink 
     mark.add("rule", segment({rect.x + 8, rect.center().y}, {rect.right() - 8, rect.center().y}),
              stroked(empty ? Ink::line : promisedInk, 1));
     mark.parts.back().style.opacity = 0.4 * opacity;
-    const auto line = [&](const char* key, const std::string& text, double y, Ink ink) {
-        const bool fits =
-            textWidth(text, size::label, Weight::semibold, Face::code) <= rect.width - 8;
+    const auto line = [&](const char* key, const std::string& text, double y, Ink ink,
+                          std::string_view fact) {
+        const bool fits = textWidth(text, size::label, Weight::semibold) <= rect.width - 8;
         const double height = fits ? size::label : size::small;
-        const std::string shown =
-            elided(text, rect.width - 4, height, Weight::semibold, Face::code);
-        mark.add(code(key, shown, {rect.center().x, baselineAt(y, height)}, height, ink,
-                      Anchor::middle, Weight::semibold))
+        const std::string shown = elided(text, rect.width - 2, height, Weight::semibold);
+        mark.label(key, revealing(fact, shown, "?"), {rect.center().x, y}, height, Weight::semibold,
+                   ink)
             .style.opacity = opacity;
     };
-    line("promised", promised, rect.y + rect.height * 0.27, promisedInk);
-    line("accepted", accepted, rect.y + rect.height * 0.75, acceptedInk);
+    line("promised", promised, rect.y + rect.height * 0.27, promisedInk, promisedFact);
+    line("accepted", accepted, rect.y + rect.height * 0.75, acceptedInk, acceptedFact);
 }
 
 void addRegisters(Figure& figure, const Scene& scene) {

@@ -12,6 +12,7 @@ namespace {
 constexpr double barWidth = 6;
 constexpr double labelLeft = 14;
 constexpr double nameLeft = 33;
+constexpr double countWidth = 74;  // fits "P1 has 1 of 2"
 
 std::vector<Rung> rungsOf(const Scene& scene, const Attempt& attempt) {
     const bool multi = scene.after.dials.multi;
@@ -43,34 +44,25 @@ double stagger(const Scene& scene, std::size_t acceptor) {
     return static_cast<double>(acceptor) / last;
 }
 
-const char* rungName(Rung rung) {
-    switch (rung) {
-        case Rung::prepare: return "1a";
-        case Rung::promise: return "1b";
-        case Rung::accept: return "2a";
-        case Rung::accepted: return "2b";
-    }
-    return "";
-}
-
 struct RungLabel {
     const char* name;
-    std::string detail = {};
-    std::string_view reveals = {};
+    Phrase detail = {};
 };
 
 RungLabel rungLabel(const protocol::World& world, const Attempt& attempt, Rung rung) {
-    switch (rung) {
-        case Rung::prepare: return {"prepare"};
-        case Rung::promise:
-            return {"promised", outOf(attempt.promises, world.quorum1()), promisesFact};
-        case Rung::accept: return {"accept", valueWords(world, attempt.value)};
-        case Rung::accepted: break;
+    const std::string owner = protocol::roleName('P', attempt.ballot.proposer) + " has ";
+    RungLabel label{messageName(rung)};
+    if (rung == Rung::promise)
+        label.detail = owner + outOf(world, Reply::promise, attempt.promises);
+    if (rung == Rung::accept) {
+        label.detail = revealing(valueFact, elided(valueWords(world, attempt.value), countWidth,
+                                                   size::small, Weight::semibold));
     }
     // No proposer counts the responses to a request that was sent by hand.
-    if (attempt.slot == 0 && attempt.accepts == 0 && !attempt.has(Rung::prepare))
-        return {"accepted"};
-    return {"accepted", outOf(attempt.accepts, world.quorum2()), acceptsFact};
+    if (rung == Rung::accepted &&
+        (attempt.slot != 0 || attempt.accepts > 0 || attempt.has(Rung::prepare)))
+        label.detail = owner + outOf(world, Reply::acceptance, attempt.accepts);
+    return label;
 }
 
 bool isMet(const Scene& scene, const Attempt& attempt, Rung rung) {
@@ -127,12 +119,11 @@ void addLeg(Mark& mark, const std::string& key, const Leg& leg, Way way, Ink ink
 void addReport(Mark& mark, const std::string& key, const Leg& leg, Way way, const Scene& scene) {
     if (leg.report.empty() || leg.delivery == Delivery::lost) return;
     const double size = size::small;
-    const std::string text = elided(leg.report, scene.pitch - 8, size, Weight::regular, Face::code);
-    const double width = textWidth(text, size, Weight::regular, Face::code) + 8;
+    const std::string text = elided(leg.report, scene.pitch - 6, size);
+    const double width = textWidth(text, size) + 6;
     const Point at = way.from;
     mark.add(key + "-plate", Box{around(at, {width, 16}), 4}, outlined(Ink::panel, Ink::line, 1));
-    mark.add(code(key + "-report", text, {at.x, baselineAt(at.y, size)}, size, Ink::text,
-                  Anchor::middle));
+    mark.label(key + "-report", text, at, size, Weight::regular, Ink::text);
 }
 
 class Ladder {
@@ -167,9 +158,7 @@ private:
     void addHint() {
         Mark& mark = addMark(figure_, {"ladder", "hint"}, Role::note, Layer::nodes,
                              scene_.ladder.center(), "No ballot has begun.");
-        const std::string text = isFresh(scene_.after)
-                                     ? "No ballot yet: a proposer has to propose a value."
-                                     : "No ballot is under way: a proposer has to prepare one.";
+        const std::string text = "No ballot has started yet.";
         const double width = textWidth(text, size::label) + 20;
         mark.add("plate", Box{around({}, {width, 26}), 6}, filled(Ink::ground));
         mark.label("words", text, {0, 0}, size::label, Weight::regular, Ink::muted);
@@ -180,7 +169,7 @@ private:
                              scene_.ladder.corner());
         // How many there were in a long run is not looked up.
         const std::string text =
-            scene_.hidden == 1 ? "1 older ballot is not shown" : "older ones are not shown";
+            scene_.hidden == 1 ? "1 older ballot is not shown" : "older ballots are not shown";
         mark.description = text + '.';
         plate(mark, text, labelLeft, 9);
         mark.label("words", text, {labelLeft, 9}, size::small, Weight::regular, Ink::muted,
@@ -237,21 +226,21 @@ private:
                       titleOf(scene_, attempt) + progressOf(scene_.after, attempt) + '.');
     }
 
-    // "1b promised 1 of 2". A narrow column wraps the detail, and the narrowest drops the phase.
+    // "1b Promise P1 has 1 of 2". A narrow column wraps the detail, and the narrowest drops the
+    // phase.
     void addLabel(Mark& mark, const Block& block, Rung rung, Ink ink) {
         const Attempt& attempt = *block.attempt;
         const double y = top(scene_, block, rung) - block.top + scene_.rungHeight / 2;
-        const std::string key = rungName(rung);
+        const std::string key = phaseName(rung);
         const bool met = isMet(scene_, attempt, rung);
         const Weight weight = met ? Weight::semibold : Weight::regular;
         const double right = scene_.labels - 4;
-        const bool hasPhase =
-            nameLeft + textWidth("promised", size::small, Weight::semibold) <= right;
+        const bool hasPhase = nameLeft + countWidth <= right;
         const double left = hasPhase ? nameLeft : labelLeft;
         const RungLabel label = rungLabel(scene_.after, attempt, rung);
-        const double inLine = left + textWidth(std::string(label.name) + ' ', size::small, weight);
-        const bool wraps =
-            !label.detail.empty() && inLine + textWidth(label.detail, size::small, weight) > right;
+        const double inLine = left + textWidth(label.name, size::small, weight) + 8;
+        const bool wraps = !label.detail.empty() &&
+                           inLine + textWidth(label.detail.text, size::small, weight) > right;
         const double firstLine = wraps ? y - 6 : y;
         const Ink textInk = met ? Ink::text : Ink::muted;
         if (hasPhase)
@@ -260,15 +249,13 @@ private:
         mark.label(key + "-words", label.name, {left, firstLine}, size::small, weight, textInk,
                    Anchor::start);
         if (label.detail.empty()) return;
-        mark.label(key + "-detail", elided(label.detail, right - left, size::small, weight),
-                   wraps ? Point{left, y + 6} : Point{inLine, y}, size::small, weight, textInk,
-                   Anchor::start)
-            .reveals = label.reveals;
+        mark.label(key + "-detail", label.detail, wraps ? Point{left, y + 6} : Point{inLine, y},
+                   size::small, weight, textInk, Anchor::start);
     }
 
     void addRung(const Block& block, Rung rung, Ink ink) {
         Mark mark =
-            markAt(idOf(*block.attempt).child(rungName(rung)), Role::decoration, Layer::links);
+            markAt(idOf(*block.attempt).child(phaseName(rung)), Role::decoration, Layer::links);
         const auto& legs = block.attempt->of(rung);
         const bool answer = rung == Rung::promise || rung == Rung::accepted;
         for (std::size_t i = 0; i < legs.size(); ++i) {
@@ -419,19 +406,32 @@ void placeBlocks(Scene& scene) {
 
 void addLadder(Figure& figure, const Scene& scene) { Ladder(figure, scene).add(); }
 
-namespace {
-
-PacketLook lookOf(const protocol::Message& message) {
-    if (std::holds_alternative<protocol::Nack>(message)) return PacketLook::no;
-    return protocol::isRequest(message) ? PacketLook::request : PacketLook::yes;
+Ink messageInk(const protocol::World& world, const protocol::Message& message) {
+    return std::holds_alternative<protocol::Nack>(message)
+               ? Ink::no
+               : inkOf(world, protocol::ballotOf(message));
 }
 
-Ink inkFor(const protocol::World& world, const protocol::Message& message) {
-    if (protocol::isRequest(message)) return inkOf(world, protocol::ballotOf(message));
-    return std::holds_alternative<protocol::Nack>(message) ? Ink::no : Ink::yes;
+Mark messageMark(const protocol::World& world, const FlyingPacket& packet, const Flight& flight,
+                 bool isNew) {
+    Mark mark = packetMark(packet.id, flight, isNew);
+    const MessageWords words = wordsOf(world, packet);
+    mark.description = words.sentence();
+    mark.tip = words.tip(packet.sent, packet.due, packet.id);
+    const PacketLook look = std::holds_alternative<protocol::Nack>(packet.body) ? PacketLook::no
+                            : protocol::isRequest(packet.body) ? PacketLook::request
+                                                               : PacketLook::yes;
+    addPacketShape(mark, look, messageInk(world, packet.body), flight.to - flight.from, packetSize);
+    return mark;
 }
 
-}  // namespace
+void addLadderMark(Figure& figure, Mark mark) {
+    if (findMark(figure, mark.id.key())) {
+        if (mark.of.empty()) mark.of = mark.id;
+        mark.id = mark.id.child("ballots");
+    }
+    figure.marks.push_back(std::move(mark));
+}
 
 void addPackets(Figure& figure, const Scene& scene) {
     std::vector<Point> starts;
@@ -448,13 +448,8 @@ void addPackets(Figure& figure, const Scene& scene) {
             start = start + along * 18;
         starts.push_back(start);
         const Flight way{start, to - along * 8, packet.sent.count(), packet.due.count()};
-        Mark mark = packetMark(packet.id, way, !scene.before.cluster.find(packet.id));
-        const MessageWords words = wordsOf(scene.after, packet);
-        mark.description = words.sentence();
-        mark.tip = words.tip(packet.sent, packet.due, packet.id);
-        addPacketShape(mark, lookOf(packet.body), inkFor(scene.after, packet.body), along,
-                       packetSize);
-        figure.marks.push_back(std::move(mark));
+        addLadderMark(figure,
+                      messageMark(scene.after, packet, way, !scene.before.cluster.find(packet.id)));
     }
 }
 

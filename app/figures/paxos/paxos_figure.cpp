@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The picture of Paxos: the ladder of phases between the roles, a rung a phase, the acceptors'
-// registers at its feet, and apart from all of them what an observer sees chosen.
+// The Paxos diagram: the cluster as a node graph, the phases of each ballot, the log's slots, what
+// an observer sees chosen, and a sequence diagram of the ballots.
 #include <algorithm>
 
 #include "figures/legend.h"
-#include "figures/paxos/scene.h"
+#include "figures/paxos/cluster.h"
 
 namespace lockstep::figures::paxos {
 namespace {
@@ -12,12 +12,12 @@ namespace {
 constexpr double minHeadsHeight = 76;
 constexpr double noteHeight = 14;  // one more line below a head
 constexpr double minFeetHeight = 36;
-constexpr double minLabelsWidth = 70;
-constexpr double maxLabelsWidth = 170;
+constexpr double minLabelsWidth = 92;
+constexpr double maxLabelsWidth = 180;
 constexpr double minSide = 54;        // fits "accepting"
-constexpr double registerPitch = 84;  // fits "1.P2=blue"
+constexpr double registerPitch = 84;  // fits "blue (1.P2)"
 
-// Fits "1.P1=x", or with several slots "1:1.P1=x".
+// Fits "x (1.P1)", or with several slots "1:x (1.P1)".
 double minPitch(const protocol::World& world) { return world.dials.multi ? 62 : 52; }
 
 // The proposers' and learners' columns, counted from the first proposer's line.
@@ -86,10 +86,27 @@ void placeColumns(Scene& scene) {
     place(scene.learners, world.learners.size(), scene.side);
 }
 
-Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
+Extent extentOf(const AnyWorld& world, const std::vector<double>& reserved) {
+    std::vector<double> sizes = measure(world);
+    for (std::size_t i = 0; i < std::min(sizes.size(), reserved.size()); ++i)
+        sizes[i] = std::max(sizes[i], reserved[i]);
+    return {sizes[0], sizes[1], sizes[2], sizes[3], sizes[4]};
+}
+
+Panel clusterPanel(const Moment& moment, const Extent& extent, const SharedAttempts& attempts) {
     const auto& world = moment.after->as<protocol::World>();
-    const auto drawBallots = [moment](Figure& figure, const Rect& area) {
-        Scene scene{moment, attemptsOf(moment)};
+    const auto draw = [&world, moment, extent, attempts](Figure& figure, const Rect& area) {
+        const ClusterScene scene{moment, *attempts, layOutCluster(world, extent, area)};
+        addClusterNetwork(figure, scene, addClusterNodes(figure, scene));
+    };
+    return {"cluster", {clusterPlacement(world, extent)}, draw};
+}
+
+Panel ballotsPanel(const Moment& moment, const SharedAttempts& attempts) {
+    // It goes beside the cluster only in a window that is wide enough for both to be readable.
+    constexpr double minWidthBeside = 640;
+    const auto draw = [moment, attempts](Figure& figure, const Rect& area) {
+        Scene scene{moment, *attempts};
         placeRows(scene, area);
         placeColumns(scene);
         placeBlocks(scene);
@@ -98,17 +115,30 @@ Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
         addRegisters(figure, scene);
         addPackets(figure, scene);
     };
-    Diagram diagram{isFresh(world) ? "Nothing is proposed yet. Every acceptor is free."
+    const Placement center = ballotsPlacement(moment.after->as<protocol::World>());
+    Placement beside = center;
+    beside.dock = Dock::right;
+    beside.minimum.width = std::max(beside.minimum.width, minWidthBeside);
+    return {"ballots", {center, beside}, draw, PanelKind::optional};
+}
+
+Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
+    const auto& world = moment.after->as<protocol::World>();
+    const Extent extent = extentOf(*moment.after, view.reserved);
+    const SharedAttempts attempts = std::make_shared<std::vector<Attempt>>(attemptsOf(moment));
+    Diagram diagram{isFresh(world) ? "No value has been proposed yet."
                                    : "The acceptors have already promised or accepted something.",
                     describe(world),
-                    {{"ballots", {ballotsPlacement(world)}, drawBallots}}};
-    if (world.dials.multi) diagram.panels.push_back(slotsPanel(moment, view.reserved));
+                    {clusterPanel(moment, extent, attempts)}};
+    if (world.dials.multi) diagram.panels.push_back(slotsPanel(moment, extent));
+    diagram.panels.push_back(phasesPanel(moment, extent, attempts));
     // The first row of the slot table also shows what is chosen.
     diagram.panels.push_back(
         {"observer",
-         {{Dock::bottom, {360, 26}, {360, 36}}},
+         {{Dock::bottom, {360, 26}, {360, 30}}},
          [moment](Figure& figure, const Rect& area) { addObserver(figure, moment, area); },
          world.dials.multi ? PanelKind::optional : PanelKind::essential});
+    diagram.panels.push_back(ballotsPanel(moment, attempts));
     return diagram;
 }
 
@@ -129,12 +159,44 @@ void emblem(Mark& mark) {
 
 }  // namespace
 
+std::vector<double> measure(const AnyWorld& any) {
+    constexpr std::size_t recentValues = 8;
+    const auto& world = any.as<protocol::World>();
+    const auto widthOf = [](const std::string& text) {
+        return textWidth(text, size::label, Weight::semibold);
+    };
+    double value = widthOf(world.dials.multi ? "no-op" : "w");
+    const auto include = [&](Symbol one) {
+        value = std::max(value, widthOf(valueWords(world, one)));
+    };
+    const protocol::ProposedValues& proposed = world.ghosts.proposed;
+    for (std::size_t i = proposed.size() - std::min(proposed.size(), recentValues);
+         i < proposed.size(); ++i)
+        include(proposed[i]);
+    for (const protocol::Acceptor& acceptor : world.acceptors)
+        include(acceptor.accepted[std::max<protocol::Slot>(1, acceptor.accepted.last())].value);
+    protocol::Round round = 0;
+    double ballots = 0;
+    for (const protocol::Proposer& proposer : world.proposers) {
+        round = std::max(round, proposer.tried);
+        ballots += proposer.tried > 1 ? 2 : proposer.tried;
+    }
+    const double ballot = widthOf(std::string(std::to_string(round).size(), '0') + ".P0");
+    return {static_cast<double>(lastSlot(world)), cellWidthFor(world), value, ballot, ballots};
+}
+
 void addTo(FigureCatalog& catalog) {
-    catalog.add({.topic = "paxos",
-                 .diagram = paxosDiagram,
-                 .legend = legend,
-                 .measure = measure,
-                 .emblem = emblem});
+    TopicFigures topic{.topic = "paxos",
+                       .diagram = paxosDiagram,
+                       .legend = legend,
+                       .measure = measure,
+                       .emblem = emblem};
+    for (const std::string_view fact :
+         {chosenFact, chosenInSlotFact, phaseFact, ballotFact, valueFact, promisedFact,
+          acceptedFact, acceptedInSlotFact, learnedFact, learnedInSlotFact,
+          countFact(Reply::promise), countFact(Reply::acceptance)})
+        topic.stateFacts.emplace_back(fact);
+    catalog.add(std::move(topic));
 }
 
 namespace {
@@ -147,7 +209,7 @@ std::function<void(Mark&)> head(Look look, const char* name, bool up = true) {
 }
 
 std::function<void(Mark&)> packet(PacketLook look) {
-    const Ink ink = look == PacketLook::request ? Ink::series(0) : inkOfPacket(look);
+    const Ink ink = look == PacketLook::no ? Ink::no : Ink::series(0);
     return packetIcon(look, ink, packetSize);
 }
 
@@ -184,8 +246,13 @@ void addBallots(Mark& mark) {
 }
 
 void addFoot(Mark& mark) {
-    addRegister(mark, around({}, {70, 42}), "2.P1", Ink::series(2), "1.P1=x", Ink::series(0), false,
-                1);
+    addRegister(mark, around({}, {70, 42}), "2.P1", Ink::series(2), "x (1.P1)", Ink::series(0),
+                false, 1);
+}
+
+void addQuorumIcon(Mark& mark) {
+    mark.add("received", Circle{{-8, 0}, 5}, filled(Ink::series(0)));
+    mark.add("missing", Circle{{8, 0}, 5}, stroked(Ink::muted, 1.3));
 }
 
 void addObserverMark(Mark& mark) {
@@ -213,25 +280,26 @@ Figure legend(Size room) {
     return legendOf(
         "Paxos",
         {
-            {"ROLES",
-             {{"Proposer", "wants a value chosen; its phase below", head(Look::proposer, "P1")},
-              {"Acceptor", "promises and accepts", head(Look::acceptor, "A1")},
-              {"Learner", "finds out what is chosen", head(Look::learner, "L1")},
-              {"Down", "an acceptor keeps its registers", head(Look::acceptor, "A2", false)},
-              {"Registers", "above: promised; below: accepted", addFoot},
-              {"Observer", "sees what no server knows", addObserverMark}}},
-            {"LADDER",
-             {{"Ballots", "in colours of their own, with their numbers", addBallots},
-              {"Request", "1a prepare, 2a accept", addRequestArrow},
-              {"Answer", "1b promise, 2b accepted, learn", addAnswerArrow},
-              {"Refusal", "a higher ballot was promised", addRefusal},
-              {"Lost", "ends on the way", addLost}}},
-            {"IN FLIGHT, AND THE LOG",
-             {{"Request", "on its way to an acceptor", packet(PacketLook::request)},
-              {"Answer", "on its way back, or to a learner", packet(PacketLook::yes)},
-              {"Refusal", "on its way back", packet(PacketLook::no)},
-              {"Gap", "a slot before others, not chosen", addGap},
-              {"Executed", "up to here, in order", addExecuted}}},
+            {"NODES",
+             {{"Proposer", "tries to get a value chosen", head(Look::proposer, "P1")},
+              {"Acceptor", "promises ballots and accepts values", head(Look::acceptor, "A1")},
+              {"Learner", "finds out which value is chosen", head(Look::learner, "L1")},
+              {"Down", "an acceptor keeps its state on disk", head(Look::acceptor, "A2", false)},
+              {"Acceptor state", "promised ballot and accepted value", addFoot},
+              {"Quorum", "replies received and still needed", addQuorumIcon}}},
+            {"MESSAGES",
+             {{"Ballots", "each has its own color", addBallots},
+              {"Request", "Prepare or Accept", packet(PacketLook::request)},
+              {"Reply", "Promise or Accepted", packet(PacketLook::yes)},
+              {"Reject", "a higher ballot was promised", packet(PacketLook::no)},
+              {"Lost", "the message never arrived", addLost},
+              {"Observer", "sees what no single server knows", addObserverMark}}},
+            {"SEQUENCE DIAGRAM AND LOG",
+             {{"Request", "delivered to an acceptor", addRequestArrow},
+              {"Reply", "delivered to a proposer or learner", addAnswerArrow},
+              {"Reject", "delivered to a proposer", addRefusal},
+              {"Gap", "an undecided slot before a chosen one", addGap},
+              {"Executed", "every slot up to this line", addExecuted}}},
         },
         room);
 }

@@ -2,15 +2,32 @@
 // What the parts of the Paxos picture share: the moment, and where things are.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "figures/catalog.h"
 #include "figures/packets.h"
 #include "figures/paxos/attempts.h"
+#include "paxos/text.h"
 #include "paxos/world.h"
 
 namespace lockstep::figures::paxos {
+
+// What the panels leave room for: the largest values of this step and of the whole lesson page.
+struct Extent {
+    double slots = 0;
+    double cellWidth = 0;  // in the slot table
+    double valueWidth = 0;
+    double ballotWidth = 0;
+    double ballots = 0;  // a lower bound on how many have been used
+};
+// An Extent as numbers, for TopicFigures::measure.
+std::vector<double> measure(const AnyWorld& world);
+protocol::Slot lastSlot(const protocol::World& world);
+double cellWidthFor(const protocol::World& world);
+
+using SharedAttempts = std::shared_ptr<const std::vector<Attempt>>;
 
 // An attempt on the ladder: open, with its rungs, or one line of words where room is short.
 struct Block {
@@ -22,7 +39,7 @@ struct Block {
 };
 
 struct Scene : StepOf<protocol::World> {
-    std::vector<Attempt> attempts = {};
+    const std::vector<Attempt>& attempts;
 
     Rect heads = {};
     Rect ladder = {};                    // between heads and feet
@@ -72,10 +89,12 @@ void addLadder(Figure& figure, const Scene& scene);
 void addRegisters(Figure& figure, const Scene& scene);
 void addPackets(Figure& figure, const Scene& scene);
 void addObserver(Figure& figure, const StepOf<protocol::World>& step, const Rect& area);
-// `reserved` is the largest result of measure() on the page.
-Panel slotsPanel(const Moment& moment, const std::vector<double>& reserved);
-// How many slots there are, and how wide the widest is.
-std::vector<double> measure(const AnyWorld& world);
+Panel slotsPanel(const Moment& moment, const Extent& reserved);
+Panel phasesPanel(const Moment& moment, const Extent& extent, const SharedAttempts& attempts);
+
+// Adds a mark of the sequence diagram. If the cluster panel already shows the same item, this mark
+// gets an id of its own and refers to that one.
+void addLadderMark(Figure& figure, Mark mark);
 
 // The looks that picture and legend share.
 enum class Look { proposer, acceptor, learner };
@@ -97,17 +116,52 @@ std::string executedWords(protocol::Slot executed);
 // "Promise from A1 to P1: ballot 1.P1, accepted 1.P1=x."
 MessageWords wordsOf(const protocol::World& world, const FlyingPacket& packet);
 
-// Counts give away the size of a quorum, so they are hidden with these facts.
-inline constexpr std::string_view promisesFact = "PROPOSER.promises";
-inline constexpr std::string_view acceptsFact = "PROPOSER.accepts";
+// The facts that the diagram reveals.
+inline constexpr std::string_view chosenFact = "chosen";
+inline constexpr std::string_view chosenInSlotFact = "chosen.SLOT";
+inline constexpr std::string_view phaseFact = "PROPOSER.phase";
+inline constexpr std::string_view ballotFact = "PROPOSER.ballot";
+inline constexpr std::string_view valueFact = "PROPOSER.value";
+inline constexpr std::string_view promisedFact = "ACCEPTOR.promised";
+inline constexpr std::string_view acceptedFact = "ACCEPTOR.accepted";
+inline constexpr std::string_view acceptedInSlotFact = "ACCEPTOR.accepted.SLOT";
+inline constexpr std::string_view learnedFact = "LEARNER.learned";
+inline constexpr std::string_view learnedInSlotFact = "LEARNER.learned.SLOT";
+inline constexpr std::string_view executedFact = "LEARNER.executed";
 
-// "1 of 2"
-std::string outOf(int count, int needed);
+// The two kinds of replies that are counted toward a quorum. How many have arrived is plain state,
+// but how many are needed is hidden during a question.
+enum class Reply : std::uint8_t { promise, acceptance };
+int quorumSize(const protocol::World& world, Reply reply);
+std::string_view countFact(Reply reply);
+std::string_view quorumFact(Reply reply);
+// "1 of 2", and "1 of 2 promises".
+Phrase outOf(const protocol::World& world, Reply reply, int count);
+Phrase repliesText(const protocol::World& world, Reply reply, int count);
+
+// "P1", or the lesson's name for it.
+template <class One>
+std::string roleLabel(const protocol::World& world, const One& role) {
+    return world.setup->label(protocol::textOf(world, role));
+}
+
+// "x (1.P1)" or "none".
+std::string voteWords(const protocol::World& world, const protocol::Vote& vote);
+
+const char* phaseName(Rung rung);    // "1a"
+const char* messageName(Rung rung);  // "Prepare"
+// "Accept 1.P1, x", or briefly "Accept x".
+std::string messageLabel(const protocol::World& world, const protocol::Message& message,
+                         bool isBrief);
+Ink messageInk(const protocol::World& world, const protocol::Message& message);
+// A message in flight, with its head and tooltip.
+Mark messageMark(const protocol::World& world, const FlyingPacket& packet, const Flight& flight,
+                 bool isNew);
 
 // "P1 is preparing ballot 2.P1, with 1 of 2 promises."
 Phrase sentenceOf(const protocol::World& world, const protocol::Proposer& proposer);
-std::string sentenceOf(const protocol::World& world, const protocol::Acceptor& acceptor);
-std::string sentenceOf(const protocol::World& world, const protocol::Learner& learner);
+Phrase sentenceOf(const protocol::World& world, const protocol::Acceptor& acceptor);
+Phrase sentenceOf(const protocol::World& world, const protocol::Learner& learner);
 
 // "x is chosen: A1 and A2 accepted ballot 1.P1", or how near the nearest is.
 struct ObserverWords {
@@ -118,9 +172,9 @@ struct ObserverWords {
 };
 ObserverWords observerWords(const protocol::World& world);
 
-// ": 2 of 2 promised, abandoned", to follow the title of an attempt.
+// ": P1 has 1 of 2 promises, abandoned", to follow the title of an attempt.
 Phrase progressOf(const protocol::World& world, const Attempt& attempt);
-// Only how far it has come: "accepted 1 of 2".
+// Only how far it has come: "P1 has 1 of 2 acceptances".
 Phrase shortLineOf(const protocol::World& world, const Attempt& attempt);
 
 // Whether nobody has promised anything yet.

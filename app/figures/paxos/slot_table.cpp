@@ -12,36 +12,13 @@ namespace {
 
 using protocol::Slot;
 
-constexpr double headerHeight = 24;
+constexpr double headerHeight = 19;
 constexpr double minRowPitch = 18;
 constexpr double maxRowPitch = 32;
 constexpr double nameWidth = 70;
 constexpr double columnGap = 4;
-constexpr double footerHeight = 22;
+constexpr double footerHeight = 16;
 constexpr Slot fewestColumns = 4;
-
-Slot lastSlot(const protocol::World& world) {
-    Slot last = world.ghosts.observer.tallies.last();
-    for (const auto& acceptor : world.acceptors)
-        last = std::max(last, acceptor.accepted.last());
-    for (const auto& learner : world.learners)
-        last = std::max(last, learner.tallies.last());
-    return last;
-}
-
-double cellWidthFor(const protocol::World& world) {
-    double widest = 34;
-    const Slot last = lastSlot(world);
-    for (Slot slot = last > 24 ? last - 24 : 1; slot <= last; ++slot) {
-        for (const auto& acceptor : world.acceptors) {
-            const Symbol value = acceptor.accepted[slot].value;
-            const double width =
-                textWidth(valueWords(world, value), size::small, Weight::semibold, Face::code);
-            widest = std::max(widest, width + 12);
-        }
-    }
-    return std::min(widest, 74.0);
-}
 
 // What the table needs for every step of the page.
 struct TableExtent {
@@ -77,14 +54,14 @@ public:
     void add() {
         addHeader();
         std::size_t row = 0;
-        addName(row, "observer", "Observer", std::nullopt);
+        addName(row, "observer", "Chosen", std::nullopt);
         for (Slot slot = first_; slot < first_ + columns_; ++slot)
             addChosen(row, slot);
         for (const auto& acceptor : world_.acceptors) {
             ++row;
             const bool up = world_.up(acceptor.server);
             const std::string name = protocol::roleName('A', acceptor.number);
-            addName(row, name, name, acceptor.server);
+            addName(row, name, step_.label(name), acceptor.server);
             for (Slot slot = first_; slot < first_ + columns_; ++slot)
                 addAccepted(row, acceptor, slot, up);
         }
@@ -92,7 +69,7 @@ public:
             ++row;
             const bool up = world_.up(learner.server);
             const std::string name = protocol::roleName('L', learner.number);
-            addName(row, name, name, learner.server);
+            addName(row, name, step_.label(name), learner.server);
             for (Slot slot = first_; slot < first_ + columns_; ++slot)
                 addLearned(row, learner, slot, up);
             addExecuted(row, learner);
@@ -116,10 +93,10 @@ private:
 
     void addHeader() {
         Mark mark = markAt({"slots", "header"}, Role::decoration, Layer::table);
-        mark.add(heading("title", "SLOTS", {0, 15}));
+        mark.add(heading("title", "SLOTS", {0, 12}));
         for (Slot slot = first_; slot < first_ + columns_; ++slot)
             mark.write("slot-" + std::to_string(slot), std::to_string(slot),
-                       {left(slot) + cellWidth_ / 2, 15}, size::small, Weight::regular, Ink::muted,
+                       {left(slot) + cellWidth_ / 2, 12}, size::small, Weight::regular, Ink::muted,
                        Anchor::middle);
         place(std::move(mark));
     }
@@ -131,7 +108,8 @@ private:
                                   : "What is chosen, as an observer sees it.");
         if (server) mark.of = {"server", step_.name(*server)};
         const bool down = server && !world_.up(*server);
-        mark.label("name", name, {0, cellHeight_ / 2}, size::label, Weight::semibold,
+        const bool fits = textWidth(name, size::label, Weight::semibold) < nameWidth - columnGap;
+        mark.label("name", fits ? name : key, {0, cellHeight_ / 2}, size::label, Weight::semibold,
                    down ? Ink::down : Ink::text, Anchor::start);
         place(std::move(mark), {0, top(row)});
     }
@@ -146,10 +124,11 @@ private:
         std::string description;
     };
 
-    void addCell(std::size_t row, const std::string& name, Slot slot, const Cell& cell) {
+    void addCell(std::size_t row, const std::string& name, Slot slot, const Cell& cell,
+                 std::string_view fact) {
         Mark mark =
             markAt({"cell", name, slot}, cell.filled || cell.gap ? Role::entry : Role::decoration,
-                   {}, cell.description);
+                   {}, revealing(fact, cell.description));
         mark.lit = cell.lit;
         const Rect rect{0, 0, cellWidth_, cellHeight_};
         if (cell.lit) mark.add("lit", Box{grown(rect, 3.5), 8}, filled(Ink::lit));
@@ -158,13 +137,14 @@ private:
                       : cell.gap  ? gap
                                   : stroked(Ink::line, 1.2);
         style.opacity = cell.filled || cell.gap ? cell.opacity : 0.6 * cell.opacity;
-        mark.add("cell", Box{rect, 5}, style);
+        mark.add("blank", Box{rect, 5}, stroked(Ink::line, 1.2)).standsInFor = fact;
+        mark.add("cell", Box{rect, 5}, style).reveals = fact;
         const std::string text =
             elided(cell.text, cellWidth_ - 6, size::small, Weight::semibold, Face::code);
         if (!text.empty()) {
             const Point middle{cellWidth_ / 2, baselineAt(cellHeight_ / 2, size::small)};
-            mark.add(code("value", text, middle, size::small, cell.gap ? Ink::candidate : Ink::text,
-                          Anchor::middle, Weight::semibold))
+            mark.add(code("value", revealing(fact, text), middle, size::small,
+                          cell.gap ? Ink::candidate : Ink::text, Anchor::middle, Weight::semibold))
                 .style.opacity = cell.opacity;
         }
         place(std::move(mark), {left(slot), top(row)});
@@ -201,7 +181,7 @@ private:
                     1,
                     name + " is a gap: later slots are chosen, this one is not."};
         }
-        addCell(row, "observer", slot, cell);
+        addCell(row, "observer", slot, cell, chosenInSlotFact);
     }
 
     Slot lastChosen() const {
@@ -221,11 +201,11 @@ private:
             cell.ink = inkOf(world_, vote.ballot);
             cell.filled = true;
             cell.lit = !(step_.before.acceptors[acceptor.number].accepted[slot] == vote);
-            cell.description = name + " accepted " + cell.text + " in slot " +
+            cell.description = step_.label(name) + " accepted " + cell.text + " in slot " +
                                std::to_string(slot) + ", ballot " +
                                protocol::ballotText(vote.ballot) + '.';
         }
-        addCell(row, name, slot, cell);
+        addCell(row, name, slot, cell, acceptedInSlotFact);
     }
 
     void addLearned(std::size_t row, const protocol::Learner& learner, Slot slot, bool up) {
@@ -238,10 +218,10 @@ private:
             cell.ink = Ink::leader;
             cell.filled = true;
             cell.lit = step_.before.learners[learner.number].learned(slot) != value;
-            cell.description =
-                name + " has learned " + cell.text + " in slot " + std::to_string(slot) + '.';
+            cell.description = step_.label(name) + " has learned " + cell.text + " in slot " +
+                               std::to_string(slot) + '.';
         }
-        addCell(row, name, slot, cell);
+        addCell(row, name, slot, cell, learnedInSlotFact);
     }
 
     // A thick line behind the last slot that is executed.
@@ -250,10 +230,12 @@ private:
         if (learner.executed == 0 || !shown) return;
         const std::string name = protocol::roleName('L', learner.number);
         Mark mark = markAt({"slots", "executed", name}, Role::note, Layer::front, {},
-                           name + " has executed " + executedWords(learner.executed) + '.');
+                           revealing(executedFact, step_.label(name) + " has executed " +
+                                                       executedWords(learner.executed) + '.'));
         mark.lit = step_.before.learners[learner.number].executed != learner.executed;
         const double x = left(learner.executed + 1) - columnGap / 2;
-        mark.add("line", segment({x, -4}, {x, cellHeight_ + 4}), stroked(Ink::text, 2.4));
+        mark.add("line", segment({x, -4}, {x, cellHeight_ + 4}), stroked(Ink::text, 2.4)).reveals =
+            executedFact;
         place(std::move(mark), {0, top(row)});
     }
 
@@ -271,7 +253,7 @@ private:
 
     void addFooter(std::size_t rows) {
         Mark mark = markAt({"slots", "footer"}, Role::note, Layer::table);
-        std::string text = world_.learners.empty() ? "" : "the thick line: executed so far";
+        std::string text = world_.learners.empty() ? "" : "thick line: last slot executed";
         if (const std::string hidden = hiddenWords(); !hidden.empty()) {
             const std::string both = hidden + " · " + text;
             const bool fits = textWidth(both, size::small) <= bounds_.width;
@@ -297,20 +279,35 @@ private:
 
 }  // namespace
 
-std::vector<double> measure(const AnyWorld& any) {
-    const auto& world = any.as<protocol::World>();
-    return {static_cast<double>(lastSlot(world)), cellWidthFor(world)};
+Slot lastSlot(const protocol::World& world) {
+    Slot last = world.ghosts.observer.tallies.last();
+    for (const auto& acceptor : world.acceptors)
+        last = std::max(last, acceptor.accepted.last());
+    for (const auto& learner : world.learners)
+        last = std::max(last, learner.tallies.last());
+    return last;
 }
 
-Panel slotsPanel(const Moment& moment, const std::vector<double>& reserved) {
+double cellWidthFor(const protocol::World& world) {
+    double widest = 34;
+    const Slot last = lastSlot(world);
+    for (Slot slot = last > 24 ? last - 24 : 1; slot <= last; ++slot) {
+        for (const auto& acceptor : world.acceptors) {
+            const Symbol value = acceptor.accepted[slot].value;
+            const double width =
+                textWidth(valueWords(world, value), size::small, Weight::semibold, Face::code);
+            widest = std::max(widest, width + 12);
+        }
+    }
+    return std::min(widest, 74.0);
+}
+
+Panel slotsPanel(const Moment& moment, const Extent& reserved) {
     constexpr double maxWidthBeside = 360;
     const auto& world = moment.after->as<protocol::World>();
-    std::vector<double> sizes = measure(*moment.after);
-    for (std::size_t i = 0; i < std::min(sizes.size(), reserved.size()); ++i)
-        sizes[i] = std::max(sizes[i], reserved[i]);
     const TableExtent extent{
         static_cast<double>(1 + world.acceptors.size() + world.learners.size()),
-        std::max<double>(fewestColumns, sizes[0] + 1), sizes[1]};
+        std::max<double>(fewestColumns, reserved.slots + 1), reserved.cellWidth};
     const Size minimum = extent.size(fewestColumns, minRowPitch);
     Size preferred = extent.size(extent.columns, maxRowPitch);
     preferred.width = std::min(preferred.width, maxWidthBeside);

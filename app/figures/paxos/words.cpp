@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/paxos/scene.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "paxos/paxos.h"
@@ -11,13 +13,38 @@ namespace {
 
 using namespace lockstep::paxos;
 
-// Those that accepted the ballot, as the acceptors' registers still say.
-ServerSet stillAccepting(const World& world, const Ballot& ballot) {
-    ServerSet set;
+constexpr double maxValueWidth = 120;
+
+// The acceptors whose last accepted proposal has this ballot.
+std::vector<std::string> stillAccepting(const World& world, const Ballot& ballot) {
+    std::vector<std::string> names;
     for (const Acceptor& acceptor : world.acceptors) {
-        if (acceptor.accepted[1].ballot == ballot) set.insert(acceptor.server);
+        if (acceptor.accepted[1].ballot == ballot) names.push_back(roleLabel(world, acceptor));
     }
-    return set;
+    return names;
+}
+
+std::string promiseLabel(const World& world, const Promise& promise, bool isBrief) {
+    const std::string ballot = "Promise " + ballotText(promise.ballot);
+    if (promise.accepted.empty()) return isBrief ? "Promise" : ballot;
+    const std::string report = world.dials.multi ? text::count(promise.accepted.size(), "slot")
+                                                 : voteWords(world, promise.accepted[0].vote());
+    return (isBrief ? "Promise: " : "Promise, reports ") + report;
+}
+
+std::string proposalLabel(const World& world, const char* kind, const Proposal& proposal,
+                          bool isBrief) {
+    const std::string value = valueWords(world, proposal.value);
+    if (world.dials.multi && isBrief) return fmt::format("{} slot {}", kind, proposal.slot);
+    if (world.dials.multi) return fmt::format("{} {} in slot {}", kind, value, proposal.slot);
+    return fmt::format("{} {}", kind, isBrief ? value : voteWords(world, proposal.vote()));
+}
+
+// How many replies the attempt's proposer has received in one phase.
+Phrase receivedText(const World& world, const Attempt& attempt, Reply reply) {
+    const int count = reply == Reply::promise ? attempt.promises : attempt.accepts;
+    return roleLabel(world, world.proposerOf(attempt.ballot)) + " has " +
+           repliesText(world, reply, count);
 }
 
 ObserverWords chosenWords(const World& world, const SmallVector<Symbol, 1>& values) {
@@ -30,10 +57,10 @@ ObserverWords chosenWords(const World& world, const SmallVector<Symbol, 1>& valu
         words.text += " and " + valueWords(world, values[1]) + " are both chosen";
         return words;
     }
-    words.text += " is chosen, in ballot " + ballotText(chosen.ballot);
-    const ServerSet still = stillAccepting(world, chosen.ballot);
-    if (still.size() >= world.quorum2())
-        words.detail = ": " + textOf(world, still) + " accepted it";
+    words.text += " is chosen in ballot " + ballotText(chosen.ballot);
+    const std::vector<std::string> still = stillAccepting(world, chosen.ballot);
+    if (static_cast<int>(still.size()) >= world.quorum2())
+        words.detail = revealing(acceptedFact, ": " + text::list(still) + " accepted it");
     return words;
 }
 
@@ -61,21 +88,74 @@ ObserverWords logWords(const World& world) {
         words.text = chosen == 1 ? "Slot " + std::to_string(highest) + " is chosen"
                                  : std::to_string(chosen) + " slots up to " +
                                        std::to_string(highest) + " are chosen";
-        words.detail = "; the first gap is slot " + std::to_string(observer.executed + 1);
+        words.detail = revealing(
+            chosenFact, "; the first gap is slot " + std::to_string(observer.executed + 1));
     }
     return words;
 }
 
 }  // namespace
 
-std::string outOf(int count, int needed) {
-    return std::to_string(count) + " of " + std::to_string(needed);
+int quorumSize(const World& world, Reply reply) {
+    return reply == Reply::promise ? world.quorum1() : world.quorum2();
+}
+
+std::string_view countFact(Reply reply) {
+    return reply == Reply::promise ? "PROPOSER.promises" : "PROPOSER.accepts";
+}
+
+std::string_view quorumFact(Reply reply) {
+    return reply == Reply::promise ? "dial.quorum1" : "dial.quorum2";
+}
+
+Phrase outOf(const World& world, Reply reply, int count) {
+    return revealing(countFact(reply), std::to_string(count), "?") +
+           revealing(quorumFact(reply), fmt::format(" of {}", quorumSize(world, reply)));
+}
+
+Phrase repliesText(const World& world, Reply reply, int count) {
+    const char* noun = reply == Reply::promise ? "promise" : "acceptance";
+    return revealing(countFact(reply), std::to_string(count), "?") +
+           revealing(quorumFact(reply), " of " + text::count(quorumSize(world, reply), noun),
+                     ' ' + text::noun(count, noun));
 }
 
 std::string valueWords(const World& world, Symbol value) {
     if (value == Symbol::none) return "–";
     if (value == world.noop && world.dials.multi) return "no-op";
-    return std::string(world.setup->symbols.text(value));
+    return elided(world.setup->label(world.setup->symbols.text(value)), maxValueWidth, size::small);
+}
+
+std::string voteWords(const World& world, const Vote& vote) {
+    if (vote.none()) return "none";
+    return valueWords(world, vote.value) + " (" + ballotText(vote.ballot) + ')';
+}
+
+const char* phaseName(Rung rung) {
+    static constexpr const char* names[] = {"1a", "1b", "2a", "2b"};
+    return names[static_cast<std::size_t>(rung)];
+}
+
+const char* messageName(Rung rung) {
+    static constexpr const char* names[] = {"Prepare", "Promise", "Accept", "Accepted"};
+    return names[static_cast<std::size_t>(rung)];
+}
+
+std::string messageLabel(const World& world, const protocol::Message& message, bool isBrief) {
+    return std::visit(
+        Overloaded{[](const Prepare& one) { return "Prepare " + ballotText(one.ballot); },
+                   [&](const Promise& one) { return promiseLabel(world, one, isBrief); },
+                   [&](const Accept& one) {
+                       return proposalLabel(world, "Accept", one.proposal, isBrief);
+                   },
+                   [&](const Nack& one) {
+                       return "Reject " + ballotText(one.ballot) +
+                              (isBrief ? "" : " < " + ballotText(one.promised));
+                   },
+                   [&](const auto& one) {
+                       return proposalLabel(world, "Accepted", one.proposal, isBrief);
+                   }},
+        message);
 }
 
 std::string executedWords(Slot executed) {
@@ -93,54 +173,51 @@ MessageWords wordsOf(const World& world, const FlyingPacket& packet) {
 }
 
 Phrase sentenceOf(const World& world, const Proposer& proposer) {
-    const std::string name = roleName('P', proposer.number);
-    if (!world.up(proposer.server)) {
-        return name + " is down; it remembers that it tried round " +
-               std::to_string(proposer.tried) + '.';
-    }
-    const std::string ballot = "ballot " + ballotText(proposer.ballot);
+    const std::string name = roleLabel(world, proposer);
+    if (!world.up(proposer.server)) return name + " is down.";
+    const Phrase ballot = "ballot " + revealing(ballotFact, ballotText(proposer.ballot), "?");
+    const Phrase value = revealing(valueFact, valueWords(world, proposer.value), "a value");
     switch (proposer.phase) {
         case Phase::idle:
-            return proposer.ballot.none() ? name + " is idle."
-                                          : name + " is idle; it has given up " + ballot + '.';
+            if (proposer.ballot.none()) return name + " is idle.";
+            return name + " is idle; it has given up " + ballot + '.';
         case Phase::preparing:
-            return name + " is preparing " + ballot +
-                   revealing(
-                       promisesFact,
-                       ", with " + outOf(proposer.promises.size(), world.quorum1()) + " promises") +
-                   '.';
+            return name + " is preparing " + ballot + " and has " +
+                   repliesText(world, Reply::promise, proposer.promises.size()) + '.';
         case Phase::accepting:
-            return name + " asks to accept " + valueWords(world, proposer.value) + " in " + ballot +
-                   revealing(acceptsFact,
-                             ", and " + outOf(proposer.accepts.size(), world.quorum2()) + " did") +
-                   '.';
+            if (world.dials.multi) break;
+            return name + " proposes " + value + " in " + ballot + " and has " +
+                   repliesText(world, Reply::acceptance, proposer.accepts.size()) + '.';
         case Phase::done:
-            if (world.dials.multi) return name + " leads with " + ballot + '.';
-            return name + " is done: " + valueWords(world, proposer.value) + " is chosen in " +
-                   ballot + '.';
+            if (world.dials.multi) break;
+            return name + " is done: " + value + " is chosen in " + ballot + '.';
     }
-    return "";
+    return name + " leads with " + ballot + '.';
 }
 
-std::string sentenceOf(const World& world, const Acceptor& acceptor) {
-    const std::string name = roleName('A', acceptor.number);
-    std::string text = name + (world.up(acceptor.server) ? "" : " is down; it");
-    text += acceptor.promised.none() ? " has promised nothing"
-                                     : " has promised ballot " + ballotText(acceptor.promised);
+Phrase sentenceOf(const World& world, const Acceptor& acceptor) {
     const Slot last = acceptor.accepted.last();
-    if (last == 0) return text + " and accepted nothing.";
-    if (world.dials.multi)
-        return text + " and accepted proposals up to slot " + std::to_string(last) + '.';
-    return text + " and accepted " + textOf(world, acceptor.accepted[1]) + '.';
+    const std::string promised =
+        acceptor.promised.none() ? "nothing" : "ballot " + ballotText(acceptor.promised);
+    const std::string accepted = last == 0           ? "nothing"
+                                 : world.dials.multi ? fmt::format("proposals up to slot {}", last)
+                                                     : voteWords(world, acceptor.accepted[1]);
+    return roleLabel(world, acceptor) + (world.up(acceptor.server) ? "" : " is down; it") +
+           " has promised " + revealing(promisedFact, promised, "?") + " and accepted " +
+           revealing(acceptedFact, accepted, "?") + '.';
 }
 
-std::string sentenceOf(const World& world, const Learner& learner) {
-    const std::string name = roleName('L', learner.number);
+Phrase sentenceOf(const World& world, const Learner& learner) {
+    const std::string name = roleLabel(world, learner);
     if (!world.up(learner.server)) return name + " is down; it has forgotten what it learned.";
-    if (world.dials.multi) return name + " has executed " + executedWords(learner.executed) + '.';
     const Symbol learned = learner.learned(1);
-    if (learned == Symbol::none) return name + " has learned nothing.";
-    return name + " has learned " + valueWords(world, learned) + '.';
+    const std::string value = learned == Symbol::none ? "nothing" : valueWords(world, learned);
+    const Phrase state =
+        world.dials.multi
+            ? revealing(executedFact, " has executed " + executedWords(learner.executed),
+                        " is a learner")
+            : revealing(learnedFact, " has learned " + value, " is a learner");
+    return name + state + '.';
 }
 
 ObserverWords observerWords(const World& world) {
@@ -152,32 +229,29 @@ ObserverWords observerWords(const World& world) {
     const auto nearest = std::max_element(
         tally.counts.begin(), tally.counts.end(),
         [](const auto& a, const auto& b) { return a.acceptors.size() < b.acceptors.size(); });
-    words.text = "Nothing is chosen yet";
-    if (nearest != tally.counts.end())
-        words.detail = revealing(
-            acceptsFact, ": ballot " + ballotText(nearest->ballot) + " has " +
-                             outOf(nearest->acceptors.size(), world.quorum2()) + " acceptors");
+    words.text = "No value is chosen yet";
+    if (nearest != tally.counts.end()) {
+        words.detail = revealing(quorumFact(Reply::acceptance),
+                                 fmt::format(": {} has {} of the {} acceptors it needs",
+                                             voteWords(world, {nearest->ballot, nearest->value}),
+                                             nearest->acceptors.size(), world.quorum2()));
+    }
     return words;
 }
 
 Phrase progressOf(const World& world, const Attempt& attempt) {
-    const std::string value = valueWords(world, attempt.value);
-    const Phrase accepted =
-        revealing(acceptsFact, " (" + outOf(attempt.accepts, world.quorum2()) + " accepted)");
-    if (attempt.slot != 0) return ": " + value + accepted;
+    const bool isProposed = attempt.has(Rung::accept);
     Phrase text =
-        revealing(promisesFact, ": " + outOf(attempt.promises, world.quorum1()) + " promised");
-    if (attempt.has(Rung::accept)) text += ", proposing " + value + accepted;
+        ": " + receivedText(world, attempt, isProposed ? Reply::acceptance : Reply::promise);
+    if (isProposed) text += revealing(valueFact, " for " + valueWords(world, attempt.value));
     return attempt.abandoned ? text + ", abandoned" : text;
 }
 
 Phrase shortLineOf(const World& world, const Attempt& attempt) {
-    const std::string accepted = outOf(attempt.accepts, world.quorum2());
-    if (attempt.slot != 0)
-        return "slot " + std::to_string(attempt.slot) + revealing(acceptsFact, ": " + accepted);
     if (attempt.abandoned) return "abandoned";
-    if (attempt.has(Rung::accept)) return "accepted" + revealing(acceptsFact, ' ' + accepted);
-    return "promised" + revealing(promisesFact, ' ' + outOf(attempt.promises, world.quorum1()));
+    const std::string slot = attempt.slot == 0 ? "" : fmt::format("slot {}: ", attempt.slot);
+    return slot + receivedText(world, attempt,
+                               attempt.has(Rung::accept) ? Reply::acceptance : Reply::promise);
 }
 
 bool isFresh(const World& world) {
@@ -195,7 +269,7 @@ Phrase describe(const World& world) {
     for (const Learner& learner : world.learners)
         add(sentenceOf(world, learner));
     const ObserverWords observer = observerWords(world);
-    add(observer.text + observer.detail + '.');
+    add(revealing(chosenFact, observer.text) + observer.detail + '.');
     for (const FlyingPacket& packet : world.cluster.packets)
         add(wordsOf(world, packet).sentence());
     return text;

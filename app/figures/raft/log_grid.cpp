@@ -126,7 +126,7 @@ std::vector<double> measure(const AnyWorld& any) {
     double name = 0;
     for (const Server& server : world.servers)
         name =
-            std::max(name, textWidth(world.setup->name(server.id), size::label, Weight::semibold));
+            std::max(name, textWidth(world.setup->label(server.id), size::label, Weight::semibold));
     std::vector<double> numbers{static_cast<double>(world.servers.size()),
                                 world.cluster.partitioned ? 1.0 : 0.0,
                                 static_cast<double>(last),

@@ -32,6 +32,20 @@ std::string hiddenWords(const Grid& grid) {
     return text + " not shown";
 }
 
+// While a question hides the logs or their terms, every cell looks the same, even an empty one.
+void addCovers(Mark& cell, const Rect& rect) {
+    const Box cover{grown(rect, 1), 5};
+    cell.add("terms-cover", cover, outlined(Ink::panel, Ink::line, 1.2)).standsInFor = termsFact;
+    cell.add("log-cover", cover, outlined(Ink::panel, Ink::line, 1.2)).standsInFor = logFact;
+    Part question =
+        words("terms-hidden", "?", {rect.center().x, baselineAt(rect.center().y, size::small)},
+              size::small, Weight::regular, Ink::muted, Anchor::middle);
+    cell.add(question).standsInFor = termsFact;
+    question.key = "log-hidden";
+    question.reveals = termsFact;  // one question mark is enough if both are hidden
+    cell.add(std::move(question)).standsInFor = logFact;
+}
+
 class Table {
 public:
     Table(Figure& figure, const Scene& scene, const Rect& area)
@@ -82,10 +96,12 @@ private:
         const bool isUp = world_.up(id);
         Mark name = markAt({"log", scene_.name(id)}, Role::note, Layer::table);
         name.of = {"server", scene_.name(id)};
-        name.description = "The log of " + scene_.name(id) + " has " +
-                           text::count(server.log.lastIndex(), "entry", "entries") + '.';
+        name.description =
+            "The log of " + scene_.label(id) +
+            revealing(logFact, " has " + text::count(server.log.lastIndex(), "entry", "entries")) +
+            '.';
         name.write("name",
-                   scene_.names.shortened(scene_.name(id), grid_.nameWidth - 12, size::label,
+                   scene_.names.shortened(scene_.label(id), grid_.nameWidth - 12, size::label,
                                           Weight::semibold),
                    {0, grid_.top(row) + baselineAt(grid_.cellHeight / 2, size::label)}, size::label,
                    Weight::semibold, isUp ? Ink::text : Ink::down);
@@ -106,8 +122,9 @@ private:
         const std::string name = scene_.name(server.id);
         Mark mark = markAt({"snapshot", name}, Role::entry, Layer::table);
         mark.lit = scene_.was(server.id).log.snapshotIndex() != last;
-        mark.description = "A snapshot of " + name + " takes the place of its entries up to " +
-                           std::to_string(last) + '.';
+        mark.reveals = snapshotFact;
+        mark.description = "A snapshot of " + scene_.label(name) +
+                           " takes the place of its entries up to " + std::to_string(last) + '.';
         SnapshotLook look;
         look.term = server.log.snapshotTerm();
         look.last = last;
@@ -135,6 +152,7 @@ private:
             Style style = stroked(Ink::line, 1.2);
             style.opacity = world_.up(server.id) ? 0.6 : 0.35;
             blank.add("cell", Box{{0, 0, rect.width, rect.height}, 5}, style);
+            addCovers(blank, {0, 0, rect.width, rect.height});
             place(std::move(blank), rect.corner());
             return;
         }
@@ -149,10 +167,14 @@ private:
         mark.lit = look.lit;
         const std::string command = commandWords(world_, entry);
         mark.description =
-            "Entry " + std::to_string(index) + " of " + name + ": " +
-            (command.empty() ? "" : command + " ") + "of " + termWords(entry.term) +
-            (look.committed ? ", committed." : ", not committed as far as it knows.");
+            "Entry " + std::to_string(index) + " of " + scene_.label(name) + ':' +
+            revealing(logFact, command.empty() ? "" : ' ' + command) +
+            revealing(termsFact, " of " + termWords(entry.term)) +
+            revealing(commitFact,
+                      look.committed ? ", committed" : ", not committed as far as it knows") +
+            '.';
         addCell(mark, look, {0, 0, rect.width, rect.height});
+        addCovers(mark, {0, 0, rect.width, rect.height});
         place(std::move(mark), rect.corner());
     }
 
@@ -172,6 +194,7 @@ private:
             most = std::max(most, server.commitIndex);
         if (most == 0) return;
         Mark mark = markAt({"log", "commit"}, Role::note, Layer::front);
+        mark.reveals = commitFact;
         mark.description = "How far the log is committed, as far as each server knows.";
         Path path;
         double lastX = 0;
@@ -218,16 +241,20 @@ private:
         Mark mark = markAt({"log", "applied", name}, Role::note, Layer::table);
         mark.of = {"server", name};
         mark.lit = scene_.was(id).lastApplied != server.lastApplied;
-        mark.description = name + " has applied " +
+        mark.reveals = appliedFact;
+        mark.description = scene_.label(id) + " has applied " +
                            text::count(server.lastApplied, "entry", "entries") +
-                           (store.empty() ? "." : ": " + store + '.');
+                           revealing(storeFact, store.empty() ? "" : ": " + store) + '.';
         const Rect room{-5, 0, grid_.appliedWidth + 10, grid_.cellHeight};
         if (mark.lit) mark.add("lit", Box{room, 5}, filled(Ink::lit));
         const std::string shown = store.empty() ? "–" : store;
-        mark.add(code("store",
+        mark.add(code(
+            "store",
+            revealing(storeFact,
                       elided(shown, grid_.appliedWidth, size::small, Weight::regular, Face::code),
-                      {0, baselineAt(grid_.cellHeight / 2, size::small)}, size::small,
-                      store.empty() ? Ink::muted : Ink::text));
+                      "?"),
+            {0, baselineAt(grid_.cellHeight / 2, size::small)}, size::small,
+            store.empty() ? Ink::muted : Ink::text));
         place(std::move(mark), {grid_.appliedLeft(), grid_.top(row)});
     }
 
@@ -240,15 +267,18 @@ private:
             const double line = grid_.top(row) + grid_.cellHeight;
             if (progress.matchIndex > 0 && grid_.shows(progress.matchIndex)) {
                 Mark mark = markAt({"log", "match", name}, Role::note, Layer::front);
-                mark.description = scene_.name(leader.id) + " knows that " + name +
+                mark.reveals = matchFact;
+                mark.description = scene_.label(leader.id) + " knows that " + scene_.label(id) +
                                    " matches up to " + std::to_string(progress.matchIndex) + '.';
                 mark.add("dot", Circle{{}, 3.4}, outlined(Ink::leader, Ink::ground, 1.2));
                 place(std::move(mark), {grid_.middle(progress.matchIndex), line});
             }
             if (!grid_.shows(progress.nextIndex)) continue;
             Mark mark = markAt({"log", "next", name}, Role::note, Layer::front);
-            mark.description = scene_.name(leader.id) + " sends entry " +
-                               std::to_string(progress.nextIndex) + " to " + name + " next.";
+            mark.reveals = nextFact;
+            mark.description = scene_.label(leader.id) + " sends entry " +
+                               std::to_string(progress.nextIndex) + " to " + scene_.label(id) +
+                               " next.";
             mark.add("tip", arrowHead({0, 1.5}, {0, -1}, 7.5, 10),
                      outlined(Ink::leader, Ink::ground, 1.2));
             place(std::move(mark), {grid_.middle(progress.nextIndex), line});
@@ -272,7 +302,7 @@ private:
         constexpr double shortKeys = 100;
         const Server* leader = leaderOf(world_);
         if (leader && grid_.rows > 1 && fits("", shortKeys + hint)) {
-            const std::string name = scene_.name(leader->id);
+            const std::string name = scene_.label(leader->id);
             mark.description = "As " + name + ", the leader, knows the others' logs.";
             mark.add("dot", Circle{{4, y - 4}, 3.4}, filled(Ink::leader));
             x += 13;
@@ -307,7 +337,9 @@ void addCell(Mark& mark, const CellLook& look, const Rect& rect) {
     if (look.lit) mark.add("lit", Box{grown(rect, 3.5), 8}, filled(Ink::lit));
     Style style = outlined(ink.soft(), ink, 1.6, look.committed ? Dash::solid : Dash::dashed);
     style.opacity = look.opacity;
-    mark.add("cell", Box{rect, 5}, style);
+    mark.add("cell", Box{rect, 5}, style).reveals = commitFact;
+    style.stroke = Ink::none;
+    mark.add("blank", Box{rect, 5}, style).standsInFor = commitFact;
 
     const std::string term = std::to_string(look.term);
     const double termWidth = textWidth(term, size::small, Weight::bold);
@@ -319,12 +351,15 @@ void addCell(Mark& mark, const CellLook& look, const Rect& rect) {
     const double gap = command.empty() ? 0 : 4;
     const double left = rect.center().x - (termWidth + gap + commandWidth) / 2;
     const double line = baselineAt(rect.center().y, size::small);
-    mark.write("term", term, {left, line}, size::small, Weight::bold, ink).style.opacity =
-        look.opacity;
+    Part& number = mark.write("term", revealing(termsFact, term), {left, line}, size::small,
+                              Weight::bold, ink);
+    number.style.opacity = look.opacity;
+    number.reveals = logFact;
     if (command.empty()) return;
-    Part& text =
-        mark.add(code("command", command, {left + termWidth + gap, line}, size::small, Ink::text));
+    Part& text = mark.add(code("command", revealing(termsFact, command),
+                               {left + termWidth + gap, line}, size::small, Ink::text));
     text.style.opacity = look.opacity;
+    text.reveals = logFact;
 }
 
 Panel logsPanel(const Scene& scene) {

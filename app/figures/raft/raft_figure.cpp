@@ -103,15 +103,22 @@ bool Scene::changed(ServerId id) const {
            before.cluster.machine(id).slow != after.cluster.machine(id).slow;
 }
 
+bool Scene::fitsLabel(ServerId id) const {
+    return label(id) == name(id) ||
+           textWidth(label(id), size::small, Weight::bold) <= nameWidthIn(radius);
+}
+
 // In a large cluster the vote dots may not fit, so the count is shown here too.
 Phrase Scene::chipWords(ServerId id) const {
     const protocol::Server& server = after.server(id);
-    Phrase words = termWords(server.currentTerm);
+    Phrase words = fitsLabel(id) ? "" : label(id) + " · ";
+    words += "term " + revealing(termFact, std::to_string(server.currentTerm), "?");
     if (crowded() && after.up(id) && server.role == protocol::Role::candidate)
         words += revealing(votesFact, " · " + voteWords(after, id));
     const auto slow = after.cluster.machine(id).slow;
     if (slow > 1) words += " · slow ×" + std::to_string(slow);
-    words += standingWords(after, id);
+    if (std::string standing = standingWords(after, id); !standing.empty())
+        words += revealing(configFact, std::move(standing));
     words += questionWords(after, id);
     return words;
 }
@@ -144,11 +151,16 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    catalog.add({.topic = "raft",
-                 .diagram = raftDiagram,
-                 .legend = legend,
-                 .measure = measure,
-                 .emblem = emblem});
+    TopicFigures topic{.topic = "raft",
+                       .diagram = raftDiagram,
+                       .legend = legend,
+                       .measure = measure,
+                       .emblem = emblem};
+    for (const std::string_view fact :
+         {roleFact, termFact, votedFact, logFact, termsFact, commitFact, appliedFact, storeFact,
+          snapshotFact, configFact, matchFact, nextFact})
+        topic.stateFacts.emplace_back(fact);
+    catalog.add(std::move(topic));
 }
 
 namespace {
@@ -193,7 +205,7 @@ void addAppliedWords(Mark& mark) {
 }  // namespace
 
 Figure legend(Size room) {
-    return legendOf(
+    Figure figure = legendOf(
         "Raft",
         {
             {"SERVERS",
@@ -221,6 +233,8 @@ Figure legend(Size room) {
               {"Applied", "the result of the committed entries", addAppliedWords}}},
         },
         room);
+    hideFacts(figure, {});  // removes the icons' stand-ins
+    return figure;
 }
 
 }  // namespace lockstep::figures::raft

@@ -50,6 +50,8 @@ struct Scene : StepOf<protocol::World> {
     double voteMargin() const { return std::clamp(ring.width / 2 - 220, 0.0, 70.0); }
     Rect chip(ServerId id) const;  // the term below it
     Phrase chipWords(ServerId id) const;
+    // A lesson's name for a server goes in the chip if it is too long for the circle.
+    bool fitsLabel(ServerId id) const;
     // So many servers that the dots of votes may find no room.
     bool crowded() const { return size() > 6; }
 };
@@ -79,17 +81,30 @@ std::string memberWords(const protocol::World& world, const protocol::Configurat
 // "x=7 y=1": what the entries that it applied have come to; empty if nothing.
 std::string storeWords(const protocol::World& world, ServerId id);
 
-// "vote?", "append 2:x=7", "same up to 3".
+// "vote?", "append 2:x=7", "ack up to 3".
 std::string labelOf(const protocol::World& world, const protocol::Message& message);
 // "RequestVote from S3 to S1: term 2, last log index 1, last log term 1."
 MessageWords wordsOf(const protocol::World& world, const FlyingPacket& packet);
 
 // "S3 is a candidate in term 2 with 1 of 3 votes."
 Phrase sentenceOf(const protocol::World& world, ServerId id);
-std::string tipOf(const protocol::World& world, ServerId id);
+Phrase tipOf(const protocol::World& world, ServerId id);
 
 // Vote counts give away the size of a majority, so they are hidden with this fact.
 inline constexpr std::string_view votesFact = "SERVER.votes";
+// Plain state, which stays visible unless a question hides it by name.
+inline constexpr std::string_view roleFact = "SERVER.role";
+inline constexpr std::string_view termFact = "SERVER.term";
+inline constexpr std::string_view votedFact = "SERVER.voted";
+inline constexpr std::string_view logFact = "SERVER.log";
+inline constexpr std::string_view termsFact = "SERVER.terms";
+inline constexpr std::string_view commitFact = "SERVER.commit";
+inline constexpr std::string_view appliedFact = "SERVER.applied";
+inline constexpr std::string_view storeFact = "SERVER.kv.KEY";
+inline constexpr std::string_view snapshotFact = "SERVER.snapshot";
+inline constexpr std::string_view configFact = "SERVER.config";
+inline constexpr std::string_view matchFact = "SERVER.match.SERVER";
+inline constexpr std::string_view nextFact = "SERVER.next.SERVER";
 
 // Whose votes a candidate counts together, and how they stand: "1 of 2", or while two sets of
 // servers vote "3 of 5 new" and "1 of 3 old".
@@ -116,6 +131,8 @@ Ink inkOf(protocol::Term term);
 // The shape with the name and, if it fits, the role in words.
 void addServerShape(Mark& mark, Look look, double radius, const std::string& name,
                     const std::string& role, const Names& names = Names({}));
+// The space for a name inside a server.
+inline double nameWidthIn(double radius) { return 2 * radius - 14; }
 
 enum class Vote { granted, denied, coming, open };
 void addVote(Mark& mark, const std::string& key, Vote vote, Point at);

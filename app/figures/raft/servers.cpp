@@ -81,21 +81,29 @@ Ink inkOf(protocol::Term term) { return term == 0 ? Ink::muted : Ink::series(ter
 
 void addServerShape(Mark& mark, Look look, double radius, const std::string& name,
                     const std::string& role, const Names& names) {
+    const std::size_t firstPart = mark.parts.size();
     addBody(mark, look, radius);
+    for (std::size_t i = firstPart; i < mark.parts.size(); ++i)
+        mark.parts[i].reveals = roleFact;
+    mark.add("blank", Circle{{}, radius}, outlined(Ink::panel, Ink::muted, 2)).standsInFor =
+        roleFact;
     const double scale = radius / usualRadius;
-    const double nameSize = std::max(14.0, 16 * scale);
+    const double fitting =
+        (nameWidthIn(radius) - 0.1) / std::max(0.1, textWidth(name, 1, Weight::bold));
+    const double nameSize = std::clamp(fitting, size::small, std::max(14.0, 16 * scale));
     const double roleSize = roleSizeFor(radius);
     const bool isDown = look == Look::down;
     // A leader's words stand within its inner ring.
     const double room = 2 * radius - (look == Look::leader ? 14 : 4);
     const bool hasRole = textWidth(role, roleSize, Weight::semibold) < room;
     const double nameLine = hasRole ? -3 * scale : baselineAt(0, nameSize);
-    mark.write("name", names.shortened(name, 2 * radius - 14, nameSize, Weight::bold),
+    mark.write("name", names.shortened(name, nameWidthIn(radius), nameSize, Weight::bold),
                {0, nameLine}, nameSize, Weight::bold, isDown ? Ink::down : Ink::text,
                Anchor::middle);
     if (hasRole)
         mark.write("role", role, {0, 13 * scale}, roleSize, Weight::semibold, inkOf(look),
-                   Anchor::middle);
+                   Anchor::middle)
+            .reveals = roleFact;
 }
 
 namespace {
@@ -137,9 +145,9 @@ void addServers(Figure& figure, const Scene& scene) {
         addTimer(mark, scene, id);
         // "pre-candidate" would find no room.
         const Look look = lookOf(scene.after, id);
-        addServerShape(mark, look, scene.radius, scene.name(id),
-                       look == Look::precandidate ? "asking" : roleWord(scene.after, id),
-                       scene.names);
+        addServerShape(
+            mark, look, scene.radius, scene.fitsLabel(id) ? scene.label(id) : scene.name(id),
+            look == Look::precandidate ? "asking" : roleWord(scene.after, id), scene.names);
         addChip(mark, scene, id);
     }
 }

@@ -26,14 +26,13 @@ int rankOf(const protocol::Message& message) {
 }
 
 // A vote request also names its term if that fits between two neighboring servers.
-std::string labelFitting(const Scene& scene, const protocol::Message& message) {
+Phrase labelFitting(const Scene& scene, const protocol::Message& message) {
     const auto* request = std::get_if<protocol::RequestVote>(&message);
     if (!request) return labelOf(scene.after, message);
-    const std::string term = termWords(request->term);
-    const std::string full =
-        request->preVote ? "could I win " + term + '?' : "vote for me? " + term;
+    const Phrase term = "term " + revealing(termFact, std::to_string(request->term), "?");
+    const Phrase full = request->preVote ? "could I win " + term + '?' : "vote for me? " + term;
     const double gap = 2 * (largestRadius(scene.places, 0) - scene.timerRadius());
-    const bool fits = labelFor({}, full).wish.size.width <= gap;
+    const bool fits = labelFor({}, full.text).wish.size.width <= gap;
     return fits ? full : labelOf(scene.after, message);
 }
 
@@ -45,7 +44,7 @@ FlyingMessage drawn(const Scene& scene, const FlyingPacket& packet) {
             packet.sent,
             packet.due,
             lookOf(packet.body),
-            labelFitting(scene, packet.body),
+            labelFitting(scene, packet.body).text,
             words.sentence(),
             words.tip(packet.sent, packet.due, packet.id),
             rankOf(packet.body)};
@@ -127,7 +126,7 @@ void wishForVotes(const Scene& scene, ServerId id, std::vector<Label>& labels) {
     const std::string& name = scene.name(id);
     const Phrase tally = revealing(votesFact, ": " + voteWords(scene.after, id));
     label.mark = markAt({"votes", name}, Role::decoration, Layer::labels, {},
-                        (asks ? "Pre-votes for " : "Votes for ") + name + tally + '.');
+                        (asks ? "Pre-votes for " : "Votes for ") + scene.label(id) + tally + '.');
     label.mark.of = {"server", name};
     // The outline of a side may run below it.
     if (scene.after.cluster.partitioned)
@@ -135,6 +134,7 @@ void wishForVotes(const Scene& scene, ServerId id, std::vector<Label>& labels) {
     Point corner{-size.width / 2 + 2, -size.height / 2};
     for (std::size_t set = 0; set < counts.size(); ++set) {
         const std::string key = set == 0 ? "" : "old-";
+        const std::size_t firstDot = label.mark.parts.size();
         int i = 0;
         for (const ServerId voter : counts[set].voters) {
             const Point at{voteRadius + votePitch * (i % votesInRow),
@@ -142,6 +142,8 @@ void wishForVotes(const Scene& scene, ServerId id, std::vector<Label>& labels) {
             addVote(label.mark, key + scene.name(voter), voteOf(scene, voter, id), corner + at);
             ++i;
         }
+        for (std::size_t dot = firstDot; dot < label.mark.parts.size(); ++dot)
+            label.mark.parts[dot].reveals = votedFact;
         corner.y += heightOf(counts[set]);
         label.mark
             .write(key + "count", textOf(counts[set]), corner + Point{0, -4}, size::small,
@@ -186,7 +188,10 @@ void addTraffic(Figure& figure, const Scene& scene, const ServerRing& ring) {
         messages.back().isNew = !scene.before.cluster.find(packet.id);
     }
     const drawing::Time until = nextDue(scene.after, figure.time);
+    std::size_t label = labels.size();
     addMessages(figure, ring, messages, until, labels);
+    for (const FlyingPacket& packet : scene.after.cluster.packets)
+        labels[label++].mark.parts.back().spoilers = labelFitting(scene, packet.body).spoilers;
     addLabels(figure, ring, std::move(labels), until);
 }
 

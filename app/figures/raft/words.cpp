@@ -18,9 +18,9 @@ std::string serverWords(const World& world, ServerSet servers) {
         std::uint16_t end = id.index;
         while (servers.contains({end}))
             ++end;
-        text += (text.empty() ? "" : ",") + world.setup->name(id);
+        text += (text.empty() ? "" : ",") + world.setup->label(id);
         if (end < id.index + 3) continue;
-        text += "–" + world.setup->name({static_cast<std::uint16_t>(end - 1)});
+        text += "–" + world.setup->label({static_cast<std::uint16_t>(end - 1)});
         shown = end;
     }
     return text;
@@ -101,7 +101,7 @@ std::string standingWords(const World& world, ServerId id) {
     const protocol::Configuration& configuration = world.server(id).configuration;
     if (configuration.empty()) return " · joining";
     if (isLearner(world, id)) return " · no vote";
-    if (!configuration.hasVoter(id)) return " · no member";
+    if (!configuration.hasVoter(id)) return " · not a member";
     if (!configuration.joint()) return "";
     if (!configuration.old().contains(id)) return " · new set";
     if (!configuration.members().contains(id)) return " · old set";
@@ -111,7 +111,7 @@ std::string standingWords(const World& world, ServerId id) {
 std::string questionWords(const World& world, ServerId id) {
     const auto& reads = world.server(id).reads;
     if (reads.empty()) return "";
-    return " · asked for " + std::string(world.setup->symbols.text(reads[0].key));
+    return " · asked for " + world.setup->label(world.setup->symbols.text(reads[0].key));
 }
 
 std::string termWords(Term term) { return "term " + std::to_string(term); }
@@ -129,15 +129,15 @@ std::string commandWords(const World& world, const Entry& entry) {
         return (entry.configuration.joint() ? "joint " : "config ") +
                memberWords(world, entry.configuration);
     if (entry.command == Symbol::none) return "";
-    return std::string(world.setup->symbols.text(entry.command));
+    return world.setup->label(world.setup->symbols.text(entry.command));
 }
 
 std::string storeWords(const World& world, ServerId id) {
     std::string text;
     const auto& store = world.server(id).store;
     for (std::size_t i = 0; i < store.size(); ++i)
-        text += (i == 0 ? "" : " ") + std::string(world.setup->symbols.text(store[i].key)) + '=' +
-                std::string(world.setup->symbols.text(store[i].value));
+        text += (i == 0 ? "" : " ") + world.setup->label(world.setup->symbols.text(store[i].key)) +
+                '=' + world.setup->label(world.setup->symbols.text(store[i].value));
     return text;
 }
 
@@ -162,19 +162,18 @@ std::string labelOf(const World& world, const Message& message) {
             },
             [](const AppendReply& m) -> std::string {
                 if (!m.success) return "no match at " + std::to_string(m.index);
-                // Up to here its log is the leader's; up to nothing, it only answers.
-                return m.index == 0 ? "heard you" : "same up to " + std::to_string(m.index);
+                return m.index == 0 ? "ack" : "ack up to " + std::to_string(m.index);
             },
             [](const InstallSnapshot& m) {
                 return "snapshot to " + std::to_string(m.snapshot->lastIncludedIndex);
             },
-            [](const SnapshotReply& m) { return "same up to " + std::to_string(m.index); },
+            [](const SnapshotReply& m) { return "ack up to " + std::to_string(m.index); },
             [](const TimeoutNow&) { return std::string("take over"); }},
         message);
 }
 
 MessageWords wordsOf(const World& world, const FlyingPacket& packet) {
-    return {callName(packet.body), world.setup->name(packet.from), world.setup->name(packet.to),
+    return {callName(packet.body), world.setup->label(packet.from), world.setup->label(packet.to),
             fieldsOf(world, packet.body)};
 }
 
@@ -200,32 +199,41 @@ std::string voteWords(const World& world, ServerId candidate) {
 
 Phrase sentenceOf(const World& world, ServerId id) {
     const Server& server = world.server(id);
-    const std::string& name = world.setup->name(id);
-    const std::string term = termWords(server.currentTerm);
-    if (!world.up(id)) return name + " is down; it had reached " + term + '.';
-    if (server.role == Role::leader) return name + " leads in " + term + '.';
-    Phrase sentence = name + " is a " + roleWord(world, id) + " in " + term;
+    const std::string name = world.setup->label(id);
+    const Phrase term = "term " + revealing(termFact, std::to_string(server.currentTerm), "?");
+    if (!world.up(id))
+        return name + revealing(roleFact, " is down; it") + " had reached " + term + '.';
+    const std::string role =
+        server.role == Role::leader ? " leads" : " is a " + roleWord(world, id);
+    Phrase sentence = name + revealing(roleFact, role, " is") + " in " + term;
     if (server.role == Role::candidate)
         sentence += revealing(votesFact, " with " + voteWords(world, id) + " votes");
     return sentence + '.';
 }
 
-std::string tipOf(const World& world, ServerId id) {
+Phrase tipOf(const World& world, ServerId id) {
     const Server& server = world.server(id);
-    std::string text = world.setup->name(id) + ", " + roleWord(world, id);
-    text += '\n' + termWords(server.currentTerm) + ", voted for " +
-            (server.votedFor ? world.setup->name(*server.votedFor) : "none");
-    text += "\nlog of " + lockstep::text::count(server.log.lastIndex(), "entry", "entries");
+    Phrase text = world.setup->label(id) + revealing(roleFact, ", " + roleWord(world, id));
+    text += "\nterm " + revealing(termFact, std::to_string(server.currentTerm), "?");
+    text +=
+        revealing(votedFact, ", voted for " +
+                                 (server.votedFor ? world.setup->label(*server.votedFor) : "none"));
+    text += revealing(
+        logFact, "\nlog of " + lockstep::text::count(server.log.lastIndex(), "entry", "entries"),
+        "\nlog");
     if (server.snapshot)
-        text += ", a snapshot of " + std::to_string(server.snapshot->lastIncludedIndex);
+        text += revealing(snapshotFact,
+                          ", a snapshot of " + std::to_string(server.snapshot->lastIncludedIndex));
     if (!server.configuration.empty())
-        text += "\nconfiguration " + serverWords(world, server.configuration.members());
+        text += revealing(configFact,
+                          "\nconfiguration " + serverWords(world, server.configuration.members()));
     if (server.configuration.joint())
-        text += ", jointly with " + serverWords(world, server.configuration.old());
+        text += revealing(configFact,
+                          ", jointly with " + serverWords(world, server.configuration.old()));
     if (!server.configuration.learners().empty())
         text += "\nlearners " + serverWords(world, server.configuration.learners());
     if (!world.up(id)) return text;
-    text += ", committed up to " + std::to_string(server.commitIndex);
+    text += revealing(commitFact, ", committed up to " + std::to_string(server.commitIndex));
     if (server.electionTimer.running) {
         const char* const what = server.role != protocol::Role::leader ? "election timeout at "
                                  : server.transferTarget               ? "hands over until "
@@ -241,9 +249,9 @@ std::string tipOf(const World& world, ServerId id) {
             text += " …";
             break;
         }
-        text += i == 0 ? "\nstore " : " ";
-        text += std::string(world.setup->symbols.text(row.key)) + '=' +
-                std::string(world.setup->symbols.text(row.value));
+        text += revealing(storeFact, (i == 0 ? "\nstore " : " ") +
+                                         std::string(world.setup->symbols.text(row.key)) + '=' +
+                                         std::string(world.setup->symbols.text(row.value)));
     }
     for (std::size_t i = 0; i < server.sessions.size() && i < mostRows; ++i) {
         const auto row = server.sessions[i];
