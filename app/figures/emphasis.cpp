@@ -25,7 +25,7 @@ Shape silhouetteOf(const Mark& mark) {
     const Part* largest = nullptr;
     double largestArea = 0;
     for (const Part& part : mark.parts) {
-        if (part.trail > 0) continue;
+        if (part.trail > 0 || part.key == "halo") continue;
         const Rect rect = boundsOf(part);
         all = united(all, rect);
         if (std::holds_alternative<Text>(part.shape) || rect.width * rect.height <= largestArea)

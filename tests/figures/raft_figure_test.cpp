@@ -6,6 +6,7 @@
 #include "drawing/motion.h"
 #include "figures/catalog.h"
 #include "figures/raft_run.h"
+#include "scripted_picture.h"
 
 namespace lockstep {
 namespace {
@@ -264,6 +265,26 @@ TEST(RaftFigure, WordsAreNeverTooSmallToRead) {
                     EXPECT_GE(text->size, 11) << shown.id.key() << ' ' << text->words;
                 }
     }
+}
+
+TEST(RaftFigure, AStoryNameGoesInTheCircleOrBelowIt) {
+    const testing::ScriptedPicture picture(
+        "topic raft\nservers 3\nlabel S1 Ann\nlabel S2 \"The second box office\"");
+    EXPECT_EQ(words(picture.mark("server/S1"), "name"), "Ann");
+    EXPECT_EQ(words(picture.mark("server/S2"), "name"), "S2");
+    EXPECT_EQ(words(picture.mark("server/S2"), "term"), "The second box office · term 0");
+}
+
+TEST(RaftFigure, StateStaysVisibleUnlessAQuestionHidesItByName) {
+    const char* const script = "topic raft\nservers 3\ntimeout S1\nsettle\nrequest S1 x=7";
+    const testing::ScriptedPicture plain(script);
+    EXPECT_EQ(words(mark(plain.hushed, "server/S1"), "term"), "term 1");
+    EXPECT_EQ(words(mark(plain.hushed, "cell/S1/1"), "command"), "x=7");
+    const testing::ScriptedPicture hiding(script, {.hiddenFacts = {"SERVER.term", "SERVER.log"}});
+    EXPECT_EQ(words(hiding.mark("server/S1"), "term"), "term ?");
+    EXPECT_EQ(words(hiding.mark("cell/S1/1"), "command"), "");
+    EXPECT_EQ(words(hiding.mark("cell/S1/1"), "log-hidden"), "?");
+    EXPECT_EQ(words(hiding.mark("cell/S2/1"), "log-hidden"), "?") << "an empty cell looks the same";
 }
 
 TEST(RaftFigure, TheSameMomentGivesTheSameFigure) {

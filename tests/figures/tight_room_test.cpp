@@ -5,6 +5,7 @@
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "figures/view.h"
+#include "scripted_picture.h"
 #include "support/lab.h"
 
 namespace lockstep {
@@ -67,8 +68,10 @@ TEST(TightRoom, HiddenLogColumnsAreNamedBeforeTheKeysAre) {
 }
 
 TEST(TightRoom, RungsGetLowerBeforeABallotIsFolded) {
-    const auto figure = endOf("paxos", "propose P1 x\nsettle\npropose P2 y\nsettle", {780, 520});
-    EXPECT_EQ(countWith(figure, "attempt/", "title"), 2);
+    const lockstep::testing::ScriptedPicture picture(
+        "topic paxos\npropose P1 x\nsettle\npropose P2 y\nsettle",
+        {.size = {780, 520}, .caption = false, .panels = {"ballots", "observer"}});
+    EXPECT_EQ(countWith(picture.figure, "attempt/", "title"), 2);
 }
 
 TEST(TightRoom, AVoteThatHasNotMovedYetShowsItsRoute) {

@@ -5,9 +5,12 @@
 #include <gtest/gtest.h>
 
 #include <fstream>
+#include <set>
 #include <sstream>
 
 #include "drawing/bounds.h"
+#include "drawing/legibility.h"
+#include "drawing/spoilers.h"
 #include "figures/view.h"
 #include "lab.h"
 #include "support/figure_dump.h"
@@ -16,12 +19,36 @@
 namespace lockstep::paxos {
 namespace {
 
+using ::testing::Contains;
 using ::testing::HasSubstr;
 using ::testing::Not;
 
-drawing::Figure pictureOf(Lab& lab, drawing::Size size = {900, 600}) {
+using Panels = std::vector<std::string>;
+const Panels graphPanels{"cluster", "slots", "phases", "observer"};
+const Panels sequencePanels{"ballots", "slots", "observer"};
+
+drawing::Figure pictureOf(Lab& lab, drawing::Size size = {900, 600},
+                          const Panels& panels = graphPanels,
+                          const std::vector<std::string>& hidden = {}) {
     const auto figures = figures::allFigures();
-    return buildFigure(*figures.find("paxos"), lab.timeline().moment(), {size, false});
+    return buildFigure(*figures.find("paxos"), lab.timeline().moment(),
+                       {.size = size, .caption = false, .panels = panels, .hiddenFacts = hidden});
+}
+
+// The text of one part of a mark; empty if either is missing.
+std::string written(const drawing::Figure& figure, const std::string& id, const std::string& key) {
+    const drawing::Mark* mark = drawing::findMark(figure, id);
+    if (!mark) return {};
+    for (const drawing::Part& part : mark->parts)
+        if (part.key == key) return std::get<drawing::Text>(part.shape).words;
+    return {};
+}
+
+std::vector<std::string> messageLabels(const drawing::Figure& figure) {
+    std::vector<std::string> labels;
+    for (const drawing::Mark& mark : figure.marks)
+        if (mark.of.kind() == "packet") labels.push_back(written(figure, mark.id.key(), "words"));
+    return labels;
 }
 
 std::string described(const drawing::Figure& figure, const std::string& id) {
@@ -93,17 +120,78 @@ TEST(PaxosFigure, EveryServerAndEveryMessageHasAMark) {
 TEST(PaxosFigure, TheObserverStandsApartFromTheLearners) {
     Lab lab = adopting();
     const auto figure = pictureOf(lab);
-    EXPECT_EQ(described(figure, "observer"), "x is chosen, in ballot 1.P1: A1 and A2 accepted it.");
+    EXPECT_EQ(described(figure, "observer"), "x is chosen: A1 and A2 accepted it in ballot 1.P1.");
     EXPECT_EQ(described(figure, "learned/L1"), "L1 has learned nothing.");
     EXPECT_EQ(described(figure, "registers/A1"),
-              "A1 has promised ballot 1.P2 and accepted 1.P1=x.");
+              "A1 has promised ballot 1.P2 and accepted x (1.P1).");
+}
+
+TEST(PaxosFigure, EachAcceptorHasACardAndEachCountNamesItsOwner) {
+    Lab lab = adopting();
+    const auto figure = pictureOf(lab);
+    EXPECT_EQ(written(figure, "registers/A1", "promised"), "1.P2");
+    EXPECT_EQ(written(figure, "registers/A1", "accepted"), "x (1.P1)");
+    EXPECT_EQ(written(figure, "registers/A3", "accepted"), "none");
+    EXPECT_EQ(written(figure, "quorum/P1", "count"), "P1 has 0 of 2 acceptances");
+    EXPECT_EQ(written(figure, "quorum/P2", "count"), "P2 has 1 of 2 promises");
+    EXPECT_EQ(written(figure, "quorum/L1", "count"), "L1 heard 0 of 2");
+    EXPECT_EQ(written(figure, "proposal/P2", "note"), "highest report: x (1.P1)");
+}
+
+TEST(PaxosFigure, ThePhaseStripAndTheRejectMessageSayWhyABallotFailed) {
+    Lab lab = adopting();
+    lab.plays("deliver prepare P2->A3\ndeliver prepare P1->A3");
+    EXPECT_THAT(messageLabels(pictureOf(lab)), Contains("Reject 1.P1 < 1.P2"));
+    lab.plays("deliver accept P1->A3\ndeliver nack A3->P1");
+    const auto figure = pictureOf(lab);
+    EXPECT_EQ(written(figure, "phases/1.P1/1b", "1b-text"), "2 of 2 received by P1");
+    EXPECT_EQ(written(figure, "phases/1.P1/2a", "2a-text"), "Sent with value x");
+    EXPECT_EQ(written(figure, "phases/1.P1/2b", "2b-text"), "Rejected");
+}
+
+TEST(PaxosFigure, ALostMessageStaysUntilItsEdgeIsUsedAgain) {
+    Lab lab;
+    lab.plays("propose P1 x\ndrop prepare P1->A3\ndeliver prepare P1->A1\ndeliver prepare P1->A2");
+    EXPECT_EQ(written(pictureOf(lab), "lost/P1/A3/label", "words"), "Prepare lost");
+    lab.plays("deliver promise A1->P1\ndeliver promise A2->P1");
+    EXPECT_FALSE(drawing::findMark(pictureOf(lab), "lost/P1/A3"));
+}
+
+TEST(PaxosFigure, AQuestionHidesTheQuorumSizeAndAnyStateThatItNames) {
+    Lab lab = adopting();
+    const auto asking = pictureOf(lab, {900, 600}, graphPanels, {drawing::everyFact});
+    EXPECT_EQ(written(asking, "quorum/P2", "count"), "P2 has 1 promise");
+    EXPECT_EQ(written(asking, "registers/A1", "accepted"), "x (1.P1)");
+    const auto hiding = pictureOf(lab, {900, 600}, graphPanels, {"ACCEPTOR.accepted"});
+    EXPECT_EQ(written(hiding, "registers/A1", "accepted"), "");
+    EXPECT_EQ(written(hiding, "registers/A1", "accepted-hidden"), "?");
+    EXPECT_THAT(messageLabels(hiding), Not(Contains(HasSubstr("Accepted x"))));
+}
+
+// Every panel at once: no id is used twice, and no text is covered or cut off.
+TEST(PaxosFigure, EverySizeOfClusterIsLegible) {
+    for (const char* count : {"1", "3", "4", "9"}) {
+        for (const char* isShared : {"off", "on"}) {
+            SCOPED_TRACE(std::string(count) + ' ' + isShared);
+            Lab lab({.dials = {{"proposers", count},
+                               {"acceptors", count},
+                               {"learners", count},
+                               {"together", isShared},
+                               {"multi", isShared}}});
+            lab.plays("propose P1 a\nrun 45 ms");
+            EXPECT_THAT(legibilityProblems(pictureOf(lab, {860, 480}), 0), ::testing::IsEmpty());
+            std::set<std::string> ids;
+            for (const drawing::Mark& mark : pictureOf(lab, {1600, 900}, {}).marks)
+                EXPECT_TRUE(ids.insert(mark.id.key()).second) << mark.id.key();
+        }
+    }
 }
 
 TEST(PaxosFigure, ABallotIsABlockOfTheLadder) {
     Lab lab = adopting();
-    const auto figure = pictureOf(lab);
-    EXPECT_THAT(described(figure, "attempt/1.P1"), HasSubstr("2 of 2 promised"));
-    EXPECT_THAT(described(figure, "attempt/1.P2"), HasSubstr("1 of 2 promised"));
+    const auto figure = pictureOf(lab, {900, 600}, sequencePanels);
+    EXPECT_THAT(described(figure, "attempt/1.P1"), HasSubstr("P1 has 0 of 2 acceptances"));
+    EXPECT_THAT(described(figure, "attempt/1.P2"), HasSubstr("P2 has 1 of 2 promises"));
     EXPECT_TRUE(drawing::findMark(figure, "attempt/1.P1/2a"));
     EXPECT_FALSE(drawing::findMark(figure, "attempt/1.P2/2a"));
 }
@@ -113,11 +201,11 @@ TEST(PaxosFigure, WhereRoomIsShortOlderBallotsShrink) {
     lab.plays("propose P1 x");
     for (int i = 0; i < 60; ++i)
         lab.plays("prepare P1");
-    const auto figure = pictureOf(lab, {700, 480});
+    const auto figure = pictureOf(lab, {700, 480}, sequencePanels);
     EXPECT_TRUE(drawing::findMark(figure, "attempt/61.P1/1a"));
     EXPECT_TRUE(drawing::findMark(figure, "attempt/60.P1"));
     EXPECT_FALSE(drawing::findMark(figure, "attempt/2.P1"));
-    EXPECT_THAT(described(figure, "ladder/hidden"), HasSubstr("older ones are not shown"));
+    EXPECT_THAT(described(figure, "ladder/hidden"), HasSubstr("older ballots are not shown"));
 }
 
 TEST(PaxosFigure, RolesOfOneServerLeadToIt) {
@@ -147,7 +235,7 @@ TEST(PaxosFigure, TheFootOfTheTableSaysWhichSlotsAreNotShown) {
         return described(figure, "slots/footer");
     };
     Lab few({.dials = {{"multi", "on"}}, .givens = {"A1 accepted.1..3=1.P1=a"}});
-    EXPECT_EQ(footOf(pictureOf(few)), "the thick line: executed so far.");
+    EXPECT_EQ(footOf(pictureOf(few)), "thick line: last slot executed.");
     Lab whole({.dials = {{"multi", "on"}},
                .givens = {"A1 accepted.1..40=1.P1=a", "A2 accepted.1..40=1.P1=a"}});
     const auto last = pictureOf(whole, {620, 560});
@@ -189,6 +277,7 @@ TEST(PaxosFigure, NothingStandsInTheWayOfAnything) {
                   drawing::Size{820, 560}, drawing::Size{1366, 768}, drawing::Size{1920, 1080}}) {
                 SCOPED_TRACE(std::string(multi) + together + std::to_string(size.width));
                 expectApart(pictureOf(lab, size));
+                expectApart(pictureOf(lab, size, sequencePanels));
             }
         }
     }
@@ -197,7 +286,7 @@ TEST(PaxosFigure, NothingStandsInTheWayOfAnything) {
 // What the acceptors begin with is not nothing.
 TEST(PaxosFigure, AGivenStartIsNotFree) {
     Lab fresh;
-    EXPECT_EQ(pictureOf(fresh).title, "Nothing is proposed yet. Every acceptor is free.");
+    EXPECT_EQ(pictureOf(fresh).title, "No value has been proposed yet.");
     Lab given({.givens = {"A1 accepted=1.P1=x"}});
     EXPECT_THAT(pictureOf(given).title, HasSubstr("already promised or accepted"));
 }

@@ -21,6 +21,7 @@ struct ClusterLayout {
     double radius = 0;
     double nameHeight = 0;      // for labels that go above their nodes
     double sideWidth = 0;       // of the text that belongs to a proposer or learner
+    double countGap = 0;        // from the top of a node to the middle of its count
     double rowPitch = 0;        // from one acceptor to the next
     Size card;                  // without the part that lies under the acceptor
     bool isWide = false;        // there is room for full wording
@@ -41,7 +42,7 @@ Placement clusterPlacement(const protocol::World& world, const Extent& extent);
 ClusterLayout layOutCluster(const protocol::World& world, const Extent& extent, const Rect& area);
 
 // The caption of a card's second row.
-const char* acceptedCaption(const protocol::World& world);
+const char* acceptedCaption(const protocol::World& world, bool isWide);
 
 struct ClusterScene : StepOf<protocol::World> {
     const std::vector<Attempt>& attempts;

@@ -15,7 +15,15 @@ constexpr double tallCardHeight = 58;
 constexpr double minLanesWidth = 66;    // both lanes, between the three columns
 constexpr double wideLanesWidth = 120;  // enough for full wording
 constexpr double maxLaneWidth = 340;
-constexpr double proposerLaneShare = 0.62;  // most messages travel in this lane
+constexpr double proposerLaneShare = 0.8;  // most messages travel in this lane
+constexpr double minCountGap = 12;
+constexpr double maxCountGap = 20;  // clears a highlight around the node
+
+// Where an edge leaves a node. It stays near the node's side, away from the text above and below.
+Point edgeEnd(Point center, double radius, Point toward) {
+    constexpr double flatten = 0.25;
+    return center + unit({toward.x - center.x, (toward.y - center.y) * flatten}) * radius;
+}
 
 // Sizes that depend on the world and its text, but not on the panel's rectangle.
 class ClusterMetrics {
@@ -59,7 +67,8 @@ public:
 
     // Fits "P1 has 1 of 2 acceptances" and "highest report: x (1.P1)", or their short forms.
     double sideWidth(bool isWide) const {
-        const double proposal = extent_.valueWidth + extent_.ballotWidth;
+        const double proposal =
+            extent_.ballotWidth + (world_.dials.multi ? 16 : extent_.valueWidth);
         return isWide ? std::max(132 + nameWidth_, 96 + proposal)
                       : std::max(74 + nameWidth_, 46 + proposal);
     }
@@ -69,7 +78,7 @@ public:
 
     double cardWidth(bool isWide, bool isTall) const {
         const double caption =
-            textWidth(acceptedCaption(world_), isWide ? size::label : size::small);
+            textWidth(acceptedCaption(world_, isWide), isWide ? size::label : size::small);
         const std::string frame =
             world_.dials.multi ? "slot " + text::decimal(extent_.slots, 0) + ": " : " ()";
         const double value = textWidth(frame, size::label, Weight::semibold) + extent_.valueWidth +
@@ -106,6 +115,9 @@ void chooseClusterSizes(ClusterLayout& layout, const protocol::World& world,
     layout.hasHeadings = world.dials.together || radiusFor(layout.area.height) < roleNodeRadius;
     const double height = layout.area.height - (layout.hasHeadings ? roleHeadingHeight : 0);
     layout.radius = radiusFor(height);
+    const double spare =
+        height / static_cast<double>(metrics.sideRows()) - metrics.sideMargin() - 2 * layout.radius;
+    layout.countGap = std::clamp(minCountGap + spare, minCountGap, maxCountGap);
     layout.rowPitch = height / acceptorRows;
     layout.hasTallCards = !layout.isWide && layout.rowPitch >= tallCardHeight + 4;
     layout.card = {metrics.cardWidth(layout.isWide, layout.hasTallCards),
@@ -114,8 +126,8 @@ void chooseClusterSizes(ClusterLayout& layout, const protocol::World& world,
 
 }  // namespace
 
-const char* acceptedCaption(const protocol::World& world) {
-    return world.dials.multi ? "last accepted" : "accepted";
+const char* acceptedCaption(const protocol::World& world, bool isWide) {
+    return world.dials.multi && isWide ? "last accepted" : "accepted";
 }
 
 Rect ClusterLayout::cardOf(std::size_t acceptor) const {
@@ -126,26 +138,27 @@ Rect ClusterLayout::cardOf(std::size_t acceptor) const {
 Flight ClusterLayout::proposerEdge(std::size_t proposer, std::size_t acceptor) const {
     // Edges meet an acceptor on its left, so that steep ones do not cross its neighbors.
     const Point end = acceptors[acceptor] - Point{radius, 0};
-    const Point start = proposers[proposer];
-    return {start + unit(end - start) * (radius + timerGap), end};
+    return {edgeEnd(proposers[proposer], radius + timerGap, end), end};
 }
 
 Flight ClusterLayout::learnerEdge(std::size_t acceptor, std::size_t learner) const {
     const Point start{cardOf(acceptor).right(), acceptors[acceptor].y};
-    const Point end = learners[learner];
-    return {start, end - unit(end - start) * radius};
+    return {start, edgeEnd(learners[learner], radius, start)};
 }
 
 Placement clusterPlacement(const protocol::World& world, const Extent& extent) {
-    constexpr Size preferred{680, 300};
+    // The least is all that a slide has, so that the lanes are as wide as they can be there.
+    constexpr double slideWidth = 420;
+    const Size preferred{world.learners.empty() && world.dials.multi ? 480.0 : 680.0, 300};
     const ClusterMetrics metrics(world, extent);
     const double height = metrics.minHeight();
     // A narrow panel has tall cards only if it also has the height for them.
-    const double width = std::max(metrics.fixedWidth(false, true, minNodeRadius) + minLanesWidth,
-                                  metrics.fixedWidth(false, false, minNodeRadius) + cardPadding);
+    const double width =
+        std::max({slideWidth, metrics.fixedWidth(false, true, minNodeRadius) + minLanesWidth,
+                  metrics.fixedWidth(false, false, minNodeRadius) + cardPadding});
     return {Dock::center,
             {width, height},
-            {std::max(preferred.width, width + 200), std::max(preferred.height, height + 50)}};
+            {std::max(preferred.width, width + 60), std::max(preferred.height, height + 50)}};
 }
 
 ClusterLayout layOutCluster(const protocol::World& world, const Extent& extent, const Rect& area) {
@@ -167,7 +180,7 @@ ClusterLayout layOutCluster(const protocol::World& world, const Extent& extent, 
         for (std::size_t i = 0; i < count; ++i) {
             const double pitch = (area.bottom() - top) / static_cast<double>(metrics.rows(count));
             const double y = top + pitch * (static_cast<double>(i) + 0.5);
-            centers.push_back({x, y + layout.nameHeight / 2 - 1});
+            centers.push_back({x, y + (layout.nameHeight + layout.countGap - minCountGap) / 2 - 1});
         }
     };
     place(layout.proposers, world.proposers.size(), left + inset);

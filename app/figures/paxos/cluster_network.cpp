@@ -19,8 +19,7 @@ constexpr double queuePitch = 20;
 constexpr double laneOffset = 5;  // to the right, so that requests and replies pass each other
 constexpr double lostShare = 0.72;
 constexpr double crossSize = 8;
-constexpr std::size_t maxMessageLabels = 24;
-constexpr std::size_t closeSpots = 12;
+constexpr std::size_t maxMessageLabels = 8;  // more would hide the graph
 
 // Positions around an item, nearest first.
 std::vector<Point> labelSpots(Size label, double radius) {
@@ -56,12 +55,20 @@ public:
         const drawing::Time until = nextDue();
         for (const FlyingPacket& packet : world_.cluster.packets)
             addMessage(packet, until);
+        std::stable_sort(labels_.begin(), labels_.end(),
+                         [](const Label& a, const Label& b) { return a.rank < b.rank; });
+        while (labels_.size() > maxMessageLabels && labels_.back().flies) {
+            keepHeadClear(labels_.back().wish.anchors.front());
+            labels_.pop_back();
+        }
+        const std::size_t count = labels_.size();
         clear_.anchorRadius = packetSize.radius + 2;
-        addLabels(figure_, std::move(labels_), clear_,
-                  {until, maxMessageLabels, packetSize.radius});
+        addLabels(figure_, std::move(labels_), clear_, {until, count, packetSize.radius});
     }
 
 private:
+    void keepHeadClear(Point head) { clear_.discs.push_back({head, packetSize.radius}); }
+
     template <class From, class To>
     void addLink(const From& from, const To& to, const Flight& route) {
         const Machine& one = world_.cluster.machine(from.server);
@@ -217,14 +224,39 @@ private:
                 packet.sent.count(), packet.due.count()};
     }
 
+    // Messages of one kind that were sent together along one edge, such as the Accept requests for
+    // several slots, share the label of the first.
+    static bool isSameBatch(const FlyingPacket& a, const FlyingPacket& b) {
+        return a.from == b.from && a.to == b.to && a.sent == b.sent &&
+               a.body.index() == b.body.index() &&
+               protocol::ballotOf(a.body) == protocol::ballotOf(b.body);
+    }
+
+    // A label names the ballot only if there is room and there are ballots to tell apart.
+    bool hasBriefLabels() const {
+        protocol::Round rounds = 0;
+        for (const protocol::Proposer& proposer : world_.proposers)
+            rounds += proposer.ballot.round;
+        return !layout_.isWide || (rounds <= 1 && !world_.dials.multi);
+    }
+
     void addMessage(const FlyingPacket& packet, drawing::Time until) {
         constexpr int samples = 6;
-        const Flight flight = flightOf(packet);
         const bool isNew = packet.id >= scene_.before.cluster.nextMessage;
-        Mark mark = messageMark(world_, packet, flight, isNew);
-        const bool isBrief = !layout_.isWide || world_.cluster.packets.size() > closeSpots;
-        Label& label = addLabelFor(mark.id, messageLabel(world_, packet.body, isBrief),
-                                   messageInk(world_, packet.body), packetSize.radius);
+        const Mark& mark =
+            figure_.marks.emplace_back(messageMark(world_, packet, flightOf(packet), isNew));
+        int batch = 0;
+        for (const FlyingPacket& other : world_.cluster.packets) {
+            if (!isSameBatch(packet, other)) continue;
+            if (other.id < packet.id) return keepHeadClear(placeAt(mark, figure_.time));
+            ++batch;
+        }
+        const Phrase text = batch > 1
+                                ? Phrase(fmt::format("{} ×{}", messageName(packet.body), batch))
+                                : messageLabel(world_, packet.body, hasBriefLabels());
+        Label& label =
+            addLabelFor(mark.id, text.text, messageInk(world_, packet.body), packetSize.radius);
+        label.mark.parts.back().spoilers = text.spoilers;
         // Replies to a ballot that has moved on matter least.
         const protocol::Proposer& proposer = world_.proposerOf(protocol::ballotOf(packet.body));
         const bool isStale = std::holds_alternative<protocol::Promise>(packet.body) &&
@@ -232,10 +264,9 @@ private:
         label.rank = isStale ? 3 : isNew ? 1 : 2;
         label.flies = true;
         label.wish.anchors = placesBetween(mark, figure_.time, until, samples);
-        label.wish.close = closeSpots;
+        label.wish.close = label.wish.spots.size();
         label.wish.ownRadius = packetSize.radius;
         label.wish.leastGap = packetSize.radius;
-        figure_.marks.push_back(std::move(mark));
     }
 
     Figure& figure_;

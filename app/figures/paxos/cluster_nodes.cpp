@@ -47,7 +47,8 @@ private:
             addMark(figure_, {"machine", scene_.name(serverAt(i))}, Role::decoration,
                     Layer::backdrop)
                 .add("band", Box{band, 10},
-                     stroked(Ink::line, 1.2, world_.up(serverAt(i)) ? Dash::solid : Dash::dashed));
+                     outlined(Ink::panel, Ink::line, 1,
+                              world_.up(serverAt(i)) ? Dash::solid : Dash::dashed));
         }
     }
 
@@ -126,7 +127,7 @@ private:
                 ? "slot " + std::to_string(slot) + ": " + valueWords(world_, vote.value)
                 : voteWords(world_, vote);
         addCardRow(card, 0, "promised", protocol::ballotText(acceptor.promised), acceptor.promised);
-        addCardRow(card, 1, acceptedCaption(world_), accepted, vote.ballot);
+        addCardRow(card, 1, acceptedCaption(world_, layout_.isWide), accepted, vote.ballot);
         clear_.rects.push_back(grown(rect, 2));
         addRoleNode(acceptor, "acceptor", layout_.acceptors[acceptor.number], Ink::follower, isLit);
     }
@@ -261,8 +262,18 @@ private:
         int count = tally.chosen.none() ? 0 : world_.quorum2();
         for (const protocol::Count& one : tally.counts)
             count = std::max(count, one.acceptors.size());
-        if (world_.up(learner.server) && (count > 0 || !world_.dials.multi))
+        const bool isAnythingAccepted = world_.ghosts.observer.tallies.last() > 0;
+        if (world_.up(learner.server) && (count > 0 || (isAnythingAccepted && !world_.dials.multi)))
             addQuorum(learner, center, Reply::acceptance, count, ink);
+    }
+
+    // The plate hides any edge that passes behind the text.
+    void addPlatedText(Mark& mark, const std::string& key, const Phrase& text, Point at,
+                       Ink ink) const {
+        const Size plate{textWidth(text.text, size::small, Weight::medium) + 2, 13};
+        mark.add(key + "-plate", Box{around(at, plate), 4},
+                 filled(world_.dials.together ? Ink::panel : Ink::ground));
+        mark.label(key, text, at, size::small, Weight::medium, ink);
     }
 
     // Where the text of a node is centered if it goes beside the node.
@@ -273,6 +284,8 @@ private:
 
     template <class One>
     void addStatus(const One& role, const char* kind, Point center, const NodeStatus& status) {
+        // The node itself says that it is down, unless it names its server instead.
+        if (!world_.up(role.server) && !world_.dials.together) return;
         const Point place = layout_.isStacked ? center + Point{0, layout_.radius + 10}
                                               : besideNode(center) + Point{0, 1};
         Mark& mark = addMark(figure_, {kind, protocol::textOf(world_, role)}, Role::note,
@@ -281,8 +294,7 @@ private:
         // With a log, a learner's pill says nothing but how far it has executed.
         const bool isResult = One::letter == 'L' && world_.dials.multi && world_.up(role.server);
         addPill(mark, "pill", status.pill, {}, status.ink, isResult ? executedFact : "");
-        if (!status.note.empty())
-            mark.label("note", status.note, {0, 17}, size::small, Weight::medium, Ink::text);
+        if (!status.note.empty()) addPlatedText(mark, "note", status.note, {0, 17}, Ink::text);
         clear_.rects.push_back(grown(boundsOf(mark), 1));
     }
 
@@ -294,15 +306,16 @@ private:
         const Phrase brief = reply == Reply::promise
                                  ? repliesText(world_, reply, count)
                                  : name + " heard " + outOf(world_, reply, count);
-        const Point place = layout_.isStacked
-                                ? center - Point{0, layout_.radius + 12 + layout_.nameHeight}
-                                : besideNode(center) - Point{0, 16};
+        const Point place =
+            layout_.isStacked
+                ? center - Point{0, layout_.radius + layout_.countGap + layout_.nameHeight}
+                : besideNode(center) - Point{0, 16};
         Mark& mark = addMark(figure_, {"quorum", protocol::textOf(world_, role)}, Role::note,
                              Layer::table, place, full + '.');
         mark.of = {"server", scene_.name(role.server)};
         mark.reveals = One::letter == 'L' ? learnedFact : countFact(reply);
-        mark.label("count", layout_.isWide ? full : brief, {}, size::small, Weight::medium,
-                   Ink::muted);
+        addPlatedText(mark, "count", layout_.isWide && One::letter == 'P' ? full : brief, {},
+                      Ink::muted);
         const int needed = quorumSize(world_, reply);
         const double pitch = std::min(quorumDotPitch, layout_.sideWidth / needed);
         for (int i = 0; layout_.isStacked && i < needed; ++i) {

@@ -293,7 +293,10 @@ private:
 Ink inkOf(const protocol::World& world, const protocol::Ballot& ballot) {
     if (ballot.none()) return Ink::muted;
     const auto proposers = static_cast<unsigned>(world.proposers.size());
-    return Ink::series((ballot.round - 1) * proposers + ballot.proposer);
+    // Red is left out, because it means a rejection here.
+    static constexpr unsigned colors[] = {0, 1, 3, 5, 2};
+    return Ink::series(
+        colors[((ballot.round - 1) * proposers + ballot.proposer) % std::size(colors)]);
 }
 
 double rungHeightFor(std::size_t acceptors) {

@@ -9,7 +9,7 @@
 namespace lockstep::figures::paxos {
 namespace {
 
-constexpr double stripHeader = 21;
+constexpr double stripHeader = 25;
 constexpr double stripPadding = 6;
 constexpr double minStripPitch = 20;
 constexpr double maxStripPitch = 24;
@@ -52,7 +52,7 @@ public:
         addCard(frame, {0, 0, area_.width, area_.height});
         for (const Rung rung : allRungs) {
             frame.label(phaseName(rung), std::string(phaseName(rung)) + ' ' + messageName(rung),
-                        {cellRect(rung).x + chevronDepth + 4, stripHeader / 2 + 1}, size::small,
+                        {cellRect(rung).x + chevronDepth + 4, stripHeader / 2 - 1}, size::small,
                         Weight::semibold, Ink::text, Anchor::start);
         }
         const std::size_t first = attempts.size() - std::min(attempts.size(), rows_);
@@ -111,7 +111,7 @@ private:
     void addCell(Mark& mark, Rung rung, const PhaseCell& cell, Ink ballotInk) const {
         const std::string key = phaseName(rung);
         const Rect rect = cellRect(rung);
-        Style style = filled(Ink::ground);
+        Style style = filled(Ink::down.soft());
         Ink ink = Ink::muted;
         if (cell.progress == Progress::active) {
             style = filled(ballotInk);
@@ -150,8 +150,13 @@ private:
         const Ink ink = inkOf(world_, attempt.ballot);
         mark.label("title", title, {stripPadding + 2, (pitch_ - 3) / 2}, size::small,
                    Weight::semibold, ink, Anchor::start);
-        for (const Rung rung : allRungs)
-            addCell(mark, rung, cellOf(attempt, rung), ink);
+        for (const Rung rung : allRungs) {
+            const PhaseCell cell = cellOf(attempt, rung);
+            const Phrase description = title + ", " + messageName(rung) + ": " +
+                                       (cell.text.empty() ? "not reached" : cell.text) + '.';
+            addCell(addMark(figure_, id.child(phaseName(rung)), Role::note, place, description),
+                    rung, cell, ink);
+        }
     }
 
     void addEmptyRow(std::size_t row, Point place) {

@@ -150,9 +150,9 @@ std::string voteWords(const protocol::World& world, const protocol::Vote& vote);
 
 const char* phaseName(Rung rung);    // "1a"
 const char* messageName(Rung rung);  // "Prepare"
-// "Accept 1.P1, x", or briefly "Accept x".
-std::string messageLabel(const protocol::World& world, const protocol::Message& message,
-                         bool isBrief);
+const char* messageName(const protocol::Message& message);
+// "Accept x (1.P1)", or briefly "Accept x".
+Phrase messageLabel(const protocol::World& world, const protocol::Message& message, bool isBrief);
 Ink messageInk(const protocol::World& world, const protocol::Message& message);
 // A message in flight, with its head and tooltip.
 Mark messageMark(const protocol::World& world, const FlyingPacket& packet, const Flight& flight,

@@ -13,6 +13,8 @@ namespace {
 using protocol::Slot;
 
 constexpr double headerHeight = 19;
+constexpr double maxHeaderGap = 6;  // keeps a highlight off the slot numbers
+constexpr double roomyCellWidth = 60;
 constexpr double minRowPitch = 18;
 constexpr double maxRowPitch = 32;
 constexpr double nameWidth = 70;
@@ -39,12 +41,20 @@ public:
           step_(moment),
           world_(step_.after),
           cellWidth_(extent.cellWidth),
-          rowPitch_(std::clamp((area.height - headerHeight - footerHeight) / extent.rows,
-                               minRowPitch, maxRowPitch)),
+          headerGap_(
+              std::clamp(area.height - extent.size(1, minRowPitch).height, 0.0, maxHeaderGap)),
+          rowPitch_(
+              std::clamp((area.height - headerHeight - headerGap_ - footerHeight) / extent.rows,
+                         minRowPitch, maxRowPitch)),
           cellHeight_(std::max(15.0, rowPitch_ * 0.75)) {
         const double fitting = std::floor((area.width - nameWidth + 0.5) / pitch());
         columns_ = static_cast<Slot>(std::clamp(fitting, 1.0, extent.columns));
-        bounds_ = around(area.center(), extent.size(columns_, rowPitch_));
+        // Cells grow into any width that is left.
+        cellWidth_ = std::max(
+            cellWidth_, std::min(roomyCellWidth, (area.width - nameWidth) / columns_ - columnGap));
+        const Size whole =
+            TableExtent{extent.rows, extent.columns, cellWidth_}.size(columns_, rowPitch_);
+        bounds_ = around(area.center(), {whole.width, whole.height + headerGap_});
         // Where not all have room: the last ones, but from the first gap on.
         const Slot last = lastSlot(world_);
         const Slot gap = step_.before.ghosts.observer.executed + 1;
@@ -83,7 +93,7 @@ private:
         return nameWidth + pitch() * (static_cast<double>(slot) - static_cast<double>(first_));
     }
     double top(std::size_t row) const {
-        return headerHeight + rowPitch_ * static_cast<double>(row);
+        return headerHeight + headerGap_ + rowPitch_ * static_cast<double>(row);
     }
 
     void place(Mark&& mark, Point at = {}) {
@@ -270,6 +280,7 @@ private:
     StepOf<protocol::World> step_;
     const protocol::World& world_;
     double cellWidth_;
+    double headerGap_;
     double rowPitch_;
     double cellHeight_;
     Rect bounds_;

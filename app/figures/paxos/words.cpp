@@ -24,20 +24,32 @@ std::vector<std::string> stillAccepting(const World& world, const Ballot& ballot
     return names;
 }
 
-std::string promiseLabel(const World& world, const Promise& promise, bool isBrief) {
-    const std::string ballot = "Promise " + ballotText(promise.ballot);
-    if (promise.accepted.empty()) return isBrief ? "Promise" : ballot;
-    const std::string report = world.dials.multi ? text::count(promise.accepted.size(), "slot")
-                                                 : voteWords(world, promise.accepted[0].vote());
-    return (isBrief ? "Promise: " : "Promise, reports ") + report;
+// What a message's label says after its name.
+Phrase messageDetail(const World&, const Prepare& prepare, bool) {
+    return ' ' + ballotText(prepare.ballot);
 }
 
-std::string proposalLabel(const World& world, const char* kind, const Proposal& proposal,
-                          bool isBrief) {
+Phrase messageDetail(const World& world, const Promise& promise, bool isBrief) {
+    if (promise.accepted.empty()) return isBrief ? "" : ' ' + ballotText(promise.ballot);
+    const std::string report = world.dials.multi ? text::count(promise.accepted.size(), "slot")
+                                                 : voteWords(world, promise.accepted[0].vote());
+    return revealing(acceptedFact, ": " + report);
+}
+
+Phrase messageDetail(const World&, const Nack& nack, bool) {
+    return ' ' + ballotText(nack.ballot) +
+           revealing(promisedFact, " < " + ballotText(nack.promised));
+}
+
+// Accept, Accepted and Learn.
+template <class One>
+Phrase messageDetail(const World& world, const One& message, bool isBrief) {
+    const Proposal& proposal = message.proposal;
     const std::string value = valueWords(world, proposal.value);
-    if (world.dials.multi && isBrief) return fmt::format("{} slot {}", kind, proposal.slot);
-    if (world.dials.multi) return fmt::format("{} {} in slot {}", kind, value, proposal.slot);
-    return fmt::format("{} {}", kind, isBrief ? value : voteWords(world, proposal.vote()));
+    std::string detail = ' ' + (isBrief ? value : voteWords(world, proposal.vote()));
+    if (world.dials.multi)
+        detail = fmt::format("{} slot {}", isBrief ? "" : ' ' + value + " in", proposal.slot);
+    return revealing(std::is_same_v<One, Accept> ? valueFact : acceptedFact, std::move(detail));
 }
 
 // How many replies the attempt's proposer has received in one phase.
@@ -57,10 +69,13 @@ ObserverWords chosenWords(const World& world, const SmallVector<Symbol, 1>& valu
         words.text += " and " + valueWords(world, values[1]) + " are both chosen";
         return words;
     }
-    words.text += " is chosen in ballot " + ballotText(chosen.ballot);
     const std::vector<std::string> still = stillAccepting(world, chosen.ballot);
-    if (static_cast<int>(still.size()) >= world.quorum2())
-        words.detail = revealing(acceptedFact, ": " + text::list(still) + " accepted it");
+    const std::string ballot = "ballot " + ballotText(chosen.ballot);
+    words.text += " is chosen";
+    words.detail =
+        static_cast<int>(still.size()) >= world.quorum2()
+            ? revealing(acceptedFact, ": " + text::list(still) + " accepted it in " + ballot)
+            : revealing(chosenFact, ": a quorum first accepted it in " + ballot);
     return words;
 }
 
@@ -141,21 +156,17 @@ const char* messageName(Rung rung) {
     return names[static_cast<std::size_t>(rung)];
 }
 
-std::string messageLabel(const World& world, const protocol::Message& message, bool isBrief) {
-    return std::visit(
-        Overloaded{[](const Prepare& one) { return "Prepare " + ballotText(one.ballot); },
-                   [&](const Promise& one) { return promiseLabel(world, one, isBrief); },
-                   [&](const Accept& one) {
-                       return proposalLabel(world, "Accept", one.proposal, isBrief);
-                   },
-                   [&](const Nack& one) {
-                       return "Reject " + ballotText(one.ballot) +
-                              (isBrief ? "" : " < " + ballotText(one.promised));
-                   },
-                   [&](const auto& one) {
-                       return proposalLabel(world, "Accepted", one.proposal, isBrief);
-                   }},
-        message);
+const char* messageName(const protocol::Message& message) {
+    // In the order of the variant. The paper calls a message to a learner Accepted as well.
+    static constexpr const char* names[] = {"Prepare",  "Promise", "Accept",
+                                            "Accepted", "Reject",  "Accepted"};
+    static_assert(std::size(names) == std::variant_size_v<protocol::Message>);
+    return names[message.index()];
+}
+
+Phrase messageLabel(const World& world, const protocol::Message& message, bool isBrief) {
+    return messageName(message) +
+           std::visit([&](const auto& one) { return messageDetail(world, one, isBrief); }, message);
 }
 
 std::string executedWords(Slot executed) {

@@ -140,7 +140,8 @@ private:
         const Index last = server.log.lastIndex();
         mark.label("ends", last == 0 ? "‹ empty" : "‹ ends at " + std::to_string(last),
                    {cell.x + 6, cell.center().y}, size::small, Weight::medium, Ink::muted,
-                   Anchor::start);
+                   Anchor::start)
+            .reveals = logFact;
     }
 
     void addCellAt(const Server& server, std::size_t row, Index index) {
