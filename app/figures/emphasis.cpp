@@ -174,7 +174,10 @@ void addHighlight(Figure& figure, const std::string& item) {
     // The outline keeps the highlight visible without color.
     halo.add("glow", shape, stroked(Ink::lit, isLine ? 14 : 10));
     halo.add("outline", shape, stroked(Ink::candidate, isLine ? 4 : 2));
-    figure.marks.insert(figure.marks.begin() + (target - figure.marks.data()), std::move(halo));
+    const auto position = figure.marks.begin() + (target - figure.marks.data());
+    // The highlight replaces the glow of a node that has just changed.
+    std::erase_if(position->parts, [](const Part& part) { return part.key == "halo"; });
+    figure.marks.insert(position, std::move(halo));
 }
 
 bool addCallout(Figure& figure, const Callout& callout, const Rect& area) {

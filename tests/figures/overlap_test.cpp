@@ -98,6 +98,22 @@ TEST_P(Overlaps, NothingCoversAnythingWhateverHappens) {
     }
 }
 
+// The start page plays a run like this one, so the labels are also checked between the steps.
+TEST(RaftLabels, NeverOverlapWhileMessagesMove) {
+    constexpr int samples = 23;
+    for (const drawing::Size size : {drawing::Size{480, 400}, {640, 520}}) {
+        testing::RaftRun run(5, 23);
+        for (int step = 0; step < 60 && !HasFailure(); ++step) {
+            const Figure figure = run.figure(size);
+            run.play({"run 1"});
+            const drawing::Time span = run.timeline().moment().time.count() - figure.time;
+            SCOPED_TRACE("step " + std::to_string(step));
+            for (int i = 0; i <= samples; ++i)
+                expectNoOverlaps(figure, figure.time + span * i / samples);
+        }
+    }
+}
+
 INSTANTIATE_TEST_SUITE_P(OneToNineServers, Overlaps, ::testing::Range(1, 10));
 
 }  // namespace

@@ -104,8 +104,9 @@ void chooseClusterSizes(ClusterLayout& layout, const protocol::World& world,
     const auto radiusFor = [&](double height) {
         const double side = height / static_cast<double>(metrics.sideRows()) - metrics.sideMargin();
         const double acceptor = height / acceptorRows - metrics.acceptorMargin() - 6;
-        return std::clamp(std::min(side, acceptor) / 2, minNodeRadius,
-                          layout.isWide ? maxNodeRadius : minNodeRadius + 2);
+        return std::clamp(
+            std::min(side, acceptor) / 2, minNodeRadius,
+            layout.isWide ? maxNodeRadius : minNodeRadius + (world.learners.empty() ? 6 : 2));
     };
     layout.isWide =
         layout.area.width >= metrics.fixedWidth(true, false, roleNodeRadius) + wideLanesWidth;
@@ -119,7 +120,9 @@ void chooseClusterSizes(ClusterLayout& layout, const protocol::World& world,
         height / static_cast<double>(metrics.sideRows()) - metrics.sideMargin() - 2 * layout.radius;
     layout.countGap = std::clamp(minCountGap + spare, minCountGap, maxCountGap);
     layout.rowPitch = height / acceptorRows;
-    layout.hasTallCards = !layout.isWide && layout.rowPitch >= tallCardHeight + 4;
+    const bool isCramped =
+        layout.area.width < metrics.fixedWidth(false, false, layout.radius) + wideLanesWidth;
+    layout.hasTallCards = !layout.isWide && isCramped && layout.rowPitch >= tallCardHeight + 4;
     layout.card = {metrics.cardWidth(layout.isWide, layout.hasTallCards),
                    layout.hasTallCards ? tallCardHeight : 1.6 * layout.radius + 2};
 }

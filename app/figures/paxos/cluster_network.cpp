@@ -13,13 +13,18 @@ namespace {
 
 // Messages start part of the way along their edge, where the edges have fanned out.
 constexpr double requestStart = 0.36;
-constexpr double replyStart = 0.18;
+constexpr double maxRequestStart = 80;  // before the edges of two proposers cross
+constexpr double replyStart = 0.2;
 constexpr double queueShare = 0.4;  // of the edge, for messages that were sent together
 constexpr double queuePitch = 20;
 constexpr double laneOffset = 5;  // to the right, so that requests and replies pass each other
-constexpr double lostShare = 0.72;
+constexpr double lostShare = 0.8;
+// Messages converge at their destination, so their labels stay this far behind at the end.
+constexpr double labelLag = 44;
+constexpr int staleRank = 3;
 constexpr double crossSize = 8;
 constexpr std::size_t maxMessageLabels = 8;  // more would hide the graph
+constexpr std::size_t maxLabelsWithStale = 6;
 
 // Positions around an item, nearest first.
 std::vector<Point> labelSpots(Size label, double radius) {
@@ -57,7 +62,9 @@ public:
             addMessage(packet, until);
         std::stable_sort(labels_.begin(), labels_.end(),
                          [](const Label& a, const Label& b) { return a.rank < b.rank; });
-        while (labels_.size() > maxMessageLabels && labels_.back().flies) {
+        while (!labels_.empty() && labels_.back().flies &&
+               labels_.size() >
+                   (labels_.back().rank == staleRank ? maxLabelsWithStale : maxMessageLabels)) {
             keepHeadClear(labels_.back().wish.anchors.front());
             labels_.pop_back();
         }
@@ -147,7 +154,9 @@ private:
         for (const Rung rung : {Rung::accepted, Rung::accept, Rung::promise, Rung::prepare}) {
             const Leg& leg = attempt.of(rung)[acceptor.number];
             if (leg.delivery == Delivery::lost && (leg.lit || isLast)) {
-                addLoss(proposer, acceptor, layout_.proposerEdge(proposer.number, acceptor.number),
+                const Flight edge = layout_.proposerEdge(proposer.number, acceptor.number);
+                const bool isReply = rung == Rung::promise || rung == Rung::accepted;
+                addLoss(proposer, acceptor, isReply ? Flight{edge.to, edge.from} : edge,
                         leg.refused ? "Reject" : messageName(rung));
             }
             isLast = isLast && leg.delivery == Delivery::absent;
@@ -167,6 +176,7 @@ private:
         const ItemId id{"lost", protocol::textOf(world_, from), protocol::textOf(world_, to)};
         if (findMark(figure_, id.key())) return;
         const Point at = between(route.from, route.to, To::letter == 'L' ? 0.4 : lostShare);
+        addEdge(figure_, id.child("route"), {route.from, at}, stroked(Ink::no, 1.4, Dash::dashed));
         Mark& mark = addMark(figure_, id, Role::note, Layer::packets, at,
                              fmt::format("The {} message between {} and {} was lost.", message,
                                          roleLabel(world_, from), roleLabel(world_, to)));
@@ -217,7 +227,9 @@ private:
         }
         const double whole = distance(edge.from, edge.to);
         const double pitch = std::min(queuePitch, queueShare * whole / std::max(1.0, queued - 1));
-        const double start = whole * (isRequest ? requestStart : replyStart) + behind * pitch;
+        const double start =
+            (isRequest ? std::min(whole * requestStart, maxRequestStart) : whole * replyStart) +
+            behind * pitch;
         const Point along = unit(edge.to - edge.from);
         const Point shift = Point{-along.y, along.x} * (learnerOf(packet) ? 0 : laneOffset);
         return {edge.from + along * start + shift, edge.to - along * packetSize.radius + shift,
@@ -240,6 +252,15 @@ private:
         return !layout_.isWide || (rounds <= 1 && !world_.dials.multi);
     }
 
+    // Messages of a phase that is over, or to a node that is down, matter least.
+    bool isStale(const FlyingPacket& packet) const {
+        const protocol::Ballot& ballot = protocol::ballotOf(packet.body);
+        const bool isPhaseOne = std::holds_alternative<protocol::Prepare>(packet.body) ||
+                                std::holds_alternative<protocol::Promise>(packet.body);
+        return !world_.up(packet.to) ||
+               (isPhaseOne && !world_.proposerOf(ballot).isIn(protocol::Phase::preparing, ballot));
+    }
+
     void addMessage(const FlyingPacket& packet, drawing::Time until) {
         constexpr int samples = 6;
         const bool isNew = packet.id >= scene_.before.cluster.nextMessage;
@@ -257,13 +278,15 @@ private:
         Label& label =
             addLabelFor(mark.id, text.text, messageInk(world_, packet.body), packetSize.radius);
         label.mark.parts.back().spoilers = text.spoilers;
-        // Replies to a ballot that has moved on matter least.
-        const protocol::Proposer& proposer = world_.proposerOf(protocol::ballotOf(packet.body));
-        const bool isStale = std::holds_alternative<protocol::Promise>(packet.body) &&
-                             proposer.phase != protocol::Phase::preparing;
-        label.rank = isStale ? 3 : isNew ? 1 : 2;
+        label.rank = isStale(packet) ? staleRank : isNew ? 1 : 2;
         label.flies = true;
-        label.wish.anchors = placesBetween(mark, figure_.time, until, samples);
+        const Point first = placeAt(mark, figure_.time);
+        const double travel = distance(first, placeAt(mark, until));
+        const double reach = std::clamp(distance(first, mark.flight->to) - labelLag, 0.0, travel);
+        const Point last = first + unit(mark.flight->to - first) * reach;
+        label.wish.anchors.reserve(samples + 1);
+        for (int i = 0; i <= samples; ++i)
+            label.wish.anchors.push_back(between(first, last, static_cast<double>(i) / samples));
         label.wish.close = label.wish.spots.size();
         label.wish.ownRadius = packetSize.radius;
         label.wish.leastGap = packetSize.radius;
