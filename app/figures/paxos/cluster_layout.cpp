@@ -15,7 +15,7 @@ constexpr double tallCardHeight = 58;
 constexpr double minLanesWidth = 66;    // both lanes, between the three columns
 constexpr double wideLanesWidth = 120;  // enough for full wording
 constexpr double maxLaneWidth = 340;
-constexpr double proposerLaneShare = 0.8;  // most messages travel in this lane
+constexpr double proposerLaneShare = 0.8;  // with one learner, most messages travel here
 constexpr double minCountGap = 12;
 constexpr double maxCountGap = 20;  // clears a highlight around the node
 
@@ -176,7 +176,8 @@ ClusterLayout layOutCluster(const protocol::World& world, const Extent& extent, 
     const double lanes =
         area.width - metrics.fixedWidth(layout.isWide, layout.hasTallCards, radius);
     const bool hasLearners = !world.learners.empty();
-    const double lane = hasLearners ? lanes * proposerLaneShare : std::min(lanes, maxLaneWidth);
+    const double share = world.learners.size() > 1 ? 0.5 : proposerLaneShare;
+    const double lane = hasLearners ? lanes * share : std::min(lanes, maxLaneWidth);
     const double left = area.x + (hasLearners ? 0 : (lanes - lane) / 2);
     const double top = area.y + (layout.hasHeadings ? roleHeadingHeight : 0);
     const auto place = [&](std::vector<Point>& centers, std::size_t count, double x) {

@@ -58,8 +58,10 @@ public:
         addMachineTags();
         addLosses();
         const drawing::Time until = nextDue();
-        for (const FlyingPacket& packet : world_.cluster.packets)
+        for (const FlyingPacket& packet : world_.cluster.packets) {
+            if (!isStale(packet)) tintEdge(packet);
             addMessage(packet, until);
+        }
         std::stable_sort(labels_.begin(), labels_.end(),
                          [](const Label& a, const Label& b) { return a.rank < b.rank; });
         while (!labels_.empty() && labels_.back().flies &&
@@ -117,7 +119,7 @@ private:
         return label;
     }
 
-    // "side B" during a partition, and "slow ×3".
+    // "A3: side B, slow ×3"
     void addMachineTags() {
         for (std::size_t i = 0; i < world_.cluster.machines.size(); ++i) {
             const ServerId server = serverAt(i);
@@ -129,7 +131,8 @@ private:
             if (tags.empty()) continue;
             const ItemId id{"server", scene_.name(server)};
             const Point center = findMark(figure_, id.key())->place;
-            addLabelFor(id, text::join(tags, ", "), Ink::muted, layout_.radius + timerGap)
+            addLabelFor(id, scene_.name(server) + ": " + text::join(tags, ", "), Ink::muted,
+                        layout_.radius + timerGap)
                 .wish.anchors = {center};
         }
     }
@@ -259,6 +262,13 @@ private:
                                 std::holds_alternative<protocol::Promise>(packet.body);
         return !world_.up(packet.to) ||
                (isPhaseOne && !world_.proposerOf(ballot).isIn(protocol::Phase::preparing, ballot));
+    }
+
+    // Shows where a message is going while it is still close to the other edges of its sender.
+    void tintEdge(const FlyingPacket& packet) {
+        Style style = stroked(messageInk(world_, packet.body), 1.5);
+        style.opacity = 0.3;
+        addEdge(figure_, {"route", packet.id}, edgeOf(packet), style);
     }
 
     void addMessage(const FlyingPacket& packet, drawing::Time until) {

@@ -288,7 +288,7 @@ Figure legend(Size room) {
               {"Acceptor state", "promised ballot and accepted value", addFoot},
               {"Quorum", "replies received and still needed", addQuorumIcon}}},
             {"MESSAGES",
-             {{"Ballots", "each has its own color", addBallots},
+             {{"Ballots", "a round and a proposer, such as 1.P2", addBallots},
               {"Request", "Prepare or Accept", packet(PacketLook::request)},
               {"Reply", "Promise or Accepted", packet(PacketLook::yes)},
               {"Reject", "a higher ballot was promised", packet(PacketLook::no)},

@@ -335,7 +335,7 @@ void addEmptyNote(Figure& figure, const Rect& area) {
 
 void addCell(Mark& mark, const CellLook& look, const Rect& rect) {
     const Ink ink = inkOf(look.term);
-    if (look.lit) mark.add("lit", Box{grown(rect, 3.5), 8}, filled(Ink::lit));
+    if (look.lit) mark.add("lit", Box{grown(rect, 3.5), 8}, filled(Ink::lit)).reveals = commitFact;
     Style style = outlined(ink.soft(), ink, 1.6, look.committed ? Dash::solid : Dash::dashed);
     style.opacity = look.opacity;
     mark.add("cell", Box{rect, 5}, style).reveals = commitFact;
