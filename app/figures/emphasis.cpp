@@ -25,7 +25,7 @@ Shape silhouetteOf(const Mark& mark) {
     const Part* largest = nullptr;
     double largestArea = 0;
     for (const Part& part : mark.parts) {
-        if (part.trail > 0) continue;
+        if (part.trail > 0 || part.key == "halo") continue;
         const Rect rect = boundsOf(part);
         all = united(all, rect);
         if (std::holds_alternative<Text>(part.shape) || rect.width * rect.height <= largestArea)
@@ -181,7 +181,10 @@ void addHighlight(Figure& figure, const std::string& item) {
     halo.add("glow", shape, stroked(Ink::lit, isLine ? 14 : 8)).style.opacity =
         0.7;  // text shows through
     halo.add("outline", shape, stroked(Ink::candidate, isLine ? 4 : 2));
-    figure.marks.insert(figure.marks.begin() + (target - figure.marks.data()), std::move(halo));
+    const auto position = figure.marks.begin() + (target - figure.marks.data());
+    // The highlight replaces the glow of a node that has just changed.
+    std::erase_if(position->parts, [](const Part& part) { return part.key == "halo"; });
+    figure.marks.insert(position, std::move(halo));
 }
 
 bool addCallout(Figure& figure, const Callout& callout, const Rect& area) {
