@@ -60,7 +60,11 @@ std::shared_ptr<const Figure> drawScene(const lesson::Lesson& lesson, const Cata
     }
     const figures::TopicFigures* topic = figures.find(run->topic().info().id);
     if (!topic) return nullptr;
-    Figure figure = figures::buildFigure(*topic, run->moment(), {roomOfScene, false});
+    figures::View view{roomOfScene, false};
+    view.minScale = 1;
+    for (const lesson::Reference& panel : viewAt(lesson, 0, player.shown()).panels)
+        view.panels.push_back(panel.name);
+    Figure figure = figures::buildFigure(*topic, run->moment(), view);
     leaveOutWords(figure);
     return std::make_shared<const Figure>(std::move(figure));
 }
