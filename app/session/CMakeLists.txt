@@ -4,9 +4,13 @@ add_library(lockstep_session STATIC
     autosave.cpp
     fact_table.cpp
     first_run.cpp
+    goal_checklist.cpp
+    goal_controls.cpp
     lesson_flow.cpp
+    lesson_status.cpp
     mend.cpp
     narration.cpp
+    page_screens.cpp
     playback.cpp
     run.cpp)
 target_link_libraries(lockstep_session PUBLIC lockstep_lesson)

@@ -57,9 +57,18 @@ void LessonFlow::setView(const lesson::View& view) {
     if (std::exchange(view_, view) != view) viewChanged.notify();
 }
 
-const lesson::View& LessonFlow::view() const {
-    static const lesson::View everything;
-    return showsPage() ? view_ : everything;
+lesson::View LessonFlow::view() const {
+    if (!showsPage()) return {};
+    lesson::View view = view_;
+    if (sandboxOpen_) {
+        view.panels.clear();
+        view.emphasis = {};
+    }
+    return view;
+}
+
+void LessonFlow::setSandboxOpen(bool open) {
+    if (std::exchange(sandboxOpen_, open) != open) viewChanged.notify();
 }
 
 void LessonFlow::setPageAhead(std::function<PlayedPage()> play) {

@@ -41,8 +41,11 @@ public:
     void setQuestionWaits(bool waits) { questionWaits_ = waits; }
     // What the page wants its diagram to show. Any other run has the default view.
     void setView(const lesson::View& view);
-    const lesson::View& view() const;
-    bool isAsking() const { return view().isAsking; }
+    lesson::View view() const;
+    // The sandbox shows every panel of the page's diagram, without callouts.
+    void setSandboxOpen(bool open);
+    bool showsLessonDiagram() const { return showsPage() && !sandboxOpen_; }
+    bool isAsking() const { return showsPage() && view_.isAsking; }
 
     // The page played to its end, so that diagrams can reserve space. It is played on first use,
     // and is null unless the page's run is on screen.
@@ -81,6 +84,7 @@ private:
     bool touched_ = false;  // the learner has acted in the page's run
     bool learnerActs_ = false;
     bool questionWaits_ = false;
+    bool sandboxOpen_ = false;
     lesson::View view_;
     mutable std::function<PlayedPage()> playAhead_;  // empty once it has been called
     mutable PlayedPage ahead_;

@@ -31,4 +31,11 @@ Narration narrate(const Timeline& timeline, Citations citations) {
     return narration;
 }
 
+Narration narrateInLesson(const Timeline& timeline, bool isAsking) {
+    if (isAsking) return {"Waiting for your answer.", "The narration is hidden until then."};
+    if (timeline.step() == 0)
+        return {"This is the initial state.", "No steps have been taken yet."};
+    return narrate(timeline, Citations::omit);
+}
+
 }  // namespace lockstep::session

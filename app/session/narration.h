@@ -21,5 +21,8 @@ using lockstep::mainEvent;
 Narration narrate(const Moment& moment, Citations citations = Citations::keep);
 // The step that a run is at; a promise that it breaks goes before its events.
 Narration narrate(const Timeline& timeline, Citations citations = Citations::keep);
+// The same below a lesson's diagram. While a question is open, the step is not described, because
+// that could answer it.
+Narration narrateInLesson(const Timeline& timeline, bool isAsking);
 
 }  // namespace lockstep::session

@@ -111,6 +111,11 @@ Stage::Stage(QWidget* parent)
     setAccessibleName(tr("Stage"));
     setTheme(theme::makeTheme(theme::Kind::light));
 
+    resetZoom_ = new QPushButton(tr("Reset zoom"), this);
+    resetZoom_->setFocusPolicy(Qt::NoFocus);  // the 0 key does the same
+    resetZoom_->hide();
+    connect(resetZoom_, &QPushButton::clicked, this, &Stage::zoomToFit);
+
     frames_.setTimerType(Qt::PreciseTimer);
     frames_.setInterval(frameMilliseconds);
     connect(&frames_, &QTimer::timeout, this, &Stage::tick);
@@ -337,7 +342,16 @@ const Mark* Stage::markUnder(QPoint viewPosition) const {
     return markAt(*figure, toFigure(viewPosition), time(), fingerWidth / zoom_);
 }
 
+void Stage::placeResetButton() {
+    constexpr int margin = 12;
+    resetZoom_->setVisible(!fitted_);
+    if (fitted_) return;
+    resetZoom_->adjustSize();
+    resetZoom_->move(width() - resetZoom_->width() - margin, margin);
+}
+
 void Stage::updateOverlay() {
+    placeResetButton();
     Overlay overlay;
     const auto ringOf = [&](const QString& id) -> std::optional<RingShape> {
         const Mark* mark = markNamed(id);

@@ -6,6 +6,7 @@
 #include <QElapsedTimer>
 #include <QGraphicsView>
 #include <QPolygonF>
+#include <QPushButton>
 #include <QStringList>
 #include <QTimer>
 #include <memory>
@@ -47,6 +48,8 @@ public:
     // The figure fits the view and follows its size, until the user zooms or pans.
     void zoomToFit();
     bool isFitted() const { return fitted_; }
+    // Whether the wheel alone zooms and pans. With Ctrl, it always zooms.
+    void setWheelZooms(bool zooms) { wheelZooms_ = zooms; }
     void zoomIn();
     void zoomOut();
     // Screen pixels per pixel of the figure.
@@ -146,6 +149,7 @@ private:
     void finishLine();
     void finishPulling(const QMouseEvent& event);
     bool isAtEvent() const;
+    void placeResetButton();
     void updateOverlay();
     QString tipFor(const drawing::Mark& mark) const;
 
@@ -175,6 +179,8 @@ private:
     bool tableScrolls_ = false;
     int tableWheel_ = 0;  // turned, but less than a column
     bool fitted_ = true;
+    bool wheelZooms_ = true;
+    QPushButton* resetZoom_ = nullptr;  // visible unless the figure is fitted
     bool reducedMotion_ = false;
 };
 

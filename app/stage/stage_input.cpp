@@ -115,7 +115,10 @@ void Stage::wheelEvent(QWheelEvent* event) {
     if (scrollTable(*event)) return event->accept();
     // A touchpad moves the picture, a wheel (or Ctrl and a touchpad) zooms it.
     const bool isTouchpad = !event->pixelDelta().isNull() && event->phase() != Qt::NoScrollPhase;
-    if (isTouchpad && !(event->modifiers() & Qt::ControlModifier)) {
+    const bool hasCtrl = event->modifiers().testFlag(Qt::ControlModifier);
+    // With large text the figure may not fit, so a touchpad can always move it.
+    if (!wheelZooms_ && !hasCtrl && !(isTouchpad && textSize_ > 1)) return event->ignore();
+    if (isTouchpad && !hasCtrl) {
         fitted_ = false;
         place(zoom_, origin_ + event->pixelDelta());
     } else if (event->angleDelta().y() != 0) {

@@ -271,9 +271,10 @@ void CompareWindow::applyLook() {
 }
 
 void CompareWindow::keyPressEvent(QKeyEvent* event) {
+    if (event->keyCombination() == QKeyCombination(Qt::ControlModifier, Qt::Key_T))
+        return ownLook_->setChoice(look_.nextChoice());
     switch (event->key()) {
         case Qt::Key_D: goToDifference(); return;
-        case Qt::Key_T: ownLook_->setChoice(look_.nextChoice()); return;
         case Qt::Key_Escape: close(); return;
         default: QWidget::keyPressEvent(event);
     }

@@ -192,7 +192,9 @@ void MainWindow::connectParts() {
     connect(reviewPage_, &ReviewPage::beliefsAsked, this, [this] { showBeliefs(); });
     for (const LessonPage* page : {&lessonPanel_->page(), &reviewPage_->page()})
         connect(page, &LessonPage::beliefAsked, this, &MainWindow::showBeliefs);
-    connect(lessonPanel_, &LessonPanel::toolsChanged, workspace_, &Workspace::showTools);
+    connect(workspace_, &Workspace::faceChanged, this, [this](Workspace::Face face) {
+        session_.lesson().setSandboxOpen(face != Workspace::Face::lesson);
+    });
     connect(workspace_, &Workspace::faceChanged, header_,
             [this](Workspace::Face face) { header_->setPlain(face == Workspace::Face::lesson); });
     lessonPanel_->showScenes();

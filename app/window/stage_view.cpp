@@ -46,7 +46,9 @@ StageView::StageView(Session& session, const Look& look, const figures::FigureCa
     connect(&session_, &Session::timeShown, this,
             [this](Time time) { stage_->setTime(time.count()); });
     connect(&session_, &Session::pointed, this, &StageView::pointAt);
-    connect(&session_, &Session::askingChanged, this, [this] { rebuild(false); });
+    connect(&session_, &Session::askingChanged, this, &StageView::startTransition);
+    transition_.setSingleShot(true);
+    connect(&transition_, &QTimer::timeout, this, [this] { rebuild(true); });
     connect(&session_, &Session::focusChanged, this, [this] { rebuild(false); });
     connect(&session_, &Session::runChanged, this, [this] {
         tableFirst_ = 0;
@@ -54,6 +56,9 @@ StageView::StageView(Session& session, const Look& look, const figures::FigureCa
         stage_->setDiagram(diagram() != nullptr, true);
         stage_->highlight({});
         stage_->setKnife(false);
+        const bool isSameTopic = std::exchange(topic_, &session_.topic()) == &session_.topic();
+        if (isSameTopic && session_.lesson().isOnPage() && !look_.reducedMotion())
+            startTransition();
         // Each page of a lesson begins with nothing selected, and is seen whole.
         if (!session_.lesson().isOnPage()) return;
         stage_->clearSelection();
@@ -261,7 +266,13 @@ const std::vector<double>& StageView::roomOfPage() const {
 
 void StageView::moved(session::Move move) {
     stale_ = true;
-    if (isVisible()) rebuild(move == session::Move::step);
+    if (isVisible() && !transition_.isActive()) rebuild(move == session::Move::step);
+}
+
+// A new page or view comes with several jumps of the run. The diagram waits for the last of them,
+// and then animates once from what was on screen.
+void StageView::startTransition() {
+    isVisible() && !look_.reducedMotion() ? transition_.start(0) : rebuild(false);
 }
 
 void StageView::rebuild(bool tween) {
@@ -269,6 +280,7 @@ void StageView::rebuild(bool tween) {
     auto figure = figureFor(roomForFigure(), false);
     if (!figure) return;
     stale_ = false;
+    stage_->setWheelZooms(!session_.lesson().showsLessonDiagram());
     stage_->setTableScrolls(tableFirst_ > 0 || firstColumnOf(*figure) > 1);
     stage_->show(std::make_shared<const drawing::Figure>(std::move(*figure)), tween);
     const Time shown = session_.run().shownTime();

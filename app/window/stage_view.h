@@ -3,6 +3,7 @@
 // plays, and turns what is touched into menus of actions.
 #pragma once
 
+#include <QTimer>
 #include <QWidget>
 #include <functional>
 #include <memory>
@@ -66,6 +67,7 @@ private:
     void light(const QString& markId);
     void applyLook();
     void moved(session::Move move);
+    void startTransition();
     void rebuild(bool tween);
     void pointAt(const QStringList& markIds);
     QPoint besideMark(const QString& markId) const;
@@ -81,6 +83,8 @@ private:
     std::function<bool(const QString&)> clickTaker_;
     std::function<bool(const QString&)> picker_;
     bool stale_ = true;
+    QTimer transition_;
+    const TopicInfo* topic_ = nullptr;  // of the run on screen
     std::optional<double> wallScale_;
     std::uint32_t tableFirst_ = 0;  // as ViewState has it
     drawing::ItemId pointed_;       // the same

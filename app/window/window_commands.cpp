@@ -146,7 +146,7 @@ void WindowCommands::addLookCommands() {
     add(u"smaller"_s, tr("Smaller text"), {u"Ctrl+-"_s}, [this] { changeTextSize(-0.1); });
     add(u"usualText"_s, tr("Usual text size"), {u"Ctrl+0"_s},
         [this] { changeTextSize(1 - look_.textSize()); });
-    add(u"theme"_s, tr("Next theme"), {u"T"_s}, [this] { chooseTheme(look_.nextChoice()); });
+    add(u"theme"_s, tr("Next theme"), {u"Ctrl+T"_s}, [this] { chooseTheme(look_.nextChoice()); });
     addSubmenu(tr("Theme"), [this](QMenu& menu) {
         const std::pair<QString, theme::Choice> all[] = {
             {tr("Same as the desktop"), theme::Choice::system},

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "window/columns.h"
+#include "window/lesson/page.h"
 #include "window/lesson/panel.h"
 #include "window/panels/action_bar.h"
 #include "window/panels/charts_panel.h"
@@ -116,7 +117,6 @@ QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, ActionMen
     ofWorkshop_ = {inOneColumn({status_, failure_, actionBar_}, centre)};
     auto* column = columnIn(centre);
     column->addWidget(ofWorkshop_.front());
-    column->addWidget(taskBar_);
     column->addWidget(pictures_, 1);
     column->addWidget(buildFoot(figures, centre));
     return centre;
@@ -175,6 +175,7 @@ void Workspace::setLessonPanel(LessonPanel* panel) {
     lesson_ = panel;
     left_->addWidget(panel);
     panel->setAside(buildLessonCode());
+    panel->page().setGoalControls(taskBar_);
     // What is to be watched is seen, and so is the question that comes of it.
     connect(panel, &LessonPanel::watching, this, [this](bool isWatching) {
         if (face_ == Face::lesson) columns_->bringForward(isWatching ? centre_ : left_);
@@ -206,13 +207,6 @@ void Workspace::showLesson() {
     setLeftShown(true);
 }
 
-void Workspace::showTools(const std::vector<lesson::Tool>& tools, bool open) {
-    taskBar_->setTools(tools);
-    taskBar_->setOpen(open);
-    taskBar_->setVisible(face_ == Face::lesson && taskBar_->hasTools());
-    shareFoot();
-}
-
 // --- Lesson and workshop ------------------------------------------------------------------------
 
 // The lesson's run is known by its page being on it; acting there does not change the face.
@@ -237,8 +231,7 @@ void Workspace::applyFace() {
     for (QWidget* part : ofWorkshop_)
         part->setVisible(!isLesson);
     lessonBar_->setVisible(isLesson);
-    taskBar_->setVisible(isLesson && taskBar_->hasTools());
-    shareFoot();
+    narration_->setVisible(!isLesson);  // the lesson bar has its own
     if (!isLesson && lessonCodeBox_) lessonCodeBox_->hide();
     narration_->setPlain(isLesson);
     columns_->setWanted(right_, rightWanted_ && !isLesson);

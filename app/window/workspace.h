@@ -12,7 +12,6 @@
 #include <vector>
 
 #include "figures/catalog.h"
-#include "lesson/tools.h"
 #include "window/look.h"
 #include "window/session.h"
 
@@ -62,8 +61,6 @@ public:
     // Puts something between the picture and what is said of it.
     void addBelowPicture(QWidget* widget);
     void showLesson();
-    // What the page's goals need at hand; `open` once there is one.
-    void showTools(const std::vector<lesson::Tool>& tools, bool open);
     void showDials();
     bool showsDials() const;
     // The dials, or the lesson in their place, or neither.
@@ -150,7 +147,6 @@ private:
     void placeCharts();
     void placeRules();
     void showFlaws();
-    void shareFoot();
     bool areChartsATab() const;
 
     Session& session_;

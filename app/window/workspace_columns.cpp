@@ -14,7 +14,6 @@
 #include "window/panels/log_panel.h"
 #include "window/panels/narration_bar.h"
 #include "window/panels/space_time_view.h"
-#include "window/panels/task_bar.h"
 #include "window/stage_view.h"
 #include "window/workspace.h"
 
@@ -203,8 +202,11 @@ void Workspace::layOut() {
         if (!dragged_) columns_->splitter()->setSizes({left, std::max(200, total - used), right});
     };
     if (isLesson) {
-        left_->setMinimumWidth(look_.pixels(280));
-        return share(total * 38 / 100, 0, total * 38 / 100);
+        // At 1366 pixels, this leaves the diagram figures::lessonDiagramPixels.
+        const int column = std::max(
+            {total * 34 / 100, look_.pixels(340), std::min(total * 40 / 100, look_.pixels(464))});
+        left_->setMinimumWidth(look_.pixels(340));
+        return share(column, 0, column);
     }
     // Where words are large and the window is not, the columns take no more than their part.
     const int leastLeft = std::min(look_.pixels(252), total * 27 / 100);
@@ -222,7 +224,7 @@ void Workspace::layOut() {
 std::vector<QWidget*> Workspace::areas() {
     std::vector<QWidget*> areas;
     if (leftWanted_) areas.push_back(left_);
-    for (QWidget* area : std::initializer_list<QWidget*>{ofWorkshop_.front(), taskBar_, pictures_})
+    for (QWidget* area : std::initializer_list<QWidget*>{ofWorkshop_.front(), pictures_})
         if (area->isVisibleTo(centre_)) areas.push_back(area);
     areas.push_back(foot_);
     if (rightWanted_ && face_ == Face::workshop) areas.push_back(right_);
@@ -247,12 +249,6 @@ void Workspace::placeRules() {
         static_cast<QVBoxLayout*>(right_->layout())->addWidget(flaws_, 2);
     }
     showFlaws();
-}
-
-// In a very low window what is to be done takes the place of what is said of the picture.
-void Workspace::shareFoot() {
-    const bool isLowest = look_.height() == Look::Height::lowest;
-    narration_->setVisible(!isLowest || taskBar_->isHidden() || !taskBar_->isOpen());
 }
 
 }  // namespace lockstep::window

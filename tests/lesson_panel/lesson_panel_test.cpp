@@ -12,11 +12,19 @@
 #include "lesson/reader.h"
 #include "window/lesson/page.h"
 #include "window/lesson/report.h"
+#include "window/lesson_steps.h"
 
 namespace lockstep::window {
 namespace {
 
 using lesson::AnswerState;
+using testing::chooseAndCheck;
+using testing::passAllScreens;
+using testing::passScreensUntil;
+using testing::pressPrimary;
+using testing::readToTask;
+using testing::revealAnswer;
+using Screen = LessonPage::Screen;
 using namespace Qt::StringLiterals;
 
 class LessonPanelTest : public ::testing::Test {
@@ -25,21 +33,32 @@ protected:
 
     void makePanel() {
         panel_ = std::make_unique<LessonPanel>(session_, look_, folder_.path());
-        panel_->resize(320, 640);
+        panel_->resize(464, 720);
         panel_->show();
     }
 
     LessonPage& page() { return panel_->page(); }
 
-    // The first question that waits for an answer; null if there is none.
-    LessonAskCard* open() {
-        for (LessonAskCard* card : page().asks()) {
-            if (!card->isSettled()) return card;
-        }
-        return nullptr;
+    void openAtQuestion(const QString& id) {
+        ASSERT_EQ(panel_->openLesson(id), QString());
+        readToTask(page());
+        ASSERT_EQ(page().screen(), Screen::question);
     }
 
-    // Lets what is being watched come to its end at once.
+    void openAtGoal(const QString& id) {
+        ASSERT_EQ(panel_->openLesson(id), QString());
+        passScreensUntil(*panel_, Screen::goal);
+        ASSERT_EQ(page().screen(), Screen::goal);
+    }
+
+    // The first question of raft/election asks for a server, and S3 is right.
+    void answerWithServer(const QString& server) {
+        readToTask(page());
+        ASSERT_TRUE(panel_->takeClick(u"server/"_s + server));
+        pressPrimary(page());
+    }
+
+    // Lets what is playing come to its end as if the learner had pressed End.
     void finishWatching() {
         for (int turn = 0; turn < 200 && page().isWatching(); ++turn) {
             session_.run().goToTip();
@@ -48,26 +67,12 @@ protected:
         EXPECT_FALSE(page().isWatching());
     }
 
-    void press(LessonAskCard* card, qsizetype choice) {
-        const auto choices = card->findChildren<LessonChoice*>();
-        ASSERT_LT(choice, choices.size());
-        choices[choice]->click();
-    }
-
-    void skip(LessonAskCard* card) {
-        Q_EMIT card->skipped();
-        finishWatching();
-    }
-
-    // Skips what is asked up to the first page with a goal; what is asked below it waits.
-    void playToGoal(const QString& id) {
-        panel_->openLesson(id);
-        while (page().goals().empty()) {
-            finishWatching();
-            while (page().goals().empty() && open())
-                skip(open());
-            if (page().goals().empty()) panel_->nextButton()->click();
+    void clickLink(const QWidget& place, const QString& name) {
+        for (QPushButton* link : place.findChildren<QPushButton*>()) {
+            if (link->text() == name || link->accessibleName().startsWith(name))
+                return link->click();
         }
+        FAIL() << "no link " << name.toStdString();
     }
 
     lesson::Progress kept(const QString& id) {
@@ -82,28 +87,47 @@ protected:
     std::unique_ptr<LessonPanel> panel_;
 };
 
-TEST_F(LessonPanelTest, EveryPageOfEveryLessonCanBePlayedToItsEnd) {
-    for (const auto& lesson : panel_->shelf().lessons()) {
-        const QString id = QString::fromStdString(lesson->lesson.meta.id);
-        ASSERT_EQ(panel_->openLesson(id), QString());
-        for (std::size_t at = 0; at < lesson->lesson.pages.size(); ++at) {
-            SCOPED_TRACE(id.toStdString() + " page " + std::to_string(at + 1));
-            ASSERT_EQ(panel_->pageNumber(), at);
-            finishWatching();
-            while (LessonAskCard* card = open())
-                skip(card);
-            EXPECT_TRUE(page().isComplete());
-            EXPECT_EQ(page().asks().size() + page().goals().size(),
-                      static_cast<std::size_t>(std::count_if(
-                          lesson->lesson.pages[at].pieces.begin(),
-                          lesson->lesson.pages[at].pieces.end(), [](const lesson::Piece& piece) {
-                              return std::holds_alternative<lesson::Ask>(piece) ||
-                                     std::holds_alternative<lesson::Goal>(piece);
-                          })));
-            panel_->nextButton()->click();
+TEST_F(LessonPanelTest, PagingThroughDoesNotCompleteALesson) {
+    const QString id = u"raft/split-vote"_s;
+    openAtQuestion(id);
+    passAllScreens(*panel_);
+    EXPECT_TRUE(panel_->unfinished().isVisible());
+    EXPECT_FALSE(kept(id).done);
+    EXPECT_TRUE(kept(id).goals.empty());
+    // The last screen leads to each open question, and each answer leads back.
+    for (std::size_t left = kept(id).answers.size(); left > 0; --left) {
+        ASSERT_TRUE(panel_->unfinished().isVisible());
+        panel_->unfinished().footer().primary()->click();
+        readToTask(page());
+        ASSERT_EQ(page().screen(), Screen::question);
+        for (QAbstractButton* input : page().askCard()->findChildren<QAbstractButton*>()) {
+            if (input->isCheckable()) input->click();
         }
-        EXPECT_TRUE(kept(id).done);
+        if (auto* number = page().askCard()->findChild<QLineEdit*>()) number->setText(u"1"_s);
+        pressPrimary(page());
+        page().endWatching();
+        pressPrimary(page());
     }
+    EXPECT_TRUE(panel_->showsReport());
+    EXPECT_TRUE(kept(id).done);
+}
+
+TEST_F(LessonPanelTest, BackGoesToThePreviousScreenAndKeepsItsAnswer) {
+    openAtQuestion(u"raft/election"_s);
+    answerWithServer(u"S1"_s);
+    page().endWatching();
+    const std::uint64_t outcome = session_.timeline().world().digest();
+    passScreensUntil(*panel_, Screen::question);
+    ASSERT_EQ(panel_->pageNumber(), 1U);
+    for (int screen = 0; screen < 5 && page().screen() != Screen::feedback; ++screen)
+        page().footer().back()->click();
+    ASSERT_EQ(page().screen(), Screen::feedback);
+    EXPECT_EQ(panel_->pageNumber(), 0U);
+    EXPECT_EQ(session_.timeline().world().digest(), outcome);
+    clickLink(*page().feedbackCard(), u"Try again"_s);
+    readToTask(page());
+    EXPECT_EQ(page().screen(), Screen::question);
+    EXPECT_TRUE(kept(u"raft/election"_s).answers.empty());
 }
 
 // Shifts the letters of each string by its own amount, and keeps placeholders such as %n.
@@ -129,19 +153,14 @@ TEST_F(LessonPanelTest, ScrambledTranslationsWithholdTheSame) {
         const QTemporaryDir progress;
         panel_ = std::make_unique<LessonPanel>(session_, look_, progress.path());
         EXPECT_EQ(panel_->openLesson(id), QString());
-        nextLabel = panel_->nextButton()->text();
+        nextLabel = page().footer().primary()->text();
         std::vector<int> levels;
-        const auto record = [&] {
-            levels.push_back(session_.lesson().isAsking() + session_.lesson().view().hidesResults +
-                             session_.lesson().view().hidesInvariants);
-        };
-        for (auto left = panel_->shelf().find(id)->lesson.pages.size(); left > 0; --left) {
-            finishWatching();
-            for (record(); open(); record())
-                skip(open());
-            panel_->nextButton()->click();
+        for (passScreensUntil(*panel_, Screen::question); !testing::isOnLastScreen(*panel_);
+             passScreensUntil(*panel_, Screen::question)) {
+            const lesson::View view = session_.lesson().view();
+            levels.push_back(view.isAsking + view.hidesResults + view.hidesInvariants);
+            revealAnswer(page());
         }
-        EXPECT_TRUE(kept(id).done);
         panel_.reset();
         return levels;
     };
@@ -155,60 +174,46 @@ TEST_F(LessonPanelTest, ScrambledTranslationsWithholdTheSame) {
 }
 
 TEST_F(LessonPanelTest, AServerThatTheTopicAddsCanBeTheAnswer) {
-    panel_->openLesson(u"system/shop"_s);
-    finishWatching();
-    ASSERT_NE(open(), nullptr);
+    openAtQuestion(u"system/shop"_s);
     EXPECT_TRUE(panel_->takeClick(u"server/D2b"_s));
-    EXPECT_TRUE(open()->primary()->isEnabled());
+    EXPECT_TRUE(page().footer().primary()->isEnabled());
 }
 
 TEST_F(LessonPanelTest, TheOutcomeIsHiddenUntilTheQuestionIsAnswered) {
-    panel_->openLesson(u"raft/election"_s);
+    openAtQuestion(u"raft/election"_s);
     EXPECT_EQ(session_.timeline().stepCount(), 0U);
-    ASSERT_NE(open(), nullptr);
-    EXPECT_FALSE(open()->primary()->isEnabled());
+    EXPECT_FALSE(page().footer().primary()->isEnabled());
     EXPECT_TRUE(panel_->takeClick(u"server/S3"_s));
-    EXPECT_TRUE(open()->primary()->isEnabled());
+    EXPECT_TRUE(page().footer().primary()->isEnabled());
     EXPECT_EQ(session_.timeline().stepCount(), 0U);
-    open()->primary()->click();
+    page().footer().primary()->click();
     finishWatching();
     EXPECT_EQ(session_.timeline().step(), 1U);
-    EXPECT_TRUE(page().isComplete());
+    EXPECT_EQ(page().screen(), Screen::feedback);
     const auto progress = kept(u"raft/election"_s);
     ASSERT_EQ(progress.answers.size(), 1U);
     EXPECT_EQ(progress.answers.begin()->second.state, AnswerState::right);
     EXPECT_EQ(progress.answers.begin()->second.given, "S3");
 }
 
-TEST_F(LessonPanelTest, SteppingOnAsksForAnAnswerFirstAndThenSkips) {
-    panel_->openLesson(u"raft/election"_s);
-    QString said;
-    QObject::connect(&session_, &window::Session::told, panel_.get(),
-                     [&](const QString& sentence) { said = sentence; });
+TEST_F(LessonPanelTest, SteppingNeverSkipsAQuestion) {
+    openAtQuestion(u"raft/election"_s);
+    int reminders = 0;
+    QObject::connect(&session_, &window::Session::told, panel_.get(), [&] { ++reminders; });
     EXPECT_FALSE(session_.run().step());
+    EXPECT_FALSE(session_.run().step());
+    session_.playback().toggle();
+    session_.run().nextMilestone();
+    EXPECT_EQ(reminders, 4);
     EXPECT_EQ(session_.timeline().stepCount(), 0U);
-    EXPECT_TRUE(said.startsWith(u"Answer first?"_s));
-    EXPECT_TRUE(open()->isReminded());
-    EXPECT_FALSE(session_.run().step());
-    EXPECT_TRUE(page().isWatching());
-    finishWatching();
+    EXPECT_EQ(page().screen(), Screen::question);
+    revealAnswer(page());
     EXPECT_EQ(kept(u"raft/election"_s).answers.begin()->second.state, AnswerState::skipped);
-    // What was asked is over: stepping is free again.
     EXPECT_TRUE(session_.run().step());
 }
 
-TEST_F(LessonPanelTest, PlayingAndMilestonesAreHeldBackAsWell) {
-    panel_->openLesson(u"raft/election"_s);
-    session_.playback().toggle();
-    EXPECT_FALSE(session_.playback().isPlaying());
-    EXPECT_TRUE(open()->isReminded());
-    EXPECT_EQ(session_.timeline().stepCount(), 0U);
-    session_.run().nextMilestone();
-    EXPECT_TRUE(page().isWatching());
-}
-
 TEST_F(LessonPanelTest, SteppingOnWithAnAnswerGivesIt) {
-    panel_->openLesson(u"raft/election"_s);
+    openAtQuestion(u"raft/election"_s);
     panel_->takeClick(u"server/S3"_s);
     session_.run().step();
     finishWatching();
@@ -216,7 +221,7 @@ TEST_F(LessonPanelTest, SteppingOnWithAnAnswerGivesIt) {
 }
 
 TEST_F(LessonPanelTest, WhoHasLeftTheLessonIsNotHeldBack) {
-    panel_->openLesson(u"raft/election"_s);
+    openAtQuestion(u"raft/election"_s);
     session_.act(u"crash S1"_s);
     ASSERT_TRUE(session_.lesson().hasLeft());
     EXPECT_TRUE(session_.run().step());
@@ -235,13 +240,10 @@ TEST_F(LessonPanelTest, TheLessonsStandInTheOrderOfReading) {
 }
 
 TEST_F(LessonPanelTest, ItEndsWithAReportThatHasTheSeed) {
-    panel_->openLesson(u"raft/split-vote"_s);
-    const std::size_t pages = panel_->shelf().find(u"raft/split-vote"_s)->lesson.pages.size();
-    press(open(), 0);
-    open()->primary()->click();
-    finishWatching();
-    for (std::size_t at = 0; at < pages; ++at)
-        panel_->nextButton()->click();
+    openAtQuestion(u"raft/split-vote"_s);
+    chooseAndCheck(page(), 0);
+    passAllScreens(*panel_);
+    panel_->unfinished().footer().secondary()->click();
     ASSERT_TRUE(panel_->showsReport());
     const QString& text = panel_->report().text();
     EXPECT_TRUE(text.contains(u"0 of 9 questions right, 1 wrong, 8 skipped."_s))
@@ -260,89 +262,74 @@ TEST_F(LessonPanelTest, ItEndsWithAReportThatHasTheSeed) {
 
 TEST_F(LessonPanelTest, WhatWasMissedIsTriedAgainFromTheEnd) {
     const QString id = u"raft/split-vote"_s;
-    panel_->openLesson(id);
-    press(open(), 0);
-    open()->primary()->click();
-    finishWatching();
+    lesson::Progress before;
+    lesson::Progress done;
+    done.done = true;
+    ASSERT_EQ(panel_->shelf().keep(*panel_->shelf().find(id), before, done), QString());
+    openAtQuestion(id);
+    chooseAndCheck(page(), 0);
     const lesson::PieceKey where = kept(id).answers.begin()->first;
-    while (!panel_->showsReport())
-        panel_->nextButton()->click();
-    const auto buttons = panel_->report().findChildren<QPushButton*>();
-    const auto again = std::find_if(buttons.begin(), buttons.end(), [](const QPushButton* one) {
-        return one->accessibleName().startsWith(u"Try again: Soon both questions"_s);
-    });
-    ASSERT_NE(again, buttons.end());
-    (*again)->click();
+    passAllScreens(*panel_);
+    ASSERT_TRUE(panel_->showsReport());
+    clickLink(panel_->report(), u"Try again: "_s);
     QCoreApplication::processEvents();
     EXPECT_FALSE(panel_->showsReport());
     EXPECT_EQ(panel_->pageNumber(), where.first);
-    ASSERT_NE(open(), nullptr);
-    EXPECT_EQ(page().cardOf(where.second), open());
+    readToTask(page());
+    EXPECT_EQ(page().screen(), Screen::question);
+    EXPECT_EQ(page().task(), where.second);
     EXPECT_FALSE(kept(id).answers.contains(where));
     EXPECT_TRUE(kept(id).done) << "a lesson that was done stays done";
 }
 
-TEST_F(LessonPanelTest, AWrongAnswerIsFineAndGetsItsOwnWords) {
-    panel_->openLesson(u"raft/election"_s);
-    panel_->takeClick(u"server/S1"_s);
-    LessonAskCard* card = open();
-    card->primary()->click();
+TEST_F(LessonPanelTest, FeedbackMarksBothAnswersAndExplainsTheMistake) {
+    openAtQuestion(u"raft/election"_s);
+    const lesson::Ask& ask = *lesson::askAt(panel_->lesson()->lesson.pages[0], *page().task());
+    answerWithServer(u"S1"_s);
     finishWatching();
     EXPECT_EQ(kept(u"raft/election"_s).answers.begin()->second.state, AnswerState::wrong);
-    QString words;
-    for (const QLabel* label : card->findChildren<QLabel*>())
-        words += label->accessibleName();
-    EXPECT_TRUE(words.contains(u"Its arc had more left than S3's."_s));
+    QStringList rows;
+    for (const LessonChoice* row : page().feedbackCard()->findChildren<LessonChoice*>())
+        rows << row->accessibleName() + u": "_s + row->tag();
+    EXPECT_EQ(rows, (QStringList{u"S1: Your answer"_s, u"S3: Correct answer"_s}));
+    EXPECT_TRUE(page().feedbackCard()->summary().contains(plainOf(ask.otherwise)));
 }
 
 TEST_F(LessonPanelTest, ARightOutcomeForAWrongReasonIsToldAsSuch) {
-    panel_->openLesson(u"breaker/thresholds"_s);
-    finishWatching();
-    LessonAskCard* card = open();
-    press(card, 1);
-    card->primary()->click();
+    openAtQuestion(u"breaker/thresholds"_s);
+    chooseAndCheck(page(), 1);
     finishWatching();
     EXPECT_EQ(kept(u"breaker/thresholds"_s).answers.begin()->second.state, AnswerState::wrong);
-    QStringList words;
-    for (const QLabel* label : card->findChildren<QLabel*>())
-        words += label->text();
-    EXPECT_TRUE(words.contains(u"✕ Yes, but for another reason."_s))
-        << words.join(u'|').toStdString();
+    EXPECT_EQ(page().feedbackCard()->feedback().verdict, session::Feedback::Verdict::wrongReason);
 }
 
-TEST_F(LessonPanelTest, WhatWasAnsweredIsThereAgain) {
-    panel_->openLesson(u"raft/election"_s);
-    panel_->takeClick(u"server/S3"_s);
-    open()->primary()->click();
-    finishWatching();
-    panel_->nextButton()->click();
-    press(open(), 1);
-    open()->primary()->click();
+TEST_F(LessonPanelTest, ALessonResumesAfterTheLastAnswer) {
+    openAtQuestion(u"raft/election"_s);
+    panel_->openPage(1);
+    const auto first = page().task();
+    chooseAndCheck(page(), 1);
     finishWatching();
     const Step step = session_.timeline().step();
     makePanel();
-    panel_->openLesson(u"raft/election"_s);
+    openAtQuestion(u"raft/election"_s);
     EXPECT_EQ(panel_->pageNumber(), 1U);
-    ASSERT_EQ(page().asks().size(), 2U);
-    EXPECT_TRUE(page().asks()[0]->isSettled());
-    EXPECT_FALSE(page().asks()[1]->isSettled());
+    EXPECT_GT(page().task(), first);
     EXPECT_EQ(session_.timeline().step(), step);
 }
 
 TEST_F(LessonPanelTest, AnAnswerIsKeptThoughNobodyWaitsForItsOutcome) {
-    panel_->openLesson(u"raft/election"_s);
-    panel_->takeClick(u"server/S3"_s);
-    open()->primary()->click();
+    openAtQuestion(u"raft/election"_s);
+    answerWithServer(u"S3"_s);
     ASSERT_TRUE(page().isWatching());
-    EXPECT_EQ(kept(u"raft/election"_s).answers.at({0, 2}).state, AnswerState::right);
-    panel_->nextButton()->click();
+    EXPECT_EQ(kept(u"raft/election"_s).answers.begin()->second.state, AnswerState::right);
+    panel_->openPage(1);
     // What was due on the page before does not end what is played on this one.
     QTest::qWait(20);
     EXPECT_FALSE(page().isComplete());
     EXPECT_EQ(kept(u"raft/election"_s).answers.size(), 1U);
 }
 
-TEST_F(LessonPanelTest, FinishCountsTheAnswerWhoseOutcomeIsPlaying) {
+TEST_F(LessonPanelTest, ContinueDuringAnOutcomeLeadsToItsFeedback) {
     const QString path = folder_.filePath(u"short.md"_s);
     QFile file(path);
     ASSERT_TRUE(file.open(QIODevice::WriteOnly));
@@ -381,10 +368,11 @@ run until leaders != none
 )");
     file.close();
     ASSERT_EQ(panel_->openFile(path), QString());
-    press(open(), 0);
-    open()->primary()->click();
-    ASSERT_TRUE(page().isWatching());
-    panel_->nextButton()->click();
+    chooseAndCheck(page(), 0);
+    ASSERT_EQ(page().screen(), Screen::outcome);
+    pressPrimary(page());
+    ASSERT_EQ(page().screen(), Screen::feedback);
+    pressPrimary(page());
     ASSERT_TRUE(panel_->showsReport());
     EXPECT_TRUE(panel_->report().text().contains(u"1 of 1 questions right"_s))
         << panel_->report().text().toStdString();
@@ -395,43 +383,37 @@ run until leaders != none
 }
 
 TEST_F(LessonPanelTest, WhatWasPointedAtAndChosenStaysBehindWithItsPage) {
-    panel_->openLesson(u"raft/election"_s);
+    openAtQuestion(u"raft/election"_s);
     QStringList pointed;
     QObject::connect(&session_, &window::Session::pointed, panel_.get(),
                      [&](const QStringList& marks) { pointed = marks; });
     session_.pointAt({u"server/S1"_s});
     session_.setFocusServer(u"S1"_s);
-    panel_->nextButton()->click();
+    panel_->openPage(1);
     EXPECT_TRUE(pointed.isEmpty());
     EXPECT_TRUE(session_.focusServer().isEmpty());
 }
 
 TEST_F(LessonPanelTest, ANoteIsKeptWithEachLetter) {
-    panel_->openLesson(u"raft/election"_s);
-    panel_->takeClick(u"server/S1"_s);
-    LessonAskCard* card = open();
-    card->primary()->click();
+    openAtQuestion(u"raft/election"_s);
+    answerWithServer(u"S1"_s);
     finishWatching();
-    auto* note = card->findChild<QLineEdit*>();
-    ASSERT_NE(note, nullptr);
+    clickLink(*page().feedbackCard(), u"Add a note"_s);
+    auto* note = page().feedbackCard()->findChild<QLineEdit*>();
+    ASSERT_TRUE(note && note->isVisible());
     QTest::keyClicks(note, u"the arc"_s);
-    EXPECT_EQ(kept(u"raft/election"_s).answers.at({0, 2}).note, "the arc");
-    // Begun again, the page has neither answer nor note.
-    page().startAgain();
-    EXPECT_TRUE(kept(u"raft/election"_s).answers.empty());
+    EXPECT_EQ(kept(u"raft/election"_s).answers.begin()->second.note, "the arc");
 }
 
 TEST_F(LessonPanelTest, TwoWindowsKeepEachOthersAnswers) {
-    panel_->openLesson(u"raft/election"_s);
+    openAtQuestion(u"raft/election"_s);
     window::Session otherSession(catalog_);
     LessonPanel other(otherSession, look_, folder_.path());
     other.openLesson(u"raft/election"_s);
-    other.nextButton()->click();
-    ASSERT_FALSE(other.page().asks().empty());
-    Q_EMIT other.page().asks().front()->skipped();
+    other.openPage(1);
+    revealAnswer(other.page());
     // This window has read the file before the other one wrote to it.
-    panel_->takeClick(u"server/S3"_s);
-    open()->primary()->click();
+    answerWithServer(u"S3"_s);
     finishWatching();
     const auto answers = kept(u"raft/election"_s).answers;
     ASSERT_EQ(answers.size(), 2U);
@@ -440,7 +422,7 @@ TEST_F(LessonPanelTest, TwoWindowsKeepEachOthersAnswers) {
 }
 
 TEST_F(LessonPanelTest, OneMayLeaveToPlayAndReturn) {
-    panel_->openLesson(u"raft/election"_s);
+    openAtQuestion(u"raft/election"_s);
     session_.act(u"crash S1"_s);
     session_.act(u"crash S2"_s);
     EXPECT_TRUE(session_.lesson().hasLeft());
@@ -449,16 +431,15 @@ TEST_F(LessonPanelTest, OneMayLeaveToPlayAndReturn) {
     EXPECT_EQ(session_.timeline().step(), 0U);
     // And without returning: answering brings one back by itself.
     session_.act(u"crash S3"_s);
-    panel_->takeClick(u"server/S3"_s);
-    open()->primary()->click();
+    answerWithServer(u"S3"_s);
     finishWatching();
     EXPECT_EQ(session_.timeline().step(), 1U);
     EXPECT_TRUE(session_.timeline().world().up(*session_.timeline().setup().find("S3")));
 }
 
 TEST_F(LessonPanelTest, AGoalIsReachedOnTheStage) {
-    playToGoal(u"raft/election"_s);
-    LessonGoalCard* goal = page().goals().front();
+    openAtGoal(u"raft/election"_s);
+    LessonGoalCard* goal = page().goalCard();
     EXPECT_FALSE(goal->isReached());
     EXPECT_EQ(session_.act(u"timeout S2"_s), QString());
     EXPECT_FALSE(session_.lesson().hasLeft());
@@ -470,7 +451,7 @@ TEST_F(LessonPanelTest, AGoalIsReachedOnTheStage) {
 
 // One command of many steps may pass by what is asked for: S2 leads in between only.
 TEST_F(LessonPanelTest, AGoalIsSeenAtEachStepOfALongCommand) {
-    playToGoal(u"raft/election"_s);
+    openAtGoal(u"raft/election"_s);
     EXPECT_EQ(session_.act(u"timeout S2"_s), QString());
     const Step before = session_.timeline().step();
     session_.run().change([](Timeline& timeline) {
@@ -478,28 +459,37 @@ TEST_F(LessonPanelTest, AGoalIsSeenAtEachStepOfALongCommand) {
         EXPECT_EQ(timeline.act({Verb::crash, ServerId{1}, {}, 0, 0}), "");
     });
     ASSERT_GT(session_.timeline().step(), before + 6);
-    EXPECT_TRUE(page().goals().front()->isReached());
+    EXPECT_TRUE(page().goalCard()->isReached());
     EXPECT_TRUE(session_.timeline().atTip());
 }
 
-TEST_F(LessonPanelTest, TheLastQuestionLeavesTheStageAsItIs) {
-    playToGoal(u"system/order"_s);
+TEST_F(LessonPanelTest, AQuestionAfterAGoalLeavesTheDiagramAsItIs) {
+    openAtGoal(u"system/order"_s);
+    EXPECT_FALSE(page().footer().primary()->isEnabled());
     EXPECT_EQ(session_.act(u"refused given-up"_s), QString());
     EXPECT_EQ(session_.act(u"call"_s), QString());
+    EXPECT_TRUE(page().goalCard()->isReached());
+    EXPECT_FALSE(session_.lesson().hasLeft());
     const Step step = session_.timeline().step();
-    ASSERT_NE(open(), nullptr);
-    skip(open());
+    pressPrimary(page());
+    revealAnswer(page());
     EXPECT_EQ(session_.timeline().step(), step);
     EXPECT_TRUE(session_.timeline().atTip());
 }
 
-TEST_F(LessonPanelTest, ActingForAGoalAboveAQuestionIsNotLeaving) {
-    playToGoal(u"system/order"_s);
-    ASSERT_NE(open(), nullptr) << "a question waits below the goal";
-    EXPECT_EQ(session_.act(u"refused given-up"_s), QString());
-    EXPECT_EQ(session_.act(u"call"_s), QString());
-    EXPECT_TRUE(page().goals().front()->isReached());
-    EXPECT_FALSE(session_.lesson().hasLeft());
+TEST_F(LessonPanelTest, TheNightsGoalShowsWhatWasMissedAndCanBeReset) {
+    openAtGoal(u"system/night"_s);
+    const Time start = session_.timeline().time();
+    const std::vector<session::ChecklistRow> rows = page().goalCard()->status().rows;
+    ASSERT_GE(rows.size(), 4U);
+    session_.run().change(
+        [&](Timeline& timeline) { timeline.runUntil(start + std::chrono::seconds(41)); });
+    const session::GoalStatus morning = page().goalCard()->status();
+    EXPECT_LT(morning.metCount(), rows.size());
+    EXPECT_NE(morning.rows, rows);
+    clickLink(*page().goalCard(), u"Reset"_s);
+    EXPECT_EQ(session_.timeline().time(), start);
+    EXPECT_EQ(page().goalCard()->status().rows, rows);
 }
 
 TEST_F(LessonPanelTest, AFaultyFileIsToldWithItsPlace) {
@@ -514,13 +504,13 @@ TEST_F(LessonPanelTest, AFaultyFileIsToldWithItsPlace) {
 }
 
 TEST_F(LessonPanelTest, EverythingHasANameAndAPlaceInTheTabOrder) {
-    panel_->openLesson(u"raft/split-vote"_s);
+    openAtQuestion(u"raft/split-vote"_s);
     QTest::qWait(80);
     page().focusFirst();
     QWidget* first = panel_->focusWidget();
     ASSERT_NE(first, nullptr);
     EXPECT_FALSE(first->accessibleName().isEmpty());
-    const QWidget* card = open();
+    const QWidget* card = page().askCard();
     EXPECT_TRUE(card->isAncestorOf(first));
     for (const auto* choice : panel_->findChildren<LessonChoice*>()) {
         EXPECT_FALSE(choice->accessibleName().isEmpty());
@@ -528,30 +518,26 @@ TEST_F(LessonPanelTest, EverythingHasANameAndAPlaceInTheTabOrder) {
 }
 
 TEST_F(LessonPanelTest, TabStopsAtEachChoiceWhereSeveralAreTaken) {
-    panel_->openLesson(u"raft/election"_s);
-    for (int turn = 0; turn < 3; ++turn)
-        panel_->nextButton()->click();
-    finishWatching();
-    ASSERT_NE(open(), nullptr);
-    const auto choices = open()->findChildren<LessonChoice*>();
+    openAtQuestion(u"raft/election"_s);
+    panel_->openPage(3);
+    readToTask(page());
+    const auto choices = page().askCard()->findChildren<LessonChoice*>();
     ASSERT_EQ(choices.size(), 4);
     for (LessonChoice* choice : choices)
         choice->click();
     for (LessonChoice* choice : choices)
         EXPECT_TRUE(choice->focusPolicy() & Qt::TabFocus);
-    EXPECT_TRUE(open()->primary()->isEnabled());
+    EXPECT_TRUE(page().footer().primary()->isEnabled());
 }
 
-// From a choice that the arrow keys came to, Tab goes on to the buttons below it.
+// From a choice that the arrow keys came to, Tab goes on to the links below it.
 TEST_F(LessonPanelTest, TabGoesOnFromTheLastChoice) {
-    panel_->openLesson(u"raft/split-vote"_s);
-    QTest::qWait(80);
-    ASSERT_NE(open(), nullptr);
-    QWidget* next = open()->findChildren<LessonChoice*>().last();
+    openAtQuestion(u"raft/split-vote"_s);
+    QWidget* next = page().askCard()->findChildren<LessonChoice*>().last();
     do {
         next = next->nextInFocusChain();
     } while (!(next->focusPolicy() & Qt::TabFocus) || !next->isEnabled());
-    EXPECT_TRUE(open()->isAncestorOf(next)) << next->metaObject()->className();
+    EXPECT_TRUE(page().askCard()->isAncestorOf(next)) << next->metaObject()->className();
 }
 
 TEST(LessonHtml, NothingOfALessonBecomesMarkup) {

@@ -4,6 +4,7 @@ lockstep_test(test_session
   lesson_flow_test.cpp
   mending_test.cpp
   narration_test.cpp
+  page_screens_test.cpp
   playback_test.cpp
   run_test.cpp
   LIBS lockstep_session)

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <QSpinBox>
 
-#include "window/lesson/page.h"
-#include "window/lesson/panel.h"
+#include "window/lesson_steps.h"
 #include "window/opened_window.h"
 #include "window/panels/action_bar.h"
 #include "window/panels/dials_panel.h"
@@ -168,6 +167,7 @@ TEST_F(Acting, AQuestionHasItsKeysAndTheStageIsOneKeyAway) {
     auto& lessons = window->lessonPanel();
     ASSERT_EQ(lessons.openLesson(u"raft/election"_s), QString());
     window->enterWorkspace();
+    readToTask(lessons.page());
     QCoreApplication::processEvents();  // where they are decides which is right of which
     lessons.page().focusFirst();
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Right);
@@ -177,13 +177,14 @@ TEST_F(Acting, AQuestionHasItsKeysAndTheStageIsOneKeyAway) {
     type('r');
     EXPECT_TRUE(lessons.isAncestorOf(QApplication::focusWidget()));
     ASSERT_EQ(lessons.openLesson(u"raft/short-version"_s), QString());
+    readToTask(lessons.page());
     lessons.page().focusFirst();
     QTest::keyClick(QApplication::focusWidget(), 't');
     QTest::keyClick(QApplication::focusWidget(), '1');
-    EXPECT_FALSE(lessons.page().asks().front()->primary()->isEnabled()) << "t1 is no number";
+    EXPECT_FALSE(lessons.page().footer().primary()->isEnabled()) << "t1 is no number";
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Home);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Delete);
-    EXPECT_TRUE(lessons.page().asks().front()->primary()->isEnabled());
+    EXPECT_TRUE(lessons.page().footer().primary()->isEnabled());
 }
 
 TEST_F(Acting, FromTheDialsAndFromTheListOneComesBackToTheLesson) {
@@ -208,14 +209,15 @@ TEST_P(EnterInALesson, TakesAChoiceAndAgainAnswersWithIt) {
     ASSERT_EQ(window->lessonPanel().openLesson(QLatin1String(GetParam())), QString());
     window->enterWorkspace();
     auto& page = window->lessonPanel().page();
+    readToTask(page);
     page.focusFirst();
     auto* choice = qobject_cast<QAbstractButton*>(QApplication::focusWidget());
     ASSERT_NE(choice, nullptr);
     QTest::keyClick(choice, Qt::Key_Return);
     EXPECT_TRUE(choice->isChecked());
-    EXPECT_FALSE(page.isWatching() || page.asks().front()->isSettled());
+    EXPECT_EQ(page.screen(), LessonScreenKind::question);
     QTest::keyClick(choice, Qt::Key_Return);
-    EXPECT_TRUE(page.isWatching() || page.asks().front()->isSettled());
+    EXPECT_NE(page.screen(), LessonScreenKind::question);
 }
 
 INSTANTIATE_TEST_SUITE_P(Choices, EnterInALesson,

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // "Ask me what comes next": in a run of one's own, in a lesson and on the wall.
-#include "window/lesson/page.h"
-#include "window/lesson/panel.h"
+#include "window/lesson_steps.h"
 #include "window/next/asker.h"
 #include "window/next/card.h"
 #include "window/opened_window.h"
@@ -137,7 +136,7 @@ TEST_F(Asking, WorksInALessonOnceItsPageHasNoQuestionLeft) {
         session().run().step();
         EXPECT_NE(asker().state(), State::asking);
         page.endWatching();
-        if (!page.asks().empty() && !page.isComplete()) Q_EMIT page.asks().back()->skipped();
+        if (!page.isComplete()) passScreen(page);
     }
     ASSERT_TRUE(page.isComplete());
     for (int i = 0; i < 400 && asker().state() != State::asking; ++i)

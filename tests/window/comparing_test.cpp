@@ -56,7 +56,7 @@ TEST_F(Comparing, TheThemeIsOneKeyAwayHereToo) {
     const QColor before = ground();
     window->comparison().window()->activateWindow();
     ASSERT_TRUE(QTest::qWaitForWindowActive(window->comparison().window()));
-    QTest::keyClick(window->comparison().window(), Qt::Key_T);
+    QTest::keyClick(window->comparison().window(), Qt::Key_T, Qt::ControlModifier);
     EXPECT_NE(ground(), before);
 }
 

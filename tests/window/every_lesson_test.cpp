@@ -3,6 +3,7 @@
 // answered, every wrong answer that can be run is run, and every goal is reached.
 #include "learner.h"
 #include "lesson/course.h"
+#include "lesson/run.h"
 #include "window/lesson/trial_view.h"
 
 namespace lockstep::testing {
@@ -38,8 +39,7 @@ protected:
             for (std::size_t at = 0; at < one.pages.size(); ++at) {
                 SCOPED_TRACE(one.meta.id + ": " + one.pages[at].title);
                 ASSERT_EQ(lessons().pageNumber(), at);
-                playPage(one, at);
-                press(lessons().nextButton());
+                ASSERT_NO_FATAL_FAILURE(playPage(one, at));
             }
             EXPECT_TRUE(lessons().showsReport()) << one.meta.id;
         }
@@ -61,30 +61,28 @@ private:
         lesson::PagePlayer ahead(one, number, lesson::openPage(one, number, catalog, faults));
         while (ahead.forward()) {
         }
-        watch();
         auto question = ahead.questions().begin();
-        const lesson::Page& written = one.pages[number];
-        for (std::size_t piece = 0; piece < written.pieces.size(); ++piece) {
-            if (lesson::askAt(written, piece)) answer(*question++);
-            if (const auto* goal = lesson::goalAt(written, piece)) reach(*goal, piece);
+        while (lessons().pageNumber() == number && !isOnLastScreen(lessons())) {
+            watch();
+            if (page().askCard()) answer(*question++);
+            if (page().goalCard()) reach(*lesson::goalAt(one.pages[number], *page().task()));
+            ASSERT_TRUE(page().footer().primary()->isEnabled());
+            press(page().footer().primary());
         }
-        EXPECT_TRUE(page().isComplete());
+        EXPECT_EQ(question, ahead.questions().end());
     }
 
     void answer(const lesson::PagePlayer::Question& question) {
-        auto* card = qobject_cast<window::LessonAskCard*>(page().cardOf(question.piece));
-        ASSERT_TRUE(card && question.key);
+        ASSERT_TRUE(question.key);
         keepPicture("question");
-        give(*card, *question.ask, rightAnswer(*question.ask, *question.key, session().timeline()));
+        give(*question.ask, rightAnswer(*question.ask, *question.key, session().timeline()));
         watch();
-        QString verdict;
-        for (const QLabel* label : card->findChildren<QLabel*>()) {
-            if (label->property("role") == u"verdict"_s) verdict = label->text();
-        }
-        EXPECT_TRUE(verdict.startsWith(u"✓"_s)) << verdict.toStdString();
-        for (QPushButton* button : card->findChildren<QPushButton*>()) {
-            if (button->accessibleName().startsWith(u"Why not"_s)) tryOut(button);
-        }
+        ASSERT_NE(page().feedbackCard(), nullptr);
+        keepPicture("feedback");
+        const session::Feedback& feedback = page().feedbackCard()->feedback();
+        EXPECT_EQ(feedback.verdict, session::Feedback::Verdict::correct);
+        for (std::size_t trial = 0; trial < feedback.trials.size(); ++trial)
+            tryOut(page().footer().secondary());
     }
 
     void tryOut(QPushButton* offer) {
@@ -94,24 +92,19 @@ private:
         view->skipToEnd();
         keepPicture("trial");
         EXPECT_FALSE(view->difference().contains(u"end the same"_s))
-            << offer->accessibleName().toStdString();
+            << view->accessibleName().toStdString();
         press(view->goOnButton());
     }
 
-    void reach(const lesson::Goal& goal, std::size_t piece) {
-        const auto* card = qobject_cast<window::LessonGoalCard*>(page().cardOf(piece));
-        ASSERT_NE(card, nullptr);
-        // Each solution begins where the page stands.
-        for (QPushButton* button : card->findChildren<QPushButton*>()) {
-            if (card != page().goals().front() && button->text() == u"Start over"_s) press(button);
-        }
+    void reach(const lesson::Goal& goal) {
+        const window::LessonGoalCard* card = page().goalCard();
         keepPicture("goal");
         for (const QString& line :
              QString::fromStdString(goal.solution.text).split(u'\n', Qt::SkipEmptyParts)) {
+            EXPECT_FALSE(card->hasFailed()) << card->result().toStdString();
             if (!card->isReached()) carryOut(line.trimmed());
         }
         EXPECT_TRUE(card->isReached());
-        watch();
     }
 
     std::string name_;

@@ -3,6 +3,7 @@
 
 #include <QButtonGroup>
 #include <QComboBox>
+#include <QMenu>
 
 #include "script/action_text.h"
 #include "window/panels/header_bar.h"
@@ -16,8 +17,9 @@ using namespace Qt::StringLiterals;
 
 void Learner::watch() {
     page().endWatching();
-    QTest::qWait(50);
     settle();
+    while (page().task() && page().screen() == LessonScreenKind::text)
+        press(page().footer().primary());
 }
 
 // Within a group of choices the arrows go on.
@@ -78,23 +80,24 @@ void Learner::clickMark(const QString& markId, const std::function<bool()>& isTa
     ADD_FAILURE() << markId.toStdString() << " cannot be clicked";
 }
 
-void Learner::give(window::LessonAskCard& card, const lesson::Ask& ask,
-                   const lesson::Answer& answer) {
+void Learner::give(const lesson::Ask& ask, const lesson::Answer& answer) {
+    window::LessonAskCard& card = *page().askCard();
     const QString typed = QString::fromStdString(answer.typed);
     if (ask.kind == lesson::AskKind::number) write(card.findChild<QLineEdit*>(), typed);
     for (const lesson::Target& target : lesson::targetsOf(ask, session().timeline())) {
         if (target.name != answer.typed) continue;
         const auto isTaken = [&] { return card.answer().typed == answer.typed; };
         if (hasMouse) clickMark(QString::fromStdString(target.mark), isTaken);
+        const std::string label = session().timeline().setup().label(target.name);
         for (QPushButton* button : card.findChildren<QPushButton*>()) {
-            if (button->accessibleName() == typed && !isTaken()) press(button);
+            if (button->accessibleName().toStdString() == label && !isTaken()) press(button);
         }
     }
     const auto shown = lesson::shownOrder(ask);
     const auto choices = card.findChildren<window::LessonChoice*>();
     for (const std::size_t choice : answer.picked)
         press(choices[std::find(shown.begin(), shown.end(), choice) - shown.begin()]);
-    press(card.primary());
+    press(page().footer().primary());
 }
 
 void Learner::carryOut(const QString& line) {
@@ -134,7 +137,9 @@ void Learner::turnDial(const Action& action) {
         QTest::keyClick(field, Qt::Key_Return);
     } else if (auto* box = editor->findChild<QComboBox*>()) {
         if (!hasMouse) tabTo(box);
-        const int way = box->findText(value) - box->currentIndex();
+        const std::vector<std::string>& choices = editor->dial().choices;
+        const auto wanted = std::find(choices.begin(), choices.end(), text) - choices.begin();
+        const int way = static_cast<int>(wanted) - box->currentIndex();
         for (int turn = 0; turn < std::abs(way); ++turn)
             QTest::keyClick(box, way > 0 ? Qt::Key_Down : Qt::Key_Up);
     } else {
@@ -142,17 +147,24 @@ void Learner::turnDial(const Action& action) {
     }
 }
 
-void Learner::chooseWhom(const Action& action) {
+void Learner::choose(const std::string& label) {
     window::TaskBar& bar = workspace().taskBar();
+    const QString text = QString::fromStdString(label);
+    const QPushButton* more = bar.button(u"More"_s);
+    if (bar.button(text) || !more) return press(bar.button(text));
+    QAction* action = entry(more->menu(), text);
+    ASSERT_NE(action, nullptr) << label;
+    action->trigger();
+    settle();
+}
+
+void Learner::chooseWhom(const Action& action) {
     const auto& setup = session().timeline().setup();
-    const auto choose = [&](const std::string& name) {
-        press(bar.button(QString::fromStdString(name)));
-    };
     if (action.verb == Verb::partition) {
         const QString sides =
             QString::fromStdString(std::string(setup.symbols.text(symbolOf(action.n))));
         for (const QString& name : sides.section(u'|', 0, 0).split(u' ', Qt::SkipEmptyParts))
-            choose(name.toStdString());
+            choose(setup.label(name.toStdString()));
         choose("Cut here");
     } else if (action.verb <= Verb::delay) {
         std::string name;
@@ -161,8 +173,8 @@ void Learner::chooseWhom(const Action& action) {
         });
         choose(name);
     } else {
-        choose(setup.name(action.a));
-        if (bar.isAsking()) choose(setup.name(action.b));
+        choose(setup.label(action.a));
+        if (workspace().taskBar().isAsking()) choose(setup.label(action.b));
     }
 }
 

@@ -4,8 +4,7 @@
 
 #include "lesson/grader.h"
 #include "opened_window.h"
-#include "window/lesson/page.h"
-#include "window/lesson/panel.h"
+#include "window/lesson_steps.h"
 
 namespace lockstep::testing {
 
@@ -14,10 +13,10 @@ protected:
     window::LessonPanel& lessons() { return window->lessonPanel(); }
     window::LessonPage& page() { return lessons().page(); }
 
-    // Skips what plays, and waits until the page has moved the keyboard to what is new.
+    // Skips what plays, and continues past the text before the next task.
     void watch();
     void press(QAbstractButton* button);
-    void give(window::LessonAskCard& card, const lesson::Ask& ask, const lesson::Answer& answer);
+    void give(const lesson::Ask& ask, const lesson::Answer& answer);
     // Does with the task's tools what a line of a solution says. Time passes by the script.
     void carryOut(const QString& line);
 
@@ -28,6 +27,7 @@ private:
     void write(QLineEdit* field, const QString& text);
     void clickMark(const QString& markId, const std::function<bool()>& isTaken);
     void turnDial(const Action& action);
+    void choose(const std::string& label);
     void chooseWhom(const Action& action);
     void fillIn(const QString& line, qsizetype given);
 };

@@ -4,10 +4,11 @@
 #include <QComboBox>
 #include <QLineEdit>
 #include <QMenu>
+#include <QWheelEvent>
 
 #include "opened_window.h"
-#include "window/lesson/page.h"
-#include "window/lesson/panel.h"
+#include "script/action_text.h"
+#include "window/lesson_steps.h"
 #include "window/panels/code_panel.h"
 #include "window/panels/header_bar.h"
 #include "window/panels/lesson_bar.h"
@@ -36,16 +37,21 @@ protected:
     }
 
     void turnTo(const QString& title) {
-        for (int page = 0; page < 12; ++page) {
-            const auto labels = lessons().page().findChildren<QLabel*>();
-            const bool isHere = std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) {
-                return label->isVisible() && label->text() == title;
-            });
-            if (isHere) return;
-            lessons().nextButton()->click();
-            QCoreApplication::processEvents();
-        }
-        FAIL() << "no page " << title.toStdString();
+        openPageTitled(lessons(), title.toStdString());
+        settle();
+    }
+
+    void turnToGoal(const QString& title) {
+        turnTo(title);
+        passScreensUntil(lessons(), LessonScreenKind::goal);
+        settle();
+    }
+
+    QString timeoutLabel() {
+        Fault fault;
+        return workspace().taskBar().labelOf(
+            parseAction("timeout S1", session().topic(), session().timeline().setup(), fault)
+                ->action);
     }
 
     // What could be pressed, turned or typed outside of the lesson's own column.
@@ -80,7 +86,7 @@ TEST_F(LessonFace, HasTheTextOnePictureAndTwoButtons) {
     EXPECT_LE(controls(), 7) << "home, menu, back, step, play, workshop";
     EXPECT_GT(workspace().stage().width(), before);
     const double part = static_cast<double>(lessons().width()) / window->width();
-    EXPECT_NEAR(part, 0.38, 0.02);
+    EXPECT_NEAR(part, 0.34, 0.02);
     for (QWidget* hidden :
          std::initializer_list<QWidget*>{&workspace().strip(), &workspace().transport(),
                                          &workspace().status(), workspace().tabs()})
@@ -136,8 +142,10 @@ TEST_F(LessonFace, WhatAnswersAnOpenQuestionComesWithTheOutcome) {
         return words.filter(QRegularExpression(u"[0-9] of [0-9]"_s));
     };
     EXPECT_EQ(counts(wordsOnStage()), QStringList());
-    EXPECT_EQ(workspace().narration().why(), QString());
-    Q_EMIT page().asks().back()->skipped();
+    const session::Narration step = session::narrate(session().timeline());
+    EXPECT_NE(workspace().narration().what().toStdString(), step.what);
+    EXPECT_NE(workspace().narration().why().toStdString(), step.why);
+    Q_EMIT page().askCard()->skipped();
     EXPECT_FALSE(session().lesson().isAsking());
     session().run().step();
     EXPECT_NE(counts(wordsOnStage()), QStringList());
@@ -152,16 +160,16 @@ TEST_F(LessonFace, ALinkToARuleShowsItBelowTheText) {
     EXPECT_TRUE(workspace().lessonCode().isVisible());
     EXPECT_EQ(workspace().face(), Face::lesson);
     EXPECT_EQ(workspace().stage().geometry(), stage);
-    lessons().nextButton()->click();
+    lessons().openPage(1);
     EXPECT_FALSE(workspace().lessonCode().isVisible()) << "another page";
 }
 
 TEST_F(LessonFace, WhatATaskAsksForIsAtHand) {
     learn(u"raft/election"_s);
-    turnTo(u"Your turn"_s);
+    turnToGoal(u"Your turn"_s);
     window::TaskBar& bar = workspace().taskBar();
     ASSERT_TRUE(bar.isVisible());
-    QPushButton* timeout = bar.button(u"Time out now"_s);
+    QPushButton* timeout = bar.button(timeoutLabel());
     ASSERT_NE(timeout, nullptr);
     const QRect stage = workspace().stage().geometry();
     click(timeout);
@@ -181,9 +189,9 @@ TEST_F(LessonFace, WhatATaskAsksForIsAtHand) {
 
 TEST_F(LessonFace, TheKeyboardComesBackToTheToolThatAskedWhom) {
     learn(u"raft/split-vote"_s);
-    turnTo(u"Your turn"_s);
+    turnToGoal(u"Your turn"_s);
     window::TaskBar& bar = workspace().taskBar();
-    QPushButton* tool = bar.button(u"Time out now"_s);
+    QPushButton* tool = bar.button(timeoutLabel());
     for (const QString& choice : {u"S2"_s, u"Cancel"_s}) {
         tool->setFocus();
         QTest::keyClick(tool, Qt::Key_Space);
@@ -195,35 +203,71 @@ TEST_F(LessonFace, TheKeyboardComesBackToTheToolThatAskedWhom) {
 
 TEST_F(LessonFace, ChoicesThatFindNoRoomStandInAList) {
     learn(u"raft/split-vote"_s);
-    turnTo(u"Your turn"_s);
+    turnToGoal(u"Your turn"_s);
     window::TaskBar& bar = workspace().taskBar();
     for (const QString& server : {u"S1"_s, u"S2"_s, u"S3"_s, u"S4"_s}) {
-        click(bar.button(u"Time out now"_s));
+        click(bar.button(timeoutLabel()));
         click(bar.button(server));
     }
     click(bar.button(u"Deliver a message"_s));
-    ASSERT_NE(bar.button(u"Another"_s), nullptr);
-    const QList<QAction*> others = bar.button(u"Another"_s)->menu()->actions();
-    ASSERT_EQ(others.size(), 2);
+    ASSERT_NE(bar.button(u"More"_s), nullptr);
+    const QList<QAction*> others = bar.button(u"More"_s)->menu()->actions();
+    ASSERT_EQ(others.size(), 8);
     others.back()->trigger();
     QCoreApplication::processEvents();
     EXPECT_FALSE(bar.isAsking());
     EXPECT_EQ(fact("S5.term"), "1");
 }
 
-TEST_F(LessonFace, AQuestionBelowAGoalHidesNothingFromIt) {
+TEST_F(LessonFace, AQuestionAfterAGoalHidesNothingFromIt) {
     learn(u"observe/slow"_s);
-    turnTo(u"On your own"_s);
-    ASSERT_EQ(page().asks().size(), 1U);
-    EXPECT_FALSE(page().asks().front()->isSettled());
+    turnToGoal(u"On your own"_s);
     EXPECT_FALSE(session().lesson().isAsking());
+    EXPECT_FALSE(session().lesson().view().hidesResults);
+}
+
+TEST_F(LessonFace, TheSandboxShowsEveryPanel) {
+    learn(u"raft/election"_s);
+    lesson::View view;
+    view.panels = {{"cluster", {}}};
+    session().lesson().setView(view);
+    workspace().toggleWorkshop();
+    EXPECT_TRUE(session().lesson().view().panels.empty());
+    workspace().toggleWorkshop();
+    EXPECT_EQ(session().lesson().view(), view);
+}
+
+TEST_F(LessonFace, OnlyCtrlAndTheWheelZoomAndThenResetAppears) {
+    learn(u"raft/election"_s);
+    stage::Stage& stage = *workspace().stage().stage();
+    auto* reset = stage.findChild<QPushButton*>();
+    const auto turnWheel = [&](Qt::KeyboardModifiers modifiers) {
+        QWheelEvent wheel({50, 50}, {}, {}, {0, -120}, Qt::NoButton, modifiers, Qt::NoScrollPhase,
+                          false);
+        QApplication::sendEvent(stage.viewport(), &wheel);
+    };
+    turnWheel(Qt::NoModifier);
+    EXPECT_TRUE(stage.isFitted());
+    EXPECT_FALSE(reset->isVisible());
+    turnWheel(Qt::ControlModifier);
+    ASSERT_TRUE(reset->isVisible());
+    click(reset);
+    EXPECT_TRUE(stage.isFitted());
+    EXPECT_FALSE(reset->isVisible());
+}
+
+TEST_F(LessonFace, ALetterDoesNotChangeTheTheme) {
+    learn(u"raft/election"_s);
+    const theme::Kind before = window->look().theme().kind;
+    type('t');
+    EXPECT_EQ(window->look().theme().kind, before);
 }
 
 TEST_F(LessonFace, WhatIsSaidInPassingIsSeen) {
     learn(u"raft/election"_s);
     workspace().stage().stage()->setFocus();
     key(Qt::Key_Right);
-    EXPECT_TRUE(workspace().lessonBar().said().startsWith(u"Answer first?"_s));
+    EXPECT_TRUE(workspace().lessonBar().said().startsWith(u"Answer the question first"_s));
 }
 
 TEST_F(LessonFace, ThePictureLeadsAndTheQuestionFollows) {
@@ -231,12 +275,12 @@ TEST_F(LessonFace, ThePictureLeadsAndTheQuestionFollows) {
     learn(u"raft/election"_s);
     turnTo(u"Seven servers"_s);
     EXPECT_TRUE(page().isWatching());
-    EXPECT_TRUE(page().asks().empty());
+    EXPECT_EQ(page().screen(), LessonScreenKind::scene);
     for (int turn = 0; turn < 200 && page().isWatching(); ++turn) {
         session().run().goToTip();
         QTest::qWait(5);
     }
-    EXPECT_FALSE(page().asks().empty());
+    EXPECT_EQ(page().screen(), LessonScreenKind::question);
 }
 
 TEST_F(LessonFace, NoLightTellsWhichRuleIsBrokenWhileThatIsAsked) {
@@ -248,18 +292,18 @@ TEST_F(LessonFace, NoLightTellsWhichRuleIsBrokenWhileThatIsAsked) {
                            [](const auto* light) { return light->isVisible(); });
     };
     EXPECT_FALSE(isAnyLit());
-    Q_EMIT page().asks().front()->skipped();
+    revealAnswer(page());
     EXPECT_TRUE(isAnyLit());
 }
 
 TEST_F(LessonFace, TheOutcomeStaysInSightUnderAQuestionAboutIt) {
     learn(u"raft/election"_s);
-    window->lessonPanel().nextButton()->click();
+    lessons().openPage(1);
     page().endWatching();
     EXPECT_TRUE(session().lesson().view().hidesResults);
-    Q_EMIT page().asks().front()->skipped();
-    page().endWatching();
-    ASSERT_EQ(page().asks().size(), 2U);
+    revealAnswer(page());
+    passScreensUntil(lessons(), LessonScreenKind::question);
+    ASSERT_EQ(lessons().pageNumber(), 1U);
     EXPECT_TRUE(session().lesson().isAsking());
     EXPECT_FALSE(session().lesson().view().hidesResults);
 }
@@ -269,7 +313,7 @@ TEST_F(LessonFace, ALightIsThereOnceItsPromiseIsBroken) {
     for (const auto* light : window->header().lights()->lights())
         EXPECT_FALSE(light->isVisible());
     turnTo(u"A forgotten vote"_s);
-    Q_EMIT page().asks().front()->skipped();
+    revealAnswer(page());
     session().run().goToTip();
     int broken = 0;
     for (const auto* light : window->header().lights()->lights()) {

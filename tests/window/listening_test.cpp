@@ -5,9 +5,8 @@
 #include <QTextBrowser>
 
 #include "opened_window.h"
-#include "window/lesson/page.h"
-#include "window/lesson/panel.h"
 #include "window/lesson/report.h"
+#include "window/lesson_steps.h"
 #include "window/panels/action_bar.h"
 #include "window/panels/dials_panel.h"
 #include "window/panels/header_bar.h"
@@ -76,11 +75,6 @@ void expectIsToldOf(QWidget* widget) {
 
 class ALessonByKeyboard : public Listening {
 protected:
-    window::LessonAskCard* open() {
-        const auto& asks = page().asks();
-        return asks.empty() || asks.back()->isSettled() ? nullptr : asks.back();
-    }
-
     // From the title down to the question, past each paragraph.
     void readOn() {
         EXPECT_EQ(QApplication::focusWidget()->property("role"), u"title"_s);
@@ -92,7 +86,8 @@ protected:
             if (!page().isAncestorOf(QApplication::focusWidget())) break;
         }
         for (QWidget* text : page().findChildren<QTextBrowser*>())
-            EXPECT_TRUE(reached.contains(text)) << text->accessibleName().toStdString();
+            EXPECT_TRUE(reached.contains(text) || !text->isVisible())
+                << text->accessibleName().toStdString();
         page().focusTitle();
     }
 
@@ -114,10 +109,9 @@ protected:
             return;
         }
         // Several: each in its turn, then the button below them.
-        while (!card.primary()->hasFocus()) {
-            auto* one = qobject_cast<QAbstractButton*>(QApplication::focusWidget());
-            ASSERT_TRUE(one && card.isAncestorOf(one));
-            if (!one->isChecked()) press(Qt::Key_Space);
+        for (int stop = 0; stop < 20 && !page().footer().primary()->hasFocus(); ++stop) {
+            auto* one = qobject_cast<window::LessonChoice*>(QApplication::focusWidget());
+            if (one && !one->isChecked()) press(Qt::Key_Space);
             press(Qt::Key_Tab);
         }
         press(Qt::Key_Return);
@@ -143,7 +137,7 @@ protected:
         }
         press(Qt::Key_Escape);
         EXPECT_TRUE(card.isReached()) << goal.solution.text;
-        EXPECT_TRUE(said().contains(u"Reached."_s));
+        EXPECT_TRUE(said().contains(u"Goal reached."_s));
         lessons().focusTitle();
     }
 };
@@ -153,31 +147,27 @@ TEST_F(ALessonByKeyboard, FromTheFirstPageToTheReport) {
     press(Qt::Key_Return);
     press(Qt::Key_Return);  // "Start here"
     ASSERT_TRUE(session().lesson().isOpen());
-    const std::size_t pages = lessons().shelf().lessons().front()->lesson.pages.size();
     int answered = 0;
-    for (std::size_t at = 0; at < pages; ++at) {
-        SCOPED_TRACE("page " + std::to_string(at + 1));
-        ASSERT_EQ(lessons().pageNumber(), at);
+    for (int screen = 0; screen < 100 && !isOnLastScreen(lessons()); ++screen) {
+        SCOPED_TRACE("page " + std::to_string(lessons().pageNumber() + 1));
         watch();
+        EXPECT_TRUE(page().isAncestorOf(QApplication::focusWidget()));
         lessons().focusTitle();
         readOn();
-        while (window::LessonAskCard* card = open()) {
+        if (page().screen() == LessonScreenKind::question) {
             said();
-            answer(*card);
+            answer(*page().askCard());
             watch();
-            ASSERT_TRUE(card->isSettled());
-            const QString verdict = said();
-            EXPECT_TRUE(verdict.contains(u"✓"_s) || verdict.contains(u"✕"_s))
-                << verdict.toStdString();
+            ASSERT_EQ(page().screen(), LessonScreenKind::feedback);
+            EXPECT_TRUE(said().contains(page().feedbackCard()->summary()));
             ++answered;
-            lessons().focusTitle();
+        } else if (page().screen() == LessonScreenKind::goal) {
+            const lesson::Page& written = lessons().lesson()->lesson.pages[lessons().pageNumber()];
+            reach(*page().goalCard(), *lesson::goalAt(written, *page().task()));
         }
-        const lesson::Page& told = lessons().shelf().lessons().front()->lesson.pages[at];
-        std::size_t goal = 0;
-        for (const lesson::Piece& piece : told.pieces)
-            if (const auto* one = std::get_if<lesson::Goal>(&piece))
-                reach(*page().goals()[goal++], *one);
-        press(Qt::Key_Return);  // to what leads on
+        // After an answer, the focus is on Continue already.
+        if (page().screen() != LessonScreenKind::feedback) press(Qt::Key_Return);
+        ASSERT_TRUE(page().footer().primary()->hasFocus());
         press(Qt::Key_Return);
     }
     EXPECT_GE(answered, 3);
@@ -209,11 +199,8 @@ TEST_F(Listening, StepsAreReadAloudAndWhilePlayingOnlyMilestones) {
 TEST_F(Listening, ABrokenPromiseIsReadAloud) {
     ASSERT_EQ(lessons().openLesson(u"raft/election"_s), QString());
     window->enterWorkspace();
-    while (session().timeline().breaks().empty() && !lessons().showsReport()) {
-        if (!page().asks().empty()) Q_EMIT page().asks().back()->skipped();
-        session().run().goToTip();
-        if (session().timeline().breaks().empty()) lessons().nextButton()->click();
-    }
+    while (session().timeline().breaks().empty() && !isOnLastScreen(lessons()))
+        passScreen(page());
     const Step broken = session().timeline().breaks().front().step;
     session().run().goTo(broken - 1);
     said();
@@ -276,7 +263,8 @@ TEST_F(Listening, ATextThatBeginsWithALinkLetsTheKeyboardGoBack) {
 TEST_F(Listening, AfterAHintTheKeyboardStandsOnTheHint) {
     ASSERT_EQ(lessons().openLesson(u"raft/election"_s), QString());
     window->enterWorkspace();
-    window::LessonAskCard* card = page().asks().front();
+    readToTask(page());
+    window::LessonAskCard* card = page().askCard();
     QPushButton* hint = nullptr;
     for (auto* button : card->findChildren<QPushButton*>())
         if (button->text() == u"Hint"_s) hint = button;
@@ -285,7 +273,8 @@ TEST_F(Listening, AfterAHintTheKeyboardStandsOnTheHint) {
     press(Qt::Key_Return);
     EXPECT_TRUE(qobject_cast<QLabel*>(QApplication::focusWidget()));
     press(Qt::Key_Return);
-    EXPECT_FALSE(card->isSettled()) << "it leads to the choices, and skips nothing";
+    EXPECT_EQ(page().screen(), LessonScreenKind::question)
+        << "it leads to the choices, and skips nothing";
     EXPECT_TRUE(card->isAncestorOf(QApplication::focusWidget()));
 }
 

@@ -228,7 +228,7 @@ TEST_F(Panels, OneSheetLeadsToAnotherAndTheThemeGoesOn) {
     ASSERT_NE(window->sheet(), nullptr);
     EXPECT_EQ(window->sheet()->title(), u"Raft on one page"_s);
     const auto theme = window->look().theme().kind;
-    type('t');
+    key(Qt::Key_T, Qt::ControlModifier);
     EXPECT_NE(window->look().theme().kind, theme);
 }
 
@@ -262,7 +262,7 @@ TEST_F(Panels, DialsAndColumnsHaveKeys) {
 TEST_F(Panels, ThemesAndTextSizesChangeAtOnce) {
     std::set<theme::Kind> seen;
     for (int i = 0; i < 4; ++i) {
-        type('t');
+        key(Qt::Key_T, Qt::ControlModifier);
         seen.insert(window->look().theme().kind);
         QApplication::processEvents();
     }
@@ -313,7 +313,7 @@ TEST_F(Panels, NothingOfOnePageOfALessonStaysOnTheNext) {
         ASSERT_GT(facts.verticalScrollBar()->value(), 0);
         ASSERT_EQ(session().focusServer(), u"S2"_s);
         if (turnsPage) {
-            window->lessonPanel().nextButton()->click();
+            window->lessonPanel().openPage(1);
         } else {
             ASSERT_EQ(window->lessonPanel().openLesson(u"raft/split-vote"_s), QString());
         }

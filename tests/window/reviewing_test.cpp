@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What was missed in a lesson comes back; and what many believe has a page.
 #include "window/learn/learn_page.h"
-#include "window/lesson/page.h"
-#include "window/lesson/panel.h"
+#include "window/lesson_steps.h"
 #include "window/opened_window.h"
 #include "window/review/beliefs.h"
 #include "window/review/book.h"
@@ -24,9 +23,6 @@ protected:
     // Answers the first question of a lesson wrongly, as far as one choice can be.
     void missSomething(lesson::AskKind kind = lesson::AskKind::one) {
         ASSERT_EQ(window->lessonPanel().openLesson(u"raft/election"_s), QString());
-        auto& page = window->lessonPanel().page();
-        for (int i = 0; i < 50 && page.asks().empty(); ++i)
-            page.endWatching();
         lesson::Progress progress;
         const auto shelved = window->lessonPanel().shelf().find(u"raft/election"_s);
         for (const lesson::AskedMark& asked : shelved->outline.asked) {
@@ -58,15 +54,10 @@ TEST_F(Reviewing, AsksTheNextDayWithItsSceneAndKeepsWhatCameOfIt) {
     today = today.addDays(1);
     ASSERT_EQ(window->reviewCount(), 1);
     window->showReview();
-    for (int i = 0; i < 20 && page().page().isWatching(); ++i)
-        page().page().endWatching();
-    ASSERT_EQ(page().page().asks().size(), 1u);
-    window::LessonAskCard* card = page().page().asks().front();
-    Q_EMIT card->skipped();
-    page().page().endWatching();
-    EXPECT_TRUE(card->isSettled());
+    revealAnswer(page().page());
+    EXPECT_EQ(page().page().screen(), LessonScreenKind::feedback);
     EXPECT_EQ(window->reviewCount(), 0) << "it was asked today";
-    click(page().nextButton());
+    click(page().page().footer().primary());
     EXPECT_TRUE(page().title().contains(u"0 of 1 right"_s)) << page().title().toStdString();
     today = today.addDays(1);
     EXPECT_EQ(window->reviewCount(), 1) << "it comes back until it is right";
@@ -78,8 +69,7 @@ TEST_F(Reviewing, KeepsBackWhatWouldAnswerItsQuestion) {
     window->showReview();
     page().page().endWatching();
     EXPECT_TRUE(page().session().lesson().isAsking());
-    Q_EMIT page().page().asks().front()->skipped();
-    page().page().endWatching();
+    revealAnswer(page().page());
     EXPECT_FALSE(page().session().lesson().isAsking());
 }
 
@@ -91,7 +81,7 @@ TEST_F(Reviewing, ItsWordsGrowWithItsOwnColumn) {
     const auto sizeAt = [&](int width) {
         window->resize(width, 1000);
         settle();
-        return page().page().asks().front()->primary()->font().pixelSize();
+        return page().page().footer().primary()->font().pixelSize();
     };
     const int small = sizeAt(1000);
     EXPECT_GT(sizeAt(1920), small);
@@ -101,10 +91,9 @@ TEST_F(Reviewing, TakesAClickOnItsStage) {
     missSomething(lesson::AskKind::click);
     today = today.addDays(1);
     window->showReview();
-    page().page().endWatching();
-    ASSERT_EQ(page().page().asks().size(), 1U);
+    readToTask(page().page());
     Q_EMIT page().findChild<stage::Stage*>()->activated(u"server/S3"_s, {});
-    EXPECT_EQ(page().page().asks().front()->answer().typed, "S3");
+    EXPECT_EQ(page().page().askCard()->answer().typed, "S3");
 }
 
 TEST_F(Reviewing, MisconceptionsAreRun) {

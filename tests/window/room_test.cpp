@@ -7,8 +7,7 @@
 #include "opened_window.h"
 #include "window/columns.h"
 #include "window/learn/learn_page.h"
-#include "window/lesson/page.h"
-#include "window/lesson/panel.h"
+#include "window/lesson_steps.h"
 #include "window/panels/lesson_bar.h"
 #include "window/panels/transport_bar.h"
 
@@ -127,15 +126,18 @@ TEST_P(InARoom, ARunIsWholeAndCanBeStepped) {
 TEST_P(InARoom, ALessonIsWholeAndItsPictureToo) {
     ASSERT_EQ(window->lessonPanel().openLesson(u"raft/election"_s), QString());
     window->enterWorkspace();
+    expectWhole("text");
+    readToTask(window->lessonPanel().page());
     expectWhole("question");
-    Q_EMIT window->lessonPanel().page().asks().back()->skipped();
-    session().run().goToTip();
-    QTest::qWait(60);
+    revealAnswer(window->lessonPanel().page());
     expectWhole("answer");
     workspace().showPicture();
     expectWhole("picture");
     EXPECT_TRUE(isInSight(*workspace().lessonBar().stepButton()));
     EXPECT_GE(workspace().stage().height(), window->height() / 4);
+    openPageTitled(window->lessonPanel(), "Your turn");
+    readToTask(window->lessonPanel().page());
+    expectWhole("goal");
 }
 
 std::vector<Room> allRooms() {

@@ -247,7 +247,7 @@ TEST_F(Starting, ALessonAndTheRunBeforeItAreThereAgain) {
     elect();
     const std::uint64_t place = digest();
     ASSERT_EQ(window->lessonPanel().openLesson(u"raft/election"_s), QString());
-    window->lessonPanel().nextButton()->click();
+    window->lessonPanel().openPage(1);
     const std::size_t page = window->lessonPanel().pageNumber();
     ASSERT_GT(page, 0u);
     window->lastRuns().keeper().keepNow();

@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <QFile>
 
-#include "window/lesson/page.h"
-#include "window/lesson/panel.h"
 #include "window/lesson/trial_view.h"
+#include "window/lesson_steps.h"
 #include "window/opened_window.h"
 
 namespace lockstep::testing {
 namespace {
 
 using namespace Qt::StringLiterals;
-using window::LessonAskCard;
-using window::LessonChoice;
 using window::TrialView;
 
 const char* const lessonText = R"(---
@@ -33,6 +30,10 @@ seed 2
 ## A page
 
 S3 and S4 are down.
+
+```view
+panels: [cluster]
+```
 
 ```do
 crash S3
@@ -76,28 +77,20 @@ protected:
     }
 
     window::LessonPage& page() { return window->lessonPanel().page(); }
-    LessonAskCard& card() { return *page().asks().front(); }
     TrialView* view() { return window->trials().view(); }
 
     void answer(qsizetype choice) {
-        card().findChildren<LessonChoice*>()[choice]->click();
-        card().primary()->click();
+        chooseAndCheck(page(), choice);
         page().endWatching();
-        ASSERT_TRUE(card().isSettled());
+        ASSERT_EQ(page().screen(), LessonScreenKind::feedback);
     }
 
-    // The button that offers to try this choice; null if there is none.
-    QPushButton* offer(const QString& words) {
-        for (QPushButton* button : card().findChildren<QPushButton*>()) {
-            if (button->accessibleName().startsWith(words)) return button;
-        }
-        return nullptr;
-    }
+    QPushButton& testButton() { return *page().footer().secondary(); }
 
     void tryOwnAnswer() {
         answer(1);
-        ASSERT_NE(offer(u"Put my answer to the test"_s), nullptr);
-        offer(u"Put my answer to the test"_s)->click();
+        ASSERT_EQ(testButton().text(), u"Test my answer"_s);
+        testButton().click();
         ASSERT_NE(view(), nullptr);
     }
 
@@ -135,7 +128,7 @@ TEST_F(Trying, TheLessonsOwnRunIsNotTouched) {
     const auto before = digest();
     const Step stood = step();
     const Step count = session().timeline().stepCount();
-    offer(u"Put my answer to the test"_s)->click();
+    testButton().click();
     toEnd();
     for (const Qt::Key pressed : {Qt::Key_Left, Qt::Key_Right, Qt::Key_Home, Qt::Key_Space})
         key(pressed);
@@ -176,20 +169,22 @@ TEST_F(Trying, TheKeysOfARunStepBoth) {
     EXPECT_EQ(view(), nullptr);
 }
 
-TEST_F(Trying, ItIsOfferedQuietlyToWhoeverWasRight) {
+TEST_F(Trying, ACorrectAnswerCanTestTheOthers) {
     answer(0);
-    EXPECT_EQ(offer(u"Put my answer to the test"_s), nullptr);
-    QPushButton* quiet = offer(u"Why not \u201cYes, two of four are enough\u201d?"_s);
-    ASSERT_NE(quiet, nullptr);
-    EXPECT_EQ(quiet->property("role").toString(), u"link"_s);
-    quiet->click();
+    EXPECT_EQ(testButton().text(), u"Test another answer"_s);
+    testButton().click();
     EXPECT_NE(view(), nullptr);
+}
+
+TEST_F(Trying, BothSidesShowThePagesPanels) {
+    tryOwnAnswer();
+    for (const std::size_t side : {0U, 1U})
+        EXPECT_EQ(view()->session(side).lesson().view().panels.size(), 1U);
 }
 
 TEST_F(Trying, WatchingTheLessonsOwnOutcomeAgainClosesIt) {
     tryOwnAnswer();
-    offer(u"Watch it again"_s);
-    Q_EMIT card().watchAgain();
+    Q_EMIT page().feedbackCard()->replayAsked();
     EXPECT_EQ(view(), nullptr);
     EXPECT_TRUE(page().isWatching());
 }

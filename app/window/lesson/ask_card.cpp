@@ -2,431 +2,197 @@
 #include "window/lesson/ask_card.h"
 
 #include <QButtonGroup>
-#include <QHBoxLayout>
 #include <QRegularExpression>
-#include <QSignalBlocker>
 #include <algorithm>
 
-#include "lesson/results.h"
 #include "window/lesson/flow_layout.h"
-#include "window/widgets/announce.h"
+#include "window/lesson/screen.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
 
-using lesson::AnswerState;
 using lesson::AskKind;
-using lesson::AskRole;
 using namespace Qt::StringLiterals;
 
-namespace {
-
-QString headingOf(const lesson::Ask& ask) {
-    switch (ask.role) {
-        case AskRole::predict: return LessonAskCard::tr("PREDICT");
-        case AskRole::observe: return LessonAskCard::tr("WHAT DID YOU SEE?");
-        case AskRole::apply: break;
-    }
-    return LessonAskCard::tr("THINK");
+QLabel* questionLabel(const std::vector<lesson::Node>& text, const Look& look,
+                      const FollowLink& follow, QWidget* parent) {
+    QLabel* label = lessonLabel(text, look, follow, parent);
+    setRole(label, "question");
+    return label;
 }
 
-}  // namespace
+QPushButton* addLink(QLayout& layout, const QString& text) {
+    auto* link = new QPushButton(text, layout.parentWidget());
+    setRole(link, "inline");
+    link->setCursor(Qt::PointingHandCursor);
+    addShown(layout, link);
+    return link;
+}
 
-LessonAskCard::LessonAskCard(const lesson::Ask& ask, Surroundings around, QWidget* parent)
-    : QFrame(parent), ask_(ask), around_(std::move(around)) {
-    setRole(this, "callout");
-    setAccessibleName(headingOf(ask) + u": "_s + plainOf(ask.text));
-    column_ = new QVBoxLayout(this);
-    column_->setContentsMargins(16, 14, 16, 14);
-    column_->setSpacing(8);
-    column_->addWidget(plainLabel(headingOf(ask), "caps", "accent", this));
-    QLabel* text = lessonLabel(ask.text, around_.look, around_.follow, this);
-    setRole(text, "question");
-    column_->addWidget(text);
-
+LessonAskCard::LessonAskCard(const lesson::Ask& ask, const Timeline& run, bool canReplay,
+                             const Look& look, const FollowLink& follow, QWidget* parent)
+    : TaskCard(parent), ask_(ask), look_(look), column_(columnIn(this)) {
+    setAccessibleName(tr("Question: %1").arg(plainOf(ask.text)));
+    column_->addWidget(questionLabel(ask.text, look_, follow, this));
     if (ask.kind == AskKind::number) {
-        addNumber();
+        addNumberField();
     } else if (ask.kind == AskKind::click) {
-        addTargets();
+        targets_ = lesson::targetsOf(ask, run);
+        addTargets(run.setup());
     } else {
         addChoices();
     }
-    addButtons();
-    refresh();
+    addLinks(canReplay, follow);
+}
+
+void LessonAskCard::setCompact(bool compact) {
+    column_->setSpacing(look_.pixels(compact ? 5 : 8));
+    for (LessonChoice* choice : choices_)
+        choice->setCompact(compact);
+    if (number_) number_->setMaximumWidth(look_.pixels(160));
 }
 
 void LessonAskCard::addChoices() {
     const bool isOrder = ask_.kind == AskKind::order;
     const bool isMany = isOrder || ask_.kind == AskKind::some;
     if (isMany) {
-        const QString how = isOrder ? tr("Press them in order.") : tr("Choose all that are right.");
+        const QString how = isOrder ? tr("Click them in order.") : tr("Select all that apply.");
         column_->addWidget(plainLabel(how, "small", nullptr, this));
     }
     const auto mark = isOrder  ? LessonChoice::Mark::number
                       : isMany ? LessonChoice::Mark::check
                                : LessonChoice::Mark::radio;
-    // In a group the arrows go from choice to choice and Tab passes them by, as it should be where
-    // only one is taken; where several are, each is a stop of its own.
+    // Radio buttons form one tab stop, and the arrow keys move between them.
     auto* group = isMany ? nullptr : new QButtonGroup(this);
     choices_.resize(ask_.choices.size());
     for (const std::size_t at : lesson::shownOrder(ask_)) {
-        auto* choice = new LessonChoice(around_.look, plainOf(ask_.choices[at].text), mark, this);
+        auto* choice = new LessonChoice(look_, plainOf(ask_.choices[at].text), mark, this);
         choices_[at] = choice;
         if (group) group->addButton(choice);
         column_->addWidget(choice);
-        connect(choice, &QAbstractButton::toggled, this, [this, at, isOrder](bool taken) {
-            if (isOrder) pickedOrder(at, taken);
-            refresh();
+        connect(choice, &QAbstractButton::toggled, this, [this, at, isOrder](bool isPicked) {
+            if (isOrder) reorder(at, isPicked);
+            Q_EMIT edited();
         });
     }
 }
 
-bool LessonAskCard::confirm(const QAbstractButton& choice) {
-    if (!choice.isChecked() || !choice.group()) return false;
-    primary_->click();
-    return true;
+void LessonAskCard::reorder(std::size_t choice, bool isPicked) {
+    std::erase(order_, choice);
+    if (isPicked) order_.push_back(choice);
+    choices_[choice]->setNumber(0);
+    for (std::size_t at = 0; at < order_.size(); ++at)
+        choices_[order_[at]]->setNumber(static_cast<int>(at) + 1);
 }
 
-void LessonAskCard::pickedOrder(std::size_t choice, bool taken) {
-    if (taken) {
-        order_.push_back(choice);
-    } else {
-        order_.erase(std::remove(order_.begin(), order_.end(), choice), order_.end());
-    }
-    for (std::size_t at = 0; at < choices_.size(); ++at) {
-        const auto found = std::find(order_.begin(), order_.end(), at);
-        choices_[at]->setNumber(
-            found == order_.end() ? 0 : static_cast<int>(found - order_.begin()) + 1);
-    }
-}
-
-void LessonAskCard::addTargets() {
-    const QString how = tr("Click on the stage, or choose here.");
-    column_->addWidget(plainLabel(how, "small", nullptr, this));
+void LessonAskCard::addTargets(const Setup& setup) {
+    column_->addWidget(
+        plainLabel(tr("Click it in the diagram, or choose here."), "small", nullptr, this));
     auto* row = new QWidget(this);
-    auto* flow = new LessonFlowLayout(row, 6);
+    auto* flow = new LessonFlowLayout(row, look_.pixels(6));
     auto* group = new QButtonGroup(this);
-    for (const lesson::Target& target : around_.targets) {
-        const QString name = QString::fromStdString(target.name);
-        auto* button = new QPushButton(withoutKey(name), row);
+    for (const lesson::Target& target : targets_) {
+        const QString label = QString::fromStdString(setup.label(target.name));
+        auto* button = new QPushButton(withoutKey(label), row);
+        setRole(button, "target");
         button->setCheckable(true);
-        button->setAccessibleName(name);
+        button->setAccessibleName(label);
         group->addButton(button);
-        // To a screen reader one of several is a radio button.
+        // Screen readers announce an exclusive button as a radio button.
         button->setAutoExclusive(true);
         flow->addWidget(button);
-        targets_.push_back(button);
-        connect(button, &QPushButton::toggled, this, [this, name](bool taken) {
-            if (taken) clicked_ = name;
-            refresh();
-        });
+        targetButtons_.push_back(button);
+        connect(button, &QPushButton::toggled, this, &LessonAskCard::edited);
     }
     column_->addWidget(row);
 }
 
+void LessonAskCard::addNumberField() {
+    constexpr int maxDigits = 12;
+    number_ = new QLineEdit(this);
+    setRole(number_, "answer");
+    number_->setAccessibleName(tr("Your answer"));
+    number_->setPlaceholderText(tr("Enter a number"));
+    number_->setMaxLength(maxDigits);
+    column_->addWidget(number_);
+    connect(number_, &QLineEdit::textChanged, this, &LessonAskCard::edited);
+    connect(number_, &QLineEdit::returnPressed, this, &LessonAskCard::submitted);
+}
+
+void LessonAskCard::addLinks(bool canReplay, const FollowLink& follow) {
+    links_ = new QWidget(this);
+    auto* row = new LessonFlowLayout(links_, look_.pixels(14));
+    connect(addLink(*row, tr("I’m not sure, show me")), &QPushButton::clicked, this,
+            &LessonAskCard::skipped);
+    column_->addWidget(links_);
+    if (!ask_.hint.empty()) {
+        QLabel* hint = lessonLabel(ask_.hint, look_, follow, this);
+        setRole(hint, "notice");
+        column_->addWidget(hint);
+        hint->hide();
+        QPushButton* link = addLink(*row, tr("Hint"));
+        connect(link, &QPushButton::clicked, this, [this, hint, link] {
+            hint->show();
+            hint->setFocus();
+            link->hide();
+            Q_EMIT resized();
+        });
+    }
+    if (canReplay)
+        connect(addLink(*row, tr("Replay")), &QPushButton::clicked, this,
+                &LessonAskCard::replayAsked);
+}
+
 bool LessonAskCard::takeClick(const QString& markId) {
-    if (settled_ || watching_) return false;
     for (std::size_t at = 0; at < targets_.size(); ++at) {
-        if (!around_.targets[at].isHitAt(markId.toStdString())) continue;
-        targets_[at]->setChecked(true);
-        primary_->setFocus();
+        if (!targets_[at].isHitAt(markId.toStdString())) continue;
+        targetButtons_[at]->setChecked(true);
         return true;
     }
     return false;
 }
 
-void LessonAskCard::addNumber() {
-    typed_ = new QLineEdit(this);
-    typed_->setAccessibleName(tr("Your number"));
-    typed_->setPlaceholderText(tr("A number"));
-    typed_->setMaxLength(12);
-    const auto fit = [this] { typed_->setMaximumWidth(around_.look.pixels(120)); };
-    fit();
-    connect(&around_.look, &Look::changed, this, fit);
-    column_->addWidget(typed_);
-    connect(typed_, &QLineEdit::textChanged, this, &LessonAskCard::refresh);
-    connect(typed_, &QLineEdit::returnPressed, this, [this] {
-        if (primary_->isEnabled()) primary_->click();
-    });
-}
-
-void LessonAskCard::addButtons() {
-    if (!ask_.hint.empty()) {
-        hintText_ = lessonLabel(ask_.hint, around_.look, around_.follow, this);
-        setRole(hintText_, "muted");
-        hintText_->hide();
-        column_->addWidget(hintText_);
-    }
-    buttons_ = new QWidget(this);
-    auto* row = new LessonFlowLayout(buttons_, 6);
-    const auto add = [&](const QString& text, const char* role) {
-        auto* button = new QPushButton(text, buttons_);
-        setRole(button, role);
-        row->addWidget(button);
-        return button;
-    };
-    primary_ = add(around_.hasOutcome ? tr("Step and see") : tr("Answer"), "primary");
-    primary_->setToolTip(tr("Answer the question first"));
-    connect(primary_, &QPushButton::clicked, this,
-            [this] { watching_ ? Q_EMIT skipToEnd() : Q_EMIT answered(); });
-    if (!ask_.hint.empty()) {
-        hint_ = add(tr("Hint"), "link");
-        connect(hint_, &QPushButton::clicked, this, [this] {
-            hintText_->show();
-            // Else the keyboard would stand on "Skip".
-            hintText_->setFocus();
-            hint_->setEnabled(false);
-        });
-    }
-    if (around_.canWatchAgain) {
-        again_ = add(tr("Watch it again"), "link");
-        connect(again_, &QPushButton::clicked, this, &LessonAskCard::watchAgain);
-    }
-    skip_ = add(tr("Skip"), "link");
-    skip_->setToolTip(tr("Show the answer without giving one"));
-    connect(skip_, &QPushButton::clicked, this, &LessonAskCard::skipped);
-    column_->addWidget(buttons_);
-}
-
-bool LessonAskCard::isComplete() const {
-    switch (ask_.kind) {
-        case AskKind::number: {
-            static const QRegularExpression begins(u"^\\s*[-+]?[0-9]"_s);
-            return begins.match(typed_->text()).hasMatch();
-        }
-        case AskKind::click: return !clicked_.isEmpty();
-        case AskKind::order: return order_.size() == choices_.size();
-        case AskKind::one:
-        case AskKind::next:
-        case AskKind::some: break;
-    }
-    return std::any_of(choices_.begin(), choices_.end(),
-                       [](const LessonChoice* choice) { return choice->isChecked(); });
-}
-
-void LessonAskCard::refresh() {
-    if (settled_ || !primary_) return;
-    primary_->setEnabled(watching_ || isComplete());
-}
-
-void LessonAskCard::focusFirst() {
-    if (typed_) return typed_->setFocus();
-    if (!targets_.empty()) return targets_.front()->setFocus();
-    // The one that is shown first, which for an order is not the first in the file.
-    for (int at = 0; at < column_->count(); ++at) {
-        if (auto* choice = qobject_cast<LessonChoice*>(column_->itemAt(at)->widget())) {
-            return choice->setFocus();
-        }
-    }
-}
-
-void LessonAskCard::remind() {
-    if (reminder_) return;
-    reminder_ =
-        plainLabel(tr("Answer first? Stepping again skips the question."), "small", "accent", this);
-    column_->insertWidget(column_->indexOf(buttons_), reminder_);
-}
-
-void LessonAskCard::setWatching(bool watching) {
-    watching_ = watching;
-    if (reminder_) reminder_->setVisible(!watching);
-    for (LessonChoice* choice : choices_)
-        choice->setEnabled(!watching);
-    for (QPushButton* target : targets_)
-        target->setEnabled(!watching);
-    if (typed_) typed_->setEnabled(!watching);
-    if (hint_) hint_->setVisible(!watching);
-    if (again_) again_->setVisible(!watching);
-    skip_->setVisible(!watching);
-    primary_->setText(watching ? tr("Skip to the end") : tr("Step and see"));
-    refresh();
-}
-
 lesson::Answer LessonAskCard::answer() const {
     lesson::Answer answer;
-    // 2,5 is 2.5, and 1,000 a thousand.
-    if (typed_)
-        answer.typed = withDecimalPoint(typed_->text().trimmed()).remove(u',').toStdString();
-    if (ask_.kind == AskKind::click) answer.typed = clicked_.toStdString();
-    if (ask_.kind == AskKind::order) {
-        answer.picked = order_;
-    } else {
-        for (std::size_t at = 0; at < choices_.size(); ++at) {
-            if (choices_[at]->isChecked()) answer.picked.push_back(at);
-        }
+    // 2,5 is 2.5, and 1,000 is a thousand.
+    if (number_)
+        answer.typed = withDecimalPoint(number_->text().trimmed()).remove(u',').toStdString();
+    for (std::size_t at = 0; at < targets_.size(); ++at) {
+        if (targetButtons_[at]->isChecked()) answer.typed = targets_[at].name;
+    }
+    if (ask_.kind == AskKind::order) return {order_, {}};
+    for (std::size_t at = 0; at < choices_.size(); ++at) {
+        if (choices_[at]->isChecked()) answer.picked.push_back(at);
     }
     return answer;
 }
 
-void LessonAskCard::restore(const lesson::GivenAnswer& given) {
-    restored_ = true;
-    const lesson::Answer answer = lesson::answerFrom(ask_, given.given);
-    if (typed_) typed_->setText(QString::fromStdString(answer.typed));
-    for (const lesson::Target& target : around_.targets) {
-        if (target.name == answer.typed) takeClick(QString::fromStdString(target.mark));
-    }
-    for (const std::size_t choice : answer.picked)
-        choices_[choice]->setChecked(true);
+bool LessonAskCard::hasAnswer() const {
+    static const QRegularExpression startsWithNumber(u"^\\s*[-+]?[0-9]"_s);
+    if (number_) return startsWithNumber.match(number_->text()).hasMatch();
+    if (ask_.kind == AskKind::order) return order_.size() == choices_.size();
+    const lesson::Answer given = answer();
+    return !given.picked.empty() || !given.typed.empty();
 }
 
-// --- What came of it ----------------------------------------------------------------------------
-
-void LessonAskCard::showResult(const lesson::AnswerKey& key, const lesson::GivenAnswer& given) {
-    settled_ = true;
-    watching_ = false;
-    const lesson::Grade grade = lesson::grade(ask_, key, lesson::answerFrom(ask_, given.given));
-    settleChoices(key, given);
-
-    const bool isSkipped = given.state == AnswerState::skipped;
-    const bool isPrediction = ask_.role == AskRole::predict;
-    QString text = tr("Skipped. %1").arg(rightAnswer(key));
-    if (!isSkipped && grade.right) {
-        text = isPrediction ? tr("✓ As you said.") : tr("✓ Right.");
-    } else if (!isSkipped && grade.onlyReasonIsWrong) {
-        text = tr("✕ Yes, but for another reason.");
-    } else if (!isSkipped) {
-        text = isPrediction ? tr("✕ Something else happened.") : tr("✕ Not quite.");
-        text = (text + u' ' + rightAnswer(key)).trimmed();
-    }
-    QLabel* verdict = readLabel(text, "verdict", nullptr, this);
-    if (!isSkipped) setState(verdict, grade.right ? "yes" : "no");
-    said_ = {text};
-    column_->insertWidget(column_->indexOf(buttons_), verdict);
-    for (const lesson::Remark& remark : grade.remarks) {
-        const bool isSaid = !isSkipped && remark.text && !remark.text->empty();
-        if (isSaid) addFeedback(*remark.text, "feedback");
-        if (isSaid && !remark.misconception.empty()) addBelief(remark.misconception);
-    }
-    if (!ask_.explain.empty()) addFeedback(ask_.explain, "explain");
-    // What was answered at another time is there to be read, and not news.
-    if (!restored_) announce(*this, said_.join(u' '));
-
-    const bool isWrong = given.state == AnswerState::wrong;
-    if (isWrong && isPrediction) addReflection(given);
-    if (hint_) hint_->hide();
-    if (hintText_) hintText_->hide();
-    if (reminder_) reminder_->hide();
-    skip_->hide();
-    primary_->hide();
-    const bool offersReplay = around_.hasOutcome || around_.canWatchAgain;
-    if (!again_ && offersReplay) {
-        again_ = new QPushButton(tr("Watch it again"), buttons_);
-        setRole(again_, "link");
-        buttons_->layout()->addWidget(again_);
-        connect(again_, &QPushButton::clicked, this, &LessonAskCard::watchAgain);
-    }
-    if (again_) again_->show();
-    const bool offersTrial = offerTrials(key, isSkipped ? nullptr : &grade);
-    buttons_->setVisible(again_ || offersTrial);
-    // A wrong answer to what was seen is best mended by looking once more.
-    if (again_ && isWrong && ask_.role == AskRole::observe) setRole(again_, "primary");
+void LessonAskCard::focusInput() {
+    if (number_) return number_->setFocus();
+    if (!targetButtons_.empty()) return targetButtons_.front()->setFocus();
+    if (!choices_.empty()) choices_[lesson::shownOrder(ask_).front()]->setFocus();
 }
 
-// Who was wrong can see the own answer run; the others that can be run are offered quietly. True if
-// there is any.
-bool LessonAskCard::offerTrials(const lesson::AnswerKey& key, const lesson::Grade* grade) {
-    const auto isOwn = [&](std::size_t choice) {
-        return grade &&
-               std::any_of(grade->remarks.begin(), grade->remarks.end(),
-                           [&](const lesson::Remark& one) { return one.choice == choice; });
-    };
-    bool offersAny = false;
-    for (std::size_t at = 0; at < ask_.choices.size(); ++at) {
-        if (ask_.choices[at].trial.empty() || key.right[at]) continue;
-        offersAny = true;
-        const QString words = QString::fromStdString(lesson::wordsOf(ask_.choices[at]));
-        const QString asked = tr("Why not \u201c%1\u201d?");
-        const int room = around_.look.pixels(170);
-        const QString shorter =
-            QFontMetrics(around_.look.words(13)).elidedText(words, Qt::ElideRight, room);
-        auto* button = new QPushButton(
-            isOwn(at) ? tr("Put my answer to the test") : withoutKey(asked.arg(shorter)), buttons_);
-        setRole(button, isOwn(at) ? "primary" : "link");
-        button->setAccessibleName(isOwn(at) ? button->text() : asked.arg(words));
-        button->setToolTip(tr("See it run, beside the world as it is"));
-        buttons_->layout()->addWidget(button);
-        connect(button, &QPushButton::clicked, this, [this, at] { Q_EMIT trialAsked(at); });
-    }
-    return offersAny;
-}
-
-void LessonAskCard::settleChoices(const lesson::AnswerKey& key, const lesson::GivenAnswer& given) {
-    using Verdict = LessonChoice::Verdict;
-    const lesson::Answer answer = lesson::answerFrom(ask_, given.given);
-    for (std::size_t at = 0; at < choices_.size(); ++at) {
-        Verdict verdict = Verdict::none;
-        if (ask_.kind == AskKind::order) {
-            // The numbers now tell the right order; ticks, which of them were in their place.
-            const auto place = static_cast<std::size_t>(
-                std::find(key.order.begin(), key.order.end(), at) - key.order.begin());
-            choices_[at]->setNumber(static_cast<int>(place) + 1);
-        } else if (key.right[at]) {
-            verdict = Verdict::right;
-        } else if (std::find(answer.picked.begin(), answer.picked.end(), at) !=
-                   answer.picked.end()) {
-            verdict = Verdict::wrong;
-        }
-        choices_[at]->settle(verdict, given.state != AnswerState::skipped);
-    }
-    const QStringList right = rightTargets(key);
-    for (QPushButton* target : targets_) {
-        target->setEnabled(false);
-        const bool isRight = right.contains(target->accessibleName());
-        const bool isTaken = target->isChecked() && given.state != AnswerState::skipped;
-        if (!isRight && !isTaken) continue;
-        target->setText((isRight ? u"✓ "_s : u"✕ "_s) + target->text());
-        target->setAccessibleDescription(isRight ? tr("Right") : tr("Wrong"));
-        setState(target, isRight ? "yes" : "no");
-    }
-    if (typed_) typed_->setEnabled(false);
-}
-
-QStringList LessonAskCard::rightTargets(const lesson::AnswerKey& key) const {
-    if (ask_.kind != AskKind::click) return {};
-    QStringList right;
-    for (std::size_t at = 0; at < ask_.choices.size(); ++at) {
-        if (key.right[at]) right += QString::fromStdString(ask_.choices[at].value);
-    }
-    if (right.isEmpty()) right += QString::fromStdString(key.value);
-    return right;
-}
-
-// What was right, where the choices do not show it.
-QString LessonAskCard::rightAnswer(const lesson::AnswerKey& key) const {
-    if (ask_.kind == AskKind::number) {
-        return tr("It is %1.").arg(QString::fromStdString(key.value));
-    }
-    if (ask_.kind == AskKind::order) return tr("The numbers show the order.");
-    if (ask_.kind != AskKind::click) return {};
-    return tr("It is %1.").arg(rightTargets(key).join(u", "_s));
-}
-
-void LessonAskCard::addFeedback(const std::vector<lesson::Node>& nodes, const char* kind) {
-    QLabel* label = lessonLabel(nodes, around_.look, around_.follow, this);
-    setRole(label, kind);
-    column_->insertWidget(column_->indexOf(buttons_), label);
-    said_ << label->accessibleName();
-}
-
-void LessonAskCard::addBelief(const std::string& id) {
-    auto* link = new QPushButton(tr("Many believe this"), this);
-    setRole(link, "link");
-    link->setToolTip(tr("Why it is tempting, and a run that shows otherwise"));
-    column_->insertWidget(column_->indexOf(buttons_), link, 0, Qt::AlignLeft);
-    connect(link, &QPushButton::clicked, this,
-            [this, id] { Q_EMIT beliefAsked(QString::fromStdString(id)); });
-}
-
-// Who says what was wrong remembers it.
-void LessonAskCard::addReflection(const lesson::GivenAnswer& given) {
-    auto* note = new QLineEdit(QString::fromStdString(given.note), this);
-    note->setPlaceholderText(tr("What had you overlooked?"));
-    note->setAccessibleName(tr("What had you overlooked?"));
-    note->setMaxLength(300);
-    column_->insertWidget(column_->indexOf(buttons_), note);
-    // With each letter: who closes the window in the middle of a word has written it, too.
-    connect(note, &QLineEdit::textEdited, this, &LessonAskCard::noteWritten);
+void LessonAskCard::lock() {
+    if (links_->isHidden()) return;
+    for (QAbstractButton* button : findChildren<QAbstractButton*>())
+        button->setEnabled(false);
+    if (number_) number_->setEnabled(false);
+    // The note takes the links' place and height, so that nothing moves.
+    QLabel* note = plainLabel(tr("Watch the diagram to see what happens."), "small", nullptr, this);
+    note->setMinimumHeight(links_->height());
+    column_->insertWidget(column_->indexOf(links_), note);
+    links_->hide();
+    note->show();
 }
 
 }  // namespace lockstep::window

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A question: choices, an order, a number or a server to click; then the verdict, with what was
-// written for this answer beside it.
+// An open question: choices, an ordering, a number or something to click in the diagram.
 #pragma once
 
-#include <QFrame>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -11,97 +9,58 @@
 #include <vector>
 
 #include "lesson/grader.h"
-#include "lesson/progress.h"
 #include "window/lesson/choice.h"
+#include "window/lesson/task_card.h"
 #include "window/lesson/text.h"
 
 namespace lockstep::window {
 
-class LessonAskCard final : public QFrame {
+class LessonAskCard final : public TaskCard {
     Q_OBJECT
 
 public:
-    struct Surroundings {
-        const Look& look;
-        FollowLink follow;
-        std::vector<lesson::Target> targets;
-        bool hasOutcome = false;  // something is played once it is answered
-        bool canWatchAgain = false;
-    };
-
     // The question must outlive the card.
-    LessonAskCard(const lesson::Ask& ask, Surroundings around, QWidget* parent = nullptr);
-
-    // Takes a click on the stage, if this question is waiting for one.
-    bool takeClick(const QString& markId);
-
-    // Gives the one taken out of several as the answer; false if this is not the one.
-    bool confirm(const QAbstractButton& choice);
-
-    // Asks for an answer before stepping on; once.
-    void remind();
-    bool isReminded() const { return reminder_ != nullptr; }
-    // The outcome is being played: nothing can be changed any more.
-    void setWatching(bool watching);
-    // Shows what is right, what was said to this answer and the explanation.
-    void showResult(const lesson::AnswerKey& key, const lesson::GivenAnswer& given);
-    // An answer that was given before.
-    void restore(const lesson::GivenAnswer& given);
+    LessonAskCard(const lesson::Ask& ask, const Timeline& run, bool canReplay, const Look& look,
+                  const FollowLink& follow, QWidget* parent = nullptr);
 
     lesson::Answer answer() const;
-
-    const lesson::Ask& ask() const { return ask_; }
-    bool isSettled() const { return settled_; }
-    QPushButton* primary() { return primary_; }
-    void focusFirst();
-    void skip() { Q_EMIT skipped(); }
+    bool hasAnswer() const;
+    // Returns true if the mark is one of the question's targets, and selects it.
+    bool takeClick(const QString& markId);
+    // The answer has been given, and its outcome is playing.
+    void lock();
+    void focusInput();
+    void setCompact(bool compact) override;
 
 Q_SIGNALS:
-    void answered();
+    void edited();
+    void submitted();
+    // "I'm not sure, show me"
     void skipped();
-    // What many believe, "M6": the answer was made for it.
-    void beliefAsked(const QString& id);
-    void watchAgain();
-    void skipToEnd();
-    void noteWritten(const QString& note);
-    // This choice is to be put to the test.
-    void trialAsked(std::size_t choice);
+    void replayAsked();
 
 private:
     void addChoices();
-    void addTargets();
-    void addNumber();
-    void addButtons();
-    void pickedOrder(std::size_t choice, bool taken);
-    void refresh();
-    bool isComplete() const;
-    void settleChoices(const lesson::AnswerKey& key, const lesson::GivenAnswer& given);
-    void addBelief(const std::string& id);
-    void addReflection(const lesson::GivenAnswer& given);
-    void addFeedback(const std::vector<lesson::Node>& nodes, const char* state);
-    QStringList rightTargets(const lesson::AnswerKey& key) const;
-    QString rightAnswer(const lesson::AnswerKey& key) const;
-    bool offerTrials(const lesson::AnswerKey& key, const lesson::Grade* grade);
+    void addTargets(const Setup& setup);
+    void addNumberField();
+    void addLinks(bool canReplay, const FollowLink& follow);
+    void reorder(std::size_t choice, bool isPicked);
 
     const lesson::Ask& ask_;
-    Surroundings around_;
-    QVBoxLayout* column_ = nullptr;
-    std::vector<LessonChoice*> choices_;  // by place in the file
-    std::vector<std::size_t> order_;      // of `order`: as picked so far
-    std::vector<QPushButton*> targets_;
-    QLineEdit* typed_ = nullptr;
-    QString clicked_;
-    QWidget* buttons_ = nullptr;
-    QPushButton* primary_ = nullptr;
-    QPushButton* hint_ = nullptr;
-    QPushButton* skip_ = nullptr;
-    QPushButton* again_ = nullptr;
-    QLabel* hintText_ = nullptr;
-    QLabel* reminder_ = nullptr;
-    QStringList said_;  // of the answer: the verdict, and what was written for it
-    bool restored_ = false;
-    bool settled_ = false;
-    bool watching_ = false;
+    const Look& look_;
+    std::vector<lesson::Target> targets_;
+    QVBoxLayout* column_;
+    std::vector<LessonChoice*> choices_;  // in the order of the file
+    std::vector<std::size_t> order_;      // the choices picked so far, for an ordering
+    std::vector<QPushButton*> targetButtons_;
+    QLineEdit* number_ = nullptr;
+    QWidget* links_ = nullptr;
 };
+
+// The question's text, as a heading.
+QLabel* questionLabel(const std::vector<lesson::Node>& text, const Look& look,
+                      const FollowLink& follow, QWidget* parent);
+// A text link that lines up with the paragraphs around it.
+QPushButton* addLink(QLayout& layout, const QString& text);
 
 }  // namespace lockstep::window

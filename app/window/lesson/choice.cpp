@@ -1,21 +1,36 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/lesson/choice.h"
 
+#include <QFocusEvent>
 #include <QPainter>
+#include <algorithm>
+
+#include "window/lesson/status_icon.h"
 
 namespace lockstep::window {
 
 using drawing::Ink;
+
+namespace {
+
+constexpr double choiceTextSize = 13;
+constexpr double choicePadding = 12;
+constexpr double choiceMarkSize = 17;
+constexpr double choiceTextIndent = 39;
+constexpr double choiceRadius = 7;
+
+}  // namespace
+
 LessonChoice::LessonChoice(const Look& look, const QString& text, Mark mark, QWidget* parent)
-    : QAbstractButton(parent), look_(look), words_(text), mark_(mark) {
+    : QAbstractButton(parent), look_(look), label_(text), mark_(mark) {
     setAccessibleName(text);
     setCheckable(true);
-    // To a screen reader one of several is a radio button.
+    // Screen readers announce an exclusive button as a radio button.
     setAutoExclusive(mark == Mark::radio);
     setFocusPolicy(Qt::StrongFocus);
     setCursor(Qt::PointingHandCursor);
     setAttribute(Qt::WA_Hover);
-    QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Minimum);
+    QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
     connect(&look_, &Look::changed, this, [this] {
@@ -30,99 +45,98 @@ void LessonChoice::setNumber(int number) {
     update();
 }
 
-void LessonChoice::settle(Verdict verdict, bool taken) {
+void LessonChoice::showVerdict(Verdict verdict, const QString& tag) {
     verdict_ = verdict;
-    skipped_ = !taken;
+    tag_ = tag;
     setEnabled(false);
     setCursor(Qt::ArrowCursor);
-    setAccessibleDescription(verdict == Verdict::right   ? tr("Right")
-                             : verdict == Verdict::wrong ? tr("Wrong")
-                                                         : QString());
-    update();
+    const QString meaning = verdict == Verdict::right ? tr("Correct") : tr("Incorrect");
+    setAccessibleDescription(tag.isEmpty() ? meaning : tr("%1: %2").arg(tag, meaning));
+    updateGeometry();
+}
+
+void LessonChoice::setCompact(bool compact) {
+    compact_ = compact;
+    updateGeometry();
+}
+
+QFont LessonChoice::tagFont() const { return look_.words(11, QFont::DemiBold); }
+
+QRect LessonChoice::textRect(const QRect& whole) const {
+    const int padding = look_.pixels(choicePadding);
+    const int tag = tag_.isEmpty() ? 0 : QFontMetrics(tagFont()).horizontalAdvance(tag_) + padding;
+    return whole.adjusted(look_.pixels(choiceTextIndent), 0, -padding - tag, 0);
 }
 
 int LessonChoice::heightForWidth(int width) const {
-    const QRect room(0, 0, std::max(20, width - look_.pixels(46)), 10000);
-    // As wide as it is when taken, so that nothing moves or is cut then.
-    const int words = QFontMetrics(look_.words(13, QFont::DemiBold))
-                          .boundingRect(room, Qt::TextWordWrap, words_)
-                          .height();
-    return std::max(words, look_.pixels(16)) + look_.pixels(16);
+    constexpr int unlimited = 10'000;
+    const int text = QFontMetrics(look_.words(choiceTextSize))
+                         .boundingRect(textRect({0, 0, width, unlimited}), Qt::TextWordWrap, label_)
+                         .height();
+    return text + 2 * look_.pixels(compact_ ? choicePadding / 2 : choicePadding);
 }
 
 QSize LessonChoice::sizeHint() const {
     return {look_.pixels(240), heightForWidth(look_.pixels(240))};
 }
 
-// One line's height: how many there are depends on the width, which is not known here.
-QSize LessonChoice::minimumSizeHint() const { return {look_.pixels(100), look_.pixels(32)}; }
+// One line. How many it needs depends on the width, which is not known here.
+QSize LessonChoice::minimumSizeHint() const { return {look_.pixels(100), look_.pixels(26)}; }
 
-QColor LessonChoice::outline() const {
-    if (verdict_ == Verdict::right) return look_.color(Ink::yes);
-    if (verdict_ == Verdict::wrong) return look_.color(Ink::no);
-    const bool isPointedAt = underMouse() && isEnabled();
-    return look_.color(isTaken() || isPointedAt || hasFocus() ? Ink::accent : Ink::line);
+void LessonChoice::focusInEvent(QFocusEvent* event) {
+    showsFocus_ = event->reason() != Qt::MouseFocusReason;
+    QAbstractButton::focusInEvent(event);
 }
 
 void LessonChoice::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const bool isStrong = isTaken() || hasFocus() || verdict_ != Verdict::none;
-    painter.setPen(QPen(outline(), isStrong ? 2 : 1));
-    painter.setBrush(look_.color(Ink::panel));
-    painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
-    if (hasFocus()) {
-        painter.setPen(QPen(look_.color(Ink::accent), 1, Qt::DotLine));
+    Ink ink = isChecked() ? Ink::accent : Ink::none;
+    if (verdict_ != Verdict::none) ink = verdict_ == Verdict::right ? Ink::yes : Ink::no;
+    // Hover and focus use neutral colors, so that only a selected choice looks selected.
+    const Ink border = underMouse() && isEnabled() ? Ink::muted : Ink::line;
+    const double radius = look_.pixels(choiceRadius);
+    const double inset = ink ? 1 : 0.5;
+    painter.setPen(QPen(look_.color(ink ? ink : border), ink ? 1.6 : 1));
+    painter.setBrush(look_.color(ink && verdict_ != Verdict::wrong ? ink.soft() : Ink::panel));
+    painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset), radius, radius);
+    if (hasFocus() && showsFocus_) {
+        painter.setPen(QPen(look_.color(Ink::text), 1, Qt::DotLine));
         painter.setBrush(Qt::NoBrush);
-        painter.drawRoundedRect(QRectF(rect()).adjusted(4, 4, -4, -4), 4, 4);
+        painter.drawRoundedRect(QRectF(rect()).adjusted(3.5, 3.5, -3.5, -3.5), 5, 5);
     }
-    const double side = look_.pixels(14);
-    paintMark(painter,
-              {static_cast<double>(look_.pixels(11)), (height() - side) / 2.0, side, side});
-    painter.setFont(look_.words(13, isTaken() ? QFont::DemiBold : QFont::Normal));
-    painter.setPen(look_.color(
-        isEnabled() || isTaken() || verdict_ == Verdict::right ? Ink::text : Ink::muted));
-    painter.drawText(rect().adjusted(look_.pixels(34), 0, -look_.pixels(12), 0),
-                     Qt::TextWordWrap | Qt::AlignVCenter | Qt::AlignLeft, words_);
+    const int padding = look_.pixels(choicePadding);
+    const double side = look_.pixels(choiceMarkSize);
+    paintMark(painter, {static_cast<double>(padding), (height() - side) / 2, side, side}, ink);
+    painter.setFont(look_.words(choiceTextSize));
+    painter.setPen(look_.color(isEnabled() || ink ? Ink::text : Ink::muted));
+    painter.drawText(textRect(rect()), Qt::TextWordWrap | Qt::AlignVCenter, label_);
+    if (tag_.isEmpty()) return;
+    painter.setFont(tagFont());
+    painter.setPen(look_.color(ink));
+    painter.drawText(rect().adjusted(0, 0, -padding, 0), Qt::AlignRight | Qt::AlignVCenter, tag_);
 }
 
-// The verdict is a sign as well as a colour: a tick or a cross takes the mark's place.
-void LessonChoice::paintMark(QPainter& painter, const QRectF& place) const {
-    painter.setBrush(Qt::NoBrush);
-    if (verdict_ != Verdict::none) {
-        painter.setPen(QPen(outline(), 2.2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-        if (verdict_ == Verdict::right) {
-            painter.drawPolyline(
-                QPolygonF{{place.left(), place.center().y()},
-                          {place.left() + place.width() * 0.38, place.bottom() - 2},
-                          {place.right(), place.top() + 2}});
-        } else {
-            painter.drawLine(place.topLeft() + QPointF(2, 2), place.bottomRight() - QPointF(2, 2));
-            painter.drawLine(place.topRight() + QPointF(-2, 2),
-                             place.bottomLeft() + QPointF(2, -2));
-        }
-        return;
-    }
-    painter.setPen(QPen(look_.color(isTaken() ? Ink::accent : Ink::muted), 1.5));
-    if (mark_ == Mark::radio) {
-        painter.drawEllipse(place);
-    } else {
-        painter.drawRoundedRect(place, 3, 3);
-    }
-    if (mark_ == Mark::number && number_ > 0) {
+// `ink` is empty unless the choice is selected or has a verdict.
+void LessonChoice::paintMark(QPainter& painter, const QRectF& place, Ink ink) const {
+    if (verdict_ != Verdict::none && mark_ != Mark::number)
+        return paintStatusIcon(painter, look_, place, verdict_ == Verdict::right);
+    const QColor color = look_.color(ink ? ink : Ink::muted);
+    const auto drawShape = [&](const QRectF& box) {
+        mark_ == Mark::radio ? painter.drawEllipse(box) : painter.drawRoundedRect(box, 3, 3);
+    };
+    painter.setPen(QPen(color, 1.5));
+    painter.setBrush(look_.color(Ink::panel));
+    drawShape(place.adjusted(1, 1, -1, -1));
+    if (number_ > 0) {
         painter.setFont(look_.words(11, QFont::Bold));
         painter.drawText(place, Qt::AlignCenter, QString::number(number_));
-    } else if (mark_ != Mark::number && isTaken()) {
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(look_.color(Ink::accent));
-        const double inset = place.width() * 0.27;
-        const QRectF inner = place.adjusted(inset, inset, -inset, -inset);
-        if (mark_ == Mark::radio) {
-            painter.drawEllipse(inner);
-        } else {
-            painter.drawRoundedRect(inner, 2, 2);
-        }
     }
+    if (!ink || mark_ == Mark::number) return;
+    const double inset = place.width() / 4;
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(color);
+    drawShape(place.adjusted(inset, inset, -inset, -inset));
 }
 
 }  // namespace lockstep::window

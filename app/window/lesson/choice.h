@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A choice of a question: a box with a mark and words, pressed anywhere.
+// One choice of a question: a box with a mark and text that can be clicked anywhere.
 #pragma once
 
 #include <QAbstractButton>
@@ -13,16 +13,17 @@ class LessonChoice final : public QAbstractButton {
 
 public:
     enum class Mark { radio, check, number };
-    // What is known of it after the answer.
     enum class Verdict { none, right, wrong };
 
     LessonChoice(const Look& look, const QString& text, Mark mark, QWidget* parent = nullptr);
 
-    // Its place in an order, from 1; 0: not taken yet.
+    // Its position in an ordering, from 1, or 0 if it has none yet.
     void setNumber(int number);
-    // From here on it shows whether it was right and can no more be pressed.
-    void settle(Verdict verdict, bool taken);
+    // Turns it into a result that cannot be clicked, with a tag such as "Your answer".
+    void showVerdict(Verdict verdict, const QString& tag);
     Verdict verdict() const { return verdict_; }
+    const QString& tag() const { return tag_; }
+    void setCompact(bool compact);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -31,18 +32,21 @@ public:
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+    void focusInEvent(QFocusEvent* event) override;
 
 private:
-    void paintMark(QPainter& painter, const QRectF& place) const;
-    QColor outline() const;
-    bool isTaken() const { return isChecked() && !skipped_; }
+    QRect textRect(const QRect& whole) const;
+    QFont tagFont() const;
+    void paintMark(QPainter& painter, const QRectF& place, drawing::Ink ink) const;
 
     const Look& look_;
-    QString words_;  // not the button's text, whose & would make a shortcut
+    QString label_;  // not the button's text, where & would make a shortcut
+    QString tag_;
     Mark mark_;
     Verdict verdict_ = Verdict::none;
     int number_ = 0;
-    bool skipped_ = false;  // was pressed, but not given as an answer
+    bool compact_ = false;
+    bool showsFocus_ = false;
 };
 
 }  // namespace lockstep::window

@@ -2,72 +2,122 @@
 #include "window/lesson/goal_card.h"
 
 #include <QHBoxLayout>
+#include <utility>
 
-#include "window/lesson/flow_layout.h"
+#include "window/lesson/ask_card.h"
+#include "window/lesson/condition_row.h"
+#include "window/lesson/screen.h"
+#include "window/panels/task_bar.h"
+#include "window/widgets/announce.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
 
-using namespace Qt::StringLiterals;
-
-LessonGoalCard::LessonGoalCard(const lesson::Goal& goal, const Look& look, FollowLink follow,
-                               QWidget* parent)
-    : QFrame(parent), goal_(goal), look_(look), follow_(std::move(follow)) {
-    setRole(this, "goal");
-    setAccessibleName(tr("Try it yourself: %1").arg(plainOf(goal.text)));
-    column_ = new QVBoxLayout(this);
-    column_->setContentsMargins(16, 12, 16, 12);
-    column_->setSpacing(6);
-    column_->addWidget(plainLabel(tr("TRY IT YOURSELF"), "caps", nullptr, this));
+LessonGoalCard::LessonGoalCard(const lesson::Goal& goal, const Timeline& run, TaskBar* controls,
+                               const Look& look, FollowLink follow, QWidget* parent)
+    : TaskCard(parent),
+      goal_(goal),
+      checklist_(goal, run),
+      controls_(controls),
+      look_(look),
+      follow_(std::move(follow)),
+      status_(checklist_.status()),
+      column_(columnIn(this)),
+      list_(new QVBoxLayout),
+      count_(new QLabel(this)),
+      notice_(readLabel({}, "notice", nullptr, this)) {
+    setAccessibleName(tr("Goal: %1").arg(plainOf(goal.text)));
     QLabel* text = lessonLabel(goal.text, look_, follow_, this);
-    setRole(text, "question");
+    setRole(text, "goal");
     column_->addWidget(text);
-    state_ = readLabel({}, "verdict", nullptr, this);
-    column_->addWidget(state_);
 
-    auto* row = new QWidget(this);
-    auto* flow = new LessonFlowLayout(row, 6);
-    hint_ = new QPushButton(row);
-    setRole(hint_, "link");
-    flow->addWidget(hint_);
-    auto* over = new QPushButton(tr("Start over"), row);
-    setRole(over, "link");
-    over->setToolTip(tr("Go back to where this task began; what you did is kept as a branch"));
-    flow->addWidget(over);
-    column_->addWidget(row);
-    connect(hint_, &QPushButton::clicked, this, &LessonGoalCard::showHint);
-    connect(over, &QPushButton::clicked, this, &LessonGoalCard::startOver);
-    refresh();
+    auto* heading = new QHBoxLayout;
+    column_->addLayout(heading);
+    setRole(count_, "small");
+    heading->addWidget(count_, 1);
+    QPushButton* reset = addLink(*heading, tr("Reset"));
+    reset->setToolTip(tr("Go back to where this goal began"));
+    connect(reset, &QPushButton::clicked, this, &LessonGoalCard::resetAsked);
+
+    column_->addLayout(list_);
+    rows_.resize(status_.rows.size());
+    for (ConditionRow*& row : rows_) {
+        row = new ConditionRow(look_, this);
+        list_->addWidget(row);
+    }
+    if (controls_) {
+        addShown(*column_, controls_);
+        connect(controls_, &TaskBar::resized, this, &TaskCard::resized);
+    }
+    column_->addWidget(notice_);
+    notice_->hide();
 }
 
-void LessonGoalCard::showHint() {
-    if (hintsShown_ >= goal_.hints.size()) return;
-    QLabel* label = lessonLabel(goal_.hints[hintsShown_], look_, follow_, this);
-    setRole(label, "feedback");
-    column_->insertWidget(column_->count() - 1, label);
-    // The button is grey after the last one, and the keyboard would go on to the next.
-    label->setFocus();
-    ++hintsShown_;
-    refresh();
+void LessonGoalCard::setCompact(bool compact) {
+    column_->setSpacing(look_.pixels(compact ? 4 : 7));
+    list_->setSpacing(compact ? 0 : look_.pixels(6));
+    list_->setContentsMargins(0, 0, 0, look_.pixels(compact ? 2 : 6));
+    for (ConditionRow* row : rows_)
+        row->setCompact(compact);
+    if (controls_) controls_->setCompact(compact);
 }
 
-void LessonGoalCard::setReached() {
-    if (reached_) return;
-    reached_ = true;
-    refresh();
+QString LessonGoalCard::describeResult() const {
+    if (isReached_) {
+        return status_.metCount() == rows_.size() ? tr("Goal reached.")
+                                                  : tr("You reached this goal earlier.");
+    }
+    if (const session::ChecklistRow* failed = status_.failure()) {
+        return tr("“%1” can no longer be met. Rewind to try again.")
+            .arg(QString::fromStdString(failed->label));
+    }
+    return status_.isStuck ? tr("Nothing more can happen from here. Rewind to try again.")
+                           : QString();
 }
 
-void LessonGoalCard::refresh() {
-    state_->setText(reached_ ? tr("✓ Reached.") : tr("○ Not yet. Checked after each step."));
-    setState(state_, reached_ ? "yes" : "waiting");
-    state_->setAccessibleName(reached_ ? tr("Goal reached") : tr("Goal not reached yet"));
-    const std::size_t left = goal_.hints.size() - hintsShown_;
-    hint_->setVisible(!goal_.hints.empty());
-    hint_->setEnabled(left > 0 && !reached_);
-    hint_->setText(goal_.hints.size() == 1 ? tr("Hint")
-                                           : tr("Hint %1 of %2")
-                                                 .arg(std::min(hintsShown_ + 1, goal_.hints.size()))
-                                                 .arg(goal_.hints.size()));
+int LessonGoalCard::rowsHeight() const {
+    int height = 0;
+    for (const ConditionRow* row : rows_)
+        height += row->heightForWidth(width());
+    return height;
+}
+
+void LessonGoalCard::refresh(bool isReached) {
+    const int heightBefore = rowsHeight();
+    isReached_ = isReached;
+    status_ = checklist_.status();
+    for (std::size_t at = 0; at < rows_.size(); ++at)
+        rows_[at]->setRow(status_.rows[at]);
+    count_->setText(rows_.size() == 1
+                        ? tr("%1 of 1 condition met").arg(status_.metCount())
+                        : tr("%1 of %2 conditions met").arg(status_.metCount()).arg(rows_.size()));
+    const QString before = std::exchange(result_, describeResult());
+    if (result_ != before) {
+        removeHint();
+        notice_->setText(result_);
+        setState(notice_, isReached_ ? "reached" : "failed");
+        notice_->setVisible(!result_.isEmpty());
+        if (isVisible() && !result_.isEmpty()) announce(*this, result_);
+    }
+    if (result_ != before || rowsHeight() != heightBefore) Q_EMIT resized();
+}
+
+void LessonGoalCard::removeHint() {
+    if (!hint_) return;
+    column_->removeWidget(hint_);
+    hint_->hide();
+    std::exchange(hint_, nullptr)->deleteLater();
+}
+
+void LessonGoalCard::showNextHint() {
+    if (goal_.hints.empty()) return;
+    removeHint();
+    notice_->hide();
+    hint_ = lessonLabel(goal_.hints[hintsShown_++ % goal_.hints.size()], look_, follow_, this);
+    setRole(hint_, "notice");
+    addShown(*column_, hint_);
+    announce(*this, hint_->accessibleName());
+    Q_EMIT resized();
 }
 
 }  // namespace lockstep::window

@@ -1,45 +1,65 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Something to bring about on the stage, checked on the world after each step, with hints one at a
-// time.
+// A goal: its text, a live checklist, its controls, and one notice with a hint or the result.
 #pragma once
 
-#include <QFrame>
 #include <QLabel>
-#include <QPushButton>
 #include <QVBoxLayout>
+#include <vector>
 
-#include "lesson/lesson.h"
+#include "session/goal_checklist.h"
+#include "window/lesson/task_card.h"
 #include "window/lesson/text.h"
 
 namespace lockstep::window {
 
-class LessonGoalCard final : public QFrame {
+class ConditionRow;
+class TaskBar;
+
+class LessonGoalCard final : public TaskCard {
     Q_OBJECT
 
 public:
-    // The goal must outlive the card.
-    LessonGoalCard(const lesson::Goal& goal, const Look& look, FollowLink follow,
-                   QWidget* parent = nullptr);
+    // The goal and the run must outlive every call to refresh(). The card borrows `controls`, which
+    // may be null; take them back before deleting it.
+    LessonGoalCard(const lesson::Goal& goal, const Timeline& run, TaskBar* controls,
+                   const Look& look, FollowLink follow, QWidget* parent = nullptr);
 
-    bool isReached() const { return reached_; }
-    void setReached();
+    // Checks the conditions at the run's current step.
+    void refresh(bool isReached);
+    const session::GoalStatus& status() const { return status_; }
+    bool isReached() const { return isReached_; }
+    bool hasFailed() const { return !isReached_ && status_.isUnreachable(); }
+    // What the notice says about success or failure; empty while the goal is open.
+    const QString& result() const { return result_; }
+
+    // After the last hint comes the first again.
+    void showNextHint();
+    bool showsHint() const { return hint_ != nullptr; }
+    void setCompact(bool compact) override;
 
 Q_SIGNALS:
-    // Back to where the page left the learner.
-    void startOver();
+    void resetAsked();
 
 private:
-    void showHint();
-    void refresh();
+    QString describeResult() const;
+    void removeHint();
+    int rowsHeight() const;
 
     const lesson::Goal& goal_;
+    session::GoalChecklist checklist_;
+    TaskBar* controls_;
     const Look& look_;
     FollowLink follow_;
-    QVBoxLayout* column_;
-    QLabel* state_;
-    QPushButton* hint_;
+    session::GoalStatus status_;
+    QString result_;
+    bool isReached_ = false;
     std::size_t hintsShown_ = 0;
-    bool reached_ = false;
+    QVBoxLayout* column_;
+    QVBoxLayout* list_;
+    std::vector<ConditionRow*> rows_;
+    QLabel* count_;
+    QLabel* notice_;
+    QLabel* hint_ = nullptr;
 };
 
 }  // namespace lockstep::window

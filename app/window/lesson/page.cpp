@@ -1,344 +1,439 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/lesson/page.h"
 
-#include <algorithm>
+#include <QKeyEvent>
+#include <QScopedValueRollback>
+#include <QScrollBar>
 
 #include "lesson/results.h"
-#include "lesson/stopwatch.h"
+#include "lesson/run.h"
+#include "window/panels/task_bar.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
 
-using lesson::AskRole;
-using lesson::PagePlayer;
 using namespace Qt::StringLiterals;
 
 LessonPage::LessonPage(Session& session, const Look& look, FollowLink follow, QWidget* parent)
-    : QWidget(parent), session_(session), look_(look), follow_(std::move(follow)) {
-    column_ = new QVBoxLayout(this);
-    column_->setContentsMargins(20, 4, 20, 20);
-    column_->setSpacing(12);
-    arrival_.setSingleShot(true);
+    : QWidget(parent),
+      session_(session),
+      look_(look),
+      follow_(std::move(follow)),
+      splitter_(new QSplitter(Qt::Vertical, this)),
+      content_(new LessonScreen(look, follow_, splitter_)),
+      footer_(new LessonFooter(look, this)),
+      player_(session) {
+    splitter_->setChildrenCollapsible(false);
+    splitter_->setHandleWidth(1);
+    QVBoxLayout* column = columnIn(this);
+    column->addWidget(splitter_, 1);
+    column->addWidget(footer_);
+    connect(footer_->back(), &QPushButton::clicked, this, &LessonPage::goBack);
+    connect(footer_->skip(), &QPushButton::clicked, this, &LessonPage::advance);
+    connect(footer_->secondary(), &QPushButton::clicked, this, &LessonPage::pressSecondary);
+    connect(footer_->primary(), &QPushButton::clicked, this, &LessonPage::pressPrimary);
+    connect(&player_, &RecordingPlayer::arrived, this, &LessonPage::finishWatching);
     connect(&session_, &Session::moved, this, &LessonPage::moved);
-    // Who left in the middle of an outcome and returns sees it from its beginning.
+    // This also restarts an outcome for a learner who left in the middle of it and has returned.
     connect(&session_, &Session::lessonChanged, this, [this] {
-        if (isWatching() && isHere()) startWatching();
+        if (isWatching() && isHere()) player_.play(*watched());
     });
-    connect(&session_, &Session::heldBack, this, &LessonPage::stepOverQuestion);
-    connect(&stepper_, &QTimer::timeout, this, &LessonPage::stepOn);
-    connect(&arrival_, &QTimer::timeout, this, &LessonPage::finishWatching);
+    connect(&session_, &Session::heldBack, this, &LessonPage::stepHeldBack);
+    // Queued, so that everything on the screen has its new size first.
+    connect(&look_, &Look::changed, this, &LessonPage::fit, Qt::QueuedConnection);
 }
 
-// --- Opening ------------------------------------------------------------------------------------
-
-void LessonPage::clear() {
-    stepper_.stop();
-    arrival_.stop();
-    player_.reset();
-    replay_.reset();
-    asks_.clear();
-    goals_.clear();
-    clearLayout(*column_);
-    // Whatever comes stands above it, at the top of the column.
-    column_->addStretch(1);
+void LessonPage::setGoalControls(TaskBar* controls) {
+    controls_ = controls;
+    controls_->setParent(this);
+    controls_->hide();
 }
 
-void LessonPage::put(QWidget* widget) { column_->insertWidget(column_->count() - 1, widget); }
+void LessonPage::addAboveFooter(QWidget* strip) {
+    auto* column = static_cast<QVBoxLayout*>(layout());
+    column->insertWidget(column->indexOf(footer_), strip);
+}
 
 void LessonPage::open(std::shared_ptr<const ShelfLesson> lesson, std::size_t page,
-                      lesson::Progress& progress) {
-    clear();
+                      lesson::Progress& progress, PageEntry entry) {
+    const bool hadFocus = hasFocusInside();
+    player_.stop();
+    replay_.reset();
+    screens_.reset();
+    setCard(nullptr);
+    cardFor_.reset();
     lesson_ = std::move(lesson);
     number_ = page;
     progress_ = &progress;
-    title_ = readLabel(QString::fromStdString(this->page().title), "title", nullptr, this);
-    put(title_);
+    entry_ = entry;
+    content_->setTitle(QString::fromStdString(lesson_->lesson.pages[page].title));
+    if (hadFocus) focusTitle();
 
     std::vector<Fault> faults;
     auto run = lesson::openPage(lesson_->lesson, number_, session_.catalog(), faults);
     showFaults(faults);
-    if (!run) return;
+    if (!run) return present(false);
     session_.lesson().openPage(lesson_->lesson.meta.title, run);
-    // Each move of the page's own is made here, and the session tells of it as of any other.
-    player_ = std::make_unique<PagePlayer>(lesson_->lesson, number_, std::move(run), progress,
-                                           [this](const std::function<void()>& work) {
-                                               session_.playback().pause();
-                                               session_.run().change([&](Timeline&) { work(); });
-                                           });
-    if (showsScenes_ && !look_.reducedMotion()) player_->showScenes();
-    playOn();
+    // The page's own moves go through the session, which announces them like any other.
+    screens_ = std::make_unique<session::PageScreens>(
+        lesson_->lesson, number_, std::move(run), progress,
+        [this](const std::function<void()>& work) {
+            session_.playback().pause();
+            session_.run().change([&](Timeline&) { work(); });
+        });
+    if (showsScenes_ && !look_.reducedMotion()) screens_->showScenes();
+    drive([&] {
+        screens_->start(entry.section);
+        if (entry.atTask) screens_->stayOnTask();
+        if (entry.isOnlySection) screens_->endAfterThisSection();
+    });
+    if (hadFocus) focusTitle();
 }
 
-void LessonPage::startAgain() {
-    if (!lesson_) return;
-    const auto isHere = [this](const auto& key) { return key.first == number_; };
-    std::erase_if(progress_->answers, [&](const auto& entry) { return isHere(entry.first); });
-    std::erase_if(progress_->goals, isHere);
-    Q_EMIT progressed();
-    open(lesson_, number_, *progress_);
-}
-
-// --- Going through the pieces -------------------------------------------------------------------
-
-// Shows piece after piece, up to one that has to be waited for.
-void LessonPage::playOn() {
-    showResult();
-    while (const lesson::Piece* piece = player_->next()) {
-        show(*piece);
-        showResult();
-    }
-    // The session tells of it, and what is to be watched begins.
-    if (player_->isHome()) session_.lesson().holdPosition();
-    if (!isComplete()) return;
-    auto* again = new QPushButton(tr("Begin this page again"), this);
-    setRole(again, "link");
-    column_->insertWidget(column_->count() - 1, again, 0, Qt::AlignLeft);
-    // The page that is pressed away must not be gone while its button is still at work.
-    connect(again, &QPushButton::clicked, this, &LessonPage::startAgain, Qt::QueuedConnection);
-    Q_EMIT progressed();
-}
-
-void LessonPage::show(const lesson::Piece& piece) {
-    if (const auto* prose = std::get_if<lesson::Prose>(&piece)) {
-        auto* text = new LessonText(prose->nodes, look_, follow_, this);
-        put(text);
-        Q_EMIT grew(text);
-    } else if (const auto* ask = std::get_if<lesson::Ask>(&piece)) {
-        addAsk(*ask);
-    } else if (const auto* goal = std::get_if<lesson::Goal>(&piece)) {
-        addGoal(*goal);
-    }
-}
-
-// A lesson of somebody's own may not play as it is written; say where, and go on.
+// Someone's own lesson may have errors. They are shown with their location, and the page goes on.
 void LessonPage::showFaults(const std::vector<Fault>& faults) {
     for (const Fault& fault : faults) {
         const std::string text = lesson::toText({lesson_->lesson.file, fault});
-        put(plainLabel(
-            tr("This page does not play as it is written. %1").arg(QString::fromStdString(text)),
-            "feedback", "no", this));
+        content_->addError(tr("This page has an error. %1").arg(QString::fromStdString(text)));
     }
 }
 
-void LessonPage::addAsk(const lesson::Ask& ask) {
-    const PagePlayer::Question& question = player_->questions().back();
-    const bool hasOutcome = ask.role == AskRole::predict;
-    auto* card = new LessonAskCard(ask,
-                                   {look_, follow_, lesson::targetsOf(ask, player_->run()),
-                                    hasOutcome, !hasOutcome && question.recording},
-                                   this);
-    put(card);
-    connect(card, &LessonAskCard::answered, this, [this, card] {
-        answer({lesson::AnswerState::wrong, toText(card->answer()), {}});
-    });
-    connect(card, &LessonAskCard::skipped, this, [this] { answer({}); });
-    connect(card, &LessonAskCard::beliefAsked, this, &LessonPage::beliefAsked);
-    connect(card, &LessonAskCard::skipToEnd, this, [this] {
-        if (const auto* seen = watched()) session_.run().goTo(seen->end.branch, seen->end.step);
-    });
-    connect(card, &LessonAskCard::watchAgain, this, [this, at = asks_.size()] {
-        if (const auto& recording = player_->questions()[at].recording) replay(*recording);
-    });
-    connect(card, &LessonAskCard::trialAsked, this,
-            [this, at = asks_.size()](std::size_t choice) { tryOut(at, choice); });
-    connect(card, &LessonAskCard::noteWritten, this,
-            [this, piece = question.piece](const QString& note) {
-                const auto given = progress_->answers.find({number_, piece});
-                if (given == progress_->answers.end()) return;
-                given->second.note = note.toStdString();
-                Q_EMIT progressed();
-            });
-    asks_.push_back(card);
-    if (!waiting()) return card->restore(question.given);
-    session_.lesson().setQuestionWaits(hasOutcome);
-    Q_EMIT grew(card);
+std::optional<std::size_t> LessonPage::task() const {
+    return screens_ ? screens_->task() : std::nullopt;
 }
 
-void LessonPage::addGoal(const lesson::Goal& goal) {
-    auto* card = new LessonGoalCard(goal, look_, follow_, this);
-    put(card);
-    goals_.push_back(card);
-    if (player_->goals().back().isReached) card->setReached();
-    // From here on the learner is meant to act, which is not leaving the lesson.
-    session_.lesson().setLearnerActs(true);
-    connect(card, &LessonGoalCard::startOver, this, [this] {
-        returnToPage();
-        player_->goHome();
-    });
-    Q_EMIT grew(card);
+bool LessonPage::isComplete() const {
+    return screens_ && screens_->isLast() && !screens_->watching() && screen() != Screen::question;
 }
 
-// --- Questions ----------------------------------------------------------------------------------
+// --- Showing ------------------------------------------------------------------------------------
 
-// The question that waits for an answer; null if none does.
-LessonAskCard* LessonPage::waiting() const {
-    return isIn(PagePlayer::State::asking) ? asks_.back() : nullptr;
-}
-
-void LessonPage::answer(const lesson::GivenAnswer& given) {
-    if (!waiting()) return;
-    session_.lesson().setQuestionWaits(false);
-    returnToPage();
-    player_->answer(given);
-    playOn();
-}
-
-// What came of the last question, as soon as it is known. Given is given, whether the outcome is
-// watched to its end or not.
-void LessonPage::showResult() {
-    showFaults(player_->takeFaults());
-    if (asks_.empty() || asks_.back()->isSettled()) return;
-    LessonAskCard* card = asks_.back();
-    const PagePlayer::Question& question = player_->questions().back();
-    if (!question.key) return;
-    const auto [kept, isNew] =
-        progress_->answers.try_emplace({number_, question.piece}, question.given);
-    if (isNew || kept->second != question.given) {
-        kept->second = question.given;
-        Q_EMIT progressed();
+void LessonPage::drive(const std::function<void()>& work) {
+    const bool hadFocus = hasFocusInside();
+    session::LessonFlow& flow = session_.lesson();
+    {
+        const QScopedValueRollback driving(isDriving_, true);
+        replay_.reset();
+        if (!isHere()) flow.returnToPage();
+        player_.stop();
+        flow.setQuestionWaits(false);
+        work();
     }
-    if (isIn(PagePlayer::State::watching)) return card->setWatching(true);
-    card->showResult(*question.key, question.given);
-    Q_EMIT grew(card);
-}
-
-void LessonPage::tryOut(std::size_t ask, std::size_t choice) {
-    const PagePlayer::Question& question = player_->questions()[ask];
-    QStringList right;
-    for (const std::string& words : lesson::rightWords(*question.ask, *question.key))
-        right << QString::fromStdString(words);
-    Q_EMIT trialAsked({lesson_, number_, question.piece, choice, right.join(u", "_s)});
-}
-
-bool LessonPage::takeClick(const QString& markId) {
-    return waiting() && waiting()->takeClick(markId);
-}
-
-bool LessonPage::confirm(const QAbstractButton& choice) {
-    return waiting() && waiting()->isAncestorOf(&choice) && waiting()->confirm(choice);
-}
-
-void LessonPage::stepOverQuestion() {
-    LessonAskCard* card = waiting();
-    if (!card) return;
-    if (card->primary()->isEnabled()) return card->primary()->click();
-    if (card->isReminded()) return card->skip();
-    card->remind();
-    session_.tell(tr("Answer first? Stepping again skips the question."));
-    Q_EMIT grew(card);
-}
-
-lesson::View LessonPage::view() const {
-    if (!player_) return {};
-    if (waiting())
-        return viewOfQuestion(lesson_->lesson, number_, player_->questions().back().piece);
-    return viewAt(lesson_->lesson, number_, player_->shown());
-}
-
-QWidget* LessonPage::cardOf(std::size_t piece) const {
-    for (std::size_t at = 0; at < asks_.size(); ++at) {
-        if (player_->questions()[at].piece == piece) return asks_[at];
-    }
-    for (std::size_t at = 0; at < goals_.size(); ++at) {
-        if (player_->goals()[at].piece == piece) return goals_[at];
-    }
-    return nullptr;
-}
-
-void LessonPage::focusTitle() {
-    if (title_) title_->setFocus();
-}
-
-void LessonPage::focusFirst() {
-    if (waiting()) waiting()->focusFirst();
-}
-
-// --- On the stage -------------------------------------------------------------------------------
-
-// Whether the session is where the page plays, and not where the learner went meanwhile.
-bool LessonPage::isHere() const {
-    return session_.lesson().isOnPage() && &session_.timeline() == &player_->run();
-}
-
-// What the learner did meanwhile stays as a branch.
-void LessonPage::returnToPage() {
-    stepper_.stop();
-    replay_.reset();
-    if (!isHere()) session_.lesson().returnToPage();
-}
-
-// What is being watched; null if nothing is.
-const lesson::Recording* LessonPage::watched() const {
-    if (replay_) return &*replay_;
-    return isIn(PagePlayer::State::watching) ? &player_->recording() : nullptr;
-}
-
-void LessonPage::replay(const lesson::Recording& recording) {
-    if (isIn(PagePlayer::State::watching)) return;
-    returnToPage();
-    session_.run().goTo(recording.end.branch, recording.start);
-    replay_ = recording;
-    startWatching();
-}
-
-void LessonPage::startWatching() {
-    const lesson::Recording& recording = *watched();
-    const Timeline& run = player_->run();
-    const Step tip = recording.end.step;
-    if (run.step() >= tip) return arrival_.start(0);
-    const bool timePasses = run.timeAt(tip) > run.time();
-    const Step steps = tip - recording.start;
-    const double seconds = lesson::secondsToShow(steps, timePasses);
-    if (timePasses) return session_.playback().playTo(tip, seconds);
-    // By hand no time passes: its steps are shown one after the other.
-    stepper_.start(static_cast<int>(seconds * 1000 / steps));
-    stepOn();
-}
-
-void LessonPage::stepOn() {
-    const lesson::Recording* recording = watched();
-    const Timeline& run = player_->run();
-    const bool isOnTheWay = recording && isHere() && run.branch() == recording->end.branch &&
-                            run.step() >= recording->start && run.step() < recording->end.step;
-    if (!isOnTheWay) return stepper_.stop();
-    session_.run().step();
-}
-
-// The run was moved: by the learner, by the playback or by the page. What follows from it depends
-// on where it stands alone, not on who moved it.
-void LessonPage::moved() {
-    if (!player_ || &session_.timeline() != &player_->run()) return;
-    const lesson::Recording* recording = watched();
-    if (recording && player_->run().branch() == recording->end.branch &&
-        player_->run().step() >= recording->end.step) {
-        return arrival_.start(0);
-    }
-    if (!player_->noticeSteps()) return;
-    for (std::size_t at = 0; at < goals_.size(); ++at) {
-        const PagePlayer::OpenGoal& goal = player_->goals()[at];
-        if (!goal.isReached || goals_[at]->isReached()) continue;
-        goals_[at]->setReached();
-        announce(*goals_[at], tr("Reached."));
-        progress_->goals.insert({number_, goal.piece});
-        Q_EMIT grew(goals_[at]);
-    }
+    // A widget that loses the focus would hand it to the window's first button.
+    if (hadFocus) focusTitle();
+    showFaults(screens_->takeFaults());
+    updateCard();
+    const lesson::PagePlayer::Question* question = screens_->question();
+    flow.setQuestionWaits(question && !screens_->isAnswered() &&
+                          question->ask->role == lesson::AskRole::predict);
+    flow.setLearnerActs(screens_->goal() && screens_->isTaskReady());
+    flow.setView(screens_->view());
+    present(hadFocus);
+    // This starts whatever is to be watched.
+    flow.holdPosition();
     Q_EMIT progressed();
 }
 
+void LessonPage::present(bool takesFocus) {
+    fit();
+    content_->verticalScrollBar()->setValue(0);
+    if (takesFocus) {
+        const std::vector<QWidget*> order = content_->focusOrder();
+        const bool isAnswered = screen() == Screen::outcome || screen() == Screen::feedback;
+        // What follows the title is new, and is what a screen reader should read.
+        const bool hasTitle = !content_->title()->isHidden();
+        const std::size_t first = hasTitle && order.size() > 1 ? 1 : 0;
+        (isAnswered ? footer_->primary() : order[first])->setFocus();
+    }
+    Q_EMIT changed();
+}
+
+void LessonPage::fit() {
+    using Card = LessonScreen::Card;
+    if (!lesson_) return;
+    // Strips and the code pane are temporary, so they make the screen scroll instead of splitting
+    // it.
+    const int footerHeight = std::max(footer_->minimumHeight(), footer_->sizeHint().height());
+    content_->measure({width(), height() - footerHeight});
+    if (screens_) {
+        screens_->layOut(
+            [this](const auto& text, bool withTask) { return content_->fits(text, withTask); });
+    }
+    const Card card = screen() == Screen::scene ? Card::upcoming : Card::shown;
+    content_->display(screens_ ? screens_->text() : LessonScreen::Text(),
+                      screen() == Screen::text ? Card::absent : card);
+    updateFooter();
+    std::vector<QWidget*> order = content_->focusOrder();
+    const std::vector<QWidget*> buttons = footer_->focusOrder();
+    order.insert(order.end(), buttons.begin(), buttons.end());
+    for (std::size_t at = 1; at < order.size(); ++at)
+        setTabOrder(order[at - 1], order[at]);
+}
+
+void LessonPage::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    fit();
+}
+
+void LessonPage::updateFooter() {
+    const bool isEnd = !screens_ || (screens_->isLast() && !(task() && screens_->watching()));
+    QString primary = isEnd && entry_.isLastPage ? tr("Finish") : tr("Continue");
+    QString secondary;
+    bool isEnabled = true;
+    const bool isOpenGoal = screen() == Screen::goal && !goalCard()->isReached();
+    if (screen() == Screen::question) {
+        primary = tr("Check answer");
+        isEnabled = askCard()->hasAnswer();
+    } else if (screen() == Screen::feedback && feedbackCard()) {
+        const session::Feedback& feedback = feedbackCard()->feedback();
+        if (!feedback.trials.empty())
+            secondary = feedback.testsOwnAnswer ? tr("Test my answer") : tr("Test another answer");
+    } else if (isOpenGoal) {
+        isEnabled = goalCard()->hasFailed();
+        if (isEnabled) primary = tr("Rewind");
+        const std::size_t hints = screens_->goal()->hints.size();
+        if (hints > 0)
+            secondary = hints > 1 && goalCard()->showsHint() ? tr("Next hint") : tr("Hint");
+    }
+    // Qt would pass the focus of a button that is disabled or hidden to the next part of the
+    // window.
+    const bool losesFocus = (footer_->primary()->hasFocus() && !isEnabled) ||
+                            (footer_->secondary()->hasFocus() && secondary.isEmpty());
+    if (losesFocus) focusTitle();
+    footer_->primary()->setText(primary);
+    footer_->primary()->setEnabled(isEnabled);
+    footer_->setSecondary(secondary);
+    footer_->skip()->setVisible(isOpenGoal);
+    footer_->back()->setEnabled(
+        entry_.hasPrevious ||
+        (screens_ && (screens_->section() > 0 || !screens_->isFirstOfSection())));
+}
+
+// --- Cards --------------------------------------------------------------------------------------
+
+void LessonPage::setCard(TaskCard* card) {
+    if (controls_ && goalCard() && controls_->parentWidget() == card_) {
+        controls_->clear();
+        setGoalControls(controls_);
+    }
+    if (card_) card_->disconnect(this);
+    card_ = card;
+    content_->setCard(card);
+    if (!card) return;
+    connect(card, &TaskCard::resized, this, [this] {
+        // A hint or a result may push the text back to a screen of its own, but never the task.
+        if (screen() != Screen::text) screens_->stayOnTask();
+        fit();
+    });
+}
+
+// A card is also made before its task is ready, so that the screen can be measured.
+void LessonPage::updateCard() {
+    const std::pair now(screens_->section(), screens_->isTaskReady());
+    const bool isSameTask = std::exchange(cardFor_, now) == now;
+    const bool hasResult =
+        screens_->isAnswered() && !screens_->watching() && screens_->question()->key;
+    if (hasResult) {
+        if (!isSameTask || !feedbackCard()) setCard(makeFeedbackCard(isSameTask));
+    } else if (!isSameTask) {
+        setCard(nullptr);
+        if (screens_->task()) setCard(screens_->goal() ? makeGoalCard() : makeAskCard());
+    }
+    if (askCard() && screens_->isAnswered()) askCard()->lock();
+}
+
+TaskCard* LessonPage::makeAskCard() {
+    const lesson::PagePlayer::Question* question = screens_->question();
+    const bool canReplay = question && question->recording && !question->recording->isEmpty();
+    auto* card =
+        new LessonAskCard(*screens_->ask(), screens_->run(), canReplay, look_, follow_, this);
+    connect(card, &LessonAskCard::edited, this, &LessonPage::updateFooter);
+    connect(card, &LessonAskCard::submitted, this, &LessonPage::submit);
+    connect(card, &LessonAskCard::skipped, this,
+            [this] { drive([this] { screens_->answer({}); }); });
+    connect(card, &LessonAskCard::replayAsked, this, &LessonPage::replay);
+    return card;
+}
+
+// `isNew` is false for an answer from an earlier visit.
+TaskCard* LessonPage::makeFeedbackCard(bool isNew) {
+    const lesson::PagePlayer::Question& question = *screens_->question();
+    const lesson::PieceKey key(number_, question.piece);
+    auto* card =
+        new LessonFeedbackCard(question, screens_->run().setup(), !isNew, look_, follow_, this);
+    connect(card, &LessonFeedbackCard::replayAsked, this, &LessonPage::replay);
+    connect(card, &LessonFeedbackCard::beliefAsked, this, &LessonPage::beliefAsked);
+    connect(card, &LessonFeedbackCard::retryAsked, this, [this, key] {
+        progress_->answers.erase(key);
+        reopen(screens_->section(), false);
+    });
+    connect(card, &LessonFeedbackCard::noteWritten, this, [this, key](const QString& note) {
+        const auto given = progress_->answers.find(key);
+        if (given == progress_->answers.end()) return;
+        given->second.note = note.toStdString();
+        Q_EMIT progressed();
+    });
+    trialsShown_ = 0;
+    if (isNew) announce(*this, card->summary());
+    return card;
+}
+
+TaskCard* LessonPage::makeGoalCard() {
+    if (controls_) controls_->setGoal(lesson_, {number_, *screens_->task()});
+    auto* card =
+        new LessonGoalCard(*screens_->goal(), screens_->run(), controls_, look_, follow_, this);
+    card->refresh(screens_->isGoalReached());
+    connect(card, &LessonGoalCard::resetAsked, this, &LessonPage::rewind);
+    return card;
+}
+
+// --- Input --------------------------------------------------------------------------------------
+
+void LessonPage::pressPrimary() {
+    if (screen() == Screen::question) return submit();
+    screen() == Screen::goal&& goalCard()->hasFailed() ? rewind() : advance();
+}
+
+void LessonPage::pressSecondary() {
+    screen() == Screen::goal ? goalCard()->showNextHint() : testAnswer();
+}
+
+void LessonPage::advance() {
+    if (!screens_) return Q_EMIT finished();
+    if (!screens_->isLastOfSection()) {
+        const bool hadFocus = hasFocusInside();
+        screens_->advance();
+        return present(hadFocus);
+    }
+    if (screens_->isLast() && !(task() && screens_->watching())) return Q_EMIT finished();
+    drive([this] { screens_->advance(); });
+}
+
+void LessonPage::goBack() {
+    if (screens_ && screens_->back()) return present(hasFocusInside());
+    if (screens_ && screens_->section() > 0) return reopen(screens_->section() - 1, true);
+    Q_EMIT previousAsked();
+}
+
+void LessonPage::reopen(std::size_t section, bool atTask) {
+    open(lesson_, number_, *progress_,
+         {section, atTask, entry_.isOnlySection && !atTask, entry_.hasPrevious, entry_.isLastPage});
+}
+
+void LessonPage::submit() {
+    if (screen() != Screen::question || !askCard()->hasAnswer()) return;
+    // The player corrects the state once it knows the right answer.
+    const lesson::GivenAnswer given{lesson::AnswerState::wrong, toText(askCard()->answer()), {}};
+    drive([&] { screens_->answer(given); });
+}
+
+void LessonPage::rewind() {
+    drive([this] { screens_->rewind(); });
+    moved();
+}
+
+// With several wrong choices that can be run, each press takes the next.
+void LessonPage::testAnswer() {
+    const lesson::PagePlayer::Question& question = *screens_->question();
+    const std::vector<std::size_t>& trials = feedbackCard()->feedback().trials;
+    QStringList right;
+    for (const std::string& text : lesson::rightWords(*question.ask, *question.key))
+        right << QString::fromStdString(text);
+    Q_EMIT trialAsked({lesson_, number_, question.piece, trials[trialsShown_++ % trials.size()],
+                       right.join(u", "_s)});
+}
+
+bool LessonPage::takeClick(const QString& markId) {
+    if (screen() != Screen::question || !askCard()->takeClick(markId)) return false;
+    footer_->primary()->setFocus();
+    return true;
+}
+
+bool LessonPage::confirm(const QAbstractButton& choice) {
+    const bool isSelected = screen() == Screen::question && askCard()->isAncestorOf(&choice) &&
+                            choice.isChecked() && choice.group();
+    if (isSelected) submit();
+    return isSelected;
+}
+
+// The next step would reveal a prediction's outcome.
+void LessonPage::stepHeldBack() {
+    if (screen() == Screen::question && askCard()->hasAnswer()) return submit();
+    session_.tell(tr("Answer the question first, and then the simulation continues."));
+}
+
+bool LessonPage::hasFocusInside() const { return isAncestorOf(window()->focusWidget()); }
+
+void LessonPage::focusTitle() {
+    const std::vector<QWidget*> order = content_->focusOrder();
+    if (!order.empty()) order.front()->setFocus();
+}
+
+void LessonPage::focusFirst() {
+    if (screen() == Screen::question) return askCard()->focusInput();
+    if (footer_->primary()->isEnabled()) return footer_->primary()->setFocus();
+    for (QWidget* widget : content_->focusOrder()) {
+        if (controls_ && controls_->isAncestorOf(widget)) return widget->setFocus();
+    }
+    footer_->skip()->setFocus();
+}
+
+// Enter leads from what is read to what is done.
+void LessonPage::keyPressEvent(QKeyEvent* event) {
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    // Text fields pass Enter on after they have handled it.
+    if (!isEnter) return QWidget::keyPressEvent(event);
+    if (!qobject_cast<QLineEdit*>(window()->focusWidget())) focusFirst();
+}
+
+// --- The simulation -----------------------------------------------------------------------------
+
+// False if the learner has left the lesson to experiment.
+bool LessonPage::isHere() const {
+    return screens_ && session_.lesson().isOnPage() && &session_.timeline() == &screens_->run();
+}
+
+const lesson::Recording* LessonPage::watched() const {
+    if (replay_) return &*replay_;
+    return screens_ ? screens_->watching() : nullptr;
+}
+
+void LessonPage::replay() {
+    const lesson::Recording recording = *screens_->question()->recording;
+    if (!isHere()) session_.lesson().returnToPage();
+    player_.stop();
+    session_.run().goTo(recording.end.branch, recording.start);
+    replay_ = recording;
+    player_.play(recording);
+    Q_EMIT changed();
+}
+
 void LessonPage::finishWatching() {
-    stepper_.stop();
-    arrival_.stop();
-    // Who has left the lesson sees the outcome after returning.
+    player_.stop();
+    // A learner who has left the lesson sees the outcome after returning.
     if (!isWatching() || !isHere()) return;
-    if (replay_) return replay_.reset();
-    player_->finishWatching();
-    playOn();
+    if (!replay_) return drive([this] { screens_->finishWatching(); });
+    replay_.reset();
+    screens_->returnToRest();
+    Q_EMIT changed();
 }
 
 void LessonPage::endWatching() {
     while (isWatching() && isHere())
         finishWatching();
+}
+
+// The learner or the playback has moved the run.
+void LessonPage::moved() {
+    if (isDriving_ || !screens_ || &session_.timeline() != &screens_->run()) return;
+    const bool isReachedNow = screens_->noticeSteps();
+    session_.lesson().setView(screens_->view());
+    if (!goalCard() || !screens_->isTaskReady()) return;
+    const bool hadFailed = goalCard()->hasFailed();
+    goalCard()->refresh(screens_->isGoalReached());
+    if (isReachedNow || (!hadFailed && goalCard()->hasFailed())) session_.playback().pause();
+    if (isReachedNow) Q_EMIT progressed();
 }
 
 }  // namespace lockstep::window

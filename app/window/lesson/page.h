@@ -1,29 +1,43 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A page of a lesson on screen: shows the pieces that its player comes to, takes the answers and
-// lets outcomes be watched. What comes when, and what is right, the player decides.
+// A lesson page, one screen at a time, above a fixed footer. session::PageScreens decides what
+// comes when; this class shows it, takes the learner's input and keeps the diagram's view up to
+// date.
 #pragma once
 
 #include <QPointer>
-#include <QTimer>
-#include <QVBoxLayout>
+#include <QSplitter>
 #include <QWidget>
 #include <memory>
 #include <optional>
 
-#include "lesson/page_player.h"
-#include "lesson/run.h"
+#include "session/page_screens.h"
 #include "window/lesson/ask_card.h"
+#include "window/lesson/feedback_card.h"
+#include "window/lesson/footer.h"
 #include "window/lesson/goal_card.h"
+#include "window/lesson/recording_player.h"
+#include "window/lesson/screen.h"
 #include "window/lesson/shelf.h"
 #include "window/session.h"
 
 namespace lockstep::window {
 
+// Where a page opens, and what lies before and after it.
+struct PageEntry {
+    std::size_t section = 0;
+    bool atTask = false;         // on the section's last screen
+    bool isOnlySection = false;  // the page ends after this section
+    bool hasPrevious = false;    // Back can leave the page
+    bool isLastPage = false;     // the last button says Finish
+};
+
 class LessonPage final : public QWidget {
     Q_OBJECT
 
 public:
-    // A choice to be run beside the world as it is.
+    using Screen = session::PageScreens::Screen;
+
+    // A choice to be run beside the actual outcome.
     struct Attempt {
         std::shared_ptr<const ShelfLesson> lesson;
         std::size_t page = 0;
@@ -34,89 +48,108 @@ public:
 
     LessonPage(Session& session, const Look& look, FollowLink follow, QWidget* parent = nullptr);
 
-    // Begins the page, or goes on where its answers end. The progress is read and written here;
-    // it must outlive the page's play.
+    // Answers are read from and written to `progress`, which must outlive the page.
     void open(std::shared_ptr<const ShelfLesson> lesson, std::size_t page,
-              lesson::Progress& progress);
-    // From the next page on, what sets the scene happens on the stage before the first question
-    // comes; with reduced motion it has happened.
+              lesson::Progress& progress, PageEntry entry = {});
+    // From the next page on, the steps before the first question are animated, unless motion is
+    // reduced.
     void showScenes() { showsScenes_ = true; }
-    // Forgets the page's answers and begins it again.
-    void startAgain();
+    // The controls that goals show. The page takes ownership.
+    void setGoalControls(TaskBar* controls);
+    // Places for other widgets: a strip above the footer, and a resizable pane below the screen.
+    void addAboveFooter(QWidget* strip);
+    QSplitter& splitter() { return *splitter_; }
 
-    // Takes a click on the stage, if a question is waiting for one.
-    bool takeClick(const QString& markId);
-    // Somebody steps on where a prediction waits: that answers it, if an answer stands there.
-    // Otherwise the first step asks for one, and the second skips the question.
-    void stepOverQuestion();
-    // True once nothing on the page waits for an answer.
-    bool isComplete() const { return isIn(lesson::PagePlayer::State::over); }
+    Screen screen() const { return screens_ ? screens_->screen() : Screen::text; }
+    // The piece of the current section's question or goal.
+    std::optional<std::size_t> task() const;
+    // True once the page has no more questions to ask.
+    bool isComplete() const;
+    bool isOnlySection() const { return entry_.isOnlySection; }
     bool isWatching() const { return watched() != nullptr; }
-    // Whoever goes elsewhere does not wait for an outcome: it is over at once.
+    // Jumps to the end of whatever is playing.
     void endWatching();
 
-    // Answers the question that this choice is taken in; false if it is in none, or not taken.
+    // Returns true if an open question takes this click on the diagram.
+    bool takeClick(const QString& markId);
+    // Submits the answer if this is the selected radio button; otherwise returns false.
     bool confirm(const QAbstractButton& choice);
 
-    // What the diagram should show now.
-    lesson::View view() const;
+    // Each is null unless the current section has it.
+    LessonAskCard* askCard() const { return qobject_cast<LessonAskCard*>(card_); }
+    LessonFeedbackCard* feedbackCard() const { return qobject_cast<LessonFeedbackCard*>(card_); }
+    LessonGoalCard* goalCard() const { return qobject_cast<LessonGoalCard*>(card_); }
+    LessonFooter& footer() { return *footer_; }
+    LessonScreen& content() { return *content_; }
 
-    // What stands on the page.
-    const std::vector<LessonAskCard*>& asks() const { return asks_; }
-    const std::vector<LessonGoalCard*>& goals() const { return goals_; }
-    // The question or the goal that is this piece of the page; null if it has not come.
-    QWidget* cardOf(std::size_t piece) const;
     void focusTitle();
+    // Focuses what the learner uses next: the answer, a goal's controls or the primary button.
     void focusFirst();
 
 Q_SIGNALS:
     void progressed();
-    // There is something new to see at this widget.
-    void grew(QWidget* widget);
+    // The screen changed, or something started or stopped playing.
+    void changed();
+    // Continue was pressed on the last screen, or Back on the first.
+    void finished();
+    void previousAsked();
     void trialAsked(const lockstep::window::LessonPage::Attempt& attempt);
-    // As the question's card has it.
-    void beliefAsked(const QString& id);
+    void beliefAsked(const QString& misconception);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    const lesson::Page& page() const { return lesson_->lesson.pages[number_]; }
-    bool isIn(lesson::PagePlayer::State state) const {
-        return player_ && player_->state() == state;
-    }
-    LessonAskCard* waiting() const;
-    const lesson::Recording* watched() const;
-    bool isHere() const;
-    void clear();
-    void put(QWidget* widget);
-    void playOn();
-    void show(const lesson::Piece& piece);
-    void showResult();
+    // Changes the run through `work`, then brings everything up to date.
+    void drive(const std::function<void()>& work);
+    void present(bool takesFocus);
+    void fit();
+    void updateFooter();
+    void updateCard();
+    void setCard(TaskCard* card);
+    TaskCard* makeAskCard();
+    TaskCard* makeFeedbackCard(bool isNew);
+    TaskCard* makeGoalCard();
     void showFaults(const std::vector<Fault>& faults);
-    void addAsk(const lesson::Ask& ask);
-    void addGoal(const lesson::Goal& goal);
-    void answer(const lesson::GivenAnswer& given);
-    void tryOut(std::size_t ask, std::size_t choice);
-    void returnToPage();
-    void replay(const lesson::Recording& recording);
-    void startWatching();
-    void stepOn();
+    bool hasFocusInside() const;
+
+    void pressPrimary();
+    void pressSecondary();
+    void advance();
+    void goBack();
+    void reopen(std::size_t section, bool atTask);
+    void submit();
+    void rewind();
+    void testAnswer();
+    void stepHeldBack();
+
+    bool isHere() const;
+    const lesson::Recording* watched() const;
+    void replay();
     void finishWatching();
     void moved();
 
     Session& session_;
     const Look& look_;
     FollowLink follow_;
-    QVBoxLayout* column_;
-    QPointer<QLabel> title_;
+    QSplitter* splitter_;
+    LessonScreen* content_;
+    LessonFooter* footer_;
+    TaskBar* controls_ = nullptr;
+    RecordingPlayer player_;
+    bool showsScenes_ = false;
+
     std::shared_ptr<const ShelfLesson> lesson_;
     std::size_t number_ = 0;
-    bool showsScenes_ = false;
     lesson::Progress* progress_ = nullptr;
-    std::unique_ptr<lesson::PagePlayer> player_;
-    std::vector<LessonAskCard*> asks_;         // as the player's questions
-    std::vector<LessonGoalCard*> goals_;       // as the player's goals
-    std::optional<lesson::Recording> replay_;  // watched once more
-    QTimer stepper_;
-    QTimer arrival_;  // whoever brought the run to a recording's end is still at work on it
+    PageEntry entry_;
+    std::unique_ptr<session::PageScreens> screens_;  // null if the page's scenario has errors
+    std::optional<lesson::Recording> replay_;
+    bool isDriving_ = false;  // the page is moving the run itself
+    TaskCard* card_ = nullptr;
+    std::optional<std::pair<std::size_t, bool>> cardFor_;  // the section, and if its task was ready
+    std::size_t trialsShown_ = 0;
 };
 
 }  // namespace lockstep::window

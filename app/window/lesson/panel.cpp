@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/lesson/panel.h"
 
-#include <QApplication>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QScrollBar>
-#include <QStyle>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
@@ -13,8 +12,10 @@
 #include "lesson/link.h"
 #include "lesson/run.h"
 #include "window/lesson/page.h"
+#include "window/lesson/page_progress.h"
 #include "window/lesson/reading_look.h"
 #include "window/lesson/report.h"
+#include "window/lesson/unfinished.h"
 #include "window/settings.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/roles.h"
@@ -28,17 +29,6 @@ namespace {
 
 QString usualProgressFolder() { return Settings::dataFolder() + u"/progress"_s; }
 
-QScrollArea* scrolling(QWidget* content, QWidget* parent) {
-    auto* area = new QScrollArea(parent);
-    area->setWidgetResizable(true);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area->setFocusPolicy(Qt::NoFocus);
-    area->setWidget(content);
-    area->viewport()->setAutoFillBackground(false);
-    content->setAutoFillBackground(false);
-    return area;
-}
-
 }  // namespace
 
 LessonPanel::LessonPanel(Session& session, const Look& look, QWidget* parent)
@@ -46,15 +36,17 @@ LessonPanel::LessonPanel(Session& session, const Look& look, QWidget* parent)
 
 LessonPanel::LessonPanel(Session& session, const Look& look, const QString& progressFolder,
                          QWidget* parent)
-    : QWidget(parent), session_(session), look_(look), shelf_(progressFolder) {
+    : QWidget(parent),
+      session_(session),
+      look_(look),
+      readingLook_(readingLookOf(*this, look)),
+      shelf_(progressFolder) {
     setRole(this, "panel");
     setAccessibleName(tr("Lesson"));
     build();
-    const auto airHead = [this] {
-        head_->layout()->setContentsMargins(20, look_.air(20), 20, look_.air(12));
-    };
-    airHead();
-    connect(&look_, &Look::changed, this, airHead);
+    applyLook();
+    connect(&look_, &Look::changed, this, &LessonPanel::applyLook);
+    connect(&readingLook_, &Look::changed, this, &LessonPanel::applyLook);
     connect(&session_, &Session::lessonChanged, this, &LessonPanel::refresh);
     // What is asked is to be seen.
     connect(&session_, &Session::heldBack, this, [this] { stack_->setCurrentWidget(lessonView_); });
@@ -71,72 +63,64 @@ LessonPanel::~LessonPanel() {
 void LessonPanel::build() {
     stack_ = new QStackedWidget(this);
     lessonView_ = new QWidget(stack_);
-    pageView_ =
-        new LessonPage(session_, readingLookOf(*this, look_),
-                       [this](LinkKind kind, const QString& target) { follow(kind, target); });
-    scroll_ = scrolling(pageView_, lessonView_);
-    auto* column = new QVBoxLayout(lessonView_);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    QVBoxLayout* column = columnIn(lessonView_);
     column->addWidget(buildHead());
-    column->addWidget(buildLeftNote());
-    text_ = new QSplitter(Qt::Vertical, lessonView_);
-    text_->setChildrenCollapsible(false);
-    text_->setHandleWidth(1);
-    text_->addWidget(scroll_);
-    column->addWidget(text_, 1);
-    column->addWidget(buildSceneNote());
-    column->addWidget(buildTerm());
-    column->addWidget(buildFoot());
-    stack_->addWidget(lessonView_);
+    pageView_ = new LessonPage(
+        session_, readingLook_,
+        [this](LinkKind kind, const QString& target) { follow(kind, target); }, lessonView_);
+    column->addWidget(pageView_, 1);
+    pageView_->addAboveFooter(buildLeftNote());
+    pageView_->addAboveFooter(buildTerm());
     report_ = new LessonReport(session_.catalog());
-    reportScroll_ = scrolling(report_, stack_);
+    reportScroll_ = makeScrollArea(report_, stack_);
+    reportScroll_->setFocusPolicy(Qt::NoFocus);
+    unfinished_ = new UnfinishedLesson(readingLook_, stack_);
+    stack_->addWidget(lessonView_);
     stack_->addWidget(reportScroll_);
-    auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
-    whole->addWidget(stack_);
+    stack_->addWidget(unfinished_);
+    columnIn(this)->addWidget(stack_);
     connect(report_, &LessonReport::lessonAsked, this, &LessonPanel::openLesson,
             Qt::QueuedConnection);
     connect(report_, &LessonReport::allAsked, this, &LessonPanel::showLessons,
             Qt::QueuedConnection);
-    connect(report_, &LessonReport::pieceAsked, this, &LessonPanel::tryAgain);
+    connect(report_, &LessonReport::pieceAsked, this, &LessonPanel::openTask);
     connect(report_, &LessonReport::told, &session_, &Session::tell);
-    connect(pageView_, &LessonPage::progressed, this, [this] {
-        keep();
+    connect(unfinished_, &UnfinishedLesson::taskAsked, this, &LessonPanel::openTask);
+    connect(unfinished_->footer().secondary(), &QPushButton::clicked, this,
+            &LessonPanel::showReport);
+    connect(unfinished_->footer().back(), &QPushButton::clicked, this,
+            [this] { openEndOfPage(lesson_->lesson.pages.size() - 1); });
+    connect(pageView_, &LessonPage::progressed, this, &LessonPanel::keep);
+    connect(pageView_, &LessonPage::changed, this, [this] {
+        term_->hide();
         refresh();
     });
-    connect(pageView_, &LessonPage::grew, this, &LessonPanel::reveal);
-    // Once everything has found its place.
-    newsTimer_.setSingleShot(true);
-    newsTimer_.setInterval(40);
-    connect(&newsTimer_, &QTimer::timeout, this, &LessonPanel::scrollToNews);
-    keepFocusInSight(scroll_, 12);
-    // A scroll bar takes its room from the margin, so that no word moves when it comes.
-    connect(scroll_->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this](int, int most) {
-        const int bar = most > 0 ? scroll_->verticalScrollBar()->sizeHint().width() : 0;
-        QMargins margins = pageView_->layout()->contentsMargins();
-        margins.setRight(std::max(4, margins.left() - bar));
-        pageView_->layout()->setContentsMargins(margins);
-    });
+    connect(pageView_, &LessonPage::finished, this, &LessonPanel::turnPage);
+    connect(pageView_, &LessonPage::previousAsked, this, [this] { openEndOfPage(page_ - 1); });
+}
+
+void LessonPanel::applyLook() {
+    const int side = lessonMargin(readingLook_);
+    head_->layout()->setContentsMargins(side, look_.air(12), side, look_.air(4));
+    head_->layout()->setSpacing(look_.pixels(12));
+    unfinished_->layout()->setContentsMargins(0, look_.air(24), 0, 0);
+    for (LessonFooter* footer : {&pageView_->footer(), &unfinished_->footer()})
+        footer->setMinimumHeight(lessonFooterHeight(look_));
 }
 
 QWidget* LessonPanel::buildHead() {
-    auto* head = new QWidget(lessonView_);
-    head_ = head;
-    auto* column = new QVBoxLayout(head);
-    column->setSpacing(8);
-    auto* row = new QHBoxLayout;
-    title_ = plainLabel({}, "caps", nullptr, head);
-    count_ = new QLabel(head);
-    setRole(count_, "small");
-    row->addWidget(title_, 1);
-    row->addWidget(count_, 0, Qt::AlignTop);
-    column->addLayout(row);
-    bar_ = new QProgressBar(head);
+    head_ = new QWidget(lessonView_);
+    QHBoxLayout* row = rowIn(head_);
+    bar_ = new PageProgress(look_, head_);
     bar_->setTextVisible(false);
     bar_->setAccessibleName(tr("Pages"));
-    column->addWidget(bar_);
-    return head;
+    count_ = new QLabel(head_);
+    setRole(count_, "small");
+    row->addWidget(bar_, 1);
+    row->addWidget(count_);
+    connect(addLink(*row, tr("All lessons")), &QPushButton::clicked, this,
+            &LessonPanel::showLessons);
+    return head_;
 }
 
 QWidget* LessonPanel::buildLeftNote() {
@@ -144,30 +128,15 @@ QWidget* LessonPanel::buildLeftNote() {
     setState(leftNote_, "warning");
     auto* row = new QHBoxLayout(leftNote_);
     row->setContentsMargins(20, 8, 20, 8);
-    auto* text = new QLabel(tr("You have left the lesson to play."), leftNote_);
+    auto* text = new QLabel(tr("You are experimenting outside the lesson."), leftNote_);
     text->setWordWrap(true);
-    return_ = new QPushButton(tr("Return"), leftNote_);
-    return_->setToolTip(tr("Go back to where you left it. What you did is kept as a branch."));
-    connect(return_, &QPushButton::clicked, this, [this] { session_.lesson().returnToPage(); });
+    auto* button = new QPushButton(tr("Return"), leftNote_);
+    button->setToolTip(tr("Go back to where you left it. What you did is kept as a branch."));
+    connect(button, &QPushButton::clicked, this, [this] { session_.lesson().returnToPage(); });
     row->addWidget(text, 1);
-    row->addWidget(return_);
+    row->addWidget(button);
     leftNote_->hide();
     return leftNote_;
-}
-
-// While something happens that no question waits for.
-QWidget* LessonPanel::buildSceneNote() {
-    sceneNote_ = new QFrame(lessonView_);
-    setRole(sceneNote_, "term");
-    auto* row = new QHBoxLayout(sceneNote_);
-    row->setContentsMargins(20, 10, 12, 10);
-    row->addWidget(plainLabel(tr("Watch the picture."), "muted", nullptr, sceneNote_), 1);
-    auto* skip = new QPushButton(tr("Skip to the end"), sceneNote_);
-    setRole(skip, "link");
-    connect(skip, &QPushButton::clicked, this, [this] { pageView_->endWatching(); });
-    row->addWidget(skip);
-    sceneNote_->hide();
-    return sceneNote_;
 }
 
 QWidget* LessonPanel::buildTerm() {
@@ -187,46 +156,17 @@ QWidget* LessonPanel::buildTerm() {
     return term_;
 }
 
-QWidget* LessonPanel::buildFoot() {
-    auto* foot = new QFrame(lessonView_);
-    setRole(foot, "foot");
-    auto* row = new QHBoxLayout(foot);
-    row->setContentsMargins(12, 8, 12, 8);
-    const auto add = [&](const QString& text) {
-        auto* button = new QPushButton(text, foot);
-        setRole(button, "link");
-        row->addWidget(button);
-        return button;
-    };
-    back_ = add(tr("‹ Page before"));
-    row->addStretch(1);
-    all_ = add(tr("Lessons"));
-    row->addStretch(1);
-    next_ = add(tr("Next page ›"));
-    connect(back_, &QPushButton::clicked, this, [this] { turn(-1); });
-    connect(all_, &QPushButton::clicked, this, &LessonPanel::showLessons);
-    connect(next_, &QPushButton::clicked, this, [this] { turn(1); });
-    return foot;
-}
-
 void LessonPanel::setAside(QWidget* beside) {
     beside->hide();
-    text_->addWidget(beside);
+    pageView_->splitter().addWidget(beside);
 }
 
-// What stood at the foot of the text, such as the link that was followed, is still there.
 void LessonPanel::showAside() {
-    QWidget* beside = text_->widget(1);
+    QSplitter& splitter = pageView_->splitter();
+    QWidget* beside = splitter.widget(1);
     if (!beside || beside->isVisible()) return;
-    const int before = scroll_->viewport()->height();
     beside->show();
-    text_->setSizes({text_->height() / 2, text_->height() - text_->height() / 2});
-    QTimer::singleShot(0, this, [this, before] {
-        QScrollBar* bar = scroll_->verticalScrollBar();
-        const int content = pageView_->height();
-        const int seen = std::min(content, bar->value() + before);
-        bar->setValue(std::max(bar->value(), seen - scroll_->viewport()->height()));
-    });
+    splitter.setSizes({splitter.height() / 2, splitter.height() - splitter.height() / 2});
 }
 
 void LessonPanel::showScenes() { pageView_->showScenes(); }
@@ -253,34 +193,33 @@ void LessonPanel::begin(std::shared_ptr<const ShelfLesson> lesson) {
     lesson_ = std::move(lesson);
     progress_ = shelf_.progressOf(*lesson_);
     kept_ = progress_;
-    openPage(progress_.page);
+    openPage(progress_.page, {session::sectionToResume(lesson_->lesson, progress_)});
 }
 
-void LessonPanel::openPage(std::size_t page) {
-    const bool hadFocus = isAncestorOf(focusWidget());
+void LessonPanel::openPage(std::size_t page) { openPage(page, {}); }
+
+void LessonPanel::openPage(std::size_t page, PageEntry entry) {
+    const bool hadFocus = isAncestorOf(window()->focusWidget());
     page_ = page;
     progress_.page = page;
     progress_.furthest = std::max(progress_.furthest, page);
-    term_->hide();
+    entry.hasPrevious = page > 0;
+    entry.isLastPage = !entry.isOnlySection && page + 1 == lesson_->lesson.pages.size();
     stack_->setCurrentWidget(lessonView_);
     lookAhead();
-    pageView_->open(lesson_, page, progress_);
-    tools_.clear();
-    if (session_.hasRun()) tools_ = lesson::toolsOf(lesson_->lesson.pages[page], session_.topic());
+    pageView_->open(lesson_, page, progress_, entry);
     keep();
-    refresh();
-    // A page is read from its top.
-    newsTimer_.stop();
-    scroll_->verticalScrollBar()->setValue(0);
-    QTimer::singleShot(0, this, &LessonPanel::orderKeys);
     if (hadFocus) focusTitle();
 }
 
-// A question that was answered is asked anew; the other answers of its page stay.
-void LessonPanel::tryAgain(std::size_t page, std::size_t piece) {
+void LessonPanel::openEndOfPage(std::size_t page) {
+    openPage(page, {session::sectionsOf(lesson_->lesson.pages[page]).size() - 1, true});
+}
+
+// Asks one question again, or offers one goal, and then returns to the last screen.
+void LessonPanel::openTask(std::size_t page, std::size_t piece) {
     progress_.answers.erase({page, piece});
-    openPage(page);
-    if (QWidget* card = pageView_->cardOf(piece)) reveal(card);
+    openPage(page, {session::sectionOfPiece(lesson_->lesson.pages[page], piece), false, true});
 }
 
 // Played by itself, so that pictures know what they will have to show. What a goal leads to counts.
@@ -298,21 +237,25 @@ void LessonPanel::lookAhead() {
     });
 }
 
-void LessonPanel::turn(int by) {
-    if (!lesson_) return;
-    const std::size_t last = lesson_->lesson.pages.size() - 1;
-    if (by > 0 && page_ == last) return finish();
-    if (by < 0 && page_ == 0) return;
-    openPage(by > 0 ? page_ + 1 : page_ - 1);
+void LessonPanel::turnPage() {
+    const bool isEnd = pageView_->isOnlySection() || page_ + 1 == lesson_->lesson.pages.size();
+    isEnd ? finish() : openPage(page_ + 1);
 }
 
 void LessonPanel::finish() {
     pageView_->endWatching();
-    newsTimer_.stop();
     session_.pointAt({});
-    progress_.done = true;
-    progress_.page = 0;
+    session::updateCompletion(lesson_->lesson, progress_);
+    if (progress_.done) progress_.page = 0;
     keep();
+    if (progress_.done) return showReport();
+    unfinished_->setTasks(lesson_->lesson, session::openTasks(lesson_->lesson, progress_));
+    stack_->setCurrentWidget(unfinished_);
+    focusTitle();
+    announce(*unfinished_, unfinished_->summary());
+}
+
+void LessonPanel::showReport() {
     report_->show(lesson_, progress_, lessonAfter());
     stack_->setCurrentWidget(reportScroll_);
     reportScroll_->verticalScrollBar()->setValue(0);
@@ -338,39 +281,35 @@ void LessonPanel::showLessons() {
     Q_EMIT lessonsAsked(QString::fromStdString(here.topic), QString::fromStdString(here.id));
 }
 
-void LessonPanel::noticeQuestion() {
-    const auto& asks = pageView_->asks();
-    const bool isOpen = !asks.empty() && !asks.back()->isSettled();
-    const bool isWatching = pageView_->isWatching();
-    session_.lesson().setView(pageView_->view());
-    sceneNote_->setVisible(isWatching && !isOpen);
-    if (std::exchange(wasWatching_, isWatching) != isWatching) Q_EMIT watching(isWatching);
-}
-
 void LessonPanel::refresh() {
-    noticeQuestion();
-    Q_EMIT toolsChanged(tools_, lesson_ && !pageView_->goals().empty());
+    const bool isWatching = pageView_->isWatching();
+    if (std::exchange(wasWatching_, isWatching) != isWatching) Q_EMIT watching(isWatching);
     leftNote_->setVisible(lesson_ != nullptr && session_.lesson().hasLeft());
     if (!lesson_) return;
     const auto pages = static_cast<int>(lesson_->lesson.pages.size());
     const int number = static_cast<int>(page_) + 1;
-    title_->setText(QString::fromStdString(lesson_->lesson.meta.title).toUpper());
-    title_->setAccessibleName(QString::fromStdString(lesson_->lesson.meta.title));
     count_->setText(tr("%1 of %2").arg(number).arg(pages));
     bar_->setRange(0, pages);
     bar_->setValue(number);
-    back_->setEnabled(page_ > 0);
-    next_->setText(number == pages ? tr("Finish ✓") : tr("Next page ›"));
-    // What leads on is the thing to press once nothing is left to do.
-    const auto& goals = pageView_->goals();
-    const bool isDone = pageView_->isComplete() &&
-                        std::all_of(goals.begin(), goals.end(),
-                                    [](const LessonGoalCard* goal) { return goal->isReached(); });
-    setRole(next_, isDone ? "primary" : "link");
-    next_->style()->unpolish(next_);
-    next_->style()->polish(next_);
-    next_->setToolTip(pageView_->isComplete() ? QString()
-                                              : tr("There is still a question on this page"));
+    bar_->update();
+}
+
+void LessonPanel::focusTitle() {
+    if (showsReport()) return report_->title()->setFocus();
+    stack_->currentWidget() == unfinished_ ? unfinished_->title()->setFocus()
+                                           : pageView_->focusTitle();
+}
+
+void LessonPanel::focusPage() {
+    if (showsReport()) return report_->nextButton()->setFocus();
+    stack_->currentWidget() == unfinished_ ? unfinished_->footer().primary()->setFocus()
+                                           : pageView_->focusFirst();
+}
+
+// Enter leads from what is read to what is done.
+void LessonPanel::keyPressEvent(QKeyEvent* event) {
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    isEnter ? focusPage() : QWidget::keyPressEvent(event);
 }
 
 void LessonPanel::keep() {

@@ -1,21 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The left column while learning: the lesson's page, and at its end the report.
+// The left column while learning: the current page, and at the end the report or what is still
+// open.
 #pragma once
 
 #include <QFrame>
 #include <QLabel>
-#include <QPointer>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QSplitter>
 #include <QStackedWidget>
-#include <QTimer>
 #include <QWidget>
 #include <memory>
-#include <vector>
 
-#include "lesson/tools.h"
 #include "window/lesson/shelf.h"
 #include "window/lesson/text.h"
 #include "window/look.h"
@@ -25,6 +21,8 @@ namespace lockstep::window {
 
 class LessonPage;
 class LessonReport;
+class UnfinishedLesson;
+struct PageEntry;
 
 class LessonPanel final : public QWidget {
     Q_OBJECT
@@ -40,6 +38,8 @@ public:
     QString openLesson(const QString& id);
     // A lesson's file. What is wrong with it comes back in one line, with its place.
     QString openFile(const QString& path);
+    // Opens a page of the current lesson at its first screen.
+    void openPage(std::size_t page);
     // Asks for the page with all lessons.
     void showLessons();
     // Where a page is read from.
@@ -61,20 +61,17 @@ public:
     const std::shared_ptr<const ShelfLesson>& lesson() const { return lesson_; }
     std::size_t pageNumber() const { return page_; }  // from 0
     LessonPage& page() { return *pageView_; }
-    // What is shown once the last page is done.
+    // After the last page comes one of these two.
     LessonReport& report() { return *report_; }
-    bool showsReport() const { return stack_->currentIndex() == 1; }
+    UnfinishedLesson& unfinished() { return *unfinished_; }
+    bool showsReport() const { return stack_->currentWidget() == reportScroll_; }
     const LessonShelf& shelf() const { return shelf_; }
-    QPushButton* backButton() { return back_; }
-    QPushButton* nextButton() { return next_; }
 
 Q_SIGNALS:
     // The page with all lessons: at the one that is open, if there is one.
     void lessonsAsked(const QString& topic, const QString& lesson);
     // "raft/election#grant-vote": a rule to be shown.
     void codeAsked(const QString& link);
-    // What the goals of the page need at hand, and whether one has come yet.
-    void toolsChanged(const std::vector<lockstep::lesson::Tool>& tools, bool open);
     // Something happens in the picture that the page is about; or it is over.
     void watching(bool isGoingOn);
 
@@ -86,60 +83,45 @@ private:
     QWidget* buildHead();
     QWidget* buildLeftNote();
     QWidget* buildTerm();
-    QWidget* buildSceneNote();
-    QWidget* buildFoot();
+    void applyLook();
     void lookAhead();
-    void noticeQuestion();
     void begin(std::shared_ptr<const ShelfLesson> lesson);
-    void openPage(std::size_t page);
-    void tryAgain(std::size_t page, std::size_t piece);
-    void turn(int by);
+    void openPage(std::size_t page, PageEntry entry);
+    void openTask(std::size_t page, std::size_t piece);
+    void openEndOfPage(std::size_t page);
+    void turnPage();
     void finish();
+    void showReport();
     const ShelfLesson* lessonAfter() const;
     void refresh();
     void keep();
     void follow(lesson::LinkKind kind, const QString& target);
     void showTerm(const QString& word);
-    void reveal(QWidget* widget);
-    void scrollToNews();
-    void orderKeys();
 
     Session& session_;
     const Look& look_;
+    const Look& readingLook_;
     LessonShelf shelf_;
     std::shared_ptr<const ShelfLesson> lesson_;
     lesson::Progress progress_;
     lesson::Progress kept_;  // as it stood in the file last
     std::size_t page_ = 0;
-    std::vector<lesson::Tool> tools_;  // of the page
     bool toldThatItCannotKeep_ = false;
     bool wasWatching_ = false;
-    // What has come since the page was last scrolled to what is new.
-    QPointer<QWidget> firstNews_;
-    QPointer<QWidget> lastNews_;
-    bool newsHadFocus_ = false;
-    QTimer newsTimer_;
 
     QStackedWidget* stack_ = nullptr;
     LessonReport* report_ = nullptr;
-    QWidget* lessonView_ = nullptr;
-    QSplitter* text_ = nullptr;  // the page, and what it points at
-    QScrollArea* scroll_ = nullptr;
     QScrollArea* reportScroll_ = nullptr;
+    UnfinishedLesson* unfinished_ = nullptr;
+    QWidget* lessonView_ = nullptr;
     LessonPage* pageView_ = nullptr;
     QWidget* head_ = nullptr;
-    QLabel* title_ = nullptr;
     QLabel* count_ = nullptr;
     QProgressBar* bar_ = nullptr;
     QFrame* leftNote_ = nullptr;
-    QPushButton* return_ = nullptr;
-    QFrame* sceneNote_ = nullptr;
     QFrame* term_ = nullptr;
     QLabel* termText_ = nullptr;
     QPushButton* termClose_ = nullptr;
-    QPushButton* back_ = nullptr;
-    QPushButton* all_ = nullptr;
-    QPushButton* next_ = nullptr;
 };
 
 }  // namespace lockstep::window

@@ -2,6 +2,7 @@
 #include "window/lesson/reading_look.h"
 
 #include <QEvent>
+#include <utility>
 
 namespace lockstep::window {
 
@@ -26,6 +27,7 @@ private:
     const Look& window_;
     QWidget& column_;
     Look reading_;
+    bool isLow_ = false;
 };
 
 ReadingLook::ReadingLook(QWidget& column, const Look& window)
@@ -41,33 +43,52 @@ bool ReadingLook::eventFilter(QObject*, QEvent* event) {
     return false;
 }
 
-// A line of text has some sixty to eighty letters, as in a book.
+// Body text is 16 pixels in the usual column, and a line has 50 to 70 characters.
 void ReadingLook::follow() {
-    const double wide = column_.width() / window_.scale();
+    constexpr double usualWidth = 450;
+    constexpr double largeWidth = 600;
+    const double width = column_.width() / window_.scale();
     const bool isLow = window_.height() != Look::Height::usual;
-    const double larger = isLow ? 1 : wide >= 640 ? 1.3 : wide >= 460 ? 1.2 : 1;
+    const double larger = isLow ? 1 : width >= largeWidth ? 1.4 : width >= usualWidth ? 1.2 : 1;
     reading_.setChoice(window_.choice());
     reading_.setReducedMotion(window_.reducedMotion());
     reading_.setTextSize(window_.textSize() * larger);
+    if (std::exchange(isLow_, isLow) != isLow) apply();
 }
 
 // The roles that only a lesson has, besides those of the window's style sheet.
 void ReadingLook::apply() {
     const auto color = [&](Ink ink) { return reading_.color(ink).name(); };
-    const QString bar = u"border-left: 3px solid %1; padding-left: %2px;"_s;
+    const auto px = [&](double length) { return QString::number(reading_.pixels(length)); };
     QString sheet =
-        u"QLabel[role=\"question\"] { font-size: %1px; font-weight: 600; }"
-        "QLabel[role=\"verdict\"] { font-size: %1px; font-weight: 600; }"
-        "QLabel[state=\"accent\"] { color: %2; }"
-        "QLabel[state=\"waiting\"] { color: %3; font-weight: 400; }"
-        "QFrame[role=\"goal\"] { background: %4; border: 1px solid %5; border-radius: 10px; }"
-        "QFrame[role=\"term\"] { background: %6; border-top: 1px solid %5; }"
-        "QFrame[role=\"foot\"] { border-top: 1px solid %5; }"_s.arg(
-            QString::number(reading_.pixels(13.5)), color(Ink::accent), color(Ink::muted),
-            color(Ink::panel), color(Ink::line), color(Ink::accent.soft()));
-    sheet += u"QLabel[role=\"feedback\"] { %1 } QLabel[role=\"explain\"] { %2 }"_s.arg(
-        bar.arg(color(Ink::accent)).arg(reading_.pixels(8)),
-        bar.arg(color(Ink::leader)).arg(reading_.pixels(8)));
+        uR"(
+QLabel[role="question"] { font-size: %1px; font-weight: 600; }
+QLabel[role="verdict"] { font-size: %1px; font-weight: 700; }
+QLabel[role="goal"] { font-size: %2px; font-weight: 600; }
+QLabel[role="notice"] { font-size: %3px; padding: %4px %5px; border-radius: %4px; }
+QLineEdit[role="answer"] { font-size: %1px; min-height: %6px; }
+QFrame[role="foot"] QPushButton { font-size: %3px; min-height: %7px; }
+QPushButton[role="target"] { min-height: %6px; min-width: %6px; })"_s.arg(
+            px(15), px(13.5), px(12.5), px(6), px(8), px(24), px(isLow_ ? 18 : 24));
+    sheet +=
+        uR"(
+QLabel[state="accent"] { color: %1; }
+QLabel[role="notice"] { background: %2; }
+QLabel[role="notice"][state="reached"] { background: %3; font-weight: 600; }
+QLabel[role="notice"][state="failed"] { background: %4; }
+QFrame[role="term"] { background: %2; border-top: 1px solid %5; }
+QFrame[role="foot"] { border-top: 1px solid %5; }
+QPushButton[role="target"]:focus:!checked { border: 2px dotted %6; }
+QPushButton[role="inline"] { background: transparent; color: %1; font-size: %7px; min-height: 0;
+    border: 1px solid transparent; border-radius: 3px; padding: 2px 0; }
+QPushButton[role="plain"] { background: transparent; color: %6; border: 1px solid transparent;
+    padding: %8px %9px; }
+QPushButton[role="inline"]:hover { text-decoration: underline; }
+QPushButton[role="plain"]:hover { color: %1; }
+QPushButton[role="plain"]:disabled { color: %5; }
+QPushButton[role="inline"]:focus, QPushButton[role="plain"]:focus { border-color: %1; })"_s.arg(
+            color(Ink::accent), color(Ink::accent.soft()), color(Ink::yes.soft()),
+            color(Ink::no.soft()), color(Ink::line), color(Ink::muted), px(12), px(5), px(6));
     // Words of their own size, as on a wall.
     const bool isLarger = reading_.textSize() != window_.textSize();
     column_.setStyleSheet(isLarger ? reading_.styleSheet() + sheet : sheet);

@@ -56,7 +56,8 @@ void LessonReport::show(std::shared_ptr<const ShelfLesson> lesson, const lesson:
                lesson::resultsOf(lesson_->lesson, progress, catalog_)};
     for (const std::string& sentence : meta.remember)
         report_.remember << QString::fromStdString(sentence);
-    column_->addWidget(plainLabel(tr("DONE"), "caps", "accent", this));
+    column_->addWidget(
+        plainLabel(progress.done ? tr("DONE") : tr("NOT FINISHED"), "caps", "accent", this));
     title_ = add(report_.lesson, report_.remember.isEmpty() ? "title" : "heading");
     addRemembered();
     add(score(), "muted");
@@ -74,7 +75,7 @@ void LessonReport::addRemembered() {
     auto* lines = columnIn(card, {18, 16, 18, 18}, 14);
     lines->addWidget(plainLabel(tr("REMEMBER"), "caps", "accent", card));
     for (const QString& sentence : std::as_const(report_.remember))
-        lines->addWidget(readLabel(sentence, "title", nullptr, card));
+        lines->addWidget(readLabel(sentence, "heading", nullptr, card));
     column_->addWidget(card);
 }
 

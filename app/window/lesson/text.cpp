@@ -27,6 +27,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int cardImageWidth = 220;
+constexpr int lineHeightPercent = 122;
+constexpr int labelLineHeightPercent = 114;
 
 void follow(const FollowLink& follow, const QString& url) {
     const std::string target = url.toStdString();
@@ -54,6 +56,23 @@ void resetImageLineHeight(QTextDocument& document) {
         format.setLineHeight(0, QTextBlockFormat::SingleHeight);
         QTextCursor(block).mergeBlockFormat(format);
     }
+}
+
+void styleDocument(QTextDocument& document, const Look& look) {
+    document.setDocumentMargin(0);
+    document.setDefaultFont(look.words(13.5));
+    document.setDefaultStyleSheet(
+        u"p { margin-top: 0; margin-bottom: %1px; line-height: %3%; }"
+        "li { line-height: %3%; margin-bottom: %2px; }"
+        "h4 { margin-top: %2px; margin-bottom: %2px; }"_s.arg(look.pixels(9))
+            .arg(look.pixels(4))
+            .arg(lineHeightPercent));
+}
+
+// Images follow the width in steps, so that dragging does not decode them at every pixel.
+int imageWidthFor(int width) {
+    constexpr int widthStep = 32;
+    return width / widthStep * widthStep;
 }
 
 bool hasLink(const std::vector<Node>& nodes) {
@@ -151,50 +170,62 @@ QString plainOf(const std::vector<Node>& nodes) {
     return QString::fromStdString(lesson::plainText(nodes));
 }
 
-LessonText::LessonText(const std::vector<Node>& nodes, const Look& look, FollowLink follow,
+LessonText::LessonText(std::vector<Node> nodes, const Look& look, FollowLink follow,
                        QWidget* parent)
-    : QTextBrowser(parent), nodes_(nodes), look_(look), follow_(std::move(follow)) {
+    : QTextBrowser(parent), nodes_(std::move(nodes)), look_(look), follow_(std::move(follow)) {
     setOpenLinks(false);
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+    policy.setHeightForWidth(true);
+    setSizePolicy(policy);
     viewport()->setAutoFillBackground(false);
-    document()->setDocumentMargin(0);
     connect(this, &QTextBrowser::anchorClicked, this,
             [this](const QUrl& url) { window::follow(follow_, url.toString(QUrl::FullyDecoded)); });
-    connect(&look_, &Look::changed, this, &LessonText::render);
+    connect(&look_, &Look::changed, this, [this] {
+        html_.clear();
+        render();
+    });
+    render();
+}
+
+void LessonText::setNodes(std::vector<Node> nodes) {
+    nodes_ = std::move(nodes);
     render();
 }
 
 void LessonText::render() {
-    const QString rules =
-        u"p { margin-top: 0; margin-bottom: %1px; line-height: 138%; }"
-        "li { line-height: 135%; margin-bottom: %2px; }"
-        "h4 { margin-top: %2px; margin-bottom: %2px; }"_s.arg(look_.pixels(10))
-            .arg(look_.pixels(4));
-    document()->setDefaultStyleSheet(rules);
-    document()->setDefaultFont(look_.words(13.5));
-    setHtml(htmlOf(nodes_, look_, imageWidth_));
+    const QString html = htmlOf(nodes_, look_, imageWidthFor(width()));
+    if (std::exchange(html_, html) == html && !html.isEmpty()) return;
+    styleDocument(*document(), look_);
+    setHtml(html);
     resetImageLineHeight(*document());
     setAccessibleName(plainOf(nodes_));
     setFocusPolicy(hasLink(nodes_) ? Qt::StrongFocus : Qt::TabFocus);
-    fit();
+    measured_ = {};
+    updateGeometry();
 }
 
-void LessonText::fit() {
-    document()->setTextWidth(std::max(40, viewport()->width()));
-    const int height = static_cast<int>(document()->size().height()) + 2;
-    if (height != minimumHeight()) setFixedHeight(height);
+int LessonText::heightOf(const std::vector<Node>& nodes, int width) const {
+    QTextDocument document;
+    styleDocument(document, look_);
+    document.setHtml(htmlOf(nodes, look_, imageWidthFor(width)));
+    resetImageLineHeight(document);
+    document.setTextWidth(width);
+    return static_cast<int>(std::ceil(document.size().height()));
+}
+
+int LessonText::heightForWidth(int width) const {
+    if (width != measured_.width()) measured_ = {width, heightOf(nodes_, width)};
+    return measured_.height();
 }
 
 void LessonText::resizeEvent(QResizeEvent* event) {
     QTextBrowser::resizeEvent(event);
-    // Images follow the width in steps, so that a drag does not decode them at every pixel.
-    constexpr int widthStep = 32;
-    const int width = viewport()->width() / widthStep * widthStep;
-    const bool hasChanged = std::exchange(imageWidth_, width) != width;
-    hasChanged && !lesson::imagesIn(nodes_).empty() ? render() : fit();
+    const bool isNewStep =
+        imageWidthFor(event->size().width()) != imageWidthFor(event->oldSize().width());
+    if (isNewStep && !lesson::imagesIn(nodes_).empty()) render();
 }
 
 // The page scrolls, not its paragraphs.
@@ -225,8 +256,8 @@ bool LessonText::focusNextPrevChild(bool next) {
     return QTextBrowser::focusNextPrevChild(next);
 }
 
-QSize LessonText::sizeHint() const { return {look_.pixels(240), minimumHeight()}; }
-QSize LessonText::minimumSizeHint() const { return {look_.pixels(120), minimumHeight()}; }
+QSize LessonText::sizeHint() const { return {look_.pixels(240), heightForWidth(width())}; }
+QSize LessonText::minimumSizeHint() const { return {look_.pixels(120), 0}; }
 
 ReadLabel::ReadLabel(QWidget* parent) : QLabel(parent) {
     setWordWrap(true);
@@ -277,7 +308,12 @@ QLabel* lessonLabel(const std::vector<Node>& nodes, const Look& look, const Foll
     auto* label = new ReadLabel(parent);
     label->setTextFormat(Qt::RichText);
     label->setAccessibleName(plainOf(nodes));
-    const auto write = [label, nodes, &look] { label->setText(htmlOf(nodes, look)); };
+    // A proportional line height would leave a gap under an image.
+    const int lineHeight = lesson::imagesIn(nodes).empty() ? labelLineHeightPercent : 100;
+    const auto write = [label, nodes, lineHeight, &look] {
+        label->setText(u"<div style=\"line-height:%1%\">"_s.arg(lineHeight) + htmlOf(nodes, look) +
+                       u"</div>"_s);
+    };
     write();
     QObject::connect(&look, &Look::changed, label, write);
     if (hasLink(nodes)) {

@@ -24,9 +24,14 @@ class LessonText final : public QTextBrowser {
     Q_OBJECT
 
 public:
-    LessonText(const std::vector<lesson::Node>& nodes, const Look& look, FollowLink follow,
+    LessonText(std::vector<lesson::Node> nodes, const Look& look, FollowLink follow,
                QWidget* parent = nullptr);
 
+    void setNodes(std::vector<lesson::Node> nodes);
+    // The height that these nodes would need.
+    int heightOf(const std::vector<lesson::Node>& nodes, int width) const;
+
+    int heightForWidth(int width) const override;
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
@@ -40,12 +45,12 @@ protected:
 
 private:
     void render();
-    void fit();
 
-    const std::vector<lesson::Node>& nodes_;
+    std::vector<lesson::Node> nodes_;
     const Look& look_;
     FollowLink follow_;
-    int imageWidth_ = 0;
+    QString html_;            // as shown
+    mutable QSize measured_;  // the last result of heightForWidth()
 };
 
 // Words that the keyboard comes to, so that they are read aloud and scrolled into sight.

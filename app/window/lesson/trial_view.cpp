@@ -76,6 +76,16 @@ void TrialView::buildHeader(std::size_t side, const QString& title, const World&
     if (!settings.isEmpty()) addHeader(side, settings, "small");
 }
 
+void TrialView::setPanels(const std::vector<lesson::Reference>& panels) {
+    lesson::View view;
+    view.panels = panels;
+    for (std::size_t side = 0; side < 2; ++side) {
+        // A view applies only to a run that is open as a lesson's page.
+        session(side).lesson().openPage({}, session(side).run().sharedTimeline());
+        session(side).lesson().setView(view);
+    }
+}
+
 // --- Playing ------------------------------------------------------------------------------------
 
 Step TrialView::stepOf(std::size_t side, std::size_t picture) const {
@@ -228,6 +238,7 @@ void Trials::open(const LessonPage::Attempt& attempt) {
                           {std::move(ifSo), QString::fromStdString(lesson::wordsOf(choice)),
                            plainOf(choice.feedback)},
                           place_);
+    view_->setPanels(lesson::viewOfFeedback(lesson, attempt.page, attempt.piece).panels);
     connect(view_, &TrialView::finished, this, [this] {
         close();
         Q_EMIT finished();

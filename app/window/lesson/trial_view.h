@@ -28,6 +28,8 @@ public:
     TrialView(const Catalog& catalog, const figures::FigureCatalog& figures, const Look& look,
               const QString& question, const World& asItIs, const World& ifSo, QWidget* place);
 
+    // Shows only these panels of the diagram, or all if there are none.
+    void setPanels(const std::vector<lesson::Reference>& panels);
     QPushButton* goOnButton() { return goOn_; }
     // Plays from the beginning.
     void restart() override;

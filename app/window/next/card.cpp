@@ -126,11 +126,12 @@ void NextCard::addChoices() {
         choice->setAutoExclusive(true);
         const bool isTaken = asker_.given() == static_cast<std::size_t>(at);
         choice->setChecked(isTaken);
-        if (isSettled) {
-            choice->settle(one.right ? LessonChoice::Verdict::right
-                           : isTaken ? LessonChoice::Verdict::wrong
-                                     : LessonChoice::Verdict::none,
-                           isTaken);
+        choice->setCompact(true);
+        choice->setEnabled(!isSettled);
+        if (isSettled && (one.right || isTaken)) {
+            using Verdict = LessonChoice::Verdict;
+            choice->showVerdict(one.right ? Verdict::right : Verdict::wrong,
+                                one.right ? tr("Correct answer") : tr("Your answer"));
         }
         connect(choice, &QAbstractButton::clicked, this,
                 [this, at] { asker_.answer(static_cast<std::size_t>(at)); });

@@ -3,6 +3,8 @@
 
 #include <QResizeEvent>
 
+#include "window/lesson/footer.h"
+#include "window/panels/narration_bar.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/roles.h"
 
@@ -14,36 +16,36 @@ LessonBar::LessonBar(Session& session, const Look& look, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
-      back_(new QPushButton(tr("‹ Back"), this)),
+      parts_(rowIn(this)),
+      buttons_(new QHBoxLayout),
+      narration_(new NarrationBar(session, look, 1, this)),
+      message_(makeLabel({}, "body", this)),
+      back_(new QPushButton(u"‹"_s, this)),
       step_(new QPushButton(tr("Step ›"), this)),
       play_(new QPushButton(this)),
-      said_(new QLabel(this)),
-      workshop_(new QPushButton(tr("Open the workshop"), this)) {
-    constexpr int readingTime = 6000;
+      workshop_(new QPushButton(tr("Sandbox"), this)) {
+    constexpr int readingMilliseconds = 6000;
     setAccessibleName(tr("Steps"));
-    back_->setToolTip(tr("One step back  ←"));
+    // The bar's content must not keep the column from getting narrow enough to rearrange it.
+    parts_->setSizeConstraint(QLayout::SetNoConstraint);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    narration_->setPlain(true);
+    back_->setToolTip(tr("Step back  ←"));
     back_->setAccessibleName(tr("Step back"));
     step_->setAccessibleName(tr("Step"));
-    play_->setToolTip(tr("Let time pass, or stop it  Space"));
-    workshop_->setToolTip(tr("Code, state, log, dials and rules to break  O"));
-    setRole(step_, "quiet");
+    play_->setToolTip(tr("Play or pause  Space"));
+    workshop_->setToolTip(tr("Open this simulation in the sandbox  O"));
     setRole(workshop_, "link");
-    setRole(said_, "muted");
-    said_->setAccessibleName(tr("Said in passing"));
-    said_->setMinimumWidth(10);
-    said_->setWordWrap(true);
-    // Its place stays free: nothing beside it moves.
-    QSizePolicy kept = play_->sizePolicy();
-    kept.setRetainSizeWhenHidden(true);
-    play_->setSizePolicy(kept);
-    auto* row = rowIn(this);
-    for (QWidget* button : {back_, step_, play_})
-        row->addWidget(button);
-    row->addWidget(said_, 1);
-    row->addWidget(workshop_);
-    passing_.setSingleShot(true);
-    passing_.setInterval(readingTime);
-    connect(&passing_, &QTimer::timeout, this, [this] { say({}); });
+    message_->setAccessibleName(tr("Message"));
+    parts_->addWidget(narration_, 1);
+    parts_->addWidget(message_, 1);
+    parts_->addLayout(buttons_);
+    buttons_->addStretch(0);
+    for (QWidget* button : {back_, step_, play_, workshop_})
+        buttons_->addWidget(button);
+    messageTimer_.setSingleShot(true);
+    messageTimer_.setInterval(readingMilliseconds);
+    connect(&messageTimer_, &QTimer::timeout, this, [this] { say({}); });
     connect(back_, &QPushButton::clicked, this, [this] { session_.run().back(); });
     connect(step_, &QPushButton::clicked, this, [this] { session_.run().step(); });
     connect(play_, &QPushButton::clicked, this, [this] { session_.playback().toggle(); });
@@ -58,45 +60,51 @@ LessonBar::LessonBar(Session& session, const Look& look, QWidget* parent)
     applyLook();
 }
 
+bool LessonBar::isNarrow() const { return width() < look_.pixels(680); }
+
 void LessonBar::applyLook() {
-    // Large buttons, as far as there is room for them.
-    const bool isNarrow = width() < look_.pixels(560);
     const bool isLow = look_.height() != Look::Height::usual;
-    auto* row = static_cast<QHBoxLayout*>(layout());
-    const int side = look_.pixels(isNarrow ? 8 : 24);
-    row->setContentsMargins(side, look_.air(4), look_.pixels(isNarrow ? 8 : 16), look_.air(14));
-    row->setSpacing(look_.pixels(isNarrow ? 4 : 10));
-    for (QPushButton* button : {back_, step_, play_})
+    const int side = look_.pixels(isNarrow() ? 8 : 16);
+    parts_->setDirection(isNarrow() ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    buttons_->setContentsMargins(isNarrow() ? side : 0, look_.pixels(4), side, look_.pixels(4));
+    buttons_->setSpacing(look_.pixels(6));
+    message_->setContentsMargins(look_.pixels(24), 0, side, 0);
+    // The footer to the left includes its top border.
+    setMinimumHeight(isNarrow() ? 0 : lessonFooterHeight(look_) - 1);
+    for (QPushButton* button : {back_, step_, play_}) {
         button->setStyleSheet(
-            u"QPushButton { font-size: %1px; min-height: %2px; min-width: %3px; }"_s
-                .arg(look_.pixels(isNarrow ? 13 : 16))
-                .arg(look_.pixels(isLow ? 20 : 32))
-                .arg(look_.pixels(isNarrow          ? 40
-                                  : button == play_ ? 76
-                                                    : 92)));
-    play_->setIconSize(QSize(look_.pixels(16), look_.pixels(16)));
-    // Where it is narrow the picture's own words need the room more.
-    workshop_->setText(width() < look_.pixels(620) ? tr("Workshop") : tr("Open the workshop"));
+            u"QPushButton { min-height: %1px; }"_s.arg(look_.pixels(isLow ? 18 : 24)));
+    }
+    // Wide enough for both of its labels, so that nothing moves.
+    play_->setFixedWidth(look_.pixels(86));
+    play_->setIconSize(QSize(look_.pixels(14), look_.pixels(14)));
+    say(said());
     refresh();
 }
 
 void LessonBar::refresh() {
     if (!session_.hasRun()) return;
     const bool playing = session_.playback().isPlaying();
+    const bool isAsking = session_.lesson().isAsking();
+    const bool canStep = session_.run().canStep();
     play_->setIcon(iconFor(playing ? Sign::pause : Sign::play, look_, drawing::Ink::text));
     play_->setText(playing ? tr("Pause") : tr("Play"));
     play_->setAccessibleName(play_->text());
-    play_->setVisible(playing || (session_.run().canStep() && !session_.lesson().isAsking()));
+    play_->setEnabled(playing || (canStep && !isAsking));
     back_->setEnabled(session_.timeline().step() > 0);
-    const bool more = session_.run().canStep() || session_.lesson().isAsking();
-    step_->setEnabled(more);
-    step_->setToolTip(more ? tr("One step forward  →") : tr("Nothing more happens by itself here"));
+    step_->setEnabled(canStep || isAsking);
+    step_->setToolTip(step_->isEnabled() ? tr("Step forward  →")
+                                         : tr("Nothing more happens on its own"));
 }
 
-void LessonBar::say(const QString& sentence) {
-    words_ = sentence;
-    said_->setText(sentence);
-    sentence.isEmpty() ? passing_.stop() : passing_.start();
+void LessonBar::say(const QString& message) {
+    // In a very small window, the diagram needs the narration's space.
+    const bool hasRoom = !isNarrow() || look_.height() != Look::Height::lowest;
+    message_->setText(message);
+    narration_->setVisible(hasRoom && message.isEmpty());
+    message_->setMinimumHeight(hasRoom ? narration_->minimumHeight() : 0);
+    message_->setVisible(!message.isEmpty());
+    message.isEmpty() ? messageTimer_.stop() : messageTimer_.start();
 }
 
 void LessonBar::resizeEvent(QResizeEvent* event) {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Below a lesson's picture: a step back, a step on, time that passes while there is some; and the
-// way to all the rest.
+// The bar below a lesson's diagram: the narration, the buttons that step the simulation, and the
+// way to the sandbox.
 #pragma once
 
+#include <QBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QTimer>
@@ -12,6 +13,8 @@
 #include "window/session.h"
 
 namespace lockstep::window {
+
+class NarrationBar;
 
 class LessonBar final : public QWidget {
     Q_OBJECT
@@ -23,26 +26,29 @@ public:
     QPushButton* stepButton() { return step_; }
     QPushButton* playButton() { return play_; }
     QPushButton* workshopButton() { return workshop_; }
-    // What was said in passing, for a few seconds.
-    QString said() const { return words_; }
+    // A status message, which replaces the narration for a few seconds.
+    QString said() const { return message_->text(); }
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    bool isNarrow() const;
     void applyLook();
     void refresh();
-    void say(const QString& sentence);
+    void say(const QString& message);
 
     Session& session_;
     const Look& look_;
+    QBoxLayout* parts_;
+    QHBoxLayout* buttons_;
+    NarrationBar* narration_;
+    QLabel* message_;
     QPushButton* back_;
     QPushButton* step_;
     QPushButton* play_;
-    QLabel* said_;
     QPushButton* workshop_;
-    QString words_;
-    QTimer passing_;
+    QTimer messageTimer_;
 };
 
 }  // namespace lockstep::window

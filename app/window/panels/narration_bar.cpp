@@ -50,7 +50,6 @@ NarrationBar::NarrationBar(Session& session, const Look& look, double enlargemen
 void NarrationBar::setPlain(bool plain) {
     if (plain == plain_) return;
     plain_ = plain;
-    enlargement_ = plain ? 1.12 : 1;
     applyLook();
     refresh();
 }
@@ -66,7 +65,7 @@ int NarrationBar::leastHeight() const {
     // Where there is hardly any room, the sentence alone.
     if (look_.height() == Look::Height::lowest) return look_.pixels(44);
     // A sentence and two lines of why, or the other way round.
-    if (plain_) return look_.pixels(72) + look_.air(12);
+    if (plain_) return look_.pixels(73);
     if (enlargement_ > 1) return look_.pixels(78 * enlargement_);
     return look_.pixels(width() < look_.pixels(720) ? 76 : 60);
 }
@@ -75,8 +74,9 @@ QSize NarrationBar::sizeHint() const { return {200, std::max(leastHeight(), mini
 
 void NarrationBar::refresh() {
     if (!session_.hasRun()) return;
-    narration_ = session::narrate(session_.timeline(), plain_ ? Citations::omit : Citations::keep);
-    if (session_.lesson().isAsking()) narration_.why.clear();
+    const bool isAsking = session_.lesson().isAsking();
+    narration_ = plain_ || isAsking ? session::narrateInLesson(session_.timeline(), isAsking)
+                                    : session::narrate(session_.timeline());
     ink_ = inkOf(narration_);
     setAccessibleDescription(what() + u' ' + why());
     grow();
@@ -166,7 +166,10 @@ QString NarrationBar::cutTo(const QRect& room, const QFont& font, const QString&
 void NarrationBar::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const int barHeight = height() - look_.pixels(26);
+    // A lesson's caption has a fixed height, and is centered in it.
+    const int spare = plain_ ? std::max(0, height() - heightOf(lines_)) : 0;
+    painter.translate(0, spare / 2.0);
+    const int barHeight = height() - spare - look_.pixels(plain_ ? 24 : 26);
     painter.setPen(Qt::NoPen);
     painter.setBrush(look_.color(ink_));
     painter.drawRoundedRect(QRectF(look_.pixels(24), look_.pixels(13), look_.pixels(5), barHeight),

@@ -7,13 +7,16 @@
 #include <memory>
 #include <span>
 
+#include "session/goal_controls.h"
 #include "window/action_menus.h"
 #include "window/lesson/flow_layout.h"
+#include "window/lesson/screen.h"
 #include "window/runs/run_files.h"
 #include "window/stage_view.h"
 #include "window/widgets/dial_editor.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
+#include "window/widgets/toggle_switch.h"
 
 namespace lockstep::window {
 
@@ -22,8 +25,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// More buttons would push the picture away; the others stand in a list.
-constexpr std::size_t mostChoices = 14;
+// More buttons would not fit on the screen, so the rest go into a menu.
+constexpr std::size_t mostChoices = 8;
 
 std::optional<Offer> offerOf(const std::vector<Offer>& offers, Verb verb) {
     const auto found = std::find_if(offers.begin(), offers.end(),
@@ -31,9 +34,23 @@ std::optional<Offer> offerOf(const std::vector<Offer>& offers, Verb verb) {
     return found == offers.end() ? std::nullopt : std::optional(*found);
 }
 
-QString sizeOfButtons(const Look& look) {
-    return u"QPushButton { font-size: %1px; min-height: %2px; }"_s.arg(look.pixels(14))
-        .arg(look.pixels(24));
+// Replaces the names from the script language with the sandbox's labels.
+void applyLabels(DialEditor& editor, const lesson::Sandbox& labels) {
+    const DialInfo& dial = editor.dial();
+    const QString label = QString::fromStdString(session::settingLabel(labels, dial.name));
+    if (const auto* control = labels.find(dial.name))
+        editor.setToolTip(QString::fromStdString(control->tooltip));
+    for (QWidget* part : editor.findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
+        part->setAccessibleName(label);
+    if (auto* name = editor.findChild<QLabel*>()) name->setText(label);
+    auto* list = editor.findChild<QComboBox*>();
+    if (auto* toggle = editor.findChild<ToggleSwitch*>()) toggle->setText(label);
+    if (!list) return;
+    list->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    for (std::size_t at = 0; at < dial.choices.size(); ++at) {
+        list->setItemText(static_cast<int>(at), QString::fromStdString(session::optionLabel(
+                                                    labels, dial.name, dial.choices[at])));
+    }
 }
 
 }  // namespace
@@ -43,43 +60,78 @@ TaskBar::TaskBar(Session& session, const Look& look, ActionMenus& menus, QWidget
       session_(session),
       look_(look),
       menus_(menus),
-      row_(new QWidget(this)),
-      flow_(new LessonFlowLayout(row_, 8)),
+      tools_(new QWidget(this)),
+      settings_(new QVBoxLayout),
+      row_(new QWidget(tools_)),
+      flow_(new LessonFlowLayout(row_, 6)),
       asking_(new QWidget(this)),
-      askingFlow_(new LessonFlowLayout(asking_, 6)) {
-    setAccessibleName(tr("What you can do"));
-    auto* column = columnIn(this, {24, 8, 24, 4});
-    column->addWidget(row_);
+      prompt_(makeLabel({}, "heading", asking_)),
+      askingFlow_(new LessonFlowLayout(nullptr, 6)) {
+    setAccessibleName(tr("Controls"));
+    QVBoxLayout* tools = columnIn(tools_, {}, 6);
+    tools->addLayout(settings_);
+    tools->addWidget(row_);
+    QVBoxLayout* asking = columnIn(asking_, {}, 6);
+    asking->addWidget(prompt_);
+    asking->addLayout(askingFlow_);
+    auto* column = columnIn(this);
+    column->addWidget(tools_);
     column->addWidget(asking_);
+    column->addStretch(1);
     asking_->hide();
-    QSizePolicy kept(QSizePolicy::Preferred, QSizePolicy::Preferred);
-    kept.setHeightForWidth(true);
-    kept.setRetainSizeWhenHidden(true);
-    row_->setSizePolicy(kept);
     connect(&session_, &Session::moved, this, &TaskBar::refresh);
-    connect(&session_, &Session::runChanged, this, &TaskBar::endAsking);
+    connect(&look_, &Look::changed, this, &TaskBar::applyLook);
+    applyLook();
     hide();
+}
+
+void TaskBar::applyLook() {
+    setStyleSheet(
+        u"QLabel, QLabel[role=\"heading\"], QPushButton, QComboBox { font-size: %1px; }"
+        "QLineEdit { font-size: %2px; }"
+        "QPushButton { min-height: %3px; padding: %4px %5px; }"
+        "QPushButton:focus { padding: %6px %7px; }"_s.arg(look_.pixels(14))
+            .arg(look_.pixels(13))
+            .arg(look_.pixels(22))
+            .arg(look_.pixels(5))
+            .arg(look_.pixels(12))
+            .arg(look_.pixels(5) - 1)
+            .arg(look_.pixels(12) - 1));
 }
 
 // --- Tools --------------------------------------------------------------------------------------
 
-void TaskBar::setTools(const std::vector<Tool>& tools) {
-    endAsking();
-    if (tools == tools_) return refresh();
-    tools_ = tools;
-    editors_.clear();
-    flaws_.clear();
-    clearLayout(*flow_);
-    for (const Tool& tool : tools_)
-        flow_->addWidget(widgetFor(tool));
-    row_->setVisible(open_);
+void TaskBar::setGoal(std::shared_ptr<const ShelfLesson> lesson, lesson::PieceKey goal) {
+    clear();
+    lesson_ = std::move(lesson);
+    goal_ = goal;
+    run_ = session_.run().sharedTimeline();
+    labels_ = lesson::builtInSandbox(session_.topic().id);
+    const lesson::Goal& task = *lesson::goalAt(lesson_->lesson.pages[goal.first], goal.second);
+    for (const Tool& tool : session::toolsForGoal(task, session_.topic())) {
+        QLayout& place = tool.kind == Tool::Kind::dial ? static_cast<QLayout&>(*settings_) : *flow_;
+        addShown(place, widgetFor(tool));
+    }
+    row_->setVisible(flow_->count() > 0);
     refresh();
 }
 
-void TaskBar::setOpen(bool open) {
-    open_ = open;
-    if (!open) endAsking();
-    row_->setVisible(open && choices_.empty());
+void TaskBar::clear() {
+    lesson_.reset();
+    endAsking();
+    editors_.clear();
+    flaws_.clear();
+    clearLayout(*settings_);
+    clearLayout(*flow_);
+}
+
+void TaskBar::setCompact(bool compact) {
+    settings_->setSpacing(look_.pixels(4));
+    // A slider of no height keeps the focus, which a hidden one would lose.
+    for (RangeSlider* slider : findChildren<RangeSlider*>()) {
+        slider->setMaximumHeight(compact ? 0 : QWIDGETSIZE_MAX);
+        slider->setFocusPolicy(compact ? Qt::NoFocus : Qt::StrongFocus);
+    }
 }
 
 QPushButton* TaskBar::addButton(const QString& words, const QString& tip,
@@ -87,7 +139,6 @@ QPushButton* TaskBar::addButton(const QString& words, const QString& tip,
     auto* button = new QPushButton(withoutKey(words), row_);
     button->setAccessibleName(words);
     button->setToolTip(tip);
-    button->setStyleSheet(sizeOfButtons(look_));
     connect(button, &QPushButton::clicked, this, [work = std::move(work)] { work(); });
     return button;
 }
@@ -112,12 +163,12 @@ QWidget* TaskBar::widgetFor(const Tool& tool) {
         case Tool::Kind::flaw: return flawButton(tool.index);
         case Tool::Kind::pass: {
             const QString time = QString::fromStdString(toText(tool.time));
-            return addButton(tr("Let %1 pass").arg(time), tr("The run goes on by that long"),
+            return addButton(tr("Let %1 pass").arg(time),
+                             tr("Advance the simulation by this much time"),
                              [this, time] { play(u"run "_s + time); });
         }
         case Tool::Kind::settle:
-            return addButton(tr("Let all messages arrive"),
-                             tr("And what is sent in answer to them"),
+            return addButton(tr("Let all messages arrive"), tr("Including the replies to them"),
                              [this] { play(u"settle"_s); });
     }
     return nullptr;
@@ -135,10 +186,8 @@ QWidget* TaskBar::flawButton(std::size_t index) {
 }
 
 QWidget* TaskBar::dialEditor(std::size_t index) {
-    auto* editor = new DialEditor(look_, session_.topic().dials[index], row_);
-    // Its name stands nearer to its own field than to its neighbour's.
-    editor->setContentsMargins(look_.pixels(12), 0, look_.pixels(12), 0);
-    editor->keepToOneLine();
+    auto* editor = new DialEditor(look_, session_.topic().dials[index], tools_);
+    applyLabels(*editor, labels_);
     connect(editor, &DialEditor::turned, this, [this, index](DialValue value) {
         const Setup& setup = session_.timeline().setup();
         const std::string text = toText(session_.topic().dials[index], value, &setup);
@@ -160,16 +209,20 @@ QString TaskBar::labelOf(const Action& action) const {
 
 QString TaskBar::labelOf(Verb verb) const {
     if (isTopicVerb(verb)) {
-        return QString::fromUtf8(session_.topic().verbs[topicVerbIndex(verb)].label);
+        const VerbSpec& spec = session_.topic().verbs[topicVerbIndex(verb)];
+        for (const lesson::Sandbox::Button& button : labels_.actions) {
+            if (button.verb.name == spec.name) return QString::fromStdString(button.label);
+        }
+        return QString::fromUtf8(spec.label);
     }
     switch (verb) {
         case Verb::deliver: return tr("Deliver a message");
-        case Verb::drop: return tr("Lose a message");
-        case Verb::duplicate: return tr("Copy a message");
-        case Verb::delay: return tr("Hold up a message");
+        case Verb::drop: return tr("Drop a message");
+        case Verb::duplicate: return tr("Duplicate a message");
+        case Verb::delay: return tr("Delay a message");
         case Verb::crash: return tr("Crash a server");
         case Verb::restart: return tr("Restart a server");
-        case Verb::slow: return tr("Make a server slow, or quick again");
+        case Verb::slow: return tr("Change a server’s speed");
         case Verb::cut:
         case Verb::cutBoth: return tr("Cut a link");
         case Verb::heal:
@@ -184,7 +237,10 @@ QString TaskBar::labelOf(Verb verb) const {
 
 void TaskBar::refresh() {
     endAsking();
-    if (tools_.empty() || !session_.hasRun()) return;
+    if (!lesson_) return;
+    // The learner may have switched to a run of their own.
+    setEnabled(run_.lock() == session_.run().sharedTimeline());
+    if (!isEnabled()) return;
     const AnyWorld& world = session_.timeline().world();
     for (const auto& [index, editor] : editors_) {
         if (index < session_.topic().dials.size())
@@ -199,7 +255,18 @@ void TaskBar::refresh() {
 
 void TaskBar::perform(const Offer& offer) {
     session_.playback().pause();
-    menus_.perform(offer, mapToGlobal(QPoint(look_.pixels(24), height())));
+    if (offer.open.empty()) return menus_.perform(offer.action);
+    auto* popup = new InputPopup(session_, offer, window());
+    const std::string usual =
+        session::suggestArguments(lesson_->lesson, goal_, offer, session_.topic());
+    if (!usual.empty()) {
+        // Of "key=value", the learner most likely changes the value.
+        const QString text = QString::fromStdString(usual);
+        const auto start = static_cast<int>(text.indexOf(u'=') + 1);
+        popup->field()->setText(text);
+        popup->field()->setSelection(start, static_cast<int>(text.size()) - start);
+    }
+    popup->openAt(mapToGlobal(QPoint(0, height())));
 }
 
 void TaskBar::play(const QString& line) {
@@ -247,7 +314,7 @@ void TaskBar::askForServer(const QString& question,
     for (std::uint16_t i = 0; i < world.serverCount(); ++i) {
         Choice choice = choiceFor({i});
         const QString name = QString::fromStdString(world.setup().name({i}));
-        if (choice.name.isEmpty()) choice.name = name;
+        choice.name = QString::fromStdString(world.setup().label(ServerId{i}));
         choice.mark = keyOfServer(name);
         choices.push_back(std::move(choice));
     }
@@ -266,7 +333,7 @@ Offer TaskBar::offerAt(ServerId id, Verb verb) const {
 
 void TaskBar::beginAtServer(Verb verb) {
     const QString question =
-        isTopicVerb(verb) ? tr("%1: who?").arg(labelOf(verb)) : tr("Which server?");
+        isTopicVerb(verb) ? tr("%1: which one?").arg(labelOf(verb)) : tr("Which server?");
     askForServer(question, [this, verb](ServerId id) {
         const Offer offer = offerAt(id, verb);
         const auto take = [this, offer] { performOrAskWhereTo(offer); };
@@ -277,8 +344,9 @@ void TaskBar::beginAtServer(Verb verb) {
 void TaskBar::performOrAskWhereTo(const Offer& offer) {
     std::vector<Choice> choices;
     for (const Offer& to : offersByServer(offer, session_.timeline().world(), session_.topic())) {
-        const QString name = QString::fromStdString(to.label);
-        choices.push_back({name, keyOfServer(name), QString::fromStdString(to.refusal),
+        const QString label = QString::fromStdString(session_.timeline().setup().label(to.label));
+        choices.push_back({label, keyOfServer(QString::fromStdString(to.label)),
+                           QString::fromStdString(to.refusal),
                            [this, action = to.action] { menus_.perform(action); }});
     }
     if (choices.empty()) return perform(offer);
@@ -297,7 +365,7 @@ void TaskBar::beginAtMessage(Verb verb) {
                            [this, action] { menus_.perform(action); }});
     });
     if (choices.empty()) {
-        session_.tell(tr("No message is on its way."));
+        session_.tell(tr("No message is in flight."));
         return;
     }
     ask(tr("Which message?"), std::move(choices));
@@ -327,8 +395,8 @@ void TaskBar::beginPartition() {
     *askOn = [this, side, weak = std::weak_ptr(askOn)] {
         const auto again = weak.lock();
         const QString question = side->isEmpty()
-                                     ? tr("Whom do you cut off?")
-                                     : tr("Cut off: %1. Who else?").arg(side->join(u", "_s));
+                                     ? tr("Which server is cut off?")
+                                     : tr("Cut off: %1. Any others?").arg(side->join(u", "_s));
         askForServer(question, [this, side, again](ServerId id) {
             const QString name = QString::fromStdString(session_.timeline().setup().name(id));
             const bool isTaken = side->contains(name);
@@ -341,14 +409,14 @@ void TaskBar::beginPartition() {
         if (side->isEmpty()) return;
         auto* done = new QPushButton(tr("Cut here"), asking_);
         done->setAccessibleName(done->text());
-        setRole(done, "primary");
-        askingFlow_->addWidget(done);
+        setRole(done, "quiet");
+        addShown(*askingFlow_, done);
         connect(done, &QPushButton::clicked, this, [this, side] {
             const auto parted = menus_.partedFromTheRest(*side);
             endAsking();
             if (parted) menus_.perform(*parted);
         });
-        done->show();
+        Q_EMIT resized();
     };
     (*askOn)();
 }
@@ -358,20 +426,16 @@ void TaskBar::ask(const QString& question, std::vector<Choice> choices) {
     endAsking();
     choices_ = std::move(choices);
     asker_ = window()->focusWidget();
-    auto* words = new QLabel(question, asking_);
-    setRole(words, "heading");
-    words->setMinimumHeight(look_.pixels(34));
-    askingFlow_->addWidget(words);
+    prompt_->setText(question);
     const std::size_t count = std::min(choices_.size(), mostChoices);
     QPushButton* first = nullptr;
     for (std::size_t i = 0; i < count; ++i) {
         const Choice& choice = choices_[i];
         auto* button = new QPushButton(withoutKey(choice.name), asking_);
         button->setAccessibleName(choice.name);
-        button->setStyleSheet(sizeOfButtons(look_));
         button->setEnabled(choice.refusal.isEmpty());
         button->setToolTip(choice.refusal);
-        askingFlow_->addWidget(button);
+        addShown(*askingFlow_, button);
         // The choices are gone once one of them is taken.
         connect(button, &QPushButton::clicked, this, [this, take = choice.take] {
             endAsking();
@@ -379,26 +443,23 @@ void TaskBar::ask(const QString& question, std::vector<Choice> choices) {
         });
         if (!first && button->isEnabled()) first = button;
     }
-    if (choices_.size() > count) askingFlow_->addWidget(listOfOthers());
+    if (choices_.size() > count) addShown(*askingFlow_, listOfOthers());
     auto* never = new QPushButton(tr("Cancel"), asking_);
     never->setAccessibleName(never->text());
     setRole(never, "link");
-    askingFlow_->addWidget(never);
+    addShown(*askingFlow_, never);
     connect(never, &QPushButton::clicked, this, &TaskBar::endAsking);
-    // In the place of the tools, and no higher than they are if that will do.
-    QSizePolicy policy = row_->sizePolicy();
-    policy.setRetainSizeWhenHidden(false);
-    row_->setSizePolicy(policy);
-    row_->hide();
+    // The choices replace the tools, and take at least their height so that nothing moves.
     asking_->show();
+    (first ? first : never)->setFocus();
+    tools_->hide();
     setMinimumHeight(high);
-    if (first) first->setFocus();
+    Q_EMIT resized();
 }
 
 QWidget* TaskBar::listOfOthers() {
-    auto* button = new QPushButton(tr("Another"), asking_);
+    auto* button = new QPushButton(tr("More"), asking_);
     button->setAccessibleName(button->text());
-    button->setStyleSheet(sizeOfButtons(look_));
     auto* list = new QMenu(button);
     list->setStyleSheet(u"QMenu { menu-scrollable: 1; }"_s);
     for (const Choice& choice : std::span(choices_).subspan(mostChoices)) {
@@ -432,14 +493,12 @@ void TaskBar::endAsking() {
     if (choices_.empty()) return;
     const bool hadKeyboard = asking_->isAncestorOf(window()->focusWidget());
     choices_.clear();
+    tools_->show();
+    if (hadKeyboard && asker_) asker_->setFocus();
     clearLayout(*askingFlow_);
     asking_->hide();
-    QSizePolicy policy = row_->sizePolicy();
-    policy.setRetainSizeWhenHidden(true);
-    row_->setSizePolicy(policy);
-    row_->setVisible(open_);
     setMinimumHeight(0);
-    if (hadKeyboard && asker_) asker_->setFocus();
+    if (lesson_) Q_EMIT resized();
 }
 
 void TaskBar::keyPressEvent(QKeyEvent* event) {

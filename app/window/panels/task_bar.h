@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a lesson's goal needs at hand: a button for each action, the dials and rules it is about,
-// time that passes. Whom an action concerns is asked in the same row, or clicked in the picture.
+// The controls of a lesson's goal: its settings, and a button for each action and for passing time.
+// An action's server or message is then chosen in the same place, or clicked in the diagram.
 #pragma once
 
 #include <QLabel>
 #include <QPointer>
 #include <QPushButton>
+#include <QVBoxLayout>
 #include <QWidget>
 #include <functional>
 #include <vector>
 
 #include "kernel/offers.h"
+#include "lesson/sandbox.h"
 #include "lesson/tools.h"
+#include "window/lesson/shelf.h"
 #include "window/look.h"
 #include "window/session.h"
 
@@ -27,13 +30,12 @@ class TaskBar final : public QWidget {
 public:
     TaskBar(Session& session, const Look& look, ActionMenus& menus, QWidget* parent = nullptr);
 
-    // The tools of a page, which keep their room from its beginning, so that the picture does not
-    // shrink when the goal comes.
-    void setTools(const std::vector<lesson::Tool>& tools);
-    bool hasTools() const { return !tools_.empty(); }
-    // Whether the goal is there.
-    void setOpen(bool open);
-    bool isOpen() const { return open_; }
+    // Shows the controls for this goal, which act on the session's current run.
+    void setGoal(std::shared_ptr<const ShelfLesson> lesson, lesson::PieceKey goal);
+    void clear();
+    bool isOpen() const { return lesson_ != nullptr; }
+    // Leaves out the sliders.
+    void setCompact(bool compact);
 
     // Takes a click on the stage, if somebody is asked for.
     bool takeMark(const QString& markId);
@@ -43,6 +45,9 @@ public:
     // The words of the tool that does this.
     QString labelOf(const Action& action) const;
     DialEditor* editor(const QString& dial) const;
+
+Q_SIGNALS:
+    void resized();
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -59,6 +64,7 @@ private:
     QPushButton* addButton(const QString& words, const QString& tip, std::function<void()> work);
     QWidget* flawButton(std::size_t index);
     QWidget* dialEditor(std::size_t index);
+    void applyLook();
     void refresh();
     void begin(Verb verb);
     Offer offerAt(ServerId id, Verb verb) const;
@@ -78,16 +84,21 @@ private:
     Session& session_;
     const Look& look_;
     ActionMenus& menus_;
-    std::vector<lesson::Tool> tools_;
-    QWidget* row_;
+    std::shared_ptr<const ShelfLesson> lesson_;
+    lesson::PieceKey goal_;
+    std::weak_ptr<const Timeline> run_;
+    lesson::Sandbox labels_;
+    QWidget* tools_;
+    QVBoxLayout* settings_;
+    QWidget* row_;  // of buttons
     LessonFlowLayout* flow_;
     QWidget* asking_;
+    QLabel* prompt_;
     LessonFlowLayout* askingFlow_;
     std::vector<std::pair<std::size_t, DialEditor*>> editors_;  // with the dial's place
     std::vector<std::pair<std::size_t, QPushButton*>> flaws_;
     std::vector<Choice> choices_;
     QPointer<QWidget> asker_;  // has the keyboard again when the choices are gone
-    bool open_ = false;
 };
 
 }  // namespace lockstep::window

@@ -4,7 +4,6 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLocale>
-#include <QScrollBar>
 #include <QVBoxLayout>
 
 #include "lesson/link.h"
@@ -31,10 +30,9 @@ ReviewPage::ReviewPage(ReviewBook& book, const Catalog& catalog,
     new Trials(session_, figures, look_, *page_, this);
     connect(page_, &LessonPage::progressed, this, &ReviewPage::noticeAnswer);
     connect(&session_, &Session::moved, narration_, &NarrationBar::readAloud);
-    connect(next_, &QPushButton::clicked, this, [this] {
-        if (at_ < questions_.size()) return showNext();
-        scroll_->isVisible() ? showEnd() : Q_EMIT ended();
-    });
+    connect(page_, &LessonPage::finished, this,
+            [this] { at_ < questions_.size() ? showNext() : showEnd(); });
+    connect(next_, &QPushButton::clicked, this, &ReviewPage::ended);
 }
 
 ReviewPage::~ReviewPage() = default;
@@ -60,16 +58,15 @@ QWidget* ReviewPage::buildColumn() {
     origin_ = makeLabel({}, "muted", side);
     page_ = new LessonPage(session_, readingLookOf(*side, look_),
                            [this](LinkKind kind, const QString& target) { follow(kind, target); });
-    scroll_ = makeScrollArea(page_, side);
     next_ = new QPushButton(side);
     setRole(next_, "primary");
     // As a lesson's page has them.
-    constexpr QMargins sides(20, 0, 20, 0);
+    constexpr QMargins sides(26, 0, 26, 0);
     for (QLabel* label : {count_, title_, origin_}) {
         label->setContentsMargins(sides);
         column->addWidget(label);
     }
-    column->addWidget(scroll_, 1);
+    column->addWidget(page_, 1);
     beliefs_ = new QPushButton(tr("What many believe"), side);
     setRole(beliefs_, "link");
     connect(beliefs_, &QPushButton::clicked, this, &ReviewPage::beliefsAsked);
@@ -79,9 +76,6 @@ QWidget* ReviewPage::buildColumn() {
     foot->addStretch(1);
     foot->addWidget(next_);
     column->addLayout(foot);
-    connect(page_, &LessonPage::grew, this, [this](QWidget* widget) {
-        QTimer::singleShot(40, widget, [this, widget] { scroll_->ensureWidgetVisible(widget); });
-    });
     return side;
 }
 
@@ -106,10 +100,8 @@ void ReviewPage::showNext() {
     origin_->setText(tr("From %1: %2")
                          .arg(QString::fromStdString(topic.title),
                               QString::fromStdString(asked.lesson->meta.title)));
-    next_->setText(at_ < questions_.size() ? tr("Next question ›") : tr("Finish ✓"));
     const std::size_t last = lesson->lesson.pages.size() - 1;
-    page_->open(std::move(lesson), last, progress_);
-    session_.lesson().setView(page_->view());
+    page_->open(std::move(lesson), last, progress_, {.isLastPage = at_ == questions_.size()});
     title_->setFocus();
 }
 
@@ -117,12 +109,11 @@ void ReviewPage::showNext() {
 void ReviewPage::keyPressEvent(QKeyEvent* event) {
     const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (!enter) return QWidget::keyPressEvent(event);
-    page_->isComplete() ? next_->setFocus() : page_->focusFirst();
+    page_->isVisible() ? page_->focusFirst() : next_->setFocus();
 }
 
 // The first answer counts.
 void ReviewPage::noticeAnswer() {
-    session_.lesson().setView(page_->view());
     if (isAnswered_ || progress_.answers.empty()) return;
     isAnswered_ = true;
     const bool isRight = progress_.answers.begin()->second.state == lesson::AnswerState::right;
@@ -133,7 +124,8 @@ void ReviewPage::noticeAnswer() {
 // Without one a few words stand in the middle.
 void ReviewPage::setSceneShown(bool shown) {
     scene_->setVisible(shown);
-    scroll_->setVisible(shown);
+    page_->setVisible(shown);
+    next_->setVisible(!shown);
     beliefs_->setVisible(!shown);
     side_->setMinimumWidth(shown ? 0 : look_.pixels(520));
     layout()->setAlignment(side_, shown ? Qt::Alignment() : Qt::AlignCenter);

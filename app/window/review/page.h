@@ -69,7 +69,6 @@ private:
     QLabel* count_ = nullptr;
     QLabel* title_ = nullptr;
     QLabel* origin_ = nullptr;
-    QScrollArea* scroll_ = nullptr;
     LessonPage* page_ = nullptr;
     QPushButton* next_ = nullptr;
 };

@@ -1,0 +1,320 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/goal_checklist.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <span>
+
+#include "base/text.h"
+#include "kernel/offers.h"
+#include "kernel/words.h"
+#include "lesson/run.h"
+#include "session/goal_controls.h"
+
+namespace lockstep::session {
+
+namespace {
+
+using WordSpan = std::span<const Word>;
+
+// Longer values, such as logs, are left to the diagram.
+constexpr std::size_t maxValueLength = 16;
+constexpr std::size_t maxExpressionLength = 60;
+constexpr std::string_view settingPrefix = "dial.";
+
+struct Relation {
+    std::string_view symbol;
+    const char* text;
+};
+constexpr std::array relations{Relation{"=", "exactly"},        Relation{"!=", "not"},
+                               Relation{"<", "below"},          Relation{"<=", "at most"},
+                               Relation{">", "above"},          Relation{">=", "at least"},
+                               Relation{"contains", "includes"}};
+
+std::vector<Word> expressionWords(const std::string& expression) {
+    std::optional<Fault> ignored;
+    return splitWords(expression, ignored, Parentheses::apart);
+}
+
+std::string sourceOf(const std::string& expression, WordSpan words) {
+    return expression.substr(words.front().offset, words.back().end() - words.front().offset);
+}
+
+// The positions of a keyword outside all parentheses.
+std::vector<std::size_t> findTopLevel(WordSpan words, std::string_view keyword) {
+    std::vector<std::size_t> found;
+    int depth = 0;
+    for (std::size_t at = 0; at < words.size(); ++at) {
+        if (words[at].is("(")) ++depth;
+        if (words[at].is(")")) --depth;
+        if (depth == 0 && words[at].is(keyword)) found.push_back(at);
+    }
+    return found;
+}
+
+WordSpan withoutOuterParentheses(WordSpan words) {
+    while (words.size() > 2 && words.front().is("(") &&
+           findTopLevel(words, ")") == std::vector{words.size() - 1}) {
+        words = words.subspan(1, words.size() - 2);
+    }
+    return words;
+}
+
+// A number, a percentage as a fraction, or a duration in milliseconds.
+std::optional<double> quantityOf(std::string value) {
+    const bool isPercent = value.ends_with('%');
+    if (isPercent) {
+        value.pop_back();
+        std::erase(value, ' ');
+    }
+    if (!script::isNumber(value)) {
+        const auto duration = isPercent ? std::nullopt : parseDuration(value);
+        if (!duration) return std::nullopt;
+        return static_cast<double>(duration->count()) / 1000;
+    }
+    // Digit by digit, because strtod depends on the locale.
+    double number = 0;
+    double divisor = isPercent ? 100 : 1;
+    bool isFraction = false;
+    for (const char letter : value) {
+        isFraction = isFraction || letter == '.';
+        if (letter < '0' || letter > '9') continue;
+        number = number * 10 + (letter - '0');
+        if (isFraction) divisor *= 10;
+    }
+    return (value.front() == '-' ? -number : number) / divisor;
+}
+
+std::optional<FactSpec> specOf(const std::string& fact, const TopicInfo& topic) {
+    const Glob glob(fact);
+    for (const FactSpec& spec : allFacts(topic)) {
+        if (spec.isMeantBy(glob)) return spec;
+    }
+    return std::nullopt;
+}
+
+// The fact's label, with its own names in place of SERVER, KEY and the like.
+std::string labelOfFact(const std::string& fact, const Timeline& run,
+                        const lesson::Sandbox& sandbox) {
+    if (fact.starts_with(settingPrefix))
+        return settingLabel(sandbox, fact.substr(settingPrefix.size()));
+    const auto spec = specOf(fact, run.topic().info());
+    if (!spec) return fact;
+    std::string label(spec->meaning.label);
+    const Glob name(fact);
+    const Glob form(spec->name);
+    for (std::size_t part = 0; part < std::min(name.parts(), form.parts()); ++part) {
+        const std::string& placeholder = form.written()[part];
+        const std::size_t at = label.find(placeholder);
+        if (placeholder.front() < 'A' || placeholder.front() > 'Z' || at == label.npos) continue;
+        label.replace(at, placeholder.size(), run.setup().label(name.exactPart(part)));
+    }
+    return label;
+}
+
+// "role" for "S*.role"
+std::string namedPartsOf(const Word& pattern) {
+    std::vector<std::string> parts = Glob(pattern.source()).written();
+    std::erase_if(parts, [](const std::string& part) { return part.find('*') != part.npos; });
+    return text::join(parts, " ");
+}
+
+// For a condition that the lesson does not describe.
+std::string labelOfCondition(const std::string& when, bool isComparison, const Timeline& run,
+                             const lesson::Sandbox& sandbox) {
+    const std::vector<Word> all = expressionWords(when);
+    const WordSpan words = withoutOuterParentheses(all);
+    if (words.size() == 4 && words[0].is("same"))
+        return "All have the same " + namedPartsOf(words[2]);
+    if (!isComparison) return when.size() <= maxExpressionLength ? when : "As described above";
+    if (!words[0].is("count")) return labelOfFact(std::string(words[0].source()), run, sandbox);
+    const std::size_t close = findTopLevel(words, ")").front();
+    return "Number with " + namedPartsOf(words[2]) + ' ' +
+           sourceOf(when, words.subspan(3, close - 3));
+}
+
+bool isOffered(const AnyWorld& world, const TopicInfo& topic, Verb verb) {
+    const auto hasVerb = [verb](const std::vector<Offer>& offers) {
+        return std::any_of(offers.begin(), offers.end(), [verb](const Offer& offer) {
+            return offer.action.verb == verb && offer.refusal.empty();
+        });
+    };
+    for (std::uint16_t server = 0; server < world.serverCount(); ++server) {
+        if (hasVerb(offersAtServer(world, topic, {server}))) return true;
+    }
+    return hasVerb(offersAtWorld(world, topic));
+}
+
+}  // namespace
+
+std::size_t GoalStatus::metCount() const {
+    return static_cast<std::size_t>(std::count_if(rows.begin(), rows.end(), [](const auto& row) {
+        return row.status == ChecklistRow::Status::met;
+    }));
+}
+
+const ChecklistRow* GoalStatus::failure() const {
+    for (const ChecklistRow& row : rows) {
+        if (row.status == ChecklistRow::Status::failed) return &row;
+    }
+    return nullptr;
+}
+
+std::vector<std::string> splitConjunction(const std::string& expression) {
+    const std::vector<Word> all = expressionWords(expression);
+    const WordSpan words = withoutOuterParentheses(all);
+    std::vector<std::size_t> ends;
+    if (findTopLevel(words, "or").empty()) ends = findTopLevel(words, "and");
+    ends.push_back(words.size());
+    std::vector<std::string> parts;
+    std::size_t begin = 0;
+    for (const std::size_t end : ends) {
+        if (end > begin) parts.push_back(sourceOf(expression, words.subspan(begin, end - begin)));
+        begin = end + 1;
+    }
+    return parts;
+}
+
+GoalChecklist::GoalChecklist(const lesson::Goal& goal, const Timeline& run)
+    : run_(run),
+      sandbox_(lesson::builtInSandbox(run.topic().info().id)),
+      tools_(toolsForGoal(goal, run.topic().info())) {
+    const auto oneLine = [](std::string source) {
+        std::erase(source, '\n');
+        return source;
+    };
+    for (const lesson::Condition& condition : goal.conditions)
+        add(lesson::plainText(condition.text), oneLine(condition.when.text), condition.deadline);
+    if (!goal.conditions.empty()) return;
+    for (const std::string& part : splitConjunction(oneLine(goal.when.text)))
+        add({}, part, {});
+}
+
+void GoalChecklist::add(const std::string& label, const std::string& when,
+                        const lesson::Code& deadline) {
+    std::vector<Fault> ignored;  // the page reports them
+    Condition& condition = conditions_.emplace_back();
+    condition.when = lesson::readCondition({when, {}}, run_, ignored);
+    if (!deadline.empty()) condition.deadline = lesson::readCondition(deadline, run_, ignored);
+    if (condition.when) readComparison(condition, when, !label.empty());
+    const bool isComparison = !condition.operand.empty();
+    condition.label = label.empty() ? labelOfCondition(when, isComparison, run_, sandbox_) : label;
+}
+
+// Requires a valid expression.
+void GoalChecklist::readComparison(Condition& condition, const std::string& when,
+                                   bool isLabeled) const {
+    const std::vector<Word> all = expressionWords(when);
+    const WordSpan words = withoutOuterParentheses(all);
+    const bool isCall = words[1].is("(");
+    if (words[0].is("not") || words[0].is("(") || (isCall && !words[0].is("count"))) return;
+    const auto& uses = condition.when->uses();
+    const bool isCompound =
+        !findTopLevel(words, "and").empty() || !findTopLevel(words, "or").empty();
+    const bool readsOneFact = std::all_of(uses.begin(), uses.end(), [&](const auto& use) {
+        return use.glob.pattern() == uses.front().glob.pattern();
+    });
+    // A range such as "x > 1 and x < 2" has a value, but no single target.
+    if (isCompound && (isCall || !readsOneFact)) return;
+
+    std::vector<Fault> ignored;
+    const std::size_t length = isCall ? findTopLevel(words, ")").front() + 1 : 1;
+    condition.subject =
+        lesson::readQuestion({sourceOf(when, words.first(length)), {}}, run_, ignored);
+    if (!isCall) condition.fact = words[0].source();
+    if (const auto spec = isCall ? std::nullopt : specOf(condition.fact, run_.topic().info())) {
+        condition.kind = spec->kind;
+        condition.showsLength =
+            condition.fact == "flaws" || condition.fact == "broken" || condition.fact == "messages";
+    }
+    if (isCompound) return;
+
+    const std::string& symbol = words[length].text;
+    condition.isEquality = symbol == "=";
+    std::vector<std::string> operand;
+    for (const Word& word : words.subspan(length + 1))
+        operand.push_back(word.text);
+    condition.operand = text::join(operand, " ");
+    if (!isCall && uses.size() > 1)
+        condition.operandFact = lesson::readQuestion({condition.operand, {}}, run_, ignored);
+    // The clock does not run backward, and a violated invariant stays violated.
+    const bool isClock = condition.fact == "time" || condition.fact == "step";
+    condition.isFinal =
+        (isClock && symbol.starts_with('<') && !condition.operandFact) ||
+        (condition.fact == "broken" && condition.isEquality && operand[0] == "none");
+    // The lesson's own text may leave out a name or a setting so as not to give the solution away.
+    const bool isQuantity = condition.operandFact || quantityOf(condition.operand);
+    if (isLabeled && (!isQuantity || condition.fact.starts_with(settingPrefix))) return;
+    for (const Relation& relation : relations) {
+        if (relation.symbol == symbol) condition.relation = relation.text;
+    }
+}
+
+std::string GoalChecklist::format(const Condition& condition, const std::string& value) const {
+    if (condition.fact.starts_with(settingPrefix))
+        return optionLabel(sandbox_, condition.fact.substr(settingPrefix.size()), value);
+    const FactKind kind = condition.kind;
+    const bool isNumeric = kind == FactKind::number || kind == FactKind::ratio ||
+                           kind == FactKind::share || kind == FactKind::time;
+    const auto number = quantityOf(value);
+    if (!isNumeric || !number)
+        return isNumeric && value == "none" ? "–" : run_.setup().label(value);
+    if (kind == FactKind::share) return text::percent(*number);
+    if (kind != FactKind::time) return text::decimal(*number, std::abs(*number) < 100 ? 2 : 0);
+    return std::abs(*number) < 1000 ? text::decimal(*number, 1) + " ms"
+                                    : text::decimal(*number / 1000) + " s";
+}
+
+ChecklistRow GoalChecklist::rowOf(const Condition& condition) const {
+    ChecklistRow row;
+    row.label = condition.label;
+    if (condition.when && condition.when->holds(run_)) {
+        row.status = ChecklistRow::Status::met;
+    } else if (condition.isFinal || (condition.deadline && condition.deadline->holds(run_))) {
+        row.status = ChecklistRow::Status::failed;
+    }
+    if (!condition.subject) return row;
+
+    const std::string value = condition.subject->value(run_);
+    row.value = condition.showsLength && value != "none"
+                    ? std::to_string(std::count(value.begin(), value.end(), ' ') + 1)
+                    : format(condition, value);
+    if (row.value.size() > maxValueLength) row.value.clear();
+    if (condition.relation.empty()) return row;
+
+    const std::string operand =
+        condition.operandFact ? condition.operandFact->value(run_) : condition.operand;
+    const auto threshold = quantityOf(operand);
+    const bool namesValue = !threshold && condition.isEquality;
+    row.target = (namesValue ? "" : condition.relation + ' ') +
+                 (operand == "none" ? operand : format(condition, operand));
+    if (threshold && *threshold > 0) row.meter = {quantityOf(value).value_or(0), *threshold};
+    return row;
+}
+
+bool GoalChecklist::canAnythingHappen() const {
+    const AnyWorld& world = run_.world();
+    if (!run_.atTip() || world.next()) return true;
+    bool hasMessages = false;
+    world.visitMessages([&](const MessageView&) { hasMessages = true; });
+    const auto isUsable = [&](const lesson::Tool& tool) {
+        if (tool.kind == lesson::Tool::Kind::settle) return false;
+        const bool actsOnServer =
+            tool.kind == lesson::Tool::Kind::action &&
+            (isTopicVerb(tool.verb) || tool.verb == Verb::crash || tool.verb == Verb::restart);
+        return !actsOnServer || isOffered(world, run_.topic().info(), tool.verb);
+    };
+    return hasMessages || std::any_of(tools_.begin(), tools_.end(), isUsable);
+}
+
+GoalStatus GoalChecklist::status() const {
+    GoalStatus status;
+    status.rows.reserve(conditions_.size());
+    for (const Condition& condition : conditions_)
+        status.rows.push_back(rowOf(condition));
+    status.isStuck = status.metCount() < status.rows.size() && !canAnythingHappen();
+    return status;
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/goal_controls.h"
+
+#include <algorithm>
+#include <map>
+
+#include "base/text.h"
+#include "kernel/words.h"
+#include "script/text.h"
+
+namespace lockstep::session {
+
+namespace {
+
+// The names of a verb's arguments as its help shows them: "S", "KEY=VALUE".
+std::vector<std::string> argumentNames(const VerbSpec& verb) {
+    std::optional<Fault> ignored;
+    std::vector<std::string> names;
+    for (const Word& word : splitWords(verb.arguments, ignored))
+        names.push_back(word.text);
+    return names;
+}
+
+// Records a script line's arguments under their names.
+void noteArguments(std::string_view line, const TopicInfo& topic,
+                   std::map<std::string, std::string>& latest) {
+    std::optional<Fault> ignored;
+    const std::vector<Word> words = splitWords(line, ignored);
+    for (const VerbSpec& verb : topic.verbs) {
+        if (words.empty() || !words.front().is(verb.name)) continue;
+        const std::vector<std::string> names = argumentNames(verb);
+        const std::size_t count = std::min({names.size(), verb.shape.size(), words.size() - 1});
+        for (std::size_t at = 0; at < count && verb.shape[at] != Argument::options; ++at) {
+            const Argument kind = verb.shape[at];
+            const bool takesRest = kind == Argument::words || kind == Argument::duration;
+            const std::string value =
+                takesRest ? joinedWords(words, at + 1) : std::string(words[at + 1].raw);
+            latest[names[at]] = value;
+            // After "write x=1", a read should default to x.
+            if (kind == Argument::keyValue)
+                latest[names[at].substr(0, names[at].find('='))] = value.substr(0, value.find('='));
+        }
+    }
+}
+
+}  // namespace
+
+std::vector<lesson::Tool> toolsForGoal(const lesson::Goal& goal, const TopicInfo& topic) {
+    lesson::Page page;
+    page.pieces.emplace_back(goal);
+    return lesson::toolsOf(page, topic);
+}
+
+std::string settingLabel(const lesson::Sandbox& sandbox, const std::string& setting) {
+    if (const lesson::Sandbox::Control* control = sandbox.find(setting)) return control->label;
+    std::string label = setting;
+    std::replace(label.begin(), label.end(), '-', ' ');
+    if (!label.empty() && label[0] >= 'a' && label[0] <= 'z')
+        label[0] = static_cast<char>(label[0] - 'a' + 'A');
+    return label;
+}
+
+std::string optionLabel(const lesson::Sandbox& sandbox, const std::string& setting,
+                        const std::string& value) {
+    if (const lesson::Sandbox::Control* control = sandbox.find(setting)) {
+        for (const lesson::Sandbox::Option& option : control->options) {
+            if (option.value.name == value) return option.label;
+        }
+    }
+    return value;
+}
+
+std::string suggestArguments(const lesson::Lesson& lesson, lesson::PieceKey goal,
+                             const Offer& offer, const TopicInfo& topic) {
+    if (!isTopicVerb(offer.action.verb)) return {};
+    std::map<std::string, std::string> latest;
+    for (std::size_t number = 0; number <= goal.first; ++number) {
+        const std::vector<lesson::Piece>& pieces = lesson.pages[number].pieces;
+        for (std::size_t at = 0; at < (number == goal.first ? goal.second : pieces.size()); ++at) {
+            const auto* play = std::get_if<lesson::Play>(&pieces[at]);
+            if (!play) continue;
+            for (const std::string_view line : script::linesOf(play->script.text))
+                noteArguments(line, topic, latest);
+        }
+    }
+    const auto names = argumentNames(topic.verbs[topicVerbIndex(offer.action.verb)]);
+    std::vector<std::string> values;
+    for (const std::size_t open : offer.open) {
+        const auto found = open < names.size() ? latest.find(names[open]) : latest.end();
+        if (found == latest.end()) break;
+        values.push_back(found->second);
+    }
+    return text::join(values, " ");
+}
+
+}  // namespace lockstep::session

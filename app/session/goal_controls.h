@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The controls that a goal offers, with their labels and default values.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "kernel/offers.h"
+#include "lesson/outline.h"
+#include "lesson/sandbox.h"
+#include "lesson/tools.h"
+
+namespace lockstep::session {
+
+std::vector<lesson::Tool> toolsForGoal(const lesson::Goal& goal, const TopicInfo& topic);
+
+// The labels from the topic's sandbox file. Without one, the name stands in.
+std::string settingLabel(const lesson::Sandbox& sandbox, const std::string& setting);
+std::string optionLabel(const lesson::Sandbox& sandbox, const std::string& setting,
+                        const std::string& value);
+
+// A default for the arguments that an offer leaves open: what the lesson's story used most recently
+// before this goal, such as its key. Solutions are not read. Empty if the story has nothing.
+std::string suggestArguments(const lesson::Lesson& lesson, lesson::PieceKey goal,
+                             const Offer& offer, const TopicInfo& topic);
+
+}  // namespace lockstep::session

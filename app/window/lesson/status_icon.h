@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QPainter>
+
+#include "window/look.h"
+
+namespace lockstep::window {
+
+// A green disk with a check mark, or a red one with a cross.
+void paintStatusIcon(QPainter& painter, const Look& look, const QRectF& place, bool isGood);
+
+}  // namespace lockstep::window
