@@ -26,11 +26,15 @@ constexpr std::string_view settingPrefix = "dial.";
 struct Relation {
     std::string_view symbol;
     const char* text;
+    const char* sign;
 };
-constexpr std::array relations{Relation{"=", "exactly"},        Relation{"!=", "not"},
-                               Relation{"<", "below"},          Relation{"<=", "at most"},
-                               Relation{">", "above"},          Relation{">=", "at least"},
-                               Relation{"contains", "includes"}};
+constexpr std::array relations{Relation{"=", "exactly", "="},
+                               Relation{"!=", "not", "≠"},
+                               Relation{"<", "below", "<"},
+                               Relation{"<=", "at most", "≤"},
+                               Relation{">", "above", ">"},
+                               Relation{">=", "at least", "≥"},
+                               Relation{"contains", "includes", "includes"}};
 
 std::vector<Word> expressionWords(const std::string& expression) {
     std::optional<Fault> ignored;
@@ -247,7 +251,9 @@ void GoalChecklist::readComparison(Condition& condition, const std::string& when
     const bool isQuantity = condition.operandFact || quantityOf(condition.operand);
     if (isLabeled && (!isQuantity || condition.fact.starts_with(settingPrefix))) return;
     for (const Relation& relation : relations) {
-        if (relation.symbol == symbol) condition.relation = relation.text;
+        if (relation.symbol != symbol) continue;
+        condition.relation = relation.text;
+        condition.sign = relation.sign;
     }
 }
 
@@ -287,8 +293,9 @@ ChecklistRow GoalChecklist::rowOf(const Condition& condition) const {
         condition.operandFact ? condition.operandFact->value(run_) : condition.operand;
     const auto threshold = quantityOf(operand);
     const bool namesValue = !threshold && condition.isEquality;
-    row.target = (namesValue ? "" : condition.relation + ' ') +
-                 (operand == "none" ? operand : format(condition, operand));
+    const std::string target = operand == "none" ? operand : format(condition, operand);
+    row.target = namesValue ? target : condition.relation + ' ' + target;
+    row.shortTarget = condition.sign + ' ' + target;
     if (threshold && *threshold > 0) row.meter = {quantityOf(value).value_or(0), *threshold};
     return row;
 }

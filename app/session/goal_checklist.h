@@ -25,8 +25,9 @@ struct ChecklistRow {
 
     Status status = Status::pending;
     std::string label;
-    std::string value;   // "96.3%"; empty if the condition has no single, short value
-    std::string target;  // "at least 98%"; may be empty
+    std::string value;        // "96.3%"; empty if the condition has no single, short value
+    std::string target;       // "at least 98%"; may be empty
+    std::string shortTarget;  // "≥ 98%"
     std::optional<Meter> meter;
 
     bool operator==(const ChecklistRow&) const = default;
@@ -68,6 +69,7 @@ private:
         bool showsLength = false;  // for a list of ids that mean nothing to a learner
         bool isFinal = false;      // once false, it stays false
         std::string relation;      // "at least"; empty if there is no target to show
+        std::string sign;          // "≥"
         bool isEquality = false;
         std::string operand;
         std::optional<script::Expression> operandFact;

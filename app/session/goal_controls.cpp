@@ -70,6 +70,34 @@ std::string optionLabel(const lesson::Sandbox& sandbox, const std::string& setti
     return value;
 }
 
+std::string actionLabel(const lesson::Sandbox& sandbox, const TopicInfo& topic, Verb verb) {
+    if (isTopicVerb(verb)) {
+        const VerbSpec& spec = topic.verbs[topicVerbIndex(verb)];
+        for (const lesson::Sandbox::Button& button : sandbox.actions) {
+            if (button.verb.name == spec.name) return button.label;
+        }
+        return spec.label;
+    }
+    switch (verb) {
+        case Verb::deliver: return "Deliver a message";
+        case Verb::drop: return "Drop a message";
+        case Verb::duplicate: return "Duplicate a message";
+        case Verb::delay: return "Delay a message";
+        case Verb::crash: return "Crash a server";
+        case Verb::restart: return "Restart a server";
+        case Verb::slow: return "Change a server’s speed";
+        case Verb::cut:
+        case Verb::cutBoth: return "Cut a link";
+        case Verb::heal:
+        case Verb::healBoth:
+        case Verb::healAll: return "Heal the network";
+        case Verb::partition: return "Cut the network";
+        case Verb::setDial:
+        case Verb::setFlaw: break;
+    }
+    return {};
+}
+
 std::string suggestArguments(const lesson::Lesson& lesson, lesson::PieceKey goal,
                              const Offer& offer, const TopicInfo& topic) {
     if (!isTopicVerb(offer.action.verb)) return {};

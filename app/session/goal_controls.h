@@ -18,6 +18,7 @@ std::vector<lesson::Tool> toolsForGoal(const lesson::Goal& goal, const TopicInfo
 std::string settingLabel(const lesson::Sandbox& sandbox, const std::string& setting);
 std::string optionLabel(const lesson::Sandbox& sandbox, const std::string& setting,
                         const std::string& value);
+std::string actionLabel(const lesson::Sandbox& sandbox, const TopicInfo& topic, Verb verb);
 
 // A default for the arguments that an offer leaves open: what the lesson's story used most recently
 // before this goal, such as its key. Solutions are not read. Empty if the story has nothing.

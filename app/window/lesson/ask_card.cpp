@@ -46,7 +46,8 @@ LessonAskCard::LessonAskCard(const lesson::Ask& ask, const Timeline& run, bool c
     addLinks(canReplay, follow);
 }
 
-void LessonAskCard::setCompact(bool compact) {
+void LessonAskCard::setDensity(Density density) {
+    const bool compact = density == Density::compact;
     column_->setSpacing(look_.pixels(compact ? 5 : 8));
     for (LessonChoice* choice : choices_)
         choice->setCompact(compact);

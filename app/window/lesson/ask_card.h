@@ -30,7 +30,8 @@ public:
     // The answer has been given, and its outcome is playing.
     void lock();
     void focusInput();
-    void setCompact(bool compact) override;
+    void setDensity(Density density) override;
+    bool needsText() const override { return true; }
 
 Q_SIGNALS:
     void edited();

@@ -67,14 +67,18 @@ QFont ConditionRow::targetFont() const { return look_.words(11); }
 
 QString ConditionRow::targetText() const {
     if (row_.target.empty()) return {};
-    const QString target = QString::fromStdString(row_.target);
-    return compact_ ? target : QCoreApplication::translate("ConditionRow", "Goal: %1").arg(target);
+    if (compact_) {
+        return QCoreApplication::translate("ConditionRow", "(goal %1)")
+            .arg(QString::fromStdString(row_.shortTarget));
+    }
+    return QCoreApplication::translate("ConditionRow", "Goal: %1")
+        .arg(QString::fromStdString(row_.target));
 }
 
 ConditionRow::Geometry ConditionRow::geometryFor(int width) const {
     constexpr int unlimited = 10'000;
     const int side = compact_ ? 0 : look_.pixels(rowPadding);
-    const int top = look_.pixels(compact_ ? 3 : 8);
+    const int top = look_.pixels(compact_ ? 4 : 7);
     const int gap = look_.pixels(rowGap);
     const int left = side + look_.pixels(rowIconSize) + gap;
     const int line = QFontMetrics(valueFont()).height();

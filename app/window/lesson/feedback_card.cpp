@@ -43,9 +43,10 @@ LessonFeedbackCard::LessonFeedbackCard(const PagePlayer::Question& question, con
     addLinks(question, canRetry);
 }
 
-void LessonFeedbackCard::setCompact(bool compact) {
+void LessonFeedbackCard::setDensity(Density density) {
+    const bool compact = density == Density::compact;
     column_->setSpacing(look_.pixels(compact ? 5 : 8));
-    verdict_->setContentsMargins(0, look_.pixels(compact ? 2 : 10), 0, 0);
+    verdict_->setContentsMargins(0, look_.pixels(compact ? 6 : 10), 0, 0);
     for (LessonChoice* row : rows_)
         row->setCompact(compact);
 }

@@ -25,7 +25,7 @@ public:
     const session::Feedback& feedback() const { return feedback_; }
     // The verdict and the explanation, for screen readers.
     QString summary() const { return verdict() + u' ' + plainOf(feedback_.explanation); }
-    void setCompact(bool compact) override;
+    void setDensity(Density density) override;
 
 Q_SIGNALS:
     void replayAsked();

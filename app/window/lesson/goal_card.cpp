@@ -53,13 +53,14 @@ LessonGoalCard::LessonGoalCard(const lesson::Goal& goal, const Timeline& run, Ta
     notice_->hide();
 }
 
-void LessonGoalCard::setCompact(bool compact) {
-    column_->setSpacing(look_.pixels(compact ? 4 : 7));
+void LessonGoalCard::setDensity(Density density) {
+    const bool compact = density == Density::compact;
+    column_->setSpacing(look_.pixels(compact ? 6 : 7));
     list_->setSpacing(compact ? 0 : look_.pixels(6));
     list_->setContentsMargins(0, 0, 0, look_.pixels(compact ? 2 : 6));
     for (ConditionRow* row : rows_)
         row->setCompact(compact);
-    if (controls_) controls_->setCompact(compact);
+    if (controls_) controls_->setCompact(density != Density::full);
 }
 
 QString LessonGoalCard::describeResult() const {

@@ -35,7 +35,7 @@ public:
     // After the last hint comes the first again.
     void showNextHint();
     bool showsHint() const { return hint_ != nullptr; }
-    void setCompact(bool compact) override;
+    void setDensity(Density density) override;
 
 Q_SIGNALS:
     void resetAsked();

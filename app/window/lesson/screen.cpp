@@ -13,6 +13,7 @@ namespace {
 
 constexpr double screenTopMargin = 4;
 constexpr double screenBottomMargin = 8;
+constexpr double shortTextHeight = 85;  // three lines and their gaps
 constexpr double titleGap = 8;
 constexpr double textGap = 10;  // in addition to titleGap
 
@@ -93,8 +94,8 @@ void LessonScreen::setCard(TaskCard* card) {
     card_->hide();
 }
 
-int LessonScreen::cardHeight(bool compact) {
-    card_->setCompact(compact);
+int LessonScreen::measureCard(TaskCard::Density density) {
+    card_->setDensity(density);
     // Qt would discard its cached sizes one level per pass of the event loop.
     for (QWidget* widget : card_->findChildren<QWidget*>())
         widget->updateGeometry();
@@ -111,9 +112,9 @@ void LessonScreen::measure(QSize room) {
     if (!card_) return;
     card_->ensurePolished();
     card_->setContentsMargins(0, 0, 0, 0);
-    // The full form comes last, because hiding a detail would take the focus from it.
-    compactHeight_ = cardHeight(true);
-    fullHeight_ = cardHeight(false);
+    compactHeight_ = measureCard(TaskCard::Density::compact);
+    reducedHeight_ = measureCard(TaskCard::Density::reduced);
+    fullHeight_ = measureCard(TaskCard::Density::full);
 }
 
 int LessonScreen::heightAboveCard(const Text& text) const {
@@ -125,7 +126,12 @@ int LessonScreen::heightAboveCard(const Text& text) const {
 }
 
 bool LessonScreen::fits(const Text& text, bool withCard) const {
-    return heightAboveCard(text) + (withCard ? compactHeight_ : 0) <= room_.height();
+    const int above = heightAboveCard(text);
+    if (!withCard || !card_) return above <= room_.height();
+    // A few lines are not worth a screen of their own.
+    const bool isShort = above - heightAboveCard({}) <= look_.pixels(shortTextHeight);
+    const bool mayBeCompact = isShort || card_->needsText();
+    return above + (mayBeCompact ? compactHeight_ : reducedHeight_) <= room_.height();
 }
 
 void LessonScreen::display(const Text& text, Card card) {
@@ -137,7 +143,10 @@ void LessonScreen::display(const Text& text, Card card) {
         card == Card::shown && !fits(text, true) && compactHeight_ <= room_.height();
     title_->setVisible(!needsTitleSpace);
     if (!card_) return;
-    card_->setCompact(heightAboveCard(text) + fullHeight_ > room_.height());
+    const int left = room_.height() - heightAboveCard(text);
+    card_->setDensity(fullHeight_ <= left      ? TaskCard::Density::full
+                      : reducedHeight_ <= left ? TaskCard::Density::reduced
+                                               : TaskCard::Density::compact);
     card_->setContentsMargins(0, text.empty() ? 0 : look_.pixels(textGap), 0, 0);
     card_->setVisible(card == Card::shown);
 }

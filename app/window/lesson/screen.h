@@ -41,7 +41,7 @@ public:
 private:
     void applyMargins();
     int heightAboveCard(const Text& text) const;
-    int cardHeight(bool compact);
+    int measureCard(TaskCard::Density density);
 
     const Look& look_;
     QVBoxLayout* column_;
@@ -51,8 +51,9 @@ private:
     QLabel* waiting_;
     TaskCard* card_ = nullptr;
     QSize room_;  // inside the margins
-    int compactHeight_ = 0;
     int fullHeight_ = 0;
+    int reducedHeight_ = 0;
+    int compactHeight_ = 0;
 };
 
 // Adds a widget and shows it at once, so that the layout can be measured without an event loop.

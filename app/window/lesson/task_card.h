@@ -12,8 +12,11 @@ class TaskCard : public QWidget {
 public:
     using QWidget::QWidget;
 
-    // Gives up spacing and details in order to fit.
-    virtual void setCompact(bool compact) = 0;
+    // A denser card gives up spacing and details in order to fit.
+    enum class Density { full, reduced, compact };
+    virtual void setDensity(Density density) = 0;
+    // Whether the card would rather be compact than lose the text above it.
+    virtual bool needsText() const { return false; }
 
 Q_SIGNALS:
     // Its content needs a different height.

@@ -17,7 +17,9 @@ public:
         columnIn(this);
     }
 
-    void setCompact(bool compact) override { layout()->setSpacing(look_.pixels(compact ? 3 : 10)); }
+    void setDensity(Density density) override {
+        layout()->setSpacing(look_.pixels(density == Density::compact ? 3 : 10));
+    }
 
 private:
     const Look& look_;

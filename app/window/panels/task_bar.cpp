@@ -11,12 +11,11 @@
 #include "window/action_menus.h"
 #include "window/lesson/flow_layout.h"
 #include "window/lesson/screen.h"
+#include "window/lesson/setting_editor.h"
 #include "window/runs/run_files.h"
 #include "window/stage_view.h"
-#include "window/widgets/dial_editor.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
-#include "window/widgets/toggle_switch.h"
 
 namespace lockstep::window {
 
@@ -32,25 +31,6 @@ std::optional<Offer> offerOf(const std::vector<Offer>& offers, Verb verb) {
     const auto found = std::find_if(offers.begin(), offers.end(),
                                     [&](const Offer& offer) { return offer.action.verb == verb; });
     return found == offers.end() ? std::nullopt : std::optional(*found);
-}
-
-// Replaces the names from the script language with the sandbox's labels.
-void applyLabels(DialEditor& editor, const lesson::Sandbox& labels) {
-    const DialInfo& dial = editor.dial();
-    const QString label = QString::fromStdString(session::settingLabel(labels, dial.name));
-    if (const auto* control = labels.find(dial.name))
-        editor.setToolTip(QString::fromStdString(control->tooltip));
-    for (QWidget* part : editor.findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
-        part->setAccessibleName(label);
-    if (auto* name = editor.findChild<QLabel*>()) name->setText(label);
-    auto* list = editor.findChild<QComboBox*>();
-    if (auto* toggle = editor.findChild<ToggleSwitch*>()) toggle->setText(label);
-    if (!list) return;
-    list->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    for (std::size_t at = 0; at < dial.choices.size(); ++at) {
-        list->setItemText(static_cast<int>(at), QString::fromStdString(session::optionLabel(
-                                                    labels, dial.name, dial.choices[at])));
-    }
 }
 
 }  // namespace
@@ -186,8 +166,7 @@ QWidget* TaskBar::flawButton(std::size_t index) {
 }
 
 QWidget* TaskBar::dialEditor(std::size_t index) {
-    auto* editor = new DialEditor(look_, session_.topic().dials[index], tools_);
-    applyLabels(*editor, labels_);
+    auto* editor = makeSettingEditor(look_, session_.topic().dials[index], labels_, tools_);
     connect(editor, &DialEditor::turned, this, [this, index](DialValue value) {
         const Setup& setup = session_.timeline().setup();
         const std::string text = toText(session_.topic().dials[index], value, &setup);
@@ -208,31 +187,7 @@ QString TaskBar::labelOf(const Action& action) const {
 }
 
 QString TaskBar::labelOf(Verb verb) const {
-    if (isTopicVerb(verb)) {
-        const VerbSpec& spec = session_.topic().verbs[topicVerbIndex(verb)];
-        for (const lesson::Sandbox::Button& button : labels_.actions) {
-            if (button.verb.name == spec.name) return QString::fromStdString(button.label);
-        }
-        return QString::fromUtf8(spec.label);
-    }
-    switch (verb) {
-        case Verb::deliver: return tr("Deliver a message");
-        case Verb::drop: return tr("Drop a message");
-        case Verb::duplicate: return tr("Duplicate a message");
-        case Verb::delay: return tr("Delay a message");
-        case Verb::crash: return tr("Crash a server");
-        case Verb::restart: return tr("Restart a server");
-        case Verb::slow: return tr("Change a server’s speed");
-        case Verb::cut:
-        case Verb::cutBoth: return tr("Cut a link");
-        case Verb::heal:
-        case Verb::healBoth:
-        case Verb::healAll: return tr("Heal the network");
-        case Verb::partition: return tr("Cut the network");
-        case Verb::setDial:
-        case Verb::setFlaw: break;
-    }
-    return {};
+    return QString::fromStdString(session::actionLabel(labels_, session_.topic(), verb));
 }
 
 void TaskBar::refresh() {
