@@ -149,8 +149,8 @@ lesson::View PageScreens::view() const {
     } else {
         view = lesson::viewAt(lesson_, page_, piece);
     }
-    // A callout describes one moment.
-    if (!isAtRest) view.emphasis.callouts.clear();
+    // A callout describes one moment of the page's own run, not what the learner did for a goal.
+    if (!isAtRest || (!goal() && !player_.isHome())) view.emphasis.callouts.clear();
     return view;
 }
 
@@ -191,6 +191,7 @@ bool PageScreens::back() {
 void PageScreens::answer(const lesson::GivenAnswer& given) {
     if (player_.state() != PlayerState::asking) return;
     stayOnTask();
+    returnToRest();
     player_.answer(given);
     play();
 }

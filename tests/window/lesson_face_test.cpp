@@ -181,9 +181,9 @@ TEST_F(LessonFace, WhatATaskAsksForIsAtHand) {
     EXPECT_EQ(fact("S2.role"), "candidate");
     EXPECT_FALSE(session().lesson().hasLeft());
     // Or with a click in the picture.
-    click(bar.button(u"Crash a server"_s));
+    click(timeout);
     Q_EMIT workspace().stage().stage()->activated(u"server/S4"_s, {});
-    EXPECT_EQ(fact("S4.role"), "down");
+    EXPECT_EQ(fact("S4.role"), "candidate");
     EXPECT_EQ(QApplication::activePopupWidget(), nullptr);
 }
 

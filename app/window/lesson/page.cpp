@@ -117,6 +117,7 @@ void LessonPage::drive(const std::function<void()>& work) {
         replay_.reset();
         if (!isHere()) flow.returnToPage();
         player_.stop();
+        session_.playback().pause();
         flow.setQuestionWaits(false);
         work();
     }
@@ -151,7 +152,7 @@ void LessonPage::present(bool takesFocus) {
 
 void LessonPage::fit() {
     using Card = LessonScreen::Card;
-    if (!lesson_) return;
+    if (!lesson_ || isDriving_) return;
     // Strips and the code pane are temporary, so they make the screen scroll instead of splitting
     // it.
     const int footerHeight = std::max(footer_->minimumHeight(), footer_->sizeHint().height());
@@ -222,6 +223,7 @@ void LessonPage::setCard(TaskCard* card) {
     content_->setCard(card);
     if (!card) return;
     connect(card, &TaskCard::resized, this, [this] {
+        if (isDriving_) return;
         // A hint or a result may push the text back to a screen of its own, but never the task.
         if (screen() != Screen::text) screens_->stayOnTask();
         fit();
