@@ -2,6 +2,7 @@
 // The buttons at the bottom of a lesson's column. Exactly one of them is the primary button.
 #pragma once
 
+#include <QBoxLayout>
 #include <QFrame>
 #include <QPushButton>
 #include <vector>
@@ -26,7 +27,14 @@ public:
     // An empty text hides the button.
     void setSecondary(const QString& text);
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
+    void placeSecondary();
+
+    QVBoxLayout* rows_;
+    QHBoxLayout* row_;
     QPushButton* back_;
     QPushButton* skip_;
     QPushButton* secondary_;

@@ -204,8 +204,8 @@ void LessonPage::updateFooter() {
     if (losesFocus) focusTitle();
     footer_->primary()->setText(primary);
     footer_->primary()->setEnabled(isEnabled);
-    footer_->setSecondary(secondary);
     footer_->skip()->setVisible(isOpenGoal);
+    footer_->setSecondary(secondary);
     footer_->back()->setEnabled(
         entry_.hasPrevious ||
         (screens_ && (screens_->section() > 0 || !screens_->isFirstOfSection())));

@@ -91,9 +91,9 @@ QPushButton[role="inline"]:focus, QPushButton[role="plain"]:focus { border-color
             color(Ink::no.soft()), color(Ink::line), color(Ink::muted), px(12), px(5), px(6));
     // Words of their own size, as on a wall.
     const bool isLarger = reading_.textSize() != window_.textSize();
-    if (isLarger)
-        sheet += u"QFrame[role=\"foot\"] QPushButton[role=\"primary\"] { min-width: %1px; }"_s.arg(
-            px(76));
+    // Qt keeps a minimum width after its rule is gone, so there is always one.
+    sheet += u"QFrame[role=\"foot\"] QPushButton[role=\"primary\"] { min-width: %1px; }"_s.arg(
+        px(isLarger ? 76 : 56));
     column_.setStyleSheet(isLarger ? reading_.styleSheet() + sheet : sheet);
 }
 

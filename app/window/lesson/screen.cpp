@@ -101,6 +101,7 @@ int LessonScreen::measureCard(TaskCard::Density density) {
         widget->updateGeometry();
     for (QLayout* layout : card_->findChildren<QLayout*>())
         layout->invalidate();
+    card_->updateGeometry();
     return card_->heightForWidth(room_.width());
 }
 
