@@ -221,7 +221,7 @@ void TaskBar::perform(const Offer& offer) {
         popup->field()->setText(text);
         popup->field()->setSelection(start, static_cast<int>(text.size()) - start);
     }
-    popup->openAt(mapToGlobal(QPoint(0, height())));
+    popup->openAt(mapToGlobal(QPoint()));
 }
 
 void TaskBar::play(const QString& line) {
