@@ -47,7 +47,8 @@ Shape silhouetteOf(const Mark& mark) {
                          std::holds_alternative<Arc>(largest->shape);
     if (isRound && (mark.role == Role::node || all.width < 1.5 * body.width))
         return Circle{body.center(), body.width / 2 + 2.5};
-    return Box{grown(mark.role == Role::node ? body : all, 1.5), 8};
+    const bool isCard = mark.role == Role::node || contains(grown(body, 1), all);
+    return isCard ? Box{grown(body, 1.5), 8} : Box{grown(all, 4), 8};
 }
 
 Point closestPointIn(const Rect& rect, Point point) {

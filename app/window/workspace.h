@@ -12,7 +12,6 @@
 #include <vector>
 
 #include "figures/catalog.h"
-#include "lesson/tools.h"
 #include "window/look.h"
 #include "window/panels/side_panel.h"
 #include "window/session.h"
@@ -58,8 +57,6 @@ public:
     // Puts something between the picture and what is said of it.
     void addBelowPicture(QWidget* widget);
     void showLesson();
-    // What the page's goals need at hand; `open` once there is one.
-    void showTools(const std::vector<lesson::Tool>& tools, bool open);
     void showSettings();
     void toggleAdvancedSettings();
 
@@ -137,7 +134,6 @@ private:
     void showPictures();
     void layOut();
     void sharePictures();
-    void shareFoot();
 
     Session& session_;
     const Look& look_;

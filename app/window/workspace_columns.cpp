@@ -10,7 +10,6 @@
 #include "window/panels/narration_bar.h"
 #include "window/panels/settings_panel.h"
 #include "window/panels/space_time_view.h"
-#include "window/panels/task_bar.h"
 #include "window/stage_view.h"
 #include "window/workspace.h"
 
@@ -170,8 +169,11 @@ void Workspace::layOut() {
         if (!dragged_) columns_->splitter()->setSizes({left, std::max(200, total - used), right});
     };
     if (isLesson) {
-        left_->setMinimumWidth(look_.pixels(280));
-        return share(total * 38 / 100, 0, total * 38 / 100);
+        // At 1366 pixels, this leaves the diagram figures::lessonDiagramPixels.
+        const int column = std::max(
+            {total * 34 / 100, look_.pixels(340), std::min(total * 40 / 100, look_.pixels(464))});
+        left_->setMinimumWidth(look_.pixels(340));
+        return share(column, 0, column);
     }
     // The side panel is just wide enough for the pseudocode, and widens for 80 columns of C++.
     const int narrowest = look_.pixels(308);
@@ -189,7 +191,7 @@ void Workspace::layOut() {
 std::vector<QWidget*> Workspace::areas() {
     std::vector<QWidget*> areas;
     if (leftWanted_) areas.push_back(left_);
-    for (QWidget* area : std::initializer_list<QWidget*>{ofWorkshop_.front(), taskBar_, pictures_})
+    for (QWidget* area : std::initializer_list<QWidget*>{ofWorkshop_.front(), pictures_})
         if (area->isVisibleTo(centre_)) areas.push_back(area);
     areas.push_back(foot_);
     if (rightWanted_ && face_ == Face::workshop) areas.push_back(right_);
@@ -201,10 +203,6 @@ void Workspace::bringForward(const QWidget* area) {
         if (column == area || column->isAncestorOf(area)) columns_->bringForward(column);
 }
 
-// In a very low window what is to be done takes the place of what is said of the picture.
-void Workspace::shareFoot() {
-    const bool isLowest = look_.height() == Look::Height::lowest;
-    narration_->setVisible(!isLowest || taskBar_->isHidden() || !taskBar_->isOpen());
 }
 
 }  // namespace lockstep::window

@@ -241,9 +241,11 @@ private:
                          {"", text::count(sentBy(layer), "attempt"), "attempts", Ink::request});
             return;
         }
-        if (requests.count > 0) addLabel("request", {x, y_ - laneLabelOffset}, requestNote());
+        // In a narrow graph, the labels move past the queue's own.
+        const double offset = laneLabelOffset + (settings_.service && to - from < 130 ? 22 : 0);
+        if (requests.count > 0) addLabel("request", {x, y_ - offset}, requestNote());
         if (isAnswered || (settings_.arrivals && responses.count > 0))
-            addLabel("response", {x, y_ + laneLabelOffset}, responseNote());
+            addLabel("response", {x, y_ + offset}, responseNote());
     }
 
     void addLane(ItemId id, const Flight& route, Ink ink) {
