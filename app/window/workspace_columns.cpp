@@ -203,6 +203,4 @@ void Workspace::bringForward(const QWidget* area) {
         if (column == area || column->isAncestorOf(area)) columns_->bringForward(column);
 }
 
-}
-
 }  // namespace lockstep::window
