@@ -14,6 +14,36 @@ scenarios:
       put ivan 6
       run 8 ms
       put bob 4
+      settle
+      put foo 1
+      settle
+      get alice
+      settle
+      put dave 9
+      settle
+      get erin
+      settle
+      put grace 7
+      settle
+      get bob
+      settle
+      put alice 4
+      settle
+      get carol
+      settle
+      put judy 5
+      settle
+      get foo
+      settle
+      put frank 2
+      settle
+      get heidi
+      settle
+      put bob 6
+      settle
+      get ivan
+      settle
+      get alice
   - name: Adding a shard
     description: A fourth shard joins and takes over a quarter of the slots, row by row. The client's directory becomes stale.
     script: |

@@ -60,14 +60,14 @@ TEST(RaftFigure, CountsVotesHaveComingAndDenied) {
     testing::RaftRun run(5);
     run.play({"timeout S3", "timeout S4"});
     const Figure first = run.figure(window);
-    EXPECT_EQ(words(mark(first, "votes/S3"), "count"), "1 of 3 votes");
-    EXPECT_EQ(words(mark(first, "votes/S4"), "count"), "1 of 3 votes");
+    EXPECT_EQ(words(mark(first, "votes/S3"), "count"), "1 vote, 3 needed");
+    EXPECT_EQ(words(mark(first, "votes/S4"), "count"), "1 vote, 3 needed");
     run.play({"deliver request-vote S3->S1"});
     const Figure second = run.figure(window);
     EXPECT_EQ(part(mark(second, "votes/S3"), "S1")->style.dash, drawing::Dash::dashed);
     run.play({"deliver vote S1->S3", "deliver request-vote S4->S1", "deliver vote S1->S4"});
     const Figure third = run.figure(window);
-    EXPECT_EQ(words(mark(third, "votes/S3"), "count"), "2 of 3 votes");
+    EXPECT_EQ(words(mark(third, "votes/S3"), "count"), "2 votes, 3 needed");
     EXPECT_NE(part(mark(third, "votes/S4"), "S1-no"), nullptr);
 }
 

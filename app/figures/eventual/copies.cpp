@@ -125,6 +125,8 @@ private:
         mark.add("wall", segment({0, top}, {0, servers[0].plate.bottom() - middle.y}),
                  stroked(Ink::no, 2, Dash::dashed));
         addPill(mark, "name", "network partition", {0, top}, Ink::no);
+        mark.label("meaning", "no messages get through", {0, top - 18}, size::small, Weight::medium,
+                   Ink::no);
     }
 
     // A grid and a tree stand in rows; 0: the servers stand in a ring.

@@ -12,6 +12,8 @@ namespace {
 constexpr double quorumDotRadius = 4.5;
 constexpr double quorumDotPitch = 13;
 
+enum class CardRow { promised, accepted, acceptedOnly };
+
 // The pill below a proposer or learner, and the line below the pill.
 struct NodeStatus {
     Phrase pill;
@@ -108,6 +110,17 @@ private:
         });
     }
 
+    // Whether the run consists only of Accept requests that were sent by hand. Lessons
+    // use such a run to show the problem before they introduce ballots and promises.
+    bool isSinglePhase() const {
+        const auto& attempts = scene_.attempts;
+        return world_.learners.empty() && !world_.dials.multi && !attempts.empty() &&
+               std::all_of(attempts.begin(), attempts.end(), [&](const Attempt& attempt) {
+                   return !attempt.has(Rung::prepare) &&
+                          world_.proposerOf(attempt.ballot).ballot.none();
+               });
+    }
+
     void addAcceptorNode(const protocol::Acceptor& acceptor) {
         const protocol::Acceptor& was = scene_.before.acceptors[acceptor.number];
         const bool isLit = was.promised != acceptor.promised ||
@@ -126,16 +139,25 @@ private:
             world_.dials.multi && slot > 0
                 ? "slot " + std::to_string(slot) + ": " + valueWords(world_, vote.value)
                 : voteWords(world_, vote);
-        addCardRow(card, 0, "promised", protocol::ballotText(acceptor.promised), acceptor.promised);
-        addCardRow(card, 1, acceptedCaption(world_, layout_.isWide), accepted, vote.ballot);
+        const char* caption = acceptedCaption(world_, layout_.isWide);
+        if (isSinglePhase()) {
+            addCardRow(card, CardRow::acceptedOnly, caption,
+                       vote.none() ? "none" : valueWords(world_, vote.value), vote.ballot);
+        } else {
+            addCardRow(card, CardRow::promised, "promised", protocol::ballotText(acceptor.promised),
+                       acceptor.promised);
+            addCardRow(card, CardRow::accepted, caption, accepted, vote.ballot);
+        }
         clear_.rects.push_back(grown(rect, 2));
         addRoleNode(acceptor, "acceptor", layout_.acceptors[acceptor.number], Ink::follower, isLit);
     }
 
-    void addCardRow(Mark& card, int row, const char* caption, const std::string& value,
+    void addCardRow(Mark& card, CardRow which, const char* caption, const std::string& value,
                     const protocol::Ballot& ballot) const {
-        const std::string key = row == 0 ? "promised" : "accepted";
-        const std::string_view fact = row == 0 ? promisedFact : acceptedFact;
+        const bool isPromise = which == CardRow::promised;
+        const std::string key = isPromise ? "promised" : "accepted";
+        const std::string_view fact = isPromise ? promisedFact : acceptedFact;
+        const double row = isPromise ? 0 : which == CardRow::accepted ? 1 : 0.5;
         const bool isTall = layout_.hasTallCards;
         const double y = layout_.card.height * (isTall ? 0.27 + 0.46 * row : 0.29 + 0.42 * row);
         card.label(key + "-caption", caption, {cardPadding, isTall ? y - 6.5 : y},

@@ -87,9 +87,12 @@ void wishForVotes(const Scene& scene, ServerId id, std::vector<Label>& labels) {
     const char* const what = asks ? " would vote" : " votes";
     // Without a margin of its own, a tally does not spell out the majority; the dots show it.
     const auto textOf = [&](const VoteCount& count) {
-        if (scene.voteMargin() > 0 || counts.size() > 1) return count.words + what;
+        if (counts.size() > 1 || (asks && scene.voteMargin() > 0)) return count.words + what;
         const int votes = (server.votesGranted & count.voters).size();
-        return asks ? std::to_string(votes) + what : text::count(votes, "vote");
+        if (asks) return std::to_string(votes) + what;
+        const std::string needed = std::to_string(scene.after.quorum(count.voters));
+        return text::count(votes, "vote") +
+               (scene.voteMargin() > 0 ? ", " + needed + " needed" : "");
     };
     Size size{0, 0};
     for (const VoteCount& count : counts) {

@@ -138,7 +138,8 @@ private:
         const bool isMod = plan.scheme == Scheme::mod;
         const bool isNumber = isMod && plan.points.hash == protocol::HashKind::number;
         std::string title = schemeTitle(scene_.after);
-        if (isMod) title = (isNumber ? "number mod " : "hash mod ") + std::to_string(scene_.size());
+        if (isMod)
+            title = (isNumber ? "key number mod " : "hash mod ") + std::to_string(scene_.size());
         Mark& mark = addMark(figure_, "scheme", Role::note, Layer::labels, scene_.circle.corner(),
                              describe(scene_.after));
         mark.write("title", title, {2, 22}, size::title, Weight::bold, Ink::text);
