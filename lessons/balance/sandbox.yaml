@@ -233,6 +233,16 @@ rules:
         events: [balance.picked]
         values: "request {request} → {server}"
       - text: "send the request to server"
+  - title: How each algorithm picks
+    code: balance/rotating#round-robin
+    lines:
+      - text: "round robin: next server in turn"
+      - text: "weighted: turns in ratio of weights"
+      - text: "least connections: min open requests"
+      - text: "two choices: less busy of 2 at random"
+      - text: "Peak EWMA: min latency × load"
+      - text: "source hash: hash(client) mod n"
+      - text: "ring hash: next after hash(client)"
   - title: A server receives a request
     code: balance/serve#drop
     lines:

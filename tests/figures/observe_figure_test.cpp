@@ -38,7 +38,7 @@ TEST(ObserveFigure, TheGraphShowsWhoWorksAndWhoWaitsUnderTheirStoryNames) {
     EXPECT_TRUE(picture.says("pay: idle", "server/pay"));
     EXPECT_TRUE(picture.says("Depot", "span/3"));
     EXPECT_TRUE(picture.says("waiting", "span/1"));
-    EXPECT_EQ(findMark(picture.figure, "trace/handovers"), nullptr) << "the request is still open";
+    EXPECT_FALSE(picture.says("network", "span/3")) << "the request is still open";
 }
 
 TEST(ObserveFigure, AnAlertShowsTheNumbersThatItCompares) {

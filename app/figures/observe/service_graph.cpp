@@ -152,10 +152,14 @@ private:
         const Point direction = unit(route.to - route.from);
         mark.add("arrow", arrowHead(route.to - direction * 6, direction, 10, 10),
                  filled(Ink::muted));
-        if (isCut || isAsync) {
-            mark.label("kind", isCut ? "cut" : "async",
-                       between(route.from, route.to, 0.5) + Point{0, 14}, size::small,
-                       Weight::regular, isCut ? Ink::no : Ink::muted);
+        const Point below = between(route.from, route.to, 0.5) + Point{0, 14};
+        if (isCut) {
+            mark.label("kind", "cut", below, size::small, Weight::regular, Ink::no);
+        } else if (isAsync) {
+            const char* const note = "user doesn't wait";
+            const bool fits = textWidth(note, size::small) <= distance(route.from, route.to);
+            mark.label("kind", fits ? note : "no wait", below, size::small, Weight::regular,
+                       Ink::text);
         }
         if (status_[to.index].isCritical) addCriticalEdge(id, route);
     }

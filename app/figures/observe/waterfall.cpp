@@ -75,7 +75,6 @@ public:
         const std::size_t shown = std::min(fit, rows_.size());
         if (shown < rows_.size()) scroll(scrolled, shown);
         isAnnotated_ = shown == rows_.size() && shown <= maxAnnotatedRows;
-        addHandovers();
         addNow();
         addRow(0);
         for (std::size_t i = 1; i < shown; ++i)
@@ -187,28 +186,25 @@ private:
     // Until a simulated request ends, the time on the network would count as its caller's work.
     bool isPathKnown() const { return !request_.open || world_.isRecorded(); }
 
-    // The critical path passes from one span to the next along these lines.
-    void addHandovers() {
-        if (!isAnnotated_ || !isPathKnown()) return;
-        const auto rowY = [&](shop::SpanNumber span) {
-            const auto row = std::find_if(rows_.begin(), rows_.end(),
-                                          [&](const Row& one) { return one.span == span; });
-            return yOf(static_cast<std::size_t>(row - rows_.begin()));
+    // Shows the time that a call and its response spent on the network, on either side of the
+    // bar, if there is room to name it. Returns the right end of the bar and what was added.
+    double addNetworkTime(Mark& mark, shop::SpanNumber number, double right) const {
+        if (!isAnnotated_ || !isPathKnown() || world_.isRecorded()) return right;
+        const shop::Span& span = world_.span(number);
+        const shop::AdjustedSpan& bar = trace_[number];
+        const auto addGap = [&](const std::string& key, lockstep::Time from, lockstep::Time to) {
+            const Rect box{xOf(from), -barHeight() / 2, xOf(to) - xOf(from), barHeight()};
+            if (box.width < textWidth("network", size::small, Weight::semibold) + 6) return false;
+            mark.add(key, Box{box, 3}, outlined(Ink::panel, Ink::muted, 1, Dash::dashed)).reveals =
+                criticalFact;
+            addBarLabel(mark, key + "-text", from, to,
+                        {"network: " + spanTime(to - from), "network"}, Ink::muted, {});
+            return true;
         };
-        Path lines;
-        for (std::size_t i = 1; i < path_.size(); ++i) {
-            const bool isDrawn =
-                std::count_if(rows_.begin(), rows_.end(), [&](const Row& row) {
-                    return row.span == path_[i - 1].span || row.span == path_[i].span;
-                }) == 2;
-            if (!isDrawn) continue;
-            lines.moveTo({xOf(path_[i - 1].to), rowY(path_[i - 1].span)})
-                .lineTo({xOf(path_[i].from), rowY(path_[i].span)});
-        }
-        if (lines.steps.empty()) return;
-        Mark& mark = addMark(figure_, {"trace", "handovers"}, Role::decoration, Layer::links);
-        mark.reveals = criticalFact;
-        mark.add("lines", lines, stroked(Ink::accent, 2));
+        if (span.parent == 0 || span.heard < span.ended) return right;
+        const lockstep::Time heard = bar.ended + (span.heard - span.ended);
+        addGap("call", bar.began - (span.began - span.asked), bar.began);
+        return addGap("response", bar.ended, heard) ? xOf(heard) : right;
     }
 
     void addNow() {
@@ -381,13 +377,14 @@ private:
         const auto critical = addCriticalParts(mark, number);
         const std::string took =
             span.details.incomplete ? "no end" : spanTime(adjusted.ended - adjusted.began);
+        const double right = critical ? addNetworkTime(mark, number, x + width) : x + width;
         // The plate hides the lines that pass behind the duration.
-        const Rect plate{x + width + 4, -7, textWidth(took, size::small) + 4, 14};
+        const Rect plate{right + 4, -7, textWidth(took, size::small) + 4, 14};
         mark.add("took-plate", Box{plate, 3}, filled(Ink::panel)).reveals = blameFact;
-        mark.write("took", took, {x + width + 6, 4}, size::small, Weight::regular, Ink::muted)
-            .reveals = blameFact;
+        mark.write("took", took, {right + 6, 4}, size::small, Weight::regular, Ink::muted).reveals =
+            blameFact;
         if (const std::string remark = remarkOf(number); !remark.empty()) {
-            addRemark(mark, remark, x, x + width + 6 + textWidth(took, size::small));
+            addRemark(mark, remark, x, right + 6 + textWidth(took, size::small));
         } else if (isAnnotated_ && critical) {
             explainBar(mark, number, *critical);
         } else if (isAnnotated_ && !request_.open && !isTorn(span)) {
