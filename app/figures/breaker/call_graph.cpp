@@ -220,8 +220,13 @@ private:
         const double textSize = radius_ > 42 ? size::heading : size::label;
         mark.label("name", name, {0, throttles ? -7 : -0.66 * radius_}, textSize, Weight::bold,
                    Ink::text);
-        mark.label("state", status, {0, throttles ? 10 : 0.64 * radius_}, size::label,
-                   Weight::semibold, ink);
+        // Newcomers read "closed" as "blocked", so spell it out where there is room.
+        const std::string explained = status + ": calls pass";
+        const bool explains =
+            !throttles && state == State::closed &&
+            textWidth(explained, size::small, Weight::semibold) <= gate_.width - 6;
+        mark.label("state", explains ? explained : status, {0, throttles ? 10 : 0.64 * radius_},
+                   explains ? size::small : size::label, Weight::semibold, ink);
         if (throttles) return;
         const double half = 0.42 * radius_;
         mark.add("in", segment({-gate_.width / 2, 0}, {-half - 4, 3}), stroked(ink, 2));
@@ -359,9 +364,10 @@ private:
         const bool passed = call.sign != Sign::refused && call.sign != Sign::starved;
         const bool isPending = call.sign == Sign::waiting;
         // A request stops where it is now, and a result comes back from where the call ended.
+        // A call that has completed shows only its result.
         const Flight& link = isPending ? out : in;
         const Point direction = unit(link.to - link.from);
-        if (call.sign != Sign::starved) {
+        if (isPending || call.sign == Sign::refused) {
             const Point start = rows_ > 1 ? link.from : in.from;
             const Point end = passed ? between(link.from, link.to, 0.6) : link.to - direction * 12;
             addPacketShape(addMoving({"request", call.number}, start, end), PacketLook::request,
@@ -377,7 +383,7 @@ private:
         // The labels stay clear of links that fan out.
         const Point nearCaller = between(in.from, in.to, 0.5);
         const Point nearHost = rows_ > 1 ? nearCaller : between(out.from, out.to, 0.5);
-        Point nameAt = (isPending ? nearHost : nearCaller) - Point{0, 24};
+        Point nameAt = (passed ? nearHost : nearCaller) - Point{0, 24};
         Point outcomeAt = (passed ? nearHost : nearCaller) + Point{0, 24};
         if (hasGatePerHost()) {
             nameAt = {callerX_, y_ - radius_ - 34};

@@ -52,8 +52,9 @@ public:
     void draw() {
         addMark(figure_, "calls", Role::note, Layer::labels, area_.corner(),
                 "A chain of synchronous calls.")
-            .label("title", "Synchronous calls", {0, 7}, size::body, Weight::bold, Ink::text,
-                   Anchor::start);
+            .label("title",
+                   world_.runsQueue() ? "Design 1: synchronous calls" : "Synchronous calls", {0, 7},
+                   size::body, Weight::bold, Ink::text, Anchor::start);
         GraphNode previous = addClient();
         for (std::size_t stage = 0; stage < loads_.size(); ++stage) {
             GraphNode node = addStage(stage);
@@ -79,6 +80,8 @@ private:
         if (waitingClients() > 0) notes.push_back({waiting, Ink::candidate});
         if (const std::uint64_t failed = world_.chain.answers.failed; failed > 0)
             notes.push_back({text::count(failed, "call") + " failed", Ink::no, "calls.available"});
+        if (const auto wait = waitNote(world_, world_.chain.answers, "calls.latency"))
+            notes.push_back(*wait);
         addNotes(addNode(figure_, "callers", node, waiting + '.'), notes,
                  {6 - clientWidth_ / 2, radius_ + 4, clientWidth_ - 12,
                   area_.bottom() - nodeY_ - radius_ - 4});

@@ -146,8 +146,8 @@ private:
         Mark& mark = addMark(figure_, "queue", Role::node, Layer::backdrop, {},
                              "The message queue" + revealing("waiting", ": " + count) + '.');
         mark.add("body", Box{box_, 12}, outlined(Ink::panel, Ink::follower, 2));
-        mark.label("title", "Message queue", {box_.center().x, box_.y + 15}, size::body,
-                   Weight::bold, Ink::text);
+        mark.label("title", world_.runsCalls() ? "Design 2: message queue" : "Message queue",
+                   {box_.center().x, box_.y + 15}, size::body, Weight::bold, Ink::text);
         const double y = box_.y + headerHeight - 16;
         mark.label("waiting", revealing("waiting", count, "Waiting"), {waiting_.center().x, y},
                    size::label, Weight::semibold, isFull ? Ink::no : Ink::muted);
@@ -167,6 +167,8 @@ private:
         if (queue_.answers.failed > 0)
             notes.push_back(
                 {fmt::format("{} rejected", queue_.answers.failed), Ink::no, "available"});
+        if (const auto wait = waitNote(world_, queue_.answers, "queue.latency"))
+            notes.push_back(*wait);
         addNotes(addNode(figure_, "senders", node, "The producer sends messages to the queue."),
                  notes,
                  {-radius_ - 5, radius_ + 6, 2 * radius_ + 10,
@@ -304,6 +306,11 @@ private:
         }
         figure_.marks.push_back(std::move(mark));
         addToken(figure_, token, center, tokenHeight());
+        // Fade the queue's copy while the consumer has the message, so it is not counted twice.
+        if (hidden && number == working) {
+            for (Part& part : figure_.marks.back().parts)
+                part.style.opacity = 0.45;
+        }
     }
 
     void addConsumer(ServerId id) {

@@ -148,6 +148,13 @@ void drawTotals(Figure& figure, const core::World& world, const Rect& area) {
 
 }  // namespace
 
+std::optional<Note> waitNote(const core::World& world, const core::Answers& answers,
+                             const char* fact) {
+    if (!world.runsCalls() || !world.runsQueue() || answers.served == 0) return std::nullopt;
+    return Note{(answers.served == 1 ? "waited " : "avg. wait ") + meanLatency(answers), Ink::text,
+                fact};
+}
+
 Panel logPanel(const Moment& moment) {
     return {"log",
             {{Dock::bottom, {415, 44}, {415, 48}}},

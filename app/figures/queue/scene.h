@@ -28,5 +28,8 @@ void addDeadLetterQueue(Figure& figure, const Step& step, const Rect& box, doubl
 Token messageToken(const core::World& world, core::Number number, ItemId id, Phrase description);
 // "15 orders per second", if work arrives by itself.
 std::vector<Note> arrivalNotes(const core::World& world, const std::string& noun);
+// "waited 300 ms", under a sender whose design is being compared with the other one.
+std::optional<Note> waitNote(const core::World& world, const core::Answers& answers,
+                             const char* fact);
 
 }  // namespace lockstep::figures::queue

@@ -29,6 +29,12 @@ double minRadiusOf(const Scene& scene) {
     return std::max(33.0, widest / 2 + 5);
 }
 
+// The room above the nodes. With a queue, the request's label may sit above the queue's own.
+double topMargin(const core::Settings& settings) {
+    if (settings.layers > 1) return hopLabelHeight;
+    return settings.service ? 31 : 5;
+}
+
 // A line of text below a node.
 struct Note {
     const char* id;
@@ -46,7 +52,7 @@ public:
           settings_(world_.settings),
           area_(area),
           latest_(scene.calls.empty() ? nullptr : &scene.calls.rbegin()->second) {
-        const double top = settings_.layers > 1 ? hopLabelHeight : 5;
+        const double top = topMargin(settings_);
         const double byHeight = (area.height - top - notesHeight) / 2;
         const double byWidth = area.width / (settings_.layers + 1) * 0.3;
         radius_ = std::max(minRadiusOf(scene), std::min({byHeight, byWidth, 62.0}));
@@ -158,6 +164,9 @@ private:
                    (health == core::Health::byHand && scene_.responses.result == Result::error)) {
             node.state = "failing";
             node.ink = Ink::no;
+        } else if (health == core::Health::byHand && isRequestPending()) {
+            node.state = "busy";  // the outcome is still open, so it must not look healthy
+            node.ink = Ink::candidate;
         }
         Mark& mark = addNode(figure_, {"server", world_.setup->name(serverAt(0))}, node,
                              node.name + " is " + node.state + '.');
@@ -254,7 +263,8 @@ private:
             .add("head", arrowHead(route.to - direction * 4, direction, 8, 7), filled(ink));
     }
 
-    // The simulation has no network delay, so packets move while the step is animated.
+    // The simulation has no network delay, so packets move while the step is animated and then
+    // rest at their destination, where the counters already include them.
     void addPackets(const ItemId& id, const Flight& lane, const Traffic& traffic) {
         constexpr double spacing = 18;
         const double span = distance(lane.from, lane.to);
@@ -262,7 +272,7 @@ private:
         const std::size_t count =
             std::min({traffic.count, maxPackets,
                       static_cast<std::size_t>(std::max(1.0, span / spacing - 2))});
-        const double lead = span / 2 + spacing * static_cast<double>(count - 1) / 2;
+        const double lead = span - spacing / 2;
         const bool isRequest = traffic.result == Result::pending;
         for (std::size_t i = 0; i < count; ++i) {
             const Point place = lane.from + direction * (lead - spacing * static_cast<double>(i));
@@ -430,7 +440,7 @@ Panel graphPanel(const SharedScene& scene) {
     const Size minimum{
         std::max({370.0, (diameter + minHopLength) * (layers + 1) - minHopLength + 10,
                   2 * diameter + 200}),
-        diameter + notesHeight + (layers > 1 ? hopLabelHeight : 5)};
+        diameter + notesHeight + topMargin(scene->world.settings)};
     return {"graph",
             {{Dock::top, minimum, {600, minimum.height + 26}}},
             [scene](Figure& figure, const Rect& area) { CallGraph(figure, *scene, area).draw(); }};

@@ -350,8 +350,10 @@ private:
         const std::string label = world_.setup->label(id);
         if (server.conns == 0 && !balance::healthy(world_.pool, id))
             return {"out of rotation", Ink::candidate, "health.SERVER"};
-        if (!isLoaded() && trayWidth_ == 0)
-            return {text::count(server.picks, "request") + " received", Ink::text, "requests"};
+        if (!isLoaded() && trayWidth_ == 0) {
+            const char* verb = world_.cluster.up(id) ? " received" : " sent here";
+            return {text::count(server.picks, "request") + verb, Ink::text, "requests"};
+        }
         const std::string open = trayWidth_ > 0 ? text::count(server.conns, "request")
                                                 : fmt::format("{} open", server.conns);
         return {open + " at " + label, server.waiting > 0 ? Ink::candidate : Ink::muted,
