@@ -188,8 +188,12 @@ GoalChecklist::GoalChecklist(const lesson::Goal& goal, const Timeline& run)
         std::erase(source, '\n');
         return source;
     };
-    for (const lesson::Condition& condition : goal.conditions)
+    for (const lesson::Condition& condition : goal.conditions) {
         add(lesson::plainText(condition.text), oneLine(condition.when.text), condition.deadline);
+        std::vector<Fault> ignored;  // `check` reports them
+        if (!condition.value.empty())
+            conditions_.back().valueSoFar = lesson::readQuestion(condition.value, run_, ignored);
+    }
     if (!goal.conditions.empty()) return;
     for (const std::string& part : splitConjunction(oneLine(goal.when.text)))
         add({}, part, {});
@@ -282,7 +286,8 @@ ChecklistRow GoalChecklist::rowOf(const Condition& condition) const {
     }
     if (!condition.subject) return row;
 
-    const std::string value = condition.subject->value(run_);
+    std::string value = condition.subject->value(run_);
+    if (value == "none" && condition.valueSoFar) value = condition.valueSoFar->value(run_);
     row.value = condition.showsLength && value != "none"
                     ? std::to_string(std::count(value.begin(), value.end(), ' ') + 1)
                     : format(condition, value);

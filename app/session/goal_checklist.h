@@ -64,7 +64,8 @@ private:
         std::optional<script::Expression> deadline;
         // The rest is set if the condition compares one fact or count.
         std::optional<script::Expression> subject;
-        std::string fact;  // empty for a count
+        std::optional<script::Expression> valueSoFar;  // shown while the subject has no value
+        std::string fact;                              // empty for a count
         FactKind kind = FactKind::number;
         bool showsLength = false;  // for a list of ids that mean nothing to a learner
         bool isFinal = false;      // once false, it stays false

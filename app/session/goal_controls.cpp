@@ -91,7 +91,7 @@ std::string actionLabel(const lesson::Sandbox& sandbox, const TopicInfo& topic, 
         case Verb::heal:
         case Verb::healBoth:
         case Verb::healAll: return "Heal the network";
-        case Verb::partition: return "Cut the network";
+        case Verb::partition: return "Partition the network";
         case Verb::setDial:
         case Verb::setFlaw: break;
     }

@@ -97,6 +97,7 @@ struct Condition {
     std::vector<Node> text;
     Code when;
     Code deadline;  // optional: once this holds, `when` can no longer come true
+    Code value;     // optional: a fact to show until that of `when` has a value
 };
 
 // ```goal: reached as soon as `when` holds after a step of the learner's. The

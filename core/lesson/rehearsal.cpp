@@ -211,6 +211,8 @@ private:
             readCondition(condition.when, *run_, found);
             if (!condition.deadline.empty())
                 readCondition(condition.deadline, *run_, found);
+            if (!condition.value.empty())
+                readQuestion(condition.value, *run_, found);
             faults_.addAll(found);
         }
         const auto& when = goals.back().when;

@@ -132,7 +132,8 @@ void readConditions(Fields& fields, Goal& goal, Faults& faults) {
         Fields condition(node, "a condition", faults);
         goal.conditions.push_back({inlineOf(condition, "text", true, faults),
                                    condition.code("when", true),
-                                   condition.code("deadline", false)});
+                                   condition.code("deadline", false),
+                                   condition.code("value", false)});
         condition.finish();
     }
     goal.when = fields.code("when", goal.conditions.empty());

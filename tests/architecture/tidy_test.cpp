@@ -103,7 +103,7 @@ TEST(Tidy, CodeKeepsTheHouseStyle) {
         {
             banned(R"(\busing namespace std\b)", "write std::"),
             banned(R"(\b(SIGNAL|SLOT)\()", "connect pointers to members"),
-            banned(R"(\b(foreach|forever|emit|slots|signals)\b\s*[(:]?\s*$)",
+            banned(R"((^|[^:])\b(foreach|forever|emit|slots|signals)\b\s*[(:]?\s*$)",
                    "use Q_EMIT and its like", "app/"),
             banned(R"(#\s*include\s*<Qt(Widgets|Gui|Core|Svg|Test|Charts)>)", "include narrowly"),
             banned(R"(#\s*include\s*<bits/)", "include what the standard names"),

@@ -8,6 +8,7 @@
 //   { …             output of --json: the program writes the same keys
 //   ---, and pages  a lesson: it plays, and all that it claims is true
 //   id:, text: or able:  parts of a lesson or course; see lesson_reference_test.cpp
+//   panels:, conditions: or scenarios:  excerpts of the YAML formats, which are not run
 //   anything else   commands of a script, which some topic has to understand
 //
 // Two spaces or more part an example from the words beside it.
@@ -192,7 +193,9 @@ TEST_P(Example, DoesWhatThePageSays) {
         checkPaths(block);
     } else if (first.front() == '{') {
         checkJson(block);
-    } else if (!block.hasLine("id: ") && !block.hasLine("text: ") && !block.hasLine("able:")) {
+    } else if (!block.hasLine("id: ") && !block.hasLine("text: ") && !block.hasLine("able:") &&
+               !block.hasLine("panels:") && !block.hasLine("conditions:") &&
+               !block.hasLine("scenarios:")) {
         checkCommands(block);
     }
 }

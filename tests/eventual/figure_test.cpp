@@ -55,7 +55,7 @@ TEST(EventualFigure, HidesTheMessageCount) {
 
 TEST(EventualFigure, NamesAPartitionBetweenTwoReplicas) {
     Lab lab("topic eventual\nservers 2\npartition S1 | S2");
-    EXPECT_EQ(wordsIn(pictureOf(lab), "partition"), "network partition\n");
+    EXPECT_EQ(wordsIn(pictureOf(lab), "partition"), "network partition\nno messages get through\n");
     lab.plays("heal");
     EXPECT_EQ(findMark(pictureOf(lab), "partition"), nullptr);
 }

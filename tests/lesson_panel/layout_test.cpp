@@ -14,6 +14,11 @@
 namespace lockstep::lesson {
 namespace {
 
+bool usesVerb(const Timeline& run, Step step, std::string_view name) {
+    const auto verb = static_cast<std::size_t>(run.actionAt(step).verb);
+    return verb >= firstTopicVerb && run.topic().info().verbs[verb - firstTopicVerb].name == name;
+}
+
 constexpr Step mostSteps = 120;
 
 class Layout : public ::testing::Test {
@@ -27,6 +32,8 @@ protected:
         std::map<std::string, Step> moved;
         for (Step step = from; step <= run.stepCount(); ++step) {
             run.seek(step);
+            // A client that is sent to another server has to move.
+            if (step > 0 && usesVerb(run, step, "home")) places.clear();
             const drawing::Figure figure = buildFigure(
                 topic, run.moment(), {.size = {780, 560}, .caption = false, .state = {room}});
             for (const drawing::Mark& mark : figure.marks) {

@@ -46,7 +46,7 @@ TEST(ScalePicture, ShowsJobsWorkersAndMeasures) {
     Lab lab("topic scale\nworkers 2\nservice-distribution constant\njob\njob\njob\nrun 50 ms");
     const auto figure = buildFigure(drawn(), lab.timeline().moment(), {});
     EXPECT_THAT(drawing::findMark(figure, "worker/1")->description.text,
-                HasSubstr("at work on job 1"));
+                HasSubstr("is running job 1"));
     EXPECT_TRUE(drawing::findMark(figure, "job/3"));
     EXPECT_THAT(drawing::findMark(figure, "measure/busy")->description.text, HasSubstr("100%"));
 }

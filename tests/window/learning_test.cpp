@@ -161,7 +161,7 @@ TEST_F(Learning, WhatIsMistypedIsAskedBack) {
 }
 
 TEST_F(Learning, WhatComesBackForReviewStandsBesideTheWayOn) {
-    page().overview().setReview(3);
+    page().overview().setReview(3, false);
     page().overview().refresh();
     QPushButton* review = nullptr;
     for (auto* button : page().overview().findChildren<QPushButton*>())

@@ -137,7 +137,7 @@ TEST_F(LessonFace, WhatAnswersAnOpenQuestionComesWithTheOutcome) {
     turnTo(u"How many votes?"_s);
     ASSERT_TRUE(session().lesson().isAsking());
     const auto counts = [](const QStringList& words) {
-        return words.filter(QRegularExpression(u"[0-9] of [0-9]"_s));
+        return words.filter(QRegularExpression(u"[0-9] votes?"_s));
     };
     EXPECT_EQ(counts(wordsOnStage()), QStringList());
     const session::Narration step = session::narrate(session().timeline());

@@ -237,10 +237,6 @@ void addResponses(Figure& figure, const Scene& scene) {
         Mark& mark = addResponse(figure, scene, gone,
                                  isRejected ? route.to + unit(route.from - route.to) * away
                                             : route.from + unit(route.to - route.from) * away);
-        if (gone.fate == Fate::done && earlier == 0 && scene.travel > 0 &&
-            scene.size() <= maxServersWithLabels)
-            mark.label("text", "done", {-6, responseRadius + 9}, size::small, Weight::semibold,
-                       Ink::yes);
         if (scene.travel > 0 && !isRejected)
             mark.flight = Flight{pointAtX(route, scene.servers.x - scene.linkWidth() * 0.4),
                                  scene.balancer.center, gone.when, gone.when + scene.travel};

@@ -79,6 +79,27 @@ double heightOf(const VoteCount& count) {
     return 17 + votePitch * ((count.voters.size() + votesInRow - 1) / votesInRow);
 }
 
+// Where a tally may go, relative to its server; the best first.
+std::vector<Point> spotsForVotes(const Scene& scene, ServerId id, Size size) {
+    // Beyond the outline of a side, which no word may touch.
+    const double hull = scene.after.cluster.partitioned ? 13 : 0;
+    const double dx = scene.timerRadius() + 8 + hull + size.width / 2;
+    const double dy = scene.timerRadius() + 18 + hull + size.height / 2;
+    const double outwards = scene.place(id).x >= scene.ring.center().x - 1 ? 1 : -1;
+    return {{outwards * dx, 0},
+            {-outwards * dx, 0},
+            {outwards * dx, 22},
+            {outwards * dx, -22},
+            {-outwards * dx, 22},
+            {-outwards * dx, -22},
+            {outwards * dx * 0.8, -dy * 0.8},
+            {0, dy},
+            {0, -dy + 12},
+            {-outwards * dx * 0.8, -dy * 0.8},
+            {outwards * dx * 0.8, dy * 0.8},
+            {-outwards * dx * 0.8, dy * 0.8}};
+}
+
 void wishForVotes(const Scene& scene, ServerId id, std::vector<Label>& labels) {
     const protocol::Server& server = scene.after.server(id);
     const bool asks = server.role == protocol::Role::precandidate;
@@ -109,23 +130,7 @@ void wishForVotes(const Scene& scene, ServerId id, std::vector<Label>& labels) {
     label.wish.anchors = {scene.place(id)};
     // In a crowd the count stands below the server, and dots below messages would say nothing.
     if (scene.crowded()) label.wish.leastGap = labelGap;
-    // Beyond the outline of a side, which no word may touch.
-    const double hull = scene.after.cluster.partitioned ? 13 : 0;
-    const double dx = scene.timerRadius() + 8 + hull + size.width / 2;
-    const double dy = scene.timerRadius() + 18 + hull + size.height / 2;
-    const double outwards = scene.place(id).x >= scene.ring.center().x - 1 ? 1 : -1;
-    label.wish.spots = {{outwards * dx, 0},
-                        {-outwards * dx, 0},
-                        {outwards * dx, 22},
-                        {outwards * dx, -22},
-                        {-outwards * dx, 22},
-                        {-outwards * dx, -22},
-                        {outwards * dx * 0.8, -dy * 0.8},
-                        {0, dy},
-                        {0, -dy + 12},
-                        {-outwards * dx * 0.8, -dy * 0.8},
-                        {outwards * dx * 0.8, dy * 0.8},
-                        {-outwards * dx * 0.8, dy * 0.8}};
+    label.wish.spots = spotsForVotes(scene, id, size);
     const std::string& name = scene.name(id);
     const Phrase tally = revealing(votesFact, ": " + voteWords(scene.after, id));
     label.mark = markAt({"votes", name}, Role::decoration, Layer::labels, {},

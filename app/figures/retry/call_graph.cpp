@@ -321,6 +321,7 @@ private:
     // --- Notes --------------------------------------------------------------
 
     void addLabel(ItemId id, Point center, const Note& note) {
+        center.y = std::max(center.y, area_.y + pillSize(note.text).height / 2);
         Mark& mark = addMark(figure_, std::move(id), Role::note, Layer::table, center, note.text);
         mark.reveals = note.fact;
         addPill(mark, "pill", note.text, {}, note.ink);

@@ -183,7 +183,7 @@ QWidget* TaskBar::dialEditor(std::size_t index) {
 
 QString TaskBar::labelOf(const Action& action) const {
     if (action.verb != Verb::setFlaw) return labelOf(action.verb);
-    return action.m == 0 ? tr("Mend the broken rule") : tr("Break the rule");
+    return action.m == 0 ? tr("Restore the rule") : tr("Break the rule");
 }
 
 QString TaskBar::labelOf(Verb verb) const {
