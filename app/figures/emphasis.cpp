@@ -65,8 +65,10 @@ Point leaderEnd(const Shape& silhouette, Point place, Point from) {
 
 struct Obstacles {
     std::vector<Rect> solid;  // must stay visible
-    std::vector<Rect> large;  // cards and backgrounds: a callout may lie inside, but not across
+    std::vector<Rect> large;  // cards and backgrounds: a callout may lie inside its item's
     std::vector<std::pair<Point, Point>> lines;  // better left visible
+    std::vector<Rect> texts;                     // which a leader line must not strike through
+    bool hasLeader = true;
 };
 
 Obstacles obstaclesIn(const Figure& figure) {
@@ -84,6 +86,7 @@ Obstacles obstaclesIn(const Figure& figure) {
                 continue;
             }
             const Rect rect = moved(boundsOf(part), place);
+            if (std::holds_alternative<Text>(part.shape)) found.texts.push_back(rect);
             (rect.width * rect.height > largeArea ? found.large : found.solid).push_back(rect);
         }
     }
@@ -107,9 +110,11 @@ bool segmentCrosses(Point from, Point to, const Rect& rect) {
 double penaltyOf(const Rect& box, Point start, Point end, const Obstacles& obstacles) {
     double penalty = 0;
     for (const Rect& rect : obstacles.solid)
-        if (segmentCrosses(start, end, rect)) penalty += 40;
+        if (obstacles.hasLeader && segmentCrosses(start, end, rect)) penalty += 40;
+    for (const Rect& rect : obstacles.texts)
+        if (obstacles.hasLeader && segmentCrosses(start, end, rect)) penalty += 200;
     for (const Rect& rect : obstacles.large)
-        if (overlap(rect, box) && !contains(rect, box)) penalty += 60;
+        if (overlap(rect, box) && !(contains(rect, box) && contains(rect, end))) penalty += 60;
     for (const auto& [from, to] : obstacles.lines)
         if (segmentCrosses(from, to, box)) penalty += 50;
     return penalty;
@@ -165,6 +170,7 @@ CalloutBox placeCallout(CalloutBox box, const Rect& area, const Shape& silhouett
 }  // namespace
 
 const Mark* findItem(const Figure& figure, const std::string& item) {
+    if (item.empty()) return nullptr;
     for (const char* kind : {"", "server/", "link/", "packet/"})
         if (const Mark* mark = findMark(figure, kind + item)) return mark;
     return nullptr;
@@ -190,10 +196,12 @@ void addHighlight(Figure& figure, const std::string& item) {
 
 bool addCallout(Figure& figure, const Callout& callout, const Rect& area) {
     const Mark* target = findItem(figure, callout.item);
-    if (!target) return true;
-    const Shape silhouette = silhouetteOf(*target);
-    const Point place = placeAt(*target, figure.time);
-    const Obstacles obstacles = obstaclesIn(figure);
+    if (!target && !callout.item.empty()) return true;
+    // A note about the whole figure goes as near to the top left corner as it can.
+    const Shape silhouette = target ? silhouetteOf(*target) : Circle();
+    const Point place = target ? placeAt(*target, figure.time) : area.corner();
+    Obstacles obstacles = obstaclesIn(figure);
+    obstacles.hasLeader = target != nullptr;
     CalloutBox best;
     for (const double width : {180.0, 130.0, 260.0, stripTextWidth(area.width)}) {
         CalloutBox box = placeCallout(wrapCallout(callout.text, width), grown(area, -calloutMargin),
@@ -205,11 +213,15 @@ bool addCallout(Figure& figure, const Callout& callout, const Rect& area) {
     const Point start =
         closestPointIn(best.rect, place + boundsOf(part({}, silhouette, {})).center());
     const Point end = leaderEnd(silhouette, place, start);
-    const ItemId id = target->id;
-    addMark(figure, id.child("leader"), Role::decoration, Layer::packets)
-        .add("line", segment(start, end), stroked(Ink::candidate, 1.6));
+    const auto notes = std::count_if(figure.marks.begin(), figure.marks.end(),
+                                     [](const Mark& mark) { return mark.id.kind() == "remark"; });
+    const ItemId id = target ? target->id : ItemId("remark", notes);
+    if (target) {
+        addMark(figure, id.child("leader"), Role::decoration, Layer::packets)
+            .add("line", segment(start, end), stroked(Ink::candidate, 1.6));
+    }
     Mark& mark = addMark(figure, id.child("callout"), Role::note, Layer::front, {}, callout.text);
-    mark.add("dot", Circle{end, 3}, filled(Ink::candidate));
+    if (target) mark.add("dot", Circle{end, 3}, filled(Ink::candidate));
     mark.add("box", Box{best.rect, 7}, outlined(Ink::lit, Ink::candidate, 1.6));
     Point middle =
         best.rect.corner() + Point{calloutPadding, (calloutPadding + calloutLineHeight) / 2};

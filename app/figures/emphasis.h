@@ -9,7 +9,7 @@
 namespace lockstep::figures {
 
 struct Callout {
-    std::string item;
+    std::string item;  // empty for a note about the whole figure
     std::string text;
 };
 

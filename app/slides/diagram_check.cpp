@@ -173,7 +173,7 @@ private:
 
         std::vector<Reference> items = wanted.emphasis.highlights;
         for (const lesson::Callout& callout : wanted.emphasis.callouts)
-            items.push_back(callout.item);
+            if (!callout.item.name.empty()) items.push_back(callout.item);
         std::vector<std::string> keys;
         for (const drawing::Mark& mark : figure.marks)
             if (!items.empty() && mark.role != drawing::Role::decoration)

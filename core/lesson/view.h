@@ -19,7 +19,7 @@ struct Reference {
     bool operator==(const Reference&) const = default;
 };
 
-// A short note attached to an item of the diagram.
+// A short note about an item or, without one, about the whole diagram.
 struct Callout {
     Reference item;
     std::string text;

@@ -16,7 +16,7 @@ Emphasis readEmphasis(Fields& fields, Faults& faults) {
     Emphasis emphasis{readReferences(fields, "highlight"), {}};
     for (const YamlNode& node : fields.list("callouts")) {
         Fields callout(node, "a callout", faults);
-        Callout read{{callout.text("at"), callout.placeOf("at")},
+        Callout read{{callout.textIfAny("at"), callout.placeOf("at")},
                      callout.text("text")};
         callout.finish();
         if (read.text.size() > maxCalloutBytes) {

@@ -82,10 +82,12 @@ TEST(Callouts, CoverNoTextInAnyTopic) {
             std::find_if(plain.marks.begin(), plain.marks.end(),
                          [](const auto& mark) { return mark.role != drawing::Role::decoration; });
         ASSERT_NE(node, plain.marks.end()) << topic->info().id;
-        view.callouts = {{node->id.key(), "This sentence explains why the item matters."}};
+        view.callouts = {{node->id.key(), "This sentence explains why the item matters."},
+                         {"", "This one is about the whole diagram."}};
         const drawing::Figure figure = buildFigure(drawn, run->moment(), view);
         EXPECT_TRUE(findMark(figure, node->id.child("callout").key())) << topic->info().id;
         EXPECT_TRUE(findMark(figure, node->id.child("highlight").key())) << topic->info().id;
+        EXPECT_TRUE(findMark(figure, "remark/0/callout")) << topic->info().id;
         EXPECT_THAT(legibilityProblems(figure, 0), IsEmpty()) << topic->info().id;
     }
 }

@@ -191,7 +191,7 @@ private:
         if (!doubt.patience.running) return;
         addTimerRing(mark, "patience", {halfWidth + 11, 0}, 5.5,
                      {doubt.patience.started.count(), doubt.patience.due.count()}, ink);
-        const char* const note = "time left on the timer";
+        const char* const note = "timer is running";
         const double room = inner_.right() - mark.place.x - halfWidth - 23;
         if (!hasHeads_ || isPhi_ || textWidth(note, size::small) > room) return;
         mark.label("patience-text", note, {halfWidth + 23, 0}, size::small, Weight::regular,

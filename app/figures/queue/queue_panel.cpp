@@ -251,7 +251,7 @@ private:
         if (!hidden) return {{"Timed out", Ink::no}, {"No ack from " + step_.label(id), Ink::text}};
         const std::string timeout = shortTime(hidden->until.due - hidden->until.started);
         std::vector<Note> notes{
-            {isBrief ? "Hidden" : "Hidden until " + step_.label(id) + " acknowledges", Ink::text},
+            {isBrief ? "Hidden" : "Kept until " + step_.label(id) + " acknowledges", Ink::text},
             {(isBrief ? "for " : "Timeout: ") + timeout}};
         if (const int receives = core::messageOf(world_, hidden->message).receives; receives > 1)
             notes.push_back({fmt::format("Delivery {}", receives), Ink::no, "receives.NUMBER"});
