@@ -104,6 +104,18 @@ const Part* findPart(const Mark& mark, const std::string& key) {
     return found == mark.parts.end() ? nullptr : &*found;
 }
 
+// Whether the part is a pill around text that has just changed. It takes its new size at once.
+bool framesNewText(const Part& frame, const Mark& before, const Mark& after) {
+    const Box* box = std::get_if<Box>(&frame.shape);
+    return box && std::any_of(after.parts.begin(), after.parts.end(), [&](const Part& part) {
+               const Text* text = std::get_if<Text>(&part.shape);
+               if (!text || box->rect.height > 2.5 * text->size || !contains(box->rect, text->at))
+                   return false;
+               const Part* old = findPart(before, part.key);
+               return !old || !alike(old->shape, part.shape);
+           });
+}
+
 }  // namespace
 
 double easeOut(double share) {
@@ -151,7 +163,8 @@ Mark tween(const Mark& before, const Mark& after, double share) {
             continue;
         }
         Part part = next;
-        part.shape = slide(old->shape, next.shape, share);
+        if (old->shape != next.shape && !framesNewText(next, before, after))
+            part.shape = slide(old->shape, next.shape, share);
         part.style = slide(old->style, next.style, share);
         result.parts.push_back(std::move(part));
     }

@@ -274,7 +274,9 @@ void MarksLayer::paintShown(const Shown& shown, QPainter& painter, theme::Figure
     }
     Point place = placeAt(mark, time_);
     const bool isWhole = !isFlight || distance(mark.flight->from, place) >= trailOf(mark);
-    if (share < 1 && shown.before) place = between(shown.before->place, place, share);
+    // Only the jump at the step is eased, so a message does not fall behind its label in flight.
+    if (share < 1 && shown.before)
+        place = place + (shown.before->place - placeAt(mark, figure_->time)) * (1 - share);
     painter.setOpacity(shown.before ? shown.fade + (1 - shown.fade) * share : share);
     paintPieces(isWhole ? shown.pieces : shown.starting, place, painter, brush);
     painter.setOpacity(1);

@@ -50,8 +50,8 @@ actions:
     label: Slow down a server
   - verb: crash
     label: Crash a server
-  - verb: restart
-    label: Restart a server
+  - verb: weight
+    label: Set a weight
 settings:
   - name: policy
     label: Algorithm
