@@ -53,12 +53,14 @@ void Playback::playTo(Step step, double seconds) {
     const Timeline& timeline = run_.timeline();
     if (step <= timeline.step()) return;
     const auto length = (timeline.timeAt(step) - timeline.time()).count();
-    if (length <= 0) {  // by hand: no time passes, so there is nothing to watch
-        run_.goTo(step);
-        return;
-    }
     target_ = step;
-    targetSpeed_ = std::max(static_cast<double>(length) / (seconds * 1e6), slowest);
+    if (length > 0) {
+        targetSpeed_ = std::max(static_cast<double>(length) / (seconds * 1e6), slowest);
+    } else {
+        // No simulated time passes, so the speed counts steps per second. The first is due at once.
+        targetSpeed_ = static_cast<double>(step - timeline.step()) / seconds;
+        rest_ = 1;
+    }
     play();
 }
 
@@ -98,6 +100,14 @@ void Playback::advance(double seconds) {
     if (!next) {
         pause();
         message.notify("The simulation is idle.");
+        return;
+    }
+    if (target_ && run_.timeline().timeAt(*target_) == run_.timeline().time()) {
+        rest_ += seconds * targetSpeed_;
+        if (rest_ < 1) return;
+        rest_ = 0;
+        run_.change([](Timeline& timeline) { timeline.forward(); }, Move::step);
+        if (target_ && run_.timeline().step() >= *target_) pause();
         return;
     }
     const double moved = seconds * 1e6 * paceTowards(next) + rest_;

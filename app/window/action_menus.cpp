@@ -39,6 +39,17 @@ QString suggestionFor(const QString& open) {
     return {};
 }
 
+// Turns the names of script arguments, such as "KEY N", into a placeholder: "Key, number".
+QString placeholderFor(const QString& arguments) {
+    QStringList words;
+    for (QString word : arguments.split(u' ', Qt::SkipEmptyParts)) {
+        word.remove(u'[').remove(u']');
+        words << (word == "N"_L1 ? u"number"_s : word.size() == 1 ? u"name"_s : word.toLower());
+    }
+    const QString text = words.join(u", "_s);
+    return text.left(1).toUpper() + text.mid(1);
+}
+
 // The first letter that no entry before has taken becomes its key.
 QString withKey(const QString& label, QString& taken) {
     for (qsizetype i = 0; i < label.size(); ++i) {
@@ -290,12 +301,15 @@ InputPopup::InputPopup(Session& session, const Offer& offer, QWidget* parent)
     setRole(this, "card");
     const OfferText text = toText(offer_, session_.topic(), session_.timeline().setup());
     const VerbSpec& verb = session_.topic().verbs[topicVerbIndex(offer_.action.verb)];
-    const QString title = QString::fromUtf8(verb.label);
+    QString title = QString::fromUtf8(verb.label).remove(u"…"_s).trimmed();
+    // What follows the script's verb says who acts.
+    const QString actor = QString::fromStdString(text.given).section(u' ', 1);
+    if (!actor.isEmpty()) title = tr("%1: %2").arg(actor, title);
     const QString open = QString::fromStdString(text.open);
-    auto* label = new QLabel(tr("%1 (%2)").arg(title, QString::fromStdString(text.given)), this);
+    auto* label = new QLabel(title, this);
     setRole(label, "small");
-    field_->setAccessibleName(tr("%1: %2").arg(title, open));
-    field_->setPlaceholderText(open);
+    field_->setAccessibleName(tr("%1: %2").arg(title, placeholderFor(open)));
+    field_->setPlaceholderText(placeholderFor(open));
     field_->setText(suggestionFor(open));
     field_->setMinimumWidth(220);
     field_->selectAll();

@@ -8,6 +8,7 @@
 #include <QComboBox>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QShortcutEvent>
 #include <QTextEdit>
 #include <algorithm>
 
@@ -16,6 +17,7 @@
 #include "window/lesson/text.h"
 #include "window/panels/code_panel.h"
 #include "window/panels/settings_panel.h"
+#include "window/runs/last_runs.h"
 #include "window/stage_view.h"
 #include "window/widgets/dial_editor.h"
 #include "window/widgets/sheet.h"
@@ -55,6 +57,40 @@ bool leavesSpace(const QObject* clicked) {
            !qobject_cast<const LessonChoice*>(clicked);
 }
 
+// True for a letter that a lesson ignores, because its command belongs to the sandbox.
+bool isSandboxLetter(const QKeySequence& keys, const QWidget& window, const LessonPage& page) {
+    const Qt::Key key = keys[0].key();
+    if (keys[0].keyboardModifiers() != Qt::NoModifier) return false;
+    switch (key) {
+        case Qt::Key_F:
+        case Qt::Key_L:
+        case Qt::Key_O:
+        case Qt::Key_R:
+        case Qt::Key_Z: return false;
+        // A goal can be reached by typing actions.
+        case Qt::Key_A: return page.screen() != LessonPage::Screen::goal;
+        // The autosave notice names this key.
+        case Qt::Key_U: return !window.findChild<RunOffer*>()->isVisible();
+        default: return key >= Qt::Key_A && key <= Qt::Key_Z;
+    }
+}
+
+// The field of the open number question, if this key press is a digit that would miss it.
+QLineEdit* answerFieldFor(const QKeyEvent& key, const QWidget& receiver,
+                          const std::vector<LessonPage*>& pages) {
+    // Some keyboard layouts type digits with Shift.
+    const bool isPlain = !(key.modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier));
+    if (!isPlain || key.key() < Qt::Key_0 || key.key() > Qt::Key_9) return nullptr;
+    if (qobject_cast<const QLineEdit*>(&receiver) || receiver.inherits("QAbstractSpinBox"))
+        return nullptr;
+    for (const LessonPage* page : pages) {
+        if (page->window() != receiver.window() || !page->askCard()) continue;
+        auto* field = page->askCard()->findChild<QLineEdit*>();
+        if (field && field->isVisible() && field->isEnabled()) return field;
+    }
+    return nullptr;
+}
+
 }  // namespace
 
 FocusKeys::FocusKeys(const Sheets& sheets, Workspace& workspace, std::vector<LessonPage*> pages)
@@ -66,6 +102,26 @@ bool FocusKeys::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::FocusIn && watched->isWidgetType()) {
         const auto reason = static_cast<QFocusEvent*>(event)->reason();
         clicked_ = reason == Qt::MouseFocusReason ? watched : nullptr;
+    }
+    if (event->type() == QEvent::Shortcut && watched->parent() == workspace_.window()) {
+        const bool isLesson = workspace_.isVisible() && !sheets_.current() &&
+                              workspace_.face() == Workspace::Face::lesson;
+        const QKeySequence& keys = static_cast<QShortcutEvent*>(event)->key();
+        const auto* page = workspace_.findChild<LessonPage*>();
+        if (isLesson && isSandboxLetter(keys, *workspace_.window(), *page)) return true;
+    }
+    const bool isKey =
+        event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (isKey && watched->isWidgetType() && !sheets_.current()) {
+        auto* key = static_cast<QKeyEvent*>(event);
+        if (QLineEdit* field = answerFieldFor(*key, *static_cast<QWidget*>(watched), pages_)) {
+            if (event->type() == QEvent::KeyPress) {
+                field->setFocus();
+                field->insert(key->text());
+            }
+            event->accept();
+            return true;
+        }
     }
     const bool listens =
         watched == QApplication::focusWidget() || watched == QApplication::activePopupWidget();

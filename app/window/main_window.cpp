@@ -146,6 +146,8 @@ void MainWindow::build() {
 
 void MainWindow::connectParts() {
     connect(header_->homeButton(), &QPushButton::clicked, this, &MainWindow::goHome);
+    connect(header_->findChild<QLabel*>(u"breadcrumb"_s), &QLabel::linkActivated, this,
+            &MainWindow::play);
     connect(header_->presentButton(), &QPushButton::clicked, presenting_.get(), &Presenting::start);
     connect(header_->exportButton(), &QPushButton::clicked, commands_->find(u"export"_s),
             &QAction::trigger);

@@ -254,7 +254,10 @@ TEST_F(LessonPanelTest, ItEndsWithAReportThatHasTheSeed) {
     EXPECT_TRUE(std::any_of(lines.begin(), lines.end(), [](const QLabel* line) {
         return line->text() == u"Next: How long to wait"_s && line->wordWrap();
     }));
-    panel_->report().nextButton()->click();
+    EXPECT_EQ(panel_->report().nextButton()->text(), u"Answer the open question"_s);
+    for (QPushButton* button : panel_->report().findChildren<QPushButton*>()) {
+        if (button->text() == u"Next lesson"_s) button->click();
+    }
     QCoreApplication::processEvents();
     EXPECT_FALSE(panel_->showsReport());
     EXPECT_EQ(QString::fromStdString(session_.lesson().title()), u"How long to wait"_s);

@@ -130,7 +130,7 @@ TEST_F(Asking, WhoActsOrGoesElsewhereIsAskedNoMore) {
 
 TEST_F(Asking, WorksInALessonOnceItsPageHasNoQuestionLeft) {
     ASSERT_EQ(window->lessonPanel().openLesson(u"raft/timeouts"_s), QString());
-    type('q');
+    window->commands().find(u"askNext"_s)->trigger();
     auto& page = window->lessonPanel().page();
     for (int i = 0; i < 400 && !page.isComplete(); ++i) {
         session().run().step();

@@ -254,6 +254,66 @@ TEST_F(LessonFace, OnlyCtrlAndTheWheelZoomAndThenResetAppears) {
     EXPECT_FALSE(reset->isVisible());
 }
 
+TEST_F(LessonFace, IgnoresTheLetterKeysOfTheSandbox) {
+    learn(u"raft/election"_s);
+    int triggered = 0;
+    for (const window::Command& command : window->commands().all())
+        QObject::connect(command.action, &QAction::triggered, [&triggered] { ++triggered; });
+    for (const char letter : std::string("abcdeghkpqsuwx"))
+        type(letter);
+    EXPECT_EQ(triggered, 0);
+    type('o');
+    EXPECT_EQ(workspace().face(), Face::workshop);
+    type('g');
+    EXPECT_EQ(triggered, 2);
+}
+
+TEST_F(LessonFace, ADigitGoesIntoTheFieldOfANumberQuestion) {
+    learn(u"cap/consistent"_s);
+    QLineEdit* field = nullptr;
+    while (!field) {
+        passScreensUntil(lessons(), LessonScreenKind::question);
+        ASSERT_FALSE(isOnLastScreen(lessons()));
+        field = page().askCard()->findChild<QLineEdit*>();
+        if (!field) passScreen(page());
+    }
+    settle();
+    workspace().stage().stage()->setFocus();
+    QTest::keyClick(window->windowHandle(), '6');
+    QTest::keyClick(window->windowHandle(), '0');
+    EXPECT_EQ(field->text(), u"60"_s);
+}
+
+TEST_F(LessonFace, AStepKeepsTheSelectionInASetting) {
+    enter("queue");
+    int fields = 0;
+    for (QLineEdit* field : workspace().sidePanel().findChildren<QLineEdit*>()) {
+        if (!field->isVisible() || field->text().isEmpty()) continue;
+        ++fields;
+        field->setFocus();
+        field->selectAll();
+        session().run().step();
+        settle();
+        EXPECT_TRUE(field->hasSelectedText());
+    }
+    EXPECT_GT(fields, 0);
+}
+
+TEST_F(LessonFace, OffersPauseWhileStepsThatTakeNoTimePlay) {
+    enter();
+    for (const QString& line : {u"crash S1"_s, u"crash S2"_s})
+        ASSERT_EQ(session().act(line), QString());
+    const Step end = step();
+    session().run().goToStart();
+    session().playback().playTo(end, 2);
+    session().playback().advance(0.016);
+    EXPECT_EQ(step(), 1u);
+    EXPECT_EQ(workspace().lessonBar().playButton()->text(), u"Pause"_s);
+    session().playback().advance(1);
+    EXPECT_EQ(step(), end);
+    EXPECT_FALSE(session().playback().isPlaying());
+}
+
 TEST_F(LessonFace, ALetterDoesNotChangeTheTheme) {
     learn(u"raft/election"_s);
     const theme::Kind before = window->look().theme().kind;

@@ -54,6 +54,8 @@ TEST_F(Reviewing, OffersPracticeBeforeAnythingIsDue) {
     window->showReview(true);
     EXPECT_EQ(page().title(), u"Practice"_s);
     EXPECT_EQ(page().session().topic().id, "raft");
+    click(page().findChild<QPushButton*>(u"exitReview"_s));
+    EXPECT_TRUE(window->learnPage().isVisible());
 }
 
 TEST_F(Reviewing, AsksTheNextDayWithItsSceneAndKeepsWhatCameOfIt) {

@@ -264,7 +264,7 @@ TEST_F(Starting, ALessonAndTheRunBeforeItAreThereAgain) {
     EXPECT_TRUE(session().lesson().isOpen());
     EXPECT_FALSE(session().lesson().hasLeft());
     EXPECT_EQ(window->lessonPanel().pageNumber(), page);
-    type('u');
+    window->commands().find(u"bringBack"_s)->trigger();
     EXPECT_EQ(digest(), place);
     // Left to play with a run of one's own, that run is on screen again, and the lesson beside it.
     window->close();

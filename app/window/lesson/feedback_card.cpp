@@ -59,7 +59,7 @@ QString LessonFeedbackCard::verdict() const {
         case Verdict::wrongReason: return tr("Right outcome, wrong reason.");
         case Verdict::revealed: break;
     }
-    return tr("Here is the answer.");
+    return tr("This question stays open until you answer it.");
 }
 
 LessonChoice* LessonFeedbackCard::addRow(const std::string& text, bool isRight, const QString& tag,

@@ -8,7 +8,6 @@ namespace lockstep::window {
 RecordingPlayer::RecordingPlayer(Session& session) : session_(session) {
     arrival_.setSingleShot(true);
     connect(&session_, &Session::moved, this, &RecordingPlayer::checkArrival);
-    connect(&stepper_, &QTimer::timeout, this, &RecordingPlayer::step);
     connect(&arrival_, &QTimer::timeout, this, &RecordingPlayer::arrived);
 }
 
@@ -22,29 +21,17 @@ void RecordingPlayer::play(const lesson::Recording& recording) {
     const bool timePasses = run.timeAt(end) > run.time();
     const Step steps = end - recording.start;
     const double seconds = lesson::secondsToShow(steps, timePasses);
-    if (timePasses) return session_.playback().playTo(end, seconds);
-    // Scripted actions take no simulated time, so they are shown one after another.
-    stepper_.start(static_cast<int>(seconds * 1000 / steps));
-    step();
+    session_.playback().playTo(end, seconds);
 }
 
 void RecordingPlayer::stop() {
     recording_.reset();
-    stepper_.stop();
     arrival_.stop();
 }
 
 bool RecordingPlayer::isOnBranch() const {
     return recording_ && run_.lock() == session_.run().sharedTimeline() &&
            session_.timeline().branch() == recording_->end.branch;
-}
-
-void RecordingPlayer::step() {
-    const Step now = session_.timeline().step();
-    const bool isOnTheWay = isOnBranch() && session_.lesson().isOnPage() &&
-                            now >= recording_->start && now < recording_->end.step;
-    if (!isOnTheWay) return stepper_.stop();
-    session_.run().step();
 }
 
 void RecordingPlayer::checkArrival() {

@@ -27,13 +27,11 @@ Q_SIGNALS:
 
 private:
     bool isOnBranch() const;
-    void step();
     void checkArrival();
 
     Session& session_;
     std::optional<lesson::Recording> recording_;
     std::weak_ptr<const Timeline> run_;
-    QTimer stepper_;
     QTimer arrival_;
 };
 

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "exporting/exporting.h"
+#include "session/lesson_status.h"
 #include "window/lesson/text.h"
 #include "window/settings.h"
 #include "window/widgets/roles.h"
@@ -61,6 +62,16 @@ void LessonReport::show(std::shared_ptr<const ShelfLesson> lesson, const lesson:
     title_ = add(report_.lesson, report_.remember.isEmpty() ? "title" : "heading");
     addRemembered();
     add(score(), "muted");
+    next_ = nullptr;
+    for (const session::OpenTask& task : session::openTasks(lesson_->lesson, progress)) {
+        if (progress.done || task.isGoal) continue;
+        next_ = addButton(tr("Answer the open question"), "primary");
+        connect(
+            next_, &QPushButton::clicked, this,
+            [this, place = task.place] { Q_EMIT pieceAsked(place.first, place.second); },
+            Qt::QueuedConnection);
+        break;
+    }
     addNext(next);
     addMissed();
     addSaving();
@@ -129,9 +140,12 @@ void LessonReport::addNext(const ShelfLesson* next) {
     column_->addSpacing(6);
     // Words on a button do not wrap, and a title may need two lines.
     if (next) add(tr("Next: %1").arg(QString::fromStdString(next->lesson.meta.title)), "heading");
-    next_ = addButton(next ? tr("Next lesson") : tr("All lessons"), "primary");
+    // An open question has taken the primary button already.
+    QPushButton* button =
+        addButton(next ? tr("Next lesson") : tr("All lessons"), next_ ? nullptr : "primary");
+    if (!next_) next_ = button;
     const QString id = next ? QString::fromStdString(next->lesson.meta.id) : QString();
-    connect(next_, &QPushButton::clicked, this,
+    connect(button, &QPushButton::clicked, this,
             [this, id] { id.isEmpty() ? Q_EMIT allAsked() : Q_EMIT lessonAsked(id); });
     if (!next) return;
     connect(addButton(tr("All lessons"), "link"), &QPushButton::clicked, this,

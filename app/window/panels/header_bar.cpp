@@ -40,6 +40,7 @@ HeaderBar::HeaderBar(Session& session, const Look& look, QWidget* parent)
     menu_->setAccessibleName(tr("Menu"));
     menu_->setToolTip(tr("Menu  F10"));
     menu_->setPopupMode(QToolButton::InstantPopup);
+    crumbs_->setObjectName(u"breadcrumb"_s);
     crumbs_->setTextFormat(Qt::RichText);
     crumbs_->setMinimumWidth(1);
     auto* layout = new QHBoxLayout(this);
@@ -112,7 +113,11 @@ void HeaderBar::setPlain(bool plain) {
 
 void HeaderBar::refresh() {
     if (!session_.hasRun()) return;
-    const QString topic = QString::fromStdString(session_.topic().title).toHtmlEscaped();
+    QString topic = QString::fromStdString(session_.topic().title).toHtmlEscaped();
+    if (!plain_) {
+        topic = u"<a href='topics' style='color:%1; text-decoration:none'>%2</a>"_s.arg(
+            look_.color(Ink::accent).name(), topic);
+    }
     QString where = tr("Sandbox");
     if (session_.lesson().isOnPage()) {
         where = QString::fromStdString(session_.lesson().title());

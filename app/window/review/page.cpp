@@ -25,8 +25,8 @@ ReviewPage::ReviewPage(ReviewBook& book, const Catalog& catalog,
     setRole(this, "ground");
     setAccessibleName(tr("Review"));
     auto* row = rowIn(this);
-    row->addWidget(buildScene(figures), 3);
     row->addWidget(buildColumn(), 2);
+    row->addWidget(buildScene(figures), 3);
     new Trials(session_, figures, look_, *page_, this);
     connect(page_, &LessonPage::progressed, this, &ReviewPage::noticeAnswer);
     connect(&session_, &Session::moved, narration_, &NarrationBar::readAloud);
@@ -62,7 +62,14 @@ QWidget* ReviewPage::buildColumn() {
     setRole(next_, "primary");
     // As a lesson's page has them.
     constexpr QMargins sides(26, 0, 26, 0);
-    for (QLabel* label : {count_, title_, origin_}) {
+    auto* head = new QHBoxLayout;
+    column->addLayout(head);
+    head->setContentsMargins(sides);
+    head->addWidget(count_, 1);
+    QPushButton* exit = addLink(*head, tr("Exit review"));
+    exit->setObjectName(u"exitReview"_s);
+    connect(exit, &QPushButton::clicked, this, &ReviewPage::ended);
+    for (QLabel* label : {title_, origin_}) {
         label->setContentsMargins(sides);
         column->addWidget(label);
     }
@@ -118,6 +125,7 @@ void ReviewPage::showNext() {
 
 // From what is read to what is to be done.
 void ReviewPage::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Escape) return Q_EMIT ended();
     const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (!enter) return QWidget::keyPressEvent(event);
     page_->isVisible() ? page_->focusFirst() : next_->setFocus();
@@ -136,6 +144,7 @@ void ReviewPage::noticeAnswer() {
 void ReviewPage::setSceneShown(bool shown) {
     scene_->setVisible(shown);
     page_->setVisible(shown);
+    findChild<QPushButton*>(u"exitReview"_s)->setVisible(shown);
     next_->setVisible(!shown);
     beliefs_->setVisible(!shown);
     practice_->setVisible(!shown && !book_.practice(0).empty());

@@ -26,7 +26,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 // Long enough to see what has come in place of the run, and to want it back.
-constexpr int offeredMilliseconds = 15'000;
+constexpr int offeredMilliseconds = 5000;
 
 }  // namespace
 
@@ -38,7 +38,7 @@ LastRuns::LastRuns(Session& session, const Look& look, Settings& settings, FileA
       lessons_(lessons),
       startPage_(startPage),
       banner_(banner),
-      offer_(new RunOffer(look, &workspace.stage())),
+      offer_(new RunOffer(look, workspace.window())),
       keeper_(session_, Settings::dataFolder() + u"/runs"_s, [&files, &workspace] {
           return RunKeeper::Context{files.openLesson().toStdString(), workspace.isHidden()};
       }) {
@@ -163,11 +163,11 @@ RunOffer::RunOffer(const Look& look, QWidget* over)
 
 void RunOffer::place() {
     const QWidget* over = parentWidget();
-    // Over a narrow picture the words give way to the buttons.
+    // In a narrow window the text gives way to the buttons.
     text_->setMinimumWidth(1);
     layout()->activate();
     resize(std::min(sizeHint().width(), over->width()), sizeHint().height());
-    move((over->width() - width()) / 2, over->height() - height() - look_.pixels(8));
+    move((over->width() - width()) / 2, 0);
     raise();
 }
 

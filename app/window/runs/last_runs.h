@@ -87,7 +87,7 @@ class RunOffer final : public QFrame {
     Q_OBJECT
 
 public:
-    // At the foot of this widget, in the middle, where the picture has its air.
+    // Appears at the top center of this widget, which in the main window is the header.
     RunOffer(const Look& look, QWidget* over);
 
     // `run` as KeptRun has it in words: "Raft, 5 servers, step 41". `key` does the same.

@@ -262,7 +262,9 @@ void DialEditor::show(DialValue value, const Setup& setup) {
     value_ = value;
     setup_ = &setup;
     if (text_ && !(text_->hasFocus() && text_->isModified())) {
-        text_->setText(QString::fromStdString(written(value)));
+        // Setting the same text again would drop the selection and move the cursor.
+        const QString text = QString::fromStdString(written(value));
+        if (text != text_->text() || text_->isModified()) text_->setText(text);
     }
     if (slider_ && value.isSet()) slider_->setValue(value);
     if (stepper_ && stepper_->value() != value.low) stepper_->setValue(static_cast<int>(value.low));
