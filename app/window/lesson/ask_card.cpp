@@ -106,6 +106,7 @@ void LessonAskCard::addTargets(const Setup& setup) {
         targetButtons_.push_back(button);
         connect(button, &QPushButton::toggled, this, &LessonAskCard::edited);
     }
+    // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): their parents own them.
     column_->addWidget(row);
 }
 
