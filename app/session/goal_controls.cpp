@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "kernel/words.h"
 #include "script/text.h"
+#include "session/sandbox_settings.h"
 
 namespace lockstep::session {
 
@@ -53,11 +54,7 @@ std::vector<lesson::Tool> toolsForGoal(const lesson::Goal& goal, const TopicInfo
 
 std::string settingLabel(const lesson::Sandbox& sandbox, const std::string& setting) {
     if (const lesson::Sandbox::Control* control = sandbox.find(setting)) return control->label;
-    std::string label = setting;
-    std::replace(label.begin(), label.end(), '-', ' ');
-    if (!label.empty() && label[0] >= 'a' && label[0] <= 'z')
-        label[0] = static_cast<char>(label[0] - 'a' + 'A');
-    return label;
+    return labelFromName(setting);
 }
 
 std::string optionLabel(const lesson::Sandbox& sandbox, const std::string& setting,
