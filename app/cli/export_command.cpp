@@ -225,8 +225,8 @@ std::optional<SceneList> openSlides(const Arguments& arguments, const publish::O
 std::optional<lesson::Course> courseOfSummaryId(const std::string& id) {
     std::error_code ignored;
     if (!id.ends_with("/summary") || std::filesystem::exists(id, ignored)) return std::nullopt;
-    for (lesson::Course& course : lesson::embeddedCourses()) {
-        if (id == course.topic + "/summary" && !course.summary.empty()) return std::move(course);
+    for (const lesson::Course& course : lesson::embeddedCourses()) {
+        if (id == course.topic + "/summary" && !course.summary.empty()) return course;
     }
     return std::nullopt;
 }

@@ -74,7 +74,7 @@ int searchLessons(const std::vector<lesson::Lesson>& lessons, const std::string&
     pointers.reserve(lessons.size());
     for (const lesson::Lesson& lesson : lessons)
         pointers.push_back(&lesson);
-    const lesson::Glossary glossary = lesson::embeddedGlossary();
+    const lesson::Glossary& glossary = lesson::embeddedGlossary();
     const lesson::SearchResults results =
         lesson::SearchIndex(pointers, lesson::embeddedCourses(), glossary).find(query);
 

@@ -59,15 +59,7 @@ void checkMeta(const LessonFile& file, const Lesson& lesson,
     }
     for (const std::string& term : lesson.meta.terms) {
         if (around.glossary.find(term)) continue;
-        faults.add(
-            lesson.meta.termsPlace,
-            text::message(
-                "{term} is not in the glossary{hint}",
-                {{"term", script::shown(term)},
-                 {"hint",
-                  script::didYouMean(
-                      term, around.glossary.words(),
-                      "define it in a glossary.md in the lesson's folder")}}));
+        faults.add(lesson.meta.termsPlace, around.glossary.whyNotFound(term));
     }
     for (const std::string& need : lesson.meta.needs) {
         if (around.lessonIds.count(need) > 0) continue;
@@ -106,10 +98,7 @@ void checkFile(const LessonFile& file, const Surroundings& around,
 }  // namespace
 
 Surroundings embeddedSurroundings(const Catalog& catalog) {
-    Surroundings around{catalog, {}, {}};
-    std::vector<FileFault> ignored;
-    for (const LessonFile& file : embeddedGlossaries())
-        addGlossary(file, around, ignored);
+    Surroundings around{catalog, embeddedGlossary(), {}};
     for (const LessonFile& file : embeddedLessonFiles()) {
         around.lessonIds.insert(
             readLesson(file.name, file.text).lesson.meta.id);

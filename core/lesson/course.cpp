@@ -131,15 +131,18 @@ CourseReading readCourse(const LessonFile& file) {
     return reading;
 }
 
-std::vector<Course> embeddedCourses() {
-    std::vector<Course> courses;
-    for (const LessonFile& file : embeddedCourseFiles())
-        courses.push_back(readCourse(file).course);
-    std::stable_sort(courses.begin(), courses.end(),
-                     [](const Course& one, const Course& other) {
-                         return one.order < other.order;
-                     });
-    return courses;
+const std::vector<Course>& embeddedCourses() {
+    static const std::vector<Course> sorted = [] {
+        std::vector<Course> courses;
+        for (const LessonFile& file : embeddedCourseFiles())
+            courses.push_back(readCourse(file).course);
+        std::stable_sort(courses.begin(), courses.end(),
+                         [](const Course& one, const Course& other) {
+                             return one.order < other.order;
+                         });
+        return courses;
+    }();
+    return sorted;
 }
 
 }  // namespace lockstep::lesson

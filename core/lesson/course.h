@@ -33,6 +33,6 @@ struct CourseReading {
 CourseReading readCourse(const LessonFile& file);
 
 // The courses inside the program, in their order.
-std::vector<Course> embeddedCourses();
+const std::vector<Course>& embeddedCourses();
 
 }  // namespace lockstep::lesson

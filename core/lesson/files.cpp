@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <set>
 #include <system_error>
 
 #include "base/message.h"
@@ -147,6 +148,17 @@ bool hasLessonEnding(std::string_view path) {
 
 std::vector<LessonFile> embeddedLessonFiles() { return embeddedThat(isLesson); }
 
+std::vector<std::string> embeddedLessonIds() {
+    std::vector<std::string> ids;
+    for (const EmbeddedFile& file : embeddedLessons()) {
+        const fs::path path(file.path);
+        if (!isLesson(path)) continue;
+        ids.push_back(
+            (path.parent_path().filename() / path.stem()).generic_string());
+    }
+    return ids;
+}
+
 std::optional<LessonFile> embeddedLessonFile(const std::string& id) {
     const std::string name = "lessons/" + id + ".md";
     const std::string_view text = embeddedLesson(name);
@@ -176,8 +188,11 @@ OpenedPaths openPaths(const std::vector<std::string>& paths) {
             openOne(path, opened);
         }
     }
-    for (std::size_t at = 0; at < opened.lessons.size(); ++at)
-        openGlossaryIn(opened.lessons[at].folder, opened);
+    std::set<fs::path> folders;
+    for (const LessonFile& lesson : opened.lessons)
+        folders.insert(lesson.folder);
+    for (const fs::path& folder : folders)
+        openGlossaryIn(folder, opened);
     return opened;
 }
 

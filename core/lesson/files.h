@@ -23,6 +23,8 @@ bool hasLessonEnding(std::string_view path);
 // The lessons that travel inside the program, ordered by path; nothing else
 // that lies among them.
 std::vector<LessonFile> embeddedLessonFiles();
+// Their ids, without copying their text.
+std::vector<std::string> embeddedLessonIds();
 // One of them, by an id such as "raft/election".
 std::optional<LessonFile> embeddedLessonFile(const std::string& id);
 // The glossaries there: that of all lessons, and those of topics.

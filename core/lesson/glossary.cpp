@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "lesson/files.h"
 #include "lesson/limits.h"
 #include "lesson/markdown.h"
 #include "script/text.h"
@@ -89,6 +90,24 @@ std::vector<std::string> Glossary::words() const {
     for (const auto& [key, term] : terms_)
         words.push_back(term.word);
     return words;
+}
+
+std::string Glossary::whyNotFound(std::string_view word) const {
+    const std::string hint = script::didYouMean(
+        word, words(), "define it in a glossary.md in the lesson's folder");
+    return text::message("{term} is not in the glossary{hint}",
+                         {{"term", script::shown(word)}, {"hint", hint}});
+}
+
+const Glossary& embeddedGlossary() {
+    static const Glossary merged = [] {
+        Glossary glossary;
+        Faults ignored;
+        for (const LessonFile& file : embeddedGlossaries())
+            glossary.add(Glossary::read(file.text, ignored));
+        return glossary;
+    }();
+    return merged;
 }
 
 }  // namespace lockstep::lesson

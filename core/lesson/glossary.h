@@ -33,9 +33,14 @@ public:
     // none.
     const Term* find(std::string_view word) const;
     std::vector<std::string> words() const;
+    // The error for a word that `find` does not know, with a suggestion.
+    std::string whyNotFound(std::string_view word) const;
 
 private:
     std::map<std::string, Term> terms_;  // by the word in lower case
 };
+
+// All built-in glossaries, merged.
+const Glossary& embeddedGlossary();
 
 }  // namespace lockstep::lesson

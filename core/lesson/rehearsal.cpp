@@ -284,13 +284,7 @@ private:
             case LinkKind::code: codeOf(link.target, why); break;
             case LinkKind::term:
                 if (around_.glossary.find(link.target)) break;
-                return text::message(
-                    "{term} is not in the glossary{hint}",
-                    {{"term", script::shown(link.target)},
-                     {"hint",
-                      script::didYouMean(
-                          link.target, around_.glossary.words(),
-                          "define it in a glossary.md beside the lesson")}});
+                return around_.glossary.whyNotFound(link.target);
             case LinkKind::none: break;
         }
         return why;

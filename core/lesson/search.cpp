@@ -396,12 +396,4 @@ SearchResults SearchIndex::find(std::string_view query) const {
     return results;
 }
 
-Glossary embeddedGlossary() {
-    Glossary glossary;
-    Faults ignored;
-    for (const LessonFile& file : embeddedGlossaries())
-        glossary.add(Glossary::read(file.text, ignored));
-    return glossary;
-}
-
 }  // namespace lockstep::lesson

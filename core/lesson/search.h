@@ -62,7 +62,4 @@ private:
     std::vector<Name> names_;  // headings before aliases
 };
 
-// All glossaries inside the program, merged.
-Glossary embeddedGlossary();
-
 }  // namespace lockstep::lesson

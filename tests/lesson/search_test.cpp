@@ -201,7 +201,7 @@ TEST(BuiltInSearch, EveryListedTermAndAliasFindsALessonThatTeachesItFirst) {
     std::vector<Lesson> lessons;
     for (const LessonFile& file : embeddedLessonFiles())
         lessons.push_back(readLesson(file.name, file.text).lesson);
-    const Glossary glossary = embeddedGlossary();
+    const Glossary& glossary = embeddedGlossary();
     std::vector<const Lesson*> all;
     std::map<std::string, std::vector<std::string>> teachers;
     for (const Lesson& lesson : lessons) {
@@ -224,7 +224,7 @@ TEST(BuiltInSearch, EveryListedTermAndAliasFindsALessonThatTeachesItFirst) {
 
 TEST(TopicGroups, FollowTheOrderOfTheCourses) {
     const Catalog catalog = allTopics();
-    const std::vector<Course> courses = embeddedCourses();
+    const std::vector<Course>& courses = embeddedCourses();
     std::vector<std::string> names, topics, expected;
     for (const TopicGroup& group : groupTopics(catalog, courses)) {
         names.push_back(group.name);

@@ -101,7 +101,7 @@ const lesson::SearchIndex& SearchPage::index() {
                 lessons.push_back(&one->lesson);
         }
     }
-    return index_.emplace(std::move(lessons), courses, shelf_.glossary());
+    return index_.emplace(std::move(lessons), courses, lesson::embeddedGlossary());
 }
 
 void SearchPage::find(const QString& typed) {

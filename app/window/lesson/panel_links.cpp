@@ -32,7 +32,7 @@ void LessonPanel::follow(LinkKind kind, const QString& target) {
 }
 
 void LessonPanel::showTerm(const QString& word) {
-    const lesson::Term* term = shelf_.glossary().find(word.toStdString());
+    const lesson::Term* term = lesson_->findTerm(word.toStdString());
     if (!term) {
         session_.tell(tr("“%1” is not in the glossary.").arg(word));
         return;

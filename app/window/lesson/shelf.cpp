@@ -11,14 +11,13 @@
 
 #include "lesson/images.h"
 #include "lesson/reader.h"
-#include "lesson/search.h"
 #include "window/folder_lock.h"
 
 namespace lockstep::window {
 
 namespace {
 
-std::shared_ptr<const ShelfLesson> make(lesson::LessonFile file, std::vector<Fault>& faults) {
+std::shared_ptr<ShelfLesson> make(lesson::LessonFile file, std::vector<Fault>& faults) {
     lesson::Reading reading = lesson::readLesson(file.name, file.text);
     faults = std::move(reading.faults);
     // A lesson still opens without its images; `lockstep check` reports them.
@@ -42,14 +41,6 @@ std::size_t depthOf(const std::vector<std::shared_ptr<const ShelfLesson>>& lesso
         }
     }
     return depth;
-}
-
-std::vector<std::string> builtInIds() {
-    std::vector<std::string> ids;
-    for (const lesson::LessonFile& file : lesson::embeddedLessonFiles())
-        ids.push_back(
-            (file.folder.filename() / std::filesystem::path(file.name).stem()).generic_string());
-    return ids;
 }
 
 }  // namespace
@@ -81,13 +72,8 @@ const LessonShelf::Contents& LessonShelf::contents() const {
     return *contents_;
 }
 
-lesson::Glossary& LessonShelf::loadedGlossary() const {
-    if (!glossary_) glossary_ = lesson::embeddedGlossary();
-    return *glossary_;
-}
-
 void LessonShelf::readLessons(Contents& all) const {
-    for (const std::string& id : builtInIds()) {
+    for (const std::string& id : lesson::embeddedLessonIds()) {
         auto lesson = find(QString::fromStdString(id));
         if (!lesson) continue;
         auto& list = lesson->lesson.meta.isLecture ? all.lectures : all.lessons;
@@ -106,8 +92,8 @@ void LessonShelf::readLessons(Contents& all) const {
 }
 
 void LessonShelf::sortIntoCourses(Contents& all) {
-    for (lesson::Course& course : lesson::embeddedCourses())
-        all.courses.push_back({std::move(course), {}});
+    for (const lesson::Course& course : lesson::embeddedCourses())
+        all.courses.push_back({course, {}});
     for (const auto& lesson : all.lessons) {
         const std::string& topic = lesson->lesson.meta.topic;
         auto place =
@@ -156,7 +142,7 @@ std::shared_ptr<const ShelfLesson> LessonShelf::find(const QString& id) const {
 
 std::vector<std::shared_ptr<const ShelfLesson>> LessonShelf::startedLessons() const {
     std::vector<std::shared_ptr<const ShelfLesson>> started;
-    for (const std::string& id : builtInIds()) {
+    for (const std::string& id : lesson::embeddedLessonIds()) {
         std::error_code error;
         if (!std::filesystem::exists(store_.fileOf(id), error)) continue;
         auto lesson = find(QString::fromStdString(id));
@@ -177,7 +163,7 @@ std::shared_ptr<const ShelfLesson> LessonShelf::open(const QString& path, QStrin
     auto lesson = make(std::move(opened.lessons.front()), faults);
     lesson::Faults ignored;  // `lockstep check` reports them
     for (const lesson::LessonFile& file : opened.glossaries)
-        loadedGlossary().add(lesson::Glossary::read(file.text, ignored));
+        lesson->glossary.add(lesson::Glossary::read(file.text, ignored));
     if (faults.empty()) return lesson;
     why = QString::fromStdString(lesson::toText({path.toStdString(), faults.front()}));
     return nullptr;

@@ -20,7 +20,14 @@ namespace lockstep::window {
 struct ShelfLesson {
     lesson::LessonFile file;
     lesson::Lesson lesson;
-    lesson::Outline outline;  // what progress is kept by
+    lesson::Outline outline;         // what progress is kept by
+    lesson::Glossary glossary = {};  // from the folder of an opened file
+
+    // The lesson's own definition, or else the built-in one. Null if there is neither.
+    const lesson::Term* findTerm(std::string_view word) const {
+        const lesson::Term* own = glossary.find(word);
+        return own ? own : lesson::embeddedGlossary().find(word);
+    }
 };
 
 // A topic's lessons in their order, and what they are for.
@@ -63,7 +70,6 @@ public:
     // Reads a lesson's file. Null, and why, with its place, if it is faulty.
     std::shared_ptr<const ShelfLesson> open(const QString& path, QString& why);
 
-    const lesson::Glossary& glossary() const { return loadedGlossary(); }
     const std::filesystem::path& progressFolder() const { return store_.folder(); }
 
     lesson::Progress progressOf(const ShelfLesson& lesson) const;
@@ -82,13 +88,11 @@ private:
     };
 
     const Contents& contents() const;
-    lesson::Glossary& loadedGlossary() const;
     void readLessons(Contents& all) const;
     static void sortIntoCourses(Contents& all);
 
     mutable std::map<QString, std::shared_ptr<const ShelfLesson>> parsed_;  // by id
     mutable std::optional<Contents> contents_;
-    mutable std::optional<lesson::Glossary> glossary_;
     lesson::ProgressStore store_;
 };
 

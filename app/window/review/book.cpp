@@ -68,7 +68,8 @@ std::vector<lesson::ReviewQuestion> ReviewBook::practice(std::size_t round) cons
 }
 
 bool ReviewBook::canPractice() const {
-    return std::any_of(shelf_.lessons().begin(), shelf_.lessons().end(), [this](const auto& one) {
+    const auto started = shelf_.startedLessons();
+    return std::any_of(started.begin(), started.end(), [this](const auto& one) {
         return !review_.practice({sourceOf(*one, shelf_.progressOf(*one))}, 0).empty();
     });
 }
