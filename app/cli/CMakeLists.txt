@@ -24,17 +24,21 @@ add_library(lockstep_cli STATIC
     fit_command.cpp
     help.cpp
     import_command.cpp
+    lesson_check.cpp
     lessons_command.cpp
     list_commands.cpp
     moments.cpp
     near_misses.cpp
+    publish_command.cpp
     run_command.cpp
     specs.cpp
     topic_reference.cpp)
 target_link_libraries(lockstep_cli
     PUBLIC lockstep_options lockstep_platform
     PRIVATE lockstep_catalog lockstep_script lockstep_lesson lockstep_explorer lockstep_io
-            lockstep_slides)
+            lockstep_site lockstep_slides)
+file(RELATIVE_PATH player "${CMAKE_INSTALL_FULL_BINDIR}" "${CMAKE_INSTALL_FULL_DATADIR}/lockstep/web")
+target_compile_definitions(lockstep_cli PRIVATE "LOCKSTEP_INSTALLED_PLAYER=\"${player}\"")
 
 add_library(lockstep_cli_files OBJECT
     export_command.cpp

@@ -263,7 +263,7 @@ int exportFigure(const Words& words) {
     }
     if (const auto course = courseOfSummaryId(arguments->rest().front()))
         return exportSummary(*arguments, *course);
-    if (isUnknownLessonId(arguments->rest().front())) return unreadable;
+    if (isUnknownLessonId("export", arguments->rest().front())) return unreadable;
     const Catalog catalog = allTopics();
     const auto writers = writersFor(target, catalog);
     if (!writers.empty()) return exportText(*arguments, writers, catalog);

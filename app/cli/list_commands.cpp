@@ -7,14 +7,13 @@
 #include "catalog/catalog.h"
 #include "cli/arguments.h"
 #include "cli/console.h"
+#include "cli/lesson_check.h"
 #include "cli/near_misses.h"
 #include "cli/specs.h"
 #include "cli/topic_reference.h"
 #include "kernel/timeline.h"
-#include "lesson/checker.h"
 #include "script/json.h"
 #include "script/text.h"
-#include "slides/diagram_check.h"
 
 namespace lockstep::cli {
 namespace {
@@ -177,19 +176,8 @@ int listTopics(const Words& words) {
 int checkLessons(const Words& words) {
     const auto arguments = Arguments::read(words, "check");
     if (!arguments) return unreadable;
-    const Catalog catalog = allTopics();
-    const figures::FigureCatalog figures = figures::allFigures();
-    lesson::CheckResult result =
-        lesson::check(arguments->rest(),
-                      slides::checkOptions(arguments->has("--strict"), catalog, figures), catalog);
-    for (lesson::FileFault& warning : result.warnings) {
-        warning.fault.message.insert(0, "warning: ");
-        complain(lesson::toText(warning));
-    }
-    for (const std::string& why : result.unreadable)
-        complain(why);
-    for (const lesson::FileFault& fault : result.faults)
-        complain(lesson::toText(fault));
+    const lesson::CheckResult result =
+        checkAndReport(arguments->rest(), arguments->has("--strict"));
     Output output;
     if (result.exitCode() == succeeded) {
         output.write(text::message("{lessons} checked, no errors found\n",

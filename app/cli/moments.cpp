@@ -54,7 +54,7 @@ std::optional<lesson::LessonFile> builtInLesson(const std::string& id) {
     return lesson::embeddedLessonFile(id);
 }
 
-bool isUnknownLessonId(const std::string& name) {
+bool isUnknownLessonId(std::string_view command, const std::string& name) {
     std::error_code ignored;
     const std::filesystem::path path(name);
     const bool looksLikeId = path.is_relative() && path.has_parent_path() && !path.has_extension();
@@ -63,7 +63,7 @@ bool isUnknownLessonId(const std::string& name) {
     for (const lesson::LessonFile& file : lesson::embeddedLessonFiles())
         ids.push_back((file.folder.filename() / std::filesystem::path(file.name).stem()).string());
     complainOf(
-        "export",
+        command,
         text::message(
             "no file or built-in lesson named {name}{hint}",
             {{"name", script::shown(name)},

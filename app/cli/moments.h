@@ -31,7 +31,7 @@ bool goTo(const std::string& option, const std::string& text, Timeline& timeline
 // The built-in lesson with this id, unless there is a file of the same name.
 std::optional<lesson::LessonFile> builtInLesson(const std::string& id);
 // True, with a line on standard error, for a name that looks like an id but matches nothing.
-bool isUnknownLessonId(const std::string& name);
+bool isUnknownLessonId(std::string_view command, const std::string& name);
 // A .md file or a built-in lesson.
 bool isLesson(const std::string& file);
 // Nothing, and a line on standard error, if it cannot be read or has a mistake.

@@ -205,6 +205,24 @@ constexpr Example exportExamples[] = {
      "make a four-panel figure for a paper"},
 };
 
+constexpr OptionSpec publishOptions[] = {
+    {.name = "-o",
+     .value = "FOLDER|FILE.zip|FILE.html",
+     .summary = "write a site for any web server, a zip of that site, or one self-contained page",
+     .choice = {Source::files, ".zip .html"},
+     .needed = true,
+     .alsoCalled = "--out --output --file"},
+    {.name = "--player",
+     .value = "FOLDER",
+     .summary = "use the browser player in FOLDER (default: the one installed with Lockstep)",
+     .choice = {Source::files, "/"}},
+};
+constexpr Example publishExamples[] = {
+    {"lockstep publish -o site", "create a website with the built-in courses"},
+    {"lockstep publish election.md -o site", "create or update a website with your own lesson"},
+    {"lockstep publish election.md -o election.html", "create one file that needs no web server"},
+};
+
 constexpr OptionSpec rowsOptions[] = {
     {.name = "--load",
      .value = "FILE",
@@ -351,6 +369,19 @@ constexpr CommandSpec commands[] = {
      .options = exportOptions,
      .examples = exportExamples,
      .alsoCalled = "save draw picture image render plot"},
+    {.name = "publish",
+     .run = publishSite,
+     .summary = "create a website where students take your lessons",
+     .description =
+         "Writes the browser version of Lockstep with your lessons. Each LESSON is a lesson file "
+         "or a built-in lesson's id. The lessons are checked first, and nothing is written if one "
+         "has errors. Only the lessons, the glossary.md beside them and the images that they use "
+         "are published, up to 50 MB in total.\n\nThe output folder must be new, empty, or a site "
+         "that you published before. Updating a site leaves your other files in it untouched.",
+     .rest = {"[LESSON|FOLDER...]", 0, anyNumber, "lessons", {Source::files, ".md"}},
+     .options = publishOptions,
+     .examples = publishExamples,
+     .alsoCalled = "deploy site web website share"},
     {.name = "rows",
      .run = rows,
      .summary = "load table rows into a script, or save them to a file",

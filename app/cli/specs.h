@@ -23,6 +23,7 @@ int explore(const Words& words);
 int compareRuns(const Words& words);
 int fitLoadTest(const Words& words);
 int exportFigure(const Words& words);
+int publishSite(const Words& words);
 int rows(const Words& words);
 int importFile(const Words& words);
 int printCompletion(const Words& words);

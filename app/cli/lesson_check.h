@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "lesson/checker.h"
+
+namespace lockstep::cli {
+
+// Checks the lessons at the paths, or the built-in ones if there are no paths, and prints the
+// warnings and errors to standard error.
+lesson::CheckResult checkAndReport(const std::vector<std::string>& paths, bool strict);
+
+}  // namespace lockstep::cli

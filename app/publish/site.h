@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Combines the browser player with a teacher's lessons. A player is a folder that contains `site/`,
+// a complete static site, and `standalone.html`, the same site in one file.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lockstep::publish {
+
+struct SiteFile {
+    std::string path;  // relative, with forward slashes
+    std::string bytes;
+};
+using SiteFiles = std::vector<SiteFile>;
+
+bool isPlayer(const std::filesystem::path& folder);
+
+// These return nothing and set `error` if the player is damaged.
+std::optional<SiteFiles> buildSite(const std::filesystem::path& player, const SiteFiles& lessons,
+                                   std::string& error);
+std::optional<std::string> buildStandalonePage(const std::filesystem::path& player,
+                                               const SiteFiles& lessons, std::string& error);
+
+}  // namespace lockstep::publish
