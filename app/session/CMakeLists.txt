@@ -2,19 +2,31 @@
 # The state behind any front end: the run, playback, lesson flow and autosave. No Qt.
 add_library(lockstep_session STATIC
     autosave.cpp
+    comparison_run.cpp
+    contrast_text.cpp
     fact_table.cpp
     first_run.cpp
     goal_checklist.cpp
     goal_controls.cpp
+    item_menu.cpp
     lesson_flow.cpp
+    lesson_report.cpp
     lesson_status.cpp
     mend.cpp
     narration.cpp
     page_screens.cpp
     playback.cpp
+    progress_archive.cpp
+    review_schedule.cpp
+    rule_finder.cpp
     run.cpp
     sandbox_actions.cpp
     sandbox_model.cpp
     sandbox_rules.cpp
-    sandbox_settings.cpp)
-target_link_libraries(lockstep_session PUBLIC lockstep_lesson)
+    sandbox_settings.cpp
+    setting_scale.cpp
+    shelf.cpp
+    shelf_text.cpp
+    task_text.cpp
+    violation_search.cpp)
+target_link_libraries(lockstep_session PUBLIC lockstep_lesson lockstep_drawing PRIVATE lockstep_io)

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/message.h"
 #include "base/text.h"
 #include "kernel/words.h"
 #include "lesson/sandbox.h"
@@ -107,6 +108,36 @@ std::string suggestArguments(const lesson::Lesson& lesson, lesson::PieceKey goal
         values.push_back(found->second);
     }
     return text::join(values, " ");
+}
+
+std::string toolLabel(const lesson::Tool& tool, const Timeline& timeline) {
+    using Kind = lesson::Tool::Kind;
+    switch (tool.kind) {
+        case Kind::rewind: return "Go to start";
+        case Kind::action:
+            return actionLabel(timeline.topic().info(), tool.verb) + (tool.asksWord ? "…" : "");
+        case Kind::flaw:
+            return timeline.world().flaws().has(tool.index) ? "Restore the rule" : "Break the rule";
+        case Kind::pass: return text::message("Run for {time}", {{"time", toText(tool.time)}});
+        case Kind::settle: return "Let all messages arrive";
+        case Kind::dial: break;
+    }
+    return {};
+}
+
+std::string toolCommand(const lesson::Tool& tool, const Timeline& timeline) {
+    using Kind = lesson::Tool::Kind;
+    switch (tool.kind) {
+        case Kind::rewind: return "go 0";
+        case Kind::flaw:
+            return std::string("flaw ") + timeline.topic().info().flaws[tool.index].name +
+                   (timeline.world().flaws().has(tool.index) ? " off" : " on");
+        case Kind::pass: return "run " + toText(tool.time);
+        case Kind::settle: return "settle";
+        case Kind::action:
+        case Kind::dial: break;
+    }
+    return {};
 }
 
 }  // namespace lockstep::session

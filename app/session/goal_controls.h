@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "kernel/offers.h"
+#include "kernel/timeline.h"
 #include "lesson/outline.h"
 #include "lesson/tools.h"
 
@@ -20,5 +21,10 @@ std::string actionLabel(const TopicInfo& topic, Verb verb);
 // before this goal, such as its key. Solutions are not read. Empty if the story has nothing.
 std::string suggestArguments(const lesson::Lesson& lesson, lesson::PieceKey goal,
                              const Offer& offer, const TopicInfo& topic);
+
+// The label of a tool's button. A setting has none.
+std::string toolLabel(const lesson::Tool& tool, const Timeline& timeline);
+// The script command that the button runs. Empty for an action or a setting.
+std::string toolCommand(const lesson::Tool& tool, const Timeline& timeline);
 
 }  // namespace lockstep::session

@@ -3,6 +3,9 @@
 
 #include <utility>
 
+#include "lesson/run.h"
+#include "session/page_screens.h"
+
 namespace lockstep::session {
 
 LessonFlow::LessonFlow(Run& run) : run_(run) {
@@ -55,6 +58,14 @@ void LessonFlow::resumeOwnRun() {
 
 void LessonFlow::setView(const lesson::View& view) {
     if (std::exchange(view_, view) != view) viewChanged.notify();
+}
+
+void LessonFlow::follow(const PageScreens& screens) {
+    const lesson::PagePlayer::Question* question = screens.question();
+    setQuestionWaits(question && !screens.isAnswered() &&
+                     question->ask->role == lesson::AskRole::predict);
+    setLearnerActs(screens.goal() && screens.isTaskReady());
+    setView(screens.view());
 }
 
 lesson::View LessonFlow::view() const {
@@ -122,6 +133,19 @@ bool LessonFlow::holdsBack() {
     if (timeline.branch() == page_.branch && timeline.step() < page_.step) return false;
     heldBack.notify();
     return true;
+}
+
+LessonFlow::PlayedPage playWholePage(const lesson::Lesson& lesson, std::size_t page,
+                                     const Catalog& catalog) {
+    std::vector<Fault> faults;
+    const auto run = lesson::openPage(lesson, page, catalog, faults);
+    if (!run) return nullptr;
+    lesson::playBlocks(lesson.pages[page], *run);
+    for (const lesson::Piece& piece : lesson.pages[page].pieces) {
+        const auto* goal = std::get_if<lesson::Goal>(&piece);
+        if (goal) lesson::play(goal->solution, *run);
+    }
+    return run;
 }
 
 }  // namespace lockstep::session

@@ -13,6 +13,8 @@
 
 namespace lockstep::session {
 
+class PageScreens;
+
 class LessonFlow {
 public:
     explicit LessonFlow(Run& run);
@@ -42,6 +44,8 @@ public:
     // What the page wants its diagram to show. Any other run has the default view.
     void setView(const lesson::View& view);
     lesson::View view() const;
+    // Sets the view, and whether a question waits or the learner acts, for the current screen.
+    void follow(const PageScreens& screens);
     // The sandbox shows every panel of the page's diagram, without callouts.
     void setSandboxOpen(bool open);
     bool showsLessonDiagram() const { return showsPage() && !sandboxOpen_; }
@@ -89,5 +93,9 @@ private:
     mutable std::function<PlayedPage()> playAhead_;  // empty once it has been called
     mutable PlayedPage ahead_;
 };
+
+// Plays a page to its end, including the solutions of its goals, for setPageAhead().
+LessonFlow::PlayedPage playWholePage(const lesson::Lesson& lesson, std::size_t page,
+                                     const Catalog& catalog);
 
 }  // namespace lockstep::session

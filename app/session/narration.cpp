@@ -42,4 +42,36 @@ Narration narrateInLesson(const Timeline& timeline, bool isAsking) {
     return narrate(timeline, Citations::omit);
 }
 
+drawing::Ink inkOf(const Narration& narration) {
+    using drawing::Ink;
+    const Event* event = narration.event;
+    if (narration.breaksPromise) return Ink::no;
+    if (!event) return Ink::accent;
+    switch (event->kind->glyph) {
+        case Glyph::star:
+        case Glyph::check:
+        case Glyph::up:
+        case Glyph::heal: return Ink::yes;
+        case Glyph::clock: return Ink::candidate;
+        case Glyph::pencil: return Ink::request;
+        case Glyph::cross:
+        case Glyph::cut:
+        case Glyph::warning: return Ink::no;
+        case Glyph::none: break;
+    }
+    return Ink::accent;
+}
+
+std::string describeInvariants(const Timeline& timeline) {
+    const std::size_t all = timeline.topic().info().invariants.size();
+    std::size_t applying = 0;
+    for (std::size_t i = 0; i < all; ++i)
+        if (!timeline.whyNotMade(i)) ++applying;
+    if (applying == 0) return "No invariants apply";
+    if (applying == 1) return "1 invariant holds";
+    return text::message(
+        applying == all ? "All {count} invariants hold" : "{count} invariants hold",
+        {{"count", applying}});
+}
+
 }  // namespace lockstep::session

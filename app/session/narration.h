@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "drawing/ink.h"
 #include "kernel/step_words.h"
 #include "kernel/timeline.h"
 
@@ -24,5 +25,11 @@ Narration narrate(const Timeline& timeline, Citations citations = Citations::kee
 // The same below a lesson's diagram. While a question is open, the step is not described, because
 // that could answer it.
 Narration narrateInLesson(const Timeline& timeline, bool isAsking);
+
+// The color of the bar beside the narration. It only repeats what the sentence says.
+drawing::Ink inkOf(const Narration& narration);
+
+// "All 6 invariants hold", for a step at which none is violated.
+std::string describeInvariants(const Timeline& timeline);
 
 }  // namespace lockstep::session

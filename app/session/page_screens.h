@@ -68,6 +68,8 @@ public:
     bool isFirstOfSection() const { return screenIndex() == 0; }
     bool isLastOfSection() const { return screenIndex() + 1 == starts_.size(); }
     bool isLast() const { return section_ == lastSection_ && isLastOfSection(); }
+    // Whether moving on leaves the page, rather than skipping what is playing.
+    bool isAtEnd() const { return isLast() && !(task() && watching()); }
     lesson::View view() const;
 
     // Splits the section into screens, and keeps the learner's place.

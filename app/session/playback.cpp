@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "lesson/stopwatch.h"
 
 namespace lockstep::session {
 
@@ -63,6 +64,13 @@ void Playback::playTo(Step step, double seconds) {
         rest_ = 1;
     }
     play();
+}
+
+void Playback::playRecording(const lesson::Recording& recording) {
+    const Timeline& timeline = run_.timeline();
+    const Step end = recording.end.step;
+    const bool timePasses = timeline.timeAt(end) > timeline.time();
+    playTo(end, lesson::secondsToShow(end - recording.start, timePasses));
 }
 
 void Playback::setSpeed(double speed) {

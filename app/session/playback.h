@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "lesson/page_player.h"
 #include "session/run.h"
 
 namespace lockstep::session {
@@ -32,6 +33,8 @@ public:
     // Plays the recorded steps up to this one in about `seconds`, then stops. Nothing holds it
     // back.
     void playTo(Step step, double seconds);
+    // Plays the rest of a lesson's recording, at a pace that suits its length.
+    void playRecording(const lesson::Recording& recording);
     // Moves on by this much real time.
     void advance(double seconds);
     bool isGliding() const { return gliding_; }

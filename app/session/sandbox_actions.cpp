@@ -2,7 +2,11 @@
 #include "session/sandbox_actions.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
+
+#include "base/message.h"
+#include "base/text.h"
 
 namespace lockstep::session {
 namespace {
@@ -181,6 +185,20 @@ std::optional<Action> partitionInHalf(const Timeline& timeline) {
     for (std::size_t i = 0; i < count; ++i)
         sides[i < count / 2 ? 0 : 1].push_back({static_cast<std::uint16_t>(i)});
     return partition(sides, timeline.setup());
+}
+
+std::optional<SandboxAction> actionFor(Verb verb, const TopicInfo& topic) {
+    if (verb == Verb::cut) verb = Verb::cutBoth;
+    if (verb == Verb::heal || verb == Verb::healBoth) verb = Verb::healAll;
+    for (const SandboxAction& action : allActions(topic))
+        if (verbNamed(action.verb, topic) == verb) return action;
+    return std::nullopt;
+}
+
+std::string describeFlaws(FlawSet flaws) {
+    const int count = std::popcount(flaws.bits());
+    if (count == 0) return "Break a rule";
+    return text::message("{rules} broken", {{"rules", text::count(count, "rule")}});
 }
 
 }  // namespace lockstep::session

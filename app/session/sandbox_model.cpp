@@ -79,6 +79,32 @@ std::string SandboxModel::restart(const std::function<void(Scenario&)>& change) 
     return {};
 }
 
+std::string SandboxModel::changeSetting(std::size_t dial, DialValue value) {
+    const DialInfo& info = run_.timeline().topic().info().dials[dial];
+    const Setup& setup = run_.timeline().setup();
+    const std::string text = toText(info, value, &setup);
+    if (!info.headOnly) {
+        const std::uint32_t symbol = fieldOf(setup.symbols.intern(text));
+        return run_.act(Action{Verb::setDial, {}, {}, static_cast<std::uint32_t>(dial), symbol});
+    }
+    return restart([&](Scenario& scenario) {
+        std::erase_if(scenario.dials,
+                      [&](const Setting& setting) { return setting.name == info.name; });
+        scenario.dials.push_back({info.name, text, {}, {}});
+    });
+}
+
+std::string SandboxModel::changeServerCount(int count) {
+    return restart([count](Scenario& scenario) {
+        const auto numbered = numberedServers(count);
+        const auto kept = std::min(scenario.servers.size(), numbered.size());
+        scenario.servers.resize(kept);
+        scenario.servers.insert(scenario.servers.end(),
+                                numbered.begin() + static_cast<std::ptrdiff_t>(kept),
+                                numbered.end());
+    });
+}
+
 const SandboxModel::Origin* SandboxModel::originOf(const Timeline& timeline) const {
     const auto found = std::find_if(origins_.begin(), origins_.end(), [&](const Origin& origin) {
         return origin.timeline.lock().get() == &timeline;

@@ -32,6 +32,11 @@ public:
     // Like Run::restart(), but also replays the current scenario's script as far as it still can.
     std::string restart(const std::function<void(Scenario&)>& change);
 
+    // Changes a setting at the current step, or restarts the run if the setting requires that.
+    std::string changeSetting(std::size_t dial, DialValue value);
+    // Restarts the run. Existing servers keep their names.
+    std::string changeServerCount(int count);
+
     // The scenario that the current run started from, if any.
     std::optional<std::size_t> scenario() const;
     // True for a scenario that the user has only watched, so it does not need to be autosaved.

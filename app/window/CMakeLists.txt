@@ -16,13 +16,13 @@ add_library(lockstep_window STATIC
     lesson/panel_links.cpp lesson/reading_look.cpp lesson/recording_player.cpp lesson/report.cpp
     lesson/report_file.cpp lesson/screen.cpp lesson/shelf.cpp
     lesson/status_icon.cpp lesson/task_card.h lesson/text.cpp lesson/trial_view.cpp
-    lesson/trial_words.cpp lesson/unfinished.cpp
+    lesson/unfinished.cpp
     manual/manual_pages.cpp manual/manual_view.cpp manual/manual_window.cpp
     next/asker.cpp next/card.cpp
     panels/action_bar.cpp panels/action_line.cpp panels/charts_panel.cpp panels/code_panel.cpp
     panels/explore_page.cpp panels/fact_panels.cpp panels/failure_bar.cpp panels/header_bar.cpp
     panels/lesson_bar.cpp panels/lit_rule.cpp panels/log_panel.cpp panels/narration_bar.cpp
-    panels/panels_menu.cpp panels/rule_finder.cpp panels/rules_panel.cpp
+    panels/panels_menu.cpp panels/rules_panel.cpp
     panels/settings_panel.cpp panels/side_panel.cpp
     panels/session_panel.cpp panels/space_time_view.cpp panels/status_line.cpp
     panels/task_bar.cpp panels/timeline_strip.cpp panels/transport_bar.cpp

@@ -31,39 +31,12 @@ std::vector<ServerId> idsOf(const QStringList& names, const Setup& setup) {
     return ids;
 }
 
-// What to begin with, so that Enter alone does something sensible.
-QString suggestionFor(const QString& open) {
-    if (open == "KEY=VALUE"_L1) return u"x=1"_s;
-    if (open == "KEY"_L1) return u"x"_s;
-    if (open == "VALUE"_L1) return u"z"_s;
-    return {};
-}
-
-// Describes one argument, given the name or example that the help shows for it.
-QString describeArgument(Argument kind, const QString& name) {
-    if (kind == Argument::duration) return InputPopup::tr("duration, such as %1").arg(name);
-    if (kind == Argument::server) return InputPopup::tr("server");
-    if (name == "MS"_L1) return InputPopup::tr("time in ms");
-    if (name == "N"_L1 || name == "M"_L1) return InputPopup::tr("number");
-    const bool isExample =
-        name != name.toUpper() ||
-        std::any_of(name.begin(), name.end(), [](QChar c) { return c.isDigit(); });
-    if (isExample && !name.contains(u'|')) return InputPopup::tr("for example, %1").arg(name);
-    return name.toLower().replace(u"|"_s, InputPopup::tr(" or "));
-}
-
-// The placeholder for the arguments that an offer leaves open: "Key, number".
-QString placeholderFor(const VerbSpec& verb, const Offer& offer) {
-    const QString arguments = QString::fromStdString(verb.arguments).remove(u'[').remove(u']');
-    QStringList words;
-    for (const std::size_t open : offer.open) {
-        // The last argument can span several words, as in "3 s".
-        const auto first = static_cast<qsizetype>(open);
-        const qsizetype last = open + 1 == verb.shape.size() ? -1 : first;
-        words << describeArgument(verb.shape[open], arguments.section(u' ', first, last));
-    }
-    const QString text = words.join(u", "_s);
-    return text.left(1).toUpper() + text.mid(1);
+std::vector<std::string> toStdStrings(const QStringList& names) {
+    std::vector<std::string> strings;
+    strings.reserve(static_cast<std::size_t>(names.size()));
+    for (const QString& name : names)
+        strings.push_back(name.toStdString());
+    return strings;
 }
 
 // The first letter that no entry before has taken becomes its key.
@@ -89,65 +62,17 @@ void makeFirstActive(QMenu& menu) {
 
 }  // namespace
 
-MarkMeaning meaningOf(const drawing::ItemId& item, const Setup& setup) {
-    using Kind = MarkMeaning::Kind;
-    const auto first = setup.find(item.name(0));
-    const auto second = setup.find(item.name(1));
-    const auto number = item.number();
-    if (first && (item.kind() == "server" || item.kind() == "cell"))
-        return {Kind::server, *first, {}, 0};
-    if (first && second && item.kind() == "link") return {Kind::link, *first, *second, 0};
-    if (number && item.kind() == "packet")
-        return {Kind::message, {}, {}, static_cast<MessageId>(*number)};
-    return {};
-}
-
 ActionMenus::ActionMenus(Session& session, const Look& look, QWidget* window)
     : QObject(window), session_(session), look_(look), window_(window) {}
-
-QString ActionMenus::titleOf(const MarkMeaning& meaning) const {
-    const Setup& setup = session_.timeline().setup();
-    switch (meaning.kind) {
-        case MarkMeaning::Kind::server: return nameOf(meaning.a, setup);
-        case MarkMeaning::Kind::link:
-            return tr("Link %1 – %2").arg(nameOf(meaning.a, setup), nameOf(meaning.b, setup));
-        case MarkMeaning::Kind::message: {
-            QString title;
-            session_.timeline().world().visitMessages([&](const MessageView& message) {
-                if (message.id != meaning.message) return;
-                title =
-                    u"%1, %2 → %3"_s.arg(QString::fromLatin1(message.kind),
-                                         nameOf(message.from, setup), nameOf(message.to, setup));
-                for (const auto& [name, value] : message.fields) {
-                    title += u"\n%1 %2"_s.arg(QString::fromStdString(name),
-                                              QString::fromStdString(value));
-                }
-            });
-            return title;
-        }
-        case MarkMeaning::Kind::nothing: break;
-    }
-    return {};
-}
 
 QMenu* ActionMenus::menuFor(const drawing::ItemId& item, const QStringList& selectedServers,
                             QPoint at) {
     if (!session_.hasRun()) return nullptr;
-    const AnyWorld& world = session_.timeline().world();
-    const MarkMeaning meaning = meaningOf(item, session_.timeline().setup());
-    std::vector<Offer> offers;
-    switch (meaning.kind) {
-        case MarkMeaning::Kind::server:
-            offers = offersAtServer(world, session_.topic(), meaning.a);
-            break;
-        case MarkMeaning::Kind::link: offers = offersAtLink(world, meaning.a, meaning.b); break;
-        case MarkMeaning::Kind::message: offers = offersAtMessage(world, meaning.message); break;
-        case MarkMeaning::Kind::nothing: break;
-    }
-    if (offers.empty() && selectedServers.isEmpty()) return nullptr;
+    const auto content = session::menuFor(item, toStdStrings(selectedServers), session_.timeline());
+    if (!content) return nullptr;
     auto* menu = new QMenu(window_);
     menu->setToolTipsVisible(true);
-    const QString title = titleOf(meaning);
+    const QString title = QString::fromStdString(content->title);
     if (!title.isEmpty()) {
         auto* heading = new QLabel(title, menu);
         heading->setContentsMargins(look_.pixels(14), look_.pixels(6), look_.pixels(14),
@@ -158,14 +83,10 @@ QMenu* ActionMenus::menuFor(const drawing::ItemId& item, const QStringList& sele
         menu->addAction(entry);
         menu->setAccessibleName(tr("Actions for %1").arg(title));
     }
-    addOffers(*menu, offers, at);
-    QStringList side = selectedServers;
-    if (meaning.kind == MarkMeaning::Kind::server) {
-        // Whoever touches a server beside the selection means that server.
-        const QString touched = nameOf(meaning.a, session_.timeline().setup());
-        if (!side.contains(touched)) side = QStringList{touched};
-    }
-    if (!side.isEmpty()) addPartition(*menu, side);
+    addOffers(*menu, content->offers, at);
+    if (!content->networkOffers.empty()) menu->addSeparator();
+    for (const Offer& offer : content->networkOffers)
+        addOffer(*menu, nameOf(offer), offer, at);
     return menu;
 }
 
@@ -209,10 +130,7 @@ void ActionMenus::addOffer(QMenu& menu, const QString& label, const Offer& offer
 }
 
 QString ActionMenus::healRefusal() const {
-    for (const Offer& offer : offersAtWorld(session_.timeline().world(), session_.topic())) {
-        if (offer.action.verb == Verb::healAll) return QString::fromStdString(offer.refusal);
-    }
-    return tr("this topic has no network");
+    return QString::fromStdString(session::healRefusal(session_.timeline()));
 }
 
 void ActionMenus::heal() {
@@ -272,25 +190,7 @@ void ActionMenus::part(const QStringList& oneSide, const QStringList& otherSide)
 }
 
 std::optional<Action> ActionMenus::partedFromTheRest(const QStringList& servers) const {
-    const Setup& setup = session_.timeline().setup();
-    const std::vector<ServerId> side = idsOf(servers, setup);
-    std::vector<ServerId> others;
-    for (std::uint16_t i = 0; i < session_.timeline().world().serverCount(); ++i) {
-        if (std::find(side.begin(), side.end(), ServerId{i}) == side.end()) others.push_back({i});
-    }
-    if (side.empty() || others.empty()) return std::nullopt;
-    return partition({side, others}, setup);
-}
-
-void ActionMenus::addPartition(QMenu& menu, const QStringList& servers) {
-    if (!session_.topic().network) return;
-    menu.addSeparator();
-    if (const auto parted = partedFromTheRest(servers)) {
-        const QString label = withoutKey(tr("Isolate %1").arg(servers.join(u", "_s)));
-        addOffer(menu, label, {{}, *parted}, {});
-    }
-    const Action heal{Verb::healAll, {}, {}, 0, 0};
-    addOffer(menu, tr("Heal the network"), {{}, heal, {}, healRefusal().toStdString()}, {});
+    return session::isolate(toStdStrings(servers), session_.timeline());
 }
 
 void ActionMenus::popUp(const drawing::ItemId& item, const QStringList& selectedServers,
@@ -314,18 +214,14 @@ InputPopup::InputPopup(Session& session, const Offer& offer, QWidget* parent)
       go_(new QPushButton(tr("Apply"), this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setRole(this, "card");
-    const OfferText text = toText(offer_, session_.topic(), session_.timeline().setup());
-    const VerbSpec& verb = session_.topic().verbs[topicVerbIndex(offer_.action.verb)];
-    QString title = QString::fromUtf8(verb.label).remove(u"…"_s).trimmed();
-    // What follows the script's verb says who acts.
-    const QString actor = QString::fromStdString(text.given).section(u' ', 1);
-    if (!actor.isEmpty()) title = tr("%1: %2").arg(actor, title);
-    const QString open = QString::fromStdString(text.open);
+    const session::Prompt prompt = session::promptFor(offer_, session_.timeline());
+    const QString title = QString::fromStdString(prompt.title);
+    const QString placeholder = QString::fromStdString(prompt.placeholder);
     auto* label = new QLabel(title, this);
     setRole(label, "small");
-    field_->setAccessibleName(tr("%1: %2").arg(title, placeholderFor(verb, offer_)));
-    field_->setPlaceholderText(placeholderFor(verb, offer_));
-    field_->setText(suggestionFor(open));
+    field_->setAccessibleName(tr("%1: %2").arg(title, placeholder));
+    field_->setPlaceholderText(placeholder);
+    field_->setText(QString::fromStdString(prompt.suggestion));
     field_->setMinimumWidth(220);
     field_->selectAll();
     setRole(go_, "primary");

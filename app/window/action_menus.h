@@ -14,20 +14,14 @@
 
 #include "drawing/item_id.h"
 #include "kernel/offers.h"
+#include "session/item_menu.h"
 #include "window/look.h"
 #include "window/session.h"
 
 namespace lockstep::window {
 
-// What a mark of the stage stands for in the world.
-struct MarkMeaning {
-    enum class Kind { nothing, server, link, message };
-    Kind kind = Kind::nothing;
-    ServerId a;
-    ServerId b;
-    MessageId message = 0;
-};
-MarkMeaning meaningOf(const drawing::ItemId& item, const Setup& setup);
+using session::MarkMeaning;
+using session::meaningOf;
 
 class ActionMenus final : public QObject {
     Q_OBJECT
@@ -56,10 +50,8 @@ public:
 
 private:
     void addOffer(QMenu& menu, const QString& label, const Offer& offer, QPoint at);
-    void addPartition(QMenu& menu, const QStringList& servers);
     void addCrashes(QMenu& menu);
     QMenu* newMenu();
-    QString titleOf(const MarkMeaning& meaning) const;
 
     Session& session_;
     const Look& look_;

@@ -212,6 +212,19 @@ void MainWindow::connectParts() {
 }
 
 void MainWindow::connectLearning() {
+    connect(files_.get(), &FileActions::progressImported, this, [this] {
+        lessonPanel_->reloadProgress();
+        if (!isInWorkspace()) session_.playback().pause();
+        review_->notice();
+        learnPage_->overview().setReview(reviewCount(), review_->canPractice());
+        if (learnPage_->isVisible()) {
+            // A search returns to the overview without rebuilding it.
+            if (!learnPage_->showsCourses()) learnPage_->overview().refresh();
+            learnPage_->refresh();
+        }
+        // A question that is on screen is not interrupted.
+        if (reviewPage_->isVisible() && !reviewPage_->page().isVisible()) reviewPage_->begin();
+    });
     connect(learnPage_, &LearnPage::lectureAsked, this, [this](const QString& id) {
         const auto lecture = lessonPanel_->shelf().find(id);
         if (lecture && !presenting_->wall()) presenting_->presentLesson(*lecture);

@@ -243,6 +243,8 @@ void WindowCommands::addFileCommands() {
     add(u"copyImage"_s, tr("Copy as image"), {u"Ctrl+Shift+C"_s},
         [this] { copyPicture(workspace_.stage(), window_.banner()); });
     beginGroup(tr("File"), false);
+    add(u"exportProgress"_s, tr("Export progress…"), {}, [&files] { files.exportProgress(); });
+    add(u"importProgress"_s, tr("Import progress…"), {}, [&files] { files.importProgress(); });
     add(u"quit"_s, tr("Quit"), {u"Ctrl+Q"_s}, [this] { window_.close(); });
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <concepts>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -77,6 +78,9 @@ struct Field {
     Field(std::uint32_t number) : value(number) {}
     Field(std::int32_t number) : value(number) {}
     Field(std::uint64_t number) : value(static_cast<std::int64_t>(number)) {}
+    // In WebAssembly, size_t is none of the types above.
+    template <std::same_as<std::size_t> Size>
+    Field(Size number) : value(static_cast<std::int64_t>(number)) {}
     // A word that lives as long as the program: a literal, a table's name.
     Field(const char* word)
         : kind(Kind::word), value(reinterpret_cast<std::intptr_t>(word)) {}

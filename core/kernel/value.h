@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <concepts>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -22,6 +23,9 @@ public:
     Value(std::int32_t number) : text_(std::to_string(number)) {}
     Value(std::uint64_t number) : text_(std::to_string(number)) {}
     Value(std::int64_t number) : text_(std::to_string(number)) {}
+    // In WebAssembly, size_t is none of the types above.
+    template <std::same_as<std::size_t> Size>
+    Value(Size number) : text_(std::to_string(number)) {}
     Value(Duration duration) : text_(toMilliseconds(duration)) {}
 
     const std::string& text() const { return text_; }

@@ -277,6 +277,13 @@ Progress merged(const Progress& before, const Progress& here,
     return both;
 }
 
+Progress readProgress(const std::string& text, const Outline& lesson) {
+    std::istringstream lines(text);
+    const auto kept = ProgressReader(lesson).read(lines);
+    KeptProgress former;
+    return kept ? translated(*kept, lesson, former) : Progress();
+}
+
 ProgressStore::ProgressStore(fs::path folder) : folder_(std::move(folder)) {}
 
 fs::path ProgressStore::fileOf(const std::string& lesson) const {

@@ -38,6 +38,9 @@ struct Progress {
 Progress merged(const Progress& before, const Progress& here,
                 const Progress& there);
 
+// The progress that the text of a progress file holds for this lesson.
+Progress readProgress(const std::string& text, const Outline& lesson);
+
 // Keeps progress in a folder, one small text file a lesson. Answers belong to
 // their questions: they are found again in a text that was improved since, see
 // outline.h. An answer whose question is gone waits in the file, should it

@@ -290,6 +290,19 @@ Lesson cutTo(const Lesson& lesson, PieceKey question) {
 
 // --- In a file ---------------------------------------------------------------
 
+void Review::add(const Review& other) {
+    const auto keyOf = [](const Missed& missed) {
+        const AskedMark& asked = missed.question.asked.front();
+        return std::pair(missed.question.lesson,
+                         asked.id.empty() ? toLine(asked) : asked.id);
+    };
+    std::set<std::pair<std::string, std::string>> known;
+    for (const Missed& missed : missed_)
+        known.insert(keyOf(missed));
+    for (const Missed& missed : other.missed_)
+        if (known.insert(keyOf(missed)).second) missed_.push_back(missed);
+}
+
 std::string Review::text() const {
     std::ostringstream text;
     text << reviewHeading << "\nasked " << lastDay_ << ' ' << askedThen_

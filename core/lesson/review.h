@@ -69,6 +69,9 @@ public:
 
     const std::vector<Missed>& missed() const { return missed_; }
 
+    // Adds the other review's questions that this one does not have.
+    void add(const Review& other);
+
     // A small text, in which a line that is not understood is passed over.
     std::string text() const;
     static Review read(std::string_view text);

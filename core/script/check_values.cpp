@@ -6,6 +6,7 @@
 #include <charconv>
 #include <sstream>
 
+#include "base/decimal.h"
 #include "base/message.h"
 #include "base/text.h"
 #include "script/check_facts.h"
@@ -41,14 +42,12 @@ std::optional<std::string> partOfHundred(std::string_view text) {
     text.remove_suffix(1);
     while (!text.empty() && text.back() == ' ')
         text.remove_suffix(1);
-    double percent = 0;
-    const char* end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, percent);
-    if (error != std::errc() || stop != end) return std::nullopt;
+    const auto percent = parseDouble(text);
+    if (!percent) return std::nullopt;
     std::array<char, 64> digits{};
     const auto [past, full] =
         std::to_chars(digits.data(), digits.data() + digits.size(),
-                      percent / 100, std::chars_format::fixed);
+                      *percent / 100, std::chars_format::fixed);
     if (full != std::errc()) return std::nullopt;
     return std::string(digits.data(), past);
 }

@@ -2,10 +2,11 @@
 #include "table/number.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <cstdint>
 #include <string>
+
+#include "base/decimal.h"
 
 #include "base/message.h"
 #include "kernel/characters.h"
@@ -52,12 +53,9 @@ std::optional<double> parseWith(std::string_view text, char decimal,
     if (!hasProperGroups(digits, separator)) return {};
     std::erase(digits, separator);
     if (end < text.size()) digits += '.' + std::string(text.substr(end + 1));
-    double number = 0;
-    const char* last = digits.data() + digits.size();
-    const auto [stop, error] = std::from_chars(digits.data(), last, number);
-    if (error != std::errc() || stop != last || !std::isfinite(number))
-        return {};
-    return isNegative ? -number : number;
+    const auto number = parseDouble(digits);
+    if (!number || !std::isfinite(*number)) return {};
+    return isNegative ? -*number : *number;
 }
 
 enum class DecimalSign : std::uint8_t { point, comma };

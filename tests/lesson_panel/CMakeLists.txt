@@ -5,7 +5,6 @@ if(TARGET lockstep_window)
     layout_test.cpp
     lesson_panel_test.cpp
     report_test.cpp
-    trial_words_test.cpp
     QT LIBS lockstep_window lockstep_session lockstep_lesson lockstep_catalog
             lockstep_figures Qt6::Test)
 endif()

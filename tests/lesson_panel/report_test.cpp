@@ -60,11 +60,11 @@ TEST_F(LessonReportTest, WhatToRememberStandsThereLarge) {
 
 TEST_F(LessonReportTest, TextStaysTextInMarkdown) {
     lesson::Faults faults;
-    const std::string markdown = asMarkdown(nasty).toStdString();
+    const std::string markdown = session::escapeMarkdown(nasty.toStdString());
     const auto nodes = lesson::readInline(markdown, {}, faults);
     EXPECT_EQ(QString::fromStdString(lesson::plainText(nodes)), nasty) << markdown;
-    EXPECT_TRUE(report_.text().contains(u"- Note: "_s + asMarkdown(nasty)));
-    EXPECT_EQ(asMarkdown(u"two\nlines"_s), u"two lines"_s);
+    EXPECT_TRUE(report_.text().contains(u"- Note: "_s + QString::fromStdString(markdown)));
+    EXPECT_EQ(session::escapeMarkdown("two\nlines"), "two lines");
 }
 
 TEST_F(LessonReportTest, ItHasTheNameOnceItIsGivenAndNextTimeToo) {

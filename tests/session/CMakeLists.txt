@@ -1,11 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 lockstep_test(test_session
   autosave_test.cpp
+  contrast_text_test.cpp
   lesson_flow_test.cpp
   mending_test.cpp
   narration_test.cpp
   page_screens_test.cpp
   playback_test.cpp
+  progress_archive_test.cpp
   run_test.cpp
   sandbox_test.cpp
+  shelf_test.cpp
+  task_text_test.cpp
   LIBS lockstep_session)

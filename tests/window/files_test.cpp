@@ -9,9 +9,12 @@
 #include <QTimer>
 #include <functional>
 
+#include "session/progress_archive.h"
 #include "support/paths.h"
 #include "window/dialogs/export_dialog.h"
+#include "window/learn/learn_page.h"
 #include "window/lesson/panel.h"
+#include "window/lesson_steps.h"
 #include "window/opened_window.h"
 #include "window/runs/run_files.h"
 #include "window/runs/run_opening.h"
@@ -102,6 +105,69 @@ TEST_F(Files, ASavedRunOpensToTheSameState) {
     EXPECT_EQ(digest(), saved);
     EXPECT_FALSE(window->isOnStartPage());
     EXPECT_TRUE(window::Settings().recentFiles().front().endsWith(u"mine.lockstep"_s));
+}
+
+class ProgressFiles : public Files {
+protected:
+    const window::LessonShelf& shelf() { return window->lessonPanel().shelf(); }
+    lesson::Progress saved() { return shelf().progressOf(*shelf().find(election)); }
+
+    void choose(const QString& command, const QString& file) {
+        pickSoon(file);
+        window->commands().find(command)->trigger();
+        settle();
+    }
+    void importReleasedProgress() {
+        const session::LessonShelf released(sourceFolder() / "tests/compat/0.3.0/home/progress");
+        imported = released.progressOf(*shelf().find(election));
+        const std::string archive = session::exportProgress(released);
+        choose(u"importProgress"_s, write(u"in.txt"_s, QByteArray::fromStdString(archive)));
+    }
+    void expectImportedAnswers() {
+        readToTask(window->lessonPanel().page());
+        EXPECT_EQ(window->lessonPanel().page().screen(), LessonScreenKind::feedback);
+        EXPECT_EQ(saved().answers, imported.answers);
+    }
+
+    const QString election = u"raft/election"_s;
+    lesson::Progress imported;
+};
+
+TEST_F(ProgressFiles, AreImportedAndExportedOnTheLearnPage) {
+    window->showLessons();
+    importReleasedProgress();
+    EXPECT_TRUE(window->banner().isVisible());
+    EXPECT_EQ(window->banner().text(), u"Imported your progress in 3 lessons."_s);
+    EXPECT_EQ(window->learnPage().overview().goOnButton()->text(), u"Continue"_s);
+    choose(u"exportProgress"_s, path(u"out"_s));
+    EXPECT_EQ(window->banner().text(), u"Progress exported to out.txt."_s);
+    EXPECT_EQ(read(u"out.txt"_s).toStdString(), session::exportProgress(shelf()));
+}
+
+TEST_F(ProgressFiles, AnOpenLessonShowsTheImportedAnswers) {
+    ASSERT_EQ(window->lessonPanel().openLesson(election), QString());
+    window->enterWorkspace();
+    importReleasedProgress();
+    expectImportedAnswers();
+}
+
+TEST_F(ProgressFiles, ALessonThatWasLeftShowsTheImportedAnswersOnReturn) {
+    ASSERT_EQ(window->lessonPanel().openLesson(election), QString());
+    enter("ring");
+    importReleasedProgress();
+    EXPECT_EQ(session().topic().id, "ring");
+    session().lesson().returnToPage();
+    settle();
+    expectImportedAnswers();
+}
+
+TEST_F(ProgressFiles, OtherFilesAreRefusedByName) {
+    choose(u"importProgress"_s, write(u"notes.txt"_s, "hello\n"));
+    EXPECT_TRUE(window->banner().text().startsWith(u"notes.txt: This is not a progress file."_s));
+    ASSERT_TRUE(QFile::resize(write(u"huge.txt"_s, {}), qint64{1} << 30));
+    choose(u"importProgress"_s, path(u"huge.txt"_s));
+    EXPECT_TRUE(window->banner().text().startsWith(u"huge.txt: This file is larger than 8 MB"_s));
+    EXPECT_TRUE(shelf().startedLessons().empty());
 }
 
 TEST_F(Files, RowsComeFromAFileAndGoIntoOne) {

@@ -10,12 +10,12 @@
 #include <set>
 
 #include "catalog/embedded.h"
+#include "session/rule_finder.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
 #include "window/panels/code_panel.h"
 #include "window/panels/fact_panels.h"
 #include "window/panels/log_panel.h"
-#include "window/panels/rule_finder.h"
 #include "window/panels/settings_panel.h"
 #include "window/panels/transport_bar.h"
 #include "window/runs/run_files.h"
@@ -179,7 +179,7 @@ TEST_F(Panels, EachLinkOfASourceLeadsToARule) {
     for (const EmbeddedFile& file : embeddedSources()) {
         const auto lines = std::count(file.bytes.begin(), file.bytes.end(), '\n');
         for (int line = 1; line <= lines; ++line) {
-            const std::string link = window::linkAbove(file.bytes, line);
+            const std::string link = session::linkAbove(file.bytes, line);
             if (link.empty()) continue;
             ++links;
             EXPECT_TRUE(workspace().code().showRule(QString::fromStdString(link))) << link;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "window/panels/rule_finder.h"
+#include "session/rule_finder.h"
 
 #include <gmock/gmock.h>
 
@@ -28,11 +28,11 @@ constexpr std::string_view source =
     "int after;\n";          // 13
 
 TEST(RuleFinder, TheInnermostRuleAroundALineIsMeant) {
-    const window::Rule inner = window::ruleAround("f.cpp", source, 7);
+    const session::Rule inner = session::ruleAround("f.cpp", source, 7);
     EXPECT_EQ(inner.name, "inner");
     EXPECT_EQ(inner.firstLine, 6);
     EXPECT_EQ(inner.lines.size(), 3u);
-    const window::Rule outer = window::ruleAround("f.cpp", source, 10);
+    const session::Rule outer = session::ruleAround("f.cpp", source, 10);
     EXPECT_EQ(outer.name, "outer");
     EXPECT_EQ(outer.firstLine, 3);
     EXPECT_EQ(outer.section, "§5.4.1");
@@ -41,11 +41,11 @@ TEST(RuleFinder, TheInnermostRuleAroundALineIsMeant) {
 }
 
 TEST(RuleFinder, WhereNoMarkIsTheLinesNearbyAreShown) {
-    const window::Rule rule = window::ruleAround("f.cpp", source, 13);
+    const session::Rule rule = session::ruleAround("f.cpp", source, 13);
     EXPECT_TRUE(rule.name.empty());
     EXPECT_TRUE(rule.contains(13));
-    EXPECT_TRUE(window::ruleAround("f.cpp", "", 5).lines.empty());
-    EXPECT_FALSE(window::ruleAround("f.cpp", source, 500).lines.empty());
+    EXPECT_TRUE(session::ruleAround("f.cpp", "", 5).lines.empty());
+    EXPECT_FALSE(session::ruleAround("f.cpp", source, 500).lines.empty());
 }
 
 TEST(RuleFinder, WhereNoMarkIsTheFunctionIsShownWithItsComment) {
@@ -70,11 +70,11 @@ TEST(RuleFinder, WhereNoMarkIsTheFunctionIsShownWithItsComment) {
         "    }\n"
         "    void more() {}\n"
         "};\n";
-    const window::Rule rule = window::ruleAround("f.cpp", plain, 10);
+    const session::Rule rule = session::ruleAround("f.cpp", plain, 10);
     EXPECT_EQ(rule.name, "learn");
     EXPECT_EQ(rule.firstLine, 5);
     EXPECT_EQ(rule.lines.size(), 9u);
-    const window::Rule member = window::ruleAround("f.cpp", plain, 17);
+    const session::Rule member = session::ruleAround("f.cpp", plain, 17);
     EXPECT_EQ(member.name, "tell");
     EXPECT_EQ(member.firstLine, 16);
     EXPECT_EQ(member.lines.size(), 3u);
@@ -86,27 +86,27 @@ TEST(RuleFinder, WhatIsToldElsewhereNamesItsRule) {
         "    // rule: ring/jump#jump\n"
         "    say(kind, \"words\");\n"
         "    say(kind, \"more\");\n";
-    EXPECT_EQ(window::linkAbove(told, 3), "ring/jump#jump");
-    EXPECT_EQ(window::linkAbove(told, 4), "");
-    EXPECT_EQ(window::linkAbove(told, 1), "");
-    const window::LineRange head = window::headOf(window::ruleNamed("f.cpp", source, "outer"));
+    EXPECT_EQ(session::linkAbove(told, 3), "ring/jump#jump");
+    EXPECT_EQ(session::linkAbove(told, 4), "");
+    EXPECT_EQ(session::linkAbove(told, 1), "");
+    const session::LineRange head = session::headOf(session::ruleNamed("f.cpp", source, "outer"));
     EXPECT_EQ(head.first, 4) << "comments are not the rule";
     EXPECT_EQ(head.last, 4);
 }
 
 TEST(RuleFinder, RulesHaveNames) {
-    EXPECT_EQ(window::ruleNamed("f.cpp", source, "inner").firstLine, 6);
-    EXPECT_TRUE(window::ruleNamed("f.cpp", source, "none").lines.empty());
+    EXPECT_EQ(session::ruleNamed("f.cpp", source, "inner").firstLine, 6);
+    EXPECT_TRUE(session::ruleNamed("f.cpp", source, "none").lines.empty());
 }
 
 TEST(RuleFinder, AStatementGoesFromItsFirstLineToItsSemicolon) {
     for (const int line : {6, 7, 8}) {
-        const window::LineRange range = window::statementAt(source, line);
+        const session::LineRange range = session::statementAt(source, line);
         EXPECT_EQ(range.first, 6);
         EXPECT_EQ(range.last, 8);
     }
-    EXPECT_EQ(window::statementAt(source, 10).first, 10);
-    EXPECT_EQ(window::statementAt(source, 99).first, 99);
+    EXPECT_EQ(session::statementAt(source, 10).first, 10);
+    EXPECT_EQ(session::statementAt(source, 99).first, 99);
 }
 
 constexpr std::string_view votes =
@@ -130,9 +130,9 @@ constexpr std::string_view votes =
     "// [vote]\n";                                         // 18
 
 TEST(RuleFinder, TheLinesThatDoItAreFound) {
-    const window::Rule rule = window::ruleNamed("f.cpp", votes, "vote");
+    const session::Rule rule = session::ruleNamed("f.cpp", votes, "vote");
     const auto done = [&](int line) {
-        return window::doneAt(rule, window::statementAt(votes, line));
+        return session::doneAt(rule, session::statementAt(votes, line));
     };
     EXPECT_THAT(done(6), ::testing::ElementsAre(4));
     EXPECT_THAT(done(15), ::testing::ElementsAre(12)) << "before the block that says it";
@@ -175,18 +175,18 @@ TEST(RuleFinder, NoSentenceIsLitInThePlaceOfWhatItTellsOf) {
     static const std::regex narration(R"(^ *(\w+\.)?say\w*\()");
     eachSentence([&](std::string_view file, int number, const std::string&) {
         const window::LitRule ran = window::ruleOfSentence(file, number);
-        const auto isCode = [](const window::RuleLine& line) {
+        const auto isCode = [](const session::RuleLine& line) {
             return line.text.starts_with("    ") && line.text.ends_with(';') &&
                    !std::regex_search(line.text, narration);
         };
         // Some functions have nothing but their sentence.
-        if (std::ranges::none_of(window::folded(ran.rule), isCode)) return;
+        if (std::ranges::none_of(session::folded(ran.rule), isCode)) return;
         EXPECT_FALSE(std::regex_search(textOf(ran), narration)) << file << ':' << number;
     });
 }
 
 TEST(RuleFinder, WhatIsSaidIsFolded) {
-    const auto lines = window::folded(window::ruleNamed("f.cpp", votes, "vote"));
+    const auto lines = session::folded(session::ruleNamed("f.cpp", votes, "vote"));
     ASSERT_GT(lines.size(), 4u);
     EXPECT_EQ(lines[3].text, "        out.say(events.granted, …);");
     EXPECT_EQ(lines[3].number, 5);

@@ -2,8 +2,8 @@
 #include "window/learn/course_view.h"
 
 #include <QFrame>
-#include <algorithm>
 
+#include "session/shelf_text.h"
 #include "window/learn/words.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
@@ -48,10 +48,9 @@ QWidget* CourseView::makeHead(const ShelfCourse& course) {
     left->setSpacing(6);
     left->addWidget(makeLabel(QString::fromStdString(course.course.title), "title", head));
     left->addWidget(makeLabel(QString::fromStdString(course.course.problem), "body", head));
-    const auto done =
-        std::count_if(course.lessons.begin(), course.lessons.end(),
-                      [this](const auto& lesson) { return shelf_.progressOf(*lesson).done; });
-    left->addWidget(makeLabel(lineOf(course, static_cast<int>(done)), "muted", head));
+    const int done = session::progressIn(course, shelf_).done;
+    left->addWidget(
+        makeLabel(QString::fromStdString(session::lineOf(course, done)), "muted", head));
     const WayOn way = findWayOn(shelf_, course.lessons);
     if (way.lesson) {
         goOn_ = new QPushButton(way.isBeginning
@@ -99,10 +98,10 @@ void CourseView::addLessons(const ShelfCourse& course) {
         words.title = titleOf(*lesson);
         words.about = subtitleOf(*lesson);
         words.terms = termsOf(*lesson);
-        words.line = lineOf(*lesson, progress);
-        if (const QString needs = needsOf(*lesson, shelf_); !needs.isEmpty())
-            words.line += u" · "_s + needs;
-        words.done = shareDone(*lesson, progress);
+        words.line = QString::fromStdString(session::lineOf(*lesson, progress));
+        if (const std::string needs = session::needsOf(*lesson, shelf_); !needs.empty())
+            words.line += u" · "_s + QString::fromStdString(needs);
+        words.done = session::shareDone(*lesson, progress);
         const QString id = QString::fromStdString(lesson->lesson.meta.id);
         connect(addCard(words, lesson, SceneView::Of::lesson, id), &LearnCard::clicked, this,
                 [this, id] { Q_EMIT lessonAsked(id); });
@@ -127,7 +126,8 @@ void CourseView::addLectures(const ShelfCourse& course) {
         CardWords words;
         words.title = titleOf(*lecture);
         words.about = subtitleOf(*lecture);
-        words.line = tr("%1 · Opens as a full-screen presentation").arg(durationOf(*lecture));
+        words.line = tr("%1 · Opens as a full-screen presentation")
+                         .arg(QString::fromStdString(session::durationOf(*lecture)));
         const QString id = QString::fromStdString(lecture->lesson.meta.id);
         connect(addCard(words, lecture, SceneView::Of::lesson, id), &LearnCard::clicked, this,
                 [this, id] { Q_EMIT lectureAsked(id); });

@@ -33,6 +33,8 @@ public:
     // The course of this topic, at the lesson with this id if one is given.
     void showCourse(const QString& topic, const QString& lesson = {});
     void showSummary(const QString& topic);
+    // Rebuilds the current view from the saved progress.
+    void refresh();
 
     QLineEdit* search() { return search_; }
     QPushButton* backButton() { return back_; }
@@ -65,7 +67,6 @@ private:
     QScrollArea* addView(QWidget* view);
     bool isShown(const QWidget* view) const;
     void open(QWidget* view);
-    void refresh();
     void focusFirst();
     void find(const QString& typed);
     void goUp();

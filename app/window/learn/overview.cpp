@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "lesson/topic_groups.h"
+#include "session/review_schedule.h"
+#include "session/shelf_text.h"
 #include "window/learn/words.h"
 #include "window/widgets/roles.h"
 
@@ -71,9 +73,11 @@ QWidget* Overview::makeWayOn() {
     words->setSpacing(2);
     words->addStretch(1);
     const QString caps = way.isBeginning ? tr("START HERE") : tr("CONTINUE");
-    words->addWidget(makeLabel(caps + u" · "_s + course->name().toUpper(), "caps", frame));
+    const QString name = QString::fromStdString(course->name());
+    words->addWidget(makeLabel(caps + u" · "_s + name.toUpper(), "caps", frame));
     words->addWidget(makeLabel(titleOf(*way.lesson), "title", frame));
-    QStringList details{subtitleOf(*way.lesson), lineOf(*way.lesson, way.progress)};
+    QStringList details{subtitleOf(*way.lesson),
+                        QString::fromStdString(session::lineOf(*way.lesson, way.progress))};
     details.removeAll(QString());
     words->addWidget(makeLabel(details.join(u" · "_s), "muted", frame));
     words->addStretch(1);
@@ -107,13 +111,9 @@ QWidget* Overview::makeReview() {
     column->addStretch(1);
     column->addWidget(makeLabel(tr("REVIEW"), "caps", frame));
     const bool isDue = review_ > 0;
-    column->addWidget(makeLabel(!isDue         ? tr("Nothing is due today")
-                                : review_ == 1 ? tr("1 question is due")
-                                               : tr("%1 questions are due").arg(review_),
-                                "heading", frame));
-    column->addWidget(makeLabel(isDue ? tr("Practice the concepts you missed.")
-                                      : tr("Answer a few questions from your lessons."),
-                                "body", frame));
+    const session::ReviewText due = session::describeDue(static_cast<std::size_t>(review_));
+    column->addWidget(makeLabel(QString::fromStdString(due.title), "heading", frame));
+    column->addWidget(makeLabel(QString::fromStdString(due.detail), "body", frame));
     auto* begin = new QPushButton(isDue ? tr("Review") : tr("Practice now"), frame);
     row->addWidget(begin);
     column->addStretch(1);
@@ -137,18 +137,12 @@ CardGrid* Overview::makeCourses() {
 }
 
 LearnCard* Overview::makeCard(const ShelfCourse& course) {
-    double share = 0;
-    int done = 0;
-    for (const auto& lesson : course.lessons) {
-        const lesson::Progress progress = shelf_.progressOf(*lesson);
-        share += shareDone(*lesson, progress);
-        if (progress.done) ++done;
-    }
+    const session::CourseProgress progress = session::progressIn(course, shelf_);
     CardWords words;
-    words.title = course.name();
-    words.about = course.description();
-    words.line = lineOf(course, done);
-    words.done = share / static_cast<double>(course.lessons.size());
+    words.title = QString::fromStdString(course.name());
+    words.about = QString::fromStdString(course.description());
+    words.line = QString::fromStdString(session::lineOf(course, progress.done));
+    words.done = progress.share;
     auto* card = new LearnCard(words, LearnCard::Shape::tile, course.lessons.front(),
                                SceneView::Of::topic, scenes_, look_);
     const QString topic = QString::fromStdString(course.course.topic);

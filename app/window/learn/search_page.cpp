@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "session/shelf_text.h"
 #include "window/learn/words.h"
 #include "window/lesson/text.h"
 #include "window/widgets/button_frame.h"
@@ -139,10 +140,11 @@ QWidget* SearchPage::makeDefinition(const lesson::Term& term) {
 FoundButton* SearchPage::makeLessonButton(const lesson::SearchHit& hit) {
     const QString id = QString::fromStdString(hit.id);
     const auto found = shelf_.find(id);
-    const QString course = shelf_.courseOf(found->lesson)->name();
+    const QString course = QString::fromStdString(shelf_.courseOf(found->lesson)->name());
     const bool isLecture = hit.kind == lesson::SearchKind::lecture;
-    const QString status = isLecture ? tr("Lecture · %1").arg(durationOf(*found))
-                                     : lineOf(*found, shelf_.progressOf(*found));
+    const QString status =
+        isLecture ? tr("Lecture · %1").arg(QString::fromStdString(session::durationOf(*found)))
+                  : QString::fromStdString(session::lineOf(*found, shelf_.progressOf(*found)));
     const QString terms = termsOf(*found).join(u" · "_s);
     const QString html = resultLine(subtitleOf(*found).toHtmlEscaped(), look_.color(Ink::text)) +
                          resultLine(terms.toHtmlEscaped(), look_.color(Ink::accent)) +
@@ -159,7 +161,8 @@ FoundButton* SearchPage::makeCourseButton(const lesson::SearchHit& hit) {
     const ShelfCourse& course = *shelf_.findCourse(hit.id);
     const QString problem = QString::fromStdString(course.course.problem).toHtmlEscaped();
     auto* button = new FoundButton(
-        tr("Course · %1").arg(lineOf(course, 0)), QString::fromStdString(course.course.title),
+        tr("Course · %1").arg(QString::fromStdString(session::lineOf(course, 0))),
+        QString::fromStdString(course.course.title),
         resultLine(hit.excerpt.empty() ? problem : excerptHtml(hit), look_.color(Ink::muted)),
         look_, this);
     const QString topic = QString::fromStdString(hit.id);

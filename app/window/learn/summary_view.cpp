@@ -63,7 +63,8 @@ void SummaryView::setCourse(const ShelfCourse& course, const ShelfCourse* next) 
             section.text, look_, [](lesson::LinkKind, const QString&) {}, paper_));
     }
     if (!next) return;
-    auto* button = new QPushButton(withoutKey(tr("Next course: %1").arg(next->name())), paper_);
+    auto* button = new QPushButton(
+        withoutKey(tr("Next course: %1").arg(QString::fromStdString(next->name()))), paper_);
     sections_->addSpacing(look_.pixels(10));
     sections_->addWidget(button, 0, Qt::AlignLeft);
     const QString topic = QString::fromStdString(next->course.topic);

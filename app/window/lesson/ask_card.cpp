@@ -2,9 +2,9 @@
 #include "window/lesson/ask_card.h"
 
 #include <QButtonGroup>
-#include <QRegularExpression>
 #include <algorithm>
 
+#include "session/task_text.h"
 #include "window/lesson/flow_layout.h"
 #include "window/lesson/screen.h"
 #include "window/widgets/plain_text.h"
@@ -13,7 +13,6 @@
 namespace lockstep::window {
 
 using lesson::AskKind;
-using namespace Qt::StringLiterals;
 
 QLabel* questionLabel(const std::vector<lesson::Node>& text, const Look& look,
                       const FollowLink& follow, QWidget* parent) {
@@ -35,6 +34,8 @@ LessonAskCard::LessonAskCard(const lesson::Ask& ask, const Timeline& run, bool c
     : TaskCard(parent), ask_(ask), look_(look), column_(columnIn(this)) {
     setAccessibleName(tr("Question: %1").arg(plainOf(ask.text)));
     column_->addWidget(questionLabel(ask.text, look_, follow, this));
+    if (const std::string how = session::instructionFor(ask.kind); !how.empty())
+        column_->addWidget(plainLabel(QString::fromStdString(how), "small", nullptr, this));
     if (ask.kind == AskKind::number) {
         addNumberField();
     } else if (ask.kind == AskKind::click) {
@@ -57,11 +58,6 @@ void LessonAskCard::setDensity(Density density) {
 void LessonAskCard::addChoices() {
     const bool isOrder = ask_.kind == AskKind::order;
     const bool isMany = isOrder || ask_.kind == AskKind::some;
-    if (isMany) {
-        const QString how =
-            isOrder ? tr("Click the items in the correct order.") : tr("Select all that apply.");
-        column_->addWidget(plainLabel(how, "small", nullptr, this));
-    }
     const auto mark = isOrder  ? LessonChoice::Mark::number
                       : isMany ? LessonChoice::Mark::check
                                : LessonChoice::Mark::radio;
@@ -89,8 +85,6 @@ void LessonAskCard::reorder(std::size_t choice, bool isPicked) {
 }
 
 void LessonAskCard::addTargets(const Setup& setup) {
-    column_->addWidget(plainLabel(tr("Click your answer in the diagram, or select it here."),
-                                  "small", nullptr, this));
     auto* row = new QWidget(this);
     auto* flow = new LessonFlowLayout(row, look_.pixels(6));
     auto* group = new QButtonGroup(this);
@@ -158,9 +152,7 @@ bool LessonAskCard::takeClick(const QString& markId) {
 
 lesson::Answer LessonAskCard::answer() const {
     lesson::Answer answer;
-    // 2,5 is 2.5, and 1,000 is a thousand.
-    if (number_)
-        answer.typed = withDecimalPoint(number_->text().trimmed()).remove(u',').toStdString();
+    if (number_) answer.typed = session::typedNumber(number_->text().trimmed().toStdString());
     for (std::size_t at = 0; at < targets_.size(); ++at) {
         if (targetButtons_[at]->isChecked()) answer.typed = targets_[at].name;
     }
@@ -171,13 +163,7 @@ lesson::Answer LessonAskCard::answer() const {
     return answer;
 }
 
-bool LessonAskCard::hasAnswer() const {
-    static const QRegularExpression startsWithNumber(u"^\\s*[-+]?[0-9]"_s);
-    if (number_) return startsWithNumber.match(number_->text()).hasMatch();
-    if (ask_.kind == AskKind::order) return order_.size() == choices_.size();
-    const lesson::Answer given = answer();
-    return !given.picked.empty() || !given.typed.empty();
-}
+bool LessonAskCard::hasAnswer() const { return session::isCompleteAnswer(ask_, answer()); }
 
 void LessonAskCard::focusInput() {
     if (number_) return number_->setFocus();

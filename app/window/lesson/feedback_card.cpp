@@ -2,9 +2,7 @@
 #include "window/lesson/feedback_card.h"
 
 #include <QLineEdit>
-#include <algorithm>
 
-#include "lesson/results.h"
 #include "window/lesson/ask_card.h"
 #include "window/lesson/flow_layout.h"
 #include "window/widgets/roles.h"
@@ -23,14 +21,8 @@ LessonFeedbackCard::LessonFeedbackCard(const PagePlayer::Question& question, con
     const lesson::Ask& ask = *question.ask;
     setAccessibleName(tr("Feedback: %1").arg(plainOf(ask.text)));
     column_->addWidget(questionLabel(ask.text, look_, follow, this));
-    const lesson::Answer answer = lesson::answerFrom(ask, question.given.given);
-    if (ask.kind == lesson::AskKind::number || ask.kind == lesson::AskKind::click) {
-        addTypedRows(question, answer, setup);
-    } else if (ask.kind == lesson::AskKind::order) {
-        addOrderRows(question, answer);
-    } else {
-        addPickedRows(question, answer);
-    }
+    for (const session::AnswerRow& answer : session::answerRows(question, setup))
+        addRow(answer);
     verdict_ = readLabel(verdict(), "verdict", nullptr, this);
     if (question.given.state != lesson::AnswerState::skipped)
         setState(verdict_, question.given.state == lesson::AnswerState::right ? "yes" : "no");
@@ -52,62 +44,17 @@ void LessonFeedbackCard::setDensity(Density density) {
 }
 
 QString LessonFeedbackCard::verdict() const {
-    using Verdict = session::Feedback::Verdict;
-    switch (feedback_.verdict) {
-        case Verdict::correct: return tr("Correct.");
-        case Verdict::incorrect: return tr("Not quite.");
-        case Verdict::wrongReason: return tr("Right outcome, wrong reason.");
-        case Verdict::revealed: break;
-    }
-    return tr("You skipped this question. You can answer it later.");
+    return QString::fromStdString(session::verdictText(feedback_.verdict));
 }
 
-LessonChoice* LessonFeedbackCard::addRow(const std::string& text, bool isRight, const QString& tag,
-                                         LessonChoice::Mark mark) {
-    auto* row = new LessonChoice(look_, QString::fromStdString(text), mark, this);
-    row->showVerdict(isRight ? LessonChoice::Verdict::right : LessonChoice::Verdict::wrong, tag);
+void LessonFeedbackCard::addRow(const session::AnswerRow& answer) {
+    const auto mark = answer.number > 0 ? LessonChoice::Mark::number : LessonChoice::Mark::radio;
+    auto* row = new LessonChoice(look_, QString::fromStdString(answer.text), mark, this);
+    row->showVerdict(answer.isRight ? LessonChoice::Verdict::right : LessonChoice::Verdict::wrong,
+                     QString::fromStdString(answer.tag));
+    if (answer.number > 0) row->setNumber(answer.number);
     column_->addWidget(row);
     rows_.push_back(row);
-    return row;
-}
-
-// Choices that are neither picked nor correct are left out.
-void LessonFeedbackCard::addPickedRows(const PagePlayer::Question& question,
-                                       const lesson::Answer& answer) {
-    for (std::size_t at = 0; at < question.ask->choices.size(); ++at) {
-        const bool isPicked = std::count(answer.picked.begin(), answer.picked.end(), at) > 0;
-        const bool isRight = question.key->right[at];
-        if (!isPicked && !isRight) continue;
-        addRow(lesson::wordsOf(question.ask->choices[at]), isRight,
-               isPicked ? tr("Your answer") : tr("Correct answer"));
-    }
-}
-
-// In the correct order.
-void LessonFeedbackCard::addOrderRows(const PagePlayer::Question& question,
-                                      const lesson::Answer& answer) {
-    int number = 0;
-    for (const std::size_t choice : question.key->order) {
-        ++number;
-        const auto found = std::find(answer.picked.begin(), answer.picked.end(), choice);
-        const auto picked = found - answer.picked.begin() + 1;
-        const bool isMisplaced = found != answer.picked.end() && picked != number;
-        addRow(lesson::wordsOf(question.ask->choices[choice]), !isMisplaced,
-               isMisplaced ? tr("Your position: %1").arg(picked) : QString(),
-               LessonChoice::Mark::number)
-            ->setNumber(number);
-    }
-}
-
-void LessonFeedbackCard::addTypedRows(const PagePlayer::Question& question,
-                                      const lesson::Answer& answer, const Setup& setup) {
-    const bool isRight = question.given.state == lesson::AnswerState::right;
-    if (!answer.typed.empty()) addRow(setup.label(answer.typed), isRight, tr("Your answer"));
-    if (isRight) return;
-    QStringList right;
-    for (const std::string& text : lesson::rightWords(*question.ask, *question.key))
-        right << QString::fromStdString(setup.label(text));
-    addRow(right.join(tr(" or ")).toStdString(), true, tr("Correct answer"));
 }
 
 void LessonFeedbackCard::addLinks(const PagePlayer::Question& question, bool canRetry) {

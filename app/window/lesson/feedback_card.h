@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "lesson/page_player.h"
-#include "session/lesson_status.h"
+#include "session/task_text.h"
 #include "window/lesson/choice.h"
 #include "window/lesson/task_card.h"
 #include "window/lesson/text.h"
@@ -35,12 +35,7 @@ Q_SIGNALS:
 
 private:
     QString verdict() const;
-    LessonChoice* addRow(const std::string& text, bool isRight, const QString& tag,
-                         LessonChoice::Mark mark = LessonChoice::Mark::radio);
-    void addPickedRows(const lesson::PagePlayer::Question& question, const lesson::Answer& answer);
-    void addOrderRows(const lesson::PagePlayer::Question& question, const lesson::Answer& answer);
-    void addTypedRows(const lesson::PagePlayer::Question& question, const lesson::Answer& answer,
-                      const Setup& setup);
+    void addRow(const session::AnswerRow& answer);
     void addLinks(const lesson::PagePlayer::Question& question, bool canRetry);
     void addNoteField(const std::string& text, QLayout& links);
 

@@ -4,6 +4,7 @@
 #include <QHBoxLayout>
 #include <utility>
 
+#include "session/task_text.h"
 #include "window/lesson/ask_card.h"
 #include "window/lesson/condition_row.h"
 #include "window/lesson/screen.h"
@@ -63,19 +64,6 @@ void LessonGoalCard::setDensity(Density density) {
     if (controls_) controls_->setCompact(density != Density::full);
 }
 
-QString LessonGoalCard::describeResult() const {
-    if (isReached_) {
-        return status_.metCount() == rows_.size() ? tr("Goal reached.")
-                                                  : tr("You reached this goal earlier.");
-    }
-    if (const session::ChecklistRow* failed = status_.failure()) {
-        return tr("“%1” can no longer be met. Rewind to try again.")
-            .arg(QString::fromStdString(failed->label));
-    }
-    return status_.isStuck ? tr("The goal can no longer be reached. Rewind to try again.")
-                           : QString();
-}
-
 int LessonGoalCard::rowsHeight() const {
     int height = 0;
     for (const ConditionRow* row : rows_)
@@ -89,10 +77,9 @@ void LessonGoalCard::refresh(bool isReached) {
     status_ = checklist_.status();
     for (std::size_t at = 0; at < rows_.size(); ++at)
         rows_[at]->setRow(status_.rows[at]);
-    count_->setText(rows_.size() == 1
-                        ? tr("%1 of 1 condition met").arg(status_.metCount())
-                        : tr("%1 of %2 conditions met").arg(status_.metCount()).arg(rows_.size()));
-    const QString before = std::exchange(result_, describeResult());
+    count_->setText(QString::fromStdString(session::conditionsMet(status_)));
+    const QString before =
+        std::exchange(result_, QString::fromStdString(session::goalResult(status_, isReached_)));
     if (result_ != before) {
         removeHint();
         notice_->setText(result_);

@@ -41,7 +41,6 @@ Q_SIGNALS:
     void resetAsked();
 
 private:
-    QString describeResult() const;
     void removeHint();
     int rowsHeight() const;
 

@@ -125,11 +125,7 @@ void LessonPage::drive(const std::function<void()>& work) {
     if (hadFocus) focusTitle();
     showFaults(screens_->takeFaults());
     updateCard();
-    const lesson::PagePlayer::Question* question = screens_->question();
-    flow.setQuestionWaits(question && !screens_->isAnswered() &&
-                          question->ask->role == lesson::AskRole::predict);
-    flow.setLearnerActs(screens_->goal() && screens_->isTaskReady());
-    flow.setView(screens_->view());
+    flow.follow(*screens_);
     present(hadFocus);
     // This starts whatever is to be watched.
     flow.holdPosition();
@@ -177,35 +173,25 @@ void LessonPage::resizeEvent(QResizeEvent* event) {
     fit();
 }
 
+session::Footer LessonPage::describeFooter() const {
+    const LessonGoalCard* goal = goalCard();
+    return session::footerFor(screens_.get(), {.isLastPage = entry_.isLastPage,
+                                               .hasAnswer = askCard() && askCard()->hasAnswer(),
+                                               .hasFailedGoal = goal && goal->hasFailed(),
+                                               .showsHint = goal && goal->showsHint()});
+}
+
 void LessonPage::updateFooter() {
-    const bool isEnd = !screens_ || (screens_->isLast() && !(task() && screens_->watching()));
-    QString primary = isEnd && entry_.isLastPage ? tr("Finish") : tr("Continue");
-    QString secondary;
-    bool isEnabled = true;
-    const bool isOpenGoal = screen() == Screen::goal && !goalCard()->isReached();
-    if (screen() == Screen::question) {
-        primary = tr("Check answer");
-        isEnabled = askCard()->hasAnswer();
-    } else if (screen() == Screen::feedback && feedbackCard()) {
-        const session::Feedback& feedback = feedbackCard()->feedback();
-        if (!feedback.trials.empty())
-            secondary = feedback.testsOwnAnswer ? tr("Test my answer") : tr("Test another answer");
-    } else if (isOpenGoal) {
-        isEnabled = goalCard()->hasFailed();
-        if (isEnabled) primary = tr("Rewind");
-        const std::size_t hints = screens_->goal()->hints.size();
-        if (hints > 0)
-            secondary = hints > 1 && goalCard()->showsHint() ? tr("Next hint") : tr("Hint");
-    }
+    const session::Footer buttons = describeFooter();
     // Qt would pass the focus of a button that is disabled or hidden to the next part of the
     // window.
-    const bool losesFocus = (footer_->primary()->hasFocus() && !isEnabled) ||
-                            (footer_->secondary()->hasFocus() && secondary.isEmpty());
+    const bool losesFocus = (footer_->primary()->hasFocus() && !buttons.isEnabled) ||
+                            (footer_->secondary()->hasFocus() && buttons.secondary.empty());
     if (losesFocus) focusTitle();
-    footer_->primary()->setText(primary);
-    footer_->primary()->setEnabled(isEnabled);
-    footer_->skip()->setVisible(isOpenGoal);
-    footer_->setSecondary(secondary);
+    footer_->primary()->setText(QString::fromStdString(buttons.primary));
+    footer_->primary()->setEnabled(buttons.isEnabled);
+    footer_->skip()->setVisible(buttons.canSkip);
+    footer_->setSecondary(QString::fromStdString(buttons.secondary));
     footer_->back()->setEnabled(
         entry_.hasPrevious ||
         (screens_ && (screens_->section() > 0 || !screens_->isFirstOfSection())));
@@ -293,8 +279,11 @@ TaskCard* LessonPage::makeGoalCard() {
 // --- Input --------------------------------------------------------------------------------------
 
 void LessonPage::pressPrimary() {
-    if (screen() == Screen::question) return submit();
-    screen() == Screen::goal&& goalCard()->hasFailed() ? rewind() : advance();
+    switch (describeFooter().action) {
+        case session::Footer::Primary::advance: return advance();
+        case session::Footer::Primary::submit: return submit();
+        case session::Footer::Primary::rewind: return rewind();
+    }
 }
 
 void LessonPage::pressSecondary() {
@@ -308,7 +297,7 @@ void LessonPage::advance() {
         screens_->advance();
         return present(hadFocus);
     }
-    if (screens_->isLast() && !(task() && screens_->watching())) return Q_EMIT finished();
+    if (screens_->isAtEnd()) return Q_EMIT finished();
     drive([this] { screens_->advance(); });
 }
 
@@ -391,7 +380,6 @@ void LessonPage::keyPressEvent(QKeyEvent* event) {
 
 // --- The simulation -----------------------------------------------------------------------------
 
-// False if the learner has left the lesson to experiment.
 bool LessonPage::isHere() const {
     return screens_ && session_.lesson().isOnPage() && &session_.timeline() == &screens_->run();
 }

@@ -11,6 +11,7 @@
 #include <optional>
 
 #include "session/page_screens.h"
+#include "session/task_text.h"
 #include "window/lesson/ask_card.h"
 #include "window/lesson/feedback_card.h"
 #include "window/lesson/footer.h"
@@ -66,6 +67,8 @@ public:
     // True once the page has no more questions to ask.
     bool isComplete() const;
     bool isOnlySection() const { return entry_.isOnlySection; }
+    // False if the learner has left the lesson to experiment.
+    bool isHere() const;
     bool isWatching() const { return watched() != nullptr; }
     // Jumps to the end of whatever is playing.
     void endWatching();
@@ -105,6 +108,7 @@ private:
     void drive(const std::function<void()>& work);
     void present(bool takesFocus);
     void fit();
+    session::Footer describeFooter() const;
     void updateFooter();
     void updateCard();
     void setCard(TaskCard* card);
@@ -124,7 +128,6 @@ private:
     void testAnswer();
     void stepHeldBack();
 
-    bool isHere() const;
     const lesson::Recording* watched() const;
     void replay();
     void finishWatching();

@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "lesson/link.h"
-#include "lesson/run.h"
 #include "window/lesson/page.h"
 #include "window/lesson/page_progress.h"
 #include "window/lesson/reading_look.h"
@@ -48,6 +47,8 @@ LessonPanel::LessonPanel(Session& session, const Look& look, const QString& prog
     connect(&look_, &Look::changed, this, &LessonPanel::applyLook);
     connect(&readingLook_, &Look::changed, this, &LessonPanel::applyLook);
     connect(&session_, &Session::lessonChanged, this, &LessonPanel::refresh);
+    connect(&session_, &Session::lessonChanged, this, &LessonPanel::reopenIfOutdated,
+            Qt::QueuedConnection);
     // What is asked is to be seen.
     connect(&session_, &Session::heldBack, this, [this] { stack_->setCurrentWidget(lessonView_); });
     refresh();
@@ -184,9 +185,9 @@ QString LessonPanel::openLesson(const QString& id) {
 }
 
 QString LessonPanel::openFile(const QString& path) {
-    QString why;
-    auto lesson = shelf_.open(path, why);
-    if (!lesson) return why;
+    std::string error;
+    auto lesson = LessonShelf::open(path.toStdString(), error);
+    if (!lesson) return QString::fromStdString(error);
     begin(std::move(lesson));
     return {};
 }
@@ -196,7 +197,19 @@ void LessonPanel::begin(std::shared_ptr<const ShelfLesson> lesson) {
     lesson_ = std::move(lesson);
     progress_ = shelf_.progressOf(*lesson_);
     kept_ = progress_;
+    isOutdated_ = false;
     openPage(progress_.page, {session::sectionToResume(lesson_->lesson, progress_)});
+}
+
+void LessonPanel::reloadProgress() {
+    if (lesson_ && shelf_.progressOf(*lesson_) != kept_) isOutdated_ = true;
+    reopenIfOutdated();
+}
+
+// An outdated page would ask the imported questions again and replace their answers. A learner who
+// is working on another run is not interrupted, and gets the new page on returning.
+void LessonPanel::reopenIfOutdated() {
+    if (isOutdated_ && pageView_->isHere()) begin(lesson_);
 }
 
 void LessonPanel::openPage(std::size_t page) { openPage(page, {}); }
@@ -228,15 +241,7 @@ void LessonPanel::openTask(std::size_t page, std::size_t piece) {
 // Played by itself, so that pictures know what they will have to show. What a goal leads to counts.
 void LessonPanel::lookAhead() {
     session_.lesson().setPageAhead([lesson = lesson_, page = page_, &catalog = session_.catalog()] {
-        std::vector<Fault> faults;
-        const auto run = lesson::openPage(lesson->lesson, page, catalog, faults);
-        if (!run) return run;
-        lesson::playBlocks(lesson->lesson.pages[page], *run);
-        for (const lesson::Piece& piece : lesson->lesson.pages[page].pieces) {
-            const auto* goal = std::get_if<lesson::Goal>(&piece);
-            if (goal) lesson::play(goal->solution, *run);
-        }
-        return run;
+        return session::playWholePage(lesson->lesson, page, catalog);
     });
 }
 
@@ -259,7 +264,7 @@ void LessonPanel::finish() {
 }
 
 void LessonPanel::showReport() {
-    const ShelfLesson* next = lessonAfter();
+    const ShelfLesson* next = shelf_.lessonAfter(*lesson_);
     const ShelfCourse* course = shelf_.courseOf(lesson_->lesson);
     // A lesson from a file has a topic too, but is not part of its course.
     const bool isInCourse =
@@ -270,18 +275,6 @@ void LessonPanel::showReport() {
     reportScroll_->verticalScrollBar()->setValue(0);
     focusTitle();
     announce(*report_, report_->score());
-}
-
-// The next on the shelf of the same topic that is not done; null if there is none.
-const ShelfLesson* LessonPanel::lessonAfter() const {
-    bool isAfter = false;
-    for (const auto& other : shelf_.lessons()) {
-        const bool isThis = other->lesson.meta.id == lesson_->lesson.meta.id;
-        const bool isSameTopic = other->lesson.meta.topic == lesson_->lesson.meta.topic;
-        if (isAfter && isSameTopic && !shelf_.progressOf(*other).done) return other.get();
-        isAfter = isAfter || isThis;
-    }
-    return nullptr;
 }
 
 void LessonPanel::showLessons() {

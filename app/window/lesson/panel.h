@@ -40,6 +40,8 @@ public:
     QString openFile(const QString& path);
     // Opens a page of the current lesson at its first screen.
     void openPage(std::size_t page);
+    // Call after an import. If it changed the open lesson's progress, that lesson is opened again.
+    void reloadProgress();
     // Asks for the page with all lessons.
     void showLessons();
     // Where a page is read from.
@@ -93,7 +95,7 @@ private:
     void turnPage();
     void finish();
     void showReport();
-    const ShelfLesson* lessonAfter() const;
+    void reopenIfOutdated();
     void refresh();
     void keep();
     void follow(lesson::LinkKind kind, const QString& target);
@@ -109,6 +111,7 @@ private:
     std::size_t page_ = 0;
     bool toldThatItCannotKeep_ = false;
     bool wasWatching_ = false;
+    bool isOutdated_ = false;  // the page was opened before an import changed its progress
 
     QStackedWidget* stack_ = nullptr;
     LessonReport* report_ = nullptr;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/lesson/recording_player.h"
 
-#include "lesson/stopwatch.h"
-
 namespace lockstep::window {
 
 RecordingPlayer::RecordingPlayer(Session& session) : session_(session) {
@@ -15,13 +13,8 @@ void RecordingPlayer::play(const lesson::Recording& recording) {
     stop();
     recording_ = recording;
     run_ = session_.run().sharedTimeline();
-    const Timeline& run = session_.timeline();
-    const Step end = recording.end.step;
-    if (run.step() >= end) return arrival_.start(0);
-    const bool timePasses = run.timeAt(end) > run.time();
-    const Step steps = end - recording.start;
-    const double seconds = lesson::secondsToShow(steps, timePasses);
-    session_.playback().playTo(end, seconds);
+    if (session_.timeline().step() >= recording.end.step) return arrival_.start(0);
+    session_.playback().playRecording(recording);
 }
 
 void RecordingPlayer::stop() {

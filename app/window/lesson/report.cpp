@@ -3,21 +3,22 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QDate>
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QFrame>
+#include <QLocale>
 #include <utility>
 
 #include "exporting/exporting.h"
 #include "session/lesson_status.h"
-#include "window/lesson/text.h"
+#include "window/lesson/report_file.h"
 #include "window/settings.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
 
-using lesson::AnswerState;
 using namespace Qt::StringLiterals;
 
 LessonReport::LessonReport(const Catalog& catalog, QWidget* parent)
@@ -32,7 +33,9 @@ QLabel* LessonReport::add(const QString& words, const char* role, const char* st
     return label;
 }
 
-QString LessonReport::score() const { return scoreOf(report_.results).join(u' '); }
+QString LessonReport::score() const {
+    return QString::fromStdString(session::scoreOf(report_.results));
+}
 
 QPushButton* LessonReport::addButton(const QString& words, const char* role) {
     auto* button = new QPushButton(words, this);
@@ -49,17 +52,12 @@ void LessonReport::show(std::shared_ptr<const ShelfLesson> lesson, const lesson:
         delete item;
     }
     const lesson::Meta& meta = lesson_->lesson.meta;
-    report_ = {QString::fromStdString(meta.title),
-               QString::fromStdString(meta.id),
-               Settings().learnerName(),
-               QDate::currentDate(),
-               {},
+    report_ = {meta, Settings().learnerName().toStdString(),
+               QLocale::c().toString(QDate::currentDate(), u"MMMM d, yyyy"_s).toStdString(),
                lesson::resultsOf(lesson_->lesson, progress, catalog_)};
-    for (const std::string& sentence : meta.remember)
-        report_.remember << QString::fromStdString(sentence);
     column_->addWidget(plainLabel(progress.done ? tr("LESSON COMPLETE") : tr("IN PROGRESS"), "caps",
                                   "accent", this));
-    title_ = add(report_.lesson, report_.remember.isEmpty() ? "title" : "heading");
+    title_ = add(QString::fromStdString(meta.title), meta.remember.empty() ? "title" : "heading");
     addRemembered();
     add(score(), "muted");
     next_ = nullptr;
@@ -80,43 +78,24 @@ void LessonReport::show(std::shared_ptr<const ShelfLesson> lesson, const lesson:
 
 // What stays of the lesson is what is seen first, and from afar.
 void LessonReport::addRemembered() {
-    if (report_.remember.isEmpty()) return;
+    if (report_.meta.remember.empty()) return;
     auto* card = new QFrame(this);
     setRole(card, "callout");
     auto* lines = columnIn(card, {18, 16, 18, 18}, 14);
     lines->addWidget(plainLabel(tr("KEY TAKEAWAYS"), "caps", "accent", card));
-    for (const QString& sentence : std::as_const(report_.remember))
-        lines->addWidget(readLabel(sentence, "heading", nullptr, card));
+    for (const std::string& sentence : report_.meta.remember)
+        lines->addWidget(readLabel(QString::fromStdString(sentence), "heading", nullptr, card));
     column_->addWidget(card);
 }
 
 void LessonReport::addMissed() {
-    const lesson::Results& results = report_.results;
-    const bool isAllRight = results.count(AnswerState::right) == results.questions.size() &&
-                            results.reached() == results.goals.size();
-    if (isAllRight) return;
+    const std::vector<session::MissedTask> missed = session::missedTasks(report_.results);
+    if (missed.empty()) return;
     column_->addSpacing(6);
     add(tr("Worth reviewing"), "heading");
-    for (const lesson::QuestionResult& result : results.questions) {
-        if (result.state == AnswerState::right) continue;
-        QStringList detail;
-        for (const std::string& words : result.given)
-            detail << QString::fromStdString(words);
-        QString said = detail.isEmpty() ? tr("You skipped this question.")
-                                        : tr("Your answer: %1").arg(detail.join(u", "_s));
-        if (!result.note.empty()) {
-            said += u'\n' + tr("Your note: %1").arg(QString::fromStdString(result.note));
-        }
-        // A question that is still open keeps its answer for the second try.
-        if (result.state == AnswerState::wrong) said += u'\n' + plainOf(result.explanation);
-        addMissed(plainOf(result.ask->text), said, result.where);
-    }
-    for (const lesson::GoalResult& result : results.goals) {
-        if (!result.isReached) {
-            addMissed(plainOf(result.goal->text), tr("You haven't reached this goal yet."),
-                      result.where);
-        }
-    }
+    for (const session::MissedTask& task : missed)
+        addMissed(QString::fromStdString(task.text), QString::fromStdString(task.detail),
+                  task.place);
 }
 
 void LessonReport::addMissed(const QString& text, const QString& detail,
@@ -166,14 +145,14 @@ void LessonReport::addSummaryOffer() {
 void LessonReport::addSaving() {
     column_->addSpacing(6);
     add(tr("Lesson report"), "heading");
-    name_ = new QLineEdit(report_.name, this);
+    name_ = new QLineEdit(QString::fromStdString(report_.name), this);
     name_->setPlaceholderText(tr("Your name"));
     name_->setAccessibleName(tr("Your name for the report"));
     name_->setMaxLength(100);
     column_->addWidget(name_);
     connect(name_, &QLineEdit::textEdited, this, [this](const QString& name) {
-        report_.name = name.simplified();
-        Settings().setLearnerName(report_.name);
+        report_.name = name.simplified().toStdString();
+        Settings().setLearnerName(name.simplified());
     });
     QPushButton* save = addButton(tr("Save report…"), nullptr);
     save->setToolTip(tr("Save as PDF or Markdown"));
@@ -186,14 +165,14 @@ void LessonReport::addSaving() {
     result_ = plainLabel({}, "small", nullptr, this);
     result_->hide();
     column_->addWidget(result_);
-    const QString seeds = seedsOf(report_.results);
+    const QString seeds = QString::fromStdString(session::seedsOf(report_.results));
     if (seeds.isEmpty()) return;
     add(tr("Random seed: %1. Anyone who uses this seed sees the same runs.").arg(seeds), "small");
 }
 
 void LessonReport::save() {
     const QString markdown = tr("Markdown (*.md)");
-    const QString name = report_.id.section(u'/', -1);
+    const QString name = QString::fromStdString(report_.meta.id).section(u'/', -1);
     QString chosen;
     QString path = QFileDialog::getSaveFileName(
         this, tr("Save report"), QDir(Settings().lastFolder()).filePath(name + u".pdf"_s),

@@ -11,7 +11,7 @@
 #include <memory>
 
 #include "catalog/catalog.h"
-#include "window/lesson/report_file.h"
+#include "session/lesson_report.h"
 #include "window/lesson/shelf.h"
 
 namespace lockstep::window {
@@ -29,7 +29,7 @@ public:
     using QWidget::show;
 
     // The report as it is copied, in Markdown.
-    QString text() const { return toMarkdown(report_); }
+    QString text() const { return QString::fromStdString(session::toMarkdown(report_)); }
     // Writes it to a file, as its ending says: .md or .pdf, which is added if there is none. Says
     // what came of it.
     QString saveAs(QString path);
@@ -67,7 +67,7 @@ private:
     QPushButton* next_ = nullptr;
     QLineEdit* name_ = nullptr;
     QLabel* result_ = nullptr;
-    ReportFile report_;
+    session::Report report_;
 };
 
 }  // namespace lockstep::window

@@ -4,10 +4,8 @@
 #pragma once
 
 #include <QPointer>
-#include <vector>
 
-#include "lesson/side_by_side.h"
-#include "lesson/trial.h"
+#include "session/comparison_run.h"
 #include "window/lesson/page.h"
 #include "window/side_by_side.h"
 
@@ -18,23 +16,15 @@ class TrialView final : public SideBySide {
     Q_OBJECT
 
 public:
-    struct World {
-        lesson::Trial trial;  // its run plays
-        QString answer;       // that it belongs to
-        QString remark;       // what the lesson says to it
-    };
-
     // Covers `place`, with the actual outcome on the left and the answer's on the right.
     TrialView(const Catalog& catalog, const figures::FigureCatalog& figures, const Look& look,
-              const QString& question, const World& asItIs, const World& ifSo, QWidget* place);
+              session::ComparisonRun comparison, QWidget* place);
 
-    // Shows only these panels of the diagram, or all if there are none.
-    void setPanels(const std::vector<lesson::Reference>& panels);
     QPushButton* goOnButton() { return goOn_; }
     // Plays from the beginning.
     void restart() override;
     void skipToEnd();
-    bool isAtEnd() const override { return picture_ + 1 == pictures_.size(); }
+    bool isAtEnd() const override { return picture_ + 1 == comparison_.frameCount(); }
 
 Q_SIGNALS:
     // The learner has seen enough.
@@ -51,14 +41,13 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    Step stepOf(std::size_t side, std::size_t picture) const;
-    void buildHeader(std::size_t side, const QString& title, const World& world);
+    void buildHeader(std::size_t side);
+    void showPanels();
     void showPicture(std::size_t picture);
     void refresh();
     QString whereFactsAgree() const;
 
-    std::vector<std::string> expected_;  // facts that the lesson wants to be seen
-    std::vector<lesson::StepPair> pictures_;
+    session::ComparisonRun comparison_;
     std::size_t picture_ = 0;
     QLabel* count_ = nullptr;
     QPushButton* goOn_ = nullptr;

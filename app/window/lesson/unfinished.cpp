@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/lesson/unfinished.h"
 
-#include <algorithm>
-#include <map>
-
+#include "session/task_text.h"
 #include "window/lesson/ask_card.h"
 #include "window/widgets/roles.h"
 
@@ -25,21 +23,6 @@ private:
     const Look& look_;
 };
 
-struct OpenOnPage {
-    std::size_t firstPiece = 0;
-    int questions = 0;
-    int goals = 0;
-
-    QString text() const {
-        QStringList parts;
-        if (questions == 1) parts << UnfinishedLesson::tr("1 question");
-        if (questions > 1) parts << UnfinishedLesson::tr("%1 questions").arg(questions);
-        if (goals == 1) parts << UnfinishedLesson::tr("1 goal");
-        if (goals > 1) parts << UnfinishedLesson::tr("%1 goals").arg(goals);
-        return parts.join(QStringLiteral(", "));
-    }
-};
-
 }  // namespace
 
 UnfinishedLesson::UnfinishedLesson(const Look& look, QWidget* parent)
@@ -59,30 +42,20 @@ UnfinishedLesson::UnfinishedLesson(const Look& look, QWidget* parent)
 
 void UnfinishedLesson::setTasks(const lesson::Lesson& lesson,
                                 const std::vector<session::OpenTask>& tasks) {
-    std::map<std::size_t, OpenOnPage> pages;
-    int questions = 0;
-    for (const session::OpenTask& task : tasks) {
-        OpenOnPage& page =
-            pages.try_emplace(task.place.first, OpenOnPage{task.place.second}).first->second;
-        ++(task.isGoal ? page.goals : page.questions);
-        if (!task.isGoal && ++questions == 1) firstQuestion_ = task.place;
-    }
-    summary_ = questions == 1
-                   ? tr("You have 1 unanswered question. Answer it to complete the lesson.")
-                   : tr("You have %1 unanswered questions. Answer them to complete the lesson.")
-                         .arg(questions);
+    const session::Unfinished unfinished = session::describeUnfinished(lesson, tasks);
+    firstQuestion_ = unfinished.firstQuestion;
+    summary_ = QString::fromStdString(unfinished.summary);
     auto* list = new OpenTaskList(look_, screen_);
     list->layout()->addWidget(readLabel(summary_, "body", nullptr, list));
-    for (const auto& [number, page] : pages) {
-        const QString title = QString::fromStdString(lesson.pages[number].title);
+    for (const session::Unfinished::Page& page : unfinished.pages) {
+        const QString title = QString::fromStdString(page.title);
+        const QString open = QString::fromStdString(page.tasks);
         auto* row = new QWidget(list);
         rowIn(row, {}, look_.pixels(10))->addWidget(plainLabel(title, "goal", nullptr, row), 1);
-        QPushButton* link = addLink(*row->layout(), page.text());
-        link->setAccessibleName(tr("%1: %2").arg(title, page.text()));
+        QPushButton* link = addLink(*row->layout(), open);
+        link->setAccessibleName(tr("%1: %2").arg(title, open));
         connect(link, &QPushButton::clicked, this,
-                [this, place = lesson::PieceKey(number, page.firstPiece)] {
-                    Q_EMIT taskAsked(place.first, place.second);
-                });
+                [this, place = page.firstTask] { Q_EMIT taskAsked(place.first, place.second); });
         list->layout()->addWidget(row);
     }
     screen_->setTitle(tr("Not finished yet"));

@@ -3,7 +3,6 @@
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <bit>
 
 #include "window/action_menus.h"
 #include "window/panels/explore_page.h"
@@ -94,11 +93,9 @@ void ActionBar::refresh() {
         buttons_[i]->setToolTip(
             QString::fromStdString(isPossible ? actions_[i].tooltip : offer.refusal));
     }
-    const int broken = std::popcount(session_.timeline().world().flaws().bits());
-    flaws_->setText(broken == 0   ? tr("Break a rule")
-                    : broken == 1 ? tr("1 rule broken")
-                                  : tr("%1 rules broken").arg(broken));
-    setState(flaws_, broken == 0 ? "" : "failure");
+    const FlawSet flaws = session_.timeline().world().flaws();
+    flaws_->setText(QString::fromStdString(session::describeFlaws(flaws)));
+    setState(flaws_, flaws.bits() == 0 ? "" : "failure");
 }
 
 void ActionBar::trigger(std::size_t index) {

@@ -2,13 +2,9 @@
 #include "window/panels/explore_page.h"
 
 #include <QGridLayout>
-#include <algorithm>
 
-#include "base/text.h"
-#include "script/action_text.h"
-#include "script/exemptions.h"
 #include "session/sandbox_settings.h"
-#include "window/runs/run_files.h"
+#include "session/violation_search.h"
 #include "window/widgets/roles.h"
 #include "window/widgets/toggle_switch.h"
 
@@ -16,9 +12,7 @@ namespace lockstep::window {
 
 namespace {
 
-constexpr int mostServers = 5;
 constexpr int mostOfAKind = 9;
-constexpr int usualMillions = 3;
 constexpr int mostMillions = 50;
 constexpr int aMillion = 1'000'000;
 constexpr int fewestMegabytes = 16;
@@ -26,8 +20,6 @@ constexpr int mostMegabytes = 16'384;
 constexpr int megabyteBits = 20;
 constexpr int boundColumns = 3;
 constexpr int pulseMilliseconds = 100;
-
-QString counted(std::uint64_t number) { return QString::fromStdString(text::grouped(number)); }
 
 }  // namespace
 
@@ -148,9 +140,8 @@ QWidget* ExplorePage::buildBounds() {
     const TopicInfo& topic = session_.topic();
     // Where dials say who there is, they say how many.
     if (!session_.run().presentScenario().derivedServers) {
-        const int most = std::min(topic.mostServers, std::max(mostServers, topic.fewestServers));
-        servers_ = add(tr("Servers"), topic.fewestServers, most,
-                       std::clamp(explorable_.habits().servers, topic.fewestServers, most));
+        const session::SearchServers range = session::searchServers(explorable_, topic);
+        servers_ = add(tr("Servers"), range.fewest, range.most, range.usual);
     }
     const auto kinds = explorer::kindsOf(topic);
     const auto counts = explorer::resolved(topic, explorable_.habits(), {});
@@ -160,7 +151,8 @@ QWidget* ExplorePage::buildBounds() {
         const QString label = QString::fromStdString(session::labelFromName(kinds[i]));
         budgets_.push_back({kinds[i], add(label, 0, mostOfAKind, counts[i])});
     }
-    millions_ = add(tr("States (millions)"), 1, mostMillions, usualMillions);
+    millions_ = add(tr("States (millions)"), 1, mostMillions,
+                    static_cast<int>(session::defaultSearchStates / aMillion));
     megabytes_ = add(tr("Memory (MB)"), fewestMegabytes, mostMegabytes,
                      static_cast<int>(explorer::usualMemory >> megabyteBits));
     for (int column = 0; column < boundColumns; ++column)
@@ -174,15 +166,16 @@ QWidget* ExplorePage::buildBounds() {
     return bounds_;
 }
 
+FlawSet ExplorePage::chosenFlaws() const {
+    FlawSet flaws;
+    for (std::size_t i = 0; i < flaws_.size(); ++i)
+        flaws.set(static_cast<int>(i), flaws_[i]->isChecked());
+    return flaws;
+}
+
 const explorer::Trial* ExplorePage::trial() const {
     if (fromHere_->isChecked()) return nullptr;
-    const char* only = nullptr;
-    for (std::size_t i = 0; i < flaws_.size(); ++i) {
-        if (!flaws_[i]->isChecked()) continue;
-        if (only) return nullptr;
-        only = session_.topic().flaws[i].name;
-    }
-    return only ? explorer::trialOf(explorable_.habits(), only) : nullptr;
+    return session::trialFor(explorable_, session_.topic(), chosenFlaws());
 }
 
 // The numbers that go with the rules that are broken; they can still be changed.
@@ -246,38 +239,6 @@ QWidget* ExplorePage::buildEnd() {
     return end;
 }
 
-// The run that is searched on from: the present one, or a new one of the same dials.
-std::shared_ptr<Timeline> ExplorePage::baseRun(QString& why) const {
-    std::shared_ptr<Timeline> run;
-    const bool fromTrial = trial() && !trial()->head.empty();
-    if (fromHere_->isChecked() || fromTrial) {
-        const QByteArray script =
-            fromTrial ? QByteArray::fromStdString(explorer::scriptOf(*trial(), session_.topic().id))
-                      : recordingOf(session_.timeline());
-        OpenedRun opened = openRun(script, tr("Current run"), session_.catalog());
-        run = std::move(opened.timeline);
-        why = opened.fault;
-    } else {
-        Scenario scenario = session_.run().presentScenario();
-        if (!scenario.derivedServers) scenario.servers = numberedServers(servers_->value());
-        scenario.givens.clear();
-        scenario.flaws.clear();
-        std::vector<Fault> faults;
-        run = Timeline::start(session_.timeline().topic(), scenario, faults);
-        if (!faults.empty()) why = QString::fromStdString(faults.front().message);
-    }
-    if (!run) return nullptr;
-    const FlawSet now = run->world().flaws();
-    for (std::size_t i = 0; i < flaws_.size(); ++i) {
-        const bool wanted = flaws_[i]->isChecked();
-        if (wanted == now.has(static_cast<int>(i))) continue;
-        const Action flip{Verb::setFlaw, {}, {}, static_cast<std::uint32_t>(i), wanted};
-        why = QString::fromStdString(run->act(flip));
-        if (!why.isEmpty()) return nullptr;
-    }
-    return run;
-}
-
 explorer::Bounds ExplorePage::bounds() const {
     explorer::Bounds bounds;
     for (const Budgeted& budget : budgets_) {
@@ -292,9 +253,11 @@ explorer::Bounds ExplorePage::bounds() const {
 
 void ExplorePage::start() {
     if (search_.isRunning()) return;
-    QString why;
-    base_ = baseRun(why);
-    if (!base_) return say(why, "no");
+    const session::SearchStart from{chosenFlaws(), servers_ ? servers_->value() : 0,
+                                    fromHere_->isChecked()};
+    std::string error;
+    base_ = session::startSearch(session_.run(), from, error);
+    if (!base_) return say(error, "no");
     enableAll(false);
     explorer::Bounds limits = bounds();
     const bool walks = limits.order == explorer::Order::randomWalks;
@@ -308,19 +271,10 @@ void ExplorePage::start() {
 
 void ExplorePage::showProgress() {
     const explorer::Progress progress = search_.progress();
-    const auto rate = static_cast<std::uint64_t>(progress.rate) / 1000 * 1000;
-    if (bounds().order == explorer::Order::randomWalks) {
-        bar_->setValue(static_cast<int>(progress.walks));
-        return say(tr("Random runs: %1 · Remaining: %2 · Actions: %3 · Max depth: %4")
-                       .arg(counted(progress.walks), counted(progress.queue),
-                            counted(progress.transitions))
-                       .arg(progress.depth));
-    }
-    bar_->setValue(static_cast<int>(progress.states / 1000));
-    say(tr("States: %1 · Queued: %2 · States/s: %3 · Depth: %4 · Memory: %5 MB")
-            .arg(counted(progress.states), counted(progress.queue), counted(rate))
-            .arg(progress.depth)
-            .arg(progress.memory >> megabyteBits));
+    const explorer::Order order = bounds().order;
+    const bool walks = order == explorer::Order::randomWalks;
+    bar_->setValue(static_cast<int>(walks ? progress.walks : progress.states / 1000));
+    say(session::describeProgress(progress, order));
 }
 
 void ExplorePage::finished() {
@@ -328,72 +282,21 @@ void ExplorePage::finished() {
     bar_->hide();
     start_->setText(tr("Start search"));
     const explorer::Result& result = search_.result();
-    const QString seen = counted(result.states);
-    switch (result.verdict) {
-        case explorer::Verdict::allSeen:
-            return say(tr("All invariants hold in every state within these limits (%1 checked).")
-                               .arg(seen) +
-                           ofTheRules() + notMade(),
-                       ofTheRules().isEmpty() ? "yes" : "");
-        case explorer::Verdict::memoryEnds:
-            return say(tr("The search ran out of memory without finding a violation (states: %1, "
-                          "depth: %2). Lower the event limits or allow more memory.")
-                           .arg(seen)
-                           .arg(result.depth));
-        case explorer::Verdict::walksEnd:
-            return say(tr("No violation found (random runs: %1). Random runs can miss violations, "
-                          "so use breadth-first search to check every state.")
-                           .arg(counted(result.walks)));
-        case explorer::Verdict::depthEnds:
-        case explorer::Verdict::statesEnd:
-            return say(tr("The search reached its limit without finding a violation (states: %1, "
-                          "depth: %2). Lower the event limits or allow more states.")
-                           .arg(seen)
-                           .arg(result.depth));
-        case explorer::Verdict::cancelled:
-            return say(
-                result.walks > 0
-                    ? tr("Search stopped. No violation found so far (runs: %1).")
-                          .arg(counted(result.walks))
-                    : tr("Search stopped. No violation found so far (states: %1).").arg(seen));
-        case explorer::Verdict::found: break;
+    const std::string verdict = session::describeResult(result, *base_);
+    if (result.verdict != explorer::Verdict::found) {
+        const bool isProven =
+            result.verdict == explorer::Verdict::allSeen && chosenFlaws().bits() == 0;
+        return say(verdict, isProven ? "yes" : "");
     }
-    for (const explorer::Told& told : result.path) {
-        Fault fault;
-        const auto written = parseAction(told.line, session_.topic(), base_->setup(), fault);
-        const std::string why = written ? base_->act(written->action) : fault.message;
-        if (!why.empty()) return say(QString::fromStdString(why), "no");
-    }
-    say(tr("Violation found (states checked: %1).").arg(seen), "no");
+    const std::string error = session::playViolation(result, *base_);
+    if (!error.empty()) return say(error, "no");
+    say(verdict, "no");
     Q_EMIT found(base_);
 }
 
-QString ExplorePage::ofTheRules() const {
-    bool any = false;
-    bool safety = false;
-    for (std::size_t i = 0; i < flaws_.size(); ++i) {
-        any = any || flaws_[i]->isChecked();
-        safety = safety || (flaws_[i]->isChecked() && session_.topic().flaws[i].safety);
-    }
-    if (!any) return {};
-    return safety
-               ? tr(" This flaw needs a longer run to cause a violation. Try raising the limits.")
-               : tr(" This flaw hurts performance but violates no invariant. Play a run to see "
-                    "its effect.");
-}
-
-// Promises that are not made where the search began.
-QString ExplorePage::notMade() const {
-    const auto exemptions = script::exemptionsOf(base_->world(), base_->world(), session_.topic());
-    QString text;
-    for (const std::string& sentence : script::toSentences(exemptions, session_.topic()))
-        text += u' ' + QString::fromStdString(sentence);
-    return text;
-}
-
-void ExplorePage::say(const QString& words, const char* state) {
+void ExplorePage::say(const std::string& words, const char* state) {
     setState(verdict_, state);
-    verdict_->setText(words);
+    verdict_->setText(QString::fromStdString(words));
 }
 
 void ExplorePage::enableAll(bool enabled) {

@@ -92,17 +92,14 @@ private:
     QWidget* buildBounds();
     QWidget* buildChoices();
     QWidget* buildEnd();
-    std::shared_ptr<Timeline> baseRun(QString& why) const;
+    FlawSet chosenFlaws() const;
     explorer::Bounds bounds() const;
     // How the one rule that is broken is tried; null if the habits will do.
     const explorer::Trial* trial() const;
     void takeTrial();
-    // What is to be said of the broken rules if nothing was found.
-    QString ofTheRules() const;
-    QString notMade() const;
     void showProgress();
     void finished();
-    void say(const QString& words, const char* state = "");
+    void say(const std::string& words, const char* state = "");
     void enableAll(bool enabled);
 
     Session& session_;

@@ -6,6 +6,7 @@
 #include <QPainter>
 #include <algorithm>
 
+#include "session/narration.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/plain_text.h"
@@ -150,14 +151,7 @@ void HeaderBar::paintEvent(QPaintEvent* event) {
 }
 
 QString wordsOfClaims(const Timeline& timeline) {
-    const std::size_t all = timeline.topic().info().invariants.size();
-    std::size_t applying = 0;
-    for (std::size_t i = 0; i < all; ++i)
-        if (!timeline.whyNotMade(i)) ++applying;
-    if (applying == 0) return HeaderBar::tr("No invariants apply");
-    if (applying == 1) return HeaderBar::tr("1 invariant holds");
-    return applying == all ? HeaderBar::tr("All %1 invariants hold").arg(all)
-                           : HeaderBar::tr("%1 invariants hold").arg(applying);
+    return QString::fromStdString(session::describeInvariants(timeline));
 }
 
 // A title alone, such as "No write is lost", would read as the opposite of what happened.

@@ -2,9 +2,12 @@
 // From a sentence of the narration to the code that it tells of, in the sources inside the program.
 #pragma once
 
-#include "window/panels/rule_finder.h"
+#include "session/rule_finder.h"
 
 namespace lockstep::window {
+
+using session::Rule;
+using session::RuleLine;
 
 struct LitRule {
     Rule rule;

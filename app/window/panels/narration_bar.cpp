@@ -11,30 +11,6 @@ namespace lockstep::window {
 using drawing::Ink;
 using namespace Qt::StringLiterals;
 
-namespace {
-
-// The colour of the bar repeats what the sentence says in words.
-Ink inkOf(const session::Narration& narration) {
-    const Event* event = narration.event;
-    if (narration.breaksPromise) return Ink::no;
-    if (!event) return Ink::accent;
-    switch (event->kind->glyph) {
-        case Glyph::star:
-        case Glyph::check:
-        case Glyph::up:
-        case Glyph::heal: return Ink::yes;
-        case Glyph::clock: return Ink::candidate;
-        case Glyph::pencil: return Ink::request;
-        case Glyph::cross:
-        case Glyph::cut:
-        case Glyph::warning: return Ink::no;
-        case Glyph::none: break;
-    }
-    return Ink::accent;
-}
-
-}  // namespace
-
 NarrationBar::NarrationBar(Session& session, const Look& look, double enlargement, QWidget* parent)
     : QWidget(parent), session_(session), look_(look), enlargement_(enlargement) {
     setAccessibleName(tr("Narration"));
@@ -77,7 +53,7 @@ void NarrationBar::refresh() {
     const bool isAsking = session_.lesson().isAsking();
     narration_ = plain_ || isAsking ? session::narrateInLesson(session_.timeline(), isAsking)
                                     : session::narrate(session_.timeline());
-    ink_ = inkOf(narration_);
+    ink_ = session::inkOf(narration_);
     setAccessibleDescription(what() + u' ' + why());
     grow();
     update();

@@ -3,7 +3,6 @@
 
 #include <QEvent>
 #include <QRandomGenerator>
-#include <algorithm>
 
 #include "window/widgets/dial_editor.h"
 #include "window/widgets/icons.h"
@@ -81,10 +80,8 @@ void SettingsPanel::buildSeedRow() {
     row->addWidget(newSeed_);
     row->addWidget(seed_);
     connect(seed_, &QLineEdit::editingFinished, this, &SettingsPanel::changeSeed);
-    connect(newSeed_, &QPushButton::clicked, this, [this] {
-        const std::uint64_t drawn = QRandomGenerator::global()->bounded(1u, 10'000u);
-        restart([drawn](Scenario& scenario) { scenario.seed = drawn; });
-    });
+    connect(newSeed_, &QPushButton::clicked, this,
+            [this] { setSeed(QRandomGenerator::global()->bounded(1u, 10'000u)); });
 }
 
 void SettingsPanel::applyLook() {
@@ -180,24 +177,15 @@ DialEditor* SettingsPanel::editor(const QString& name) {
 }
 
 void SettingsPanel::change(std::size_t index, DialValue value) {
-    const DialInfo& dial = session_.topic().dials[index];
-    const Setup& setup = session_.timeline().setup();
-    const std::string text = toText(dial, value, &setup);
-    if (!dial.headOnly) {
-        const std::uint32_t symbol = fieldOf(setup.symbols.intern(text));
-        const auto number = static_cast<std::uint32_t>(index);
-        return showError(session_.act(Action{Verb::setDial, {}, {}, number, symbol}));
-    }
-    restart([&](Scenario& scenario) {
-        std::erase_if(scenario.dials,
-                      [&](const Setting& setting) { return setting.name == dial.name; });
-        scenario.dials.push_back({dial.name, text, {}, {}});
-    });
+    const auto work = [&] { return session_.sandbox().changeSetting(index, value); };
+    if (session_.topic().dials[index].headOnly) return restart(work);
+    showError(QString::fromStdString(work()));
 }
 
-void SettingsPanel::restart(const std::function<void(Scenario&)>& change) {
+// `work` restarts the run and returns an error message. A run that was playing keeps playing.
+void SettingsPanel::restart(const std::function<std::string()>& work) {
     const bool wasPlaying = session_.playback().isPlaying();
-    showError(QString::fromStdString(session_.sandbox().restart(change)));
+    showError(QString::fromStdString(work()));
     if (wasPlaying && session_.run().canStep()) session_.playback().play();
 }
 
@@ -211,16 +199,12 @@ void SettingsPanel::showError(const QString& error) {
 }
 
 void SettingsPanel::changeServers() {
-    const int wanted = servers_->value();
-    restart([wanted](Scenario& scenario) {
-        // Existing servers keep their names.
-        const auto numbered = numberedServers(wanted);
-        const auto kept = std::min(scenario.servers.size(), numbered.size());
-        scenario.servers.resize(kept);
-        scenario.servers.insert(scenario.servers.end(),
-                                numbered.begin() + static_cast<std::ptrdiff_t>(kept),
-                                numbered.end());
-    });
+    restart([this] { return session_.sandbox().changeServerCount(servers_->value()); });
+}
+
+void SettingsPanel::setSeed(std::uint64_t seed) {
+    const auto change = [seed](Scenario& scenario) { scenario.seed = seed; };
+    restart([&] { return session_.sandbox().restart(change); });
 }
 
 void SettingsPanel::changeSeed() {
@@ -233,7 +217,7 @@ void SettingsPanel::changeSeed() {
         return;
     }
     if (wanted == session_.timeline().setup().scenario.seed) return;
-    restart([wanted](Scenario& scenario) { scenario.seed = wanted; });
+    setSeed(wanted);
 }
 
 }  // namespace lockstep::window

@@ -45,7 +45,8 @@ private:
     void change(std::size_t index, DialValue value);
     void changeServers();
     void changeSeed();
-    void restart(const std::function<void(Scenario&)>& change);
+    void setSeed(std::uint64_t seed);
+    void restart(const std::function<std::string()>& work);
     void showError(const QString& error);
 
     QWidget* content_;

@@ -123,45 +123,33 @@ QPushButton* TaskBar::addButton(const QString& words, const QString& tip,
 }
 
 QWidget* TaskBar::widgetFor(const Tool& tool) {
+    const QString label = QString::fromStdString(session::toolLabel(tool, session_.timeline()));
+    const auto addCommand = [&](const QString& tip) {
+        return addButton(label, tip, [this, tool] { play(tool); });
+    };
     switch (tool.kind) {
-        case Tool::Kind::rewind:
-            return addButton(tr("Go to start"), tr("Go back to the initial state"),
-                             [this] { play(u"go 0"_s); });
+        case Tool::Kind::rewind: return addCommand(tr("Go back to the initial state"));
         case Tool::Kind::action: {
             QString tip;
             if (isTopicVerb(tool.verb))
                 tip = QString::fromUtf8(session_.topic().verbs[topicVerbIndex(tool.verb)].summary);
             if (tool.asksWord) {
-                const QString label = tr("%1…").arg(labelOf(tool.verb));
                 const Offer offer{label.toStdString(), {tool.verb, {}, {}, 0, 0}, {0}};
                 return addButton(label, tip, [this, offer] { perform(offer); });
             }
-            return addButton(labelOf(tool.verb), tip, [this, verb = tool.verb] { begin(verb); });
+            return addButton(label, tip, [this, verb = tool.verb] { begin(verb); });
         }
         case Tool::Kind::dial: return dialEditor(tool.index);
-        case Tool::Kind::flaw: return flawButton(tool.index);
-        case Tool::Kind::pass: {
-            const QString time = QString::fromStdString(toText(tool.time));
-            return addButton(tr("Run for %1").arg(time),
-                             tr("Advance the simulation by this much time"),
-                             [this, time] { play(u"run "_s + time); });
+        case Tool::Kind::flaw: {
+            QPushButton* button =
+                addCommand(QString::fromUtf8(session_.topic().flaws[tool.index].title));
+            flaws_.emplace_back(tool.index, button);
+            return button;
         }
-        case Tool::Kind::settle:
-            return addButton(tr("Let all messages arrive"), tr("Also delivers any replies"),
-                             [this] { play(u"settle"_s); });
+        case Tool::Kind::pass: return addCommand(tr("Advance the simulation by this much time"));
+        case Tool::Kind::settle: return addCommand(tr("Also delivers any replies"));
     }
     return nullptr;
-}
-
-QWidget* TaskBar::flawButton(std::size_t index) {
-    const FlawSpec& flaw = session_.topic().flaws[index];
-    QPushButton* button = addButton({}, QString::fromUtf8(flaw.title), [this, index] {
-        const bool isOn = session_.timeline().world().flaws().has(static_cast<int>(index));
-        play(u"flaw %1 %2"_s.arg(QString::fromUtf8(session_.topic().flaws[index].name),
-                                 isOn ? u"off"_s : u"on"_s));
-    });
-    flaws_.emplace_back(index, button);
-    return button;
 }
 
 QWidget* TaskBar::dialEditor(std::size_t index) {
@@ -184,7 +172,8 @@ QWidget* TaskBar::dialEditor(std::size_t index) {
 
 QString TaskBar::labelOf(const Action& action) const {
     if (action.verb != Verb::setFlaw) return labelOf(action.verb);
-    return action.m == 0 ? tr("Restore the rule") : tr("Break the rule");
+    const Tool tool{.kind = Tool::Kind::flaw, .index = action.n};
+    return QString::fromStdString(session::toolLabel(tool, session_.timeline()));
 }
 
 QString TaskBar::labelOf(Verb verb) const {
@@ -203,8 +192,8 @@ void TaskBar::refresh() {
             editor->show(world.dial(index), session_.timeline().setup());
     }
     for (const auto& [index, button] : flaws_) {
-        const bool isOn = world.flaws().has(static_cast<int>(index));
-        button->setText(labelOf(Action{Verb::setFlaw, {}, {}, 0, isOn ? 0U : 1U}));
+        button->setText(
+            labelOf(Action{Verb::setFlaw, {}, {}, static_cast<std::uint32_t>(index), 0}));
         button->setAccessibleName(button->text());
     }
 }
@@ -225,7 +214,8 @@ void TaskBar::perform(const Offer& offer) {
     popup->openAt(mapToGlobal(QPoint()));
 }
 
-void TaskBar::play(const QString& line) {
+void TaskBar::play(const Tool& tool) {
+    const QString line = QString::fromStdString(session::toolCommand(tool, session_.timeline()));
     const LineResult result = runLine(session_, line);
     if (result.failed) session_.tell(result.text);
 }

@@ -61,7 +61,6 @@ private:
 
     QWidget* widgetFor(const lesson::Tool& tool);
     QPushButton* addButton(const QString& words, const QString& tip, std::function<void()> work);
-    QWidget* flawButton(std::size_t index);
     QWidget* dialEditor(std::size_t index);
     void applyLook();
     void refresh();
@@ -77,7 +76,7 @@ private:
     QWidget* listOfOthers();
     void endAsking();
     void perform(const Offer& offer);
-    void play(const QString& line);
+    void play(const lesson::Tool& tool);
     QString labelOf(Verb verb) const;
 
     Session& session_;

@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "window/dialogs/export_source.h"
+#include "window/lesson/shelf.h"
 #include "window/presenting/presenter_window.h"
 #include "window/presenting/wall.h"
 
@@ -18,7 +19,6 @@ class FileActions;
 class LessonPanel;
 class NextAsker;
 class Settings;
-struct ShelfLesson;
 
 class Presenting final : public QObject {
     Q_OBJECT

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "lesson/topic_groups.h"
+#include "session/shelf_text.h"
 #include "window/learn/words.h"
 #include "window/widgets/entry_button.h"
 #include "window/widgets/roles.h"
@@ -57,7 +58,7 @@ TalkPicker::TalkPicker(const LessonShelf& shelf, const Session& session, const L
 // The course's name and its lectures, side by side if the window is wide enough.
 void TalkPicker::addCourse(const ShelfCourse& course) {
     auto* row = new QBoxLayout(isNarrow_ ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    QLabel* name = makeLabel(course.name(), "body", this);
+    QLabel* name = makeLabel(QString::fromStdString(course.name()), "body", this);
     if (!isNarrow_) name->setFixedWidth(look_.pixels(150));
     row->addWidget(name);
     for (const auto& lecture : course.lectures)
@@ -68,7 +69,7 @@ void TalkPicker::addCourse(const ShelfCourse& course) {
 void TalkPicker::addLecture(const ShelfLesson& lecture, QBoxLayout& row) {
     const QString id = QString::fromStdString(lecture.lesson.meta.id);
     const QString title = QString::fromStdString(lecture.lesson.meta.title);
-    QStringList details{durationOf(lecture), subtitleOf(lecture)};
+    QStringList details{QString::fromStdString(session::durationOf(lecture)), subtitleOf(lecture)};
     details.removeAll(QString());
     auto* entry = new EntryButton(look_, title, details.join(u" · "_s), this);
     entry->setObjectName(id);

@@ -8,7 +8,7 @@
 #include <functional>
 #include <vector>
 
-#include "lesson/review.h"
+#include "session/review_schedule.h"
 #include "window/lesson/shelf.h"
 
 namespace lockstep::window {
@@ -39,13 +39,10 @@ Q_SIGNALS:
     void changed();
 
 private:
-    void change(const std::function<bool(lesson::Review&)>& work);
-    std::vector<lesson::ReviewSource> sources() const;
     lesson::Day day() const;
 
-    const LessonShelf& shelf_;
+    session::ReviewSchedule schedule_;
     std::function<QDate()> today_ = &QDate::currentDate;
-    lesson::Review review_;
     QTimer soon_;
 };
 

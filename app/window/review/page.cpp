@@ -111,13 +111,10 @@ void ReviewPage::showNext() {
     isAnswered_ = false;
     setSceneShown(true);
     count_->setText(tr("REVIEW · %1 OF %2").arg(at_).arg(questions_.size()));
-    title_->setText(asked.missed == lesson::nowhere ? tr("Practice")
-                    : asked.isTheSame               ? tr("Try it again")
-                                                    : tr("Same concept, new example"));
-    const auto& topic = session_.catalog().find(asked.lesson->meta.topic)->info();
-    origin_->setText(tr("From %1: %2")
-                         .arg(QString::fromStdString(topic.title),
-                              QString::fromStdString(asked.lesson->meta.title)));
+    const session::ReviewText heading =
+        session::describeQuestion(asked, session_.catalog().find(asked.lesson->meta.topic)->info());
+    title_->setText(QString::fromStdString(heading.title));
+    origin_->setText(QString::fromStdString(heading.detail));
     const std::size_t last = lesson->lesson.pages.size() - 1;
     page_->open(std::move(lesson), last, progress_, {.isLastPage = at_ == questions_.size()});
     title_->setFocus();
@@ -156,17 +153,14 @@ void ReviewPage::showEnd() {
     setSceneShown(false);
     count_->setText(tr("REVIEW"));
     const QDate next = book_.nextDay();
-    const QString later =
-        next.isValid()
-            ? tr("Your next review is on %1.").arg(QLocale().toString(next, QLocale::LongFormat))
-            : tr("Questions you miss in a lesson appear here the next day, and again at longer "
-                 "intervals.");
-    title_->setText(questions_.empty() ? tr("Nothing to review today")
-                                       : tr("%1 of %2 correct").arg(right_).arg(questions_.size()));
-    origin_->setText(later);
+    const QString date = next.isValid() ? QLocale().toString(next, QLocale::LongFormat) : QString();
+    const session::ReviewText end = session::describeEnd(static_cast<std::size_t>(right_),
+                                                         questions_.size(), date.toStdString());
+    title_->setText(QString::fromStdString(end.title));
+    origin_->setText(QString::fromStdString(end.detail));
     next_->setText(tr("Done"));
     next_->setFocus();
-    announce(*this, title_->text() + u". "_s + later);
+    announce(*this, title_->text() + u". "_s + origin_->text());
 }
 
 void ReviewPage::follow(LinkKind kind, const QString& target) {

@@ -5,6 +5,7 @@
 #include <QClipboard>
 #include <QCoreApplication>
 #include <QCryptographicHash>
+#include <QDir>
 #include <QElapsedTimer>
 #include <QFile>
 #include <QFileDialog>
@@ -17,6 +18,7 @@
 #include "script/reader.h"
 #include "script/recording.h"
 #include "script/text.h"
+#include "session/progress_archive.h"
 #include "window/lesson/panel.h"
 #include "window/runs/run_opening.h"
 #include "window/widgets/banner.h"
@@ -341,6 +343,44 @@ void FileActions::fillRecent(QMenu& menu) {
         connect(action, &QAction::triggered, this, [this, path] { open(path); });
     }
     if (menu.isEmpty()) menu.addAction(tr("No recent files"))->setEnabled(false);
+}
+
+void FileActions::exportProgress() {
+    QFileDialog dialog(window_, tr("Export progress"), {}, tr("Progress files (*.txt)"));
+    dialog.setAcceptMode(QFileDialog::AcceptSave);
+    dialog.setDefaultSuffix(u"txt"_s);
+    dialog.selectFile(
+        QDir(settings_.lastFolder()).filePath(QString::fromUtf8(session::archiveFileName)));
+    if (dialog.exec() != QDialog::Accepted || dialog.selectedFiles().isEmpty()) return;
+    const QString path = dialog.selectedFiles().front();
+    const QByteArray archive = QByteArray::fromStdString(session::exportProgress(lessons_.shelf()));
+    const exporting::Result result = exporting::writeFile(path, archive);
+    if (!result) return banner_.complain(result.error);
+    banner_.inform(tr("Progress exported to %1.").arg(QFileInfo(path).fileName()));
+}
+
+void FileActions::importProgress() {
+    const QString path =
+        QFileDialog::getOpenFileName(window_, tr("Import progress"), settings_.lastFolder(),
+                                     tr("Progress files (*.txt);;All files (*)"));
+    if (path.isEmpty()) return;
+    const QFileInfo file(path);
+    const auto complain = [&](const QString& error) {
+        banner_.complain(file.fileName() + u": "_s + error);
+    };
+    if (file.size() > qint64{session::maxArchiveMegabytes << 20}) {
+        return complain(tr("This file is larger than %1 MB, so it is not a progress file.")
+                            .arg(session::maxArchiveMegabytes));
+    }
+    QString error;
+    const QByteArray archive = readRunFile(path, error);
+    if (!error.isEmpty()) return complain(error);
+    const session::ImportResult result =
+        session::importProgress(lessons_.shelf(), archive.toStdString());
+    // Even after an error: a failed write may have come after some that succeeded.
+    Q_EMIT progressImported();
+    const QString message = QString::fromStdString(result.message);
+    result.succeeded ? banner_.inform(message) : complain(message);
 }
 
 QString FileActions::openLesson() const {

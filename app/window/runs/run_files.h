@@ -42,12 +42,16 @@ public:
     void save();
     void copyAsText();
     void fillRecent(QMenu& menu);
+    // These ask for a file that holds the progress in all lessons.
+    void exportProgress();
+    void importProgress();
     // The lesson that is open, by its id or its file; empty if there is none.
     QString openLesson() const;
     RunOpening& opening() { return *opening_; }
 
 Q_SIGNALS:
     void opened();
+    void progressImported();
 
 private:
     Session& session_;

@@ -10,6 +10,7 @@
 #include <cmath>
 #include <utility>
 
+#include "session/setting_scale.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
@@ -21,18 +22,6 @@ using drawing::Ink;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-// Where the scale turns from even to logarithmic: a millisecond, a percent, one.
-double kneeOf(const DialInfo& dial) {
-    switch (dial.kind) {
-        case DialKind::range:
-        case DialKind::duration: return 1000;
-        case DialKind::percent: return 10'000;
-        case DialKind::decimal: return 1'000'000;
-        default: break;
-    }
-    return 1;
-}
 
 // In the unit that the dial is written in, which is also where its scale turns.
 class AccessibleRange final : public QAccessibleWidget, public QAccessibleValueInterface {
@@ -54,12 +43,12 @@ public:
     QVariant maximumValue() const override { return inUnits(slider_.dial().most.low); }
     QVariant minimumStepSize() const override { return inUnits(1); }
     void setCurrentValue(const QVariant& value) override {
-        slider_.choose(std::llround(value.toDouble() * kneeOf(slider_.dial())));
+        slider_.choose(std::llround(value.toDouble() * session::unitOf(slider_.dial())));
     }
 
 private:
     double inUnits(std::int64_t value) const {
-        return static_cast<double>(value) / kneeOf(slider_.dial());
+        return static_cast<double>(value) / session::unitOf(slider_.dial());
     }
 
     RangeSlider& slider_;
@@ -81,13 +70,6 @@ public:
         return true;
     }
 };
-
-// Nobody drags to ten minutes: what is beyond is typed.
-double farthestOf(const DialInfo& dial) {
-    const double most = static_cast<double>(dial.most.low);
-    const bool isTime = dial.kind == DialKind::range || dial.kind == DialKind::duration;
-    return isTime ? std::min(most, 1e7) : most;
-}
 
 }  // namespace
 
@@ -316,30 +298,13 @@ void RangeSlider::setValue(DialValue value) {
 }
 
 double RangeSlider::placeOf(std::int64_t value) const {
-    const double knee = kneeOf(dial_);
-    const double least = std::log1p(static_cast<double>(dial_.least.low) / knee);
-    const double most = std::log1p(farthestOf(dial_) / knee);
-    const double share = (std::log1p(static_cast<double>(value) / knee) - least) / (most - least);
     const double margin = look_.pixels(8);
-    return margin + std::clamp(share, 0.0, 1.0) * (width() - 2 * margin);
+    return margin + session::sliderPosition(dial_, value) * (width() - 2 * margin);
 }
 
 std::int64_t RangeSlider::valueAt(double place) const {
-    const double knee = kneeOf(dial_);
-    const double least = std::log1p(static_cast<double>(dial_.least.low) / knee);
-    const double most = std::log1p(farthestOf(dial_) / knee);
     const double margin = look_.pixels(8);
-    const double share = std::clamp((place - margin) / (width() - 2 * margin), 0.0, 1.0);
-    return rounded(std::expm1(least + share * (most - least)) * knee);
-}
-
-// Two digits: nobody wants 173.482 ms from a slider.
-std::int64_t RangeSlider::rounded(double value) const {
-    if (value <= 0) return std::max<std::int64_t>(0, dial_.least.low);
-    const double unit = std::pow(10, std::floor(std::log10(value)) - 1);
-    const double step = std::max(unit, dial_.kind == DialKind::number ? 1.0 : 100.0);
-    const auto result = static_cast<std::int64_t>(std::llround(std::round(value / step) * step));
-    return std::clamp(result, dial_.least.low, dial_.most.low);
+    return session::sliderValue(dial_, (place - margin) / (width() - 2 * margin));
 }
 
 void RangeSlider::moveHandle(std::int64_t value) {
@@ -353,7 +318,7 @@ void RangeSlider::moveHandle(std::int64_t value) {
     }
     update();
     Q_EMIT moved(value_);
-    QAccessibleValueChangeEvent event(this, static_cast<double>(moving()) / kneeOf(dial_));
+    QAccessibleValueChangeEvent event(this, static_cast<double>(moving()) / session::unitOf(dial_));
     QAccessible::updateAccessibility(&event);
 }
 
@@ -407,8 +372,9 @@ void RangeSlider::mouseReleaseEvent(QMouseEvent*) {
 
 void RangeSlider::keyPressEvent(QKeyEvent* event) {
     const std::int64_t now = moving();
-    const auto step = std::max<std::int64_t>(dial_.kind == DialKind::number ? 1 : 100,
-                                             rounded(static_cast<double>(now) / 10));
+    const auto step =
+        std::max<std::int64_t>(dial_.kind == DialKind::number ? 1 : 100,
+                               session::roundSetting(dial_, static_cast<double>(now) / 10));
     switch (event->key()) {
         case Qt::Key_Left:
         case Qt::Key_Down: moveHandle(now - step); break;

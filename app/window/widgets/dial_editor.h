@@ -50,7 +50,6 @@ private:
     double placeOf(std::int64_t value) const;
     std::int64_t valueAt(double place) const;
     void moveHandle(std::int64_t value);
-    std::int64_t rounded(double value) const;
 
     const Look& look_;
     const DialInfo& dial_;

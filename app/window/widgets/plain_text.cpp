@@ -7,9 +7,10 @@
 #include <QLabel>
 #include <QMenu>
 #include <QPointer>
-#include <QRegularExpression>
 #include <QTextDocument>
 #include <QToolTip>
+
+#include "session/task_text.h"
 
 namespace lockstep::window {
 
@@ -72,13 +73,8 @@ QString tipText(const QString& text) {
     return Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal);
 }
 
-QString withDecimalPoint(QString text) {
-    static const QRegularExpression comma(
-        u"(?<![\\w,])(?<![0-9]\\.)(0,|[0-9]+,(?![0-9]{3}(?![0-9])))(?=[0-9]+(?![0-9,]))"_s);
-    auto matches = comma.globalMatch(text);
-    while (matches.hasNext())
-        text[matches.next().capturedEnd() - 1] = u'.';
-    return text;
+QString withDecimalPoint(const QString& text) {
+    return QString::fromStdString(session::withDecimalPoint(text.toStdString()));
 }
 
 }  // namespace lockstep::window

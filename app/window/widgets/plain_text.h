@@ -19,6 +19,6 @@ QString tipText(const QString& text);
 
 // A number as most of the world types it, "2,5 %", as the program reads it: "2.5 %". A comma that
 // may stand between thousands, "1,000", stays.
-QString withDecimalPoint(QString text);
+QString withDecimalPoint(const QString& text);
 
 }  // namespace lockstep::window

@@ -2,6 +2,7 @@
 #include <charconv>
 #include <cmath>
 
+#include "base/decimal.h"
 #include "kernel/number.h"
 #include "scale/measure.h"
 #include "scale/split.h"
@@ -13,10 +14,9 @@ namespace {
 // Rounded to so many digits that count, without an exponent.
 std::string withDigits(double number, int digits) {
     char text[400];
-    double rounded = 0;
     auto end = std::to_chars(text, text + sizeof text, number,
                              std::chars_format::scientific, digits - 1);
-    std::from_chars(text, end.ptr, rounded);
+    const double rounded = parseDouble({text, end.ptr}).value_or(0);
     end = std::to_chars(text, text + sizeof text, rounded,
                         std::chars_format::fixed);
     return {text, end.ptr};

@@ -2,9 +2,9 @@
 #include "scale/points.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
+#include "base/decimal.h"
 #include "base/message.h"
 #include "base/text.h"
 
@@ -15,12 +15,9 @@ namespace {
 constexpr double mostKept = 9e12;
 
 std::optional<std::int64_t> millionths(std::string_view text) {
-    double number = 0;
-    const char* end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, number);
-    const bool isNumber = error == std::errc() && stop == end;
-    if (!isNumber || !(number >= 0) || number > mostKept) return std::nullopt;
-    return static_cast<std::int64_t>(std::floor(number * 1e6 + 0.5));
+    const auto number = parseDouble(text);
+    if (!number || !(*number >= 0) || *number > mostKept) return std::nullopt;
+    return static_cast<std::int64_t>(std::floor(*number * 1e6 + 0.5));
 }
 
 }  // namespace

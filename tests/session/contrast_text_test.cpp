@@ -1,21 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "window/lesson/trial_words.h"
+#include "session/contrast_text.h"
 
 #include <gtest/gtest.h>
 
+#include <sstream>
+
 #include "catalog/catalog.h"
 
-namespace lockstep::window {
+namespace lockstep::session {
 namespace {
 
-using namespace Qt::StringLiterals;
+using Strings = std::vector<std::string>;
 
 std::string said(const FactSpec& fact, std::vector<std::string> of, const char* left,
                  const char* right) {
-    return inWords({fact, std::move(of), left, right}).toStdString();
+    return describeContrast({fact, std::move(of), left, right});
 }
 
-TEST(TrialWords, SayWhatDiffersAsASentence) {
+TEST(ContrastText, SayWhatDiffersAsASentence) {
     const FactSpec term{"SERVER.term", FactKind::number, "", "The newest term that SERVER knows."};
     EXPECT_EQ(said(term, {"S3"}, "1", "2"),
               "The newest term that S3 knows: 1 on the left, 2 on the right.");
@@ -26,7 +28,7 @@ TEST(TrialWords, SayWhatDiffersAsASentence) {
     EXPECT_EQ(said(share, {}, "0.25", "0.807"), "What moved: 25% on the left, 80.7% on the right.");
 }
 
-TEST(TrialWords, SeparateNamesAndKeepTheQuestionOfAYesOrNo) {
+TEST(ContrastText, SeparateNamesAndKeepTheQuestionOfAYesOrNo) {
     const FactSpec chosen{"chosen", FactKind::list, "", "Chosen."};
     EXPECT_EQ(said(chosen, {}, "y", "y x"), "Chosen: y on the left, y and x on the right.");
     const FactSpec order{"order", FactKind::word, "yes no",
@@ -36,7 +38,7 @@ TEST(TrialWords, SeparateNamesAndKeepTheQuestionOfAYesOrNo) {
               "right.");
 }
 
-TEST(TrialWords, PutEachNameInItsPlace) {
+TEST(ContrastText, PutEachNameInItsPlace) {
     const FactSpec value{"SERVER.kv.KEY", FactKind::text, "", "The value of KEY at SERVER."};
     EXPECT_EQ(said(value, {"KEY", "SERVER"}, "1", "2"),
               "The value of SERVER at KEY: 1 on the left, 2 on the right.");
@@ -45,13 +47,15 @@ TEST(TrialWords, PutEachNameInItsPlace) {
               "What S1 thinks of S2: alive on the left, dead on the right.");
 }
 
-TEST(TrialWords, NameWhomEachFactOfEachTopicIsAbout) {
+TEST(ContrastText, NameWhomEachFactOfEachTopicIsAbout) {
     const Catalog catalog = allTopics();
     for (const auto& topic : catalog.topics()) {
         for (const FactSpec& fact : allFacts(topic->info())) {
             std::vector<std::string> names;
-            for (const QString& part : QString::fromLatin1(fact.name).split(u'.')) {
-                if (part.front().isUpper()) names.push_back('<' + std::to_string(names.size()));
+            std::istringstream parts(fact.name);
+            for (std::string part; std::getline(parts, part, '.');) {
+                if (part.front() >= 'A' && part.front() <= 'Z')
+                    names.push_back('<' + std::to_string(names.size()));
             }
             const std::string sentence = said(fact, names, "none", "none");
             for (const std::string& name : names)
@@ -60,7 +64,7 @@ TEST(TrialWords, NameWhomEachFactOfEachTopicIsAbout) {
     }
 }
 
-TEST(TrialWords, LeaveOutTheExamplesOfAMeaning) {
+TEST(ContrastText, LeaveOutTheExamplesOfAMeaning) {
     const FactSpec log{"SERVER.log", FactKind::list, "", {"SERVER's entries", ": 2:1=x:7 is one."}};
     EXPECT_EQ(said(log, {"S1"}, "none", "1:1=x:1"),
               "S1's entries: none on the left, 1:1=x:1 on the right.");
@@ -69,7 +73,7 @@ TEST(TrialWords, LeaveOutTheExamplesOfAMeaning) {
               "P1's attempt: none on the left, 2.P1 on the right.");
 }
 
-TEST(TrialWords, RoundNumbersAsFarAsTheyStillDiffer) {
+TEST(ContrastText, RoundNumbersAsFarAsTheyStillDiffer) {
     const FactSpec age{"age", FactKind::time, "", "Age."};
     EXPECT_EQ(said(age, {}, "97.125", "32892"), "Age: 97.1 ms on the left, 32.9 s on the right.");
     EXPECT_EQ(said(age, {}, "5004", "5001"), "Age: 5.004 s on the left, 5.001 s on the right.");
@@ -78,22 +82,29 @@ TEST(TrialWords, RoundNumbersAsFarAsTheyStillDiffer) {
               "Waits: 100 200 on the left, 52.3 on the right.");
 }
 
-TEST(TrialWords, LongListsBeginWhereTheyDiffer) {
+TEST(ContrastText, RoundsAnExactHalfUp) {
+    const FactSpec share{"moved", FactKind::share, "", "Moved."};
+    EXPECT_EQ(said(share, {}, "0.3125", "1"), "Moved: 31.3% on the left, 100% on the right.");
+    const FactSpec age{"age", FactKind::time, "", "Age."};
+    EXPECT_EQ(said(age, {}, "100.5", "0"), "Age: 101 ms on the left, 0 ms on the right.");
+}
+
+TEST(ContrastText, LongListsBeginWhereTheyDiffer) {
     const FactSpec terms{"terms", FactKind::list, "", "Terms."};
     EXPECT_EQ(said(terms, {}, "1 1 1 2 2 2 3 3 3 3 3 4 4 4 4 4 4 4 5", "1 1 1 2 2 2 3"),
               "Terms: … 3 3 3 3 4 4 4 4 4 4 4 5 on the left, 1 1 1 2 2 2 3 on the right.");
 }
 
-TEST(TrialWords, RingTheServersThatItIsAbout) {
+TEST(ContrastText, RingTheServersThatItIsAbout) {
     lesson::Contrast leaders;
     leaders.fact = {"leaders", FactKind::list, "SERVER", "Who leads."};
     leaders.left = "S1";
     leaders.right = "S1 S4";
-    EXPECT_EQ(serversIn(leaders, false), QStringList());
-    EXPECT_EQ(serversIn(leaders, true), QStringList{u"S4"_s});
+    EXPECT_EQ(serversIn(leaders, false), Strings());
+    EXPECT_EQ(serversIn(leaders, true), Strings{"S4"});
     const FactSpec took{"took.REQUEST", FactKind::time, "", "How long REQUEST took."};
-    EXPECT_EQ(serversIn({took, {"1"}, "5", "6"}, true), QStringList());
+    EXPECT_EQ(serversIn({took, {"1"}, "5", "6"}, true), Strings());
 }
 
 }  // namespace
-}  // namespace lockstep::window
+}  // namespace lockstep::session

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "window/panels/rule_finder.h"
+#include "session/rule_finder.h"
 
 #include <algorithm>
 #include <cctype>
 
-namespace lockstep::window {
+namespace lockstep::session {
 
 namespace {
 
@@ -421,4 +421,4 @@ std::string linkAbove(std::string_view source, int statement) {
                                                 : std::string();
 }
 
-}  // namespace lockstep::window
+}  // namespace lockstep::session

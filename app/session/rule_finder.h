@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lockstep::window {
+namespace lockstep::session {
 
 struct Rule {
     std::string file;   // "core/topics/raft/election.cpp"
@@ -54,4 +54,4 @@ int callOf(std::string_view source, std::string_view function);
 // statement names that: `// rule: ring/jump#jump`. Empty where there is none.
 std::string linkAbove(std::string_view source, int statement);
 
-}  // namespace lockstep::window
+}  // namespace lockstep::session

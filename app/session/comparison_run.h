@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// "Test my answer": a question's original run beside a run in which a wrong choice is tried out.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "lesson/outline.h"
+#include "lesson/side_by_side.h"
+#include "lesson/trial.h"
+#include "session/run.h"
+
+namespace lockstep::session {
+
+class ComparisonRun {
+public:
+    struct Side {
+        lesson::Trial trial;
+        std::string title;     // "Original run"
+        std::string answer;    // the correct one, or the one that is being tested
+        std::string heading;   // the same, as it is displayed
+        std::string settings;  // the flaws and settings that differ; may be empty
+    };
+    struct Difference {
+        std::string sentences;                            // one per line; empty if all facts agree
+        std::array<std::vector<std::string>, 2> servers;  // to highlight on each side
+    };
+
+    // Requires a choice that has a `try:`. Returns nothing if the page cannot be played.
+    static std::optional<ComparisonRun> start(const lesson::Lesson& lesson,
+                                              lesson::PieceKey question, std::size_t choice,
+                                              const std::string& rightAnswer,
+                                              const Catalog& catalog);
+
+    const Side& side(std::size_t index) const { return sides_[index]; }
+    const std::string& question() const { return question_; }
+    const std::string& remark() const { return remark_; }  // the choice's feedback
+    const std::vector<lesson::Reference>& panels() const { return panels_; }
+
+    // A frame is a pair of steps that are shown together.
+    std::size_t frameCount() const { return frames_.size(); }
+    int millisecondsPerFrame() const;
+    Step stepOf(std::size_t side, std::size_t frame) const;
+    // Moves a run that has adopted this side's timeline.
+    void show(std::size_t frame, std::size_t side, Run& run) const;
+
+    // At the steps where both timelines are now.
+    Difference difference() const;
+    // What to say if the facts agree. A diagram can show more than its facts, such as a log.
+    static std::string describeAgreement(bool diagramsDiffer, bool isAtEnd);
+
+private:
+    std::array<Side, 2> sides_;
+    std::string question_;
+    std::string remark_;
+    std::vector<lesson::Reference> panels_;
+    std::vector<lesson::StepPair> frames_;
+};
+
+}  // namespace lockstep::session

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The format is the progress folder's own files, each introduced by its name:
+//
+//     lockstep progress archive 1
+//     file lesson.TOPIC.NAME.txt
+//     lockstep progress 2
+//     ...
+//     file review.txt
+//     ...
+//     end
+#include "session/progress_archive.h"
+
+#include <algorithm>
+#include <fstream>
+#include <map>
+#include <set>
+#include <sstream>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "io/atomic_write.h"
+#include "lesson/review.h"
+#include "session/lesson_status.h"
+
+namespace lockstep::session {
+
+namespace {
+
+constexpr std::string_view archiveHeading = "lockstep progress archive 1";
+constexpr std::string_view filePrefix = "file ";
+constexpr std::string_view reviewName = "review.txt";
+
+using ArchiveFiles = std::map<std::string, std::string>;
+
+// Accepts only the names that ProgressStore makes, so that an archive cannot write elsewhere.
+bool isArchived(std::string_view name) {
+    constexpr std::size_t longestName = 111;
+    return name == reviewName ||
+           (name.starts_with("lesson.") && name.ends_with(".txt") && name.size() <= longestName &&
+            name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-") == name.npos);
+}
+
+bool holdsProgress(std::string_view contents) { return contents.starts_with("lockstep progress "); }
+
+// Returns an error message, which is empty on success.
+std::string readArchive(std::string_view archive, ArchiveFiles& files) {
+    constexpr std::string_view byteOrderMark = "\xEF\xBB\xBF";
+    if (archive.size() > maxArchiveMegabytes << 20) {
+        return text::message("This file is larger than {limit} MB, so it is not a progress file.",
+                             {{"limit", maxArchiveMegabytes}});
+    }
+    if (archive.starts_with(byteOrderMark)) archive.remove_prefix(byteOrderMark.size());
+    std::istringstream lines{std::string(archive)};
+    std::string line;
+    const auto nextLine = [&] {
+        if (!std::getline(lines, line)) return false;
+        if (line.ends_with('\r')) line.pop_back();
+        return true;
+    };
+    if (!nextLine() || line != archiveHeading)
+        return "This is not a progress file. Choose a file that was saved with Export progress.";
+    std::string* contents = nullptr;
+    for (std::size_t number = 2; nextLine(); ++number) {
+        if (line == "end") return {};
+        const bool isName = line.starts_with(filePrefix);
+        if (isName && isArchived(line.substr(filePrefix.size()))) {
+            contents = &files[line.substr(filePrefix.size())];
+        } else if (contents && !isName) {
+            *contents += line + '\n';
+        } else {
+            return text::message("Line {line} of this progress file is damaged. Export it again.",
+                                 {{"line", number}});
+        }
+    }
+    return "This progress file is incomplete. Export it again.";
+}
+
+lesson::Progress combined(lesson::Progress saved, const lesson::Progress& imported) {
+    if (imported.furthest > saved.furthest) saved.page = imported.page;
+    saved.furthest = std::max(saved.furthest, imported.furthest);
+    saved.done = saved.done || imported.done;
+    saved.goals.insert(imported.goals.begin(), imported.goals.end());
+    for (const auto& [place, answer] : imported.answers) {
+        lesson::GivenAnswer& own = saved.answers[place];
+        if (own.state == lesson::AnswerState::skipped) own = answer;
+    }
+    return saved;
+}
+
+}  // namespace
+
+std::string exportProgress(const LessonShelf& shelf) {
+    const auto lock = shelf.lockProgress();
+    std::set<std::filesystem::path> paths;
+    std::error_code error;
+    for (const auto& entry : std::filesystem::directory_iterator(shelf.progressFolder(), error))
+        if (isArchived(entry.path().filename().string())) paths.insert(entry.path());
+    std::ostringstream archive;
+    archive << archiveHeading << '\n';
+    for (const std::filesystem::path& path : paths) {
+        archive << filePrefix << path.filename().string() << '\n';
+        std::ifstream file(path, std::ios::binary);
+        for (std::string line; std::getline(file, line);)
+            archive << line << '\n';
+    }
+    return archive.str() + "end\n";
+}
+
+ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) {
+    ArchiveFiles files;
+    std::string error = readArchive(archive, files);
+    if (!error.empty()) return {false, error};
+
+    const auto lock = shelf.lockProgress();
+    const std::filesystem::path& folder = shelf.progressFolder();
+    if (const auto imported = files.extract(std::string(reviewName))) {
+        lesson::Review review = lesson::loadReview(folder);
+        review.add(lesson::Review::read(imported.mapped()));
+        if (!lesson::saveReview(folder, review, error)) return {false, error};
+    }
+    std::size_t count = 0;
+    for (const auto& one : shelf.startedLessons()) {
+        const auto found =
+            files.find(shelf.store().fileOf(one->outline.lesson).filename().string());
+        if (found == files.end() || !holdsProgress(found->second)) continue;
+        const lesson::Progress saved = shelf.progressOf(*one);
+        lesson::Progress both = combined(saved, lesson::readProgress(found->second, one->outline));
+        if (both.answers != saved.answers) updateCompletion(one->lesson, both);
+        // Rewriting an unchanged file would make it the lesson that was opened last.
+        if (both != saved && !shelf.store().save(one->outline, saved, both, error))
+            return {false, error};
+        ++count;
+    }
+    // Everything that is new here is copied as it is, including lessons that are not installed.
+    std::error_code ignored;
+    std::filesystem::create_directories(folder, ignored);
+    for (const auto& [name, contents] : files) {
+        if (!holdsProgress(contents) || std::filesystem::exists(folder / name, ignored)) continue;
+        if (const auto failure = io::writeFile((folder / name).string(), contents))
+            return {false, failure->message()};
+        ++count;
+    }
+    if (count == 0) return {true, "This file contains no lesson progress."};
+    return {true, text::message("Imported your progress in {lessons}.",
+                                {{"lessons", text::count(count, "lesson")}})};
+}
+
+}  // namespace lockstep::session

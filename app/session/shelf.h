@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The available lessons and courses, and the learner's saved progress in them.
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "lesson/course.h"
+#include "lesson/files.h"
+#include "lesson/glossary.h"
+#include "lesson/lesson.h"
+#include "lesson/progress.h"
+
+namespace lockstep::session {
+
+struct ShelfLesson {
+    lesson::LessonFile file;
+    lesson::Lesson lesson;
+    lesson::Outline outline;         // identifies its questions in saved progress
+    lesson::Glossary glossary = {};  // from the folder of an opened file
+
+    // The lesson's own definition, or else the built-in one. Null if there is neither.
+    const lesson::Term* findTerm(std::string_view word) const;
+};
+using ShelfLessons = std::vector<std::shared_ptr<const ShelfLesson>>;
+
+struct ShelfCourse {
+    lesson::Course course;
+    ShelfLessons lessons;
+    ShelfLessons lectures = {};  // the shortest first
+
+    // The two halves of a title such as "Raft: many servers, one leader".
+    std::string name() const;
+    std::string description() const;
+    int minutes() const;
+};
+
+// Parsing every built-in lesson is too slow for startup, so each is parsed when it is first needed.
+class LessonShelf {
+public:
+    // Keeps other programs out of the progress folder until the result is destroyed.
+    using Lock = std::function<std::shared_ptr<void>(const std::filesystem::path&)>;
+    // With `frontMatter`, listing is fast but the listed lessons have no pages; find() has them.
+    enum class Listing { complete, frontMatter };
+
+    explicit LessonShelf(std::filesystem::path progressFolder, Lock lock = {},
+                         Listing listing = Listing::complete);
+
+    // The built-in lessons in course order, without the lectures.
+    const ShelfLessons& lessons() const { return contents().lessons; }
+    const ShelfLessons& lectures() const { return contents().lectures; }
+    const std::vector<ShelfCourse>& courses() const { return contents().courses; }
+    // The lessons that have saved progress, in the order of their ids.
+    ShelfLessons startedLessons() const;
+    // These return null if there is no such course or lesson.
+    const ShelfCourse* courseOf(const lesson::Lesson& lesson) const;
+    const ShelfCourse* findCourse(const std::string& topic) const;
+    std::shared_ptr<const ShelfLesson> find(const std::string& id) const;
+    // The next lesson of the same course that is not done.
+    const ShelfLesson* lessonAfter(const ShelfLesson& current) const;
+
+    // Reads a lesson file. Returns null and sets `error` if it has errors.
+    static std::shared_ptr<const ShelfLesson> open(const std::string& path, std::string& error);
+    // Adds a teacher's lesson, which takes the place of a built-in one with the same id.
+    void add(std::shared_ptr<const ShelfLesson> lesson);
+    const ShelfLessons& added() const { return added_; }
+
+    const lesson::ProgressStore& store() const { return store_; }
+    const std::filesystem::path& progressFolder() const { return store_.folder(); }
+    std::shared_ptr<void> lockProgress() const;
+    lesson::Progress progressOf(const ShelfLesson& lesson) const;
+    std::filesystem::file_time_type lastOpened(const ShelfLesson& lesson) const;
+    // Saves what has changed since `before`, merged with what another window saved meanwhile. Both
+    // arguments then hold the saved state. Returns an error message, which is empty on success.
+    std::string keep(const ShelfLesson& lesson, lesson::Progress& before,
+                     lesson::Progress& progress) const;
+
+private:
+    struct Contents {
+        ShelfLessons lessons;
+        ShelfLessons lectures;
+        std::vector<ShelfCourse> courses;
+    };
+
+    const Contents& contents() const;
+    void readLessons(Contents& all) const;
+    static void sortIntoCourses(Contents& all);
+    bool hasProgress(const std::string& id) const;
+
+    lesson::ProgressStore store_;
+    Lock lock_;
+    Listing listing_;
+    ShelfLessons added_;
+    mutable std::map<std::string, std::shared_ptr<const ShelfLesson>> parsed_;  // by id
+    mutable std::optional<Contents> contents_;
+};
+
+// Where to continue: the lesson that was opened last, or the next unfinished one after it.
+struct WayOn {
+    std::shared_ptr<const ShelfLesson> lesson;  // null if all are done
+    lesson::Progress progress;
+    bool isBeginning = false;  // none has been started
+};
+WayOn findWayOn(const LessonShelf& shelf, const ShelfLessons& lessons);
+
+}  // namespace lockstep::session

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/task_text.h"
+
+#include <algorithm>
+#include <cctype>
+#include <map>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "lesson/results.h"
+
+namespace lockstep::session {
+
+namespace {
+
+constexpr const char* decimalDigits = "0123456789";
+
+// Whether the comma stands between the whole and the fractional part of one number.
+bool isDecimalComma(const std::string& typed, std::size_t comma) {
+    const std::size_t start = comma == 0 ? 0 : typed.find_last_not_of(decimalDigits, comma - 1) + 1;
+    const std::size_t end =
+        std::min(typed.find_first_not_of(decimalDigits, comma + 1), typed.size());
+    if (start == comma || end == comma + 1 || typed[end] == ',') return false;
+    const auto before = [&](std::size_t count) {
+        return static_cast<unsigned char>(start >= count ? typed[start - count] : ' ');
+    };
+    if (std::isalpha(before(1)) || before(1) == '_' || before(1) == ',') return false;
+    if (before(1) == '.' && std::isdigit(before(2))) return false;
+    const bool separatesThousands = end - comma == 4 && typed.substr(start, comma - start) != "0";
+    return !separatesThousands;
+}
+
+void addOrderRows(const lesson::PagePlayer::Question& question, const lesson::Answer& answer,
+                  std::vector<AnswerRow>& rows) {
+    for (const std::size_t choice : question.key->order) {
+        const int number = static_cast<int>(rows.size()) + 1;
+        const auto found = std::find(answer.picked.begin(), answer.picked.end(), choice);
+        const auto picked = found - answer.picked.begin() + 1;
+        const bool isMisplaced = found != answer.picked.end() && picked != number;
+        rows.push_back(
+            {lesson::wordsOf(question.ask->choices[choice]), !isMisplaced,
+             isMisplaced ? text::message("Your position: {position}", {{"position", picked}}) : "",
+             number});
+    }
+}
+
+}  // namespace
+
+std::string instructionFor(lesson::AskKind kind) {
+    switch (kind) {
+        case lesson::AskKind::order: return "Click the items in the correct order.";
+        case lesson::AskKind::some: return "Select all that apply.";
+        case lesson::AskKind::click: return "Click your answer in the diagram, or select it here.";
+        default: return {};
+    }
+}
+
+std::string withDecimalPoint(std::string typed) {
+    const std::string original = typed;
+    for (std::size_t at = 0; at < typed.size(); ++at)
+        if (original[at] == ',' && isDecimalComma(original, at)) typed[at] = '.';
+    return typed;
+}
+
+std::string typedNumber(const std::string& typed) {
+    std::string number = withDecimalPoint(typed);
+    // A comma before the first digit stays, so that ",5" is not submitted as 5.
+    const auto firstDigit =
+        std::find_if(number.begin(), number.end(), [](unsigned char c) { return std::isdigit(c); });
+    number.erase(std::remove(firstDigit, number.end(), ','), number.end());
+    number.erase(number.find_last_not_of(" \t") + 1);
+    return number.erase(0, number.find_first_not_of(" \t"));
+}
+
+bool isCompleteAnswer(const lesson::Ask& ask, const lesson::Answer& answer) {
+    if (ask.kind == lesson::AskKind::order) return answer.picked.size() == ask.choices.size();
+    if (ask.kind != lesson::AskKind::number) return !answer.picked.empty() || !answer.typed.empty();
+    const bool hasSign = answer.typed.starts_with('-') || answer.typed.starts_with('+');
+    return answer.typed.find_first_of(decimalDigits) == (hasSign ? 1U : 0U);
+}
+
+std::string verdictText(Feedback::Verdict verdict) {
+    switch (verdict) {
+        case Feedback::Verdict::correct: return "Correct.";
+        case Feedback::Verdict::incorrect: return "Not quite.";
+        case Feedback::Verdict::wrongReason: return "Right outcome, wrong reason.";
+        case Feedback::Verdict::revealed: break;
+    }
+    return "You skipped this question. You can answer it later.";
+}
+
+std::vector<AnswerRow> answerRows(const lesson::PagePlayer::Question& question,
+                                  const Setup& setup) {
+    const lesson::Ask& ask = *question.ask;
+    const lesson::Answer answer = lesson::answerFrom(ask, question.given.given);
+    std::vector<AnswerRow> rows;
+    if (ask.kind == lesson::AskKind::order) {
+        addOrderRows(question, answer, rows);
+    } else if (ask.kind == lesson::AskKind::number || ask.kind == lesson::AskKind::click) {
+        const bool isRight = question.given.state == lesson::AnswerState::right;
+        if (!answer.typed.empty())
+            rows.push_back({setup.label(answer.typed), isRight, "Your answer"});
+        std::vector<std::string> right = lesson::rightWords(ask, *question.key);
+        for (std::string& name : right)
+            name = setup.label(name);
+        if (!isRight) rows.push_back({text::join(right, " or "), true, "Correct answer"});
+    } else {
+        for (std::size_t at = 0; at < ask.choices.size(); ++at) {
+            const bool isPicked = std::count(answer.picked.begin(), answer.picked.end(), at) > 0;
+            if (!isPicked && !question.key->right[at]) continue;
+            rows.push_back({lesson::wordsOf(ask.choices[at]), question.key->right[at],
+                            isPicked ? "Your answer" : "Correct answer"});
+        }
+    }
+    return rows;
+}
+
+std::string conditionsMet(const GoalStatus& status) {
+    return text::message(
+        "{met} of {conditions} met",
+        {{"met", status.metCount()}, {"conditions", text::count(status.rows.size(), "condition")}});
+}
+
+std::string goalResult(const GoalStatus& status, bool isReached) {
+    if (isReached) {
+        return status.metCount() == status.rows.size() ? "Goal reached."
+                                                       : "You reached this goal earlier.";
+    }
+    if (const ChecklistRow* failed = status.failure()) {
+        return text::message("“{condition}” can no longer be met. Rewind to try again.",
+                             {{"condition", failed->label}});
+    }
+    return status.isStuck ? "The goal can no longer be reached. Rewind to try again." : "";
+}
+
+Footer footerFor(const PageScreens* screens, const FooterState& state) {
+    using Screen = PageScreens::Screen;
+    const Screen screen = screens ? screens->screen() : Screen::text;
+    if (screen == Screen::question)
+        return {Footer::Primary::submit, "Check answer", state.hasAnswer};
+    const bool isEnd = !screens || screens->isAtEnd();
+    Footer footer{Footer::Primary::advance, isEnd && state.isLastPage ? "Finish" : "Continue"};
+    if (screen == Screen::feedback && screens->question()->key) {
+        const lesson::PagePlayer::Question& question = *screens->question();
+        const Feedback feedback = feedbackOn(*question.ask, *question.key, question.given);
+        if (!feedback.trials.empty())
+            footer.secondary = feedback.testsOwnAnswer ? "Test my answer" : "Test another answer";
+    } else if (screen == Screen::goal && !screens->isGoalReached()) {
+        if (state.hasFailedGoal) footer = {Footer::Primary::rewind, "Rewind"};
+        footer.isEnabled = state.hasFailedGoal;
+        footer.canSkip = true;
+        const std::size_t hints = screens->goal()->hints.size();
+        if (hints > 0) footer.secondary = hints > 1 && state.showsHint ? "Next hint" : "Hint";
+    }
+    return footer;
+}
+
+Unfinished describeUnfinished(const lesson::Lesson& lesson, const std::vector<OpenTask>& tasks) {
+    Unfinished unfinished;
+    std::map<std::size_t, std::vector<OpenTask>> byPage;
+    int questions = 0;
+    for (const OpenTask& task : tasks) {
+        byPage[task.place.first].push_back(task);
+        if (!task.isGoal && ++questions == 1) unfinished.firstQuestion = task.place;
+    }
+    unfinished.summary =
+        questions == 1
+            ? "You have 1 unanswered question. Answer it to complete the lesson."
+            : text::message(
+                  "You have {count} unanswered questions. Answer them to complete the lesson.",
+                  {{"count", questions}});
+    for (const auto& [page, open] : byPage) {
+        const auto goals = static_cast<std::size_t>(std::count_if(
+            open.begin(), open.end(), [](const OpenTask& task) { return task.isGoal; }));
+        std::vector<std::string> parts;
+        if (open.size() > goals) parts.push_back(text::count(open.size() - goals, "question"));
+        if (goals > 0) parts.push_back(text::count(goals, "goal"));
+        unfinished.pages.push_back(
+            {open.front().place, lesson.pages[page].title, text::join(parts, ", ")});
+    }
+    return unfinished;
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a lesson screen says around a question or a goal, and which buttons it offers.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "session/goal_checklist.h"
+#include "session/lesson_status.h"
+#include "session/page_screens.h"
+
+namespace lockstep::session {
+
+// How to answer this kind of question. Empty if that is obvious.
+std::string instructionFor(lesson::AskKind kind);
+
+// Turns decimal commas into points: "2,5" is 2.5, but "1,000" and "1,2,3" stay as they are.
+std::string withDecimalPoint(std::string typed);
+// The answer that a learner has typed into a number field, and whether it can be submitted.
+std::string typedNumber(const std::string& typed);
+bool isCompleteAnswer(const lesson::Ask& ask, const lesson::Answer& answer);
+
+std::string verdictText(Feedback::Verdict verdict);
+
+// The learner's answer beside the correct one. Other choices are left out.
+struct AnswerRow {
+    std::string text;
+    bool isRight = false;
+    std::string tag;  // "Your answer"
+    int number = 0;   // its correct position, in an ordering question
+};
+// Requires a question that has its key.
+std::vector<AnswerRow> answerRows(const lesson::PagePlayer::Question& question, const Setup& setup);
+
+std::string conditionsMet(const GoalStatus& status);  // "1 of 3 conditions met"
+// Empty while the goal is open and can still be reached.
+std::string goalResult(const GoalStatus& status, bool isReached);
+
+struct Footer {
+    enum class Primary { advance, submit, rewind };
+    Primary action = Primary::advance;
+    std::string primary;
+    bool isEnabled = true;
+    std::string secondary = {};  // a hint for a goal, or a comparison run; empty if there is none
+    bool canSkip = false;
+};
+struct FooterState {
+    bool isLastPage = false;
+    bool hasAnswer = false;
+    bool hasFailedGoal = false;
+    bool showsHint = false;
+};
+// `screens` is null for a page that could not be opened.
+Footer footerFor(const PageScreens* screens, const FooterState& state);
+
+// What is left at the end of a lesson that is not complete.
+struct Unfinished {
+    struct Page {
+        lesson::PieceKey firstTask;
+        std::string title;
+        std::string tasks;  // "2 questions, 1 goal"
+    };
+    std::string summary;
+    lesson::PieceKey firstQuestion;
+    std::vector<Page> pages;
+};
+Unfinished describeUnfinished(const lesson::Lesson& lesson, const std::vector<OpenTask>& tasks);
+
+}  // namespace lockstep::session

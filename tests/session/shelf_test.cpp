@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/shelf.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "session/review_schedule.h"
+#include "session/shelf_text.h"
+#include "support/isolation.h"
+
+namespace lockstep::session {
+namespace {
+
+class ShelfListing : public ::testing::Test {
+protected:
+    // One line for each course, lesson and lecture, in their order.
+    static std::vector<std::string> listingOf(const LessonShelf& shelf) {
+        std::vector<std::string> lines;
+        const auto add = [&](const ShelfLessons& lessons) {
+            for (const auto& one : lessons) {
+                const lesson::Meta& meta = one->lesson.meta;
+                lines.push_back(meta.id + '|' + meta.title + '|' + meta.subtitle + '|' +
+                                durationOf(*one));
+            }
+        };
+        for (const ShelfCourse& course : shelf.courses()) {
+            lines.push_back(course.name() + '|' + lineOf(course, 0));
+            add(course.lessons);
+            add(course.lectures);
+        }
+        add(shelf.lessons());
+        add(shelf.lectures());
+        return lines;
+    }
+
+    void finish(const std::string& id) const {
+        lesson::Progress before;
+        lesson::Progress done;
+        done.done = true;
+        ASSERT_EQ(fast.keep(*fast.find(id), before, done), "");
+    }
+
+    const testing::OwnHome home;
+    const LessonShelf complete{home.folder() / "progress"};
+    const LessonShelf fast{home.folder() / "progress", {}, LessonShelf::Listing::frontMatter};
+};
+
+TEST_F(ShelfListing, FrontMatterGivesTheSameCoursesInTheSameOrder) {
+    ASSERT_FALSE(complete.courses().empty());
+    EXPECT_EQ(listingOf(fast), listingOf(complete));
+}
+
+TEST_F(ShelfListing, ALessonListedByItsFrontMatterHasItsProgress) {
+    const ShelfCourse& course = fast.courses().front();
+    finish(course.lessons.front()->lesson.meta.id);
+    EXPECT_EQ(progressIn(course, fast).done, 1);
+    EXPECT_EQ(findWayOn(fast, course.lessons).lesson, course.lessons.at(1));
+}
+
+TEST_F(ShelfListing, PracticeFollowsTheCourseOrder) {
+    const auto idOf = [](const auto& one) { return one->lesson.meta.id; };
+    const ShelfLessons& lessons = fast.lessons();
+    const auto pair =
+        std::adjacent_find(lessons.begin(), lessons.end(),
+                           [&](const auto& a, const auto& b) { return idOf(a) > idOf(b); });
+    ASSERT_NE(pair, lessons.end());
+    finish(idOf(pair[0]));
+    finish(idOf(pair[1]));
+    EXPECT_EQ(ReviewSchedule(fast).practice(0).at(0).lesson->meta.id, idOf(pair[0]));
+}
+
+}  // namespace
+}  // namespace lockstep::session
