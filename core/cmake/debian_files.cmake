@@ -53,6 +53,13 @@ ${openFontLicence}
 file(REMOVE "${documents}/LICENSE" "${documents}/OFL-Inter.txt"
      "${documents}/OFL-JetBrainsMono.txt")
 
+# app/package names the browser player only if it has just built it, so that an
+# outdated one is never shipped.
+if(CPACK_LOCKSTEP_PLAYER)
+  file(COPY "${CPACK_LOCKSTEP_PLAYER}/" DESTINATION "${share}/lockstep/web"
+       NO_SOURCE_PERMISSIONS)
+endif()
+
 # SOURCE_DATE_EPOCH makes this the time of the source.
 string(TIMESTAMP now "%a, %d %b %Y %H:%M:%S +0000" UTC)
 file(WRITE "${documents}/changelog"
