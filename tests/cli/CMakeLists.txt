@@ -15,6 +15,7 @@ lockstep_test(test_cli
   import_test.cpp
   lessons_test.cpp
   process.cpp
+  publish_test.cpp
   rows_test.cpp
   topics_test.cpp
   LIBS lockstep_options lockstep_catalog)

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "cli/fake_player.h"
 #include "cli/process.h"
 #include "support/paths.h"
 
@@ -115,11 +116,13 @@ TEST(CliHelp, ItsExamplesWork) {
     folder.write("load-test.csv", "load,throughput\n1,10\n2,18\n4,30\n");
     folder.write("server.log", "sent\nann {\"ann\":1}\n");
     folder.write("election.md", contentOf((sourceFolder() / "lessons/raft/election.md").string()));
+    writeFakePlayer(folder);
     int examples = 0;
     for (const std::string& command : proposed({""})) {
         std::istringstream lines(lockstep({"help", command}).output);
         for (std::string line; std::getline(lines, line);) {
             if (line.find("  lockstep ") != 0) continue;
+            if (command == "publish") line += " --player player";
             const bool finds = line.find("explore --topic") != std::string::npos;
             const Ended ended = shell(line, folder.path(""));
             EXPECT_EQ(ended.status, finds ? 3 : 0) << line << '\n' << ended.errors;

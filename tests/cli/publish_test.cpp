@@ -1,0 +1,330 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// lockstep publish, and app/package_site, which has to treat an output folder the same way.
+#include <gmock/gmock.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+
+#include "cli/fake_player.h"
+#include "cli/process.h"
+#include "support/paths.h"
+
+namespace lockstep::testing {
+namespace {
+
+namespace fs = std::filesystem;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+std::string sampleLesson(const std::string& name, const std::string& body = "Some text.") {
+    return "---\nid: mine/" + name +
+           "\ntitle: A lesson\ntopic: raft\nminutes: 3\nsource: A book\n---\n\n## A page\n\n"
+           "```lockstep\ntopic raft\n```\n\n" +
+           body + '\n';
+}
+
+// Just enough of a one-pixel PNG file for the lesson checker.
+std::string samplePng() {
+    using namespace std::string_literals;
+    return "\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\1\0\0\0\1\10\0\0\0\0sum.\0\0\0\0IENDsum."s;
+}
+
+class CliPublish : public ::testing::Test {
+protected:
+    CliPublish() { writeFakePlayer(folder_); }
+
+    fs::path path(const std::string& name) const { return folder_.path(name); }
+    std::string read(const std::string& name) const { return contentOf(folder_.path(name)); }
+    void write(const std::string& name, const std::string& bytes) const {
+        fs::create_directories(path(name).parent_path());
+        folder_.write(name, bytes);
+    }
+    Ended run(const std::string& line) const { return shell(line, folder_.path("")); }
+
+    static std::string publish(const std::string& arguments) {
+        return "lockstep publish --player player " + arguments;
+    }
+
+    // Everything in a folder, by relative path.
+    std::map<std::string, std::string> snapshot(const std::string& name = ".") const {
+        std::map<std::string, std::string> entries;
+        for (const auto& entry : fs::recursive_directory_iterator(path(name))) {
+            entries[entry.path().lexically_relative(path(name)).string()] =
+                entry.is_regular_file() ? contentOf(entry.path().string()).substr(0, 100'000) : "";
+        }
+        return entries;
+    }
+
+    void expectSuccess(const std::string& line) const {
+        const Ended ended = run(line);
+        EXPECT_EQ(ended.status, 0) << line;
+        EXPECT_EQ(ended.errors, "") << line;
+        EXPECT_EQ(std::count(ended.output.begin(), ended.output.end(), '\n'), 1) << ended.output;
+    }
+
+    // A refusal is one line on standard error, and it changes no file.
+    void expectRefusal(const std::string& line, const std::string& reason, int status = 2) const {
+        const auto before = snapshot();
+        const Ended ended = run(line);
+        EXPECT_EQ(ended.status, status) << line;
+        EXPECT_EQ(ended.output, "") << line;
+        EXPECT_THAT(ended.errors, HasSubstr(reason)) << line;
+        EXPECT_EQ(std::count(ended.errors.begin(), ended.errors.end(), '\n'), 1) << ended.errors;
+        EXPECT_TRUE(snapshot() == before) << line;
+    }
+
+    std::vector<std::string> published(const std::string& field) const {
+        const std::string json = read("site/lessons.json");
+        const std::string prefix = '"' + field + "\":\"";
+        std::vector<std::string> values;
+        for (auto at = json.find(prefix); at != std::string::npos; at = json.find(prefix, at)) {
+            at += prefix.size();
+            values.push_back(json.substr(at, json.find('"', at) - at));
+        }
+        return values;
+    }
+
+private:
+    Folder folder_;
+};
+
+TEST_F(CliPublish, WritesThePlainSiteWithoutLessons) {
+    expectSuccess(publish("-o new/site/"));
+    auto site = snapshot("new/site");
+    EXPECT_EQ(site.erase(".lockstep-site"), 1u);
+    EXPECT_EQ(site, snapshot("player/site"));
+    expectSuccess(publish("-o page.HTML"));
+    EXPECT_EQ(read("page.HTML"), read("player/standalone.html"));
+}
+
+TEST_F(CliPublish, PublishesOnlyLessonsGlossariesAndUsedImages) {
+    write("a/second.md", sampleLesson("second", "![Rack](./images/rack.png)"));
+    write("a/first.md", sampleLesson("first", "![Rack](images/rack.png) [gadget](term:gadget)"));
+    write("a/glossary.md", "## gadget\n\nA small device.\n");
+    write("a/images/rack.png", samplePng());
+    write("a/images/exam.png", samplePng());
+    write("a/draft.md", "Not a lesson yet.");
+    write("b/third.md", sampleLesson("third", "```notes\n![Rack](rack.png)\n```"));
+    write("b/rack.png", samplePng());
+    write("b/README.md", "Private notes.");
+    write("b/grades.csv", "Ann,A");
+    write("b/week 2/fourth.md", sampleLesson("fourth"));
+    expectSuccess(publish("a/second.md b \"$PWD/b/../a/first.md\" -o site"));
+    const std::vector<std::string> paths = published("path");
+    ASSERT_THAT(paths, ElementsAre("0/second.md", "1/third.md", "2/fourth.md", "0/first.md",
+                                   "0/glossary.md", "0/images/rack.png", "1/rack.png"));
+    const std::vector<std::string> data = published("data");
+    EXPECT_EQ(run("echo " + data[2] + " | base64 -d").output, read("b/week 2/fourth.md"));
+    EXPECT_EQ(run("echo " + data[5] + " | base64 -d").output, samplePng());
+}
+
+TEST_F(CliPublish, AcceptsBuiltInIds) {
+    expectSuccess(publish("raft/replication raft/election -o site"));
+    EXPECT_THAT(published("path"),
+                ElementsAre("0/replication.md", "0/election.md", "0/glossary.md"));
+    expectRefusal(publish("raft/electoin -o site"), "did you mean raft/election?");
+}
+
+TEST_F(CliPublish, EmbedsEscapedJsonInTheStandalonePage) {
+    write("one.md", sampleLesson("one", "![Rack](a<b.png)"));
+    write("a<b.png", samplePng());
+    expectSuccess(publish("one.md -o site"));
+    expectSuccess(publish("one.md -o page.html"));
+    EXPECT_THAT(published("path"), ElementsAre("0/one.md", "0/a\\u003cb.png"));
+    EXPECT_EQ(read("page.html"), fakeStandalonePage(read("site/lessons.json")));
+}
+
+TEST_F(CliPublish, TheZipIsReproducibleAndHoldsTheSite) {
+    write("one.md", sampleLesson("one"));
+    expectSuccess(publish("one.md -o first.zip"));
+    run("touch -t 200102030405 one.md player/site/index.html");
+    expectSuccess("TZ=JST-9 " + publish("\"$PWD/one.md\" -o second.zip"));
+    EXPECT_EQ(read("first.zip"), read("second.zip"));
+    if (!isInstalled("unzip")) GTEST_SKIP() << "unzip is not installed";
+    EXPECT_EQ(run("unzip -q first.zip -d unzipped").status, 0);
+    expectSuccess(publish("one.md -o site"));
+    EXPECT_EQ(snapshot("unzipped"), snapshot("site"));
+    EXPECT_EQ(fs::status(path("unzipped/index.html")).permissions(), fs::perms{0644});
+}
+
+TEST_F(CliPublish, RefusesLessonsWithErrors) {
+    write("one.md", sampleLesson("one", "![Rack](missing.png)"));
+    const std::string error = run("lockstep check one.md").errors;
+    for (const std::string output : {"site", "site.zip", "site.html"})
+        expectRefusal(publish("one.md -o " + output), error, 1);
+}
+
+TEST_F(CliPublish, RefusesAnImageFromOutsideTheLessonFolder) {
+    write("private.png", samplePng());
+    write("a/one.md", sampleLesson("one", "![Rack](rack.png)"));
+    fs::create_symlink("../private.png", path("a/rack.png"));
+    expectRefusal(publish("a -o site"), "outside the lesson's folder", 1);
+}
+
+TEST_F(CliPublish, RefusesDuplicateIds) {
+    write("a/one.md", sampleLesson("one"));
+    write("b/one.md", sampleLesson("one"));
+    write("election.md", contentOf((sourceFolder() / "lessons/raft/election.md").string()));
+    expectRefusal(publish("a b -o site"), "already used", 1);
+    expectRefusal(publish("raft/election raft/election -o site"), "listed twice", 1);
+    expectRefusal(publish("election.md raft/election -o site"), "same id", 1);
+}
+
+TEST_F(CliPublish, RefusesMoreThanFiftyMegabytesBeforeChecking) {
+    write("one.md", sampleLesson("one", "![A](a.png) ![B](b.png)"));
+    for (const char* image : {"a.png", "b.png"}) {
+        write(image, "not an image");
+        fs::resize_file(path(image), 25 << 20);
+    }
+    expectRefusal(publish("one.md -o site"), "limit of 50 MB");
+}
+
+TEST_F(CliPublish, RefusesBadArguments) {
+    write("one.md", sampleLesson("one", "![Rack](a..png)"));
+    write("a..png", samplePng());
+    write("glossary.md", "## gadget\n\nA small device.\n");
+    expectRefusal(publish("one.md"), "missing required option -o");
+    expectRefusal(publish("-o ''"), "cannot publish to");
+    expectRefusal(publish("-o site.tar.gz"), "cannot publish to");
+    expectRefusal(publish("-o missing/site.zip"), "does not exist");
+    expectRefusal(publish("-o player/standalone.html"), "overlaps the player");
+    expectRefusal(publish("missing.md -o site"), "no such file");
+    expectRefusal(publish("glossary.md -o site"), "is not a lesson");
+    expectRefusal(publish("a..png -o site"), "is not a lesson");
+    expectRefusal(publish("one.md -o site"), "cannot contain '..'");
+    expectRefusal("lockstep publish --player . -o site", "is not a browser player");
+}
+
+TEST_F(CliPublish, RefusesADamagedStandalonePage) {
+    const std::string page = read("player/standalone.html");
+    for (const std::string& damaged : {std::string("<html>"), page + page}) {
+        write("player/standalone.html", damaged);
+        expectRefusal(publish("-o page.html"), "exactly one");
+    }
+}
+
+TEST_F(CliPublish, RefusesAFolderThatHoldsTheLessons) {
+    expectSuccess(publish("-o site"));
+    write("site/lessons/one.md", sampleLesson("one"));
+    fs::create_directory_symlink("site/lessons", path("link"));
+    expectRefusal(publish("site/lessons -o site/"), "contains the lesson");
+    expectRefusal(publish("link/one.md -o site"), "contains the lesson");
+}
+
+TEST_F(CliPublish, TheSiteMayBeInsideTheLessonFolder) {
+    write("a/one.md", sampleLesson("one"));
+    expectSuccess(publish("a -o a/site"));
+    expectSuccess(publish("a -o a/site"));
+}
+
+TEST_F(CliPublish, AFailedWriteLeavesNothingBehind) {
+    write("old.html", "the previous page");
+    const std::string smallDisk = "ulimit -f 1; ";
+    expectRefusal(smallDisk + publish("raft/election -o new/site"), "cannot be written");
+    expectRefusal(smallDisk + publish("raft/election -o old.html"), "cannot be written");
+}
+
+TEST_F(CliPublish, FindsThePlayerRelativeToTheProgram) {
+    const auto copyProgramTo = [&](const std::string& folder) {
+        fs::create_directories(path(folder));
+        fs::copy_file(program(), path(folder + "/lockstep"));
+    };
+    copyProgramTo("prefix/bin");
+    expectRefusal("prefix/bin/lockstep publish -o site", "app/package --web");
+    run("mkdir -p prefix/share/lockstep && cp -R player prefix/share/lockstep/web");
+    expectSuccess("ln -s prefix/bin/lockstep link && ./link publish -o site");
+    copyProgramTo("build/release/app");
+    run("mkdir build/web && cp -R player build/web/");
+    expectSuccess("build/release/app/lockstep publish -o site");
+}
+
+enum class SiteWriter { command, script };
+
+class SiteFolder : public CliPublish, public ::testing::WithParamInterface<SiteWriter> {
+protected:
+    static std::string writeTo(const std::string& folder, SiteWriter writer = GetParam()) {
+        if (writer == SiteWriter::command) return publish("-o " + folder);
+        return "'" + (sourceFolder() / "app/package_site").string() + "' player/site " + folder;
+    }
+
+    void upgradePlayer() const {
+        fs::remove_all(path("player/site/assets"));
+        write("player/site/new assets/app-2.js", "second version");
+        write("player/site/index.html", "<html>2</html>");
+    }
+};
+
+TEST_P(SiteFolder, AnUpdateRemovesStaleFilesAndKeepsOthers) {
+    for (const SiteWriter first : {SiteWriter::command, SiteWriter::script}) {
+        run("rm -rf player site fresh && mkdir site");
+        write("player/site/assets/app-1.js", "first version");
+        write("player/site/fonts/old/inter.woff2", "font");
+        write("player/site/index.html", "<html></html>");
+        write("player/site/lessons.json", R"({"files":[]})");
+        write("player/standalone.html", "");
+        expectSuccess(writeTo("site", first));
+        fs::remove_all(path("player/site/fonts"));
+        upgradePlayer();
+        expectSuccess(writeTo("fresh", first));
+        for (const std::string folder : {"site", "fresh"}) {
+            write(folder + "/CNAME", "example.org");
+            write(folder + "/assets/logo.png", "my logo");
+        }
+        expectSuccess(writeTo("site"));
+        EXPECT_EQ(snapshot("site"), snapshot("fresh"));
+        EXPECT_THAT(read("site/.lockstep-site"), Not(HasSubstr("app-1.js")));
+    }
+}
+
+TEST_P(SiteFolder, RefusesOtherFoldersAndFiles) {
+    write("homepage/index.html", "my home page");
+    expectRefusal(writeTo("homepage"), "is not a Lockstep site");
+    expectRefusal(writeTo("missing/../homepage"), "homepage");
+    write("notes.txt", "my notes");
+    expectRefusal(writeTo("notes.txt"), "is not a folder");
+    expectRefusal(writeTo("player/site/copy"), "overlaps the player");
+    expectRefusal(writeTo("."), "overlaps the player");
+}
+
+TEST_P(SiteFolder, RefusesToOverwriteAFileThatTheUserAdded) {
+    expectSuccess(writeTo("site"));
+    upgradePlayer();
+    write("site/new assets/app-2.js", "my script");
+    expectRefusal(writeTo("site"), "would be overwritten");
+}
+
+TEST_P(SiteFolder, NeverFollowsALinkOutOfTheSite) {
+    expectSuccess(writeTo("site"));
+    run("mv site/assets elsewhere && ln -s ../elsewhere site/assets");
+    expectRefusal(writeTo("site"), "would be overwritten");
+    upgradePlayer();
+    expectSuccess(writeTo("site"));
+    EXPECT_EQ(read("elsewhere/app-1.js"), "first version");
+    run("ln -sf ../elsewhere/app-1.js site/index.html");
+    expectRefusal(writeTo("site"), "would be overwritten");
+}
+
+TEST_P(SiteFolder, RefusesADamagedManifest) {
+    write("notes.txt", "my notes");
+    const std::vector<std::string> endings{"../notes.txt\n", path("notes.txt").string() + '\n',
+                                           "\n", "inde"};
+    for (const std::string& ending : endings) {
+        write("site/.lockstep-site", "lockstep-site 1\n" + ending);
+        expectRefusal(writeTo("site"), "is not a Lockstep site");
+    }
+}
+
+TEST_P(SiteFolder, AFailedUpdateKeepsThePreviousSite) {
+    expectSuccess(writeTo("site"));
+    upgradePlayer();
+    write("player/site/sw.js", std::string(10'000, 'x'));
+    expectRefusal("trap '' XFSZ; ulimit -f 4; " + writeTo("site"), "File too large");
+}
+
+INSTANTIATE_TEST_SUITE_P(Writers, SiteFolder,
+                         ::testing::Values(SiteWriter::command, SiteWriter::script));
+
+}  // namespace
+}  // namespace lockstep::testing
