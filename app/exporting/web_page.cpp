@@ -9,6 +9,7 @@
 
 #include "exporting/formats.h"
 #include "resources.h"
+#include "svg/animated_mark.h"
 #include "svg/xml.h"
 
 namespace lockstep::exporting {
@@ -89,57 +90,17 @@ public:
             "<noscript>This page needs JavaScript to step through the run.</noscript>\n"
             "<template id=\"marks\"><svg>\n" +
             marks_ + "</svg></template>\n<script type=\"application/json\" id=\"run\">" + run() +
-            "</script>\n<script>\n" + resource(u":/web/run.js"_s) +
-            "</script>\n</body>\n</html>\n");
+            "</script>\n<script type=\"module\">\n" + resource(u":/web/figure_player.js"_s) +
+            resource(u":/web/run.js"_s) + "</script>\n</body>\n</html>\n");
     }
 
 private:
     // A mark that looks and moves the same is in the file once.
     std::size_t numberOf(const Mark& mark) {
-        const std::string markup = groupOf(mark);
+        const std::string markup = animatedMark(mark, parts_);
         const auto [found, isNew] = numbers_.emplace(markup, numbers_.size());
         if (isNew) marks_ += markup;
         return found->second;
-    }
-
-    std::string groupOf(const Mark& mark) {
-        std::string group = "<g" + attribute("data-i", escaped(mark.id.key()));
-        if (mark.flight)
-            group +=
-                attribute("data-f", svgPoint(mark.flight->from) + ' ' + svgPoint(mark.flight->to) +
-                                        ' ' + std::to_string(mark.flight->sent) + ' ' +
-                                        std::to_string(mark.flight->due));
-        else
-            group += attribute("data-p", svgPoint(mark.place));
-        if (mark.layer == Layer::labels && !mark.of.empty())
-            group += attribute("data-o", escaped(mark.of.key()));
-        group += ">";
-        if (!mark.description.empty())
-            group += "<title data-k=\"title\">" + escaped(mark.description.text) + "</title>";
-        for (const Part& part : mark.parts)
-            group += elementOf(part);
-        return group + "</g>\n";
-    }
-
-    // What moves within a mark is drawn by the script: it has what it needs for that.
-    std::string elementOf(const Part& part) {
-        const std::string key = attribute("data-k", escaped(part.key));
-        const Arc* arc = std::get_if<Arc>(&part.shape);
-        if (part.countdown && arc) {
-            const std::string middle = ' ' + svgPoint(arc->center) + ')';
-            return "<circle" + attribute("cx", svgNumber(arc->center.x)) +
-                   attribute("cy", svgNumber(arc->center.y)) +
-                   attribute("r", svgNumber(arc->radius)) + parts_.styleOf(part) +
-                   " pathLength=\"360\"" +
-                   attribute("transform", "rotate(" + svgNumber(arc->start - 90) + middle) + key +
-                   attribute("data-c", std::to_string(part.countdown->from) + ' ' +
-                                           std::to_string(part.countdown->until)) +
-                   "/>";
-        }
-        if (part.trail > 0)
-            return "<line x1=\"0\" y1=\"0\" x2=\"0\" y2=\"0\"" + parts_.styleOf(part) + key +
-                   attribute("data-t", svgNumber(part.trail)) + "/>";
-        return parts_.elementOf(part, key);
     }
 
     std::string colors() const {

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: 0BSD
-// Steps through a run as Lockstep's stage does. This script is part of every exported page, which
-// belongs to who exported it: hence its own licence.
+// Steps through an exported run. This script is part of every exported page, which belongs to
+// whoever exported it, so it has its own license. It follows figure_player.js in the same module.
 //
-// The page has all marks of the run once, in a template, and a list of moments that name them by
-// their numbers. Messages fly and timers run down with the simulated time of a moment; what changes
-// from one moment to the next slides, or fades.
+// The page has each mark of the run once, in a template, and a list of moments that refer to them.
 (() => {
     'use strict';
 
@@ -15,143 +13,13 @@
     const stops = run.moments.flatMap((moment, i) => (moment.title === undefined ? [] : [i]));
     const still = matchMedia('(prefers-reduced-motion: reduce)');
 
-    const shortMilliseconds = 220;
-    const longMilliseconds = 900; // where something jumps, one is to see where it goes
+    const player = new FigurePlayer(picture);
     const longestWay = 4000; // from one stop to the next
 
-    const clamp = (share) => Math.min(1, Math.max(0, share));
-    const mix = (from, to, share) => from + (to - from) * share;
-    const numbersIn = (text) => text.split(' ').map(Number);
-
-    // --- A mark at a simulated time --------------------------------------------------------------
-
-    const flightOf = (element) => element.dataset.f && numbersIn(element.dataset.f);
-
-    function placeAt(element, time) {
-        const flight = flightOf(element);
-        if (!flight) return numbersIn(element.dataset.p);
-        const [fromX, fromY, toX, toY, sent, due] = flight;
-        const share = due > sent ? clamp((time - sent) / (due - sent)) : 1;
-        return [mix(fromX, toX, share), mix(fromY, toY, share)];
-    }
-
-    // A message's trail reaches back along its way, but not past where it was sent.
-    function drawTrail(part, flight, [x, y]) {
-        const way = [x - flight[0], y - flight[1]];
-        const length = Math.hypot(...way);
-        const share = length > 0 ? Math.min(Number(part.dataset.t), length) / length : 0;
-        part.setAttribute('x1', -way[0] * share);
-        part.setAttribute('y1', -way[1] * share);
-        part.setAttribute('visibility', share > 0 ? 'visible' : 'hidden');
-    }
-
-    // An arc that runs out: whole at first, nothing left when its time has come.
-    function drawTimer(part, time) {
-        const [from, until] = numbersIn(part.dataset.c);
-        const left = until > from ? clamp((until - time) / (until - from)) : 0;
-        part.setAttribute('stroke-dasharray', `${360 * left} 360`);
-        part.setAttribute('visibility', left > 0 ? 'visible' : 'hidden');
-    }
-
-    function draw(shown, time, share) {
-        let place = placeAt(shown.element, time);
-        for (const part of shown.moving) {
-            if (part.dataset.t) drawTrail(part, flightOf(shown.element), place);
-            if (part.dataset.c) drawTimer(part, time);
-        }
-        if (shown.from) place = place.map((to, i) => mix(shown.from[i], to, share));
-        shown.place = place;
-        shown.element.setAttribute('transform', `translate(${place.join(' ')})`);
-    }
-
-    function show(number) {
-        const element = marks[number].cloneNode(true);
-        const moving = [...element.querySelectorAll('[data-t], [data-c]')];
-        return { number, element, moving, id: element.dataset.i, from: null, place: null };
-    }
-
-    // --- From one moment to the next -------------------------------------------------------------
-
-    const isColour = (value) => /^#[0-9a-f]{6}$/.test(value);
-    const channels = (colour) => [1, 3, 5].map((at) => parseInt(colour.slice(at, at + 2), 16));
-
-    // A function from 0 to 1 that leads from one value of an attribute to another; null if they
-    // have nothing in common but their name.
-    function way(from, to) {
-        if (isColour(from) && isColour(to)) {
-            const start = channels(from);
-            const end = channels(to);
-            return (share) => `rgb(${start.map((c, i) => Math.round(mix(c, end[i], share)))})`;
-        }
-        const number = /-?\d+(\.\d+)?/g;
-        if (from.replace(number, '#') !== to.replace(number, '#')) return null;
-        const start = from.match(number).map(Number);
-        return (share) => {
-            let i = 0;
-            return to.replace(number, (end) => mix(start[i++], Number(end), share));
-        };
-    }
-
-    // How a part slides from what it was; null if it is another thing now, or says something else.
-    function slidesOf(before, after) {
-        if (before.tagName !== after.tagName || before.textContent !== after.textContent) return null;
-        const slides = [];
-        for (const { name, value } of [...after.attributes]) {
-            const was = before.getAttribute(name);
-            const isDrawn = after.dataset.t && (name === 'x1' || name === 'y1');
-            if (was === value || name.startsWith('data-') || isDrawn) continue;
-            const between = was === null ? null : way(was, value);
-            if (!between) return null;
-            slides.push((share) => after.setAttribute(name, share < 1 ? between(share) : value));
-        }
-        return slides;
-    }
-
-    const fade = (element, from, to) => (share) => {
-        element.style.opacity = share < 1 ? mix(from, to, share) : '';
-    };
-
-    // What was there lies underneath while it fades, so that it does not hide what comes.
-    function changeParts(was, shown, changes, ghosts) {
-        const before = new Map([...was.element.children].map((part) => [part.dataset.k, part]));
-        const first = shown.element.firstChild;
-        for (const part of [...shown.element.children]) {
-            const old = before.get(part.dataset.k);
-            const slides = old && slidesOf(old, part);
-            if (slides) {
-                before.delete(part.dataset.k);
-                changes.push(...slides);
-            } else {
-                changes.push(fade(part, 0, part.getAttribute('opacity') ?? 1));
-            }
-        }
-        for (const old of before.values()) {
-            if (old.tagName === 'title') continue;
-            const ghost = old.cloneNode(true);
-            shown.element.insertBefore(ghost, first);
-            ghosts.push(ghost);
-            changes.push(fade(ghost, ghost.getAttribute('opacity') ?? 1, 0));
-        }
-    }
-
-    // Whether a label comes to lie on another side of what it speaks of: it does not slide over it.
-    function changesSides(was, shown, time, places) {
-        const owner = shown.element.dataset.o;
-        const before = owner && places.get(owner);
-        const after = owner && scene.find((other) => other.id === owner);
-        if (!before || !after) return false;
-        const now = placeAt(shown.element, time);
-        const end = placeAt(after.element, time);
-        const moved = now.map((to, i) => to - end[i] - (was.place[i] - before[i]));
-        return Math.hypot(...moved) > 8;
-    }
-
-    let scene = []; // what is shown, from the lowest to the highest
     let current = -1; // the moment
     let target = -1; // where it is going
     let began = 0; // when the moment's time began to pass
     let pace = 1;
-    let tween = null;
     let waiting = 0;
 
     const numbersOf = (moment) =>
@@ -160,53 +28,11 @@
             return Array.from({ length: last - first + 1 }, (_, i) => first + i);
         });
 
-    function endTween() {
-        if (!tween) return;
-        tween.changes.forEach((change) => change(1));
-        tween.ghosts.forEach((ghost) => ghost.remove());
-        scene.forEach((shown) => (shown.from = null));
-        tween = null;
-    }
+    const marksOf = (moment) => numbersOf(moment).map((number) => marks[number]);
 
     function enter(index, slides) {
-        endTween();
         const moment = run.moments[index];
-        const earlier = new Map(scene.map((shown) => [shown.id, shown]));
-        const places = new Map(scene.map((shown) => [shown.id, shown.place]));
-        const order = scene.map((shown) => shown.id);
-        const changes = [];
-        const ghosts = [];
-        let length = shortMilliseconds;
-        scene = numbersOf(moment).map((number) => {
-            const was = earlier.get(marks[number].dataset.i);
-            return was && was.number === number ? was : show(number);
-        });
-        for (const shown of scene) {
-            const was = earlier.get(shown.id);
-            if (was === shown || !slides) {
-                earlier.delete(shown.id);
-            } else if (was && !changesSides(was, shown, moment.time, places)) {
-                earlier.delete(shown.id);
-                shown.from = was.place;
-                changeParts(was, shown, changes, ghosts);
-            } else {
-                const flight = flightOf(shown.element);
-                const jumps = flight && flight[4] === flight[5];
-                if (jumps) shown.from = flight.slice(0, 2);
-                if (jumps) length = longMilliseconds;
-                else changes.push(fade(shown.element, 0, 1));
-            }
-        }
-        const elements = scene.map((shown) => shown.element);
-        if (slides) {
-            for (const gone of earlier.values()) {
-                elements.splice(order.indexOf(gone.id), 0, gone.element);
-                ghosts.push(gone.element);
-                changes.push(fade(gone.element, 1, 0));
-            }
-            tween = { changes, ghosts, length, start: performance.now() };
-        }
-        picture.replaceChildren(...elements);
+        player.show(marksOf(moment), moment.time, slides);
         current = index;
         began = performance.now();
         if (moment.title !== undefined) tell(index);
@@ -218,14 +44,10 @@
         const moment = run.moments[current];
         const length = moment.seconds * 1000 * pace;
         const passed = current === target ? 0 : length > 0 ? clamp((now - began) / length) : 1;
-        const time = mix(moment.time, moment.until, passed);
-        const share = tween ? clamp((now - tween.start) / tween.length) : 1;
-        const eased = 1 - (1 - share) ** 3;
-        for (const shown of scene) draw(shown, time, eased);
-        if (tween) tween.changes.forEach((change) => change(eased));
-        if (share === 1) endTween();
-        if (current !== target && passed === 1) enter(current + 1, true);
-        return tween !== null || current !== target;
+        const isSliding = player.paint(mix(moment.time, moment.until, passed), now);
+        if (current === target) return isSliding;
+        if (passed === 1) enter(current + 1, true);
+        return true;
     }
 
     function tick(now) {
@@ -342,11 +164,7 @@
             notes.textContent = moment.notes;
             figure.removeAttribute('id');
             figure.setAttribute('aria-label', moment.description);
-            for (const number of numbersOf(moment)) {
-                const shown = show(number);
-                draw(shown, moment.time, 1);
-                figure.append(shown.element);
-            }
+            new FigurePlayer(figure).show(marksOf(moment), moment.time, false);
             page.append(figure, notes);
             return page;
         });

@@ -129,7 +129,7 @@ QString withKeys(const QString& path, const QString& to, const QString& script) 
     QFile page(path);
     EXPECT_TRUE(page.open(QIODevice::ReadOnly));
     QByteArray text = page.readAll();
-    text.replace("</body>", "<script>" + script.toUtf8() + "</script></body>");
+    text.replace("</body>", "<script type=\"module\">" + script.toUtf8() + "</script></body>");
     QFile copy(to);
     EXPECT_TRUE(copy.open(QIODevice::WriteOnly));
     copy.write(text);

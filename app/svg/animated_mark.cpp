@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "svg/animated_mark.h"
+
+#include "svg/xml.h"
+
+namespace lockstep::exporting {
+
+namespace {
+
+std::string animatedPart(const drawing::Part& part, SvgParts& parts) {
+    const std::string key = attribute("data-k", escaped(part.key));
+    const auto* arc = std::get_if<drawing::Arc>(&part.shape);
+    if (part.countdown && arc) {
+        const std::string center = ' ' + svgPoint(arc->center) + ')';
+        return "<circle" + attribute("cx", svgNumber(arc->center.x)) +
+               attribute("cy", svgNumber(arc->center.y)) + attribute("r", svgNumber(arc->radius)) +
+               parts.styleOf(part) + " pathLength=\"360\"" +
+               attribute("transform", "rotate(" + svgNumber(arc->start - 90) + center) + key +
+               attribute("data-c", std::to_string(part.countdown->from) + ' ' +
+                                       std::to_string(part.countdown->until)) +
+               "/>";
+    }
+    if (part.trail > 0) {
+        return "<line x1=\"0\" y1=\"0\" x2=\"0\" y2=\"0\"" + parts.styleOf(part) + key +
+               attribute("data-t", svgNumber(part.trail)) + "/>";
+    }
+    return parts.elementOf(part, key);
+}
+
+}  // namespace
+
+std::string animatedMark(const drawing::Mark& mark, SvgParts& parts) {
+    std::string group = "<g" + attribute("data-i", escaped(mark.id.key()));
+    if (mark.flight) {
+        group += attribute("data-f", svgPoint(mark.flight->from) + ' ' + svgPoint(mark.flight->to) +
+                                         ' ' + std::to_string(mark.flight->sent) + ' ' +
+                                         std::to_string(mark.flight->due));
+    } else {
+        group += attribute("data-p", svgPoint(mark.place));
+    }
+    if (mark.layer == drawing::Layer::labels && !mark.of.empty())
+        group += attribute("data-o", escaped(mark.of.key()));
+    group += ">";
+    if (!mark.description.empty())
+        group += "<title data-k=\"title\">" + escaped(mark.description.text) + "</title>";
+    for (const drawing::Part& part : mark.parts)
+        group += animatedPart(part, parts);
+    return group + "</g>\n";
+}
+
+}  // namespace lockstep::exporting
