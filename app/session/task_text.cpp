@@ -48,9 +48,9 @@ void addOrderRows(const lesson::PagePlayer::Question& question, const lesson::An
 
 std::string instructionFor(lesson::AskKind kind) {
     switch (kind) {
-        case lesson::AskKind::order: return "Click the items in the correct order.";
+        case lesson::AskKind::order: return "Select the items in the correct order.";
         case lesson::AskKind::some: return "Select all that apply.";
-        case lesson::AskKind::click: return "Click your answer in the diagram, or select it here.";
+        case lesson::AskKind::click: return "Select your answer here or in the diagram.";
         default: return {};
     }
 }

@@ -40,7 +40,7 @@ Figure clocksLegend(Size room) {
                        {"Vector clock", "one entry for each process", number("[2 5 1]")},
                        {"Hybrid clock", "a time in ms and a counter", number("10.6")},
                        {"Cut", "solid if consistent, dashed if not", cut}}},
-                     {"HOVER OVER AN EVENT",
+                     {"POINT AT AN EVENT",
                       {{"Causal past", "events that happened before it", light(Light::past)},
                        {"Causal future", "events that it happened before", light(Light::future)},
                        {"Concurrent", "neither before nor after it", dot(Ink::request)}}}},
