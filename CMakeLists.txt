@@ -16,6 +16,9 @@ cmake_dependent_option(LOCKSTEP_PORTABLE
 set(LOCKSTEP_SANITIZE "" CACHE STRING "Sanitizers, as in -fsanitize=")
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/core/cmake")
+if(EMSCRIPTEN)
+  include(app/web/libraries.cmake)
+endif()
 include(options)
 include(GNUInstallDirs)
 include(topics)

@@ -3,6 +3,9 @@
 
 add_executable(lockstep_embed "${CMAKE_CURRENT_LIST_DIR}/embed.cpp")
 target_link_libraries(lockstep_embed PRIVATE lockstep_options)
+if(EMSCRIPTEN) # it runs under Node.js, and needs the real file system
+  target_link_options(lockstep_embed PRIVATE -sNODERAWFS -sALLOW_MEMORY_GROWTH)
+endif()
 
 # Writes OUTPUT, which defines
 #   std::span<const lockstep::EmbeddedFile> lockstep::FUNCTION();

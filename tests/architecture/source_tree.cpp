@@ -36,7 +36,9 @@ std::vector<SourceFile> readTree() {
     std::vector<SourceFile> files;
     for (const char* room : {"app", "core", "lessons", "resources", "tests", ".ci"}) {
         if (!fs::exists(root / room)) continue;
-        for (const auto& entry : fs::recursive_directory_iterator(root / room)) {
+        for (fs::recursive_directory_iterator it(root / room), end; it != end; ++it) {
+            const fs::directory_entry& entry = *it;
+            if (entry.path().filename() == "node_modules") it.disable_recursion_pending();
             if (entry.is_regular_file() && isText(entry.path().string())) {
                 files.push_back(read(entry.path(), root));
             }

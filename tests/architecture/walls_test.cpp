@@ -214,7 +214,7 @@ TEST(Walls, NoWidgetDependsOnTheMainWindow) {
 // one of its libraries is a system header.
 bool isSystemHeader(const std::string& include) {
     static const std::regex library(
-        R"((fmt|yaml-cpp|libav\w+|libswscale)/.*|)"
+        R"((fast_float|fmt|yaml-cpp|libav\w+|libswscale)/.*|)"
         R"((cmark-gfm.*|gif_lib|hb-subset|md5|sqlite3|xxhash|zip|zlib)\.h)");
     if (include.find("DBus") != std::string::npos || include.ends_with("_dbus.h")) return true;
     if (!include.ends_with(".h")) return false;

@@ -40,7 +40,7 @@ void addDeadLetterQueue(Figure& figure, const Step& step, const Rect& box, doubl
               {"dead",
                {tray.x + titleWidth, tray.y + 9, tray.width - titleWidth - 6, largeToken},
                largeToken,
-               queue.dead});
+               static_cast<std::size_t>(queue.dead)});
 }
 
 }  // namespace lockstep::figures::queue

@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The engine behind the browser version. A native build compiles it only for the linter.
+find_package(nlohmann_json REQUIRED)
+
+add_library(lockstep_web STATIC EXCLUDE_FROM_ALL
+    engine/action_menu.cpp
+    engine/comparison_screen.cpp
+    engine/engine.cpp
+    engine/lesson_page.cpp
+    engine/lesson_screen.cpp
+    engine/library.cpp
+    engine/review_screen.cpp
+    engine/rich_text.cpp
+    engine/sandbox_panels.cpp
+    engine/sandbox_screen.cpp
+    engine/scripts.cpp
+    engine/settings.cpp
+    engine/stage.cpp
+    engine/task_cards.cpp)
+target_link_libraries(lockstep_web PUBLIC lockstep_slides lockstep_svg nlohmann_json::nlohmann_json)
+set_target_properties(lockstep_web PROPERTIES UNITY_BUILD_BATCH_SIZE 7)
+
+add_executable(engine EXCLUDE_FROM_ALL engine/main.cpp)
+target_link_libraries(engine PRIVATE lockstep_web)
+if(EMSCRIPTEN)
+  # A higher level runs Binaryen for minutes, and saves only 1% of the download.
+  target_link_options(engine PRIVATE -O1 --no-entry "-Wl,--compress-relocations"
+    -sALLOW_MEMORY_GROWTH -sSTACK_SIZE=8MB -sINITIAL_MEMORY=64MB -sALLOW_TABLE_GROWTH
+    -sMODULARIZE "-sENVIRONMENT=web,worker" -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM
+    "-sEXPORTED_FUNCTIONS=_call,_malloc,_free"
+    "-sEXPORTED_RUNTIME_METHODS=FS,addFunction,stringToNewUTF8,UTF8ToString")
+endif()

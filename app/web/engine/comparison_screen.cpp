@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "web/engine/comparison_screen.h"
+
+#include <algorithm>
+
+namespace lockstep::web {
+
+ComparisonScreen::ComparisonScreen(Context& context, session::ComparisonRun runs)
+    : runs_(std::move(runs)), left_(context, 1), right_(context, 2) {
+    lesson::View view;
+    view.panels = runs_.panels();
+    for (Stage* stage : stages()) {
+        stage->flow.openPage({}, runs_.side(stage->slot() - 1).trial.run);
+        stage->flow.setView(view);
+    }
+    show(0);
+    isPlaying_ = !isAtEnd();
+}
+
+void ComparisonScreen::show(std::size_t frame) {
+    frame_ = frame;
+    elapsed_ = 0;
+    runs_.show(frame, 0, left_.run);
+    runs_.show(frame, 1, right_.run);
+    session::ComparisonRun::Difference difference = runs_.difference();
+    difference_ = difference.sentences;
+    if (difference_.empty()) {
+        left_.highlight({});
+        right_.highlight({});
+        const drawing::Size size = figures::lessonDiagramPixels;
+        difference_ = session::ComparisonRun::describeAgreement(
+            left_.buildFigure(size).marks != right_.buildFigure(size).marks, isAtEnd());
+    }
+    left_.highlight(std::move(difference.servers[0]));
+    right_.highlight(std::move(difference.servers[1]));
+}
+
+void ComparisonScreen::seek(std::size_t frame) {
+    isPlaying_ = false;
+    show(std::min(frame, runs_.frameCount() - 1));
+}
+
+void ComparisonScreen::togglePlaying() {
+    if (isAtEnd()) show(0);
+    isPlaying_ = !isPlaying_ && !isAtEnd();
+}
+
+bool ComparisonScreen::tick(double seconds) {
+    if (!isPlaying_) return false;
+    elapsed_ += seconds * 1000 / runs_.millisecondsPerFrame();
+    if (elapsed_ >= 1) {
+        show(frame_ + 1);
+        isPlaying_ = !isAtEnd();
+        return true;
+    }
+    // Keeps messages flying between two frames.
+    for (Stage* stage : stages()) {
+        const Timeline& run = stage->timeline();
+        const Time gap = run.timeAt(runs_.stepOf(stage->slot() - 1, frame_ + 1)) - run.time();
+        stage->run.showTime(run.time() + std::chrono::duration_cast<Time>(gap * elapsed_));
+    }
+    return false;
+}
+
+Json ComparisonScreen::view() const {
+    Json sides = Json::array();
+    for (std::size_t index = 0; index < 2; ++index) {
+        const session::ComparisonRun::Side& side = runs_.side(index);
+        sides.push_back(
+            {{"title", side.title}, {"heading", side.heading}, {"settings", side.settings}});
+    }
+    return {
+        {"question", runs_.question()}, {"remark", runs_.remark()}, {"sides", sides},
+        {"difference", difference_},    {"frame", frame_},          {"frames", runs_.frameCount()},
+        {"isPlaying", isPlaying_}};
+}
+
+}  // namespace lockstep::web

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Plays the two runs of "Test my answer" side by side.
+#pragma once
+
+#include "session/comparison_run.h"
+#include "web/engine/stage.h"
+
+namespace lockstep::web {
+
+class ComparisonScreen {
+public:
+    ComparisonScreen(Context& context, session::ComparisonRun runs);
+
+    Json view() const;
+    std::vector<Stage*> stages() { return {&left_, &right_}; }
+    bool isPlaying() const { return isPlaying_; }
+    bool tick(double seconds);
+    // Starts again if it is at the end.
+    void togglePlaying();
+    void seek(std::size_t frame);
+
+private:
+    bool isAtEnd() const { return frame_ + 1 == runs_.frameCount(); }
+    void show(std::size_t frame);
+
+    session::ComparisonRun runs_;
+    Stage left_;
+    Stage right_;
+    std::string difference_;
+    std::size_t frame_ = 0;
+    double elapsed_ = 0;  // as a fraction of the frame
+    bool isPlaying_ = false;
+};
+
+}  // namespace lockstep::web

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What all screens share. app/web/src/protocol.ts describes the JSON that they read and write.
+#pragma once
+
+#include <array>
+#include <functional>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <string>
+
+#include "catalog/catalog.h"
+#include "figures/catalog.h"
+#include "lesson/review.h"
+#include "session/shelf.h"
+#include "theme/palette.h"
+
+namespace lockstep::web {
+
+using Json = nlohmann::json;
+
+// A query returns its result. A command changes the screen, whose view is then sent again.
+using Queries = std::map<std::string, std::function<Json(const Json& request)>>;
+using Commands = std::map<std::string, std::function<void(const Json& request)>>;
+
+struct Context {
+    Catalog catalog = allTopics();
+    figures::FigureCatalog figures = figures::allFigures();
+    // The page mirrors this folder in the browser's storage.
+    session::LessonShelf shelf{"/progress", {}, session::LessonShelf::Listing::frontMatter};
+
+    theme::Palette palette;
+    bool reducesMotion = false;
+    lesson::Day today = 0;
+    // In CSS pixels: the main diagram, and the two of a comparison run.
+    std::array<drawing::Size, 3> viewports{};
+
+    // These go into the next reply.
+    std::string notice;
+    Json menu;
+    bool hasSaved = false;
+
+    void tell(const std::string& message) {
+        if (!message.empty()) notice = message;
+    }
+};
+
+class Stage;
+
+class Screen {
+public:
+    Screen() = default;
+    Screen(const Screen&) = delete;
+    Screen& operator=(const Screen&) = delete;
+    virtual ~Screen() = default;
+
+    virtual Json view() = 0;
+    virtual std::vector<Stage*> stages() = 0;
+    virtual bool isAnimating() const = 0;
+    // Moves on by this much real time. Returns true if the view has changed.
+    virtual bool tick(double seconds) = 0;
+
+    Commands commands;
+    Queries queries;
+};
+
+}  // namespace lockstep::web

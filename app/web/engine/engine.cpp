@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "web/engine/engine.h"
+
+#include "base/message.h"
+#include "kernel/characters.h"
+#include "lesson/files.h"
+#include "session/progress_archive.h"
+#include "web/engine/lesson_screen.h"
+#include "web/engine/review_screen.h"
+#include "web/engine/sandbox_screen.h"
+#include "web/engine/scripts.h"
+
+namespace lockstep::web {
+
+namespace {
+
+// The page uses these as CSS variables, so that it has the desktop's colors.
+Json colorsOf(theme::Palette palette) {
+    using drawing::Ink;
+    std::vector<Ink> inks{Ink::ground,   Ink::panel,     Ink::line,   Ink::text, Ink::muted,
+                          Ink::follower, Ink::candidate, Ink::leader, Ink::down, Ink::request,
+                          Ink::yes,      Ink::no,        Ink::accent, Ink::lit};
+    for (unsigned index = 0; index < 6; ++index)
+        inks.push_back(Ink::series(index));
+    Json colors;
+    for (const Ink ink : inks)
+        for (const Ink tone : {ink, ink.soft(), ink.on()})
+            colors[drawing::nameOf(tone)] = palette.rgba(tone).hex();
+    return colors;
+}
+
+}  // namespace
+
+Engine::Engine() {
+    library_.addQueries(queries_);
+    addSetupQueries();
+    addOpenCommands();
+    queries_["exportProgress"] = [this](const Json&) -> Json {
+        return {{"name", session::archiveFileName},
+                {"text", session::exportProgress(context_.shelf)}};
+    };
+    queries_["importProgress"] = [this](const Json& request) -> Json {
+        const std::string archive = request.at("text");
+        const session::ImportResult result = session::importProgress(context_.shelf, archive);
+        context_.hasSaved = true;
+        return {{"succeeded", result.succeeded}, {"message", result.message}};
+    };
+    queries_["transcript"] = [this](const Json& request) -> Json {
+        return transcriptOf(request.at("script"), context_.catalog);
+    };
+    queries_["findViolation"] = [this](const Json& request) {
+        return searchForViolation(request, context_.catalog, reporter_);
+    };
+}
+
+void Engine::addSetupQueries() {
+    queries_["look"] = [this](const Json& request) {
+        const std::string name = request.at("theme");
+        context_.palette.kind = name == "dark"        ? theme::Kind::dark
+                                : name == "projector" ? theme::Kind::projector
+                                                      : theme::Kind::light;
+        context_.reducesMotion = request.at("reducesMotion");
+        invalidateDiagrams();
+        return colorsOf(context_.palette);
+    };
+    queries_["resize"] = [this](const Json& request) {
+        const std::size_t slot = request.at("slot");
+        context_.viewports.at(slot) = {request.at("width"), request.at("height")};
+        invalidateDiagrams();
+        return Json();
+    };
+    queries_["panel"] = [this](const Json& request) {
+        for (Stage* stage : screen_ ? screen_->stages() : std::vector<Stage*>())
+            stage->preferPanel(request.at("name"));
+        return Json();
+    };
+    queries_["hover"] = [this](const Json& request) {
+        for (Stage* stage : screen_ ? screen_->stages() : std::vector<Stage*>())
+            stage->hover(request.at("id"));
+        return Json();
+    };
+    // Returns the errors.
+    queries_["addLessons"] = [this](const Json& request) {
+        Json errors = Json::array();
+        for (const lesson::LessonFile& file : lesson::openPaths(request.at("paths")).lessons) {
+            std::string error;
+            auto lesson = session::LessonShelf::open(file.name, error);
+            lesson ? context_.shelf.add(std::move(lesson)) : errors.push_back(error);
+        }
+        return errors;
+    };
+}
+
+void Engine::addOpenCommands() {
+    commands_["close"] = [](const Json&) {};
+    commands_["openLesson"] = [this](const Json& request) { error_ = openLesson(request); };
+    commands_["openReview"] = [this](const Json& request) {
+        auto review = std::make_unique<ReviewScreen>(context_);
+        review->start(request.at("isPractice"));
+        screen_ = std::move(review);
+    };
+    commands_["openSandbox"] = [this](const Json& request) {
+        auto sandbox = std::make_unique<SandboxScreen>(context_);
+        error_ = request.contains("script")
+                     ? sandbox->openScript(request.at("script"))
+                     : sandbox->openTopic(request.at("topic"), request.at("scenario"));
+        if (error_.empty()) screen_ = std::move(sandbox);
+    };
+}
+
+std::string Engine::openLesson(const Json& request) {
+    const std::string id = request.at("id");
+    const auto found = context_.shelf.find(id);
+    if (!found) return text::message("There is no lesson named {id}.", {{"id", shown(id)}});
+    std::optional<std::size_t> page;
+    if (request.contains("page")) page = request.at("page").get<std::size_t>();
+    if (page >= found->lesson.pages.size()) {
+        return text::message("This lesson has no page {page}. Its last page is {last}.",
+                             {{"page", *page + 1}, {"last", found->lesson.pages.size()}});
+    }
+    auto lesson = std::make_unique<LessonScreen>(context_, found);
+    request.value("atEnd", false) ? lesson->finish() : lesson->start(page);
+    screen_ = std::move(lesson);
+    return {};
+}
+
+void Engine::invalidateDiagrams() {
+    if (!screen_) return;
+    for (Stage* stage : screen_->stages())
+        stage->invalidate();
+}
+
+bool Engine::dispatch(const Json& request, Json& reply) {
+    const std::string name = request.at("call");
+    if (name == "tick") return screen_ && screen_->tick(request.at("seconds"));
+    if (commands_.contains(name)) {
+        screen_.reset();
+        error_.clear();
+        commands_.at(name)(request);
+        return true;
+    }
+    if (screen_ && screen_->commands.contains(name)) {
+        screen_->commands.at(name)(request);
+        return true;
+    }
+    const bool isOfScreen = screen_ && screen_->queries.contains(name);
+    reply["result"] = (isOfScreen ? screen_->queries : queries_).at(name)(request);
+    return false;
+}
+
+void Engine::addDiagrams(Json& reply) {
+    Json& diagrams = reply["diagrams"] = Json::array();
+    reply["isAnimating"] = screen_ && screen_->isAnimating();
+    if (!screen_) return;
+    for (Stage* stage : screen_->stages()) {
+        Json& diagram = diagrams.emplace_back();
+        diagram["slot"] = stage->slot();
+        diagram["time"] = stage->run.shownTime().count();
+        diagram["figure"] = stage->takeFigure();
+    }
+}
+
+std::string Engine::call(const char* request, const Reporter& reporter) {
+    reporter_ = reporter;
+    Json reply;
+    try {
+        const Json parsed = Json::parse(request);
+        context_.today = parsed.value("today", context_.today);
+        if (dispatch(parsed, reply)) {
+            reply["view"] = screen_ ? screen_->view() : Json{{"kind", "none"}, {"error", error_}};
+        }
+        addDiagrams(reply);
+    } catch (const std::exception& failure) {
+        reply = {{"failure", failure.what()}};
+    }
+    reply["notice"] = std::exchange(context_.notice, {});
+    reply["menu"] = std::exchange(context_.menu, {});
+    reply["hasSaved"] = std::exchange(context_.hasSaved, false);
+    return reply.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+}  // namespace lockstep::web

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The C++ side of the browser version. It answers each JSON request with one JSON reply.
+#pragma once
+
+#include <memory>
+
+#include "web/engine/library.h"
+
+namespace lockstep::web {
+
+class Engine {
+public:
+    // Receives a line about the progress of a search, a few times per second.
+    using Reporter = std::function<void(const std::string&)>;
+
+    Engine();
+
+    std::string call(const char* request, const Reporter& reporter);
+
+private:
+    void addSetupQueries();
+    void addOpenCommands();
+    // Returns true if the view has changed.
+    bool dispatch(const Json& request, Json& reply);
+    void addDiagrams(Json& reply);
+    void invalidateDiagrams();
+    std::string openLesson(const Json& request);
+
+    Context context_;
+    Library library_{context_};
+    std::unique_ptr<Screen> screen_;
+    Commands commands_;
+    Queries queries_;
+    Reporter reporter_;
+    std::string error_;  // why the last screen could not be opened
+};
+
+}  // namespace lockstep::web

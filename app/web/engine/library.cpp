@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "web/engine/library.h"
+
+#include "catalog/embedded.h"
+#include "lesson/misconceptions.h"
+#include "lesson/topic_groups.h"
+#include "session/review_schedule.h"
+#include "session/rule_finder.h"
+#include "session/shelf_text.h"
+#include "web/engine/rich_text.h"
+#include "web/engine/stage.h"
+
+namespace lockstep::web {
+
+namespace {
+
+Json misconceptionsJson() {
+    Json list = Json::array();
+    for (const lesson::Misconception& one : lesson::embeddedMisconceptions()) {
+        std::vector<lesson::Node> text = one.text;
+        text.insert(text.end(), one.after.begin(), one.after.end());
+        list.push_back({{"id", one.id},
+                        {"belief", one.belief},
+                        {"text", richText(text)},
+                        {"script", one.script.text}});
+    }
+    return list;
+}
+
+Json ruleCode(const std::string& link) {
+    const EmbeddedFile source = sourceOfRule(link);
+    if (source.path.empty()) return nullptr;
+    std::string code;
+    for (const session::RuleLine& line : session::folded(
+             session::ruleNamed(source.path, source.bytes, link.substr(link.find('#') + 1))))
+        code += line.text + '\n';
+    return {{"path", source.path}, {"code", code}};
+}
+
+// Alternates between plain and highlighted text, starting with plain.
+Json excerptPieces(const lesson::SearchHit& hit) {
+    Json pieces = Json::array();
+    std::size_t done = 0;
+    for (const lesson::SearchHit::Highlight& highlight : hit.highlights) {
+        pieces.push_back(hit.excerpt.substr(done, highlight.start - done));
+        pieces.push_back(hit.excerpt.substr(highlight.start, highlight.size));
+        done = highlight.start + highlight.size;
+    }
+    pieces.push_back(hit.excerpt.substr(done));
+    return pieces;
+}
+
+}  // namespace
+
+void Library::addQueries(Queries& queries) {
+    queries["overview"] = [this](const Json&) { return overview(); };
+    queries["course"] = [this](const Json& request) { return course(request.at("topic")); };
+    queries["topics"] = [this](const Json&) { return topics(); };
+    queries["search"] = [this](const Json& request) { return search(request.at("text")); };
+    queries["misconceptions"] = [](const Json&) { return misconceptionsJson(); };
+    queries["code"] = [](const Json& request) { return ruleCode(request.at("link")); };
+    queries["term"] = [](const Json& request) {
+        const lesson::Term* term =
+            lesson::embeddedGlossary().find(request.at("word").get<std::string>());
+        return term ? termJson(*term) : Json();
+    };
+    queries["glossary"] = [this](const Json&) {
+        const lesson::Glossary all = glossary();
+        Json terms = Json::array();
+        for (const std::string& word : all.words())
+            terms.push_back(termJson(*all.find(word)));
+        return terms;
+    };
+}
+
+lesson::Glossary Library::glossary() const {
+    lesson::Glossary all = lesson::embeddedGlossary();
+    for (const auto& lesson : context_.shelf.added())
+        all.add(lesson->glossary);
+    return all;
+}
+
+Json Library::emblem(const std::string& topic) const {
+    drawing::Figure figure;
+    const figures::TopicFigures* drawn = context_.figures.find(topic);
+    if (drawn && drawn->emblem) drawn->emblem(figure.marks.emplace_back());
+    return marksOf(figure, context_.palette);
+}
+
+Json Library::lessonCard(const std::string& id) const {
+    const auto found = context_.shelf.find(id);
+    const lesson::Progress progress = context_.shelf.progressOf(*found);
+    const lesson::Meta& meta = found->lesson.meta;
+    return {{"id", id},
+            {"title", meta.title},
+            {"subtitle", meta.subtitle},
+            {"terms", meta.terms},
+            {"line", session::lineOf(*found, progress)},
+            {"needs", session::needsOf(*found, context_.shelf)},
+            {"share", session::shareDone(*found, progress)}};
+}
+
+Json Library::nextLesson(const session::ShelfLessons& lessons) const {
+    const session::WayOn next = session::findWayOn(context_.shelf, lessons);
+    if (!next.lesson) return nullptr;
+    return {{"lesson", lessonCard(next.lesson->lesson.meta.id)},
+            {"emblem", emblem(next.lesson->lesson.meta.topic)},
+            {"isBeginning", next.isBeginning}};
+}
+
+Json Library::overview() {
+    const session::LessonShelf& shelf = context_.shelf;
+    Json groups = Json::array();
+    for (const lesson::TopicGroup& group :
+         lesson::groupTopics(context_.catalog, lesson::embeddedCourses())) {
+        Json cards = Json::array();
+        for (const TopicInterface* topic : group.topics) {
+            const session::ShelfCourse* course = shelf.findCourse(topic->info().id);
+            if (!course) continue;
+            const session::CourseProgress progress = session::progressIn(*course, shelf);
+            cards.push_back({{"topic", topic->info().id},
+                             {"name", course->name()},
+                             {"description", course->description()},
+                             {"line", session::lineOf(*course, progress.done)},
+                             {"share", progress.share},
+                             {"emblem", emblem(topic->info().id)}});
+        }
+        if (!cards.empty()) groups.push_back({{"name", group.name}, {"cards", cards}});
+    }
+    Json own = Json::array();
+    for (const auto& lesson : shelf.added())
+        own.push_back(lessonCard(lesson->lesson.meta.id));
+    Json next = nextLesson(shelf.added());
+    Json page{{"groups", groups},
+              {"own", own},
+              {"next", next.is_null() ? nextLesson(shelf.lessons()) : next}};
+
+    session::ReviewSchedule schedule(shelf);
+    context_.hasSaved = schedule.notice(context_.today);
+    const std::size_t due = schedule.questions(context_.today).size();
+    if (due > 0 || schedule.canPractice()) {
+        const session::ReviewText text = session::describeDue(due);
+        page["review"] = {{"title", text.title}, {"detail", text.detail}, {"isDue", due > 0}};
+    }
+    return page;
+}
+
+Json Library::course(const std::string& topic) const {
+    const session::ShelfCourse* course = context_.shelf.findCourse(topic);
+    if (!course) return nullptr;
+    Json lessons = Json::array();
+    for (const auto& lesson : course->lessons)
+        lessons.push_back(lessonCard(lesson->lesson.meta.id));
+    Json summary = Json::array();
+    for (const lesson::SummarySection& section : course->course.summary)
+        summary.push_back({{"heading", section.heading}, {"text", richText(section.text)}});
+    return {{"name", course->name()},
+            {"description", course->description()},
+            {"problem", course->course.problem},
+            {"outcomes", course->course.able},
+            {"line", session::lineOf(*course, session::progressIn(*course, context_.shelf).done)},
+            {"next", nextLesson(course->lessons)},
+            {"lessons", lessons},
+            {"summary", summary}};
+}
+
+Json Library::topics() const {
+    Json groups = Json::array();
+    for (const lesson::TopicGroup& group :
+         lesson::groupTopics(context_.catalog, lesson::embeddedCourses())) {
+        Json cards = Json::array();
+        for (const TopicInterface* topic : group.topics) {
+            const TopicInfo& info = topic->info();
+            cards.push_back({{"topic", info.id},
+                             {"name", info.title},
+                             {"description", info.summary},
+                             {"line", ""},
+                             {"share", 0},
+                             {"emblem", emblem(info.id)}});
+        }
+        groups.push_back({{"name", group.name}, {"cards", cards}});
+    }
+    return groups;
+}
+
+Json Library::search(const std::string& query) {
+    constexpr std::size_t maxHits = 30;
+    const session::LessonShelf& shelf = context_.shelf;
+    if (!index_) {
+        std::vector<const lesson::Lesson*> lessons;
+        for (const auto& lesson : shelf.added())
+            lessons.push_back(&lesson->lesson);
+        for (const auto& listed : shelf.lessons()) {
+            const auto lesson = shelf.find(listed->lesson.meta.id);
+            if (lesson->file.embedded) lessons.push_back(&lesson->lesson);
+        }
+        indexedGlossary_ = glossary();
+        index_.emplace(std::move(lessons), lesson::embeddedCourses(), indexedGlossary_);
+    }
+    const lesson::SearchResults results = index_->find(query);
+    Json hits = Json::array();
+    for (const lesson::SearchHit& hit : results.hits) {
+        if (hits.size() == maxHits) break;
+        const bool isCourse = hit.kind == lesson::SearchKind::course;
+        const auto found = isCourse ? nullptr : shelf.find(hit.id);
+        const session::ShelfCourse* course =
+            shelf.findCourse(found ? found->lesson.meta.topic : hit.id);
+        hits.push_back(
+            {{"id", hit.id},
+             {"isCourse", isCourse},
+             {"title", found ? found->lesson.meta.title : course->course.title},
+             {"line", found ? (course ? course->name() + " · " : "") + session::durationOf(*found)
+                            : session::lineOf(*course, 0)},
+             {"excerpt", excerptPieces(hit)}});
+    }
+    return {{"term", results.term ? termJson(*results.term) : Json()},
+            {"hits", hits},
+            {"total", results.hits.size()},
+            {"suggestion", results.suggestion}};
+}
+
+}  // namespace lockstep::web

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "web/engine/context.h"
+
+namespace lockstep::web {
+
+// A lesson's text as a tree. The page builds elements from it, and never parses it as HTML.
+Json richText(const std::vector<lesson::Node>& nodes);
+
+Json termJson(const lesson::Term& term);
+
+}  // namespace lockstep::web

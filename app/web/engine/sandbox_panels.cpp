@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "web/engine/sandbox_panels.h"
+
+#include <algorithm>
+
+#include "figures/chart.h"
+#include "session/sandbox_rules.h"
+#include "web/engine/settings.h"
+
+namespace lockstep::web {
+
+namespace {
+
+constexpr std::size_t chartColumns = 100;
+
+Json chartJson(const figures::Chart& chart) {
+    Json lines = Json::array();
+    for (const figures::ChartLine& line : chart.lines) {
+        Json points = Json::array();
+        for (const figures::ChartPoint& point : line.points)
+            points.push_back({point.time, point.value});
+        lines.push_back({{"name", line.name},
+                         {"ink", drawing::nameOf(line.ink)},
+                         {"now", line.now},
+                         {"isDots", line.dots},
+                         {"points", points}});
+    }
+    Json bands = Json::array();
+    for (const figures::ChartBand& band : chart.bands) {
+        bands.push_back({{"name", band.name},
+                         {"ink", drawing::nameOf(band.ink.soft())},
+                         {"from", band.from},
+                         {"until", band.until}});
+    }
+    return {{"title", chart.title},
+            {"unit", chart.unit},
+            {"isBars", chart.bars},
+            {"across", chart.across},
+            {"isLogarithmic", chart.logarithmic},
+            {"from", chart.from},
+            {"until", chart.until},
+            {"present", chart.present},
+            {"least", chart.least},
+            {"most", chart.most},
+            {"lines", lines},
+            {"bands", bands}};
+}
+
+}  // namespace
+
+Json rulesPanel(const Stage& stage) {
+    const lesson::Sandbox& content = stage.sandbox.content();
+    Json rules = Json::array();
+    for (const lesson::Sandbox::Rule& rule : content.rules) {
+        Json lines = Json::array();
+        for (const lesson::Sandbox::Line& line : rule.lines)
+            lines.push_back({{"text", line.text}});
+        rules.push_back({{"title", rule.title}, {"code", rule.code.name}, {"lines", lines}});
+    }
+    for (const session::ActiveLine& active : session::activeLines(content, stage.timeline()))
+        rules[active.rule]["lines"][active.line]["active"] = {{"actor", active.actor},
+                                                              {"values", active.values}};
+    return rules;
+}
+
+Json settingsPanel(const Stage& stage, const session::SettingList& list) {
+    using session::SettingGroup;
+    Json panel{{"main", Json::array()}, {"advanced", Json::array()}};
+    for (const session::SettingRow& row : list.rows) {
+        const SettingGroup group = row.groupAt(stage.timeline());
+        if (group == SettingGroup::hidden) continue;
+        panel[group == SettingGroup::main ? "main" : "advanced"].push_back(
+            settingJson(row.dial, row.text, stage.timeline()));
+    }
+    const Scenario& scenario = stage.timeline().setup().scenario;
+    panel["seed"] = std::to_string(scenario.seed);
+    if (list.serverCount != SettingGroup::hidden) {
+        panel["servers"] = {{"count", scenario.servers.size()},
+                            {"fewest", stage.topic().fewestServers},
+                            {"most", stage.topic().mostServers}};
+    }
+    return panel;
+}
+
+Json invariantsPanel(const Stage& stage) {
+    const Timeline& timeline = stage.timeline();
+    const std::vector<Break> violations = timeline.breaks();
+    Json invariants = Json::array();
+    for (const InvariantSpec& spec : stage.topic().invariants) {
+        const std::size_t index = invariants.size();
+        Json invariant{{"title", spec.title}, {"claim", spec.claim}, {"source", spec.source}};
+        const auto found =
+            std::find_if(violations.begin(), violations.end(), [&](const Break& one) {
+                return one.invariant == static_cast<int>(index) && one.step <= timeline.step();
+            });
+        if (found != violations.end()) {
+            invariant["violation"] = {{"step", found->step}, {"explanation", found->explanation}};
+        } else if (const char* reason = timeline.whyNotMade(index)) {
+            invariant["exemption"] = reason;
+        }
+        invariants.push_back(std::move(invariant));
+    }
+    return invariants;
+}
+
+Json chartsPanel(const Stage& stage) {
+    Json charts = Json::array();
+    for (const figures::ChartSpec& spec :
+         figures::chartsOf(stage.topic(), stage.topicFigures().charts)) {
+        const figures::Chart chart = figures::chartOf(stage.timeline(), spec, chartColumns);
+        if (!chart.lines.empty()) charts.push_back(chartJson(chart));
+    }
+    return charts;
+}
+
+}  // namespace lockstep::web

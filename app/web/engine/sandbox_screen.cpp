@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "web/engine/sandbox_screen.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include "base/message.h"
+#include "kernel/characters.h"
+#include "script/recording.h"
+#include "session/mend.h"
+#include "session/narration.h"
+#include "session/violation_search.h"
+#include "web/engine/sandbox_panels.h"
+#include "web/engine/scripts.h"
+#include "web/engine/settings.h"
+
+namespace lockstep::web {
+
+SandboxScreen::SandboxScreen(Context& context)
+    : context_(context), stage_(context, 0), menu_(context, stage_) {
+    stage_.addCommands(commands);
+    menu_.addCommands(commands);
+    addSettingCommands(*this, context, stage_);
+    addRunCommands();
+    addSearchQueries();
+    stage_.run.replaced.subscribe([this] {
+        actions_ = session::listActions(stage_.sandbox.content(), stage_.topic());
+        settings_ = session::listSettings(stage_.sandbox.content(), stage_.timeline());
+    });
+    commands["tab"] = [this](const Json& request) { tab_ = request.at("name"); };
+    commands["clickItem"] = [this](const Json& request) { menu_.openItem(request.at("id")); };
+    commands["action"] = [this](const Json& request) {
+        menu_.openAction(actions_.at(request.at("index")));
+    };
+    queries["script"] = [this](const Json&) -> Json {
+        return script::writeSession(stage_.timeline());
+    };
+}
+
+void SandboxScreen::addRunCommands() {
+    commands["flaw"] = [this](const Json& request) {
+        const std::uint32_t index = request.at("index");
+        const bool isOn = stage_.timeline().world().flaws().has(index);
+        context_.tell(stage_.run.act(Action{Verb::setFlaw, {}, {}, index, !isOn}));
+    };
+    commands["restoreRules"] = [this](const Json&) { stage_.run.mendRules(); };
+    commands["servers"] = [this](const Json& request) {
+        context_.tell(stage_.sandbox.changeServerCount(std::clamp<int>(
+            request.at("count"), stage_.topic().fewestServers, stage_.topic().mostServers)));
+    };
+    commands["seed"] = [this](const Json& request) {
+        const std::string typed = request.at("text");
+        std::uint64_t seed = 0;
+        const char* end = typed.data() + typed.size();
+        const auto [stop, error] = std::from_chars(typed.data(), end, seed);
+        if (error != std::errc() || stop != end)
+            return context_.tell("The seed must be a whole number, such as 7.");
+        context_.tell(stage_.sandbox.restart([seed](Scenario& scenario) { scenario.seed = seed; }));
+    };
+    commands["branch"] = [this](const Json& request) {
+        const int branch = request.at("index");
+        stage_.run.goTo(branch,
+                        stage_.timeline().branches().at(static_cast<std::size_t>(branch)).tip);
+    };
+}
+
+void SandboxScreen::addSearchQueries() {
+    queries["searchOptions"] = [this](const Json&) -> Json {
+        const TopicInfo& topic = stage_.topic();
+        const explorer::Explorable& explorable = *context_.catalog.findExplorable(topic.id);
+        const explorer::Trial* trial =
+            session::trialFor(explorable, topic, stage_.timeline().world().flaws());
+        std::vector<explorer::Budget> named;
+        std::string ignored;  // the tests check every trial
+        if (trial) explorer::parseBudgets(trial->budgets, topic, named, ignored);
+        const std::vector<std::string> kinds = explorer::kindsOf(topic);
+        const std::vector<int> counts = explorer::resolved(topic, explorable.habits(), named);
+        constexpr int largestLimit = 9;
+        Json limits = Json::array();
+        for (std::size_t i = 0; i < kinds.size(); ++i) {
+            if (counts[i] < 0 || counts[i] > largestLimit) continue;
+            limits.push_back({{"kind", kinds[i]},
+                              {"label", session::labelFromName(kinds[i])},
+                              {"count", counts[i]}});
+        }
+        std::string error;
+        const auto start = session::startSearch(
+            stage_.run,
+            {stage_.timeline().world().flaws(), session::searchServers(explorable, topic).usual},
+            error);
+        return {{"limits", limits},
+                {"largestLimit", largestLimit},
+                {"note", !error.empty() ? error
+                         : trial        ? trial->begins
+                                        : ""},
+                {"script", start ? script::writeRecording(*start) : ""}};
+    };
+}
+
+std::string SandboxScreen::openTopic(const std::string& id, std::size_t scenario) {
+    const TopicInterface* topic = context_.catalog.find(id);
+    if (!topic) return text::message("There is no topic named {topic}.", {{"topic", shown(id)}});
+    std::string error = stage_.sandbox.openTopic(*topic);
+    if (error.empty() && scenario > 0) {
+        if (scenario >= stage_.sandbox.content().scenarios.size())
+            return text::message("This topic has no scenario {number}.",
+                                 {{"number", scenario + 1}});
+        error = stage_.sandbox.openScenario(scenario);
+    }
+    if (error.empty() && !context_.reducesMotion && stage_.run.canStep()) stage_.playback.play();
+    return error;
+}
+
+std::string SandboxScreen::openScript(const std::string& source) {
+    std::string error;
+    if (auto timeline = playUntrusted(source, context_.catalog, error))
+        stage_.run.adopt(std::move(timeline), {});
+    return error;
+}
+
+Json SandboxScreen::actionsView() const {
+    Json actions = Json::array();
+    for (const session::SandboxAction& action : actions_) {
+        Offer offer{action.label};
+        if (!action.needsTarget) offer = session::offersFor(action, stage_.timeline()).front();
+        actions.push_back({{"index", actions.size()},
+                           {"label", offer.label},
+                           {"help", action.tooltip},
+                           {"refusal", offer.refusal},
+                           {"isMain", action.isMain}});
+    }
+    return actions;
+}
+
+Json SandboxScreen::flawsView() const {
+    const FlawSet active = stage_.timeline().world().flaws();
+    Json flaws = Json::array();
+    for (const FlawSpec& flaw : stage_.topic().flaws)
+        flaws.push_back(
+            {{"title", flaw.title}, {"summary", flaw.summary}, {"isOn", active.has(flaws.size())}});
+    return {{"label", session::describeFlaws(active)},
+            {"list", flaws},
+            {"canSearch", context_.catalog.findExplorable(stage_.topic().id) != nullptr}};
+}
+
+// The first violation so far, or how many invariants hold.
+Json SandboxScreen::statusView() const {
+    const Timeline& timeline = stage_.timeline();
+    if (timeline.brokenSoFar() == 0)
+        return {{"text", session::describeInvariants(timeline)}, {"isViolated", false}};
+    const std::vector<Break> violations = timeline.breaks();
+    const Break& first =
+        *std::min_element(violations.begin(), violations.end(),
+                          [](const Break& a, const Break& b) { return a.step < b.step; });
+    const char* title = stage_.topic().invariants[static_cast<std::size_t>(first.invariant)].title;
+    return {{"text", text::message("Violated: {invariant}", {{"invariant", title}})},
+            {"isViolated", true},
+            {"canRestore", tab_ == "invariants" && session::hasFlaws(timeline, first.step)}};
+}
+
+Json SandboxScreen::view() {
+    const Timeline& timeline = stage_.timeline();
+    Json scenarios = Json::array();
+    for (const lesson::Sandbox::Example& example : stage_.sandbox.content().scenarios)
+        scenarios.push_back({{"name", example.name}, {"description", example.description}});
+    Json branches = Json::array();
+    for (const BranchInfo& branch : timeline.branches())
+        branches.push_back(branch.name);
+    Json view{{"kind", "sandbox"},
+              {"topic", stage_.topic().id},
+              {"title", stage_.topic().title},
+              {"scenarios", scenarios},
+              {"isUnchanged", stage_.sandbox.isUnchangedScenario(timeline)},
+              {"stage", stage_.view()},
+              {"actions", actionsView()},
+              {"flaws", flawsView()},
+              {"status", statusView()},
+              {"branches", branches},
+              {"branch", timeline.branch()},
+              {"tab", tab_}};
+    if (const auto scenario = stage_.sandbox.scenario()) view["scenario"] = *scenario;
+    if (tab_ == "rules") view["rules"] = rulesPanel(stage_);
+    if (tab_ == "settings") view["settings"] = settingsPanel(stage_, settings_);
+    if (tab_ == "invariants") view["invariants"] = invariantsPanel(stage_);
+    if (tab_ == "charts") view["charts"] = chartsPanel(stage_);
+    return view;
+}
+
+}  // namespace lockstep::web

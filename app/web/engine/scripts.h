@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Scripts that come from links, and from the worker that searches for violations.
+#pragma once
+
+#include <memory>
+
+#include "web/engine/context.h"
+
+namespace lockstep::web {
+
+// Plays a script that anyone could have written, within limits on its steps and time. Returns null
+// and sets `error` if that fails.
+std::shared_ptr<Timeline> playUntrusted(const std::string& source, const Catalog& catalog,
+                                        std::string& error);
+
+// Plays commands on a run. Returns the reason if one is refused, or an empty string.
+std::string playCommands(const std::string& source, Timeline& timeline);
+
+// What `lockstep run` prints for a script.
+std::string transcriptOf(const std::string& source, const Catalog& catalog);
+
+// Searches from the end of the request's script. This blocks, so it is called in a worker.
+Json searchForViolation(const Json& request, const Catalog& catalog,
+                        const std::function<void(const std::string&)>& reportProgress);
+
+}  // namespace lockstep::web

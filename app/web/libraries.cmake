@@ -1,0 +1,59 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Builds the third-party libraries for WebAssembly, and makes core's find_package
+# and find_library calls resolve to them. toolchain.sh fills the sources folder.
+
+set(LOCKSTEP_WEB_SOURCES "" CACHE PATH "The unpacked sources of the libraries")
+set(sources "${LOCKSTEP_WEB_SOURCES}")
+if(NOT EXISTS "${sources}/include/boost")
+  message(FATAL_ERROR "The libraries' sources are missing; run app/package --web")
+endif()
+
+enable_language(C)
+# yaml-cpp reports errors by throwing.
+add_compile_options(-fwasm-exceptions)
+add_link_options(-fwasm-exceptions)
+include_directories(SYSTEM "${sources}/include" "${CMAKE_CURRENT_LIST_DIR}/shims")
+
+function(lockstep_web_library name)
+  add_library(${name} STATIC ${ARGN})
+  target_compile_options(${name} PRIVATE -w)
+endfunction()
+
+lockstep_web_library(fmt "${sources}/fmtlib/src/format.cc")
+target_include_directories(fmt SYSTEM PUBLIC "${sources}/fmtlib/include")
+add_library(fmt::fmt ALIAS fmt)
+
+file(GLOB files "${sources}/yaml-cpp/src/*.cpp")
+lockstep_web_library(yaml-cpp ${files})
+target_include_directories(yaml-cpp SYSTEM PUBLIC "${sources}/yaml-cpp/include")
+set_target_properties(yaml-cpp PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+
+file(GLOB files "${sources}/cmark-gfm/src/*.c")
+list(FILTER files EXCLUDE REGEX "/main\\.c$")
+lockstep_web_library(cmark-gfm ${files})
+set(HAVE_STDBOOL_H ON)
+set(HAVE___BUILTIN_EXPECT ON)
+set(HAVE___ATTRIBUTE__ ON)
+configure_file("${sources}/cmark-gfm/src/config.h.in" cmark-config/config.h)
+target_include_directories(cmark-gfm PRIVATE "${PROJECT_BINARY_DIR}/cmark-config")
+set(LOCKSTEP_CMARK_INCLUDE "${sources}/cmark-gfm/src")
+set(LOCKSTEP_CMARK_LIBRARY cmark-gfm)
+
+lockstep_web_library(md "${sources}/libmd/src/md5.c")
+file(CONFIGURE OUTPUT libmd/config.h CONTENT "#include <endian.h>\n")
+target_include_directories(md PRIVATE "${PROJECT_BINARY_DIR}/libmd" "${sources}/libmd/include")
+set(LOCKSTEP_LIBMD_HEADERS "${sources}/libmd/include")
+set(LOCKSTEP_LIBMD md)
+
+# These are only headers, which are on the include path already.
+set(LOCKSTEP_XXHASH_HEADERS "${sources}/include")
+add_library(nlohmann_json::nlohmann_json INTERFACE IMPORTED)
+add_library(ZLIB::ZLIB INTERFACE IMPORTED)
+# Without shared memory, any web server can host the site.
+add_library(Threads::Threads INTERFACE IMPORTED)
+
+foreach(package fmt yaml-cpp nlohmann_json zlib threads)
+  set(stem "${CMAKE_FIND_PACKAGE_REDIRECTS_DIR}/${package}-config")
+  file(WRITE "${stem}.cmake" "")
+  file(WRITE "${stem}-version.cmake" "set(PACKAGE_VERSION_COMPATIBLE TRUE)\n")
+endforeach()

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Makes the site work offline. The page and the teacher's lessons come from the network whenever it
+// answers, so a visit always gets the newest version. Other files have a hash in their names.
+
+declare const FILES: string[];
+declare const VERSION: string;
+
+const worker = self as unknown as ServiceWorkerGlobalScope;
+const { scope } = worker.registration;
+// Several copies of the site can share one origin.
+const cachePrefix = `lockstep ${scope} `;
+const cacheName = cachePrefix + VERSION;
+const NETWORK_TIMEOUT_MS = 4000;
+
+async function install() {
+    const cache = await caches.open(cacheName);
+    await cache.addAll(FILES.map((path) => new Request(path, { cache: path.startsWith('assets/') ? 'default' : 'no-cache' })));
+    await worker.skipWaiting();
+}
+
+async function activate() {
+    const stale = (await caches.keys()).filter((name) => name.startsWith(cachePrefix) && name !== cacheName);
+    await Promise.all(stale.map((name) => caches.delete(name)));
+    await worker.clients.claim();
+}
+
+async function respond(request: Request, path: string): Promise<Response> {
+    const cache = await caches.open(cacheName);
+    const cached = await cache.match(path);
+    if (!cached) return fetch(request);
+    if (path.startsWith('assets/')) return cached;
+    const timeout = new AbortController();
+    const timer = setTimeout(() => { timeout.abort(); }, NETWORK_TIMEOUT_MS);
+    try {
+        const response = await fetch(request.url, { cache: 'no-cache', signal: timeout.signal, redirect: 'manual' });
+        if (response.status >= 400) return cached;
+        // A newer page is cached only together with its assets, by the next version of this worker.
+        if (response.ok && path === 'lessons.json') await cache.put(path, response.clone());
+        return response;
+    } catch {
+        return cached;
+    } finally {
+        clearTimeout(timer);
+    }
+}
+
+worker.addEventListener('install', (event) => { event.waitUntil(install()); });
+worker.addEventListener('activate', (event) => { event.waitUntil(activate()); });
+worker.addEventListener('fetch', (event) => {
+    const { request } = event;
+    if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
+    const path = request.url.slice(scope.length).replace(/[?#].*/, '') || 'index.html';
+    if (FILES.includes(path)) event.respondWith(respond(request, path));
+});

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+import { useEffect, useLayoutEffect, useReducer, useState } from 'preact/hooks';
+import { ActionMenu } from './components/action_menu';
+import { Problem } from './components/shell';
+import { LessonScreen } from './lesson/lesson';
+import { ReviewScreen } from './lesson/review';
+import { CoursePage, SummaryPage } from './library/course';
+import { LearnPage, TopicsPage } from './library/learn';
+import { GlossaryPage, MisconceptionsPage } from './library/reference';
+import { SearchPage } from './library/search';
+import { type Route, routeOf } from './routes';
+import { SandboxScreen } from './sandbox/sandbox';
+import { type Store, StoreContext, useStore } from './store';
+
+const NOTICE_MS = 7000;
+
+function Notice() {
+    const store = useStore();
+    const { notice } = store;
+    useEffect(() => {
+        const timer = notice && setTimeout(() => { store.tell(''); }, NOTICE_MS + 30 * notice.text.length);
+        return () => { clearTimeout(timer ?? undefined); };
+    }, [store, notice]);
+    return <div class="notice" role="status">{notice && <p>{notice.text}</p>}</div>;
+}
+
+function Content({ route }: { route: Route }) {
+    const { view, hasCrashed } = useStore();
+    if (hasCrashed) {
+        return <Problem title="Something went wrong" message="Lockstep has stopped working. Your saved progress is safe. Reload the page to continue." />;
+    }
+    switch (route.page) {
+        case 'learn': return <LearnPage />;
+        case 'topics': return <TopicsPage />;
+        case 'glossary': return <GlossaryPage />;
+        case 'misconceptions': return <MisconceptionsPage />;
+        case 'course': return <CoursePage topic={route.topic} />;
+        case 'summary': return <SummaryPage topic={route.topic} />;
+        case 'search': return <SearchPage initialText={route.text} />;
+        case 'error': return <Problem message={route.message} />;
+        case 'screen': break;
+    }
+    switch (view.kind) {
+        case 'lesson': return <LessonScreen view={view} />;
+        case 'review': return <ReviewScreen view={view} />;
+        case 'sandbox': return <SandboxScreen view={view} isEmbedded={route.isEmbedded} />;
+        case 'none': return <Problem message={view.error} />;
+    }
+}
+
+export function App({ store }: { store: Store }) {
+    const [, redraw] = useReducer((count: number) => count + 1, 0);
+    const [current, setCurrent] = useState<{ route: Route; visit: number } | null>(null);
+    useLayoutEffect(() => {
+        store.onChange = () => { redraw(undefined); };
+        let latest = 0;
+        const open = async () => {
+            const visit = ++latest;
+            const route = await routeOf(location.hash);
+            if (visit !== latest) return;
+            if (visit > 1) store.tell('');
+            store.send(route.page === 'screen' ? route.open : { call: 'close' });
+            setCurrent({ route, visit });
+        };
+        addEventListener('hashchange', () => void open());
+        void open();
+    }, [store]);
+    return (
+        <StoreContext.Provider value={store}>
+            {current && <Content key={current.visit} route={current.route} />}
+            {store.menu && <ActionMenu menu={store.menu} />}
+            <Notice />
+        </StoreContext.Provider>
+    );
+}

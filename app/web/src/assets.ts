@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Loads the site's files from the server, or from the page itself if it is a single file.
+import { XzReadableStream } from 'xz-decompress';
+import { fromBase64 } from './bytes';
+
+const embedded = (path: string) => document.getElementById(path)?.textContent;
+
+export const isSingleFile = embedded(ASSETS.engine) !== undefined;
+
+async function download(path: string): Promise<Response> {
+    const response = await fetch(path);
+    if (!response.ok) throw new Error(`${path} could not be loaded (error ${response.status}).`);
+    return response;
+}
+
+/** The file is compressed with xz, which is a third smaller than gzip and needs no server support. */
+export async function loadEngineCode(): Promise<WebAssembly.Module> {
+    const inline = embedded(ASSETS.engine);
+    const { body } = inline ? new Response(fromBase64(inline)) : await download(ASSETS.engine);
+    if (!body) throw new Error(`${ASSETS.engine} is empty.`);
+    return WebAssembly.compileStreaming(new Response(new XzReadableStream(body), { headers: { 'content-type': 'application/wasm' } }));
+}
+
+/** The lessons that a teacher has added with `lockstep publish`. */
+export async function loadOwnLessons(): Promise<{ path: string; data: string }[]> {
+    const text = embedded('lessons.json') ?? (await (await download('lessons.json')).text());
+    return (JSON.parse(text) as { files: { path: string; data: string }[] }).files;
+}
+
+let workerUrl: string | undefined;
+
+export function startWorker(): Worker {
+    const inline = embedded(ASSETS.worker);
+    workerUrl ??= inline ? URL.createObjectURL(new Blob([fromBase64(inline)], { type: 'text/javascript' })) : ASSETS.worker;
+    return new Worker(workerUrl);
+}
+
+export function saveFile(name: string, text: string): void {
+    const link = document.createElement('a');
+    link.href = URL.createObjectURL(new Blob([text], { type: 'text/plain' }));
+    link.download = name;
+    link.click();
+    setTimeout(() => { URL.revokeObjectURL(link.href); }, 60_000);
+}

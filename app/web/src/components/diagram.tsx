@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { FigurePlayer } from '../../../../resources/web/figure_player.js';
+import type { Figure } from '../protocol';
+import { type DiagramListener, prefersStill, useStore } from '../store';
+import { Dialog, MenuEntry } from './dialog';
+import { IconButton } from './icon';
+
+type Point = [number, number];
+
+// How far a finger may land from a node or message, and how far it moves before it is dragging.
+const TOUCH_RADIUS = 22;
+const DRAG_DISTANCE = 12;
+
+/** The markup comes from the engine's SVG writer, which escapes all text. */
+function parseMarks(markup: string[]): SVGElement[] {
+    const parser = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+    parser.innerHTML = markup.join('');
+    return [...parser.children].filter((mark) => mark instanceof SVGElement);
+}
+
+export function Emblem({ marks }: { marks: string[] }) {
+    const ref = useRef<SVGSVGElement>(null);
+    useLayoutEffect(() => {
+        ref.current?.replaceChildren();
+        if (ref.current) new FigurePlayer(ref.current).show(parseMarks(marks), 0, false);
+    }, [marks]);
+    return <svg ref={ref} class="emblem" viewBox="-68 -45 136 90" aria-hidden="true" />;
+}
+
+function connect(picture: SVGSVGElement, onFigure: (figure: Figure) => void): DiagramListener {
+    const player = new FigurePlayer(picture);
+    let templates = new Map<string, SVGElement>();
+    let shownTime = 0;
+    return {
+        update({ time, figure }) {
+            if (figure ?? !prefersStill.matches) shownTime = time;
+            if (!figure) return;
+            const fresh = parseMarks(figure.marks.filter((markup) => !templates.has(markup))).reverse();
+            const marks = figure.marks.flatMap((markup) => {
+                const template = templates.get(markup) ?? fresh.pop();
+                return template ? [[markup, template] as const] : [];
+            });
+            templates = new Map(marks);
+            const viewBox = `0 0 ${figure.width} ${figure.height}`;
+            const animates = figure.slides && picture.getAttribute('viewBox') === viewBox && !prefersStill.matches;
+            if (picture.getAttribute('viewBox') !== viewBox) picture.setAttribute('viewBox', viewBox);
+            player.show(marks.map(([, template]) => template), time, animates);
+            onFigure(figure);
+        },
+        paint: (now) => player.paint(shownTime, now),
+    };
+}
+
+/** The mark under the pointer, unless a node or message is close enough to be what was meant. */
+function markAt(picture: SVGSVGElement, figure: Figure | null, { clientX: x, clientY: y }: MouseEvent): string {
+    const items = new Set(figure?.items.map((item) => item.id));
+    const direct = document.elementFromPoint(x, y)?.closest('[data-i]')?.getAttribute('data-i') ?? '';
+    if (items.has(direct)) return direct;
+    let nearest = { id: direct, distance: TOUCH_RADIUS };
+    for (const mark of picture.children) {
+        const id = mark.getAttribute('data-i') ?? '';
+        const origin = items.has(id) && mark instanceof SVGGraphicsElement ? mark.getScreenCTM() : null;
+        const distance = origin ? Math.hypot(origin.e - x, origin.f - y) : Infinity;
+        if (distance < nearest.distance) nearest = { id, distance };
+    }
+    return nearest.id;
+}
+
+interface DiagramProps {
+    slot?: number;
+    /** The learner can act on its nodes and messages. */
+    hasActions?: boolean;
+}
+
+export function Diagram({ slot = 0, hasActions = false }: DiagramProps) {
+    const store = useStore();
+    const picture = useRef<SVGSVGElement>(null);
+    const canvas = useRef<HTMLDivElement>(null);
+    const gesture = useRef<{ from: string; path: Point[] } | null>(null);
+    const [figure, setFigure] = useState<Figure | null>(null);
+    const [trace, setTrace] = useState<Point[]>([]);
+    const [isEnlarged, setEnlarged] = useState(false);
+    const [isListOpen, setListOpen] = useState(false);
+
+    useLayoutEffect(() => {
+        if (!picture.current || !canvas.current) return;
+        const listener = connect(picture.current, setFigure);
+        store.diagrams.set(slot, listener);
+        const observer = new ResizeObserver(([entry]) => {
+            if (entry) store.query('resize', { slot, width: entry.contentRect.width, height: entry.contentRect.height });
+        });
+        observer.observe(canvas.current);
+        return () => {
+            observer.disconnect();
+            if (store.diagrams.get(slot) === listener) store.diagrams.delete(slot);
+        };
+    }, [store, slot]);
+
+    useEffect(() => {
+        const shrink = (event: KeyboardEvent) => { if (event.key === 'Escape') setEnlarged(false); };
+        addEventListener('keydown', shrink);
+        return () => { removeEventListener('keydown', shrink); };
+    }, []);
+
+    const idAt = (event: MouseEvent) => (picture.current ? markAt(picture.current, figure, event) : '');
+    const pointOf = (event: MouseEvent): Point => {
+        const { x, y } = new DOMPoint(event.clientX, event.clientY).matrixTransform(picture.current?.getScreenCTM()?.inverse());
+        return [x, y];
+    };
+    const takesDrags = hasActions && figure?.takesGestures;
+    const onPointerDown = (event: PointerEvent) => {
+        // A moving message is picked where it was when the finger came down.
+        gesture.current = { from: idAt(event), path: [pointOf(event)] };
+    };
+    const onPointerMove = (event: PointerEvent) => {
+        const path = gesture.current?.path;
+        if (takesDrags && path?.[0] && event.buttons) {
+            const point = pointOf(event);
+            path.push(point);
+            if (Math.hypot(point[0] - path[0][0], point[1] - path[0][1]) > DRAG_DISTANCE) setTrace([...path]);
+        } else if (figure?.takesGestures) {
+            store.query('hover', { id: idAt(event) });
+        }
+    };
+    const onPointerUp = (event: PointerEvent) => {
+        if (trace.length === 0 || !gesture.current) return;
+        store.send({ call: 'drag', ...gesture.current, to: idAt(event) });
+        gesture.current = null;
+        setTrace([]);
+    };
+    const onClick = () => {
+        const id = gesture.current?.from;
+        gesture.current = null;
+        if (!id || slot !== 0) return;
+        store.query('hover', { id });
+        store.send({ call: 'clickItem', id });
+    };
+
+    const hidesPanels = figure?.panels.some((panel) => !panel.isShown);
+    return (
+        <div class={`diagram ${isEnlarged ? 'enlarged' : ''}`}>
+            <div class="diagram-tools">
+                <div class="panel-tabs" role="group" aria-label="Diagram panels">
+                    {hidesPanels && figure?.panels.map(({ name, label, isShown }) => (
+                        <button type="button" key={name} class="chip" aria-pressed={isShown} onClick={() => store.query('panel', { name })}>{label}</button>
+                    ))}
+                </div>
+                {hasActions && <IconButton icon="list" label="Choose a node or message" onClick={() => { setListOpen(true); }} />}
+                <IconButton icon={isEnlarged ? 'cross' : 'enlarge'} label={isEnlarged ? 'Close the large diagram' : 'Enlarge the diagram'} onClick={() => { setEnlarged(!isEnlarged); }} />
+            </div>
+            <div class="viewport" tabIndex={isEnlarged ? 0 : undefined}>
+                <div ref={canvas} class={`canvas ${takesDrags ? 'takes-drags' : ''} ${hasActions ? 'has-actions' : ''}`}>
+                    <svg
+                        ref={picture}
+                        role="img"
+                        aria-label={figure?.description ?? 'Diagram'}
+                        onPointerDown={onPointerDown}
+                        onPointerMove={onPointerMove}
+                        onPointerUp={onPointerUp}
+                        onPointerLeave={() => { setTrace([]); }}
+                        onClick={onClick}
+                    />
+                    {figure && trace.length > 0 && (
+                        <svg class="trace" viewBox={`0 0 ${figure.width} ${figure.height}`} aria-hidden="true"><polyline points={trace.join(' ')} /></svg>
+                    )}
+                </div>
+            </div>
+            {isListOpen && (
+                <Dialog title="Choose a node or message" isPopup onClose={() => { setListOpen(false); }}>
+                    {figure?.items.map(({ id, label }) => (
+                        <MenuEntry key={id} label={label} onClick={() => {
+                            setListOpen(false);
+                            store.send({ call: 'clickItem', id });
+                        }} />
+                    ))}
+                </Dialog>
+            )}
+        </div>
+    );
+}

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+import type { ComponentChildren } from 'preact';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { IconButton } from './icon';
+
+// A popup opens where the user last clicked, or else at the focused control.
+let lastClick: { x: number; y: number } | null = null;
+addEventListener('pointerdown', (event) => (lastClick = { x: event.clientX, y: event.clientY }), true);
+addEventListener('keydown', () => (lastClick = null), true);
+
+function placeNear(dialog: HTMLElement, opener: Element | null) {
+    const margin = 12;
+    const control = opener?.getBoundingClientRect();
+    const { x, y } = lastClick ?? { x: control?.left ?? 0, y: control?.bottom ?? 0 };
+    const fit = (wanted: number, room: number) => `${Math.max(margin, Math.min(wanted + margin, room - margin))}px`;
+    dialog.style.setProperty('--x', fit(x, innerWidth - dialog.offsetWidth));
+    dialog.style.setProperty('--y', fit(y, innerHeight - dialog.offsetHeight));
+}
+
+interface DialogProps {
+    title: string;
+    onClose: () => void;
+    /** A popup opens beside the pointer. On a phone, every dialog is a sheet at the bottom. */
+    isPopup?: boolean;
+    children: ComponentChildren;
+}
+
+export function Dialog({ title, onClose, isPopup = false, children }: DialogProps) {
+    const ref = useRef<HTMLDialogElement>(null);
+    const titleId = useId();
+    useLayoutEffect(() => {
+        const dialog = ref.current;
+        if (!dialog) return;
+        const opener = document.activeElement;
+        dialog.showModal();
+        if (isPopup) placeNear(dialog, opener);
+        dialog.querySelector<HTMLElement>('.dialog-body :is(input, button):enabled')?.focus();
+        return () => { dialog.close(); };
+    }, [isPopup]);
+    return (
+        <dialog
+            ref={ref}
+            class={isPopup ? 'popup' : ''}
+            aria-labelledby={titleId}
+            onCancel={onClose}
+            onMouseDown={(event) => { if (event.target === ref.current) onClose(); }}
+        >
+            <div class="dialog-head">
+                <h2 id={titleId}>{title}</h2>
+                <IconButton icon="cross" label="Close" onClick={onClose} />
+            </div>
+            <div class="dialog-body">{children}</div>
+        </dialog>
+    );
+}
+
+interface MenuEntryProps {
+    label: string;
+    detail?: string;
+    isDisabled?: boolean;
+    onClick: () => void;
+}
+
+export function MenuEntry({ label, detail, isDisabled, onClick }: MenuEntryProps) {
+    return (
+        <button type="button" class="entry" disabled={isDisabled} onClick={onClick}>
+            {label}
+            {detail && <small>{detail}</small>}
+        </button>
+    );
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+const paths = {
+    back: 'M15 5l-7 7 7 7',
+    forward: 'M9 5l7 7-7 7',
+    start: 'M6 5v14M18 5l-8 7 8 7',
+    play: 'M7 5l12 7-12 7z',
+    pause: 'M8 5v14M16 5v14',
+    replay: 'M4 12a8 8 0 1 0 3-6.2L4 8.5M4 4v4.5h4.5',
+    check: 'M5 12.5l4.5 4.5L19 7.5',
+    cross: 'M6 6l12 12M18 6L6 18',
+    menu: 'M4 7h16M4 12h16M4 17h16',
+    search: 'M10.5 17a6.5 6.5 0 1 0 0-13 6.5 6.5 0 0 0 0 13zM15.5 15.5L20 20',
+    enlarge: 'M4 9V4h5M20 9V4h-5M4 15v5h5M20 15v5h-5',
+    list: 'M9 7h11M9 12h11M9 17h11M4.5 7h.1M4.5 12h.1M4.5 17h.1',
+    minus: 'M6 12h12',
+    plus: 'M6 12h12M12 6v12',
+    share: 'M12 15V4M8 8l4-4 4 4M5 13v7h14v-7',
+};
+
+export type IconName = keyof typeof paths;
+
+export function Icon({ name }: { name: IconName }) {
+    return <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={paths[name]} /></svg>;
+}
+
+interface IconButtonProps {
+    icon: IconName;
+    label: string;
+    onClick: () => void;
+    isDisabled?: boolean;
+}
+
+/** It stays focusable while it is disabled, so that the keyboard never loses its place. */
+export function IconButton({ icon, label, onClick, isDisabled = false }: IconButtonProps) {
+    return (
+        <button type="button" class="square" aria-label={label} title={label} aria-disabled={isDisabled} onClick={() => { if (!isDisabled) onClick(); }}>
+            <Icon name={icon} />
+        </button>
+    );
+}

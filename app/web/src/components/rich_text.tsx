@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A lesson's text. It arrives as a tree and only ever becomes text nodes, so it cannot inject markup.
+import type { ComponentChildren } from 'preact';
+import { useMemo, useState } from 'preact/hooks';
+import type { TextNode } from '../protocol';
+import { useStore } from '../store';
+import { Dialog } from './dialog';
+
+const containers = {
+    paragraph: 'p', heading: 'h2', bullets: 'ul', numbers: 'ol', item: 'li', quote: 'blockquote', emphasis: 'em', strong: 'strong',
+} as const;
+
+function TermDialog({ word, onClose }: { word: string; onClose: () => void }) {
+    const store = useStore();
+    const term = useMemo(() => store.query('term', { word }), [store, word]);
+    return (
+        <Dialog title={term?.word ?? word} isPopup onClose={onClose}>
+            {term ? <RichText nodes={term.meaning} /> : <p>This term is not in the glossary.</p>}
+        </Dialog>
+    );
+}
+
+export function CodeDialog({ link, onClose }: { link: string; onClose: () => void }) {
+    const store = useStore();
+    const rule = useMemo(() => store.query('code', { link }), [store, link]);
+    return (
+        <Dialog title="The C++ code for this rule" onClose={onClose}>
+            <p class="muted small">{rule?.path ?? 'This rule was not found.'}</p>
+            {rule && <pre tabIndex={0}>{rule.code}</pre>}
+        </Dialog>
+    );
+}
+
+function toElement(node: TextNode, follow: (link: TextNode) => void): ComponentChildren {
+    const children = node.children.map((child) => toElement(child, follow));
+    switch (node.kind) {
+        case 'text': return node.text;
+        case 'code': return <code>{node.text}</code>;
+        case 'listing': return <pre tabIndex={0}>{node.text}</pre>;
+        case 'rule': return <hr />;
+        case 'lineBreak': return <br />;
+        case 'image': return node.source ? <img src={node.source} alt={node.text} /> : node.text;
+        case 'link': {
+            if (!node.scheme) return children;
+            // Unlike a <button>, a span wraps with the sentence around it.
+            const onKeyDown = (event: KeyboardEvent) => {
+                if (event.key !== 'Enter' && event.key !== ' ') return;
+                event.preventDefault();
+                follow(node);
+            };
+            return (
+                <span class="text-link" data-scheme={node.scheme} role="button" tabIndex={0} onClick={() => { follow(node); }} onKeyDown={onKeyDown}>
+                    {children}
+                </span>
+            );
+        }
+        default: {
+            const Container = containers[node.kind];
+            return <Container>{children}</Container>;
+        }
+    }
+}
+
+export function RichText({ nodes, className = '', id }: { nodes: TextNode[]; className?: string; id?: string }) {
+    const store = useStore();
+    const [opened, setOpened] = useState<TextNode | null>(null);
+    const close = () => { setOpened(null); };
+    const follow = (link: TextNode) => {
+        const { scheme = '', target = '' } = link;
+        if (scheme === 'term:' || scheme === 'code:') setOpened(link);
+        else if ('page' in store.view) store.send({ call: 'link', scheme, target });
+    };
+    if (nodes.length === 0) return null;
+    return (
+        <>
+            <div class={`prose ${className}`} id={id}>{nodes.map((node) => toElement(node, follow))}</div>
+            {opened?.scheme === 'term:' && <TermDialog word={opened.target ?? ''} onClose={close} />}
+            {opened?.scheme === 'code:' && <CodeDialog link={opened.target ?? ''} onClose={close} />}
+        </>
+    );
+}

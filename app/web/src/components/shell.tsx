@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The header, the main menu, and the frame around a page.
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { saveFile } from '../assets';
+import { links } from '../routes';
+import { useStore } from '../store';
+import { Dialog, MenuEntry } from './dialog';
+import { Icon, IconButton } from './icon';
+import { CopyField } from './share';
+
+// Enough for the engine to see that a file is over its limit, without reading all of a huge one.
+const MAX_IMPORT_BYTES = 9 << 20;
+
+const themes = { auto: 'Automatic', light: 'Light', dark: 'Dark', projector: 'Projector' };
+
+function MainMenu({ onClose }: { onClose: () => void }) {
+    const store = useStore();
+    const fileInput = useRef<HTMLInputElement>(null);
+    const [result, setResult] = useState({ succeeded: true, message: '' });
+    const exportProgress = () => {
+        const { name, text } = store.query('exportProgress', {});
+        saveFile(name, text);
+        setResult({ succeeded: true, message: `Saved as ${name}. You can import it on another device or in the desktop app.` });
+    };
+    const importProgress = async (input: HTMLInputElement) => {
+        const text = await input.files?.[0]?.slice(0, MAX_IMPORT_BYTES).text();
+        if (text === undefined) return;
+        input.value = '';
+        setResult(store.query('importProgress', { text }));
+        store.refresh();
+    };
+    return (
+        <Dialog title="Menu" isPopup onClose={onClose}>
+            <nav aria-label="Menu" onClick={onClose}>
+                <a class="entry" href={links.learn}>Learn</a>
+                <a class="entry" href={links.topics}>Sandbox</a>
+                <a class="entry" href={links.review}>Review</a>
+                <a class="entry" href={links.glossary}>Glossary</a>
+            </nav>
+            <hr />
+            <MenuEntry label="Export progress" onClick={exportProgress} />
+            <MenuEntry label="Import progress…" onClick={() => fileInput.current?.click()} />
+            <input ref={fileInput} type="file" accept=".txt,text/plain" hidden onChange={(event) => void importProgress(event.currentTarget)} />
+            <p class={`small ${result.succeeded ? 'good' : 'bad'}`} role="status">{result.message}</p>
+            <hr />
+            <div class="stack">
+                <label class="setting-head">
+                    Theme
+                    <select value={store.theme} onChange={(event) => { store.setTheme(event.currentTarget.value); }}>
+                        {Object.entries(themes).map(([value, label]) => <option key={value} value={value}>{label}</option>)}
+                    </select>
+                </label>
+                {store.view.kind === 'lesson' && <CopyField label="Link to this page" text={location.href} />}
+                <details class="small muted">
+                    <summary>Licenses</summary>
+                    <pre tabIndex={0}>{LICENSES}</pre>
+                </details>
+            </div>
+        </Dialog>
+    );
+}
+
+interface HeaderProps {
+    /** Pages without a parent show the site's navigation instead. */
+    parent?: { link: string; label: string };
+    title: string;
+    children?: ComponentChildren;
+}
+
+export function Header({ parent, title, children }: HeaderProps) {
+    const store = useStore();
+    const [isMenuOpen, setMenuOpen] = useState(false);
+    useLayoutEffect(() => { document.title = `${title} · Lockstep`; }, [title]);
+    const sectionLink = (link: string, label: string) => (
+        <a href={link} aria-current={title === label ? 'page' : undefined}>{label}</a>
+    );
+    return (
+        <header>
+            <div class={`bar ${parent ? 'has-parent' : ''}`}>
+                <a class="brand" href={links.learn}>Lockstep</a>
+                {parent ? (
+                    <nav class="crumbs" aria-label="Breadcrumb">
+                        <a href={parent.link} aria-label={`Back to ${parent.label}`}><Icon name="back" /><span>{parent.label}</span></a>
+                        <strong>{title}</strong>
+                    </nav>
+                ) : (
+                    <nav class="sections" aria-label="Sections">
+                        {sectionLink(links.learn, 'Learn')}
+                        {sectionLink(links.topics, 'Sandbox')}
+                        <span class="wide-only">{sectionLink(links.glossary, 'Glossary')}</span>
+                        <a class="search-link" href={links.search('')} aria-label="Search"><Icon name="search" /><span class="wide-only">Search</span></a>
+                    </nav>
+                )}
+                {children}
+                <IconButton icon="menu" label="Menu" onClick={() => { setMenuOpen(true); }} />
+            </div>
+            {store.storage.problem && <p class="banner" role="alert">{store.storage.problem}</p>}
+            {isMenuOpen && <MainMenu onClose={() => { setMenuOpen(false); }} />}
+        </header>
+    );
+}
+
+/** Takes the focus when it appears, so that a screen reader announces the new page. */
+export function Title({ children }: { children: ComponentChildren }) {
+    const ref = useRef<HTMLHeadingElement>(null);
+    useLayoutEffect(() => {
+        scrollTo(0, 0);
+        ref.current?.focus({ preventScroll: true });
+    }, []);
+    return <h1 ref={ref} tabIndex={-1}>{children}</h1>;
+}
+
+export function Problem({ title = 'This link cannot be opened', message }: { title?: string; message: string }) {
+    return (
+        <>
+            <Header title={title} />
+            <main class="page narrow stack">
+                <Title>{title}</Title>
+                <p role="alert">{message}</p>
+                <p><a href={links.learn}>Go to all courses</a></p>
+            </main>
+        </>
+    );
+}

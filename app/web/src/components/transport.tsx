@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The narration and the playback controls below a diagram.
+import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { Command, Stage } from '../protocol';
+import { useStore } from '../store';
+import { Icon, IconButton } from './icon';
+
+export function Narration({ stage, children }: { stage: Stage; children?: ComponentChildren }) {
+    return (
+        <div class="narration" style={{ '--ink': `var(--${stage.ink})` }}>
+            {/* While the run plays, steps come too fast to be read aloud. */}
+            <div class="narration-text" tabIndex={0} role="log" aria-label="Narration" aria-live={stage.isPlaying ? 'off' : 'polite'} aria-atomic="true">
+                <strong>{stage.what}</strong> <span>{stage.why}</span>
+            </div>
+            {children}
+        </div>
+    );
+}
+
+const shortcuts: Partial<Record<string, Command>> = {
+    ArrowRight: { call: 'step' },
+    ArrowLeft: { call: 'stepBack' },
+    ' ': { call: 'play' },
+};
+
+export function Transport({ stage }: { stage: Stage }) {
+    const { send } = useStore();
+    useEffect(() => {
+        const onKeyDown = (event: KeyboardEvent) => {
+            const command = shortcuts[event.key];
+            const owners = `input, select, dialog, .enlarged, [role=tab]${event.key === ' ' ? ', button, summary, [role=button]' : ''}`;
+            const isTaken = event.target instanceof Element && event.target.closest(owners);
+            if (!command || isTaken || event.altKey || event.ctrlKey || event.metaKey) return;
+            event.preventDefault();
+            send(command);
+        };
+        addEventListener('keydown', onKeyDown);
+        return () => { removeEventListener('keydown', onKeyDown); };
+    }, [send]);
+    const position = `Step ${stage.step} · ${stage.time}`;
+    return (
+        <div class="transport" role="group" aria-label="Playback">
+            <IconButton icon="start" label="Go to start" isDisabled={stage.step === 0} onClick={() => { send({ call: 'seek', step: 0 }); }} />
+            <IconButton icon="back" label="Step back" isDisabled={stage.step === 0} onClick={() => { send({ call: 'stepBack' }); }} />
+            <IconButton icon={stage.isPlaying ? 'pause' : 'play'} label={stage.isPlaying ? 'Pause' : 'Play'} onClick={() => { send({ call: 'play' }); }} />
+            <button type="button" class="accent" onClick={() => { send({ call: 'step' }); }}>Step<Icon name="forward" /></button>
+            <div class="timeline">
+                <input type="range" aria-label="Timeline" aria-valuetext={position} min={0} max={stage.steps} value={stage.step} onInput={(event) => { send({ call: 'seek', step: event.currentTarget.valueAsNumber }); }} />
+                <span class="position">{position}</span>
+            </div>
+            <div class="speed" role="group" aria-label="Speed" title={stage.speedMeaning}>
+                <IconButton icon="minus" label="Slower" onClick={() => { send({ call: 'slower' }); }} />
+                <span aria-live="polite">{stage.speed}×</span>
+                <IconButton icon="plus" label="Faster" onClick={() => { send({ call: 'faster' }); }} />
+            </div>
+        </div>
+    );
+}

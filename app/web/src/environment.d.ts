@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What build.js supplies.
+
+declare module 'lockstep-engine' {
+    export interface FileSystem {
+        mkdirTree(path: string): void;
+        readdir(path: string): string[];
+        readFile(path: string, options: { encoding: 'utf8' }): string;
+        writeFile(path: string, data: string | Uint8Array): void;
+        unlink(path: string): void;
+        utime(path: string, accessed: number, modified: number): void;
+    }
+
+    export interface EmscriptenModule {
+        FS: FileSystem;
+        _call(request: number, report: number): number;
+        _free(pointer: number): void;
+        addFunction(callback: (pointer: number) => void, signature: string): number;
+        stringToNewUTF8(text: string): number;
+        UTF8ToString(pointer: number): string;
+    }
+
+    export default function createModule(options: {
+        instantiateWasm(imports: WebAssembly.Imports, done: (instance: WebAssembly.Instance) => void): void;
+    }): Promise<EmscriptenModule>;
+}
+
+declare module '*.css';
+
+/** The paths of the files whose names contain a hash of their contents. */
+declare const ASSETS: { engine: string; worker: string };
+/** The license notices of everything that the site contains. */
+declare const LICENSES: string;

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One screen of a lesson or a review: the text and its task beside the diagram.
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { Diagram } from '../components/diagram';
+import { Icon, IconButton } from '../components/icon';
+import { RichText } from '../components/rich_text';
+import { Title } from '../components/shell';
+import { Narration, Transport } from '../components/transport';
+import type { Page } from '../protocol';
+import { useStore } from '../store';
+import { FeedbackCard, GoalCard, QuestionCard } from './cards';
+import { ComparisonView } from './comparison';
+
+function Reading({ page }: { page: Page }) {
+    const { send } = useStore();
+    // False for a question that was answered on an earlier visit.
+    const wasAsked = useRef(false);
+    if (page.question && !page.question.isLocked) wasAsked.current = true;
+    return (
+        <div class="reading">
+            <Title>{page.heading}</Title>
+            {page.origin && <p class="muted small">{page.origin}</p>}
+            {page.errors.map((error) => <p key={error} class="hint wrong">This page has an error. {error}</p>)}
+            <RichText nodes={page.text} />
+            {page.hasLeft && (
+                <p class="hint row nowrap">
+                    <span class="grow">You are experimenting outside the lesson.</span>
+                    <button type="button" onClick={() => { send({ call: 'return' }); }}>Return</button>
+                </p>
+            )}
+            {page.question && <QuestionCard question={page.question} />}
+            {page.feedback && <FeedbackCard feedback={page.feedback} isNew={wasAsked.current} />}
+            {page.goal && <GoalCard goal={page.goal} />}
+            <p class="muted small" role="status">{page.isWatching && 'Watch the diagram.'}</p>
+        </div>
+    );
+}
+
+export function LessonPage({ page }: { page: Page }) {
+    const { send } = useStore();
+    const { stage, comparison } = page;
+    const primary = useRef<HTMLButtonElement>(null);
+    const isComparing = comparison !== undefined;
+    const wasComparing = useRef(false);
+    useLayoutEffect(() => {
+        if (wasComparing.current && !isComparing) primary.current?.focus();
+        wasComparing.current = isComparing;
+    }, [isComparing]);
+    const isInteractive = page.goal !== undefined || page.hasLeft;
+    return (
+        <>
+            {comparison && <ComparisonView comparison={comparison} />}
+            <main class={`lesson ${isInteractive ? 'interactive' : ''}`} hidden={isComparing} data-watching={page.isWatching || undefined}>
+                <Reading key={page.visit} page={page} />
+                <div class="lesson-footer">
+                    {page.canGoBack && <button type="button" class="quiet" aria-label="Back" onClick={() => { send({ call: 'back' }); }}><Icon name="back" /><span class="wide-only">Back</span></button>}
+                    <span class="grow" />
+                    {page.canSkip && <button type="button" class="quiet" onClick={() => { send({ call: 'skip' }); }}>Skip</button>}
+                    {page.secondary && <button type="button" onClick={() => { send({ call: 'secondary' }); }}>{page.secondary}</button>}
+                    <button ref={primary} type="button" class="primary" aria-disabled={!page.isPrimaryEnabled} onClick={() => { send({ call: 'primary' }); }}>{page.primary}</button>
+                </div>
+                {stage && (
+                    <section class="stage" aria-label="Simulation">
+                        <Diagram hasActions={page.goal !== undefined} />
+                        <Narration stage={stage}>
+                            {page.canReplay && <IconButton icon="replay" label="Replay" onClick={() => { send({ call: 'replay' }); }} />}
+                        </Narration>
+                        {isInteractive && <Transport stage={stage} />}
+                    </section>
+                )}
+            </main>
+        </>
+    );
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+import { Header, Title } from '../components/shell';
+import type { ReviewView } from '../protocol';
+import { links } from '../routes';
+import { MS_PER_DAY, useStore } from '../store';
+import { Progress } from './lesson';
+import { LessonPage } from './page';
+
+function ReviewEnd({ nextDay, canPractice }: { nextDay: number; canPractice: boolean }) {
+    const store = useStore();
+    const nextDate = nextDay > 0 ? new Date(nextDay * MS_PER_DAY).toLocaleDateString('en-US', { dateStyle: 'full', timeZone: 'UTC' }) : '';
+    const { title, detail } = store.query('reviewEnd', { nextDate });
+    return (
+        <main class="page narrow">
+            <div class="stack"><Title>{title}</Title><p>{detail}</p></div>
+            <div class="row">
+                <a class="button primary" href={links.learn}>Done</a>
+                {canPractice && <button type="button" onClick={() => { store.send({ call: 'practice' }); }}>Practice now</button>}
+                <a class="button" href={links.misconceptions}>Common misconceptions</a>
+            </div>
+        </main>
+    );
+}
+
+export function ReviewScreen({ view }: { view: ReviewView }) {
+    return (
+        <div class={view.page ? 'screen' : ''}>
+            <Header parent={{ link: links.learn, label: 'Learn' }} title="Review">
+                {view.page && <Progress number={view.number} count={view.count} unit="Question" />}
+            </Header>
+            {view.page && <LessonPage page={view.page} />}
+            {view.end && <ReviewEnd {...view.end} />}
+        </div>
+    );
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+import { useMemo } from 'preact/hooks';
+import { Icon } from '../components/icon';
+import { RichText } from '../components/rich_text';
+import { Header, Problem, Title } from '../components/shell';
+import { links } from '../routes';
+import { useStore } from '../store';
+import { LessonList } from './learn';
+
+const NO_COURSE = 'There is no course with this name.';
+
+function useCourse(topic: string) {
+    const store = useStore();
+    return useMemo(() => store.query('course', { topic }), [store, store.revision, topic]);
+}
+
+export function CoursePage({ topic }: { topic: string }) {
+    const course = useCourse(topic);
+    if (!course) return <Problem message={NO_COURSE} />;
+    const { next } = course;
+    return (
+        <>
+            <Header parent={{ link: links.learn, label: 'Learn' }} title={course.name} />
+            <main class="page">
+                <div class="course-head">
+                    <div class="stack">
+                        <Title>{course.name}</Title>
+                        <p class="lead">{course.problem}</p>
+                        <p class="muted">{course.line}</p>
+                        <div class="row">
+                            {next && <a class="button primary" href={links.lesson(next.lesson.id)}>{next.isBeginning ? 'Start here' : 'Continue'}</a>}
+                            <a class="button" href={links.summary(topic)}>Summary</a>
+                            <a class="button" href={links.sandbox(topic)}>Sandbox</a>
+                        </div>
+                    </div>
+                    <section class="outcomes">
+                        <h2>What you’ll learn to do</h2>
+                        <ul>{course.outcomes.map((outcome) => <li key={outcome}><Icon name="check" />{outcome}</li>)}</ul>
+                    </section>
+                </div>
+                <section><h2 class="caps">Lessons</h2><LessonList lessons={course.lessons} /></section>
+            </main>
+        </>
+    );
+}
+
+export function SummaryPage({ topic }: { topic: string }) {
+    const course = useCourse(topic);
+    if (!course) return <Problem message={NO_COURSE} />;
+    return (
+        <>
+            <Header parent={{ link: links.course(topic), label: course.name }} title="Course summary" />
+            <main class="page narrow">
+                <Title>{course.name}: summary</Title>
+                {course.summary.map(({ heading, text }) => (
+                    <section key={heading} class="stack">{heading && <h2>{heading}</h2>}<RichText nodes={text} /></section>
+                ))}
+                <p class="no-print"><button type="button" onClick={() => { print(); }}>Print or save as PDF</button></p>
+            </main>
+        </>
+    );
+}

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The two start pages: all courses, and all sandbox topics.
+import { useMemo } from 'preact/hooks';
+import { Emblem } from '../components/diagram';
+import { Icon } from '../components/icon';
+import { Header, Title } from '../components/shell';
+import type { LessonCard, NextLesson, TopicGroup } from '../protocol';
+import { links } from '../routes';
+import { useStore } from '../store';
+
+export function LessonList({ lessons }: { lessons: LessonCard[] }) {
+    return (
+        <ol class="lessons">
+            {lessons.map((lesson, index) => (
+                <li key={lesson.id}>
+                    <a class="card" href={links.lesson(lesson.id)}>
+                        <span class={`number ${lesson.share === 1 ? 'done' : ''}`} aria-hidden="true">{lesson.share === 1 ? <Icon name="check" /> : index + 1}</span>
+                        <div>
+                            <h3>{lesson.title}</h3>
+                            <p>{lesson.subtitle}</p>
+                            <p class="terms">{lesson.terms.map((term) => <span key={term}>{term}</span>)}</p>
+                            <p class="muted small">{[lesson.line, lesson.needs].filter(Boolean).join(' · ')}</p>
+                        </div>
+                    </a>
+                </li>
+            ))}
+        </ol>
+    );
+}
+
+function Groups({ groups, linkTo }: { groups: TopicGroup[]; linkTo: (topic: string) => string }) {
+    return (
+        <>
+            {groups.map((group) => (
+                <section key={group.name}>
+                    <h2 class="caps">{group.name}</h2>
+                    <ul class="cards">
+                        {group.cards.map((card) => (
+                            <li key={card.topic}>
+                                <a class="card" href={linkTo(card.topic)}>
+                                    <Emblem marks={card.emblem} />
+                                    <div>
+                                        <h3>{card.name}</h3>
+                                        <p>{card.description}</p>
+                                        <p class="muted small">{card.line}</p>
+                                        {card.share > 0 && <progress value={card.share} aria-hidden="true" />}
+                                    </div>
+                                </a>
+                            </li>
+                        ))}
+                    </ul>
+                </section>
+            ))}
+        </>
+    );
+}
+
+function Continue({ next: { lesson, emblem, isBeginning } }: { next: NextLesson }) {
+    return (
+        <section class="callout">
+            <Emblem marks={emblem} />
+            <div class="grow">
+                <p class="caps">{isBeginning ? 'Your first lesson' : 'Up next'}</p>
+                <h2>{lesson.title}</h2>
+                <p class="muted">{[lesson.subtitle, lesson.line].filter(Boolean).join(' · ')}</p>
+            </div>
+            <a class="button primary" href={links.lesson(lesson.id)}>{isBeginning ? 'Start here' : 'Continue'}</a>
+        </section>
+    );
+}
+
+export function LearnPage() {
+    const store = useStore();
+    const { groups, own, next, review } = useMemo(() => store.query('overview', {}), [store, store.revision]);
+    return (
+        <>
+            <Header title="Learn" />
+            <main class="page">
+                <div>
+                    <Title>Learn distributed systems, one step at a time</Title>
+                    <p class="lead">Predict what happens, then watch the real algorithm run.</p>
+                </div>
+                <div class="callouts">
+                    {next && <Continue next={next} />}
+                    {review && (
+                        <section class="callout">
+                            <div class="grow">
+                                <p class="caps">Review</p>
+                                <h2>{review.title}</h2>
+                                <p class="muted">{review.detail}</p>
+                            </div>
+                            <a class="button" href={review.isDue ? links.review : links.practice}>{review.isDue ? 'Review' : 'Practice now'}</a>
+                        </section>
+                    )}
+                </div>
+                {own.length > 0 && <section><h2 class="caps">From your instructor</h2><LessonList lessons={own} /></section>}
+                <Groups groups={groups} linkTo={links.course} />
+                <p><a href={links.misconceptions}>Common misconceptions</a></p>
+            </main>
+        </>
+    );
+}
+
+export function TopicsPage() {
+    const store = useStore();
+    const groups = useMemo(() => store.query('topics', {}), [store, store.revision]);
+    return (
+        <>
+            <Header title="Sandbox" />
+            <main class="page">
+                <div>
+                    <Title>Sandbox</Title>
+                    <p class="lead">Crash servers, drop messages, and break the rules to see what happens.</p>
+                </div>
+                <Groups groups={groups} linkTo={links.sandbox} />
+            </main>
+        </>
+    );
+}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { RichText } from '../components/rich_text';
+import { Header } from '../components/shell';
+import type { SearchResults } from '../protocol';
+import { links, showInAddressBar } from '../routes';
+import { useStore } from '../store';
+
+const TYPING_PAUSE_MS = 200;
+const MAX_QUERY_LENGTH = 200;
+
+function summaryOf({ hits, total, term }: SearchResults, text: string): string {
+    if (total > hits.length) return `Showing the first ${hits.length} of ${total} results. Add a word to narrow them down.`;
+    if (total === 0) return term ? '' : `No results for “${text}”.`;
+    return total === 1 ? '1 result' : `${total} results`;
+}
+
+export function SearchPage({ initialText }: { initialText: string }) {
+    const store = useStore();
+    const field = useRef<HTMLInputElement>(null);
+    const [text, setText] = useState(initialText.slice(0, MAX_QUERY_LENGTH));
+    const [found, setFound] = useState<{ text: string; results: SearchResults } | null>(null);
+    useEffect(() => field.current?.focus(), []);
+    useEffect(() => {
+        const timer = setTimeout(() => {
+            showInAddressBar(links.search(text));
+            setFound(text.trim() ? { text, results: store.query('search', { text }) } : null);
+        }, TYPING_PAUSE_MS);
+        return () => { clearTimeout(timer); };
+    }, [store, text]);
+    const results = found?.results;
+    return (
+        <>
+            <Header title="Search" />
+            <main class="page narrow">
+                <div class="stack" role="search">
+                    <h1><label for="query">Search</label></h1>
+                    <input id="query" ref={field} type="search" class="large" placeholder="A term, an abbreviation, or a phrase" maxLength={MAX_QUERY_LENGTH} value={text} onInput={(event) => { setText(event.currentTarget.value); }} />
+                    <p class="muted" role="status">{found ? summaryOf(found.results, found.text) : text.trim() && 'Searching…'}</p>
+                </div>
+                {results?.suggestion && <p><a href={links.search(results.suggestion)}>Did you mean “{results.suggestion}”?</a></p>}
+                {results?.term && (
+                    <section class="outcomes"><p class="caps">Definition</p><h2>{results.term.word}</h2><RichText nodes={results.term.meaning} /></section>
+                )}
+                <ul class="stack plain">
+                    {results?.hits.map((hit) => (
+                        <li key={hit.id}>
+                            <a class="card" href={hit.isCourse ? links.course(hit.id) : links.lesson(hit.id)}>
+                                <div>
+                                    <h2>{hit.title}</h2>
+                                    <p class="muted small">{hit.line}</p>
+                                    <p>{hit.excerpt.map((piece, index) => (index % 2 ? <mark key={index}>{piece}</mark> : piece))}</p>
+                                </div>
+                            </a>
+                        </li>
+                    ))}
+                </ul>
+            </main>
+        </>
+    );
+}

@@ -1,0 +1,340 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The JSON that the C++ engine (app/web/engine) sends and receives.
+
+export type NodeKind =
+    | 'paragraph' | 'heading' | 'bullets' | 'numbers' | 'item' | 'quote' | 'listing' | 'rule'
+    | 'text' | 'emphasis' | 'strong' | 'code' | 'link' | 'image' | 'lineBreak';
+
+export interface TextNode {
+    kind: NodeKind;
+    text: string;
+    children: TextNode[];
+    scheme?: string;
+    target?: string;
+    source?: string;
+}
+
+export interface Term { word: string; aliases: string[]; meaning: TextNode[] }
+
+// --- Diagrams
+
+export interface Figure {
+    width: number;
+    height: number;
+    description: string;
+    slides: boolean;
+    takesGestures: boolean;
+    marks: string[];
+    items: { id: string; label: string }[];
+    panels: { name: string; label: string; isShown: boolean }[];
+}
+
+export interface DiagramUpdate { slot: number; time: number; figure: Figure | null }
+
+export interface Stage {
+    what: string;
+    why: string;
+    ink: string;
+    step: number;
+    steps: number;
+    time: string;
+    canStep: boolean;
+    isPlaying: boolean;
+    speed: string;
+    speedMeaning: string;
+}
+
+export type Menu = { title: string } & (
+    | { kind: 'list'; entries: { label: string; refusal: string }[] }
+    | { kind: 'prompt'; label: string; text: string; error: string }
+    | { kind: 'partition'; servers: { name: string; label: string }[] }
+);
+
+export interface Setting {
+    dial: number;
+    label: string;
+    help: string;
+    value: string;
+    choices: { value: string; label: string; description: string }[];
+    positions: number[];
+    notches: number;
+}
+
+// --- Lessons
+
+export interface Question {
+    kind: 'one' | 'some' | 'number' | 'click' | 'order' | 'next';
+    text: TextNode[];
+    instruction: string;
+    /** `rank` is the order in which a choice was selected, or 0. */
+    choices: { index: number; text: string; rank: number }[];
+    hasHint: boolean;
+    hint: TextNode[];
+    isLocked: boolean;
+}
+
+export interface Feedback {
+    text: TextNode[];
+    rows: { text: string; isRight: boolean; tag: string; number: number }[];
+    state: 'right' | 'wrong' | 'skipped';
+    verdict: string;
+    explanation: TextNode[];
+    misconception: string;
+    note: string;
+}
+
+export interface Goal {
+    text: TextNode[];
+    summary: string;
+    conditions: { status: 'met' | 'failed' | 'pending'; label: string; value: string; target: string }[];
+    tools: { index: number; label: string }[];
+    settings: Setting[];
+    hint: TextNode[];
+    result: string;
+    isReached: boolean;
+}
+
+export interface Comparison {
+    question: string;
+    remark: string;
+    sides: { title: string; heading: string; settings: string }[];
+    difference: string;
+    frame: number;
+    frames: number;
+    isPlaying: boolean;
+}
+
+export interface Page {
+    /** Changes whenever another screen is entered. */
+    visit: number;
+    heading: string;
+    origin?: string;
+    errors: string[];
+    text: TextNode[];
+    primary: string;
+    isPrimaryEnabled: boolean;
+    secondary: string;
+    canSkip: boolean;
+    canGoBack: boolean;
+    canReplay: boolean;
+    isWatching: boolean;
+    hasLeft: boolean;
+    stage?: Stage;
+    question?: Question;
+    feedback?: Feedback;
+    goal?: Goal;
+    comparison?: Comparison;
+}
+
+export interface Task { page: number; piece: number }
+
+export interface Unfinished {
+    summary: string;
+    first: Task;
+    pages: { task: Task; title: string; tasks: string }[];
+}
+
+export interface Report {
+    isDone: boolean;
+    takeaways: string[];
+    score: string;
+    missed: { task: Task; text: string; detail: string }[];
+    next?: { id: string; title: string };
+}
+
+export interface LessonView {
+    kind: 'lesson';
+    id: string;
+    title: string;
+    number: number;
+    pages: number;
+    course?: { topic: string; name: string };
+    page?: Page;
+    unfinished?: Unfinished;
+    report?: Report;
+}
+
+export interface ReviewView {
+    kind: 'review';
+    number: number;
+    count: number;
+    page?: Page;
+    end?: { nextDay: number; canPractice: boolean };
+}
+
+// --- The sandbox
+
+export interface Rule {
+    title: string;
+    code: string;
+    lines: { text: string; active?: { actor: string; values: string } }[];
+}
+
+export interface Settings {
+    main: Setting[];
+    advanced: Setting[];
+    seed: string;
+    servers?: { count: number; fewest: number; most: number };
+}
+
+export interface Invariant {
+    title: string;
+    claim: string;
+    source: string;
+    violation?: { step: number; explanation: string };
+    exemption?: string;
+}
+
+export interface Chart {
+    title: string;
+    unit: string;
+    isBars: boolean;
+    across: string;
+    isLogarithmic: boolean;
+    from: number;
+    until: number;
+    present: number;
+    least: number;
+    most: number;
+    lines: { name: string; ink: string; now: number; isDots: boolean; points: [number, number][] }[];
+    bands: { name: string; ink: string; from: number; until: number }[];
+}
+
+export type Tab = 'rules' | 'settings' | 'invariants' | 'charts';
+
+export interface SandboxView {
+    kind: 'sandbox';
+    topic: string;
+    title: string;
+    scenarios: { name: string; description: string }[];
+    scenario?: number;
+    isUnchanged: boolean;
+    stage: Stage;
+    actions: { index: number; label: string; help: string; refusal: string; isMain: boolean }[];
+    flaws: { label: string; list: { title: string; summary: string; isOn: boolean }[]; canSearch: boolean };
+    status: { text: string; isViolated: boolean; canRestore?: boolean };
+    branches: string[];
+    branch: number;
+    tab: Tab;
+    rules?: Rule[];
+    settings?: Settings;
+    invariants?: Invariant[];
+    charts?: Chart[];
+}
+
+export interface SearchLimit { kind: string; label: string; count: number }
+export interface ViolationSearch { script: string; limits: SearchLimit[] }
+export interface ViolationResult { message: string; script?: string }
+
+// --- The library
+
+export interface LessonCard {
+    id: string;
+    title: string;
+    subtitle: string;
+    terms: string[];
+    line: string;
+    needs: string;
+    share: number;
+}
+
+export interface TopicGroup {
+    name: string;
+    cards: { topic: string; name: string; description: string; line: string; share: number; emblem: string[] }[];
+}
+
+export interface NextLesson { lesson: LessonCard; emblem: string[]; isBeginning: boolean }
+
+export interface Course {
+    name: string;
+    description: string;
+    problem: string;
+    outcomes: string[];
+    line: string;
+    next: NextLesson | null;
+    lessons: LessonCard[];
+    summary: { heading: string; text: TextNode[] }[];
+}
+
+export interface SearchResults {
+    term: Term | null;
+    /** An excerpt alternates between plain and matching text. */
+    hits: { id: string; isCourse: boolean; title: string; line: string; excerpt: string[] }[];
+    total: number;
+    suggestion: string;
+}
+
+export interface Misconception { id: string; belief: string; text: TextNode[]; script: string }
+
+// --- Requests and replies
+
+export type View = LessonView | ReviewView | SandboxView | { kind: 'none'; error: string };
+
+interface SliderMove { dial: number; handle: number; position: number }
+
+export type Command =
+    | { call: 'close' | 'play' | 'step' | 'stepBack' | 'faster' | 'slower' | 'restoreRules' }
+    | { call: 'primary' | 'secondary' | 'skip' | 'back' | 'return' | 'replay' | 'rewind' }
+    | { call: 'hint' | 'reveal' | 'tryAgain' | 'showReport' | 'lastPage' | 'practice' }
+    | { call: 'playComparison' | 'closeComparison' }
+    | { call: 'pick' | 'tool' | 'choose' | 'action' | 'flaw' | 'branch'; index: number }
+    | { call: 'type' | 'note' | 'submitPrompt' | 'seed'; text: string }
+    | { call: 'openLesson'; id: string; page?: number; atEnd?: boolean }
+    | { call: 'openReview'; isPractice: boolean }
+    | ({ call: 'openSandbox' } & ({ topic: string; scenario: number } | { script: string }))
+    | ({ call: 'openTask' } & Task)
+    | { call: 'tick'; seconds: number }
+    | { call: 'seek'; step: number }
+    | { call: 'seekComparison'; frame: number }
+    | { call: 'clickItem'; id: string }
+    | { call: 'drag'; from: string; to: string; path: [number, number][] }
+    | { call: 'link'; scheme: string; target: string }
+    | { call: 'isolate'; servers: string[] }
+    | { call: 'tab'; name: Tab }
+    | { call: 'servers'; count: number }
+    | { call: 'typeSetting'; dial: number; text: string }
+    | ({ call: 'slideSetting' } & SliderMove);
+
+type Nothing = Record<string, never>;
+
+/** Each query's arguments and result. */
+export interface Queries {
+    look: [{ theme: string; reducesMotion: boolean }, Record<string, string>];
+    resize: [{ slot: number; width: number; height: number }, null];
+    panel: [{ name: string }, null];
+    hover: [{ id: string }, null];
+    addLessons: [{ paths: string[] }, string[]];
+    overview: [Nothing, {
+        groups: TopicGroup[];
+        own: LessonCard[];
+        next: NextLesson | null;
+        review?: { title: string; detail: string; isDue: boolean };
+    }];
+    course: [{ topic: string }, Course | null];
+    topics: [Nothing, TopicGroup[]];
+    search: [{ text: string }, SearchResults];
+    glossary: [Nothing, Term[]];
+    term: [{ word: string }, Term | null];
+    code: [{ link: string }, { path: string; code: string } | null];
+    misconceptions: [Nothing, Misconception[]];
+    reportFile: [{ name: string; date: string }, string];
+    reviewEnd: [{ nextDate: string }, { title: string; detail: string }];
+    exportProgress: [Nothing, { name: string; text: string }];
+    importProgress: [{ text: string }, { succeeded: boolean; message: string }];
+    sliderText: [SliderMove, string];
+    script: [Nothing, string];
+    transcript: [{ script: string }, string];
+    searchOptions: [Nothing, ViolationSearch & { largestLimit: number; note: string }];
+    findViolation: [ViolationSearch, ViolationResult];
+}
+
+export interface Reply {
+    failure?: string;
+    result?: unknown;
+    view?: View;
+    diagrams?: DiagramUpdate[];
+    isAnimating?: boolean;
+    notice: string;
+    menu: Menu | null;
+    hasSaved: boolean;
+}

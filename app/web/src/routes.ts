@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Everything that can be linked to is in the URL's fragment, which never reaches the server.
+import { fromBase64, toBase64, transform } from './bytes';
+import type { Command } from './protocol';
+
+const MAX_LINK_LENGTH = 64_000;
+const MAX_SCRIPT_BYTES = 1_000_000;
+
+const DAMAGED = 'This link is damaged or incomplete. Check that you copied all of it.';
+const TOO_LARGE = `This link is too large. A link can have at most ${MAX_LINK_LENGTH.toLocaleString('en-US')} characters and 1 MB of script.`;
+
+export type Route =
+    | { page: 'learn' | 'topics' | 'glossary' | 'misconceptions' }
+    | { page: 'course' | 'summary'; topic: string }
+    | { page: 'search'; text: string }
+    | { page: 'screen'; open: Command; isEmbedded: boolean }
+    | { page: 'error'; message: string };
+
+const path = (...parts: (string | number)[]) =>
+    '#/' + parts.join('/').split('/').map(encodeURIComponent).join('/');
+
+export const links = {
+    learn: '#/',
+    topics: '#/sandbox',
+    glossary: '#/glossary',
+    misconceptions: '#/misconceptions',
+    review: '#/review',
+    practice: '#/practice',
+    course: (topic: string) => path('course', topic),
+    summary: (topic: string) => path('summary', topic),
+    search: (text: string) => `#/search/${encodeURIComponent(text)}`,
+    lesson: (id: string, page?: number | 'report') => path('lesson', id) + (page ? `?page=${page}` : ''),
+    sandbox: (topic: string, scenario = 0) => path('sandbox', topic, scenario + 1),
+    embedded: (link: string) => link.replace('#/', '#/embed/'),
+};
+
+/** Returns null if the run is too long for a link. */
+export async function runLink(script: string): Promise<string | null> {
+    const bytes = new TextEncoder().encode(script);
+    if (bytes.length > MAX_SCRIPT_BYTES) return null;
+    const packed = toBase64(await transform(bytes, new CompressionStream('deflate')));
+    const link = '#/run/' + packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+    return links.embedded(link).length <= MAX_LINK_LENGTH ? link : null;
+}
+
+async function unpackScript(packed: string): Promise<string> {
+    const bytes = fromBase64(packed.replaceAll('-', '+').replaceAll('_', '/'));
+    const script = await transform(bytes, new DecompressionStream('deflate'), MAX_SCRIPT_BYTES);
+    return new TextDecoder('utf-8', { fatal: true }).decode(script);
+}
+
+/** Links count from 1, and the engine from 0. */
+function toIndex(number: string): number {
+    if (!/^[1-9]\d{0,3}$/.test(number)) throw new SyntaxError(number);
+    return Number(number) - 1;
+}
+
+function lessonCommand(id: string, page: string | null): Command {
+    if (page === null) return { call: 'openLesson', id };
+    return page === 'report' ? { call: 'openLesson', id, atEnd: true } : { call: 'openLesson', id, page: toIndex(page) };
+}
+
+async function parse(fragment: string): Promise<Route> {
+    const [location = '', query] = fragment.replace(/^#\/?/, '').split('?');
+    const parts = location.replace(/\/$/, '').split('/').map(decodeURIComponent);
+    const isEmbedded = parts[0] === 'embed';
+    const [page = '', name = '', ...rest] = parts.slice(isEmbedded ? 1 : 0);
+    const screen = (open: Command): Route => ({ page: 'screen', open, isEmbedded });
+    switch (page) {
+        case '':
+            return { page: 'learn' };
+        case 'glossary':
+        case 'misconceptions':
+            return { page };
+        case 'course':
+        case 'summary':
+            return { page, topic: name };
+        case 'search':
+            return { page, text: name };
+        case 'review':
+        case 'practice':
+            return screen({ call: 'openReview', isPractice: page === 'practice' });
+        case 'lesson':
+            return screen(lessonCommand([name, ...rest].join('/'), new URLSearchParams(query).get('page')));
+        case 'sandbox':
+            return name ? screen({ call: 'openSandbox', topic: name, scenario: toIndex(rest[0] ?? '1') }) : { page: 'topics' };
+        case 'run':
+            return screen({ call: 'openSandbox', script: await unpackScript(name) });
+        default:
+            throw new SyntaxError(page);
+    }
+}
+
+export async function routeOf(fragment: string): Promise<Route> {
+    if (fragment.length > MAX_LINK_LENGTH) return { page: 'error', message: TOO_LARGE };
+    try {
+        return await parse(fragment);
+    } catch (error) {
+        return { page: 'error', message: error instanceof RangeError ? TOO_LARGE : DAMAGED };
+    }
+}
+
+/** Updates the address bar without opening anything. */
+export function showInAddressBar(link: string): void {
+    if (location.hash !== link) history.replaceState(null, '', link);
+}
+
+/** Opens a link, even if it is the current one. */
+export function navigate(link: string): void {
+    if (location.hash === link) dispatchEvent(new HashChangeEvent('hashchange'));
+    else location.hash = link;
+}
+
+export const absolute = (link: string) => location.href.replace(/#.*/, '') + link;

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { Diagram } from '../components/diagram';
+import { Dialog, MenuEntry } from '../components/dialog';
+import { Icon, IconButton } from '../components/icon';
+import { CopyField } from '../components/share';
+import { Header } from '../components/shell';
+import { Narration, Transport } from '../components/transport';
+import type { SandboxView } from '../protocol';
+import { absolute, links, navigate, runLink, showInAddressBar } from '../routes';
+import { type Store, useStore } from '../store';
+import { FlawsDialog } from './flaws';
+import { SidePanel } from './panels';
+
+// Writing a link replays the whole run, so it waits until the user pauses.
+const LINK_DELAY_MS = 700;
+
+async function linkTo(view: SandboxView, store: Store): Promise<string | null> {
+    const isAtStart = view.isUnchanged && view.stage.step === 0;
+    return isAtStart ? links.sandbox(view.topic, view.scenario) : runLink(store.query('script', {}));
+}
+
+/** Keeps the user's own run in the address bar, so that it survives a reload. */
+function useRunInAddressBar(view: SandboxView, isEmbedded: boolean) {
+    const store = useStore();
+    useEffect(() => {
+        if (view.isUnchanged || view.stage.isPlaying) return;
+        let isCurrent = true;
+        const update = async () => {
+            const link = store.view === view ? await linkTo(view, store) : null;
+            if (link && isCurrent) showInAddressBar(isEmbedded ? links.embedded(link) : link);
+        };
+        const timer = setTimeout(() => void update(), LINK_DELAY_MS);
+        return () => {
+            isCurrent = false;
+            clearTimeout(timer);
+        };
+    }, [store, view, isEmbedded]);
+}
+
+function ShareDialog({ link, onClose }: { link: string | null; onClose: () => void }) {
+    const frame = link && `<iframe src="${absolute(links.embedded(link))}" title="Lockstep simulation" width="100%" height="640"></iframe>`;
+    return (
+        <Dialog title="Share this run" onClose={onClose}>
+            {link && frame ? (
+                <div class="stack">
+                    <p>The link contains the whole run, and opens at the current step. Nothing is uploaded.</p>
+                    <CopyField label="Link" text={absolute(link)} />
+                    <CopyField label="HTML to embed it in a page" text={frame} />
+                </div>
+            ) : (
+                <p>This run is too long for a link. Start again, and share a shorter one.</p>
+            )}
+        </Dialog>
+    );
+}
+
+function Actions({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean }) {
+    const { send } = useStore();
+    const [opened, setOpened] = useState<'scenarios' | 'more' | 'flaws' | null>(null);
+    const close = () => { setOpened(null); };
+    const { flaws } = view;
+    const openScenario = (index: number) => {
+        const link = links.sandbox(view.topic, index);
+        navigate(isEmbedded ? links.embedded(link) : link);
+    };
+    return (
+        <div class="actions" role="group" aria-label="Actions">
+            {view.scenarios.length > 0 && (
+                <button type="button" class="scenario" onClick={() => { setOpened('scenarios'); }}>
+                    <span class="muted">Scenario:</span> {view.scenarios[view.scenario ?? -1]?.name ?? 'Custom'}
+                </button>
+            )}
+            {view.actions.filter((action) => action.isMain).map(({ index, label, help }) => (
+                <button type="button" key={index} class="main-action" title={help} onClick={() => { send({ call: 'action', index }); }}>{label}</button>
+            ))}
+            <button type="button" aria-haspopup="dialog" onClick={() => { setOpened('more'); }}>All actions</button>
+            {(flaws.list.length > 0 || flaws.canSearch) && (
+                <button type="button" class={flaws.list.some((flaw) => flaw.isOn) ? 'wrong' : ''} aria-haspopup="dialog" onClick={() => { setOpened('flaws'); }}>{flaws.label}</button>
+            )}
+            {opened === 'scenarios' && (
+                <Dialog title="Scenarios" isPopup onClose={close}>
+                    {view.scenarios.map(({ name, description }, index) => <MenuEntry key={name} label={name} detail={description} onClick={() => { openScenario(index); }} />)}
+                </Dialog>
+            )}
+            {opened === 'more' && (
+                <Dialog title="Actions" isPopup onClose={close}>
+                    {view.actions.map(({ index, label, help, refusal }) => (
+                        <MenuEntry key={index} label={label} detail={refusal || help} isDisabled={refusal !== ''} onClick={() => {
+                            close();
+                            send({ call: 'action', index });
+                        }} />
+                    ))}
+                </Dialog>
+            )}
+            {opened === 'flaws' && <FlawsDialog flaws={flaws} onClose={close} />}
+        </div>
+    );
+}
+
+export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean }) {
+    const store = useStore();
+    const [shared, setShared] = useState<{ link: string | null } | null>(null);
+    useRunInAddressBar(view, isEmbedded);
+    useLayoutEffect(() => {
+        if (isEmbedded) document.title = `${view.title} · Lockstep`;
+    }, [isEmbedded, view.title]);
+    const share = async () => { setShared({ link: await linkTo(view, store) }); };
+    const showInvariants = () => {
+        store.send({ call: 'tab', name: 'invariants' });
+        document.getElementById('tab-invariants')?.focus();
+    };
+    const status = (
+        <button type="button" class={`status quiet ${view.status.isViolated ? 'wrong' : 'right'}`} aria-label={view.status.text} onClick={showInvariants}>
+            <span class="badge"><Icon name={view.status.isViolated ? 'cross' : 'check'} /></span>
+            <span class="wide-only">{view.status.text}</span>
+        </button>
+    );
+    return (
+        <div class={`screen sandbox-screen ${isEmbedded ? 'embedded' : ''}`}>
+            {isEmbedded ? (
+                <header class="bar">
+                    <strong class="grow">{view.title}</strong>
+                    {status}
+                    <a href={absolute(location.hash.replace('embed/', ''))} target="_blank" rel="noopener">Open in Lockstep</a>
+                </header>
+            ) : (
+                <Header parent={{ link: links.topics, label: 'Sandbox' }} title={view.title}>
+                    {status}
+                    <IconButton icon="share" label="Share" onClick={() => void share()} />
+                </Header>
+            )}
+            <main class="sandbox">
+                <h1 class="unseen">{view.title} sandbox</h1>
+                <section class="stage" aria-label="Simulation">
+                    <Actions view={view} isEmbedded={isEmbedded} />
+                    <Diagram hasActions />
+                    <Narration stage={view.stage}>
+                        {view.branches.length > 1 && (
+                            <select aria-label="Branch" value={view.branch} onChange={(event) => { store.send({ call: 'branch', index: Number(event.currentTarget.value) }); }}>
+                                {view.branches.map((name, index) => <option key={index} value={index}>{name}</option>)}
+                            </select>
+                        )}
+                    </Narration>
+                    <Transport stage={view.stage} />
+                </section>
+                <SidePanel view={view} />
+            </main>
+            {shared && <ShareDialog link={shared.link} onClose={() => { setShared(null); }} />}
+        </div>
+    );
+}

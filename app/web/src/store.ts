@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Connects the page to the engine: it sends commands, holds the latest view, and runs the animation.
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+import type { Engine } from './engine';
+import type { Command, DiagramUpdate, Menu, Queries, Reply, View } from './protocol';
+import { ProgressStorage, readPreference, writePreference } from './storage';
+
+export interface DiagramListener {
+    update(update: DiagramUpdate): void;
+    /** Returns true if it needs another frame. */
+    paint(now: number): boolean;
+}
+
+export const MS_PER_DAY = 86_400_000;
+// After the tab has been hidden or busy, the run continues instead of jumping ahead.
+const LONGEST_FRAME_SECONDS = 0.1;
+
+const prefersDark = matchMedia('(prefers-color-scheme: dark)');
+export const prefersStill = matchMedia('(prefers-reduced-motion: reduce)');
+
+export class Store {
+    view: View = { kind: 'none', error: '' };
+    menu: Menu | null = null;
+    notice: { text: string } | null = null;
+    theme = readPreference('theme') || 'auto';
+    /** Changes whenever the results of the library's queries may have changed. */
+    revision = 0;
+    hasCrashed = false;
+    onChange: () => void = () => undefined;
+
+    readonly storage: ProgressStorage;
+    readonly diagrams = new Map<number, DiagramListener>();
+    private isAnimating = false;
+    private frame = 0;
+    private lastFrameTime = 0;
+
+    constructor(private readonly engine: Engine, readonly code: WebAssembly.Module) {
+        this.storage = new ProgressStorage(engine.files);
+        this.applyLook();
+        for (const query of [prefersDark, prefersStill]) query.addEventListener('change', () => { this.applyLook(); });
+        addEventListener('storage', () => {
+            this.storage.pull();
+            this.refresh();
+        });
+    }
+
+    readonly send = (command: Command): void => {
+        this.menu = null;
+        this.storage.pull();
+        this.call(command);
+    };
+
+    query<Name extends keyof Queries>(name: Name, request: Queries[Name][0]): Queries[Name][1] {
+        this.storage.pull();
+        return this.call({ call: name, ...request }).result as Queries[Name][1];
+    }
+
+    tell(text: string): void {
+        this.notice = text ? { text } : null;
+        this.onChange();
+    }
+
+    closeMenu(): void {
+        this.menu = null;
+        this.onChange();
+    }
+
+    refresh(): void {
+        ++this.revision;
+        this.onChange();
+    }
+
+    setTheme(theme: string): void {
+        this.theme = theme;
+        writePreference('theme', theme);
+        this.applyLook();
+    }
+
+    private applyLook() {
+        const theme = this.theme !== 'auto' ? this.theme : prefersDark.matches ? 'dark' : 'light';
+        const root = document.documentElement;
+        const colors = this.query('look', { theme, reducesMotion: prefersStill.matches });
+        for (const [name, color] of Object.entries(colors)) root.style.setProperty(`--${name}`, color);
+        root.dataset.theme = theme;
+        this.refresh();
+    }
+
+    private call(request: object): Reply {
+        const now = new Date();
+        const today = Date.UTC(now.getFullYear(), now.getMonth(), now.getDate()) / MS_PER_DAY;
+        let reply: Reply;
+        try {
+            reply = this.engine.call({ ...request, today });
+        } catch (error) {
+            this.hasCrashed = true;
+            this.onChange();
+            throw error;
+        }
+        if (reply.hasSaved) this.storage.push();
+        if (reply.view) this.view = reply.view;
+        if (reply.menu) this.menu = reply.menu;
+        if (reply.notice) this.notice = { text: reply.notice };
+        for (const update of reply.diagrams ?? []) this.diagrams.get(update.slot)?.update(update);
+        this.isAnimating = reply.isAnimating ?? false;
+        if (!this.frame) {
+            this.lastFrameTime = performance.now();
+            this.frame = requestAnimationFrame(this.animate);
+        }
+        if (reply.view ?? reply.menu ?? reply.notice) this.onChange();
+        return reply;
+    }
+
+    private readonly animate = () => {
+        const now = performance.now();
+        const seconds = Math.min((now - this.lastFrameTime) / 1000, LONGEST_FRAME_SECONDS);
+        this.lastFrameTime = now;
+        if (this.isAnimating) this.call({ call: 'tick', seconds });
+        const needsFrame = [...this.diagrams.values()].map((diagram) => diagram.paint(now)).includes(true);
+        this.frame = this.isAnimating || needsFrame ? requestAnimationFrame(this.animate) : 0;
+    };
+}
+
+export const StoreContext = createContext<Store | null>(null);
+
+export function useStore(): Store {
+    const store = useContext(StoreContext);
+    if (!store) throw new Error('useStore needs a StoreContext.');
+    return store;
+}

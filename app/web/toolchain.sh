@@ -1,0 +1,125 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# shellcheck shell=bash disable=SC2154
+# Sets up the tools for the browser version and builds it. Sourced after app/setup.sh.
+
+tools=${LOCKSTEP_WEB_TOOLS:-$root/build/web-tools}
+web="$root/app/web"
+
+# quietly WHAT COMMAND...: shows the command's output only if it fails.
+quietly() {
+    local what=$1 log="$root/build/web-tools.log"
+    shift
+    "$@" </dev/null >"$log" 2>&1 && return
+    tail -n 25 "$log" >&2
+    fail "could not $what; see $log for the full output"
+}
+
+# conda_install NAME=VERSION: installs it under $tools/NAME, unless it is there.
+conda_install() {
+    local prefix="$tools/${1%%=*}"
+    [[ -f $prefix/.installed ]] && return
+    say "installing ${1%%=*} into $prefix"
+    quietly "install ${1%%=*}" micromamba create -y -p "$prefix" --override-channels -c conda-forge "$1"
+    touch "$prefix/.installed"
+}
+
+has_emscripten() {
+    command -v emcc >/dev/null && [[ $(emcc -dumpversion 2>/dev/null | cut -d. -f1) -ge 4 ]]
+}
+
+use_emscripten() {
+    has_emscripten && return
+    can_build_player ||
+        fail "missing: Emscripten 4 or newer; put emcc on the PATH, or install micromamba and try again"
+    conda_install emscripten=4.0.9
+    export PATH="$PATH:$tools/emscripten/bin"
+    emscripten_prefix="$tools/emscripten/bin/"
+}
+
+# Downloads Debian's source packages, using private package lists so that apt's own stay untouched.
+download_sources() {
+    local apt="$tools/apt" file
+    mkdir -p "$apt"/{parts,lists/partial,cache}
+    for file in /etc/apt/sources.list /etc/apt/sources.list.d/*.{list,sources}; do
+        [[ -f $file ]] || continue
+        sed -E 's/^Types:.*/Types: deb-src/; /^deb-src /d; s/^deb /deb-src /' "$file" >"$apt/parts/${file##*/}"
+    done
+    local options=(-o Dir::Etc::SourceList=/dev/null -o "Dir::Etc::SourceParts=$apt/parts"
+        -o "Dir::State::Lists=$apt/lists" -o "Dir::Cache=$apt/cache" -o Acquire::Retries=3)
+    # A repository without sources makes the update fail, which matters only if the next step does.
+    apt-get "${options[@]}" update || true
+    (cd "$apt" && apt-get "${options[@]}" source --download-only "$@")
+}
+
+use_library_sources() {
+    local sources="$tools/sources" libraries=(cmark-gfm fmtlib libmd yaml-cpp) name
+    [[ -d $sources/include ]] && return
+    command -v apt-get >/dev/null ||
+        fail "missing: apt-get, which provides the libraries' sources; build the site on Debian or Ubuntu"
+    say "downloading the sources of ${libraries[*]}"
+    quietly "download the libraries' sources" download_sources "${libraries[@]}"
+    for name in "${libraries[@]}"; do
+        mkdir -p "$sources/$name"
+        tar -xf "$tools/apt/$name"_*.orig.tar.?z -C "$sources/$name" --strip-components=1
+    done
+    rm -rf "$tools/apt"
+    # One by one, because the rest of /usr/include is not for WebAssembly.
+    mkdir "$sources/include"
+    ln -s /usr/include/{boost,fast_float,nlohmann,xxhash.h,cmark-gfm_export.h,cmark-gfm_version.h} \
+        "$sources/include"
+}
+
+# Builds build/web/app/web/engine.js and engine.wasm.
+build_engine() {
+    local emscripten_prefix=''
+    use_emscripten
+    install_packages build core web
+    use_library_sources
+    emscripten_root=$("${emscripten_prefix}em-config" EMSCRIPTEN_ROOT)
+    local platform="$emscripten_root/cmake/Modules/Platform/Emscripten.cmake"
+    configure web "-DCMAKE_TOOLCHAIN_FILE=$platform" "-DLOCKSTEP_WEB_SOURCES=$tools/sources"
+    build web "$@"
+}
+
+# Uses the Node.js on the PATH if it is new enough, and otherwise installs one.
+use_node() {
+    command -v npm >/dev/null && [[ $(node -p 'parseInt(process.versions.node)') -ge 20 ]] && return
+    [[ -f $tools/nodejs/.installed ]] || command -v micromamba >/dev/null ||
+        fail "missing: Node.js 20 or newer with npm; put them on the PATH, or install micromamba and try again"
+    conda_install nodejs=22
+    export PATH="$tools/nodejs/bin:$PATH"
+}
+
+# install_npm_packages FOLDER
+install_npm_packages() {
+    [[ $1/node_modules/.package-lock.json -nt $1/package-lock.json ]] && return
+    say "installing the npm packages of ${1#"$root"/}"
+    quietly "install the npm packages" npm ci --prefix "$1" --no-audit --no-fund
+}
+
+can_build_player() {
+    has_emscripten || [[ -f $tools/emscripten/.installed ]] || command -v micromamba >/dev/null
+}
+
+# Prints the notices that the licenses of the site's contents require.
+print_licenses() {
+    local file sources="$tools/sources"
+    echo 'Lockstep is free software under the GNU General Public License, version 3 or later.'
+    for file in "$root"/resources/fonts/OFL-*.txt "$web"/node_modules/{preact,xz-decompress}/LICENSE* \
+        "$sources"/{cmark-gfm/COPYING,fmtlib/LICENSE*,libmd/COPYING,yaml-cpp/LICENSE} \
+        /usr/share/doc/{libfast-float-dev,libxxhash-dev,nlohmann-json3-dev}/copyright \
+        "$emscripten_root/LICENSE"; do
+        [[ -f $file ]] || continue
+        printf '\n==== %s ====\n\n' "$(basename "$(dirname "$file")")/${file##*/}"
+        cat "$file"
+    done
+}
+
+# Builds build/web/player: the static site, and the same site as one file.
+build_player() {
+    build_engine engine
+    use_node
+    install_npm_packages "$web"
+    print_licenses >"$root/build/web/licenses.txt"
+    quietly "bundle the site" node "$web/build.js" "$root/build/web"
+}
