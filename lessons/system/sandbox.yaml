@@ -121,7 +121,7 @@ settings:
       - {value: default, label: Default response, description: The user sees a fixed placeholder.}
   - name: clients
     label: Clients
-    tooltip: How many calls start each time you click Make a call.
+    tooltip: How many calls start each time you select Make a call.
   - name: deadline
     label: Deadline per call
     tooltip: How long a call may take, including all its attempts.
