@@ -25,7 +25,7 @@ scenarios:
       run 1 s
       crash S3
   - name: Two generals
-    description: The generals exchange a plan and three acknowledgments before dawn. Click a message to drop it, or propose another attack.
+    description: The generals exchange a plan and three acknowledgments before dawn. Select a message to drop it, or propose another attack.
     script: |
       topic detector
       servers A B
@@ -77,7 +77,7 @@ settings:
         description: The first two servers try to agree on an attack. Start with Propose an attack.
       - value: lease
         label: Leases
-        description: The servers are a lock service, storage, and up to two clients. Click a client to request the lease.
+        description: The servers are a lock service, storage, and up to two clients. Select a client to request the lease.
   - name: interval
     label: Heartbeat or ping interval
     tooltip: How often each server sends a heartbeat or, in SWIM, a ping.
