@@ -23,10 +23,10 @@ set_target_properties(lockstep_web PROPERTIES UNITY_BUILD_BATCH_SIZE 7)
 add_executable(engine EXCLUDE_FROM_ALL engine/main.cpp)
 target_link_libraries(engine PRIVATE lockstep_web)
 if(EMSCRIPTEN)
-  # A higher level runs Binaryen for minutes, and saves only 1% of the download.
-  target_link_options(engine PRIVATE -O1 --no-entry "-Wl,--compress-relocations"
+  target_link_options(engine PRIVATE --no-entry "-Wl,--compress-relocations"
     -sALLOW_MEMORY_GROWTH -sSTACK_SIZE=8MB -sINITIAL_MEMORY=64MB -sALLOW_TABLE_GROWTH
     -sMODULARIZE "-sENVIRONMENT=web,worker" -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM
     "-sEXPORTED_FUNCTIONS=_call,_malloc,_free"
     "-sEXPORTED_RUNTIME_METHODS=FS,addFunction,stringToNewUTF8,UTF8ToString")
+  add_custom_command(TARGET engine POST_BUILD COMMAND xz --force --keep --check=crc32 engine.wasm)
 endif()

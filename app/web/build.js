@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Bundles the site: node build.js BUILD_FOLDER
 // Reads the engine from that folder, and writes player/site and player/standalone.html into it.
-import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -23,7 +22,14 @@ const FONTS = [
 ];
 // Latin, Greek, punctuation, arrows, mathematics and common symbols. Other text uses system fonts.
 /** @type {[number, number][]} */
-const CHARACTER_RANGES = [[0x20, 0x17f], [0x391, 0x3c9], [0x2000, 0x209f], [0x20ac, 0x20ac], [0x2190, 0x22ff], [0x25a0, 0x2717]];
+const CHARACTER_RANGES = [
+    [0x20, 0x17f],
+    [0x391, 0x3c9],
+    [0x2000, 0x209f],
+    [0x20ac, 0x20ac],
+    [0x2190, 0x22ff],
+    [0x25a0, 0x2717],
+];
 
 /** @type {Map<string, Buffer>} */
 const site = new Map();
@@ -53,33 +59,50 @@ async function bundle(entry, constants = {}) {
         write: false,
         outdir: buildFolder,
         target: ['chrome111', 'firefox121', 'safari16.4'],
-        alias: { 'lockstep-engine': join(buildFolder, 'app/web/engine.js') },
-        define: Object.fromEntries(Object.entries(constants).map(([name, value]) => [name, JSON.stringify(value)])),
+        alias: {
+            'lockstep-engine': join(buildFolder, 'app/web/engine.js'),
+            'stream/web': join(here, 'shims/stream_web.js'),
+        },
+        define: Object.fromEntries(
+            Object.entries(constants).map(([name, value]) => [name, JSON.stringify(value)]),
+        ),
     });
     /** @param {string} extension */
-    const output = (extension) => outputFiles.find((file) => file.path.endsWith(extension))?.text ?? '';
+    const output = (extension) =>
+        outputFiles.find((file) => file.path.endsWith(extension))?.text ?? '';
     return { js: output('.js'), css: output('.css') };
 }
 
 /** Returns the rules for the fonts, given a function that makes a font's URL. */
 async function addFonts() {
     const characters = CHARACTER_RANGES.map(([first, last]) =>
-        String.fromCodePoint(...Array.from({ length: last - first + 1 }, (_, i) => first + i))).join('');
+        String.fromCodePoint(...Array.from({ length: last - first + 1 }, (_, i) => first + i)),
+    ).join('');
     /** @type {{family: string, weight: number, path: string}[]} */
     const faces = [];
     for (const [family, weight, file] of FONTS) {
-        const subset = await subsetFont(readFileSync(join(resources, 'fonts', file)), characters, { targetFormat: 'woff2', noLayoutClosure: true });
+        const subset = await subsetFont(readFileSync(join(resources, 'fonts', file)), characters, {
+            targetFormat: 'woff2',
+            noLayoutClosure: true,
+        });
         faces.push({ family, weight, path: addAsset(file.replace(/\.\w+$/, '.woff2'), subset) });
     }
     /** @param {(path: string) => string} urlOf */
     return (urlOf) =>
-        faces.map(({ family, weight, path }) =>
-            `@font-face{font-family:"${family}";font-weight:${weight};font-display:swap;src:url(${urlOf(path)})}`).join('');
+        faces
+            .map(
+                ({ family, weight, path }) =>
+                    `@font-face{font-family:"${family}";font-weight:${weight};font-display:swap;src:url(${urlOf(path)})}`,
+            )
+            .join('');
 }
 
 /** @param {Record<string, string>} parts */
 function page(parts) {
-    return readFileSync(join(here, 'index.html'), 'utf8').replace(/\{\{(\w+)\}\}/g, (_, name) => parts[String(name)] ?? '');
+    return readFileSync(join(here, 'index.html'), 'utf8').replace(
+        /\{\{(\w+)\}\}/g,
+        (_, name) => parts[String(name)] ?? '',
+    );
 }
 
 /** @type {(script: string, style: string, rest: string) => string} */
@@ -89,7 +112,7 @@ const policy = (script, style, rest) =>
 const fontRules = await addFonts();
 const icon = addAsset('icon.svg', readFileSync(join(resources, 'icons/lockstep.svg')));
 const assets = {
-    engine: addAsset('engine.bin', execFileSync('xz', ['--stdout', '--check=crc32', join(buildFolder, 'app/web/engine.wasm')], { maxBuffer: Infinity })),
+    engine: addAsset('engine.bin', readFileSync(join(buildFolder, 'app/web/engine.wasm.xz'))),
     worker: addAsset('worker.js', (await bundle('src/worker.ts')).js),
 };
 const licenses = readFileSync(join(buildFolder, 'licenses.txt'), 'utf8');
@@ -97,26 +120,44 @@ const { js, css } = await bundle('src/main.tsx', { ASSETS: assets, LICENSES: lic
 const noLessons = '{"files":[]}';
 
 site.set('lessons.json', Buffer.from(noLessons));
-site.set('index.html', Buffer.from(page({
-    policy: policy("'self'", "'self'", "font-src 'self'; img-src 'self' data:; connect-src 'self'; worker-src 'self'"),
-    head: [
-        `<link rel="icon" href="${icon}">`,
-        `<link rel="preload" href="${assets.engine}" as="fetch" crossorigin>`,
-        `<link rel="stylesheet" href="${addAsset('style.css', fontRules((path) => path.replace('assets/', '')) + css)}">`,
-    ].join('\n'),
-    body: `<script src="${addAsset('main.js', js)}"></script>`,
-})));
+site.set(
+    'index.html',
+    Buffer.from(
+        page({
+            policy: policy(
+                "'self'",
+                "'self'",
+                "font-src 'self'; img-src 'self' data:; connect-src 'self'; worker-src 'self'",
+            ),
+            head: [
+                `<link rel="icon" href="${icon}">`,
+                `<link rel="preload" href="${assets.engine}" as="fetch" crossorigin>`,
+                `<link rel="stylesheet" href="${addAsset('style.css', fontRules((path) => path.replace('assets/', '')) + css)}">`,
+            ].join('\n'),
+            body: `<script src="${addAsset('main.js', js)}"></script>`,
+        }),
+    ),
+);
 // The page names every asset, so its hash identifies the version.
-const serviceWorker = await bundle('offline/service_worker.ts', { FILES: [...site.keys()], VERSION: sha256(base64Of('index.html'), 'hex') });
+const serviceWorker = await bundle('offline/service_worker.ts', {
+    FILES: [...site.keys()],
+    VERSION: sha256(base64Of('index.html'), 'hex'),
+});
 site.set('sw.js', Buffer.from(serviceWorker.js));
 
 const inlineCss = fontRules((path) => `data:font/woff2;base64,${base64Of(path)}`) + css;
 const standalone = page({
-    policy: policy(`'sha256-${sha256(js, 'base64')}'`, `'sha256-${sha256(inlineCss, 'base64')}'`, 'font-src data:; img-src data:; worker-src blob:'),
+    policy: policy(
+        `'sha256-${sha256(js, 'base64')}'`,
+        `'sha256-${sha256(inlineCss, 'base64')}'`,
+        'font-src data:; img-src data:; worker-src blob:',
+    ),
     head: `<link rel="icon" href="data:image/svg+xml;base64,${base64Of(icon)}">\n<style>${inlineCss}</style>`,
     body: [
         `<script type="application/json" id="lessons.json">${noLessons}</script>`,
-        ...Object.values(assets).map((path) => `<script type="text/plain" id="${path}">${base64Of(path)}</script>`),
+        ...Object.values(assets).map(
+            (path) => `<script type="text/plain" id="${path}">${base64Of(path)}</script>`,
+        ),
         `<script>${js}</script>`,
     ].join('\n'),
 });

@@ -14,12 +14,19 @@ const NETWORK_TIMEOUT_MS = 4000;
 
 async function install() {
     const cache = await caches.open(cacheName);
-    await cache.addAll(FILES.map((path) => new Request(path, { cache: path.startsWith('assets/') ? 'default' : 'no-cache' })));
+    await cache.addAll(
+        FILES.map(
+            (path) =>
+                new Request(path, { cache: path.startsWith('assets/') ? 'default' : 'no-cache' }),
+        ),
+    );
     await worker.skipWaiting();
 }
 
 async function activate() {
-    const stale = (await caches.keys()).filter((name) => name.startsWith(cachePrefix) && name !== cacheName);
+    const stale = (await caches.keys()).filter(
+        (name) => name.startsWith(cachePrefix) && name !== cacheName,
+    );
     await Promise.all(stale.map((name) => caches.delete(name)));
     await worker.clients.claim();
 }
@@ -30,9 +37,15 @@ async function respond(request: Request, path: string): Promise<Response> {
     if (!cached) return fetch(request);
     if (path.startsWith('assets/')) return cached;
     const timeout = new AbortController();
-    const timer = setTimeout(() => { timeout.abort(); }, NETWORK_TIMEOUT_MS);
+    const timer = setTimeout(() => {
+        timeout.abort();
+    }, NETWORK_TIMEOUT_MS);
     try {
-        const response = await fetch(request.url, { cache: 'no-cache', signal: timeout.signal, redirect: 'manual' });
+        const response = await fetch(request.url, {
+            cache: 'no-cache',
+            signal: timeout.signal,
+            redirect: 'manual',
+        });
         if (response.status >= 400) return cached;
         // A newer page is cached only together with its assets, by the next version of this worker.
         if (response.ok && path === 'lessons.json') await cache.put(path, response.clone());
@@ -44,8 +57,12 @@ async function respond(request: Request, path: string): Promise<Response> {
     }
 }
 
-worker.addEventListener('install', (event) => { event.waitUntil(install()); });
-worker.addEventListener('activate', (event) => { event.waitUntil(activate()); });
+worker.addEventListener('install', (event) => {
+    event.waitUntil(install());
+});
+worker.addEventListener('activate', (event) => {
+    event.waitUntil(activate());
+});
 worker.addEventListener('fetch', (event) => {
     const { request } = event;
     if (request.method !== 'GET' || !request.url.startsWith(scope)) return;

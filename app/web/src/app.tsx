@@ -18,33 +18,64 @@ function Notice() {
     const store = useStore();
     const { notice } = store;
     useEffect(() => {
-        const timer = notice && setTimeout(() => { store.tell(''); }, NOTICE_MS + 30 * notice.text.length);
-        return () => { clearTimeout(timer ?? undefined); };
+        const timer =
+            notice &&
+            setTimeout(
+                () => {
+                    store.tell('');
+                },
+                NOTICE_MS + 30 * notice.text.length,
+            );
+        return () => {
+            clearTimeout(timer ?? undefined);
+        };
     }, [store, notice]);
-    return <div class="notice" role="status">{notice && <p>{notice.text}</p>}</div>;
+    return (
+        <div class="notice" role="status">
+            {notice && <p>{notice.text}</p>}
+        </div>
+    );
 }
 
 function Content({ route }: { route: Route }) {
     const { view, hasCrashed } = useStore();
     if (hasCrashed) {
-        return <Problem title="Something went wrong" message="Lockstep has stopped working. Your saved progress is safe. Reload the page to continue." />;
+        return (
+            <Problem
+                title="Something went wrong"
+                message="Lockstep has stopped working. Your saved progress is safe. Reload the page to continue."
+            />
+        );
     }
     switch (route.page) {
-        case 'learn': return <LearnPage />;
-        case 'topics': return <TopicsPage />;
-        case 'glossary': return <GlossaryPage />;
-        case 'misconceptions': return <MisconceptionsPage />;
-        case 'course': return <CoursePage topic={route.topic} />;
-        case 'summary': return <SummaryPage topic={route.topic} />;
-        case 'search': return <SearchPage initialText={route.text} />;
-        case 'error': return <Problem message={route.message} />;
-        case 'screen': break;
+        case 'learn':
+            return <LearnPage />;
+        case 'topics':
+            return <TopicsPage />;
+        case 'glossary':
+            return <GlossaryPage />;
+        case 'misconceptions':
+            return <MisconceptionsPage />;
+        case 'course':
+            return <CoursePage topic={route.topic} />;
+        case 'summary':
+            return <SummaryPage topic={route.topic} />;
+        case 'search':
+            return <SearchPage initialText={route.text} />;
+        case 'error':
+            return <Problem message={route.message} />;
+        case 'screen':
+            break;
     }
     switch (view.kind) {
-        case 'lesson': return <LessonScreen view={view} />;
-        case 'review': return <ReviewScreen view={view} />;
-        case 'sandbox': return <SandboxScreen view={view} isEmbedded={route.isEmbedded} />;
-        case 'none': return <Problem message={view.error} />;
+        case 'lesson':
+            return <LessonScreen view={view} />;
+        case 'review':
+            return <ReviewScreen view={view} />;
+        case 'sandbox':
+            return <SandboxScreen view={view} isEmbedded={route.isEmbedded} />;
+        case 'none':
+            return <Problem message={view.error} />;
     }
 }
 
@@ -52,7 +83,9 @@ export function App({ store }: { store: Store }) {
     const [, redraw] = useReducer((count: number) => count + 1, 0);
     const [current, setCurrent] = useState<{ route: Route; visit: number } | null>(null);
     useLayoutEffect(() => {
-        store.onChange = () => { redraw(undefined); };
+        store.onChange = () => {
+            redraw(undefined);
+        };
         let latest = 0;
         const open = async () => {
             const visit = ++latest;

@@ -18,7 +18,11 @@ export async function loadEngineCode(): Promise<WebAssembly.Module> {
     const inline = embedded(ASSETS.engine);
     const { body } = inline ? new Response(fromBase64(inline)) : await download(ASSETS.engine);
     if (!body) throw new Error(`${ASSETS.engine} is empty.`);
-    return WebAssembly.compileStreaming(new Response(new XzReadableStream(body), { headers: { 'content-type': 'application/wasm' } }));
+    return WebAssembly.compileStreaming(
+        new Response(new XzReadableStream(body), {
+            headers: { 'content-type': 'application/wasm' },
+        }),
+    );
 }
 
 /** The lessons that a teacher has added with `lockstep publish`. */
@@ -31,7 +35,9 @@ let workerUrl: string | undefined;
 
 export function startWorker(): Worker {
     const inline = embedded(ASSETS.worker);
-    workerUrl ??= inline ? URL.createObjectURL(new Blob([fromBase64(inline)], { type: 'text/javascript' })) : ASSETS.worker;
+    workerUrl ??= inline
+        ? URL.createObjectURL(new Blob([fromBase64(inline)], { type: 'text/javascript' }))
+        : ASSETS.worker;
     return new Worker(workerUrl);
 }
 
@@ -40,5 +46,7 @@ export function saveFile(name: string, text: string): void {
     link.href = URL.createObjectURL(new Blob([text], { type: 'text/plain' }));
     link.download = name;
     link.click();
-    setTimeout(() => { URL.revokeObjectURL(link.href); }, 60_000);
+    setTimeout(() => {
+        URL.revokeObjectURL(link.href);
+    }, 60_000);
 }

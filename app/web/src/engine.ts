@@ -12,7 +12,9 @@ export class Engine {
                 instantiateWasm(imports, done) {
                     WebAssembly.instantiate(code, imports).then(done, reject);
                 },
-            }).then((module) => { resolve(new Engine(module)); }, reject);
+            }).then((module) => {
+                resolve(new Engine(module));
+            }, reject);
         });
     }
 
@@ -23,11 +25,14 @@ export class Engine {
     call(request: object, onProgress?: (line: string) => void): Reply {
         const { module } = this;
         const report = onProgress
-            ? module.addFunction((line) => { onProgress(module.UTF8ToString(line)); }, 'vp')
+            ? module.addFunction((line) => {
+                  onProgress(module.UTF8ToString(line));
+              }, 'vp')
             : 0;
         // The engine's JSON reader refuses the escapes of unpaired surrogates.
         const json = JSON.stringify(request, (_, value: unknown) =>
-            typeof value === 'string' ? value.replace(/\p{Surrogate}/gu, '\ufffd') : value);
+            typeof value === 'string' ? value.replace(/\p{Surrogate}/gu, '\ufffd') : value,
+        );
         const text = module.stringToNewUTF8(json);
         const reply = JSON.parse(module.UTF8ToString(module._call(text, report))) as Reply;
         module._free(text);

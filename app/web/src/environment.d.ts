@@ -21,7 +21,10 @@ declare module 'lockstep-engine' {
     }
 
     export default function createModule(options: {
-        instantiateWasm(imports: WebAssembly.Imports, done: (instance: WebAssembly.Instance) => void): void;
+        instantiateWasm(
+            imports: WebAssembly.Imports,
+            done: (instance: WebAssembly.Instance) => void,
+        ): void;
     }): Promise<EmscriptenModule>;
 }
 

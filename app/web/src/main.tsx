@@ -17,7 +17,9 @@ function addOwnLessons(store: Store, engine: Engine, files: { path: string; data
         engine.files.writeFile(target, fromBase64(data));
         return target;
     });
-    const errors = store.query('addLessons', { paths: paths.filter((path) => /\.md$/i.test(path)) });
+    const errors = store.query('addLessons', {
+        paths: paths.filter((path) => /\.md$/i.test(path)),
+    });
     store.tell(errors.join('\n'));
 }
 
@@ -37,7 +39,11 @@ function explain(error: unknown): string {
     if (location.protocol === 'file:' && !isSingleFile) {
         return 'This copy of Lockstep needs a web server. For a file that opens by itself, run “lockstep publish -o lockstep.html”.';
     }
-    if (!('WebAssembly' in window) || !('DecompressionStream' in window) || error instanceof WebAssembly.CompileError) {
+    if (
+        !('WebAssembly' in window) ||
+        !('DecompressionStream' in window) ||
+        error instanceof WebAssembly.CompileError
+    ) {
         return 'This browser is too old to run Lockstep. Update it, or try another one.';
     }
     return `Lockstep could not start. Check your connection and reload the page. (${error instanceof Error ? error.message : 'unknown error'})`;

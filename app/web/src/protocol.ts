@@ -2,8 +2,21 @@
 // The JSON that the C++ engine (app/web/engine) sends and receives.
 
 export type NodeKind =
-    | 'paragraph' | 'heading' | 'bullets' | 'numbers' | 'item' | 'quote' | 'listing' | 'rule'
-    | 'text' | 'emphasis' | 'strong' | 'code' | 'link' | 'image' | 'lineBreak';
+    | 'paragraph'
+    | 'heading'
+    | 'bullets'
+    | 'numbers'
+    | 'item'
+    | 'quote'
+    | 'listing'
+    | 'rule'
+    | 'text'
+    | 'emphasis'
+    | 'strong'
+    | 'code'
+    | 'link'
+    | 'image'
+    | 'lineBreak';
 
 export interface TextNode {
     kind: NodeKind;
@@ -14,7 +27,11 @@ export interface TextNode {
     source?: string;
 }
 
-export interface Term { word: string; aliases: string[]; meaning: TextNode[] }
+export interface Term {
+    word: string;
+    aliases: string[];
+    meaning: TextNode[];
+}
 
 // --- Diagrams
 
@@ -29,7 +46,11 @@ export interface Figure {
     panels: { name: string; label: string; isShown: boolean }[];
 }
 
-export interface DiagramUpdate { slot: number; time: number; figure: Figure | null }
+export interface DiagramUpdate {
+    slot: number;
+    time: number;
+    figure: Figure | null;
+}
 
 export interface Stage {
     what: string;
@@ -86,7 +107,12 @@ export interface Feedback {
 export interface Goal {
     text: TextNode[];
     summary: string;
-    conditions: { status: 'met' | 'failed' | 'pending'; label: string; value: string; target: string }[];
+    conditions: {
+        status: 'met' | 'failed' | 'pending';
+        label: string;
+        value: string;
+        target: string;
+    }[];
     tools: { index: number; label: string }[];
     settings: Setting[];
     hint: TextNode[];
@@ -126,7 +152,10 @@ export interface Page {
     comparison?: Comparison;
 }
 
-export interface Task { page: number; piece: number }
+export interface Task {
+    page: number;
+    piece: number;
+}
 
 export interface Unfinished {
     summary: string;
@@ -196,7 +225,13 @@ export interface Chart {
     present: number;
     least: number;
     most: number;
-    lines: { name: string; ink: string; now: number; isDots: boolean; points: [number, number][] }[];
+    lines: {
+        name: string;
+        ink: string;
+        now: number;
+        isDots: boolean;
+        points: [number, number][];
+    }[];
     bands: { name: string; ink: string; from: number; until: number }[];
 }
 
@@ -211,7 +246,11 @@ export interface SandboxView {
     isUnchanged: boolean;
     stage: Stage;
     actions: { index: number; label: string; help: string; refusal: string; isMain: boolean }[];
-    flaws: { label: string; list: { title: string; summary: string; isOn: boolean }[]; canSearch: boolean };
+    flaws: {
+        label: string;
+        list: { title: string; summary: string; isOn: boolean }[];
+        canSearch: boolean;
+    };
     status: { text: string; isViolated: boolean; canRestore?: boolean };
     branches: string[];
     branch: number;
@@ -222,9 +261,19 @@ export interface SandboxView {
     charts?: Chart[];
 }
 
-export interface SearchLimit { kind: string; label: string; count: number }
-export interface ViolationSearch { script: string; limits: SearchLimit[] }
-export interface ViolationResult { message: string; script?: string }
+export interface SearchLimit {
+    kind: string;
+    label: string;
+    count: number;
+}
+export interface ViolationSearch {
+    script: string;
+    limits: SearchLimit[];
+}
+export interface ViolationResult {
+    message: string;
+    script?: string;
+}
 
 // --- The library
 
@@ -240,10 +289,21 @@ export interface LessonCard {
 
 export interface TopicGroup {
     name: string;
-    cards: { topic: string; name: string; description: string; line: string; share: number; emblem: string[] }[];
+    cards: {
+        topic: string;
+        name: string;
+        description: string;
+        line: string;
+        share: number;
+        emblem: string[];
+    }[];
 }
 
-export interface NextLesson { lesson: LessonCard; emblem: string[]; isBeginning: boolean }
+export interface NextLesson {
+    lesson: LessonCard;
+    emblem: string[];
+    isBeginning: boolean;
+}
 
 export interface Course {
     name: string;
@@ -264,13 +324,22 @@ export interface SearchResults {
     suggestion: string;
 }
 
-export interface Misconception { id: string; belief: string; text: TextNode[]; script: string }
+export interface Misconception {
+    id: string;
+    belief: string;
+    text: TextNode[];
+    script: string;
+}
 
 // --- Requests and replies
 
 export type View = LessonView | ReviewView | SandboxView | { kind: 'none'; error: string };
 
-interface SliderMove { dial: number; handle: number; position: number }
+interface SliderMove {
+    dial: number;
+    handle: number;
+    position: number;
+}
 
 export type Command =
     | { call: 'close' | 'play' | 'step' | 'stepBack' | 'faster' | 'slower' | 'restoreRules' }
@@ -304,12 +373,15 @@ export interface Queries {
     panel: [{ name: string }, null];
     hover: [{ id: string }, null];
     addLessons: [{ paths: string[] }, string[]];
-    overview: [Nothing, {
-        groups: TopicGroup[];
-        own: LessonCard[];
-        next: NextLesson | null;
-        review?: { title: string; detail: string; isDue: boolean };
-    }];
+    overview: [
+        Nothing,
+        {
+            groups: TopicGroup[];
+            own: LessonCard[];
+            next: NextLesson | null;
+            review?: { title: string; detail: string; isDue: boolean };
+        },
+    ];
     course: [{ topic: string }, Course | null];
     topics: [Nothing, TopicGroup[]];
     search: [{ text: string }, SearchResults];

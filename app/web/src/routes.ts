@@ -29,7 +29,8 @@ export const links = {
     course: (topic: string) => path('course', topic),
     summary: (topic: string) => path('summary', topic),
     search: (text: string) => `#/search/${encodeURIComponent(text)}`,
-    lesson: (id: string, page?: number | 'report') => path('lesson', id) + (page ? `?page=${page}` : ''),
+    lesson: (id: string, page?: number | 'report') =>
+        path('lesson', id) + (page ? `?page=${page}` : ''),
     sandbox: (topic: string, scenario = 0) => path('sandbox', topic, scenario + 1),
     embedded: (link: string) => link.replace('#/', '#/embed/'),
 };
@@ -57,7 +58,9 @@ function toIndex(number: string): number {
 
 function lessonCommand(id: string, page: string | null): Command {
     if (page === null) return { call: 'openLesson', id };
-    return page === 'report' ? { call: 'openLesson', id, atEnd: true } : { call: 'openLesson', id, page: toIndex(page) };
+    return page === 'report'
+        ? { call: 'openLesson', id, atEnd: true }
+        : { call: 'openLesson', id, page: toIndex(page) };
 }
 
 async function parse(fragment: string): Promise<Route> {
@@ -81,9 +84,13 @@ async function parse(fragment: string): Promise<Route> {
         case 'practice':
             return screen({ call: 'openReview', isPractice: page === 'practice' });
         case 'lesson':
-            return screen(lessonCommand([name, ...rest].join('/'), new URLSearchParams(query).get('page')));
+            return screen(
+                lessonCommand([name, ...rest].join('/'), new URLSearchParams(query).get('page')),
+            );
         case 'sandbox':
-            return name ? screen({ call: 'openSandbox', topic: name, scenario: toIndex(rest[0] ?? '1') }) : { page: 'topics' };
+            return name
+                ? screen({ call: 'openSandbox', topic: name, scenario: toIndex(rest[0] ?? '1') })
+                : { page: 'topics' };
         case 'run':
             return screen({ call: 'openSandbox', script: await unpackScript(name) });
         default:

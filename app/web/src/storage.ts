@@ -42,7 +42,9 @@ export class ProgressStorage {
 
     pull(): void {
         try {
-            const names = Object.keys(localStorage).filter((key) => key.startsWith(PREFIX)).map((key) => key.slice(PREFIX.length));
+            const names = Object.keys(localStorage)
+                .filter((key) => key.startsWith(PREFIX))
+                .map((key) => key.slice(PREFIX.length));
             for (const name of names) {
                 const value = localStorage.getItem(PREFIX + name) ?? '';
                 if (value === this.stored.get(name) || !/^\w[\w.-]*$/.test(name)) continue;
@@ -68,7 +70,10 @@ export class ProgressStorage {
                 this.problem = '';
             }
         } catch (error) {
-            this.problem = error instanceof DOMException && error.name === 'QuotaExceededError' ? FULL : UNAVAILABLE;
+            this.problem =
+                error instanceof DOMException && error.name === 'QuotaExceededError'
+                    ? FULL
+                    : UNAVAILABLE;
         }
     }
 }

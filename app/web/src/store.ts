@@ -35,10 +35,16 @@ export class Store {
     private frame = 0;
     private lastFrameTime = 0;
 
-    constructor(private readonly engine: Engine, readonly code: WebAssembly.Module) {
+    constructor(
+        private readonly engine: Engine,
+        readonly code: WebAssembly.Module,
+    ) {
         this.storage = new ProgressStorage(engine.files);
         this.applyLook();
-        for (const query of [prefersDark, prefersStill]) query.addEventListener('change', () => { this.applyLook(); });
+        for (const query of [prefersDark, prefersStill])
+            query.addEventListener('change', () => {
+                this.applyLook();
+            });
         addEventListener('storage', () => {
             this.storage.pull();
             this.refresh();
@@ -81,7 +87,8 @@ export class Store {
         const theme = this.theme !== 'auto' ? this.theme : prefersDark.matches ? 'dark' : 'light';
         const root = document.documentElement;
         const colors = this.query('look', { theme, reducesMotion: prefersStill.matches });
-        for (const [name, color] of Object.entries(colors)) root.style.setProperty(`--${name}`, color);
+        for (const [name, color] of Object.entries(colors))
+            root.style.setProperty(`--${name}`, color);
         root.dataset.theme = theme;
         this.refresh();
     }
@@ -116,7 +123,9 @@ export class Store {
         const seconds = Math.min((now - this.lastFrameTime) / 1000, LONGEST_FRAME_SECONDS);
         this.lastFrameTime = now;
         if (this.isAnimating) this.call({ call: 'tick', seconds });
-        const needsFrame = [...this.diagrams.values()].map((diagram) => diagram.paint(now)).includes(true);
+        const needsFrame = [...this.diagrams.values()]
+            .map((diagram) => diagram.paint(now))
+            .includes(true);
         this.frame = this.isAnimating || needsFrame ? requestAnimationFrame(this.animate) : 0;
     };
 }

@@ -3,7 +3,10 @@
 import { Engine } from './engine';
 import type { ViolationResult, ViolationSearch } from './protocol';
 
-export interface WorkerRequest { code: WebAssembly.Module; search: ViolationSearch }
+export interface WorkerRequest {
+    code: WebAssembly.Module;
+    search: ViolationSearch;
+}
 export type WorkerReply = { progress: string } | { result: ViolationResult };
 
 function reply(message: WorkerReply) {
@@ -12,12 +15,16 @@ function reply(message: WorkerReply) {
 
 async function run({ code, search }: WorkerRequest) {
     const engine = await Engine.start(code);
-    const { result } = engine.call({ call: 'findViolation', ...search }, (progress) => { reply({ progress }); });
+    const { result } = engine.call({ call: 'findViolation', ...search }, (progress) => {
+        reply({ progress });
+    });
     reply({ result: result as ViolationResult });
 }
 
 addEventListener('message', (event: MessageEvent<WorkerRequest>) => {
     run(event.data).catch(() => {
-        reply({ result: { message: 'The search ran out of memory. Lower the limits and try again.' } });
+        reply({
+            result: { message: 'The search ran out of memory. Lower the limits and try again.' },
+        });
     });
 });

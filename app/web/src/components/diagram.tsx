@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { FigurePlayer } from '../../../../resources/web/figure_player.js';
 import type { Figure } from '../protocol';
@@ -36,16 +37,26 @@ function connect(picture: SVGSVGElement, onFigure: (figure: Figure) => void): Di
         update({ time, figure }) {
             if (figure ?? !prefersStill.matches) shownTime = time;
             if (!figure) return;
-            const fresh = parseMarks(figure.marks.filter((markup) => !templates.has(markup))).reverse();
+            const fresh = parseMarks(
+                figure.marks.filter((markup) => !templates.has(markup)),
+            ).reverse();
             const marks = figure.marks.flatMap((markup) => {
                 const template = templates.get(markup) ?? fresh.pop();
                 return template ? [[markup, template] as const] : [];
             });
             templates = new Map(marks);
             const viewBox = `0 0 ${figure.width} ${figure.height}`;
-            const animates = figure.slides && picture.getAttribute('viewBox') === viewBox && !prefersStill.matches;
-            if (picture.getAttribute('viewBox') !== viewBox) picture.setAttribute('viewBox', viewBox);
-            player.show(marks.map(([, template]) => template), time, animates);
+            const animates =
+                figure.slides &&
+                picture.getAttribute('viewBox') === viewBox &&
+                !prefersStill.matches;
+            if (picture.getAttribute('viewBox') !== viewBox)
+                picture.setAttribute('viewBox', viewBox);
+            player.show(
+                marks.map(([, template]) => template),
+                time,
+                animates,
+            );
             onFigure(figure);
         },
         paint: (now) => player.paint(shownTime, now),
@@ -53,14 +64,20 @@ function connect(picture: SVGSVGElement, onFigure: (figure: Figure) => void): Di
 }
 
 /** The mark under the pointer, unless a node or message is close enough to be what was meant. */
-function markAt(picture: SVGSVGElement, figure: Figure | null, { clientX: x, clientY: y }: MouseEvent): string {
+function markAt(
+    picture: SVGSVGElement,
+    figure: Figure | null,
+    { clientX: x, clientY: y }: MouseEvent,
+): string {
     const items = new Set(figure?.items.map((item) => item.id));
-    const direct = document.elementFromPoint(x, y)?.closest('[data-i]')?.getAttribute('data-i') ?? '';
+    const direct =
+        document.elementFromPoint(x, y)?.closest('[data-i]')?.getAttribute('data-i') ?? '';
     if (items.has(direct)) return direct;
     let nearest = { id: direct, distance: TOUCH_RADIUS };
     for (const mark of picture.children) {
         const id = mark.getAttribute('data-i') ?? '';
-        const origin = items.has(id) && mark instanceof SVGGraphicsElement ? mark.getScreenCTM() : null;
+        const origin =
+            items.has(id) && mark instanceof SVGGraphicsElement ? mark.getScreenCTM() : null;
         const distance = origin ? Math.hypot(origin.e - x, origin.f - y) : Infinity;
         if (distance < nearest.distance) nearest = { id, distance };
     }
@@ -71,9 +88,11 @@ interface DiagramProps {
     slot?: number;
     /** The learner can act on its nodes and messages. */
     hasActions?: boolean;
+    /** The caption, which shares a row with the diagram's buttons. */
+    children: ComponentChildren;
 }
 
-export function Diagram({ slot = 0, hasActions = false }: DiagramProps) {
+export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps) {
     const store = useStore();
     const picture = useRef<SVGSVGElement>(null);
     const canvas = useRef<HTMLDivElement>(null);
@@ -88,7 +107,12 @@ export function Diagram({ slot = 0, hasActions = false }: DiagramProps) {
         const listener = connect(picture.current, setFigure);
         store.diagrams.set(slot, listener);
         const observer = new ResizeObserver(([entry]) => {
-            if (entry) store.query('resize', { slot, width: entry.contentRect.width, height: entry.contentRect.height });
+            if (entry)
+                store.query('resize', {
+                    slot,
+                    width: entry.contentRect.width,
+                    height: entry.contentRect.height,
+                });
         });
         observer.observe(canvas.current);
         return () => {
@@ -98,14 +122,21 @@ export function Diagram({ slot = 0, hasActions = false }: DiagramProps) {
     }, [store, slot]);
 
     useEffect(() => {
-        const shrink = (event: KeyboardEvent) => { if (event.key === 'Escape') setEnlarged(false); };
+        const shrink = (event: KeyboardEvent) => {
+            if (event.key === 'Escape') setEnlarged(false);
+        };
         addEventListener('keydown', shrink);
-        return () => { removeEventListener('keydown', shrink); };
+        return () => {
+            removeEventListener('keydown', shrink);
+        };
     }, []);
 
-    const idAt = (event: MouseEvent) => (picture.current ? markAt(picture.current, figure, event) : '');
+    const idAt = (event: MouseEvent) =>
+        picture.current ? markAt(picture.current, figure, event) : '';
     const pointOf = (event: MouseEvent): Point => {
-        const { x, y } = new DOMPoint(event.clientX, event.clientY).matrixTransform(picture.current?.getScreenCTM()?.inverse());
+        const { x, y } = new DOMPoint(event.clientX, event.clientY).matrixTransform(
+            picture.current?.getScreenCTM()?.inverse(),
+        );
         return [x, y];
     };
     const takesDrags = hasActions && figure?.takesGestures;
@@ -118,7 +149,8 @@ export function Diagram({ slot = 0, hasActions = false }: DiagramProps) {
         if (takesDrags && path?.[0] && event.buttons) {
             const point = pointOf(event);
             path.push(point);
-            if (Math.hypot(point[0] - path[0][0], point[1] - path[0][1]) > DRAG_DISTANCE) setTrace([...path]);
+            if (Math.hypot(point[0] - path[0][0], point[1] - path[0][1]) > DRAG_DISTANCE)
+                setTrace([...path]);
         } else if (figure?.takesGestures) {
             store.query('hover', { id: idAt(event) });
         }
@@ -140,17 +172,26 @@ export function Diagram({ slot = 0, hasActions = false }: DiagramProps) {
     const hidesPanels = figure?.panels.some((panel) => !panel.isShown);
     return (
         <div class={`diagram ${isEnlarged ? 'enlarged' : ''}`}>
-            <div class="diagram-tools">
+            {hidesPanels && (
                 <div class="panel-tabs" role="group" aria-label="Diagram panels">
-                    {hidesPanels && figure?.panels.map(({ name, label, isShown }) => (
-                        <button type="button" key={name} class="chip" aria-pressed={isShown} onClick={() => store.query('panel', { name })}>{label}</button>
+                    {figure?.panels.map(({ name, label, isShown }) => (
+                        <button
+                            type="button"
+                            key={name}
+                            class="chip"
+                            aria-pressed={isShown}
+                            onClick={() => store.query('panel', { name })}
+                        >
+                            {label}
+                        </button>
                     ))}
                 </div>
-                {hasActions && <IconButton icon="list" label="Choose a node or message" onClick={() => { setListOpen(true); }} />}
-                <IconButton icon={isEnlarged ? 'cross' : 'enlarge'} label={isEnlarged ? 'Close the large diagram' : 'Enlarge the diagram'} onClick={() => { setEnlarged(!isEnlarged); }} />
-            </div>
+            )}
             <div class="viewport" tabIndex={isEnlarged ? 0 : undefined}>
-                <div ref={canvas} class={`canvas ${takesDrags ? 'takes-drags' : ''} ${hasActions ? 'has-actions' : ''}`}>
+                <div
+                    ref={canvas}
+                    class={`canvas ${takesDrags ? 'takes-drags' : ''} ${hasActions ? 'has-actions' : ''}`}
+                >
                     <svg
                         ref={picture}
                         role="img"
@@ -158,21 +199,58 @@ export function Diagram({ slot = 0, hasActions = false }: DiagramProps) {
                         onPointerDown={onPointerDown}
                         onPointerMove={onPointerMove}
                         onPointerUp={onPointerUp}
-                        onPointerLeave={() => { setTrace([]); }}
+                        onPointerLeave={() => {
+                            setTrace([]);
+                        }}
                         onClick={onClick}
                     />
                     {figure && trace.length > 0 && (
-                        <svg class="trace" viewBox={`0 0 ${figure.width} ${figure.height}`} aria-hidden="true"><polyline points={trace.join(' ')} /></svg>
+                        <svg
+                            class="trace"
+                            viewBox={`0 0 ${figure.width} ${figure.height}`}
+                            aria-hidden="true"
+                        >
+                            <polyline points={trace.join(' ')} />
+                        </svg>
                     )}
                 </div>
             </div>
+            <div class="caption">
+                {children}
+                {hasActions && (
+                    <IconButton
+                        icon="list"
+                        label="Choose a node or message"
+                        onClick={() => {
+                            setListOpen(true);
+                        }}
+                    />
+                )}
+                <IconButton
+                    icon={isEnlarged ? 'cross' : 'enlarge'}
+                    label={isEnlarged ? 'Close the large diagram' : 'Enlarge the diagram'}
+                    onClick={() => {
+                        setEnlarged(!isEnlarged);
+                    }}
+                />
+            </div>
             {isListOpen && (
-                <Dialog title="Choose a node or message" isPopup onClose={() => { setListOpen(false); }}>
+                <Dialog
+                    title="Choose a node or message"
+                    isPopup
+                    onClose={() => {
+                        setListOpen(false);
+                    }}
+                >
                     {figure?.items.map(({ id, label }) => (
-                        <MenuEntry key={id} label={label} onClick={() => {
-                            setListOpen(false);
-                            store.send({ call: 'clickItem', id });
-                        }} />
+                        <MenuEntry
+                            key={id}
+                            label={label}
+                            onClick={() => {
+                                setListOpen(false);
+                                store.send({ call: 'clickItem', id });
+                            }}
+                        />
                     ))}
                 </Dialog>
             )}

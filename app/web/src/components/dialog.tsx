@@ -5,14 +5,19 @@ import { IconButton } from './icon';
 
 // A popup opens where the user last clicked, or else at the focused control.
 let lastClick: { x: number; y: number } | null = null;
-addEventListener('pointerdown', (event) => (lastClick = { x: event.clientX, y: event.clientY }), true);
+addEventListener(
+    'pointerdown',
+    (event) => (lastClick = { x: event.clientX, y: event.clientY }),
+    true,
+);
 addEventListener('keydown', () => (lastClick = null), true);
 
 function placeNear(dialog: HTMLElement, opener: Element | null) {
     const margin = 12;
     const control = opener?.getBoundingClientRect();
     const { x, y } = lastClick ?? { x: control?.left ?? 0, y: control?.bottom ?? 0 };
-    const fit = (wanted: number, room: number) => `${Math.max(margin, Math.min(wanted + margin, room - margin))}px`;
+    const fit = (wanted: number, room: number) =>
+        `${Math.max(margin, Math.min(wanted + margin, room - margin))}px`;
     dialog.style.setProperty('--x', fit(x, innerWidth - dialog.offsetWidth));
     dialog.style.setProperty('--y', fit(y, innerHeight - dialog.offsetHeight));
 }
@@ -35,7 +40,9 @@ export function Dialog({ title, onClose, isPopup = false, children }: DialogProp
         dialog.showModal();
         if (isPopup) placeNear(dialog, opener);
         dialog.querySelector<HTMLElement>('.dialog-body :is(input, button):enabled')?.focus();
-        return () => { dialog.close(); };
+        return () => {
+            dialog.close();
+        };
     }, [isPopup]);
     return (
         <dialog
@@ -43,7 +50,9 @@ export function Dialog({ title, onClose, isPopup = false, children }: DialogProp
             class={isPopup ? 'popup' : ''}
             aria-labelledby={titleId}
             onCancel={onClose}
-            onMouseDown={(event) => { if (event.target === ref.current) onClose(); }}
+            onMouseDown={(event) => {
+                if (event.target === ref.current) onClose();
+            }}
         >
             <div class="dialog-head">
                 <h2 id={titleId}>{title}</h2>

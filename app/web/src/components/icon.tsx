@@ -2,6 +2,7 @@
 const paths = {
     back: 'M15 5l-7 7 7 7',
     forward: 'M9 5l7 7-7 7',
+    down: 'M5 9l7 7 7-7',
     start: 'M6 5v14M18 5l-8 7 8 7',
     play: 'M7 5l12 7-12 7z',
     pause: 'M8 5v14M16 5v14',
@@ -20,7 +21,11 @@ const paths = {
 export type IconName = keyof typeof paths;
 
 export function Icon({ name }: { name: IconName }) {
-    return <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={paths[name]} /></svg>;
+    return (
+        <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
+            <path d={paths[name]} />
+        </svg>
+    );
 }
 
 interface IconButtonProps {
@@ -33,7 +38,16 @@ interface IconButtonProps {
 /** It stays focusable while it is disabled, so that the keyboard never loses its place. */
 export function IconButton({ icon, label, onClick, isDisabled = false }: IconButtonProps) {
     return (
-        <button type="button" class="square" aria-label={label} title={label} aria-disabled={isDisabled} onClick={() => { if (!isDisabled) onClick(); }}>
+        <button
+            type="button"
+            class="square"
+            aria-label={label}
+            title={label}
+            aria-disabled={isDisabled}
+            onClick={() => {
+                if (!isDisabled) onClick();
+            }}
+        >
             <Icon name={icon} />
         </button>
     );

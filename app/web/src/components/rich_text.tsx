@@ -7,7 +7,14 @@ import { useStore } from '../store';
 import { Dialog } from './dialog';
 
 const containers = {
-    paragraph: 'p', heading: 'h2', bullets: 'ul', numbers: 'ol', item: 'li', quote: 'blockquote', emphasis: 'em', strong: 'strong',
+    paragraph: 'p',
+    heading: 'h2',
+    bullets: 'ul',
+    numbers: 'ol',
+    item: 'li',
+    quote: 'blockquote',
+    emphasis: 'em',
+    strong: 'strong',
 } as const;
 
 function TermDialog({ word, onClose }: { word: string; onClose: () => void }) {
@@ -34,12 +41,18 @@ export function CodeDialog({ link, onClose }: { link: string; onClose: () => voi
 function toElement(node: TextNode, follow: (link: TextNode) => void): ComponentChildren {
     const children = node.children.map((child) => toElement(child, follow));
     switch (node.kind) {
-        case 'text': return node.text;
-        case 'code': return <code>{node.text}</code>;
-        case 'listing': return <pre tabIndex={0}>{node.text}</pre>;
-        case 'rule': return <hr />;
-        case 'lineBreak': return <br />;
-        case 'image': return node.source ? <img src={node.source} alt={node.text} /> : node.text;
+        case 'text':
+            return node.text;
+        case 'code':
+            return <code>{node.text}</code>;
+        case 'listing':
+            return <pre tabIndex={0}>{node.text}</pre>;
+        case 'rule':
+            return <hr />;
+        case 'lineBreak':
+            return <br />;
+        case 'image':
+            return node.source ? <img src={node.source} alt={node.text} /> : node.text;
         case 'link': {
             if (!node.scheme) return children;
             // Unlike a <button>, a span wraps with the sentence around it.
@@ -49,7 +62,16 @@ function toElement(node: TextNode, follow: (link: TextNode) => void): ComponentC
                 follow(node);
             };
             return (
-                <span class="text-link" data-scheme={node.scheme} role="button" tabIndex={0} onClick={() => { follow(node); }} onKeyDown={onKeyDown}>
+                <span
+                    class="text-link"
+                    data-scheme={node.scheme}
+                    role="button"
+                    tabIndex={0}
+                    onClick={() => {
+                        follow(node);
+                    }}
+                    onKeyDown={onKeyDown}
+                >
                     {children}
                 </span>
             );
@@ -61,10 +83,20 @@ function toElement(node: TextNode, follow: (link: TextNode) => void): ComponentC
     }
 }
 
-export function RichText({ nodes, className = '', id }: { nodes: TextNode[]; className?: string; id?: string }) {
+export function RichText({
+    nodes,
+    className = '',
+    id,
+}: {
+    nodes: TextNode[];
+    className?: string;
+    id?: string;
+}) {
     const store = useStore();
     const [opened, setOpened] = useState<TextNode | null>(null);
-    const close = () => { setOpened(null); };
+    const close = () => {
+        setOpened(null);
+    };
     const follow = (link: TextNode) => {
         const { scheme = '', target = '' } = link;
         if (scheme === 'term:' || scheme === 'code:') setOpened(link);
@@ -73,9 +105,15 @@ export function RichText({ nodes, className = '', id }: { nodes: TextNode[]; cla
     if (nodes.length === 0) return null;
     return (
         <>
-            <div class={`prose ${className}`} id={id}>{nodes.map((node) => toElement(node, follow))}</div>
-            {opened?.scheme === 'term:' && <TermDialog word={opened.target ?? ''} onClose={close} />}
-            {opened?.scheme === 'code:' && <CodeDialog link={opened.target ?? ''} onClose={close} />}
+            <div class={`prose ${className}`} id={id}>
+                {nodes.map((node) => toElement(node, follow))}
+            </div>
+            {opened?.scheme === 'term:' && (
+                <TermDialog word={opened.target ?? ''} onClose={close} />
+            )}
+            {opened?.scheme === 'code:' && (
+                <CodeDialog link={opened.target ?? ''} onClose={close} />
+            )}
         </>
     );
 }

@@ -27,9 +27,13 @@ export function TextSetting({ id, value, describedBy, onCommit }: TextSettingPro
             autoCapitalize="off"
             spellcheck={false}
             enterKeyHint="done"
-            onInput={(event) => { setDraft(event.currentTarget.value); }}
+            onInput={(event) => {
+                setDraft(event.currentTarget.value);
+            }}
             onBlur={commit}
-            onKeyDown={(event) => { if (event.key === 'Enter') commit(); }}
+            onKeyDown={(event) => {
+                if (event.key === 'Enter') commit();
+            }}
         />
     );
 }
@@ -38,9 +42,16 @@ export function SettingEditor({ setting }: { setting: Setting }) {
     const store = useStore();
     const id = useId();
     // A slider keeps the notch where it was left, although its value is rounded.
-    const [slid, setSlid] = useState<{ handle: number; notch: number; text: string; isMoving: boolean } | null>(null);
+    const [slid, setSlid] = useState<{
+        handle: number;
+        notch: number;
+        text: string;
+        isMoving: boolean;
+    } | null>(null);
     const { dial, label, value, choices, positions, notches } = setting;
-    const type = (text: string) => { store.send({ call: 'typeSetting', dial, text }); };
+    const type = (text: string) => {
+        store.send({ call: 'typeSetting', dial, text });
+    };
     const slide = (handle: number, notch: number, isMoving: boolean) => {
         const move = { dial, handle, position: notch / notches };
         setSlid({ handle, notch, isMoving, text: store.query('sliderText', move) });
@@ -53,8 +64,19 @@ export function SettingEditor({ setting }: { setting: Setting }) {
             <div class="setting-head">
                 <label for={id}>{label}</label>
                 {choices.length > 0 ? (
-                    <select id={id} value={value} aria-describedby={`${id}-help`} onChange={(event) => { type(event.currentTarget.value); }}>
-                        {choices.map((choice) => <option key={choice.value} value={choice.value}>{choice.label}</option>)}
+                    <select
+                        id={id}
+                        value={value}
+                        aria-describedby={`${id}-help`}
+                        onChange={(event) => {
+                            type(event.currentTarget.value);
+                        }}
+                    >
+                        {choices.map((choice) => (
+                            <option key={choice.value} value={choice.value}>
+                                {choice.label}
+                            </option>
+                        ))}
                     </select>
                 ) : (
                     <TextSetting id={id} value={shown} describedBy={`${id}-help`} onCommit={type} />
@@ -69,13 +91,23 @@ export function SettingEditor({ setting }: { setting: Setting }) {
                         aria-valuetext={shown}
                         min={0}
                         max={notches}
-                        value={slid?.handle === handle && slid.text === shown ? slid.notch : Math.round(position * notches)}
-                        onInput={(event) => { slide(handle, event.currentTarget.valueAsNumber, true); }}
-                        onChange={(event) => { slide(handle, event.currentTarget.valueAsNumber, false); }}
+                        value={
+                            slid?.handle === handle && slid.text === shown
+                                ? slid.notch
+                                : Math.round(position * notches)
+                        }
+                        onInput={(event) => {
+                            slide(handle, event.currentTarget.valueAsNumber, true);
+                        }}
+                        onChange={(event) => {
+                            slide(handle, event.currentTarget.valueAsNumber, false);
+                        }}
                     />
                 ))}
             </div>
-            <p id={`${id}-help`} class="muted small">{description?.length ? description : setting.help}</p>
+            <p id={`${id}-help`} class="muted small">
+                {description?.length ? description : setting.help}
+            </p>
         </div>
     );
 }

@@ -17,11 +17,21 @@ export function CopyField({ label, text }: { label: string; text: string }) {
             <div class="row nowrap bottom">
                 <label class="field grow">
                     {label}
-                    <input readOnly value={text} onFocus={(event) => { event.currentTarget.select(); }} />
+                    <input
+                        readOnly
+                        value={text}
+                        onFocus={(event) => {
+                            event.currentTarget.select();
+                        }}
+                    />
                 </label>
-                <button type="button" aria-label={`Copy: ${label}`} onClick={() => void copy()}>Copy</button>
+                <button type="button" aria-label={`Copy: ${label}`} onClick={() => void copy()}>
+                    Copy
+                </button>
             </div>
-            <p class="muted small" role="status">{status}</p>
+            <p class="muted small" role="status">
+                {status}
+            </p>
         </div>
     );
 }

@@ -21,7 +21,10 @@ function MainMenu({ onClose }: { onClose: () => void }) {
     const exportProgress = () => {
         const { name, text } = store.query('exportProgress', {});
         saveFile(name, text);
-        setResult({ succeeded: true, message: `Saved as ${name}. You can import it on another device or in the desktop app.` });
+        setResult({
+            succeeded: true,
+            message: `Saved as ${name}. You can import it on another device or in the desktop app.`,
+        });
     };
     const importProgress = async (input: HTMLInputElement) => {
         const text = await input.files?.[0]?.slice(0, MAX_IMPORT_BYTES).text();
@@ -33,25 +36,52 @@ function MainMenu({ onClose }: { onClose: () => void }) {
     return (
         <Dialog title="Menu" isPopup onClose={onClose}>
             <nav aria-label="Menu" onClick={onClose}>
-                <a class="entry" href={links.learn}>Learn</a>
-                <a class="entry" href={links.topics}>Sandbox</a>
-                <a class="entry" href={links.review}>Review</a>
-                <a class="entry" href={links.glossary}>Glossary</a>
+                <a class="entry" href={links.learn}>
+                    Learn
+                </a>
+                <a class="entry" href={links.topics}>
+                    Sandbox
+                </a>
+                <a class="entry" href={links.review}>
+                    Review
+                </a>
+                <a class="entry" href={links.glossary}>
+                    Glossary
+                </a>
             </nav>
             <hr />
             <MenuEntry label="Export progress" onClick={exportProgress} />
             <MenuEntry label="Import progress…" onClick={() => fileInput.current?.click()} />
-            <input ref={fileInput} type="file" accept=".txt,text/plain" hidden onChange={(event) => void importProgress(event.currentTarget)} />
-            <p class={`small ${result.succeeded ? 'good' : 'bad'}`} role="status">{result.message}</p>
+            <input
+                ref={fileInput}
+                type="file"
+                accept=".txt,text/plain"
+                hidden
+                onChange={(event) => void importProgress(event.currentTarget)}
+            />
+            <p class={`small ${result.succeeded ? 'good' : 'bad'}`} role="status">
+                {result.message}
+            </p>
             <hr />
             <div class="stack">
                 <label class="setting-head">
                     Theme
-                    <select value={store.theme} onChange={(event) => { store.setTheme(event.currentTarget.value); }}>
-                        {Object.entries(themes).map(([value, label]) => <option key={value} value={value}>{label}</option>)}
+                    <select
+                        value={store.theme}
+                        onChange={(event) => {
+                            store.setTheme(event.currentTarget.value);
+                        }}
+                    >
+                        {Object.entries(themes).map(([value, label]) => (
+                            <option key={value} value={value}>
+                                {label}
+                            </option>
+                        ))}
                     </select>
                 </label>
-                {store.view.kind === 'lesson' && <CopyField label="Link to this page" text={location.href} />}
+                {store.view.kind === 'lesson' && (
+                    <CopyField label="Link to this page" text={location.href} />
+                )}
                 <details class="small muted">
                     <summary>Licenses</summary>
                     <pre tabIndex={0}>{LICENSES}</pre>
@@ -71,17 +101,26 @@ interface HeaderProps {
 export function Header({ parent, title, children }: HeaderProps) {
     const store = useStore();
     const [isMenuOpen, setMenuOpen] = useState(false);
-    useLayoutEffect(() => { document.title = `${title} · Lockstep`; }, [title]);
+    useLayoutEffect(() => {
+        document.title = `${title} · Lockstep`;
+    }, [title]);
     const sectionLink = (link: string, label: string) => (
-        <a href={link} aria-current={title === label ? 'page' : undefined}>{label}</a>
+        <a href={link} aria-current={title === label ? 'page' : undefined}>
+            {label}
+        </a>
     );
     return (
         <header>
             <div class={`bar ${parent ? 'has-parent' : ''}`}>
-                <a class="brand" href={links.learn}>Lockstep</a>
+                <a class="brand" href={links.learn}>
+                    Lockstep
+                </a>
                 {parent ? (
                     <nav class="crumbs" aria-label="Breadcrumb">
-                        <a href={parent.link} aria-label={`Back to ${parent.label}`}><Icon name="back" /><span>{parent.label}</span></a>
+                        <a href={parent.link} aria-label={`Back to ${parent.label}`}>
+                            <Icon name="back" />
+                            <span>{parent.label}</span>
+                        </a>
                         <strong>{title}</strong>
                     </nav>
                 ) : (
@@ -89,14 +128,33 @@ export function Header({ parent, title, children }: HeaderProps) {
                         {sectionLink(links.learn, 'Learn')}
                         {sectionLink(links.topics, 'Sandbox')}
                         <span class="wide-only">{sectionLink(links.glossary, 'Glossary')}</span>
-                        <a class="search-link" href={links.search('')} aria-label="Search"><Icon name="search" /><span class="wide-only">Search</span></a>
+                        <a class="search-link" href={links.search('')} aria-label="Search">
+                            <Icon name="search" />
+                            <span class="wide-only">Search</span>
+                        </a>
                     </nav>
                 )}
                 {children}
-                <IconButton icon="menu" label="Menu" onClick={() => { setMenuOpen(true); }} />
+                <IconButton
+                    icon="menu"
+                    label="Menu"
+                    onClick={() => {
+                        setMenuOpen(true);
+                    }}
+                />
             </div>
-            {store.storage.problem && <p class="banner" role="alert">{store.storage.problem}</p>}
-            {isMenuOpen && <MainMenu onClose={() => { setMenuOpen(false); }} />}
+            {store.storage.problem && (
+                <p class="banner" role="alert">
+                    {store.storage.problem}
+                </p>
+            )}
+            {isMenuOpen && (
+                <MainMenu
+                    onClose={() => {
+                        setMenuOpen(false);
+                    }}
+                />
+            )}
         </header>
     );
 }
@@ -108,17 +166,29 @@ export function Title({ children }: { children: ComponentChildren }) {
         scrollTo(0, 0);
         ref.current?.focus({ preventScroll: true });
     }, []);
-    return <h1 ref={ref} tabIndex={-1}>{children}</h1>;
+    return (
+        <h1 ref={ref} tabIndex={-1}>
+            {children}
+        </h1>
+    );
 }
 
-export function Problem({ title = 'This link cannot be opened', message }: { title?: string; message: string }) {
+export function Problem({
+    title = 'This link cannot be opened',
+    message,
+}: {
+    title?: string;
+    message: string;
+}) {
     return (
         <>
             <Header title={title} />
             <main class="page narrow stack">
                 <Title>{title}</Title>
                 <p role="alert">{message}</p>
-                <p><a href={links.learn}>Go to all courses</a></p>
+                <p>
+                    <a href={links.learn}>Go to all courses</a>
+                </p>
             </main>
         </>
     );

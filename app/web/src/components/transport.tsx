@@ -1,19 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The narration and the playback controls below a diagram.
-import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Command, Stage } from '../protocol';
 import { useStore } from '../store';
 import { Icon, IconButton } from './icon';
 
-export function Narration({ stage, children }: { stage: Stage; children?: ComponentChildren }) {
+/** Long text is cut off until it has the focus. While the run plays, it is not read aloud. */
+export function Narration({ stage }: { stage: Stage }) {
     return (
-        <div class="narration" style={{ '--ink': `var(--${stage.ink})` }}>
-            {/* While the run plays, steps come too fast to be read aloud. */}
-            <div class="narration-text" tabIndex={0} role="log" aria-label="Narration" aria-live={stage.isPlaying ? 'off' : 'polite'} aria-atomic="true">
-                <strong>{stage.what}</strong> <span>{stage.why}</span>
-            </div>
-            {children}
+        <div
+            class="narration"
+            style={{ '--ink': `var(--${stage.ink})` }}
+            tabIndex={0}
+            role="log"
+            aria-label="Narration"
+            aria-live={stage.isPlaying ? 'off' : 'polite'}
+            aria-atomic="true"
+        >
+            <strong>{stage.what}</strong> <span>{stage.why}</span>
         </div>
     );
 }
@@ -36,23 +40,76 @@ export function Transport({ stage }: { stage: Stage }) {
             send(command);
         };
         addEventListener('keydown', onKeyDown);
-        return () => { removeEventListener('keydown', onKeyDown); };
+        return () => {
+            removeEventListener('keydown', onKeyDown);
+        };
     }, [send]);
     const position = `Step ${stage.step} · ${stage.time}`;
     return (
         <div class="transport" role="group" aria-label="Playback">
-            <IconButton icon="start" label="Go to start" isDisabled={stage.step === 0} onClick={() => { send({ call: 'seek', step: 0 }); }} />
-            <IconButton icon="back" label="Step back" isDisabled={stage.step === 0} onClick={() => { send({ call: 'stepBack' }); }} />
-            <IconButton icon={stage.isPlaying ? 'pause' : 'play'} label={stage.isPlaying ? 'Pause' : 'Play'} onClick={() => { send({ call: 'play' }); }} />
-            <button type="button" class="accent" onClick={() => { send({ call: 'step' }); }}>Step<Icon name="forward" /></button>
+            <IconButton
+                icon="start"
+                label="Go to start"
+                isDisabled={stage.step === 0}
+                onClick={() => {
+                    send({ call: 'seek', step: 0 });
+                }}
+            />
+            <IconButton
+                icon="back"
+                label="Step back"
+                isDisabled={stage.step === 0}
+                onClick={() => {
+                    send({ call: 'stepBack' });
+                }}
+            />
+            <IconButton
+                icon={stage.isPlaying ? 'pause' : 'play'}
+                label={stage.isPlaying ? 'Pause' : 'Play'}
+                onClick={() => {
+                    send({ call: 'play' });
+                }}
+            />
+            <button
+                type="button"
+                class="accent"
+                onClick={() => {
+                    send({ call: 'step' });
+                }}
+            >
+                Step
+                <Icon name="forward" />
+            </button>
             <div class="timeline">
-                <input type="range" aria-label="Timeline" aria-valuetext={position} min={0} max={stage.steps} value={stage.step} onInput={(event) => { send({ call: 'seek', step: event.currentTarget.valueAsNumber }); }} />
+                <input
+                    type="range"
+                    aria-label="Timeline"
+                    aria-valuetext={position}
+                    min={0}
+                    max={stage.steps}
+                    value={stage.step}
+                    onInput={(event) => {
+                        send({ call: 'seek', step: event.currentTarget.valueAsNumber });
+                    }}
+                />
                 <span class="position">{position}</span>
             </div>
             <div class="speed" role="group" aria-label="Speed" title={stage.speedMeaning}>
-                <IconButton icon="minus" label="Slower" onClick={() => { send({ call: 'slower' }); }} />
+                <IconButton
+                    icon="minus"
+                    label="Slower"
+                    onClick={() => {
+                        send({ call: 'slower' });
+                    }}
+                />
                 <span aria-live="polite">{stage.speed}×</span>
-                <IconButton icon="plus" label="Faster" onClick={() => { send({ call: 'faster' }); }} />
+                <IconButton
+                    icon="plus"
+                    label="Faster"
+                    onClick={() => {
+                        send({ call: 'faster' });
+                    }}
+                />
             </div>
         </div>
     );

@@ -20,7 +20,11 @@ function useReveal<T extends HTMLElement>(change: unknown) {
 
 function Hint({ nodes }: { nodes: TextNode[] }) {
     const ref = useReveal<HTMLDivElement>(nodes.length > 0 && JSON.stringify(nodes));
-    return <div ref={ref} role="status"><RichText nodes={nodes} className="hint" /></div>;
+    return (
+        <div ref={ref} role="status">
+            <RichText nodes={nodes} className="hint" />
+        </div>
+    );
 }
 
 export function QuestionCard({ question }: { question: Question }) {
@@ -28,16 +32,44 @@ export function QuestionCard({ question }: { question: Question }) {
     const { kind, choices, isLocked } = question;
     const takesSeveral = kind === 'some' || kind === 'order';
     return (
-        <form class="task" onSubmit={(event) => { event.preventDefault(); send({ call: 'primary' }); }}>
+        <form
+            class="task"
+            onSubmit={(event) => {
+                event.preventDefault();
+                send({ call: 'primary' });
+            }}
+        >
             <RichText nodes={question.text} className="question" id="question" />
             {question.instruction && <p class="muted small">{question.instruction}</p>}
-            <fieldset aria-labelledby="question" disabled={isLocked} class={kind === 'click' ? 'row' : 'choices'}>
+            <fieldset
+                data-controls
+                aria-labelledby="question"
+                disabled={isLocked}
+                class={kind === 'click' ? 'row targets' : 'choices'}
+            >
                 {kind === 'number' && (
-                    <input class="large" aria-label="Your answer" placeholder="Enter a number" inputMode="decimal" maxLength={12} autoComplete="off" onInput={(event) => { send({ call: 'type', text: event.currentTarget.value }); }} />
+                    <input
+                        class="large"
+                        aria-label="Your answer"
+                        placeholder="Enter a number"
+                        inputMode="decimal"
+                        maxLength={12}
+                        autoComplete="off"
+                        onInput={(event) => {
+                            send({ call: 'type', text: event.currentTarget.value });
+                        }}
+                    />
                 )}
                 {choices.map(({ index, text, rank }) => (
                     <label key={index} class={`choice ${kind === 'order' ? 'ranked' : ''}`}>
-                        <input type={takesSeveral ? 'checkbox' : 'radio'} name="answer" checked={rank > 0} onChange={() => { send({ call: 'pick', index }); }} />
+                        <input
+                            type={takesSeveral ? 'checkbox' : 'radio'}
+                            name="answer"
+                            checked={rank > 0}
+                            onChange={() => {
+                                send({ call: 'pick', index });
+                            }}
+                        />
                         {kind === 'order' && <span class="rank">{rank > 0 && rank}</span>}
                         <span>{text}</span>
                     </label>
@@ -47,8 +79,26 @@ export function QuestionCard({ question }: { question: Question }) {
             <button hidden disabled={isLocked} />
             {!isLocked && (
                 <div class="row links">
-                    <button type="button" class="link" onClick={() => { send({ call: 'reveal' }); }}>I’m not sure, show me</button>
-                    {question.hasHint && <button type="button" class="link" onClick={() => { send({ call: 'hint' }); }}>Hint</button>}
+                    <button
+                        type="button"
+                        class="link"
+                        onClick={() => {
+                            send({ call: 'reveal' });
+                        }}
+                    >
+                        I’m not sure, show me
+                    </button>
+                    {question.hasHint && (
+                        <button
+                            type="button"
+                            class="link"
+                            onClick={() => {
+                                send({ call: 'hint' });
+                            }}
+                        >
+                            Hint
+                        </button>
+                    )}
                 </div>
             )}
             <Hint nodes={question.hint} />
@@ -58,9 +108,16 @@ export function QuestionCard({ question }: { question: Question }) {
 
 function MisconceptionDialog({ id, onClose }: { id: string; onClose: () => void }) {
     const store = useStore();
-    const found = useMemo(() => store.query('misconceptions', {}).find((one) => one.id === id), [store, id]);
+    const found = useMemo(
+        () => store.query('misconceptions', {}).find((one) => one.id === id),
+        [store, id],
+    );
     if (!found) return null;
-    return <Dialog title={`Misconception: “${found.belief}”`} onClose={onClose}><MisconceptionText misconception={found} /></Dialog>;
+    return (
+        <Dialog title={`Misconception: “${found.belief}”`} onClose={onClose}>
+            <MisconceptionText misconception={found} />
+        </Dialog>
+    );
 }
 
 export function FeedbackCard({ feedback, isNew }: { feedback: Feedback; isNew: boolean }) {
@@ -79,8 +136,17 @@ export function FeedbackCard({ feedback, isNew }: { feedback: Feedback; isNew: b
             <ul class="choices plain">
                 {feedback.rows.map(({ text, isRight, tag, number }, index) => (
                     <li key={index} class={`choice ${isRight ? 'right' : 'wrong'}`}>
-                        <span class="badge" role="img" aria-label={isRight ? 'Correct' : 'Incorrect'}><Icon name={isRight ? 'check' : 'cross'} /></span>
-                        <span class="grow">{number > 0 && `${number}. `}{text}</span>
+                        <span
+                            class="badge"
+                            role="img"
+                            aria-label={isRight ? 'Correct' : 'Incorrect'}
+                        >
+                            <Icon name={isRight ? 'check' : 'cross'} />
+                        </span>
+                        <span class="grow">
+                            {number > 0 && `${number}. `}
+                            {text}
+                        </span>
                         <small>{tag}</small>
                     </li>
                 ))}
@@ -90,17 +156,61 @@ export function FeedbackCard({ feedback, isNew }: { feedback: Feedback; isNew: b
                 <RichText nodes={feedback.explanation} />
             </div>
             <div class="row links">
-                {(!isNew || feedback.state === 'skipped') && <button type="button" class="link" onClick={() => { send({ call: 'tryAgain' }); }}>Try again</button>}
-                {feedback.misconception && <button type="button" class="link" onClick={() => { setShowsMisconception(true); }}>Common misconception</button>}
-                {feedback.state === 'wrong' && <button type="button" class="link" aria-expanded={hasNote} onClick={() => { setHasNote(true); }}>Add a note</button>}
+                {(!isNew || feedback.state === 'skipped') && (
+                    <button
+                        type="button"
+                        class="link"
+                        onClick={() => {
+                            send({ call: 'tryAgain' });
+                        }}
+                    >
+                        Try again
+                    </button>
+                )}
+                {feedback.misconception && (
+                    <button
+                        type="button"
+                        class="link"
+                        onClick={() => {
+                            setShowsMisconception(true);
+                        }}
+                    >
+                        Common misconception
+                    </button>
+                )}
+                {feedback.state === 'wrong' && (
+                    <button
+                        type="button"
+                        class="link"
+                        aria-expanded={hasNote}
+                        onClick={() => {
+                            setHasNote(true);
+                        }}
+                    >
+                        Add a note
+                    </button>
+                )}
             </div>
             {hasNote && (
                 <label class="field">
                     What did you miss?
-                    <input maxLength={300} defaultValue={feedback.note} onInput={(event) => { send({ call: 'note', text: event.currentTarget.value }); }} />
+                    <input
+                        maxLength={300}
+                        defaultValue={feedback.note}
+                        onInput={(event) => {
+                            send({ call: 'note', text: event.currentTarget.value });
+                        }}
+                    />
                 </label>
             )}
-            {showsMisconception && <MisconceptionDialog id={feedback.misconception} onClose={() => { setShowsMisconception(false); }} />}
+            {showsMisconception && (
+                <MisconceptionDialog
+                    id={feedback.misconception}
+                    onClose={() => {
+                        setShowsMisconception(false);
+                    }}
+                />
+            )}
         </section>
     );
 }
@@ -114,23 +224,61 @@ export function GoalCard({ goal }: { goal: Goal }) {
         <section class="task" aria-label="Goal">
             <RichText nodes={goal.text} className="question" />
             <div class="row nowrap">
-                <p class="muted small grow" role="status">{goal.summary}</p>
-                <button type="button" class="link" onClick={() => { send({ call: 'rewind' }); }}>Reset</button>
+                <p class="muted small grow" role="status">
+                    {goal.summary}
+                </p>
+                <button
+                    type="button"
+                    class="link"
+                    onClick={() => {
+                        send({ call: 'rewind' });
+                    }}
+                >
+                    Reset
+                </button>
             </div>
             <ul class="choices plain">
                 {goal.conditions.map(({ status, label, value, target }, index) => (
-                    <li key={index} class={`choice condition ${status === 'met' ? 'right' : status === 'failed' ? 'wrong' : ''}`}>
-                        <span class="badge" role="img" aria-label={statusNames[status]}>{status !== 'pending' && <Icon name={status === 'met' ? 'check' : 'cross'} />}</span>
+                    <li
+                        key={index}
+                        class={`choice condition ${status === 'met' ? 'right' : status === 'failed' ? 'wrong' : ''}`}
+                    >
+                        <span class="badge" role="img" aria-label={statusNames[status]}>
+                            {status !== 'pending' && (
+                                <Icon name={status === 'met' ? 'check' : 'cross'} />
+                            )}
+                        </span>
                         <span class="grow">{label}</span>
-                        <span class="measure"><strong>{value}</strong> <small>{target}</small></span>
+                        <span class="measure">
+                            <strong>{value}</strong> <small>{target}</small>
+                        </span>
                     </li>
                 ))}
             </ul>
-            {goal.settings.map((setting) => <SettingEditor key={setting.dial} setting={setting} />)}
-            <div class="row">
-                {goal.tools.map(({ index, label }) => <button type="button" key={index} onClick={() => { send({ call: 'tool', index }); }}>{label}</button>)}
+            <div data-controls class="stack">
+                {goal.settings.map((setting) => (
+                    <SettingEditor key={setting.dial} setting={setting} />
+                ))}
+                <div class="row">
+                    {goal.tools.map(({ index, label }) => (
+                        <button
+                            type="button"
+                            class="accent"
+                            key={index}
+                            onClick={() => {
+                                send({ call: 'tool', index });
+                            }}
+                        >
+                            {label}
+                        </button>
+                    ))}
+                </div>
             </div>
-            <div ref={result} role="status">{goal.result && <p class={`hint ${goal.isReached ? 'right' : 'wrong'}`}>{goal.result}</p>}</div>
+            <div ref={result} role="status">
+                {goal.result && (
+                    <p class={`hint ${goal.isReached ? 'right' : 'wrong'}`}>{goal.result}</p>
+                )}
+            </div>
             <Hint nodes={goal.hint} />
         </section>
     );

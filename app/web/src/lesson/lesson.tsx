@@ -9,7 +9,12 @@ import { ReportPage, UnfinishedPage } from './report';
 export function Progress({ number, count, unit }: { number: number; count: number; unit: string }) {
     return (
         <span class="page-count">
-            <progress class="wide-only" value={number} max={count} aria-label={`${unit} ${number} of ${count}`} />
+            <progress
+                class="wide-only"
+                value={number}
+                max={count}
+                aria-label={`${unit} ${number} of ${count}`}
+            />
             {number} of {count}
         </span>
     );
@@ -18,8 +23,12 @@ export function Progress({ number, count, unit }: { number: number; count: numbe
 export function LessonScreen({ view }: { view: LessonView }) {
     const { course, page } = view;
     const link = links.lesson(view.id, page ? view.number : 'report');
-    useLayoutEffect(() => { showInAddressBar(link); }, [link]);
-    const parent = course ? { link: links.course(course.topic), label: course.name } : { link: links.learn, label: 'Learn' };
+    useLayoutEffect(() => {
+        showInAddressBar(link);
+    }, [link]);
+    const parent = course
+        ? { link: links.course(course.topic), label: course.name }
+        : { link: links.learn, label: 'Learn' };
     return (
         <div class={page ? 'screen' : ''}>
             <Header parent={parent} title={view.title}>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One screen of a lesson or a review: the text and its task beside the diagram.
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Diagram } from '../components/diagram';
 import { Icon, IconButton } from '../components/icon';
 import { RichText } from '../components/rich_text';
 import { Title } from '../components/shell';
 import { Narration, Transport } from '../components/transport';
 import type { Page } from '../protocol';
-import { useStore } from '../store';
+import { prefersStill, useStore } from '../store';
 import { FeedbackCard, GoalCard, QuestionCard } from './cards';
 import { ComparisonView } from './comparison';
 
@@ -20,20 +20,59 @@ function Reading({ page }: { page: Page }) {
         <div class="reading">
             <Title>{page.heading}</Title>
             {page.origin && <p class="muted small">{page.origin}</p>}
-            {page.errors.map((error) => <p key={error} class="hint wrong">This page has an error. {error}</p>)}
+            {page.errors.map((error) => (
+                <p key={error} class="hint wrong">
+                    This page has an error. {error}
+                </p>
+            ))}
             <RichText nodes={page.text} />
             {page.hasLeft && (
                 <p class="hint row nowrap">
                     <span class="grow">You are experimenting outside the lesson.</span>
-                    <button type="button" onClick={() => { send({ call: 'return' }); }}>Return</button>
+                    <button
+                        type="button"
+                        onClick={() => {
+                            send({ call: 'return' });
+                        }}
+                    >
+                        Return
+                    </button>
                 </p>
             )}
             {page.question && <QuestionCard question={page.question} />}
             {page.feedback && <FeedbackCard feedback={page.feedback} isNew={wasAsked.current} />}
             {page.goal && <GoalCard goal={page.goal} />}
-            <p class="muted small" role="status">{page.isWatching && 'Watch the diagram.'}</p>
+            <p class="muted small" role="status">
+                {page.isWatching && 'Watch the diagram.'}
+            </p>
         </div>
     );
+}
+
+/** The screen's question or goal while much of it is below the fold; otherwise null. */
+function useTaskBelowFold({ visit, question, goal }: Page): Element | null {
+    const [below, setBelow] = useState<Element | null>(null);
+    const hasTask = (question ?? goal) !== undefined;
+    useEffect(() => {
+        setBelow(null);
+        const controls = document.querySelector('.task [data-controls]');
+        if (!hasTask || !controls) return;
+        const observer = new IntersectionObserver(
+            (entries) => {
+                setBelow(
+                    (entries.at(-1)?.intersectionRatio ?? 0) < 0.5
+                        ? controls.closest('.task')
+                        : null,
+                );
+            },
+            { threshold: 0.5 },
+        );
+        observer.observe(controls);
+        return () => {
+            observer.disconnect();
+        };
+    }, [visit, hasTask]);
+    return below;
 }
 
 export function LessonPage({ page }: { page: Page }) {
@@ -46,25 +85,93 @@ export function LessonPage({ page }: { page: Page }) {
         if (wasComparing.current && !isComparing) primary.current?.focus();
         wasComparing.current = isComparing;
     }, [isComparing]);
+    const hiddenTask = useTaskBelowFold(page);
+    const pointsToTask = hiddenTask !== null && !page.isPrimaryEnabled;
+    const pressPrimary = () => {
+        if (!pointsToTask) send({ call: 'primary' });
+        else
+            hiddenTask.scrollIntoView({
+                block: page.goal ? 'end' : 'nearest',
+                behavior: prefersStill.matches ? 'auto' : 'smooth',
+            });
+    };
     const isInteractive = page.goal !== undefined || page.hasLeft;
     return (
         <>
             {comparison && <ComparisonView comparison={comparison} />}
-            <main class={`lesson ${isInteractive ? 'interactive' : ''}`} hidden={isComparing} data-watching={page.isWatching || undefined}>
+            <main
+                class={`lesson ${isInteractive ? 'interactive' : ''}`}
+                hidden={isComparing}
+                data-watching={page.isWatching || undefined}
+            >
                 <Reading key={page.visit} page={page} />
                 <div class="lesson-footer">
-                    {page.canGoBack && <button type="button" class="quiet" aria-label="Back" onClick={() => { send({ call: 'back' }); }}><Icon name="back" /><span class="wide-only">Back</span></button>}
+                    {page.canGoBack && (
+                        <button
+                            type="button"
+                            class="quiet"
+                            aria-label="Back"
+                            onClick={() => {
+                                send({ call: 'back' });
+                            }}
+                        >
+                            <Icon name="back" />
+                            <span class="wide-only">Back</span>
+                        </button>
+                    )}
                     <span class="grow" />
-                    {page.canSkip && <button type="button" class="quiet" onClick={() => { send({ call: 'skip' }); }}>Skip</button>}
-                    {page.secondary && <button type="button" onClick={() => { send({ call: 'secondary' }); }}>{page.secondary}</button>}
-                    <button ref={primary} type="button" class="primary" aria-disabled={!page.isPrimaryEnabled} onClick={() => { send({ call: 'primary' }); }}>{page.primary}</button>
+                    {page.canSkip && (
+                        <button
+                            type="button"
+                            class="quiet"
+                            onClick={() => {
+                                send({ call: 'skip' });
+                            }}
+                        >
+                            Skip
+                        </button>
+                    )}
+                    {page.secondary && (
+                        <button
+                            type="button"
+                            onClick={() => {
+                                send({ call: 'secondary' });
+                            }}
+                        >
+                            {page.secondary}
+                        </button>
+                    )}
+                    <button
+                        ref={primary}
+                        type="button"
+                        class={`primary ${pointsToTask ? 'accent' : ''}`}
+                        aria-disabled={!page.isPrimaryEnabled && !pointsToTask}
+                        onClick={pressPrimary}
+                    >
+                        {pointsToTask ? (
+                            <>
+                                {page.goal ? 'Controls' : 'Question'}
+                                <Icon name="down" />
+                            </>
+                        ) : (
+                            page.primary
+                        )}
+                    </button>
                 </div>
                 {stage && (
                     <section class="stage" aria-label="Simulation">
-                        <Diagram hasActions={page.goal !== undefined} />
-                        <Narration stage={stage}>
-                            {page.canReplay && <IconButton icon="replay" label="Replay" onClick={() => { send({ call: 'replay' }); }} />}
-                        </Narration>
+                        <Diagram hasActions={page.goal !== undefined}>
+                            <Narration stage={stage} />
+                            {page.canReplay && (
+                                <IconButton
+                                    icon="replay"
+                                    label="Replay"
+                                    onClick={() => {
+                                        send({ call: 'replay' });
+                                    }}
+                                />
+                            )}
+                        </Diagram>
                         {isInteractive && <Transport stage={stage} />}
                     </section>
                 )}

@@ -12,20 +12,52 @@ export function UnfinishedPage({ unfinished }: { unfinished: Unfinished }) {
     const { send } = useStore();
     return (
         <main class="page narrow">
-            <div class="stack"><Title>Not finished yet</Title><p>{unfinished.summary}</p></div>
+            <div class="stack">
+                <Title>Not finished yet</Title>
+                <p>{unfinished.summary}</p>
+            </div>
             <ul class="stack plain">
                 {unfinished.pages.map(({ task, title, tasks }) => (
                     <li key={task.page}>
-                        <button type="button" class="card" onClick={() => { send({ call: 'openTask', ...task }); }}>
+                        <button
+                            type="button"
+                            class="card"
+                            onClick={() => {
+                                send({ call: 'openTask', ...task });
+                            }}
+                        >
                             <strong class="grow">{title}</strong> <span class="muted">{tasks}</span>
                         </button>
                     </li>
                 ))}
             </ul>
             <div class="row">
-                <button type="button" class="primary" onClick={() => { send({ call: 'openTask', ...unfinished.first }); }}>Continue</button>
-                <button type="button" onClick={() => { send({ call: 'showReport' }); }}>View report</button>
-                <button type="button" class="quiet" onClick={() => { send({ call: 'lastPage' }); }}>Back</button>
+                <button
+                    type="button"
+                    class="primary"
+                    onClick={() => {
+                        send({ call: 'openTask', ...unfinished.first });
+                    }}
+                >
+                    Continue
+                </button>
+                <button
+                    type="button"
+                    onClick={() => {
+                        send({ call: 'showReport' });
+                    }}
+                >
+                    View report
+                </button>
+                <button
+                    type="button"
+                    class="quiet"
+                    onClick={() => {
+                        send({ call: 'lastPage' });
+                    }}
+                >
+                    Back
+                </button>
             </div>
         </main>
     );
@@ -37,7 +69,10 @@ export function ReportPage({ view, report }: { view: LessonView; report: Report 
     const { next } = report;
     const save = () => {
         const date = new Date().toLocaleDateString('en-US', { dateStyle: 'long' });
-        saveFile(`${view.id.replaceAll('/', '-')}.md`, store.query('reportFile', { name: name.trim(), date }));
+        saveFile(
+            `${view.id.replaceAll('/', '-')}.md`,
+            store.query('reportFile', { name: name.trim(), date }),
+        );
     };
     return (
         <main class="page narrow">
@@ -49,13 +84,30 @@ export function ReportPage({ view, report }: { view: LessonView; report: Report 
             {report.takeaways.length > 0 && (
                 <section class="outcomes">
                     <h2>Key takeaways</h2>
-                    <ol class="prose">{report.takeaways.map((takeaway) => <li key={takeaway}>{takeaway}</li>)}</ol>
+                    <ol class="prose">
+                        {report.takeaways.map((takeaway) => (
+                            <li key={takeaway}>{takeaway}</li>
+                        ))}
+                    </ol>
                 </section>
             )}
             <div class="row no-print">
-                {next && <a class="button primary" href={links.lesson(next.id)}>Next: {next.title}</a>}
-                {!next && view.course && <a class="button primary" href={links.summary(view.course.topic)}>Read the course summary</a>}
-                <a class="button" href={view.course ? links.course(view.course.topic) : links.learn}>All lessons</a>
+                {next && (
+                    <a class="button primary" href={links.lesson(next.id)}>
+                        Next: {next.title}
+                    </a>
+                )}
+                {!next && view.course && (
+                    <a class="button primary" href={links.summary(view.course.topic)}>
+                        Read the course summary
+                    </a>
+                )}
+                <a
+                    class="button"
+                    href={view.course ? links.course(view.course.topic) : links.learn}
+                >
+                    All lessons
+                </a>
             </div>
             {report.missed.length > 0 && (
                 <section class="stack">
@@ -65,7 +117,18 @@ export function ReportPage({ view, report }: { view: LessonView; report: Report 
                             <div class="stack tight">
                                 <h3>{text}</h3>
                                 <p class="lines">{detail}</p>
-                                <p class="no-print"><button type="button" class="link" aria-label={`Try again: ${text}`} onClick={() => { store.send({ call: 'openTask', ...task }); }}>Try again</button></p>
+                                <p class="no-print">
+                                    <button
+                                        type="button"
+                                        class="link"
+                                        aria-label={`Try again: ${text}`}
+                                        onClick={() => {
+                                            store.send({ call: 'openTask', ...task });
+                                        }}
+                                    >
+                                        Try again
+                                    </button>
+                                </p>
                             </div>
                         </div>
                     ))}
@@ -75,14 +138,28 @@ export function ReportPage({ view, report }: { view: LessonView; report: Report 
                 <h2>Lesson report</h2>
                 <label class="field">
                     Your name
-                    <input value={name} maxLength={100} autoComplete="name" onInput={(event) => {
-                        setName(event.currentTarget.value);
-                        writePreference('name', event.currentTarget.value);
-                    }} />
+                    <input
+                        value={name}
+                        maxLength={100}
+                        autoComplete="name"
+                        onInput={(event) => {
+                            setName(event.currentTarget.value);
+                            writePreference('name', event.currentTarget.value);
+                        }}
+                    />
                 </label>
                 <div class="row no-print">
-                    <button type="button" onClick={save}>Save report</button>
-                    <button type="button" onClick={() => { print(); }}>Print</button>
+                    <button type="button" onClick={save}>
+                        Save report
+                    </button>
+                    <button
+                        type="button"
+                        onClick={() => {
+                            print();
+                        }}
+                    >
+                        Print
+                    </button>
                 </div>
             </section>
         </main>

@@ -8,15 +8,37 @@ import { LessonPage } from './page';
 
 function ReviewEnd({ nextDay, canPractice }: { nextDay: number; canPractice: boolean }) {
     const store = useStore();
-    const nextDate = nextDay > 0 ? new Date(nextDay * MS_PER_DAY).toLocaleDateString('en-US', { dateStyle: 'full', timeZone: 'UTC' }) : '';
+    const nextDate =
+        nextDay > 0
+            ? new Date(nextDay * MS_PER_DAY).toLocaleDateString('en-US', {
+                  dateStyle: 'full',
+                  timeZone: 'UTC',
+              })
+            : '';
     const { title, detail } = store.query('reviewEnd', { nextDate });
     return (
         <main class="page narrow">
-            <div class="stack"><Title>{title}</Title><p>{detail}</p></div>
+            <div class="stack">
+                <Title>{title}</Title>
+                <p>{detail}</p>
+            </div>
             <div class="row">
-                <a class="button primary" href={links.learn}>Done</a>
-                {canPractice && <button type="button" onClick={() => { store.send({ call: 'practice' }); }}>Practice now</button>}
-                <a class="button" href={links.misconceptions}>Common misconceptions</a>
+                <a class="button primary" href={links.learn}>
+                    Done
+                </a>
+                {canPractice && (
+                    <button
+                        type="button"
+                        onClick={() => {
+                            store.send({ call: 'practice' });
+                        }}
+                    >
+                        Practice now
+                    </button>
+                )}
+                <a class="button" href={links.misconceptions}>
+                    Common misconceptions
+                </a>
             </div>
         </main>
     );

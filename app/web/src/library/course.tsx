@@ -28,17 +28,35 @@ export function CoursePage({ topic }: { topic: string }) {
                         <p class="lead">{course.problem}</p>
                         <p class="muted">{course.line}</p>
                         <div class="row">
-                            {next && <a class="button primary" href={links.lesson(next.lesson.id)}>{next.isBeginning ? 'Start here' : 'Continue'}</a>}
-                            <a class="button" href={links.summary(topic)}>Summary</a>
-                            <a class="button" href={links.sandbox(topic)}>Sandbox</a>
+                            {next && (
+                                <a class="button primary" href={links.lesson(next.lesson.id)}>
+                                    {next.isBeginning ? 'Start here' : 'Continue'}
+                                </a>
+                            )}
+                            <a class="button" href={links.summary(topic)}>
+                                Summary
+                            </a>
+                            <a class="button" href={links.sandbox(topic)}>
+                                Sandbox
+                            </a>
                         </div>
                     </div>
                     <section class="outcomes">
                         <h2>What you’ll learn to do</h2>
-                        <ul>{course.outcomes.map((outcome) => <li key={outcome}><Icon name="check" />{outcome}</li>)}</ul>
+                        <ul>
+                            {course.outcomes.map((outcome) => (
+                                <li key={outcome}>
+                                    <Icon name="check" />
+                                    {outcome}
+                                </li>
+                            ))}
+                        </ul>
                     </section>
                 </div>
-                <section><h2 class="caps">Lessons</h2><LessonList lessons={course.lessons} /></section>
+                <section>
+                    <h2 class="caps">Lessons</h2>
+                    <LessonList lessons={course.lessons} />
+                </section>
             </main>
         </>
     );
@@ -49,13 +67,28 @@ export function SummaryPage({ topic }: { topic: string }) {
     if (!course) return <Problem message={NO_COURSE} />;
     return (
         <>
-            <Header parent={{ link: links.course(topic), label: course.name }} title="Course summary" />
+            <Header
+                parent={{ link: links.course(topic), label: course.name }}
+                title="Course summary"
+            />
             <main class="page narrow">
                 <Title>{course.name}: summary</Title>
                 {course.summary.map(({ heading, text }) => (
-                    <section key={heading} class="stack">{heading && <h2>{heading}</h2>}<RichText nodes={text} /></section>
+                    <section key={heading} class="stack">
+                        {heading && <h2>{heading}</h2>}
+                        <RichText nodes={text} />
+                    </section>
                 ))}
-                <p class="no-print"><button type="button" onClick={() => { print(); }}>Print or save as PDF</button></p>
+                <p class="no-print">
+                    <button
+                        type="button"
+                        onClick={() => {
+                            print();
+                        }}
+                    >
+                        Print or save as PDF
+                    </button>
+                </p>
             </main>
         </>
     );

@@ -14,12 +14,23 @@ export function LessonList({ lessons }: { lessons: LessonCard[] }) {
             {lessons.map((lesson, index) => (
                 <li key={lesson.id}>
                     <a class="card" href={links.lesson(lesson.id)}>
-                        <span class={`number ${lesson.share === 1 ? 'done' : ''}`} aria-hidden="true">{lesson.share === 1 ? <Icon name="check" /> : index + 1}</span>
+                        <span
+                            class={`number ${lesson.share === 1 ? 'done' : ''}`}
+                            aria-hidden="true"
+                        >
+                            {lesson.share === 1 ? <Icon name="check" /> : index + 1}
+                        </span>
                         <div>
                             <h3>{lesson.title}</h3>
                             <p>{lesson.subtitle}</p>
-                            <p class="terms">{lesson.terms.map((term) => <span key={term}>{term}</span>)}</p>
-                            <p class="muted small">{[lesson.line, lesson.needs].filter(Boolean).join(' · ')}</p>
+                            <p class="terms">
+                                {lesson.terms.map((term) => (
+                                    <span key={term}>{term}</span>
+                                ))}
+                            </p>
+                            <p class="muted small">
+                                {[lesson.line, lesson.needs].filter(Boolean).join(' · ')}
+                            </p>
                         </div>
                     </a>
                 </li>
@@ -43,7 +54,9 @@ function Groups({ groups, linkTo }: { groups: TopicGroup[]; linkTo: (topic: stri
                                         <h3>{card.name}</h3>
                                         <p>{card.description}</p>
                                         <p class="muted small">{card.line}</p>
-                                        {card.share > 0 && <progress value={card.share} aria-hidden="true" />}
+                                        {card.share > 0 && (
+                                            <progress value={card.share} aria-hidden="true" />
+                                        )}
                                     </div>
                                 </a>
                             </li>
@@ -62,16 +75,22 @@ function Continue({ next: { lesson, emblem, isBeginning } }: { next: NextLesson 
             <div class="grow">
                 <p class="caps">{isBeginning ? 'Your first lesson' : 'Up next'}</p>
                 <h2>{lesson.title}</h2>
-                <p class="muted">{[lesson.subtitle, lesson.line].filter(Boolean).join(' · ')}</p>
+                <p>{lesson.subtitle}</p>
+                <p class="muted small">{lesson.line}</p>
             </div>
-            <a class="button primary" href={links.lesson(lesson.id)}>{isBeginning ? 'Start here' : 'Continue'}</a>
+            <a class="button primary" href={links.lesson(lesson.id)}>
+                {isBeginning ? 'Start here' : 'Continue'}
+            </a>
         </section>
     );
 }
 
 export function LearnPage() {
     const store = useStore();
-    const { groups, own, next, review } = useMemo(() => store.query('overview', {}), [store, store.revision]);
+    const { groups, own, next, review } = useMemo(
+        () => store.query('overview', {}),
+        [store, store.revision],
+    );
     return (
         <>
             <Header title="Learn" />
@@ -89,13 +108,22 @@ export function LearnPage() {
                                 <h2>{review.title}</h2>
                                 <p class="muted">{review.detail}</p>
                             </div>
-                            <a class="button" href={review.isDue ? links.review : links.practice}>{review.isDue ? 'Review' : 'Practice now'}</a>
+                            <a class="button" href={review.isDue ? links.review : links.practice}>
+                                {review.isDue ? 'Review' : 'Practice now'}
+                            </a>
                         </section>
                     )}
                 </div>
-                {own.length > 0 && <section><h2 class="caps">From your instructor</h2><LessonList lessons={own} /></section>}
+                {own.length > 0 && (
+                    <section>
+                        <h2 class="caps">From your instructor</h2>
+                        <LessonList lessons={own} />
+                    </section>
+                )}
                 <Groups groups={groups} linkTo={links.course} />
-                <p><a href={links.misconceptions}>Common misconceptions</a></p>
+                <p>
+                    <a href={links.misconceptions}>Common misconceptions</a>
+                </p>
             </main>
         </>
     );
@@ -110,7 +138,9 @@ export function TopicsPage() {
             <main class="page">
                 <div>
                     <Title>Sandbox</Title>
-                    <p class="lead">Crash servers, drop messages, and break the rules to see what happens.</p>
+                    <p class="lead">
+                        Crash servers, drop messages, and break the rules to see what happens.
+                    </p>
                 </div>
                 <Groups groups={groups} linkTo={links.sandbox} />
             </main>

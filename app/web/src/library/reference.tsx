@@ -12,18 +12,37 @@ export function GlossaryPage() {
     const terms = useMemo(() => store.query('glossary', {}), [store]);
     const [filter, setFilter] = useState('');
     const wanted = filter.trim().toLowerCase();
-    const shown = terms.filter(({ word, aliases }) => [word, ...aliases].some((name) => name.toLowerCase().includes(wanted)));
+    const shown = terms.filter(({ word, aliases }) =>
+        [word, ...aliases].some((name) => name.toLowerCase().includes(wanted)),
+    );
     return (
         <>
             <Header title="Glossary" />
             <main class="page narrow">
                 <div class="stack">
                     <Title>Glossary</Title>
-                    <input type="search" class="large" aria-label="Filter terms" placeholder="Filter terms" onInput={(event) => { setFilter(event.currentTarget.value); }} />
-                    <p class="muted" role="status">{shown.length} of {terms.length} terms</p>
+                    <input
+                        type="search"
+                        class="large"
+                        aria-label="Filter terms"
+                        placeholder="Filter terms"
+                        onInput={(event) => {
+                            setFilter(event.currentTarget.value);
+                        }}
+                    />
+                    <p class="muted" role="status">
+                        {shown.length} of {terms.length} terms
+                    </p>
                 </div>
                 <dl class="glossary">
-                    {shown.map(({ word, meaning }) => <div key={word}><dt>{word}</dt><dd><RichText nodes={meaning} /></dd></div>)}
+                    {shown.map(({ word, meaning }) => (
+                        <div key={word}>
+                            <dt>{word}</dt>
+                            <dd>
+                                <RichText nodes={meaning} />
+                            </dd>
+                        </div>
+                    ))}
                 </dl>
             </main>
         </>
@@ -31,11 +50,21 @@ export function GlossaryPage() {
 }
 
 export function MisconceptionText({ misconception }: { misconception: Misconception }) {
-    const run = async () => { navigate((await runLink(misconception.script)) ?? links.topics); };
+    const run = async () => {
+        navigate((await runLink(misconception.script)) ?? links.topics);
+    };
     return (
         <div class="stack">
             <RichText nodes={misconception.text} />
-            <p><button type="button" aria-label={`Run simulation: ${misconception.belief}`} onClick={() => void run()}>Run simulation</button></p>
+            <p>
+                <button
+                    type="button"
+                    aria-label={`Run simulation: ${misconception.belief}`}
+                    onClick={() => void run()}
+                >
+                    Run simulation
+                </button>
+            </p>
         </div>
     );
 }
@@ -49,7 +78,10 @@ export function MisconceptionsPage() {
             <main class="page narrow">
                 <Title>Common misconceptions</Title>
                 {misconceptions.map((one) => (
-                    <section key={one.id} class="stack"><h2>“{one.belief}”</h2><MisconceptionText misconception={one} /></section>
+                    <section key={one.id} class="stack">
+                        <h2>“{one.belief}”</h2>
+                        <MisconceptionText misconception={one} />
+                    </section>
                 ))}
             </main>
         </>

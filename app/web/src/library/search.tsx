@@ -10,7 +10,8 @@ const TYPING_PAUSE_MS = 200;
 const MAX_QUERY_LENGTH = 200;
 
 function summaryOf({ hits, total, term }: SearchResults, text: string): string {
-    if (total > hits.length) return `Showing the first ${hits.length} of ${total} results. Add a word to narrow them down.`;
+    if (total > hits.length)
+        return `Showing the first ${hits.length} of ${total} results. Add a word to narrow them down.`;
     if (total === 0) return term ? '' : `No results for “${text}”.`;
     return total === 1 ? '1 result' : `${total} results`;
 }
@@ -26,7 +27,9 @@ export function SearchPage({ initialText }: { initialText: string }) {
             showInAddressBar(links.search(text));
             setFound(text.trim() ? { text, results: store.query('search', { text }) } : null);
         }, TYPING_PAUSE_MS);
-        return () => { clearTimeout(timer); };
+        return () => {
+            clearTimeout(timer);
+        };
     }, [store, text]);
     const results = found?.results;
     return (
@@ -34,22 +37,54 @@ export function SearchPage({ initialText }: { initialText: string }) {
             <Header title="Search" />
             <main class="page narrow">
                 <div class="stack" role="search">
-                    <h1><label for="query">Search</label></h1>
-                    <input id="query" ref={field} type="search" class="large" placeholder="A term, an abbreviation, or a phrase" maxLength={MAX_QUERY_LENGTH} value={text} onInput={(event) => { setText(event.currentTarget.value); }} />
-                    <p class="muted" role="status">{found ? summaryOf(found.results, found.text) : text.trim() && 'Searching…'}</p>
+                    <h1>
+                        <label for="query">Search</label>
+                    </h1>
+                    <input
+                        id="query"
+                        ref={field}
+                        type="search"
+                        class="large"
+                        placeholder="A term, an abbreviation, or a phrase"
+                        maxLength={MAX_QUERY_LENGTH}
+                        value={text}
+                        onInput={(event) => {
+                            setText(event.currentTarget.value);
+                        }}
+                    />
+                    <p class="muted" role="status">
+                        {found ? summaryOf(found.results, found.text) : text.trim() && 'Searching…'}
+                    </p>
                 </div>
-                {results?.suggestion && <p><a href={links.search(results.suggestion)}>Did you mean “{results.suggestion}”?</a></p>}
+                {results?.suggestion && (
+                    <p>
+                        <a href={links.search(results.suggestion)}>
+                            Did you mean “{results.suggestion}”?
+                        </a>
+                    </p>
+                )}
                 {results?.term && (
-                    <section class="outcomes"><p class="caps">Definition</p><h2>{results.term.word}</h2><RichText nodes={results.term.meaning} /></section>
+                    <section class="outcomes">
+                        <p class="caps">Definition</p>
+                        <h2>{results.term.word}</h2>
+                        <RichText nodes={results.term.meaning} />
+                    </section>
                 )}
                 <ul class="stack plain">
                     {results?.hits.map((hit) => (
                         <li key={hit.id}>
-                            <a class="card" href={hit.isCourse ? links.course(hit.id) : links.lesson(hit.id)}>
+                            <a
+                                class="card"
+                                href={hit.isCourse ? links.course(hit.id) : links.lesson(hit.id)}
+                            >
                                 <div>
                                     <h2>{hit.title}</h2>
                                     <p class="muted small">{hit.line}</p>
-                                    <p>{hit.excerpt.map((piece, index) => (index % 2 ? <mark key={index}>{piece}</mark> : piece))}</p>
+                                    <p>
+                                        {hit.excerpt.map((piece, index) =>
+                                            index % 2 ? <mark key={index}>{piece}</mark> : piece,
+                                        )}
+                                    </p>
                                 </div>
                             </a>
                         </li>

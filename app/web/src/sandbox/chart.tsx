@@ -8,7 +8,10 @@ const dashes = ['', '7 3', '2 3', '8 3 2 3'];
 const dashOf = (index: number) => dashes[index % dashes.length];
 const color = (ink: string) => `var(--${ink})`;
 const format = (value: number) =>
-    value.toLocaleString('en-US', { maximumSignificantDigits: 3, notation: Math.abs(value) >= 10_000 ? 'compact' : 'standard' });
+    value.toLocaleString('en-US', {
+        maximumSignificantDigits: 3,
+        notation: Math.abs(value) >= 10_000 ? 'compact' : 'standard',
+    });
 
 function Bars({ chart }: { chart: Chart }) {
     return (
@@ -16,7 +19,14 @@ function Bars({ chart }: { chart: Chart }) {
             {chart.lines.map(({ name, ink, now }, index) => (
                 <li key={index}>
                     <span>{name}</span>
-                    <span><i style={{ width: `${(100 * Math.max(0, now)) / chart.most}%`, background: color(ink) }} /></span>
+                    <span>
+                        <i
+                            style={{
+                                width: `${(100 * Math.max(0, now)) / chart.most}%`,
+                                background: color(ink),
+                            }}
+                        />
+                    </span>
                     <strong>{format(now)}</strong>
                 </li>
             ))}
@@ -27,49 +37,100 @@ function Bars({ chart }: { chart: Chart }) {
 function Lines({ chart }: { chart: Chart }) {
     const { from, until, least, most } = chart;
     const scale = chart.isLogarithmic ? Math.log : Number;
-    const x = (value: number) => plot.left + ((plot.right - plot.left) * (scale(value) - scale(from))) / (scale(until) - scale(from) || 1);
-    const y = (value: number) => plot.bottom - ((plot.bottom - plot.top) * (value - least)) / (most - least || 1);
+    const x = (value: number) =>
+        plot.left +
+        ((plot.right - plot.left) * (scale(value) - scale(from))) /
+            (scale(until) - scale(from) || 1);
+    const y = (value: number) =>
+        plot.bottom - ((plot.bottom - plot.top) * (value - least)) / (most - least || 1);
     // Over time, a value holds until the next point.
     const pathOf = (points: [number, number][]) =>
-        points.map(([at, value], i) => (i === 0 ? `M${x(at)} ${y(value)}` : chart.across ? `L${x(at)} ${y(value)}` : `H${x(at)}V${y(value)}`)).join('') +
-        (chart.across || points.length === 0 ? '' : `H${plot.right}`);
+        points
+            .map(([at, value], i) =>
+                i === 0
+                    ? `M${x(at)} ${y(value)}`
+                    : chart.across
+                      ? `L${x(at)} ${y(value)}`
+                      : `H${x(at)}V${y(value)}`,
+            )
+            .join('') + (chart.across || points.length === 0 ? '' : `H${plot.right}`);
     const inSeconds = !chart.across && until >= 5000;
     const bands = new Map(chart.bands.map(({ name, ink }) => [name, ink]));
     return (
         <>
-            <svg viewBox="0 0 332 166" role="img" aria-label={`${chart.title}. The current values are listed below.`}>
+            <svg
+                viewBox="0 0 332 166"
+                role="img"
+                aria-label={`${chart.title}. The current values are listed below.`}
+            >
                 {chart.bands.map((band) => (
-                    <rect key={band.from} x={x(band.from)} width={x(band.until) - x(band.from)} y={plot.top} height={plot.bottom - plot.top} style={{ fill: color(band.ink) }} />
+                    <rect
+                        key={band.from}
+                        x={x(band.from)}
+                        width={x(band.until) - x(band.from)}
+                        y={plot.top}
+                        height={plot.bottom - plot.top}
+                        style={{ fill: color(band.ink) }}
+                    />
                 ))}
                 {[least, (least + most) / 2, most].map((value, index) => (
                     <g key={index}>
                         <path class="grid" d={`M${plot.left} ${y(value)}H${plot.right}`} />
-                        <text x={plot.left - 6} y={y(value) + 4} text-anchor="end">{format(value)}</text>
+                        <text x={plot.left - 6} y={y(value) + 4} text-anchor="end">
+                            {format(value)}
+                        </text>
                     </g>
                 ))}
                 {[from, until].map((value, index) => (
-                    <text key={index} x={index ? plot.right : plot.left} y={plot.bottom + 16} text-anchor={index ? 'end' : 'start'}>{format(inSeconds ? value / 1000 : value)}</text>
+                    <text
+                        key={index}
+                        x={index ? plot.right : plot.left}
+                        y={plot.bottom + 16}
+                        text-anchor={index ? 'end' : 'start'}
+                    >
+                        {format(inSeconds ? value / 1000 : value)}
+                    </text>
                 ))}
-                <text x={(plot.left + plot.right) / 2} y={plot.bottom + 30} text-anchor="middle">{chart.across || (inSeconds ? 'Time (s)' : 'Time (ms)')}</text>
+                <text x={(plot.left + plot.right) / 2} y={plot.bottom + 30} text-anchor="middle">
+                    {chart.across || (inSeconds ? 'Time (s)' : 'Time (ms)')}
+                </text>
                 {chart.lines.map(({ ink, points, isDots }, index) => (
                     <path
                         key={index}
                         class={isDots ? 'dots' : 'line'}
-                        d={isDots ? points.map(([at, value]) => `M${x(at)} ${y(value)}h0`).join('') : pathOf(points)}
+                        d={
+                            isDots
+                                ? points.map(([at, value]) => `M${x(at)} ${y(value)}h0`).join('')
+                                : pathOf(points)
+                        }
                         stroke-dasharray={isDots ? '' : dashOf(index)}
                         style={{ stroke: color(ink) }}
                     />
                 ))}
-                {chart.present >= from && <path class="present" d={`M${x(chart.present)} ${plot.top}V${plot.bottom}`} />}
+                {chart.present >= from && (
+                    <path class="present" d={`M${x(chart.present)} ${plot.top}V${plot.bottom}`} />
+                )}
             </svg>
             <ul class="legend plain">
                 {chart.lines.map(({ name, ink, now, isDots }, index) => (
                     <li key={index}>
-                        <svg viewBox="0 0 22 8" aria-hidden="true"><path class={isDots ? 'dots' : 'line'} d={isDots ? 'M11 4h0' : 'M0 4h22'} stroke-dasharray={isDots ? '' : dashOf(index)} style={{ stroke: color(ink) }} /></svg>
+                        <svg viewBox="0 0 22 8" aria-hidden="true">
+                            <path
+                                class={isDots ? 'dots' : 'line'}
+                                d={isDots ? 'M11 4h0' : 'M0 4h22'}
+                                stroke-dasharray={isDots ? '' : dashOf(index)}
+                                style={{ stroke: color(ink) }}
+                            />
+                        </svg>
                         {name} {chart.present >= from && !isDots && <strong>{format(now)}</strong>}
                     </li>
                 ))}
-                {[...bands].map(([name, ink]) => <li key={name}><i style={{ background: color(ink) }} />{name}</li>)}
+                {[...bands].map(([name, ink]) => (
+                    <li key={name}>
+                        <i style={{ background: color(ink) }} />
+                        {name}
+                    </li>
+                ))}
             </ul>
         </>
     );
@@ -78,7 +139,9 @@ function Lines({ chart }: { chart: Chart }) {
 export function ChartView({ chart }: { chart: Chart }) {
     return (
         <figure class="chart">
-            <figcaption>{chart.title} {chart.unit && <span class="muted">({chart.unit})</span>}</figcaption>
+            <figcaption>
+                {chart.title} {chart.unit && <span class="muted">({chart.unit})</span>}
+            </figcaption>
             {chart.isBars ? <Bars chart={chart} /> : <Lines chart={chart} />}
         </figure>
     );

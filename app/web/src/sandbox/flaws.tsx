@@ -31,49 +31,95 @@ function FailureSearch() {
             if ('progress' in data) setProgress(data.progress);
             else void finish(data.result);
         };
-        worker.current.onerror = () => void finish({ message: 'The search could not start. Reload the page and try again.' });
-        const request: WorkerRequest = { code: store.code, search: { script: options.script, limits: options.limits } };
+        worker.current.onerror = () =>
+            void finish({ message: 'The search could not start. Reload the page and try again.' });
+        const request: WorkerRequest = {
+            code: store.code,
+            search: { script: options.script, limits: options.limits },
+        };
         worker.current.postMessage(request);
     };
     const setLimit = (kind: string, count: number) => {
-        setOptions({ ...options, limits: options.limits.map((limit) => (limit.kind === kind ? { ...limit, count } : limit)) });
+        setOptions({
+            ...options,
+            limits: options.limits.map((limit) =>
+                limit.kind === kind ? { ...limit, count } : limit,
+            ),
+        });
     };
     const isRunning = progress !== null;
     return (
         <section class="stack search">
             <p class="muted small">
-                Lockstep can try every ordering of events in a small cluster, and show the shortest run that violates an invariant. {options.note}
+                Lockstep can try every ordering of events in a small cluster, and show the shortest
+                run that violates an invariant. {options.note}
             </p>
             <details>
                 <summary>Search limits</summary>
                 {options.limits.map(({ kind, label, count }) => (
                     <label key={kind} class="setting-head">
                         {label}
-                        <select value={count} disabled={isRunning} onChange={(event) => { setLimit(kind, Number(event.currentTarget.value)); }}>
-                            {Array.from({ length: options.largestLimit + 1 }, (_, value) => <option key={value} value={value}>{value}</option>)}
+                        <select
+                            value={count}
+                            disabled={isRunning}
+                            onChange={(event) => {
+                                setLimit(kind, Number(event.currentTarget.value));
+                            }}
+                        >
+                            {Array.from({ length: options.largestLimit + 1 }, (_, value) => (
+                                <option key={value} value={value}>
+                                    {value}
+                                </option>
+                            ))}
                         </select>
                     </label>
                 ))}
             </details>
-            {isRunning && <p class="small"><progress aria-label="Searching" /> {progress}</p>}
+            {isRunning && (
+                <p class="small">
+                    <progress aria-label="Searching" /> {progress}
+                </p>
+            )}
             <p role="status">{message}</p>
-            <button type="button" class="primary" disabled={!options.script} onClick={isRunning ? () => void finish({ message: 'Search canceled.' }) : start}>
+            <button
+                type="button"
+                class="primary"
+                disabled={!options.script}
+                onClick={isRunning ? () => void finish({ message: 'Search canceled.' }) : start}
+            >
                 {isRunning ? 'Cancel' : 'Find the failure'}
             </button>
         </section>
     );
 }
 
-export function FlawsDialog({ flaws, onClose }: { flaws: SandboxView['flaws']; onClose: () => void }) {
+export function FlawsDialog({
+    flaws,
+    onClose,
+}: {
+    flaws: SandboxView['flaws'];
+    onClose: () => void;
+}) {
     const { send } = useStore();
     return (
         <Dialog title="Break a rule" onClose={onClose}>
             <fieldset class="choices">
-                <legend class="muted">Turn on a flaw to see why the protocol needs that rule.</legend>
+                <legend class="muted">
+                    Turn on a flaw to see why the protocol needs that rule.
+                </legend>
                 {flaws.list.map(({ title, summary, isOn }, index) => (
                     <label key={title} class="choice">
-                        <input type="checkbox" checked={isOn} onChange={() => { send({ call: 'flaw', index }); }} />
-                        <span>{title}<small>{summary}</small></span>
+                        <input
+                            type="checkbox"
+                            checked={isOn}
+                            onChange={() => {
+                                send({ call: 'flaw', index });
+                            }}
+                        />
+                        <span>
+                            {title}
+                            <small>{summary}</small>
+                        </span>
                     </label>
                 ))}
             </fieldset>

@@ -17,7 +17,10 @@ function Rules({ rules }: { rules: Rule[] }) {
         const panel = list.current?.parentElement;
         const rule = list.current?.children[active];
         if (!panel || !(rule instanceof HTMLElement)) return;
-        panel.scrollTop = Math.min(rule.offsetTop, Math.max(panel.scrollTop, rule.offsetTop + rule.offsetHeight - panel.clientHeight));
+        panel.scrollTop = Math.min(
+            rule.offsetTop,
+            Math.max(panel.scrollTop, rule.offsetTop + rule.offsetHeight - panel.clientHeight),
+        );
     }, [active]);
     return (
         <div ref={list} class="rules">
@@ -25,17 +28,39 @@ function Rules({ rules }: { rules: Rule[] }) {
                 <section key={title} class={lines.some((line) => line.active) ? 'active' : ''}>
                     <div class="row nowrap">
                         <h2 class="grow">{title}</h2>
-                        {code && <button type="button" class="link" aria-label={`C++ code for: ${title}`} onClick={() => { setLink(code); }}>C++</button>}
+                        {code && (
+                            <button
+                                type="button"
+                                class="link"
+                                aria-label={`C++ code for: ${title}`}
+                                onClick={() => {
+                                    setLink(code);
+                                }}
+                            >
+                                C++
+                            </button>
+                        )}
                     </div>
                     {lines.map(({ text, active }, index) => (
                         <p key={index} aria-current={active && 'step'}>
                             <code>{text}</code>
-                            {active && <small>{[active.actor, active.values].filter(Boolean).join(': ')}</small>}
+                            {active && (
+                                <small>
+                                    {[active.actor, active.values].filter(Boolean).join(': ')}
+                                </small>
+                            )}
                         </p>
                     ))}
                 </section>
             ))}
-            {link && <CodeDialog link={link} onClose={() => { setLink(''); }} />}
+            {link && (
+                <CodeDialog
+                    link={link}
+                    onClose={() => {
+                        setLink('');
+                    }}
+                />
+            )}
         </div>
     );
 }
@@ -47,19 +72,43 @@ function SettingsPanel({ settings: { main, advanced, seed, servers } }: { settin
             {servers && (
                 <div class="setting-head" role="group" aria-label="Servers">
                     <span class="grow">Servers</span>
-                    <IconButton icon="minus" label="Fewer servers" isDisabled={servers.count <= servers.fewest} onClick={() => { send({ call: 'servers', count: servers.count - 1 }); }} />
+                    <IconButton
+                        icon="minus"
+                        label="Fewer servers"
+                        isDisabled={servers.count <= servers.fewest}
+                        onClick={() => {
+                            send({ call: 'servers', count: servers.count - 1 });
+                        }}
+                    />
                     <output>{servers.count}</output>
-                    <IconButton icon="plus" label="More servers" isDisabled={servers.count >= servers.most} onClick={() => { send({ call: 'servers', count: servers.count + 1 }); }} />
+                    <IconButton
+                        icon="plus"
+                        label="More servers"
+                        isDisabled={servers.count >= servers.most}
+                        onClick={() => {
+                            send({ call: 'servers', count: servers.count + 1 });
+                        }}
+                    />
                 </div>
             )}
-            {main.map((setting) => <SettingEditor key={setting.dial} setting={setting} />)}
+            {main.map((setting) => (
+                <SettingEditor key={setting.dial} setting={setting} />
+            ))}
             <details>
                 <summary>Advanced</summary>
                 <div class="stack">
-                    {advanced.map((setting) => <SettingEditor key={setting.dial} setting={setting} />)}
+                    {advanced.map((setting) => (
+                        <SettingEditor key={setting.dial} setting={setting} />
+                    ))}
                     <div class="setting-head">
                         <label for="seed">Random seed</label>
-                        <TextSetting id="seed" value={seed} onCommit={(text) => { send({ call: 'seed', text }); }} />
+                        <TextSetting
+                            id="seed"
+                            value={seed}
+                            onCommit={(text) => {
+                                send({ call: 'seed', text });
+                            }}
+                        />
                     </div>
                 </div>
             </details>
@@ -71,21 +120,52 @@ function Invariants({ invariants, canRestore }: { invariants: Invariant[]; canRe
     const { send } = useStore();
     return (
         <div class="stack padded">
-            <p class="muted small">{invariants.length > 0 ? 'Lockstep checks these invariants after every step.' : 'This topic has no invariants.'}</p>
-            {canRestore && <button type="button" class="primary" onClick={() => { send({ call: 'restoreRules' }); }}>Restore the rule</button>}
+            <p class="muted small">
+                {invariants.length > 0
+                    ? 'Lockstep checks these invariants after every step.'
+                    : 'This topic has no invariants.'}
+            </p>
+            {canRestore && (
+                <button
+                    type="button"
+                    class="primary"
+                    onClick={() => {
+                        send({ call: 'restoreRules' });
+                    }}
+                >
+                    Restore the rule
+                </button>
+            )}
             {invariants.map(({ title, claim, source, violation, exemption }) => (
-                <section key={title} class={`invariant ${violation ? 'wrong' : exemption ? '' : 'right'}`}>
-                    <span class="badge" role="img" aria-label={violation ? 'Violated' : exemption ? 'Does not apply' : 'Holds'}>
+                <section
+                    key={title}
+                    class={`invariant ${violation ? 'wrong' : exemption ? '' : 'right'}`}
+                >
+                    <span
+                        class="badge"
+                        role="img"
+                        aria-label={violation ? 'Violated' : exemption ? 'Does not apply' : 'Holds'}
+                    >
                         <Icon name={violation ? 'cross' : exemption ? 'minus' : 'check'} />
                     </span>
                     <div>
                         <h2>{title}</h2>
-                        <p>{claim} <span class="muted">{source}</span></p>
+                        <p>
+                            {claim} <span class="muted">{source}</span>
+                        </p>
                         {exemption && <p class="muted">It does not apply, because {exemption}.</p>}
                         {violation && (
                             <p class="bad">
                                 {violation.explanation}{' '}
-                                <button type="button" class="link" onClick={() => { send({ call: 'seek', step: violation.step }); }}>Go to step {violation.step}</button>
+                                <button
+                                    type="button"
+                                    class="link"
+                                    onClick={() => {
+                                        send({ call: 'seek', step: violation.step });
+                                    }}
+                                >
+                                    Go to step {violation.step}
+                                </button>
                             </p>
                         )}
                     </div>
@@ -95,7 +175,12 @@ function Invariants({ invariants, canRestore }: { invariants: Invariant[]; canRe
     );
 }
 
-const tabs: [Tab, string][] = [['rules', 'Rules'], ['settings', 'Settings'], ['invariants', 'Invariants'], ['charts', 'Charts']];
+const tabs: [Tab, string][] = [
+    ['rules', 'Rules'],
+    ['settings', 'Settings'],
+    ['invariants', 'Invariants'],
+    ['charts', 'Charts'],
+];
 
 export function SidePanel({ view }: { view: SandboxView }) {
     const { send } = useStore();
@@ -110,19 +195,45 @@ export function SidePanel({ view }: { view: SandboxView }) {
         <section class="side-panel" aria-label="Details">
             <div role="tablist" onKeyDown={onKeyDown}>
                 {tabs.map(([name, label]) => (
-                    <button type="button" key={name} id={`tab-${name}`} role="tab" aria-selected={name === view.tab} aria-controls="panel" tabIndex={name === view.tab ? 0 : -1} onClick={() => { send({ call: 'tab', name }); }}>
+                    <button
+                        type="button"
+                        key={name}
+                        id={`tab-${name}`}
+                        role="tab"
+                        aria-selected={name === view.tab}
+                        aria-controls="panel"
+                        tabIndex={name === view.tab ? 0 : -1}
+                        onClick={() => {
+                            send({ call: 'tab', name });
+                        }}
+                    >
                         {label}
                     </button>
                 ))}
             </div>
-            <div key={view.tab} id="panel" role="tabpanel" aria-labelledby={`tab-${view.tab}`} tabIndex={0}>
+            <div
+                key={view.tab}
+                id="panel"
+                role="tabpanel"
+                aria-labelledby={`tab-${view.tab}`}
+                tabIndex={0}
+            >
                 {view.rules && <Rules rules={view.rules} />}
                 {view.settings && <SettingsPanel settings={view.settings} />}
-                {view.invariants && <Invariants invariants={view.invariants} canRestore={view.status.canRestore ?? false} />}
+                {view.invariants && (
+                    <Invariants
+                        invariants={view.invariants}
+                        canRestore={view.status.canRestore ?? false}
+                    />
+                )}
                 {view.charts && (
                     <div class="stack padded">
-                        {view.charts.length === 0 && <p class="muted">This run has nothing to chart.</p>}
-                        {view.charts.map((chart) => <ChartView key={chart.title} chart={chart} />)}
+                        {view.charts.length === 0 && (
+                            <p class="muted">This run has nothing to chart.</p>
+                        )}
+                        {view.charts.map((chart) => (
+                            <ChartView key={chart.title} chart={chart} />
+                        ))}
                     </div>
                 )}
             </div>

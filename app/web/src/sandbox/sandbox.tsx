@@ -17,7 +17,9 @@ const LINK_DELAY_MS = 700;
 
 async function linkTo(view: SandboxView, store: Store): Promise<string | null> {
     const isAtStart = view.isUnchanged && view.stage.step === 0;
-    return isAtStart ? links.sandbox(view.topic, view.scenario) : runLink(store.query('script', {}));
+    return isAtStart
+        ? links.sandbox(view.topic, view.scenario)
+        : runLink(store.query('script', {}));
 }
 
 /** Keeps the user's own run in the address bar, so that it survives a reload. */
@@ -39,12 +41,17 @@ function useRunInAddressBar(view: SandboxView, isEmbedded: boolean) {
 }
 
 function ShareDialog({ link, onClose }: { link: string | null; onClose: () => void }) {
-    const frame = link && `<iframe src="${absolute(links.embedded(link))}" title="Lockstep simulation" width="100%" height="640"></iframe>`;
+    const frame =
+        link &&
+        `<iframe src="${absolute(links.embedded(link))}" title="Lockstep simulation" width="100%" height="640"></iframe>`;
     return (
         <Dialog title="Share this run" onClose={onClose}>
             {link && frame ? (
                 <div class="stack">
-                    <p>The link contains the whole run, and opens at the current step. Nothing is uploaded.</p>
+                    <p>
+                        The link contains the whole run, and opens at the current step. Nothing is
+                        uploaded.
+                    </p>
                     <CopyField label="Link" text={absolute(link)} />
                     <CopyField label="HTML to embed it in a page" text={frame} />
                 </div>
@@ -58,7 +65,9 @@ function ShareDialog({ link, onClose }: { link: string | null; onClose: () => vo
 function Actions({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean }) {
     const { send } = useStore();
     const [opened, setOpened] = useState<'scenarios' | 'more' | 'flaws' | null>(null);
-    const close = () => { setOpened(null); };
+    const close = () => {
+        setOpened(null);
+    };
     const { flaws } = view;
     const openScenario = (index: number) => {
         const link = links.sandbox(view.topic, index);
@@ -67,29 +76,98 @@ function Actions({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean 
     return (
         <div class="actions" role="group" aria-label="Actions">
             {view.scenarios.length > 0 && (
-                <button type="button" class="scenario" onClick={() => { setOpened('scenarios'); }}>
-                    <span class="muted">Scenario:</span> {view.scenarios[view.scenario ?? -1]?.name ?? 'Custom'}
+                <button
+                    type="button"
+                    class="scenario accent"
+                    title="Choose a scenario"
+                    aria-haspopup="dialog"
+                    onClick={() => {
+                        setOpened('scenarios');
+                    }}
+                >
+                    {view.scenarios[view.scenario ?? -1]?.name ?? 'Scenarios'}
+                    <Icon name="down" />
                 </button>
             )}
-            {view.actions.filter((action) => action.isMain).map(({ index, label, help }) => (
-                <button type="button" key={index} class="main-action" title={help} onClick={() => { send({ call: 'action', index }); }}>{label}</button>
-            ))}
-            <button type="button" aria-haspopup="dialog" onClick={() => { setOpened('more'); }}>All actions</button>
+            {view.actions
+                .filter((action) => action.isMain)
+                .map(({ index, label, help }) => (
+                    <button
+                        type="button"
+                        key={index}
+                        class="main-action"
+                        title={help}
+                        onClick={() => {
+                            send({ call: 'action', index });
+                        }}
+                    >
+                        {label}
+                    </button>
+                ))}
+            <button
+                type="button"
+                aria-haspopup="dialog"
+                onClick={() => {
+                    setOpened('more');
+                }}
+            >
+                <span class="wide-only">More</span>
+                <span class="narrow-only">Actions</span>
+            </button>
             {(flaws.list.length > 0 || flaws.canSearch) && (
-                <button type="button" class={flaws.list.some((flaw) => flaw.isOn) ? 'wrong' : ''} aria-haspopup="dialog" onClick={() => { setOpened('flaws'); }}>{flaws.label}</button>
+                <button
+                    type="button"
+                    class={flaws.list.some((flaw) => flaw.isOn) ? 'wrong' : ''}
+                    aria-haspopup="dialog"
+                    onClick={() => {
+                        setOpened('flaws');
+                    }}
+                >
+                    {flaws.label}
+                </button>
+            )}
+            {view.branches.length > 1 && (
+                <select
+                    aria-label="Branch"
+                    value={view.branch}
+                    onChange={(event) => {
+                        send({ call: 'branch', index: Number(event.currentTarget.value) });
+                    }}
+                >
+                    {view.branches.map((name, index) => (
+                        <option key={index} value={index}>
+                            {name}
+                        </option>
+                    ))}
+                </select>
             )}
             {opened === 'scenarios' && (
                 <Dialog title="Scenarios" isPopup onClose={close}>
-                    {view.scenarios.map(({ name, description }, index) => <MenuEntry key={name} label={name} detail={description} onClick={() => { openScenario(index); }} />)}
+                    {view.scenarios.map(({ name, description }, index) => (
+                        <MenuEntry
+                            key={name}
+                            label={name}
+                            detail={description}
+                            onClick={() => {
+                                openScenario(index);
+                            }}
+                        />
+                    ))}
                 </Dialog>
             )}
             {opened === 'more' && (
                 <Dialog title="Actions" isPopup onClose={close}>
                     {view.actions.map(({ index, label, help, refusal }) => (
-                        <MenuEntry key={index} label={label} detail={refusal || help} isDisabled={refusal !== ''} onClick={() => {
-                            close();
-                            send({ call: 'action', index });
-                        }} />
+                        <MenuEntry
+                            key={index}
+                            label={label}
+                            detail={refusal || help}
+                            isDisabled={refusal !== ''}
+                            onClick={() => {
+                                close();
+                                send({ call: 'action', index });
+                            }}
+                        />
                     ))}
                 </Dialog>
             )}
@@ -105,14 +183,23 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
     useLayoutEffect(() => {
         if (isEmbedded) document.title = `${view.title} · Lockstep`;
     }, [isEmbedded, view.title]);
-    const share = async () => { setShared({ link: await linkTo(view, store) }); };
+    const share = async () => {
+        setShared({ link: await linkTo(view, store) });
+    };
     const showInvariants = () => {
         store.send({ call: 'tab', name: 'invariants' });
         document.getElementById('tab-invariants')?.focus();
     };
     const status = (
-        <button type="button" class={`status quiet ${view.status.isViolated ? 'wrong' : 'right'}`} aria-label={view.status.text} onClick={showInvariants}>
-            <span class="badge"><Icon name={view.status.isViolated ? 'cross' : 'check'} /></span>
+        <button
+            type="button"
+            class={`status quiet ${view.status.isViolated ? 'wrong' : 'right'}`}
+            aria-label={view.status.text}
+            onClick={showInvariants}
+        >
+            <span class="badge">
+                <Icon name={view.status.isViolated ? 'cross' : 'check'} />
+            </span>
             <span class="wide-only">{view.status.text}</span>
         </button>
     );
@@ -122,7 +209,13 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
                 <header class="bar">
                     <strong class="grow">{view.title}</strong>
                     {status}
-                    <a href={absolute(location.hash.replace('embed/', ''))} target="_blank" rel="noopener">Open in Lockstep</a>
+                    <a
+                        href={absolute(location.hash.replace('embed/', ''))}
+                        target="_blank"
+                        rel="noopener"
+                    >
+                        Open in Lockstep
+                    </a>
                 </header>
             ) : (
                 <Header parent={{ link: links.topics, label: 'Sandbox' }} title={view.title}>
@@ -134,19 +227,21 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
                 <h1 class="unseen">{view.title} sandbox</h1>
                 <section class="stage" aria-label="Simulation">
                     <Actions view={view} isEmbedded={isEmbedded} />
-                    <Diagram hasActions />
-                    <Narration stage={view.stage}>
-                        {view.branches.length > 1 && (
-                            <select aria-label="Branch" value={view.branch} onChange={(event) => { store.send({ call: 'branch', index: Number(event.currentTarget.value) }); }}>
-                                {view.branches.map((name, index) => <option key={index} value={index}>{name}</option>)}
-                            </select>
-                        )}
-                    </Narration>
+                    <Diagram hasActions>
+                        <Narration stage={view.stage} />
+                    </Diagram>
                     <Transport stage={view.stage} />
                 </section>
                 <SidePanel view={view} />
             </main>
-            {shared && <ShareDialog link={shared.link} onClose={() => { setShared(null); }} />}
+            {shared && (
+                <ShareDialog
+                    link={shared.link}
+                    onClose={() => {
+                        setShared(null);
+                    }}
+                />
+            )}
         </div>
     );
 }

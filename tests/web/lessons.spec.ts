@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Plays a whole lesson of every course. With LOCKSTEP_LONG=1, it plays all lessons.
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, expectAccessible, phone, reducedMotion, tablet, test } from './support/fixtures';
+import { root } from './support/programs';
+import { type Input, Student } from './support/student';
+
+function lessonsOf(topic: string): string[] {
+    const folder = `${root}/lessons/${topic}`;
+    const lessons = readdirSync(folder)
+        .filter((name) => name.endsWith('.md'))
+        .flatMap((name) => {
+            const [, frontMatter = ''] = readFileSync(`${folder}/${name}`, 'utf8').split('---\n');
+            const id = /^id: (.*)/m.exec(frontMatter)?.[1];
+            return id && !name.includes('lecture')
+                ? [{ id, order: Number(/^order: (.*)/m.exec(frontMatter)?.[1]) }]
+                : [];
+        });
+    return lessons
+        .sort((a, b) => a.order - b.order)
+        .map(({ id }) => id)
+        .slice(0, process.env.LOCKSTEP_LONG ? undefined : 1);
+}
+
+const setups: [Input, Parameters<typeof test.use>[0]][] = [
+    ['touch', phone],
+    ['mouse', {}],
+    ['keyboard', { viewport: tablet.viewport, colorScheme: 'dark', ...reducedMotion }],
+];
+
+readdirSync(`${root}/core/topics`).forEach((topic, index) => {
+    const [input, options] = setups[index % setups.length] ?? ['mouse', {}];
+    test.describe(`by ${input}`, () => {
+        test.use(options);
+        for (const id of lessonsOf(topic)) {
+            test(`${id} can be completed`, async ({ page }) => {
+                await page.goto(`#/lesson/${id}`);
+                const seen = new Set<string>();
+                await new Student(page, input).finishLesson(async (kind) => {
+                    if (!seen.has(kind)) await expectAccessible(page);
+                    seen.add(kind);
+                });
+                await expect(page.getByText('Lesson complete')).toBeVisible();
+                await expect(
+                    page.getByText(/\d+ of \d+ correct, \d+ incorrect, 0 skipped/),
+                ).toBeVisible();
+                expect([...seen]).toEqual(expect.arrayContaining(['question', 'feedback']));
+            });
+        }
+    });
+});

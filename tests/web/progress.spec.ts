@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
+import { Student } from './support/student';
+
+const LESSON = '#/lesson/ring/mod-n';
+
+test.use(reducedMotion);
+
+/** The first question is answered incorrectly. */
+async function answerOn(page: Page, number: number) {
+    await page.goto(`${LESSON}?page=${number}`);
+    await expect(button(page, 'Check answer')).toBeVisible();
+    await new Student(page, 'mouse').answer();
+    await expect(page.getByLabel('Feedback')).toBeVisible();
+}
+
+async function expectAnswered(page: Page, count: number) {
+    await page.goto(`${LESSON}?page=report`);
+    await button(page, 'View report').click();
+    const [, right, wrong] =
+        /(\d+) of \d+ correct, (\d+) incorrect/.exec(await page.locator('.lead').innerText()) ?? [];
+    expect(Number(right) + Number(wrong)).toBe(count);
+}
+
+async function importFile(page: Page, text: string) {
+    await page
+        .locator('input[type=file]')
+        .setInputFiles({ name: 'progress.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });
+}
+
+test('answers from two open tabs both survive a reload', async ({ page, context }) => {
+    const other = await context.newPage();
+    await other.goto(`${LESSON}?page=2`);
+    await expect(button(other, 'Check answer')).toBeVisible();
+    await answerOn(page, 1);
+    await new Student(other, 'mouse').answer();
+    await expect(other.getByLabel('Feedback')).toBeVisible();
+    await page.reload();
+    await expectAnswered(page, 2);
+});
+
+test('exported progress can be imported, and another file is refused', async ({ page }) => {
+    await answerOn(page, 1);
+    await button(page, 'Menu').click();
+    const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        button(page, 'Export progress').click(),
+    ]);
+    const archive = readFileSync(await download.path(), 'utf8');
+    await page.goto('#/');
+    await page.evaluate(() => {
+        localStorage.clear();
+    });
+    await page.reload();
+    await expect(page.getByRole('link', { name: 'Start here' })).toBeVisible();
+    await button(page, 'Menu').click();
+    await importFile(page, 'Dear diary');
+    await expect(page.getByText('This is not a progress file.')).toBeVisible();
+    await importFile(page, archive);
+    await expect(page.getByText('Imported your progress in 1 lesson.')).toBeVisible();
+    await page.reload();
+    await expectAnswered(page, 1);
+});
+
+test('a missed question comes back for review the next day', async ({ page }) => {
+    await answerOn(page, 1);
+    await page.goto('#/');
+    await expect(page.getByText('Nothing is due today')).toBeVisible();
+    await page.clock.setFixedTime(Date.now() + 25 * 3_600_000);
+    await page.reload();
+    await expect(page.getByText('1 question is due')).toBeVisible();
+    await page.getByRole('link', { name: 'Review' }).click();
+    await page.locator('[data-i="server/server2"]').click();
+    await button(page, 'Check answer').click();
+    await expect(page.getByText('Correct.')).toBeVisible();
+    await button(page, 'Finish').click();
+    await expect(page.getByRole('heading', { name: '1 of 1 correct' })).toBeVisible();
+});
+
+test('a goal is reached with its controls, and appears in the saved report', async ({ page }) => {
+    await page.goto(`${LESSON}?page=5`);
+    for (const name of ['server4', 'server5']) {
+        await button(page, /^Add a server/).click();
+        await page.getByRole('dialog').getByRole('textbox').fill(name);
+        await button(page, 'Apply').click();
+    }
+    await expect(page.getByText('Goal reached.')).toBeVisible();
+    await expectAnswered(page, 0);
+    await page.getByLabel('Your name').fill('A *student*');
+    const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        button(page, 'Save report').click(),
+    ]);
+    const report = readFileSync(await download.path(), 'utf8');
+    expect(report).toContain('- Name: A \\*student\\*');
+    expect(report).toContain('1 of 2 goals reached.');
+});
+
+test('full storage is reported, and the lesson goes on', async ({ page }) => {
+    await page.goto('#/');
+    await page.evaluate(() => {
+        for (let size = 1 << 22; size >= 1; size >>= 1) {
+            try {
+                localStorage.setItem(`filler ${size}`, 'x'.repeat(size));
+            } catch {
+                // The next piece is smaller.
+            }
+        }
+    });
+    await answerOn(page, 1);
+    await expect(page.getByRole('alert')).toContainText('storage is full');
+    await expectAnswered(page, 1);
+});
+
+test('unavailable storage is reported, and the lesson goes on', async ({ page }) => {
+    await page.addInitScript(() => {
+        Object.defineProperty(window, 'localStorage', {
+            get() {
+                throw new DOMException('', 'SecurityError');
+            },
+        });
+    });
+    await answerOn(page, 1);
+    await expect(page.getByRole('alert')).toContainText('does not let Lockstep save');
+    await expectAnswered(page, 1);
+});
+
+test.describe('on a phone', () => {
+    test.use(phone);
+    test('courses, search and the glossary are usable', async ({ page }) => {
+        await page.goto('#/');
+        await expect(page.locator('.cards a')).toHaveCount(15);
+        await expectAccessible(page);
+        await page.getByRole('link', { name: 'Search' }).tap();
+        await page.getByRole('searchbox').fill('2PC');
+        await expect(page.locator('a.card').first()).toContainText(/two-phase commit/i);
+        await expectAccessible(page);
+        await page.goto('#/glossary');
+        await page.getByRole('searchbox').fill('CRDT');
+        await expect(page.getByRole('definition').first()).toContainText(/replica/i);
+        await page.goto('#/course/raft');
+        await expect(page.getByRole('link', { name: 'Start here' })).toBeVisible();
+        await expectAccessible(page);
+        await page.goto(LESSON);
+        await button(page, 'sharding').tap();
+        await expect(page.getByRole('dialog', { name: 'sharding' })).toBeVisible();
+    });
+});

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+import { deflateSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
+import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
+
+const linkTo = (script: string) => `#/run/${deflateSync(script).toString('base64url')}`;
+const diagram = (page: Page) => page.locator('.canvas > svg');
+const server = (page: Page, name: string) => page.locator(`[data-i="server/${name}"]`);
+const position = (page: Page) => page.locator('.position');
+const tab = (page: Page, name: string) => page.getByRole('tab', { name });
+
+test.use(reducedMotion);
+
+test('every topic steps forward and back, and has all its tabs', async ({ page }) => {
+    await page.goto('#/sandbox');
+    await expect(page.locator('.cards a')).toHaveCount(15);
+    const links = await page
+        .locator('.cards a')
+        .evaluateAll((cards) => cards.map((card) => card.getAttribute('href') ?? ''));
+    for (const link of links) {
+        await page.goto(link);
+        await expect(position(page)).toContainText('Step 0');
+        await expect(page.locator('.rules section').first()).toBeVisible();
+        await expect(diagram(page).locator('[data-i]').first()).toBeAttached();
+        const start = await diagram(page).innerHTML();
+        await page.keyboard.press('ArrowRight');
+        await expect(position(page)).toContainText('Step 1 ');
+        await button(page, 'Step back').click();
+        await expect.poll(() => diagram(page).innerHTML(), link).toBe(start);
+        await page.getByLabel('Timeline').press('End');
+        for (const name of ['Settings', 'Invariants', 'Charts']) {
+            await tab(page, name).click();
+            await expect(page.getByRole('tabpanel', { name })).not.toContainText('NaN');
+        }
+    }
+});
+
+test('the sandbox is accessible', async ({ page }) => {
+    await page.goto('#/sandbox/balance');
+    for (const name of ['Rules', 'Settings', 'Invariants', 'Charts']) {
+        await tab(page, name).click();
+        await expectAccessible(page);
+    }
+    await button(page, 'More').click();
+    await expectAccessible(page);
+});
+
+test('a run survives a reload, and its link opens at the same step', async ({ page, context }) => {
+    await page.goto('#/sandbox/raft');
+    await server(page, 'S2').click();
+    await button(page, 'Crash').click();
+    await button(page, 'Step').click();
+    await expect(position(page)).toContainText('Step 2');
+    const description = (await diagram(page).getAttribute('aria-label')) ?? '';
+    await button(page, 'Share').click();
+    const other = await context.newPage();
+    await other.goto(await page.getByLabel('Link', { exact: true }).inputValue());
+    await expect(diagram(other)).toHaveAttribute('aria-label', description);
+    await expect(page).toHaveURL(/#\/run\//);
+    await page.reload();
+    await expect(diagram(page)).toHaveAttribute('aria-label', description);
+});
+
+test('a message can be dropped with the keyboard alone', async ({ page }) => {
+    await page.goto(linkTo('topic raft\nservers 3\ntimeout S1\n'));
+    await expect(page.locator('[data-f][data-i^="packet/"]:not([data-o])')).toHaveCount(2);
+    await button(page, 'Choose a node or message').press('Enter');
+    await page.getByRole('dialog').getByRole('button').last().press('Enter');
+    await button(page, 'Drop').press('Enter');
+    await expect(page.locator('[data-f][data-i^="packet/"]:not([data-o])')).toHaveCount(1);
+});
+
+test('a setting takes a valid value, and explains an invalid one', async ({ page }) => {
+    await page.goto('#/sandbox/raft');
+    await tab(page, 'Settings').click();
+    const loss = page.getByRole('textbox', { name: /loss/i });
+    await loss.fill('2,5 %');
+    await loss.press('Enter');
+    await expect(loss).toHaveValue(/^2\.5 ?%$/);
+    await loss.fill('plenty');
+    await loss.press('Enter');
+    await expect(page.locator('.notice')).toContainText('%');
+    await expect(loss).toHaveValue(/^2\.5 ?%$/);
+    await button(page, 'Fewer servers').click();
+    await expect(server(page, 'S5')).toHaveCount(0);
+});
+
+test('the search can be canceled, and finds the failure that a flaw causes', async ({ page }) => {
+    await page.goto('#/sandbox/raft');
+    await button(page, 'Break a rule').click();
+    await button(page, 'Find the failure').click();
+    await expect(page.getByText(/States: /)).toBeVisible();
+    await button(page, 'Cancel').click();
+    await expect(page.getByText('Search canceled.')).toBeVisible();
+    await expect.poll(() => page.workers().length).toBe(0);
+    await page.getByRole('checkbox', { name: /forgets its vote/ }).check();
+    await button(page, 'Find the failure').click();
+    await button(page, /^Violated: /).click({ timeout: 120_000 });
+    await button(page, 'Restore the rule').click();
+    await expect(button(page, /invariants hold/)).toBeVisible();
+});
+
+test('dragging between two lines of a space-time diagram sends a message', async ({ page }) => {
+    await page.goto(linkTo('topic clocks\nservers A B\n'));
+    await page
+        .locator('[data-i="line/A"]')
+        .dragTo(page.locator('[data-i="line/B"]'), { force: true, steps: 5 });
+    await expect(position(page)).toContainText('Step 1');
+});
+
+test('a page of another site can embed the sandbox', async ({ page, site }) => {
+    await page.setContent(
+        `<iframe src="${site}#/embed/sandbox/paxos" width="800" height="640"></iframe>`,
+    );
+    const frame = page.frameLocator('iframe');
+    await frame.getByRole('button', { name: 'Step', exact: true }).click();
+    await expect(frame.locator('.position')).toContainText('Step 1');
+    await expect(frame.getByRole('link', { name: 'Open in Lockstep' })).toHaveAttribute(
+        'href',
+        `${site}#/sandbox/paxos`,
+    );
+});
+
+test('a bad link gets a message, and the site keeps working', async ({ page }) => {
+    const cases: [string, RegExp][] = [
+        ['#/nowhere', /damaged or incomplete/],
+        ['#/lesson/raft/<img src=x>', /no lesson named .*<img src=x>/],
+        ['#/lesson/%E0%A4', /damaged or incomplete/],
+        ['#/lesson/raft/election?page=99', /no page 99/],
+        ['#/lesson/raft/election?page=-1', /damaged or incomplete/],
+        ['#/sandbox/nothing', /no topic named/],
+        ['#/sandbox/raft/40', /no scenario 40/],
+        ['#/course/nothing', /no course/],
+        ['#/run/!!', /damaged or incomplete/],
+        [linkTo('topic raft\nrun 1 s\n').slice(0, -6), /damaged or incomplete/],
+        [`#/run/${'A'.repeat(70_000)}`, /too large/],
+        [linkTo('#'.repeat(20_000_000)), /too large/],
+        [linkTo('topic raft\nexplode S1\n'), /error in line 2/],
+        [linkTo('topic raft\nrestart S1\n'), /stops at line 2/],
+        [linkTo('topic raft\n' + 'run 3000 s\n'.repeat(100)), /too long for the browser/],
+    ];
+    for (const [link, message] of cases) {
+        await page.goto(link);
+        await expect(page.getByRole('alert'), link.slice(0, 50)).toHaveText(message);
+    }
+    await page.getByRole('link', { name: 'Go to all courses' }).click();
+    await expect(page.getByRole('link', { name: 'Start here' })).toBeVisible();
+});
+
+test.describe('on a phone', () => {
+    test.use(phone);
+    test('a server can be tapped, and the network partitioned', async ({ page }) => {
+        await page.goto('#/sandbox/raft');
+        await server(page, 'S1').tap();
+        await expectAccessible(page);
+        await button(page, 'Isolate S1').tap();
+        await expect(page.getByRole('log')).toContainText(/partition/i);
+        await expectAccessible(page);
+    });
+});

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The speed targets of the browser version: tests/run --web --bench
+import type { Page } from '@playwright/test';
+import { button, expect, test } from './support/fixtures';
+
+function report(name: string, value: number, unit: string) {
+    console.log(`${name}: ${value.toFixed(2)} ${unit}`);
+    return expect.soft(value, name);
+}
+
+async function openRaft(page: Page) {
+    await page.goto('#/sandbox/raft');
+    await expect(page.locator('[data-i^="server/"]:not([data-o])')).toHaveCount(5);
+}
+
+test('the first lesson loads', async ({ page, context }) => {
+    const devtools = await context.newCDPSession(page);
+    await devtools.send('Network.enable');
+    await devtools.send('Network.emulateNetworkConditions', {
+        offline: false,
+        latency: 20,
+        downloadThroughput: 20e6 / 8,
+        uploadThroughput: -1,
+    });
+    await page.goto('#/lesson/raft/election', { waitUntil: 'commit' });
+    const ready = await page.waitForFunction(
+        () => document.querySelector('.canvas [data-i]') && performance.now(),
+    );
+    await page.evaluate(() => document.fonts.ready);
+    const bytes = await page.evaluate(() =>
+        performance
+            .getEntries()
+            .filter((entry) => entry instanceof PerformanceResourceTiming)
+            .reduce((sum, entry) => sum + entry.transferSize, 0),
+    );
+    report('Download, from a server that does not compress', bytes / 1e6, 'MB').toBeLessThanOrEqual(
+        3,
+    );
+    report(
+        'Usable at 20 Mbit/s after',
+        Number(await ready.jsonValue()) / 1000,
+        's',
+    ).toBeLessThanOrEqual(3);
+});
+
+test('a step is drawn', async ({ page }) => {
+    await openRaft(page);
+    await button(page, 'Pause').click();
+    const times = await button(page, 'Step').evaluate(async (step: HTMLElement) => {
+        const times: number[] = [];
+        for (let i = 0; i < 300; ++i) {
+            await new Promise(requestAnimationFrame);
+            const start = performance.now();
+            step.click();
+            // The next task runs after this frame's style, layout and paint.
+            await new Promise((done) => {
+                const { port1, port2 } = new MessageChannel();
+                port1.onmessage = done;
+                port2.postMessage(null);
+            });
+            times.push(performance.now() - start);
+        }
+        return times.sort((a, b) => a - b);
+    });
+    report(
+        'A step, 95th percentile',
+        times[Math.floor(times.length * 0.95)] ?? NaN,
+        'ms',
+    ).toBeLessThanOrEqual(16);
+});
+
+test('five Raft servers animate', async ({ page }) => {
+    await openRaft(page);
+    await page.waitForTimeout(3000);
+    const rate = await page.evaluate(async () => {
+        const start = await new Promise(requestAnimationFrame);
+        let [frames, now] = [0, start];
+        for (; now - start < 8000; ++frames) now = await new Promise(requestAnimationFrame);
+        return (1000 * frames) / (now - start);
+    });
+    await expect(button(page, 'Pause')).toBeVisible();
+    // A display of 60 Hz cannot show more, so this allows for a few dropped frames.
+    report('Animation', rate, 'frames/s').toBeGreaterThanOrEqual(58);
+});

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Plays a lesson as a student would, with one kind of input.
+import type { Locator, Page } from '@playwright/test';
+import { button, expect } from './fixtures';
+
+export type Input = 'mouse' | 'touch' | 'keyboard';
+export type ScreenKind = 'text' | 'question' | 'feedback' | 'comparison' | 'goal' | 'report';
+
+const MAX_TAB_PRESSES = 80;
+
+export class Student {
+    constructor(
+        private readonly page: Page,
+        private readonly input: Input,
+    ) {}
+
+    async activate(control: Locator, key = 'Space'): Promise<void> {
+        if (this.input === 'mouse') return control.click();
+        if (this.input === 'touch') return control.tap();
+        await this.tabTo(control);
+        await this.page.keyboard.press(key);
+    }
+
+    private async tabTo(control: Locator) {
+        const element = await control.elementHandle();
+        for (let presses = 0; presses < MAX_TAB_PRESSES; ++presses) {
+            const position = await element.evaluate((target) => {
+                const focused = document.activeElement ?? document.body;
+                if (target.contains(focused)) return 'here';
+                return target.compareDocumentPosition(focused) & Node.DOCUMENT_POSITION_FOLLOWING
+                    ? 'before'
+                    : 'after';
+            });
+            if (position === 'here') return;
+            await this.page.keyboard.press(position === 'before' ? 'Shift+Tab' : 'Tab');
+        }
+        throw new Error(`The keyboard cannot reach ${control.toString()}.`);
+    }
+
+    /** Takes the first choice, or all of them in the order shown. */
+    async answer(): Promise<void> {
+        const { page } = this;
+        const field = page.getByLabel('Your answer');
+        if (await field.count()) {
+            await this.activate(field, 'End');
+            await page.keyboard.type('2');
+        } else {
+            const choices = await page.locator('form.task label').all();
+            for (const choice of (await page.locator('.rank').count())
+                ? choices
+                : choices.slice(0, 1))
+                await this.activate(choice);
+        }
+        await this.activate(button(page, 'Check answer'));
+    }
+
+    private async screen(): Promise<ScreenKind | 'watching'> {
+        return this.page.evaluate(() => {
+            const has = (selector: string) => document.querySelector(selector) !== null;
+            if (!has('.lesson')) return 'report';
+            if (has('[data-watching]')) return 'watching';
+            if (has('form.task')) return 'question';
+            return has('[aria-label=Feedback]')
+                ? 'feedback'
+                : has('[aria-label=Goal]')
+                  ? 'goal'
+                  : 'text';
+        });
+    }
+
+    /** Answers every question, runs every comparison and skips every goal. */
+    async finishLesson(inspect: (kind: ScreenKind) => Promise<void>): Promise<void> {
+        const { page } = this;
+        const primary = page.locator('.lesson .lesson-footer .primary');
+        await expect(primary).toBeVisible();
+        for (let kind = await this.screen(); kind !== 'report'; kind = await this.screen()) {
+            if (kind === 'watching') {
+                await this.skipAnimation();
+                continue;
+            }
+            await expect(page.locator('.lesson .canvas [data-i]').first()).toBeAttached();
+            await inspect(kind);
+            if (kind === 'question') {
+                await this.answer();
+                continue;
+            }
+            const compare = button(page, /^Test (my|another) answer$/);
+            if (await compare.count()) {
+                await this.activate(compare);
+                await expect(page.locator('.side .canvas > svg:has([data-i])')).toHaveCount(2);
+                await inspect('comparison');
+                await this.activate(button(page, 'Continue'));
+            }
+            await this.activate(
+                (await button(page, 'Skip').count()) ? button(page, 'Skip') : primary,
+            );
+        }
+        await inspect('report');
+    }
+
+    /** Presses Continue only if the animation is still playing at that very moment. */
+    private async skipAnimation() {
+        await this.page.evaluate(() => {
+            if (document.querySelector('[data-watching]'))
+                document.querySelector<HTMLElement>('.lesson-footer .primary')?.click();
+        });
+    }
+}
