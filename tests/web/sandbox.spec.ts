@@ -73,6 +73,7 @@ test('a message can be dropped with the keyboard alone', async ({ page }) => {
 test('a setting takes a valid value, and explains an invalid one', async ({ page }) => {
     await page.goto('#/sandbox/raft');
     await tab(page, 'Settings').click();
+    await page.getByText('Advanced').click();
     const loss = page.getByRole('textbox', { name: /loss/i });
     await loss.fill('2,5 %');
     await loss.press('Enter');
@@ -93,7 +94,7 @@ test('the search can be canceled, and finds the failure that a flaw causes', asy
     await button(page, 'Cancel').click();
     await expect(page.getByText('Search canceled.')).toBeVisible();
     await expect.poll(() => page.workers().length).toBe(0);
-    await page.getByRole('checkbox', { name: /forgets its vote/ }).check();
+    await page.getByRole('checkbox', { name: /vote.*restart|restart.*vote/i }).check();
     await button(page, 'Find the failure').click();
     await button(page, /^Violated: /).click({ timeout: 120_000 });
     await button(page, 'Restore the rule').click();

@@ -1,14 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The WebAssembly build must give the same bytes as the native one.
+import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
 import type createModule from 'lockstep-engine';
 import type { Reply } from '../../app/web/src/protocol';
 import { expect, test } from './support/fixtures';
-import { lockstep, root } from './support/programs';
+import { program, root } from './support/programs';
 import { serve } from './support/server';
 
 declare const Module: typeof createModule;
+
+/** The topic's golden scripts, and its sandbox scenarios followed by a dump of every fact. */
+function scriptsOf(topic: string): string[] {
+    const goldens = readdirSync(`${root}/tests/${topic}`)
+        .filter((name) => name.endsWith('.txt') && name !== 'CMakeLists.txt')
+        .map((name) => readFileSync(`${root}/tests/${topic}/${name}`, 'utf8'));
+    const sandbox = readFileSync(`${root}/lessons/${topic}/sandbox.yaml`, 'utf8');
+    const scenarios = [...sandbox.matchAll(/^( *)script: \|\n((?:\1 .*\n)+)/gm)].map(
+        ([, , lines = '']) => `${lines.replace(/^ +/gm, '')}run 3 s\nprint *\nprint digest\n`);
+    return [...goldens, ...scenarios];
+}
 
 test('every topic’s scripts have the native transcripts', async ({ page }) => {
     const site = await serve(`${root}/build/web/app/web`);
@@ -27,23 +38,15 @@ test('every topic’s scripts have the native transcripts', async ({ page }) => 
         });
     });
     for (const topic of readdirSync(`${root}/core/topics`)) {
-        const paths = readdirSync(`${root}/tests/${topic}`)
-            .filter((name) => name.endsWith('.txt') && name !== 'CMakeLists.txt')
-            .map((name) => `${root}/tests/${topic}/${name}`);
-        expect(paths.length, topic).toBeGreaterThan(0);
-        for (const path of paths) {
-            const request = JSON.stringify({
-                call: 'transcript',
-                script: readFileSync(path, 'utf8'),
-            });
+        const scripts = scriptsOf(topic);
+        expect(scripts.length, topic).toBeGreaterThan(2);
+        for (const script of scripts) {
             const reply = await engine.evaluate(
-                (module, json) =>
-                    module.UTF8ToString(module._call(module.stringToNewUTF8(json), 0)),
-                request,
-            );
-            expect
-                .soft((JSON.parse(reply) as Reply).result, `${topic}/${basename(path)}`)
-                .toBe(lockstep('run', path));
+                (module, json) => module.UTF8ToString(module._call(module.stringToNewUTF8(json), 0)),
+                JSON.stringify({ call: 'transcript', script }));
+            const native = spawnSync(program, ['run', '-'], { input: script, encoding: 'utf8', maxBuffer: 1 << 28 }).stdout;
+            expect(native, script).not.toBe('');
+            expect.soft((JSON.parse(reply) as Reply).result, script).toBe(native);
         }
     }
     site.close();

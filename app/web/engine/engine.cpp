@@ -60,13 +60,13 @@ void Engine::addSetupQueries() {
                                 : name == "projector" ? theme::Kind::projector
                                                       : theme::Kind::light;
         context_.reducesMotion = request.at("reducesMotion");
-        invalidateDiagrams();
+        redrawDiagrams();
         return colorsOf(context_.palette);
     };
     queries_["resize"] = [this](const Json& request) {
         const std::size_t slot = request.at("slot");
         context_.viewports.at(slot) = {request.at("width"), request.at("height")};
-        invalidateDiagrams();
+        redrawDiagrams();
         return Json();
     };
     queries_["panel"] = [this](const Json& request) {
@@ -124,10 +124,10 @@ std::string Engine::openLesson(const Json& request) {
     return {};
 }
 
-void Engine::invalidateDiagrams() {
+void Engine::redrawDiagrams() {
     if (!screen_) return;
     for (Stage* stage : screen_->stages())
-        stage->invalidate();
+        stage->redraw();
 }
 
 bool Engine::dispatch(const Json& request, Json& reply) {

@@ -23,7 +23,7 @@ private:
     // Returns true if the view has changed.
     bool dispatch(const Json& request, Json& reply);
     void addDiagrams(Json& reply);
-    void invalidateDiagrams();
+    void redrawDiagrams();
     std::string openLesson(const Json& request);
 
     Context context_;

@@ -80,7 +80,7 @@ void LessonPage::addFlowCommands() {
     };
     commands["closeComparison"] = [this](const Json&) {
         comparison_.reset();
-        stage_.invalidate();
+        stage_.redraw();
     };
 }
 

@@ -2,6 +2,7 @@
 #include "web/engine/stage.h"
 
 #include <algorithm>
+#include <unordered_map>
 
 #include "kernel/short_text.h"
 #include "session/narration.h"
@@ -31,11 +32,21 @@ Json itemsOf(const drawing::Figure& figure) {
 
 }  // namespace
 
-Json marksOf(const drawing::Figure& figure, theme::Palette palette) {
+Json marksOf(const drawing::Figure& figure, theme::Palette palette,
+             const drawing::Figure& previous) {
+    std::unordered_map<std::string_view, std::pair<const drawing::Mark*, std::size_t>> known;
+    std::size_t position = 0;
+    for (const std::size_t index : drawing::paintingOrder(previous))
+        known[previous.marks[index].id.key()] = {&previous.marks[index], position++};
     exporting::SvgParts parts(palette, {});
     Json marks = Json::array();
-    for (const std::size_t index : drawing::paintingOrder(figure))
-        marks.push_back(exporting::animatedMark(figure.marks[index], parts));
+    for (const std::size_t index : drawing::paintingOrder(figure)) {
+        const drawing::Mark& mark = figure.marks[index];
+        const auto found = known.find(mark.id.key());
+        const bool isSame = found != known.end() && *found->second.first == mark;
+        marks.push_back(isSame ? Json(found->second.second)
+                               : Json(exporting::animatedMark(mark, parts)));
+    }
     return marks;
 }
 
@@ -105,6 +116,11 @@ void Stage::hover(const std::string& markId) {
     if (topicFigures().act && std::exchange(hovered_, item) != item) invalidate();
 }
 
+void Stage::redraw() {
+    figure_ = {};
+    invalidate();
+}
+
 void Stage::preferPanel(std::string name) {
     preferredPanel_ = std::move(name);
     invalidate();
@@ -171,13 +187,13 @@ Json Stage::takeFigure() {
     const drawing::Size pixels = context_.viewports[slot_];
     if (!isStale_ || !run.hasTimeline() || pixels.width < 1 || pixels.height < 1) return nullptr;
     isStale_ = false;
-    figure_ = buildFigure(pixels);
+    const drawing::Figure previous = std::exchange(figure_, buildFigure(pixels));
     return {{"width", figure_.size.width},
             {"height", figure_.size.height},
             {"description", figure_.description.text},
             {"slides", std::exchange(slides_, false)},
             {"takesGestures", topicFigures().act != nullptr},
-            {"marks", marksOf(figure_, context_.palette)},
+            {"marks", marksOf(figure_, context_.palette, previous)},
             {"items", itemsOf(figure_)},
             {"panels", panelsJson(pixels)}};
 }

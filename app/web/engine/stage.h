@@ -13,8 +13,10 @@
 
 namespace lockstep::web {
 
-// The markup of a figure's marks, in painting order.
-Json marksOf(const drawing::Figure& figure, theme::Palette palette);
+// The markup of a figure's marks, in painting order. A mark that is the same as in the previous
+// figure is given by its position there.
+Json marksOf(const drawing::Figure& figure, theme::Palette palette,
+             const drawing::Figure& previous = {});
 
 class Stage {
 public:
@@ -44,6 +46,8 @@ public:
     // Shows this panel even if the others then do not fit.
     void preferPanel(std::string name);
     void invalidate() { isStale_ = true; }
+    // Sends every mark again, for a page that has none of them or that has changed its theme.
+    void redraw();
     // The figure if it has changed since the last call, or null.
     Json takeFigure();
     const drawing::Figure& figure() const { return figure_; }

@@ -41,7 +41,8 @@ export interface Figure {
     description: string;
     slides: boolean;
     takesGestures: boolean;
-    marks: string[];
+    /** Markup, or the position of an unchanged mark in the previous figure. */
+    marks: (string | number)[];
     items: { id: string; label: string }[];
     panels: { name: string; label: string; isShown: boolean }[];
 }

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 
 export const root = resolve(import.meta.dirname, '../../..');
+export const program = join(root, 'build/release/app/lockstep');
 export const player = join(root, 'build/web/player');
 
 export function findProgram(...names: string[]): string | undefined {
@@ -13,7 +14,7 @@ export function findProgram(...names: string[]): string | undefined {
 
 /** Runs the native program and returns its output. */
 export function lockstep(...args: string[]): string {
-    return execFileSync(join(root, 'build/release/app/lockstep'), args, {
+    return execFileSync(program, args, {
         encoding: 'utf8',
         maxBuffer: 1 << 28,
         env: { ...process.env, QT_QPA_PLATFORM: 'offscreen' },

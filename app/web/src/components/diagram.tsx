@@ -31,20 +31,14 @@ export function Emblem({ marks }: { marks: string[] }) {
 
 function connect(picture: SVGSVGElement, onFigure: (figure: Figure) => void): DiagramListener {
     const player = new FigurePlayer(picture);
-    let templates = new Map<string, SVGElement>();
+    let templates: SVGElement[] = [];
     let shownTime = 0;
     return {
         update({ time, figure }) {
             if (figure ?? !prefersStill.matches) shownTime = time;
             if (!figure) return;
-            const fresh = parseMarks(
-                figure.marks.filter((markup) => !templates.has(markup)),
-            ).reverse();
-            const marks = figure.marks.flatMap((markup) => {
-                const template = templates.get(markup) ?? fresh.pop();
-                return template ? [[markup, template] as const] : [];
-            });
-            templates = new Map(marks);
+            const fresh = parseMarks(figure.marks.filter((mark) => typeof mark === 'string')).reverse();
+            templates = figure.marks.flatMap((mark) => (typeof mark === 'number' ? templates[mark] : fresh.pop()) ?? []);
             const viewBox = `0 0 ${figure.width} ${figure.height}`;
             const animates =
                 figure.slides &&
@@ -52,11 +46,7 @@ function connect(picture: SVGSVGElement, onFigure: (figure: Figure) => void): Di
                 !prefersStill.matches;
             if (picture.getAttribute('viewBox') !== viewBox)
                 picture.setAttribute('viewBox', viewBox);
-            player.show(
-                marks.map(([, template]) => template),
-                time,
-                animates,
-            );
+player.show(templates, time, animates);
             onFigure(figure);
         },
         paint: (now) => player.paint(shownTime, now),
