@@ -36,9 +36,7 @@ std::vector<SandboxAction> allActions(const TopicInfo& topic) {
             "Makes a server 10 times slower, or restores its normal speed.");
     if (!topic.network) return actions;
     actions.push_back({"partition", "Partition the network",
-                       "Separates half of the servers from the rest. Press K to draw your own "
-                       "partition.",
-                       true, false});
+                       "Splits the servers into two groups that cannot communicate.", true, false});
     actions.push_back({"heal", "Heal the network", "Reconnects all servers.", false, false});
     add("cut", "Cut a link", "Blocks all messages between two servers.");
     add("deliver", "Deliver a message now", "Delivers a message that is in flight.");

@@ -29,8 +29,9 @@ std::vector<std::string> linesIn(const std::string& text) {
 std::vector<fs::path> pages() {
     std::vector<fs::path> found{"README.md"};
     for (const char* room : {"app", "core", "lessons", "resources", "tests"}) {
-        for (const auto& entry : fs::recursive_directory_iterator(sourceFolder() / room)) {
-            const fs::path page = entry.path().lexically_relative(sourceFolder());
+        for (fs::recursive_directory_iterator it(sourceFolder() / room), end; it != end; ++it) {
+            if (it->path().filename() == "node_modules") it.disable_recursion_pending();
+            const fs::path page = it->path().lexically_relative(sourceFolder());
             const bool isManualPage =
                 page.parent_path() == "resources/manual" && page.extension() == ".md";
             if (isManualPage || page.filename() == "README.md") found.push_back(page);

@@ -28,7 +28,7 @@ test('every topic steps forward and back, and has all its tabs', async ({ page }
         await button(page, 'Step back').click();
         await expect.poll(() => diagram(page).innerHTML(), link).toBe(start);
         await page.getByLabel('Timeline').press('End');
-        for (const name of ['Settings', 'Invariants', 'Charts']) {
+        for (const name of await page.getByRole('tab').allInnerTexts()) {
             await tab(page, name).click();
             await expect(page.getByRole('tabpanel', { name })).not.toContainText('NaN');
         }

@@ -316,6 +316,8 @@ Json LessonPage::pageView() {
         question && question->recording && !question->recording->isEmpty() && !watched();
     if (!screens_) return view;
     view["stage"] = stage_.view();
+    view["share"] = static_cast<double>(screens_->section() + 1) /
+                    static_cast<double>(session::sectionsOf(lesson_->lesson.pages[page_]).size());
     if (comparison_) view["comparison"] = comparison_->view();
     if (shows(PageScreen::goal)) {
         view["goal"] = goalCard(*screens_, goalStatus_, tools_, draft_.hintsShown);

@@ -166,18 +166,20 @@ Json SandboxScreen::view() {
     Json branches = Json::array();
     for (const BranchInfo& branch : timeline.branches())
         branches.push_back(branch.name);
-    Json view{{"kind", "sandbox"},
-              {"topic", stage_.topic().id},
-              {"title", stage_.topic().title},
-              {"scenarios", scenarios},
-              {"isUnchanged", stage_.sandbox.isUnchangedScenario(timeline)},
-              {"stage", stage_.view()},
-              {"actions", actionsView()},
-              {"flaws", flawsView()},
-              {"status", statusView()},
-              {"branches", branches},
-              {"branch", timeline.branch()},
-              {"tab", tab_}};
+    Json view{
+        {"kind", "sandbox"},
+        {"topic", stage_.topic().id},
+        {"title", stage_.topic().title},
+        {"scenarios", scenarios},
+        {"isUnchanged", stage_.sandbox.isUnchangedScenario(timeline)},
+        {"stage", stage_.view()},
+        {"actions", actionsView()},
+        {"flaws", flawsView()},
+        {"status", statusView()},
+        {"branches", branches},
+        {"branch", timeline.branch()},
+        {"hasCharts", !figures::chartsOf(stage_.topic(), stage_.topicFigures().charts).empty()},
+        {"tab", tab_}};
     if (const auto scenario = stage_.sandbox.scenario()) view["scenario"] = *scenario;
     if (tab_ == "rules") view["rules"] = rulesPanel(stage_);
     if (tab_ == "settings") view["settings"] = settingsPanel(stage_, settings_);

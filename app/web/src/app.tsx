@@ -92,8 +92,9 @@ export function App({ store }: { store: Store }) {
             const route = await routeOf(location.hash);
             if (visit !== latest) return;
             if (visit > 1) store.tell('');
-            store.send(route.page === 'screen' ? route.open : { call: 'close' });
+            store.hasCrashed = false;
             setCurrent({ route, visit });
+            store.send(route.page === 'screen' ? route.open : { call: 'close' });
         };
         addEventListener('hashchange', () => void open());
         void open();

@@ -8,7 +8,7 @@ const embedded = (path: string) => document.getElementById(path)?.textContent;
 export const isSingleFile = embedded(ASSETS.engine) !== undefined;
 
 async function download(path: string): Promise<Response> {
-    const response = await fetch(path);
+    const response = await fetch(path, { cache: path === ASSETS.engine ? 'default' : 'no-cache' });
     if (!response.ok) throw new Error(`${path} could not be loaded (error ${response.status}).`);
     return response;
 }

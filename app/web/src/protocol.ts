@@ -146,6 +146,8 @@ export interface Page {
     canReplay: boolean;
     isWatching: boolean;
     hasLeft: boolean;
+    /** How much of the page this screen completes, up to 1. */
+    share?: number;
     stage?: Stage;
     question?: Question;
     feedback?: Feedback;
@@ -255,6 +257,7 @@ export interface SandboxView {
     status: { text: string; isViolated: boolean; canRestore?: boolean };
     branches: string[];
     branch: number;
+    hasCharts: boolean;
     tab: Tab;
     rules?: Rule[];
     settings?: Settings;

@@ -87,7 +87,7 @@ export class Student {
             const compare = button(page, /^Test (my|another) answer$/);
             if (await compare.count()) {
                 await this.activate(compare);
-                await expect(page.locator('.side .canvas > svg:has([data-i])')).toHaveCount(2);
+                await expect(page.locator('.side .canvas > svg:has([data-i])')).not.toHaveCount(0);
                 await inspect('comparison');
                 await this.activate(button(page, 'Continue'));
             }

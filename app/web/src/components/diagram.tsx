@@ -37,8 +37,12 @@ function connect(picture: SVGSVGElement, onFigure: (figure: Figure) => void): Di
         update({ time, figure }) {
             if (figure ?? !prefersStill.matches) shownTime = time;
             if (!figure) return;
-            const fresh = parseMarks(figure.marks.filter((mark) => typeof mark === 'string')).reverse();
-            templates = figure.marks.flatMap((mark) => (typeof mark === 'number' ? templates[mark] : fresh.pop()) ?? []);
+            const fresh = parseMarks(
+                figure.marks.filter((mark) => typeof mark === 'string'),
+            ).reverse();
+            templates = figure.marks.flatMap(
+                (mark) => (typeof mark === 'number' ? templates[mark] : fresh.pop()) ?? [],
+            );
             const viewBox = `0 0 ${figure.width} ${figure.height}`;
             const animates =
                 figure.slides &&
@@ -46,7 +50,7 @@ function connect(picture: SVGSVGElement, onFigure: (figure: Figure) => void): Di
                 !prefersStill.matches;
             if (picture.getAttribute('viewBox') !== viewBox)
                 picture.setAttribute('viewBox', viewBox);
-player.show(templates, time, animates);
+            player.show(templates, time, animates);
             onFigure(figure);
         },
         paint: (now) => player.paint(shownTime, now),

@@ -2,6 +2,7 @@
 const paths = {
     back: 'M15 5l-7 7 7 7',
     forward: 'M9 5l7 7-7 7',
+    up: 'M5 15l7-7 7 7',
     down: 'M5 9l7 7 7-7',
     start: 'M6 5v14M18 5l-8 7 8 7',
     play: 'M7 5l12 7-12 7z',

@@ -63,7 +63,9 @@ export function SettingEditor({ setting }: { setting: Setting }) {
         <div class="setting">
             <div class="setting-head">
                 <label for={id}>{label}</label>
-                {choices.length > 0 ? (
+{choices.map((choice) => choice.value).join() === 'off,on' ? (
+<input id={id} type="checkbox" role="switch" checked={value === 'on'} aria-describedby={`${id}-help`} onChange={() => { type(value === 'on' ? 'off' : 'on'); }} />
+) : choices.length > 0 ? (
                     <select
                         id={id}
                         value={value}
@@ -84,8 +86,7 @@ export function SettingEditor({ setting }: { setting: Setting }) {
             </div>
             <div class="row nowrap">
                 {positions.map((position, handle) => (
-                    <input
-                        key={handle}
+<label key={handle} class="row nowrap grow muted small">{positions.length > 1 && (handle === 0 ? 'Min' : 'Max')}<input
                         type="range"
                         aria-label={`${label} (${positions.length === 1 ? 'slider' : handle === 0 ? 'minimum' : 'maximum'})`}
                         aria-valuetext={shown}
@@ -102,8 +103,7 @@ export function SettingEditor({ setting }: { setting: Setting }) {
                         onChange={(event) => {
                             slide(handle, event.currentTarget.valueAsNumber, false);
                         }}
-                    />
-                ))}
+/></label>))}
             </div>
             <p id={`${id}-help`} class="muted small">
                 {description?.length ? description : setting.help}

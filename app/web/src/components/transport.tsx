@@ -17,7 +17,7 @@ export function Narration({ stage }: { stage: Stage }) {
             aria-live={stage.isPlaying ? 'off' : 'polite'}
             aria-atomic="true"
         >
-            <strong>{stage.what}</strong> <span>{stage.why}</span>
+            <strong>{stage.what}</strong> {stage.why && <><span>{stage.why}</span><i aria-hidden="true">More</i></>}
         </div>
     );
 }

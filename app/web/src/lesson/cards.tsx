@@ -133,6 +133,8 @@ export function FeedbackCard({ feedback, isNew }: { feedback: Feedback; isNew: b
     return (
         <section class="task" aria-label="Feedback">
             <RichText nodes={feedback.text} className="question" />
+<div ref={verdict} tabIndex={-1} class="task">
+<h2 class={`verdict ${feedback.state}`}>{feedback.verdict}</h2>
             <ul class="choices plain">
                 {feedback.rows.map(({ text, isRight, tag, number }, index) => (
                     <li key={index} class={`choice ${isRight ? 'right' : 'wrong'}`}>
@@ -151,10 +153,7 @@ export function FeedbackCard({ feedback, isNew }: { feedback: Feedback; isNew: b
                     </li>
                 ))}
             </ul>
-            <div ref={verdict} tabIndex={-1} class="stack tight">
-                <h2 class={`verdict ${feedback.state}`}>{feedback.verdict}</h2>
-                <RichText nodes={feedback.explanation} />
-            </div>
+<RichText nodes={feedback.explanation} /></div>
             <div class="row links">
                 {(!isNew || feedback.state === 'skipped') && (
                     <button
@@ -215,6 +214,7 @@ export function FeedbackCard({ feedback, isNew }: { feedback: Feedback; isNew: b
     );
 }
 
+const statusIcons = { met: 'check', failed: 'cross', pending: 'minus' } as const;
 const statusNames = { met: 'Met', failed: 'Failed', pending: 'Not met yet' };
 
 export function GoalCard({ goal }: { goal: Goal }) {
@@ -237,20 +237,19 @@ export function GoalCard({ goal }: { goal: Goal }) {
                     Reset
                 </button>
             </div>
-            <ul class="choices plain">
+            <ul class="plain">
                 {goal.conditions.map(({ status, label, value, target }, index) => (
                     <li
                         key={index}
-                        class={`choice condition ${status === 'met' ? 'right' : status === 'failed' ? 'wrong' : ''}`}
+                        class={`condition ${status === 'met' ? 'right' : status === 'failed' ? 'wrong' : ''}`}
                     >
                         <span class="badge" role="img" aria-label={statusNames[status]}>
-                            {status !== 'pending' && (
-                                <Icon name={status === 'met' ? 'check' : 'cross'} />
-                            )}
+                            <Icon name={statusIcons[status]} />
                         </span>
                         <span class="grow">{label}</span>
                         <span class="measure">
-                            <strong>{value}</strong> <small>{target}</small>
+                            {value && <span><small>Now:</small> <strong>{value}</strong></span>}
+{target && <small>Goal: {target}</small>}
                         </span>
                     </li>
                 ))}

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // "Test my answer": two runs side by side.
+import { useState } from 'preact/hooks';
 import { Diagram } from '../components/diagram';
 import { IconButton } from '../components/icon';
 import { Title } from '../components/shell';
@@ -9,6 +10,8 @@ import { useStore } from '../store';
 export function ComparisonView({ comparison }: { comparison: Comparison }) {
     const { send } = useStore();
     const { frame, frames, isPlaying } = comparison;
+    // A phone shows one run at a time.
+    const [shownSide, setShownSide] = useState(1);
     const seek = (to: number) => {
         send({ call: 'seekComparison', frame: to });
     };
@@ -25,17 +28,15 @@ export function ComparisonView({ comparison }: { comparison: Comparison }) {
         >
             <div class="comparison-body">
                 <Title>{comparison.question}</Title>
+<div class="side-switch narrow-only" role="group" aria-label="Run to show">
+{comparison.sides.map(({ title }, index) => (
+<button type="button" key={title} class="chip" aria-pressed={index === shownSide} onClick={() => { setShownSide(index); }}>{title}</button>))}
+</div>
                 {comparison.sides.map(({ title, heading, settings }, index) => (
-                    <section key={title} class="side" aria-label={title}>
+                    <section key={title} class={`side ${index === shownSide ? '' : 'wide-only'}`} aria-label={title}>
                         <Diagram slot={index + 1}>
                             <div class="grow">
-                                <p class="caps">
-                                    {title}
-                                    <span class="stacked-only">
-                                        {' '}
-                                        ({index === 0 ? 'left' : 'right'})
-                                    </span>
-                                </p>
+                                <p class="caps wide-only">{title}</p>
                                 <h2>{heading}</h2>
                                 <p class="muted small">{settings}</p>
                             </div>

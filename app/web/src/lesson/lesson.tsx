@@ -1,20 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { useLayoutEffect } from 'preact/hooks';
 import { Header } from '../components/shell';
-import type { LessonView } from '../protocol';
+import type { LessonView, Page } from '../protocol';
 import { links, showInAddressBar } from '../routes';
 import { LessonPage } from './page';
 import { ReportPage, UnfinishedPage } from './report';
 
-export function Progress({ number, count, unit }: { number: number; count: number; unit: string }) {
+export function Progress({ number, count, page }: { number: number; count: number; page: Page }) {
     return (
         <span class="page-count">
-            <progress
-                class="wide-only"
-                value={number}
-                max={count}
-                aria-label={`${unit} ${number} of ${count}`}
-            />
+            <progress value={number - 1 + (page.share ?? 1)} max={count} aria-label="Progress" />
             {number} of {count}
         </span>
     );
@@ -32,7 +27,7 @@ export function LessonScreen({ view }: { view: LessonView }) {
     return (
         <div class={page ? 'screen' : ''}>
             <Header parent={parent} title={view.title}>
-                {page && <Progress number={view.number} count={view.pages} unit="Page" />}
+                {page && <Progress number={view.number} count={view.pages} page={page} />}
             </Header>
             {page && <LessonPage page={page} />}
             {view.unfinished && <UnfinishedPage unfinished={view.unfinished} />}

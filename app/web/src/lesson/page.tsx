@@ -85,6 +85,9 @@ export function LessonPage({ page }: { page: Page }) {
         if (wasComparing.current && !isComparing) primary.current?.focus();
         wasComparing.current = isComparing;
     }, [isComparing]);
+    // On a phone, the diagram can be folded away until the next screen or animation.
+    const [isFolded, setFolded] = useState(false);
+    useEffect(() => { setFolded(false); }, [page.visit, page.isWatching]);
     const hiddenTask = useTaskBelowFold(page);
     const pointsToTask = hiddenTask !== null && !page.isPrimaryEnabled;
     const pressPrimary = () => {
@@ -100,7 +103,7 @@ export function LessonPage({ page }: { page: Page }) {
         <>
             {comparison && <ComparisonView comparison={comparison} />}
             <main
-                class={`lesson ${isInteractive ? 'interactive' : ''}`}
+                class={`lesson ${isFolded ? 'folded' : ''}`}
                 hidden={isComparing}
                 data-watching={page.isWatching || undefined}
             >
@@ -162,6 +165,7 @@ export function LessonPage({ page }: { page: Page }) {
                     <section class="stage" aria-label="Simulation">
                         <Diagram hasActions={page.goal !== undefined}>
                             <Narration stage={stage} />
+<span class="narrow-only"><IconButton icon={isFolded ? 'down' : 'up'} label={isFolded ? 'Show the diagram' : 'Hide the diagram'} onClick={() => { setFolded(!isFolded); }} /></span>
                             {page.canReplay && (
                                 <IconButton
                                     icon="replay"

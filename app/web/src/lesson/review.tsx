@@ -48,7 +48,7 @@ export function ReviewScreen({ view }: { view: ReviewView }) {
     return (
         <div class={view.page ? 'screen' : ''}>
             <Header parent={{ link: links.learn, label: 'Learn' }} title="Review">
-                {view.page && <Progress number={view.number} count={view.count} unit="Question" />}
+                {view.page && <Progress number={view.number} count={view.count} page={view.page} />}
             </Header>
             {view.page && <LessonPage page={view.page} />}
             {view.end && <ReviewEnd {...view.end} />}

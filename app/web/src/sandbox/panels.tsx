@@ -175,24 +175,33 @@ function Invariants({ invariants, canRestore }: { invariants: Invariant[]; canRe
     );
 }
 
-const tabs: [Tab, string][] = [
+const allTabs: [Tab, string][] = [
     ['rules', 'Rules'],
     ['settings', 'Settings'],
     ['invariants', 'Invariants'],
     ['charts', 'Charts'],
 ];
 
-export function SidePanel({ view }: { view: SandboxView }) {
+interface SidePanelProps {
+    view: SandboxView;
+    /** This matters only on a small screen, where the panel shares its space with the diagram. */
+    isOpen: boolean;
+    onOpenChange: (isOpen: boolean) => void;
+}
+
+export function SidePanel({ view, isOpen, onOpenChange }: SidePanelProps) {
     const { send } = useStore();
+    const tabs = allTabs.filter(([name]) => name !== 'charts' || view.hasCharts);
     const onKeyDown = (event: KeyboardEvent) => {
         const move = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
         const next = tabs.at((tabs.findIndex(([name]) => name === view.tab) + move) % tabs.length);
         if (move === 0 || !next) return;
+        onOpenChange(true);
         send({ call: 'tab', name: next[0] });
         document.getElementById(`tab-${next[0]}`)?.focus();
     };
     return (
-        <section class="side-panel" aria-label="Details">
+        <section class={`side-panel ${isOpen ? 'open' : ''}`} aria-label="Details">
             <div role="tablist" onKeyDown={onKeyDown}>
                 {tabs.map(([name, label]) => (
                     <button
@@ -204,7 +213,8 @@ export function SidePanel({ view }: { view: SandboxView }) {
                         aria-controls="panel"
                         tabIndex={name === view.tab ? 0 : -1}
                         onClick={() => {
-                            send({ call: 'tab', name });
+onOpenChange(!isOpen || name !== view.tab);
+send({ call: 'tab', name });
                         }}
                     >
                         {label}
@@ -227,9 +237,9 @@ export function SidePanel({ view }: { view: SandboxView }) {
                     />
                 )}
                 {view.charts && (
-                    <div class="stack padded">
+                    <div class="charts padded">
                         {view.charts.length === 0 && (
-                            <p class="muted">This run has nothing to chart.</p>
+                            <p class="muted">Play the run to collect data.</p>
                         )}
                         {view.charts.map((chart) => (
                             <ChartView key={chart.title} chart={chart} />

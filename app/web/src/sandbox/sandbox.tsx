@@ -12,7 +12,8 @@ import { type Store, useStore } from '../store';
 import { FlawsDialog } from './flaws';
 import { SidePanel } from './panels';
 
-// Writing a link replays the whole run, so it waits until the user pauses.
+// Writing a link replays the whole run, so it waits for a pause, and long runs wait for Share.
+const MAX_STEPS_IN_ADDRESS_BAR = 20_000;
 const LINK_DELAY_MS = 700;
 
 async function linkTo(view: SandboxView, store: Store): Promise<string | null> {
@@ -26,7 +27,8 @@ async function linkTo(view: SandboxView, store: Store): Promise<string | null> {
 function useRunInAddressBar(view: SandboxView, isEmbedded: boolean) {
     const store = useStore();
     useEffect(() => {
-        if (view.isUnchanged || view.stage.isPlaying) return;
+        const { isPlaying, steps } = view.stage;
+if (view.isUnchanged || isPlaying || steps > MAX_STEPS_IN_ADDRESS_BAR) return;
         let isCurrent = true;
         const update = async () => {
             const link = store.view === view ? await linkTo(view, store) : null;
@@ -179,6 +181,7 @@ function Actions({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean 
 export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean }) {
     const store = useStore();
     const [shared, setShared] = useState<{ link: string | null } | null>(null);
+    const [isPanelOpen, setPanelOpen] = useState(false);
     useRunInAddressBar(view, isEmbedded);
     useLayoutEffect(() => {
         if (isEmbedded) document.title = `${view.title} · Lockstep`;
@@ -187,6 +190,7 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
         setShared({ link: await linkTo(view, store) });
     };
     const showInvariants = () => {
+setPanelOpen(true);
         store.send({ call: 'tab', name: 'invariants' });
         document.getElementById('tab-invariants')?.focus();
     };
@@ -232,7 +236,7 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
                     </Diagram>
                     <Transport stage={view.stage} />
                 </section>
-                <SidePanel view={view} />
+                <SidePanel view={view} isOpen={isPanelOpen} onOpenChange={setPanelOpen} />
             </main>
             {shared && (
                 <ShareDialog
