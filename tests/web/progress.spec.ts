@@ -11,7 +11,7 @@ test.use(reducedMotion);
 /** The first question is answered incorrectly. */
 async function answerOn(page: Page, number: number) {
     await page.goto(`${LESSON}?page=${number}`);
-    await expect(button(page, 'Check answer')).toBeVisible();
+    await new Student(page, 'mouse').continueToTask();
     await new Student(page, 'mouse').answer();
     await expect(page.getByLabel('Feedback')).toBeVisible();
 }
@@ -33,7 +33,7 @@ async function importFile(page: Page, text: string) {
 test('answers from two open tabs both survive a reload', async ({ page, context }) => {
     const other = await context.newPage();
     await other.goto(`${LESSON}?page=2`);
-    await expect(button(other, 'Check answer')).toBeVisible();
+    await new Student(other, 'mouse').continueToTask();
     await answerOn(page, 1);
     await new Student(other, 'mouse').answer();
     await expect(other.getByLabel('Feedback')).toBeVisible();
@@ -72,6 +72,7 @@ test('a missed question comes back for review the next day', async ({ page }) =>
     await page.reload();
     await expect(page.getByText('1 question is due')).toBeVisible();
     await page.getByRole('link', { name: 'Review' }).click();
+    await new Student(page, 'mouse').continueToTask();
     await page.locator('[data-i="box/server2"]').click();
     await button(page, 'Check answer').click();
     await expect(page.getByText('Correct.')).toBeVisible();

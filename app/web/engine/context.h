@@ -30,6 +30,7 @@ struct Context {
 
     theme::Palette palette;
     bool reducesMotion = false;
+    bool isPhone = false;
     lesson::Day today = 0;
     // In CSS pixels: the main diagram, and the two of a comparison run.
     std::array<drawing::Size, 3> viewports{};

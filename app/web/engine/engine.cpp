@@ -60,6 +60,7 @@ void Engine::addSetupQueries() {
                                 : name == "projector" ? theme::Kind::projector
                                                       : theme::Kind::light;
         context_.reducesMotion = request.at("reducesMotion");
+        context_.isPhone = request.at("isPhone");
         redrawDiagrams();
         return colorsOf(context_.palette);
     };

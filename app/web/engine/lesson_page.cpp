@@ -16,6 +16,10 @@
 
 namespace lockstep::web {
 
+// Longer text, in bytes, gets a screen of its own, so that the task is not pushed out of view.
+constexpr std::size_t textBesideTask = 600;
+constexpr std::size_t textBesideTaskOnPhone = 300;
+
 using PageScreen = session::PageScreens::Screen;
 
 LessonPage::LessonPage(Context& shared)
@@ -61,9 +65,7 @@ void LessonPage::addFlowCommands() {
     commands["primary"] = [this](const Json&) { pressPrimary(); };
     commands["secondary"] = [this](const Json&) { pressSecondary(); };
     commands["skip"] = [this](const Json&) { advance(); };
-    commands["back"] = [this](const Json&) {
-        screens_ && screens_->section() > 0 ? reopen(screens_->section() - 1, false) : onPrevious();
-    };
+    commands["back"] = [this](const Json&) { goBack(); };
     commands["return"] = [this](const Json&) { drive([this] { screens_->returnToRest(); }); };
     commands["replay"] = [this](const Json&) {
         if (stage_.flow.hasLeft()) stage_.flow.returnToPage();
@@ -110,12 +112,13 @@ void LessonPage::open(std::shared_ptr<const session::ShelfLesson> lesson, std::s
     if (!context.reducesMotion) screens_->showScenes();
     drive([&] {
         screens_->start(entry.section);
+        if (entry.atTask) screens_->stayOnTask();
         if (entry.isOnlySection) screens_->endAfterThisSection();
     });
 }
 
 void LessonPage::reopen(std::size_t section, bool isOnlySection) {
-    open(lesson_, page_, {section, isOnlySection, entry_.hasPrevious, entry_.isLastPage});
+    open(lesson_, page_, {section, isOnlySection, entry_.hasPrevious, entry_.isLastPage, true});
 }
 
 void LessonPage::stop() {
@@ -143,8 +146,12 @@ void LessonPage::drive(const std::function<void()>& work) {
         draft_ = {};
         ++visit_;
     }
+    screens_->layOut([this](const session::PageScreens::Text& text, bool withTask) {
+        return !withTask || lesson::plainText(text).size() <=
+                                (context.isPhone ? textBesideTaskOnPhone : textBesideTask);
+    });
     checklist_.reset();
-    if (shows(PageScreen::goal)) {
+    if (screens_->goal() && screens_->isTaskReady()) {
         goalStatus_ = checklist_.emplace(*screens_->goal(), screens_->run()).status();
         tools_ = session::toolsForGoal(*screens_->goal(), stage_.topic());
     }
@@ -241,7 +248,20 @@ void LessonPage::pressSecondary() {
 }
 
 void LessonPage::advance() {
-    !screens_ || screens_->isAtEnd() ? onFinished() : drive([this] { screens_->advance(); });
+    if (!screens_ || screens_->isAtEnd()) return onFinished();
+    if (screens_->isLastOfSection()) return drive([this] { screens_->advance(); });
+    screens_->advance();
+    ++visit_;
+}
+
+void LessonPage::goBack() {
+    if (screens_ && screens_->back()) {
+        ++visit_;
+    } else if (screens_ && screens_->section() > 0) {
+        reopen(screens_->section() - 1, false);
+    } else {
+        onPrevious();
+    }
 }
 
 void LessonPage::pick(std::size_t index) {
@@ -276,6 +296,9 @@ void LessonPage::clickItem(const std::string& markId) {
 
 void LessonPage::useTool(const lesson::Tool& tool) {
     if (tool.kind != lesson::Tool::Kind::action) {
+        if (tool.kind == lesson::Tool::Kind::settle &&
+            !session::anythingInFlight(stage_.timeline().world()))
+            return context.tell("No messages are in flight.");
         const std::string command = session::toolCommand(tool, stage_.timeline());
         return stage_.run.changeByHand(
             [&](Timeline& run) { context.tell(playCommands(command, run)); });
@@ -308,7 +331,8 @@ Json LessonPage::pageView() {
               {"isPrimaryEnabled", buttons.isEnabled},
               {"secondary", buttons.secondary},
               {"canSkip", buttons.canSkip},
-              {"canGoBack", entry_.hasPrevious || (screens_ && screens_->section() > 0)},
+              {"canGoBack", entry_.hasPrevious || (screens_ && (screens_->section() > 0 ||
+                                                                !screens_->isFirstOfSection()))},
               {"isWatching", watched() != nullptr},
               {"hasLeft", stage_.flow.hasLeft()}};
     const lesson::PagePlayer::Question* question = screens_ ? screens_->question() : nullptr;
@@ -319,7 +343,10 @@ Json LessonPage::pageView() {
     view["share"] = static_cast<double>(screens_->section() + 1) /
                     static_cast<double>(session::sectionsOf(lesson_->lesson.pages[page_]).size());
     if (comparison_) view["comparison"] = comparison_->view();
-    if (shows(PageScreen::goal)) {
+    if (shows(PageScreen::text)) {
+        // The question that the narration waits for is still to come.
+        if (stage_.flow.isAsking()) view["stage"]["what"] = view["stage"]["why"] = "";
+    } else if (shows(PageScreen::goal)) {
         view["goal"] = goalCard(*screens_, goalStatus_, tools_, draft_.hintsShown);
     } else if (shows(PageScreen::feedback) && question->key) {
         view["feedback"] = feedbackCard(*screens_);

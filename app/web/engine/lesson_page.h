@@ -23,6 +23,7 @@ protected:
         bool isOnlySection = false;  // the page ends after it
         bool hasPrevious = false;
         bool isLastPage = false;
+        bool atTask = false;  // skips the screens of text before it
     };
 
     explicit LessonPage(Context& shared);
@@ -58,6 +59,7 @@ private:
     void pressPrimary();
     void pressSecondary();
     void advance();
+    void goBack();
     void pick(std::size_t index);
     void clickItem(const std::string& markId);
     void useTool(const lesson::Tool& tool);

@@ -40,16 +40,17 @@ void LessonScreen::start(std::optional<std::size_t> page) {
              resumes ? session::sectionToResume(shelfLesson_->lesson, progress) : 0);
 }
 
-void LessonScreen::openPage(std::size_t page, std::size_t section, bool isOnlySection) {
+void LessonScreen::openPage(std::size_t page, std::size_t section, bool isOnlySection,
+                            bool atTask) {
     part_ = Part::page;
     current_ = progress.page = page;
     progress.furthest = std::max(progress.furthest, page);
     const bool isLast = !isOnlySection && page + 1 == shelfLesson_->lesson.pages.size();
-    open(shelfLesson_, page, {section, isOnlySection, page > 0, isLast});
+    open(shelfLesson_, page, {section, isOnlySection, page > 0, isLast, atTask});
 }
 
 void LessonScreen::openEndOfPage(std::size_t page) {
-    openPage(page, session::sectionsOf(shelfLesson_->lesson.pages[page]).size() - 1);
+    openPage(page, session::sectionsOf(shelfLesson_->lesson.pages[page]).size() - 1, false, true);
 }
 
 void LessonScreen::onProgress() {

@@ -20,7 +20,8 @@ public:
 private:
     enum class Part { page, unfinished, report };
 
-    void openPage(std::size_t page, std::size_t section, bool isOnlySection = false);
+    void openPage(std::size_t page, std::size_t section, bool isOnlySection = false,
+                  bool atTask = false);
     void openEndOfPage(std::size_t page);
     void onProgress() override;
     void onFinished() override;

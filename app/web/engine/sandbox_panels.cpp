@@ -19,11 +19,14 @@ Json chartJson(const figures::Chart& chart) {
         Json points = Json::array();
         for (const figures::ChartPoint& point : line.points)
             points.push_back({point.time, point.value});
-        lines.push_back({{"name", line.name},
-                         {"ink", drawing::nameOf(line.ink)},
-                         {"now", line.now},
-                         {"isDots", line.dots},
-                         {"points", points}});
+        lines.push_back(
+            {{"name", line.server.empty() || line.name == line.server || line.gauge.empty()
+                          ? line.name
+                          : line.gauge + ": " + line.server},
+             {"ink", drawing::nameOf(line.ink)},
+             {"now", line.now},
+             {"isDots", line.dots},
+             {"points", points}});
     }
     Json bands = Json::array();
     for (const figures::ChartBand& band : chart.bands) {

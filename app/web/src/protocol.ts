@@ -372,7 +372,7 @@ type Nothing = Record<string, never>;
 
 /** Each query's arguments and result. */
 export interface Queries {
-    look: [{ theme: string; reducesMotion: boolean }, Record<string, string>];
+    look: [{ theme: string; reducesMotion: boolean; isPhone: boolean }, Record<string, string>];
     resize: [{ slot: number; width: number; height: number }, null];
     panel: [{ name: string }, null];
     hover: [{ id: string }, null];

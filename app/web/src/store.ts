@@ -17,6 +17,7 @@ export const MS_PER_DAY = 86_400_000;
 const LONGEST_FRAME_SECONDS = 0.1;
 
 const prefersDark = matchMedia('(prefers-color-scheme: dark)');
+const phoneScreen = matchMedia('(max-width: 599px), (max-height: 540px)');
 export const prefersStill = matchMedia('(prefers-reduced-motion: reduce)');
 
 export class Store {
@@ -41,7 +42,7 @@ export class Store {
     ) {
         this.storage = new ProgressStorage(engine.files);
         this.applyLook();
-        for (const query of [prefersDark, prefersStill])
+        for (const query of [prefersDark, prefersStill, phoneScreen])
             query.addEventListener('change', () => {
                 this.applyLook();
             });
@@ -86,7 +87,7 @@ export class Store {
     private applyLook() {
         const theme = this.theme !== 'auto' ? this.theme : prefersDark.matches ? 'dark' : 'light';
         const root = document.documentElement;
-        const colors = this.query('look', { theme, reducesMotion: prefersStill.matches });
+        const colors = this.query('look', { theme, reducesMotion: prefersStill.matches, isPhone: phoneScreen.matches });
         for (const [name, color] of Object.entries(colors))
             root.style.setProperty(`--${name}`, color);
         root.dataset.theme = theme;

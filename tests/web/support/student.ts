@@ -37,6 +37,14 @@ export class Student {
         throw new Error(`The keyboard cannot reach ${control.toString()}.`);
     }
 
+    /** Continues past any text and animation that come before the next task. */
+    async continueToTask(): Promise<void> {
+        await expect(this.page.locator('.lesson')).toBeVisible();
+        for (let kind = await this.screen(); kind === 'text' || kind === 'watching'; kind = await this.screen()) {
+            await (kind === 'text' ? this.activate(button(this.page, 'Continue')) : this.skipAnimation());
+        }
+    }
+
     /** Takes the first choice, or all of them in the order shown. */
     async answer(): Promise<void> {
         const { page } = this;

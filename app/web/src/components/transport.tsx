@@ -102,7 +102,7 @@ export function Transport({ stage }: { stage: Stage }) {
                         send({ call: 'slower' });
                     }}
                 />
-                <span aria-live="polite">{stage.speed}×</span>
+                <span aria-live="polite">Speed<br />{stage.speed}×</span>
                 <IconButton
                     icon="plus"
                     label="Faster"
