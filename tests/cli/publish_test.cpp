@@ -27,8 +27,9 @@ std::string sampleLesson(const std::string& name, const std::string& body = "Som
 
 // Just enough of a one-pixel PNG file for the lesson checker.
 std::string samplePng() {
-    using namespace std::string_literals;
-    return "\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\1\0\0\0\1\10\0\0\0\0sum.\0\0\0\0IENDsum."s;
+    constexpr char bytes[] =
+        "\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\1\0\0\0\1\10\0\0\0\0sum.\0\0\0\0IENDsum.";
+    return {bytes, sizeof bytes - 1};
 }
 
 class CliPublish : public ::testing::Test {
