@@ -148,12 +148,12 @@ public:
 
 TEST_F(LessonPanelTest, ScrambledTranslationsWithholdTheSame) {
     const QString id = u"detector/rumours"_s;
-    QString nextLabel;
+    QString translatedLabel;
     const auto play = [&] {
         const QTemporaryDir progress;
         panel_ = std::make_unique<LessonPanel>(session_, look_, progress.path());
         EXPECT_EQ(panel_->openLesson(id), QString());
-        nextLabel = page().footer().primary()->text();
+        translatedLabel = panel_->accessibleName();
         std::vector<int> levels;
         for (passScreensUntil(*panel_, Screen::question); !testing::isOnLastScreen(*panel_);
              passScreensUntil(*panel_, Screen::question)) {
@@ -166,11 +166,11 @@ TEST_F(LessonPanelTest, ScrambledTranslationsWithholdTheSame) {
     };
     const std::vector<int> levels = play();
     EXPECT_EQ(*std::max_element(levels.begin(), levels.end()), 3);
-    const QString plainLabel = nextLabel;
+    const QString plainLabel = translatedLabel;
     ScramblingTranslator translator;
     ASSERT_TRUE(QCoreApplication::installTranslator(&translator));
     EXPECT_EQ(play(), levels);
-    EXPECT_NE(nextLabel, plainLabel);
+    EXPECT_NE(translatedLabel, plainLabel);
 }
 
 TEST_F(LessonPanelTest, AServerThatTheTopicAddsCanBeTheAnswer) {

@@ -17,7 +17,8 @@ function scriptsOf(topic: string): string[] {
         .map((name) => readFileSync(`${root}/tests/${topic}/${name}`, 'utf8'));
     const sandbox = readFileSync(`${root}/lessons/${topic}/sandbox.yaml`, 'utf8');
     const scenarios = [...sandbox.matchAll(/^( *)script: \|\n((?:\1 .*\n)+)/gm)].map(
-        ([, , lines = '']) => `${lines.replace(/^ +/gm, '')}run 3 s\nprint *\nprint digest\n`);
+        ([, , lines = '']) => `${lines.replace(/^ +/gm, '')}run 3 s\nprint *\nprint digest\n`,
+    );
     return [...goldens, ...scenarios];
 }
 
@@ -42,9 +43,15 @@ test('every topic’s scripts have the native transcripts', async ({ page }) => 
         expect(scripts.length, topic).toBeGreaterThan(2);
         for (const script of scripts) {
             const reply = await engine.evaluate(
-                (module, json) => module.UTF8ToString(module._call(module.stringToNewUTF8(json), 0)),
-                JSON.stringify({ call: 'transcript', script }));
-            const native = spawnSync(program, ['run', '-'], { input: script, encoding: 'utf8', maxBuffer: 1 << 28 }).stdout;
+                (module, json) =>
+                    module.UTF8ToString(module._call(module.stringToNewUTF8(json), 0)),
+                JSON.stringify({ call: 'transcript', script }),
+            );
+            const native = spawnSync(program, ['run', '-'], {
+                input: script,
+                encoding: 'utf8',
+                maxBuffer: 1 << 28,
+            }).stdout;
             expect(native, script).not.toBe('');
             expect.soft((JSON.parse(reply) as Reply).result, script).toBe(native);
         }

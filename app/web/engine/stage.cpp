@@ -102,7 +102,8 @@ Json Stage::view() const {
 }
 
 void Stage::highlight(std::vector<std::string> items) {
-    if (std::exchange(highlights_, items) != items) invalidate();
+    if (highlights_ != items) invalidate();
+    highlights_ = std::move(items);
 }
 
 drawing::ItemId Stage::itemOf(const std::string& markId) const {

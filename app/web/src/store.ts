@@ -87,7 +87,11 @@ export class Store {
     private applyLook() {
         const theme = this.theme !== 'auto' ? this.theme : prefersDark.matches ? 'dark' : 'light';
         const root = document.documentElement;
-        const colors = this.query('look', { theme, reducesMotion: prefersStill.matches, isPhone: phoneScreen.matches });
+        const colors = this.query('look', {
+            theme,
+            reducesMotion: prefersStill.matches,
+            isPhone: phoneScreen.matches,
+        });
         for (const [name, color] of Object.entries(colors))
             root.style.setProperty(`--${name}`, color);
         root.dataset.theme = theme;

@@ -74,7 +74,7 @@ void LessonAskCard::addChoices() {
             Q_EMIT edited();
         });
     }
-}
+}  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the card owns the group.
 
 void LessonAskCard::reorder(std::size_t choice, bool isPicked) {
     std::erase(order_, choice);

@@ -40,8 +40,14 @@ export class Student {
     /** Continues past any text and animation that come before the next task. */
     async continueToTask(): Promise<void> {
         await expect(this.page.locator('.lesson')).toBeVisible();
-        for (let kind = await this.screen(); kind === 'text' || kind === 'watching'; kind = await this.screen()) {
-            await (kind === 'text' ? this.activate(button(this.page, 'Continue')) : this.skipAnimation());
+        for (
+            let kind = await this.screen();
+            kind === 'text' || kind === 'watching';
+            kind = await this.screen()
+        ) {
+            await (kind === 'text'
+                ? this.activate(button(this.page, 'Continue'))
+                : this.skipAnimation());
         }
     }
 

@@ -63,9 +63,18 @@ export function SettingEditor({ setting }: { setting: Setting }) {
         <div class="setting">
             <div class="setting-head">
                 <label for={id}>{label}</label>
-{choices.map((choice) => choice.value).join() === 'off,on' ? (
-<input id={id} type="checkbox" role="switch" checked={value === 'on'} aria-describedby={`${id}-help`} onChange={() => { type(value === 'on' ? 'off' : 'on'); }} />
-) : choices.length > 0 ? (
+                {choices.map((choice) => choice.value).join() === 'off,on' ? (
+                    <input
+                        id={id}
+                        type="checkbox"
+                        role="switch"
+                        checked={value === 'on'}
+                        aria-describedby={`${id}-help`}
+                        onChange={() => {
+                            type(value === 'on' ? 'off' : 'on');
+                        }}
+                    />
+                ) : choices.length > 0 ? (
                     <select
                         id={id}
                         value={value}
@@ -86,24 +95,28 @@ export function SettingEditor({ setting }: { setting: Setting }) {
             </div>
             <div class="row nowrap">
                 {positions.map((position, handle) => (
-<label key={handle} class="row nowrap grow muted small">{positions.length > 1 && (handle === 0 ? 'Min' : 'Max')}<input
-                        type="range"
-                        aria-label={`${label} (${positions.length === 1 ? 'slider' : handle === 0 ? 'minimum' : 'maximum'})`}
-                        aria-valuetext={shown}
-                        min={0}
-                        max={notches}
-                        value={
-                            slid?.handle === handle && slid.text === shown
-                                ? slid.notch
-                                : Math.round(position * notches)
-                        }
-                        onInput={(event) => {
-                            slide(handle, event.currentTarget.valueAsNumber, true);
-                        }}
-                        onChange={(event) => {
-                            slide(handle, event.currentTarget.valueAsNumber, false);
-                        }}
-/></label>))}
+                    <label key={handle} class="row nowrap grow muted small">
+                        {positions.length > 1 && (handle === 0 ? 'Min' : 'Max')}
+                        <input
+                            type="range"
+                            aria-label={`${label} (${positions.length === 1 ? 'slider' : handle === 0 ? 'minimum' : 'maximum'})`}
+                            aria-valuetext={shown}
+                            min={0}
+                            max={notches}
+                            value={
+                                slid?.handle === handle && slid.text === shown
+                                    ? slid.notch
+                                    : Math.round(position * notches)
+                            }
+                            onInput={(event) => {
+                                slide(handle, event.currentTarget.valueAsNumber, true);
+                            }}
+                            onChange={(event) => {
+                                slide(handle, event.currentTarget.valueAsNumber, false);
+                            }}
+                        />
+                    </label>
+                ))}
             </div>
             <p id={`${id}-help`} class="muted small">
                 {description?.length ? description : setting.help}

@@ -17,7 +17,13 @@ export function Narration({ stage }: { stage: Stage }) {
             aria-live={stage.isPlaying ? 'off' : 'polite'}
             aria-atomic="true"
         >
-            <strong>{stage.what}</strong> {stage.why && <><span>{stage.why}</span><i aria-hidden="true">More</i></>}
+            <strong>{stage.what}</strong>{' '}
+            {stage.why && (
+                <>
+                    <span>{stage.why}</span>
+                    <i aria-hidden="true">More</i>
+                </>
+            )}
         </div>
     );
 }
@@ -102,7 +108,11 @@ export function Transport({ stage }: { stage: Stage }) {
                         send({ call: 'slower' });
                     }}
                 />
-                <span aria-live="polite">Speed<br />{stage.speed}×</span>
+                <span aria-live="polite">
+                    Speed
+                    <br />
+                    {stage.speed}×
+                </span>
                 <IconButton
                     icon="plus"
                     label="Faster"

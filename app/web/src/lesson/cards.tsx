@@ -133,27 +133,28 @@ export function FeedbackCard({ feedback, isNew }: { feedback: Feedback; isNew: b
     return (
         <section class="task" aria-label="Feedback">
             <RichText nodes={feedback.text} className="question" />
-<div ref={verdict} tabIndex={-1} class="task">
-<h2 class={`verdict ${feedback.state}`}>{feedback.verdict}</h2>
-            <ul class="choices plain">
-                {feedback.rows.map(({ text, isRight, tag, number }, index) => (
-                    <li key={index} class={`choice ${isRight ? 'right' : 'wrong'}`}>
-                        <span
-                            class="badge"
-                            role="img"
-                            aria-label={isRight ? 'Correct' : 'Incorrect'}
-                        >
-                            <Icon name={isRight ? 'check' : 'cross'} />
-                        </span>
-                        <span class="grow">
-                            {number > 0 && `${number}. `}
-                            {text}
-                        </span>
-                        <small>{tag}</small>
-                    </li>
-                ))}
-            </ul>
-<RichText nodes={feedback.explanation} /></div>
+            <div ref={verdict} tabIndex={-1} class="task">
+                <h2 class={`verdict ${feedback.state}`}>{feedback.verdict}</h2>
+                <ul class="choices plain">
+                    {feedback.rows.map(({ text, isRight, tag, number }, index) => (
+                        <li key={index} class={`choice ${isRight ? 'right' : 'wrong'}`}>
+                            <span
+                                class="badge"
+                                role="img"
+                                aria-label={isRight ? 'Correct' : 'Incorrect'}
+                            >
+                                <Icon name={isRight ? 'check' : 'cross'} />
+                            </span>
+                            <span class="grow">
+                                {number > 0 && `${number}. `}
+                                {text}
+                            </span>
+                            <small>{tag}</small>
+                        </li>
+                    ))}
+                </ul>
+                <RichText nodes={feedback.explanation} />
+            </div>
             <div class="row links">
                 {(!isNew || feedback.state === 'skipped') && (
                     <button
@@ -248,8 +249,12 @@ export function GoalCard({ goal }: { goal: Goal }) {
                         </span>
                         <span class="grow">{label}</span>
                         <span class="measure">
-                            {value && <span><small>Now:</small> <strong>{value}</strong></span>}
-{target && <small>Goal: {target}</small>}
+                            {value && (
+                                <span>
+                                    <small>Now:</small> <strong>{value}</strong>
+                                </span>
+                            )}
+                            {target && <small>Goal: {target}</small>}
                         </span>
                     </li>
                 ))}

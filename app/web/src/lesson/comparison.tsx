@@ -28,12 +28,27 @@ export function ComparisonView({ comparison }: { comparison: Comparison }) {
         >
             <div class="comparison-body">
                 <Title>{comparison.question}</Title>
-<div class="side-switch narrow-only" role="group" aria-label="Run to show">
-{comparison.sides.map(({ title }, index) => (
-<button type="button" key={title} class="chip" aria-pressed={index === shownSide} onClick={() => { setShownSide(index); }}>{title}</button>))}
-</div>
+                <div class="side-switch narrow-only" role="group" aria-label="Run to show">
+                    {comparison.sides.map(({ title }, index) => (
+                        <button
+                            type="button"
+                            key={title}
+                            class="chip"
+                            aria-pressed={index === shownSide}
+                            onClick={() => {
+                                setShownSide(index);
+                            }}
+                        >
+                            {title}
+                        </button>
+                    ))}
+                </div>
                 {comparison.sides.map(({ title, heading, settings }, index) => (
-                    <section key={title} class={`side ${index === shownSide ? '' : 'wide-only'}`} aria-label={title}>
+                    <section
+                        key={title}
+                        class={`side ${index === shownSide ? '' : 'wide-only'}`}
+                        aria-label={title}
+                    >
                         <Diagram slot={index + 1}>
                             <div class="grow">
                                 <p class="caps wide-only">{title}</p>

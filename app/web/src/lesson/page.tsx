@@ -87,7 +87,9 @@ export function LessonPage({ page }: { page: Page }) {
     }, [isComparing]);
     // On a phone, the diagram can be folded away until the next screen or animation.
     const [isFolded, setFolded] = useState(false);
-    useEffect(() => { setFolded(false); }, [page.visit, page.isWatching]);
+    useEffect(() => {
+        setFolded(false);
+    }, [page.visit, page.isWatching]);
     const hiddenTask = useTaskBelowFold(page);
     const pointsToTask = hiddenTask !== null && !page.isPrimaryEnabled;
     const pressPrimary = () => {
@@ -165,7 +167,15 @@ export function LessonPage({ page }: { page: Page }) {
                     <section class="stage" aria-label="Simulation">
                         <Diagram hasActions={page.goal !== undefined}>
                             <Narration stage={stage} />
-<span class="narrow-only"><IconButton icon={isFolded ? 'down' : 'up'} label={isFolded ? 'Show the diagram' : 'Hide the diagram'} onClick={() => { setFolded(!isFolded); }} /></span>
+                            <span class="narrow-only">
+                                <IconButton
+                                    icon={isFolded ? 'down' : 'up'}
+                                    label={isFolded ? 'Show the diagram' : 'Hide the diagram'}
+                                    onClick={() => {
+                                        setFolded(!isFolded);
+                                    }}
+                                />
+                            </span>
                             {page.canReplay && (
                                 <IconButton
                                     icon="replay"

@@ -213,8 +213,8 @@ export function SidePanel({ view, isOpen, onOpenChange }: SidePanelProps) {
                         aria-controls="panel"
                         tabIndex={name === view.tab ? 0 : -1}
                         onClick={() => {
-onOpenChange(!isOpen || name !== view.tab);
-send({ call: 'tab', name });
+                            onOpenChange(!isOpen || name !== view.tab);
+                            send({ call: 'tab', name });
                         }}
                     >
                         {label}

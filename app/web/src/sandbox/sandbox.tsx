@@ -28,7 +28,7 @@ function useRunInAddressBar(view: SandboxView, isEmbedded: boolean) {
     const store = useStore();
     useEffect(() => {
         const { isPlaying, steps } = view.stage;
-if (view.isUnchanged || isPlaying || steps > MAX_STEPS_IN_ADDRESS_BAR) return;
+        if (view.isUnchanged || isPlaying || steps > MAX_STEPS_IN_ADDRESS_BAR) return;
         let isCurrent = true;
         const update = async () => {
             const link = store.view === view ? await linkTo(view, store) : null;
@@ -190,7 +190,7 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
         setShared({ link: await linkTo(view, store) });
     };
     const showInvariants = () => {
-setPanelOpen(true);
+        setPanelOpen(true);
         store.send({ call: 'tab', name: 'invariants' });
         document.getElementById('tab-invariants')?.focus();
     };
