@@ -42,6 +42,12 @@ target_compile_options(lockstep_options INTERFACE
   # presets dev and tidy compile one at a time, and still ask.
   $<$<AND:$<CXX_COMPILER_ID:Clang>,$<BOOL:${LOCKSTEP_JUMBO}>>:-Wno-shadow>)
 
+if(EMSCRIPTEN)
+  # Here size_t has 32 bits. The 64-bit numbers that become one are indexes into
+  # containers, and tests/web compares the results with the native build's.
+  target_compile_options(lockstep_options INTERFACE -Wno-shorten-64-to-32)
+endif()
+
 # The pinned compilers must not say a word. A newer one may know warnings that
 # we have not met, and must not keep a reader from building the program.
 set(isPinned FALSE)
