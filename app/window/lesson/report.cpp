@@ -14,6 +14,7 @@
 #include "exporting/exporting.h"
 #include "session/lesson_status.h"
 #include "window/lesson/report_file.h"
+#include "window/lesson/text.h"
 #include "window/settings.h"
 #include "window/widgets/roles.h"
 
