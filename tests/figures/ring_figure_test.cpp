@@ -80,7 +80,7 @@ TEST(RingFigure, AChangeLightsTheKeysThatMoved) {
     const Figure figure = run.figure();
     const std::string words = figure.title;
     EXPECT_EQ("The change moves " + std::to_string(countOf(figure, "key/", true)) + " of 40 keys",
-              words.substr(0, words.find(" (")))
+              words.substr(0, words.find(", ")))
         << words;
     EXPECT_NE(findMark(figure, "moved-arcs"), nullptr);
     EXPECT_NE(findMark(figure, "moved/mod"), nullptr);

@@ -123,9 +123,7 @@ const std::vector<DeclaredClaim<World>> claimTable{
      "of servers.",
      "nginx", exactShares, notLeftAlone},
     {"least-is-least", "Least busy server chosen",
-     "Least connections always picks a server with the fewest open requests. "
-     "During slow start, a server's count is scaled up to reflect its reduced "
-     "weight.",
+     "Least connections always picks one of the least busy servers.",
      "nginx, HAProxy",
      [](const World& before, const World& after, const Breach& broken) {
          if (!picks(before, after) || !after.ghosts.busierPick) return;

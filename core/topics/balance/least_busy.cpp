@@ -103,9 +103,10 @@ Pick pickLeastConnections(Pool& pool) {
                       "server after adjusting for slow start. Open requests "
                       "before this pick: {scores}."};
     }
-    return Choice{{*best},
-                  "Request {request} goes to {server}, which has the lowest "
-                  "count of open requests. Counts before this pick: {scores}."};
+    return Choice{
+        {*best},
+        "Request {request} goes to {server} because no server has a lower "
+        "count of open requests. Counts before this pick: {scores}."};
 }
 // [least-connections]
 
@@ -131,10 +132,11 @@ Pick pickWeightedLeastConnections(Pool& pool) {
     if (!best) return std::nullopt;
     pool.noteConns();
     const std::uint16_t winner = many ? amongTied(pool, *best, least) : *best;
-    return Choice{{winner},
-                  "Request {request} goes to {server}, which has the fewest "
-                  "open requests per unit of weight. Open requests before this "
-                  "pick: {scores}."};
+    return Choice{
+        {winner},
+        "Request {request} goes to {server} because no server has fewer open "
+        "requests per unit of weight. Open requests before this "
+        "pick: {scores}."};
 }
 // [weighted-least-connections]
 

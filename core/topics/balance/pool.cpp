@@ -78,7 +78,7 @@ std::string Pool::publishScores(ServerId winner) {
     for (std::size_t i = 0; i < noted_.size(); ++i) {
         const Score& score = noted_[i];
         if (i < mostNoted || score.server == winner.index)
-            named.push_back(world_.setup->name({score.server}) + ' ' +
+            named.push_back(world_.setup->name({score.server}) + " = " +
                             score.text);
     }
     if (named.size() < noted_.size()) named.emplace_back("and so on");

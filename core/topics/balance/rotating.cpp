@@ -61,7 +61,7 @@ Pick pickWeightedRoundRobin(Pool& pool) {
     return Choice{{*turn.last},
                   "Request {request} goes to {server}, whose turn it is. Each "
                   "server gets as many consecutive turns as its weight. Turns "
-                  "left, including this one: {scores}."};
+                  "left before this pick: {scores}."};
 }
 // [weighted-round-robin]
 

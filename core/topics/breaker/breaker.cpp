@@ -105,10 +105,10 @@ void judgeRow(Breaker& breaker, const Circumstances& by) {
     open(breaker, by);
     by.say(events.opened,
            breaker.failuresInARow == 1
-               ? "{breaker} opens after {failures} failure. It will reject all "
-                 "calls for {wait}."
-               : "{breaker} opens after {failures} failures in a row. It will "
-                 "reject all calls for {wait}.",
+               ? "{breaker} opens after {failures} failure. It is set to "
+                 "reject all calls for {wait}."
+               : "{breaker} opens after {failures} failures in a row. It is "
+                 "set to reject all calls for {wait}.",
            by.who, breaker.failuresInARow, by.rules.wait + breaker.waitShift);
 }
 // [count-in-a-row]
@@ -242,8 +242,8 @@ bool letsThrough(Breaker& breaker, CallNumber call, const Circumstances& by) {
                 return letsThrough(breaker, call, by);
             }
             by.say(events.refused,
-                   "Call {call} is rejected. {breaker} is open for another "
-                   "{rest}.",
+                   "Call {call} is rejected. {breaker} was open when the call "
+                   "arrived, with {rest} left to wait.",
                    call, by.who, ends - by.now);
             return false;
         }

@@ -157,16 +157,18 @@ FactTable<World> facts() {
                       ": a time in ms and a counter, such as 10.6."),
           clockOf<&Stamps::hybrid>},
          {"SERVER.held", list, "NUMBER",
-          "The messages in SERVER's hold-back queue.", heldBy}});
-    facts.addOf(eachEvent,
-                {{"lamport.EVENT", number, "",
-                  FactMeaning("The Lamport timestamp of EVENT",
-                              ". Events have names such as A-1."),
-                  stampOf<&Stamps::lamport>},
-                 {"vector.EVENT", list, "NUMBER",
-                  "The vector timestamp of EVENT.", stampOf<&Stamps::vector>},
-                 {"hybrid.EVENT", stamp, "", "The hybrid timestamp of EVENT.",
-                  stampOf<&Stamps::hybrid>}});
+          "The IDs of the messages in SERVER's hold-back queue.", heldBy}});
+    facts.addOf(
+        eachEvent,
+        {{"lamport.EVENT", number, "",
+          FactMeaning("The timestamp of EVENT",
+                      ": its Lamport timestamp, or its physical time with the "
+                      "flaw wall-clock-order. Events have names such as A-1."),
+          stampOf<&Stamps::lamport>},
+         {"vector.EVENT", list, "NUMBER", "The vector timestamp of EVENT.",
+          stampOf<&Stamps::vector>},
+         {"hybrid.EVENT", stamp, "", "The hybrid timestamp of EVENT.",
+          stampOf<&Stamps::hybrid>}});
     facts.addOf(eachAskedEvent,
                 {{"past.EVENT", list, "",
                   "The events that happened before EVENT.", pastOf},

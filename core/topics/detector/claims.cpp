@@ -184,8 +184,8 @@ std::vector<DeclaredClaim<World>> claims() {
          "Chandra and Toueg 1996, strong completeness", findsInTheEnd,
          unlessDetecting},
         {"no-hasty-suspicion", "No early suspicion",
-         "The timeout detector suspects a server only after the full timeout "
-         "has passed.",
+         "The timeout detector suspects a server only after the configured "
+         "timeout has passed.",
          "Chen, Toueg, and Aguilera 2002", waitsForTheTimeout,
          unlessHeartbeats},
         {"asks-first", "Indirect probe first",
@@ -194,8 +194,8 @@ std::vector<DeclaredClaim<World>> claims() {
          "Das, Gupta, and Motivala 2002, section 3.1", asksOthersFirst,
          unlessSwim},
         {"defends-itself", "Live members refute",
-         "A member refutes a suspicion as soon as it learns of it. With rejoin "
-         "on, it also refutes a report that it is dead.",
+         "A live member refutes a false report about itself as soon as the "
+         "protocol allows.",
          "Das, Gupta, and Motivala 2002, section 4.2 (suspicion); memberlist, "
          "deadNode in state.go (death)",
          defendsItself, unlessSwim},

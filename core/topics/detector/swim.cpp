@@ -302,10 +302,10 @@ void receive(World& world, const Packet<Message>& packet, const Ack& ack,
     if (ack.asker != id) {
         out.send(ack.asker, Ack{ack.number, ack.asker, ack.about,
                                 newsFor(world, id, ack.asker)});
-        out.say(events.relayed,
-                "{server} forwards the ack to {asker}. It shows that {about} "
-                "is alive.",
-                id, ack.asker, ack.about);
+        out.say(
+            events.relayed,
+            "{server} forwards the ack to {asker}. The ack came from {about}.",
+            id, ack.asker, ack.about);
         return;
     }
     Probe& probe = world.at(id).probe;

@@ -175,8 +175,12 @@ void retryOrGiveUp(World& world, Slot slot, Answer answer,
     const std::uint32_t retry = nextAttempt(world.settings, call);
     if (retry == 0) {
         giveUp(world, slot,
-               "The client gives up on call {call} after attempt {attempts}. "
-               "It has reached the attempt limit.",
+               world.settings.layers > 1 && call.attempts > 1
+                   ? "The client gives up on call {call} after {attempts} "
+                     "attempts in total. Every layer has reached its attempt "
+                     "limit."
+                   : "The client gives up on call {call} after attempt "
+                     "{attempts}. It has reached the attempt limit.",
                playing);
         return;
     }

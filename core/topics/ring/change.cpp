@@ -150,14 +150,16 @@ void reportModMoved(const World& world, const Playing& playing) {
 Sentence whatJoinedMoved(const Change& change) {
     if (change.othersPoints) {
         // rule: ring/hash_ring#ketama
-        return "The change moves {moved} of {keys} keys ({taken} to {server}). "
+        return "The change moves {moved} of {keys} keys, {taken} of them to "
+               "{server}. "
                "In ketama, a server's number of points depends on all the "
                "weights, so keys move between the other servers too. The new "
                "server's fair share is about {expected}, and mod-N hashing "
                "would move {mod}.";
     }
     // rule: ring/change#add-server
-    return "The change moves {moved} of {keys} keys ({taken} to {server}). The "
+    return "The change moves {moved} of {keys} keys, {taken} of them to "
+           "{server}. The "
            "new server's fair share is about {expected}, and mod-N hashing "
            "would move {mod}.";
 }
@@ -165,14 +167,15 @@ Sentence whatJoinedMoved(const Change& change) {
 Sentence whatLeftMoved(const Change& change) {
     if (change.othersPoints) {
         // rule: ring/hash_ring#ketama
-        return "The change moves {moved} of {keys} keys ({left} from "
-               "{server}). In ketama, a server's number of points depends on "
+        return "The change moves {moved} of {keys} keys, {left} of them from "
+               "{server}. In ketama, a server's number of points depends on "
                "all the weights, so keys move between the other servers too. "
                "The removed server's fair share was about {expected}, and "
                "mod-N hashing would move {mod}.";
     }
     // rule: ring/change#remove-server
-    return "The change moves {moved} of {keys} keys ({left} from {server}). "
+    return "The change moves {moved} of {keys} keys, {left} of them from "
+           "{server}. "
            "The removed server's fair share was about {expected}, and mod-N "
            "hashing would move {mod}.";
 }
@@ -252,7 +255,8 @@ void reportRemoved(const World& world, const Playing& playing) {
                change.moved.size() != lost) {
         // rule: ring/change#remove-server
         say(playing, events.keysMoved,
-            "The change moves {moved} of {keys} keys ({left} from {server}). "
+            "The change moves {moved} of {keys} keys, {left} of them from "
+            "{server}. "
             "Jump hash can drop only its last bucket, so every server after "
             "{server} is renumbered and gets different keys. The expected "
             "number of moves is about {expected}.",

@@ -58,8 +58,8 @@ Sentence belongs(Scheme scheme) {
     switch (scheme) {
         case Scheme::ring:
             // rule: ring/hash_ring#find-owner
-            return "{key} belongs to {server}. A key is owned by the server "
-                   "whose point the search finds.";
+            return "{key} belongs to {server}. The search ended at one of that "
+                   "server's points.";
         case Scheme::bounded:
             // rule: ring/schemes#bounded
             return "{key} belongs to {server}. It is the first server "

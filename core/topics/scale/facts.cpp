@@ -113,7 +113,7 @@ FactTable<World> facts() {
          "The mean number of jobs finished per second.",
          average<&Averages::throughput>},
         {"latency", time, "",
-         "The mean latency, including the wait in the queue.",
+         FactMeaning("The mean latency", ", including the wait in the queue."),
          average<&Averages::latency>},
         {"wait", time, "", "The mean wait in the queue.",
          average<&Averages::wait>},

@@ -141,7 +141,8 @@ void receive(Client& client, const Reply& reply, Outbox& out) {
     out.noteAnswer(*asked, reply.written);
     if (asked->kind != Kind::get) {
         out.say(events.answered,
-                "{client} receives an acknowledgment for its {kind} of {key}.",
+                "{client} receives an acknowledgment of its {kind} request for "
+                "{key}.",
                 client.server, nameOf(asked->kind), asked->key);
     } else if (reply.value == Symbol::none) {
         out.say(events.answered, "{client} is told that {key} was not found.",
