@@ -43,8 +43,7 @@ TEST(ObserveFigure, TheGraphShowsWhoWorksAndWhoWaitsUnderTheirStoryNames) {
 
 TEST(ObserveFigure, AnAlertShowsTheNumbersThatItCompares) {
     const std::string failure = "errors pay 100 %\nrequest\nrun 20 s";
-    EXPECT_TRUE(
-        ScriptedPicture("topic observe\n" + failure).says("1 of 1 request failed", "window/"));
+    EXPECT_TRUE(ScriptedPicture("topic observe\n" + failure).says("1 of 1 failed", "window/"));
     EXPECT_TRUE(ScriptedPicture("topic observe\nalert burn-rate\n" + failure)
                     .says("Last 5 min: burn rate 1000 (limit 14.4)", "window/"));
 }

@@ -133,9 +133,17 @@ private:
                 "mean.SERVER";
     }
 
+    bool hasWeights() const {
+        for (const ServerId id : scene_.after.cluster.servers())
+            if (scene_.after.server(id).weight != 1) return true;
+        return false;
+    }
+
     // While its condition is hidden, a server looks like any other.
     Phrase stateText() const {
         const char* const activity = server_.conns > 0 ? "busy" : "idle";
+        if (condition_.empty() && hasWeights())
+            return revealing("weight.SERVER", "weight 1", activity);
         if (condition_.empty()) return activity;
         return revealing(condition_.spoilers.front().fact, condition_.text, activity);
     }

@@ -157,7 +157,7 @@ private:
                              revealing(
                                  "age",
                                  ", " + shortTime(world_.cluster.now - *world_.answeredAt) + " old")
-                       : Phrase("no cached response");
+                       : revealing("age", "no cached response", "response cache");
         }
         if (note.empty()) return;
         Mark& mark =

@@ -31,8 +31,7 @@ struct Seen {
 
 using Calls = std::map<std::int64_t, Seen>;
 
-// "Call 7 is rejected. The breaker is open for another 3.2 s.": the last field tells which refusal
-// it is.
+// The last field tells why the call was rejected: for an open breaker, it is the remaining wait.
 void refuse(Seen& seen, const Event& event) {
     seen.sign = Sign::refused;
     const Field& last = event.fields[event.fields.size() - 1];
@@ -156,6 +155,7 @@ void addBand(Figure& figure, const std::vector<Calls::const_iterator>& shown, Po
             if (seen.state == State::forcedOpen && end == i + 1) name = "forced";
             Mark& mark = addMark(figure, {"band", shown[i]->first}, Role::decoration,
                                  {at.x + cellWidth * static_cast<double>(i), at.y});
+            mark.reveals = "last";
             mark.add("state", Box{{0, 0, width, 17}, 4}, outlined(ink.soft(), ink, 1));
             mark.label("name", name, {width / 2, 8.5}, size::small, Weight::semibold, Ink::text);
         }

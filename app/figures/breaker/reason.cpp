@@ -34,10 +34,11 @@ Phrase evidenceOf(const Scene& scene) {
         const std::uint32_t failures = breaker.failuresInARow;
         if (breaker.state == State::open && failures < rules.amount)
             return failures == 0 ? "The probes did not finish in time" : "A probe failed";
-        return counted("failures", text::count(failures, "failure") + " in a row");
+        return counted("failures",
+                       text::count(failures, "failure") + (failures > 1 ? " in a row" : ""));
     }
     const core::Tally tally = scene.tally();
-    if (tally.calls == 0) return "No recent calls";
+    if (tally.calls == 0) return counted("failures", "No recent calls");
     const bool isSlow = tally.slow > tally.failures && !core::tooManyFail(tally, rules);
     const std::uint32_t bad = isSlow ? tally.slow : tally.failures;
     return counted(isSlow ? "slow-rate" : "failures",

@@ -107,8 +107,10 @@ private:
 
     std::string whyOpened() const {
         const core::Tally tally = scene_.tally();
-        if (scene_.after.rules.trip == core::Trip::consecutive)
-            return std::to_string(scene_.breaker().failuresInARow) + " failed in a row";
+        if (scene_.after.rules.trip == core::Trip::consecutive) {
+            const std::uint32_t failures = scene_.breaker().failuresInARow;
+            return std::to_string(failures) + (failures == 1 ? " failed" : " failed in a row");
+        }
         const bool failing = std::int64_t{tally.failures} * 1'000'000 >=
                              scene_.after.rules.failureRate * tally.calls;
         return std::to_string(failing ? tally.failures : tally.slow) + " of " +
@@ -220,15 +222,20 @@ private:
             shown = shown || lit;
             addWay({"way", idOf(way.from), idOf(way.to)}, way, lit);
         }
-        // Only the user closes an open breaker.
+        // Only the user or a flaw closes an open breaker.
         if (!now || shown || placeOf(now->first) == placeOf(now->second)) return;
         const double dx = capsule_.width / 2;
         const bool down = placeOf(now->first) == closed_;
         const Point from = open_ + Point{-dx - 3, 12};
         const Point to = (down ? half_ : closed_) + Point{dx + 8, 12};
+        const auto& events = *scene_.moment.events;
+        const bool skipsProbe = std::any_of(events.begin(), events.end(), [](const Event& event) {
+            return event.kind == &core::events.closedAgain;
+        });
         addWay({"way", "by-hand"},
                {now->first, now->second, from, between(from, to, 0.3), between(from, to, 0.7), to,
-                between(from, to, 0.5) + Point{0, 15}, Anchor::middle, "manually"},
+                between(from, to, 0.5) + Point{0, 15}, Anchor::middle,
+                skipsProbe ? "no probe" : "manually"},
                true);
     }
 

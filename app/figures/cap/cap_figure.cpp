@@ -98,7 +98,7 @@ std::vector<Panel> simulatedPanels(const Moment& moment, const ViewState& state)
 
 Diagram capDiagram(const Moment& moment, const ViewState& state) {
     const auto& world = moment.after->as<core::World>();
-    return {"No requests yet. Click a client to write or read.", describe(world),
+    return {"No requests yet. Select a client to write or read.", describe(world),
             isRecorded(world) ? recordedPanels(moment) : simulatedPanels(moment, state)};
 }
 

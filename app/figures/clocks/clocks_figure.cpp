@@ -36,8 +36,9 @@ Diagram clocksDiagram(const Moment& moment, const ViewState& state) {
     // The events come last, because they depend on which clocks are shown.
     std::vector<Panel> panels = clockPanels(world, isLog);
     panels.push_back({"events", {{Dock::center, minimum, preferred}}, draw});
-    return {"No events yet. Click a line to add an event, or drag between lines to send a message.",
-            describe(world), std::move(panels)};
+    return {
+        "No events yet. Select a line to add an event, or drag between lines to send a message.",
+        describe(world), std::move(panels)};
 }
 
 std::vector<double> measure(const AnyWorld& world) {

@@ -158,7 +158,7 @@ private:
         const bool up = world_.cluster.up(id);
         const double y = rowOf(id);
         Mark& line = addMark(figure_, {"line", name}, Role::node, Layer::backdrop, {left_, y},
-                             labels_[id.index] + "'s timeline. Click it to add an event.");
+                             labels_[id.index] + "'s timeline. Select it to add an event.");
         // Unseen, and wide enough for the mouse.
         Style reach = stroked(Ink::ground, std::min(26.0, rowPitch_ * 0.6));
         reach.opacity = 0;

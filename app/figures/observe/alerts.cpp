@@ -46,9 +46,10 @@ std::vector<std::vector<AlertWindow>> alertWindows(const shop::World& world) {
     const lockstep::Time now = world.cluster.now;
     if (settings.rule == shop::AlertRule::threshold) {
         const shop::Count count = world.tally.since(now - settings.window);
-        const std::string value = count.all == 0 ? "no requests"
-                                                 : fmt::format("{} of {} failed", count.bad,
-                                                               text::count(count.all, "request"));
+        const std::string value = count.all == 0   ? "no requests"
+                                  : count.all == 1 ? fmt::format("{} of 1 failed", count.bad)
+                                                   : fmt::format("{} of {} failed", count.bad,
+                                                                 text::count(count.all, "request"));
         return {{{settings.window, value, value, world.alerts.aboveSince.has_value()}}};
     }
     const auto evaluate = [&](Duration length, std::uint64_t tenths) -> AlertWindow {

@@ -434,7 +434,7 @@ void addWaterfall(Figure& figure, const Step& step, shop::RequestNumber request,
                       area.width - 2 * cardPadding.width, area.height - 2 * cardPadding.height};
     if (request != 0) return Waterfall(figure, step, request, inside).draw(scrolled);
     const char* hint = step.after.isRecorded()       ? "Step forward to play the first span."
-                       : step.after.requests.empty() ? "Send a request to see its trace here."
+                       : step.after.requests.empty() ? "No requests have been sent yet."
                                                      : "No trace has been sampled yet.";
     Mark& mark = addMark(figure, "trace", Role::note, Layer::backdrop, area.corner(), hint);
     addCard(mark, {0, 0, area.width, area.height});

@@ -325,8 +325,12 @@ private:
     void addQuorum(const One& role, Point center, Reply reply, int count, Ink ink) {
         const std::string name = roleLabel(world_, role);
         const Phrase full = name + " has " + repliesText(world_, reply, count);
-        const Phrase brief = reply == Reply::promise ? repliesText(world_, reply, count)
-                                                     : name + " has " + outOf(world_, reply, count);
+        // While the quorum size is hidden, a bare count needs its noun.
+        const Phrase brief =
+            reply == Reply::promise
+                ? repliesText(world_, reply, count)
+                : revealing(quorumFact(reply), name + " has ") + outOf(world_, reply, count) +
+                      revealing(quorumFact(reply), "", count == 1 ? " acceptance" : " acceptances");
         const Point place =
             layout_.isStacked
                 ? center - Point{0, layout_.radius + layout_.countGap + layout_.nameHeight}

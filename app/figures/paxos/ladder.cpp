@@ -51,9 +51,12 @@ struct RungLabel {
 
 RungLabel rungLabel(const protocol::World& world, const Attempt& attempt, Rung rung) {
     const std::string owner = protocol::roleName('P', attempt.ballot.proposer) + " has ";
+    const auto tally = [&](Reply reply, int count) {
+        return revealing(quorumFact(reply), owner) + outOf(world, reply, count) +
+               revealing(quorumFact(reply), "", " received");
+    };
     RungLabel label{messageName(rung)};
-    if (rung == Rung::promise)
-        label.detail = owner + outOf(world, Reply::promise, attempt.promises);
+    if (rung == Rung::promise) label.detail = tally(Reply::promise, attempt.promises);
     if (rung == Rung::accept) {
         label.detail = revealing(valueFact, elided(valueWords(world, attempt.value), countWidth,
                                                    size::small, Weight::semibold));
@@ -61,7 +64,7 @@ RungLabel rungLabel(const protocol::World& world, const Attempt& attempt, Rung r
     // No proposer counts the responses to a request that was sent by hand.
     if (rung == Rung::accepted &&
         (attempt.slot != 0 || attempt.accepts > 0 || attempt.has(Rung::prepare)))
-        label.detail = owner + outOf(world, Reply::acceptance, attempt.accepts);
+        label.detail = tally(Reply::acceptance, attempt.accepts);
     return label;
 }
 

@@ -78,7 +78,9 @@ private:
         const int count = isPromise ? attempt.promises : attempt.accepts;
         const std::string proposer = protocol::roleName('P', attempt.ballot.proposer);
         const Phrase tally = isWide_ ? outOf(world_, reply, count) + " received by " + proposer
-                                     : proposer + " has " + outOf(world_, reply, count);
+                                     : revealing(quorumFact(reply), proposer + " has ") +
+                                           outOf(world_, reply, count) +
+                                           revealing(quorumFact(reply), "", " received");
         if (count >= quorumSize(world_, reply)) return {Progress::done, tally};
         if (attempt.abandoned) {
             const std::vector<Leg>& legs = attempt.of(isPromise ? Rung::promise : Rung::accepted);

@@ -267,18 +267,22 @@ private:
 
     void addFooter(std::size_t rows) {
         Mark mark = markAt({"slots", "footer"}, Role::note, Layer::table);
-        std::string text;
+        const std::string hidden = hiddenWords();
+        std::string legend;
         for (const auto& learner : world_.learners)
-            if (hasExecutedLine(learner)) text = "thick line: last slot executed";
-        if (const std::string hidden = hiddenWords(); !hidden.empty()) {
-            const std::string both = hidden + " · " + text;
-            const bool fits = textWidth(both, size::small) <= bounds_.width;
-            text = fits && !text.empty() ? both : hidden;
+            if (hasExecutedLine(learner)) legend = "thick line: last slot executed";
+        if (!hidden.empty() && !legend.empty()) {
+            legend.insert(0, " · ");
+            if (textWidth(hidden + legend, size::small) > bounds_.width) legend.clear();
         }
-        if (text.empty()) return;
-        mark.description = text + '.';
-        mark.write("words", elided(text, bounds_.width, size::small), {0, 14}, size::small,
-                   Weight::regular, Ink::muted);
+        if (hidden.empty() && legend.empty()) return;
+        // The legend is hidden whenever the line is.
+        mark.description =
+            hidden + revealing(executedFact, legend, hidden.empty() ? "Legend" : "") + '.';
+        mark.write("words",
+                   elided(hidden, bounds_.width, size::small) +
+                       revealing(executedFact, elided(legend, bounds_.width, size::small)),
+                   {0, 14}, size::small, Weight::regular, Ink::muted);
         place(std::move(mark), {0, top(rows) - 2});
     }
 

@@ -152,7 +152,7 @@ std::optional<Note> waitNote(const core::World& world, const core::Answers& answ
                              const char* fact) {
     if (!world.runsCalls() || !world.runsQueue() || answers.served == 0) return std::nullopt;
     // The mean leaves out failed calls, so it is not everyone's wait once a call has failed.
-    const char* prefix = answers.failed > 0    ? "served in "
+    const char* prefix = answers.failed > 0    ? "successes took "
                          : answers.served == 1 ? "waited "
                                                : "avg. wait ";
     return Note{prefix + meanLatency(answers), Ink::text, fact};

@@ -105,7 +105,11 @@ private:
 
     Phrase callerState(std::uint32_t layer) const {
         if (layer == 0 && settings_.arrivals) return arrivalRate(settings_);
-        if (settings_.layers > 1) return text::count(settings_.attempts, "try", "tries");
+        if (settings_.layers > 1) {
+            const std::string attempts = text::count(settings_.attempts, "attempt");
+            const bool fitsInside = textWidth(attempts, size::small) <= 2 * radius_ - 12;
+            return fitsInside ? attempts : text::count(settings_.attempts, "try", "tries");
+        }
         if (!latest_ || !latest_->isOpen()) return "idle";
         return latest_->retry && !settings_.hedge ? "retrying" : "waiting";
     }
@@ -159,22 +163,27 @@ private:
         GraphNode node{centerOf(settings_.layers), radius_, scene_.layerLabel(settings_.layers),
                        "up", Ink::leader};
         const core::Health health = core::seenHealth(world_);
+        // A healthy service also returns errors, such as "not found", so those are not "failing".
+        const bool isFailing = settings_.errors == 1'000'000 && settings_.permanent < 1'000'000;
+        const bool returnedError =
+            (health == core::Health::byHand || settings_.errors == 1'000'000) &&
+            scene_.responses.result == Result::error;
         if (health == core::Health::down) {
             node.state = "down";
             node.isDown = true;
         } else if (health == core::Health::hangs) {
             node.state = "paused";
             node.ink = Ink::candidate;
-        } else if (settings_.errors == 1'000'000 ||
-                   (health == core::Health::byHand && scene_.responses.result == Result::error)) {
-            node.state = "failing";
+        } else if (isFailing || returnedError) {
+            node.state = isFailing ? "failing" : "error";
             node.ink = Ink::no;
         } else if (health == core::Health::byHand && isRequestPending()) {
             node.state = "busy";  // the outcome is still open, so it must not look healthy
             node.ink = Ink::candidate;
         }
-        Mark& mark = addNode(figure_, {"server", world_.setup->name(serverAt(0))}, node,
-                             node.name + " is " + node.state + '.');
+        Mark& mark =
+            addNode(figure_, {"server", world_.setup->name(serverAt(0))}, node,
+                    node.name + (returnedError && !isFailing ? ": " : " is ") + node.state + '.');
         if (world_.served.running)
             addTimerRing(mark, "service", {}, radius_ + 3.5,
                          {world_.served.started.count(), world_.served.due.count()}, Ink::request);
@@ -398,8 +407,9 @@ private:
     }
 
     std::vector<Note> serverNotes() const {
+        const char* verb = core::seenHealth(world_) == core::Health::down ? " sent" : " received";
         std::vector<Note> notes{
-            {"received", text::count(world_.tried, "attempt") + " received", "attempts"}};
+            {"received", text::count(world_.tried, "attempt") + verb, "attempts"}};
         if (settings_.arrivals && settings_.service) {
             const double capacity = 1e6 / static_cast<double>(settings_.service->count());
             notes.front() = {"received", "capacity: " + text::decimal(capacity, 1) + " attempts/s"};
@@ -409,7 +419,7 @@ private:
         if (isNamed || settings_.keys || (!settings_.arrivals && world_.done != world_.succeeded))
             notes.push_back(
                 {"effects",
-                 fmt::format("{}: {}", scene_.label("effects", "calls executed"), world_.done),
+                 fmt::format("{}: {}", scene_.label("effects", "executions"), world_.done),
                  "effects", hasDuplicates ? Ink::no : Ink::text});
         if (world_.wasted > 0) {
             notes.push_back(

@@ -178,9 +178,10 @@ private:
 
     // As much about the server's load as fits in this width.
     std::string valueText(ServerIndex server, double width) const {
-        std::string flow;
-        if (const auto gain = gainOf(server)) flow += " +" + std::to_string(gain);
-        if (const auto loss = lossOf(server)) flow += " −" + std::to_string(loss);
+        std::vector<std::string> changes;
+        if (const auto gain = gainOf(server)) changes.push_back('+' + std::to_string(gain));
+        if (const auto loss = lossOf(server)) changes.push_back("−" + std::to_string(loss));
+        const std::string flow = changes.empty() ? "" : " (" + text::join(changes, ", ") + ')';
         const auto load = scene_.placement().loads[server];
         const std::string keys = counted(load, "key") + flow;
         const std::string text = firstThatFits(

@@ -34,6 +34,8 @@ std::vector<Tile> tilesOf(const World& world) {
     const auto truth = core::trueTime(world, 99);
     const auto predicted = core::predictedWait(world);
     const bool comes = world.settings.arrivals.has_value();
+    // The Erlang C formula assumes one shared queue.
+    const bool isPredictable = isErlang(world) && !world.has(core::Flaw::ownQueues);
     const bool isOmitting = truth && 2 * *truth > 3 * *measured;
     return {{"throughput", "Throughput",
              now.throughput ? text::decimal(*now.throughput, 1) + "/s" : "–",
@@ -42,9 +44,9 @@ std::vector<Tile> tilesOf(const World& world) {
             {"busy", "Utilization", now.busy ? text::percent(*now.busy, 0) : "–",
              "of " + text::count(world.settings.workers, "worker"), "", "busy"},
             {"wait", "Mean wait", timeText(now.wait),
-             predicted && isErlang(world) ? "predicted " + shortTime(*predicted)
-             : comes && !predicted        ? "overloaded"
-                                          : "",
+             predicted && isPredictable ? "predicted " + shortTime(*predicted)
+             : comes && !predicted      ? "overloaded"
+                                        : "",
              "predicted.wait", "wait"},
             {"p99", "p99 latency", timeText(measured),
              isOmitting ? "corrected " + shortTime(*truth) : "", "", "p99", true}};
