@@ -47,9 +47,9 @@ Names itemsOf(const std::string& value) { return value == "none" ? Names() : spl
 
 // Rounds to three significant digits, or to a whole number from 100 up.
 std::string roundedText(double number) {
-    // An exact tie such as 31.25 would be rounded to even, but readers expect 31.3.
-    const double scaled = number * 1024;
-    if (scaled == std::floor(scaled)) number = std::nextafter(number, 2 * number);
+    // Readers expect ties to round up, but 31.25 would be rounded to even, and the closest double
+    // to 2.255 is slightly below it.
+    number *= 1 + 1e-12;
     return std::abs(number) >= 100 ? text::decimal(number, 0) : fmt::format("{:.3g}", number);
 }
 
@@ -65,12 +65,14 @@ std::string roundedBeside(double number, double other) {
 
 std::string describeList(const FactSpec& fact, const std::string& value, const std::string& other) {
     const Names items = itemsOf(value);
+    const char* separator = fact.kind == FactKind::list ? ", " : " ";
     if (firstCharacters(value, longestList) == value) {
         const bool listsNames = fact.kind == FactKind::list && !value.empty() &&
                                 std::isalpha(static_cast<unsigned char>(value[0]));
-        // A list with repeated names is a sequence, and stays as it is.
+        // Numbers and repeated names form a sequence, which takes no "and".
         const bool repeats = std::set(items.begin(), items.end()).size() < items.size();
-        return (listsServers(fact) || listsNames) && !repeats ? text::list(items) : value;
+        if ((listsServers(fact) || listsNames) && !repeats) return text::list(items);
+        return items.empty() ? value : text::join(items, separator);
     }
     if (items.empty()) return value;
     const Names others = itemsOf(other);
@@ -78,7 +80,8 @@ std::string describeList(const FactSpec& fact, const std::string& value, const s
         std::mismatch(items.begin(), items.end() - 1, others.begin(), others.end());
     const std::string rest = text::join(Names(differing.first, items.end()), " ");
     const std::string shown(firstCharacters(rest, longestList));
-    return (differing.first == items.begin() ? "" : "… ") + shown + (shown == rest ? "" : " …");
+    return (differing.first == items.begin() ? "" : "… ") +
+           text::join(splitAt(shown, ' '), separator) + (shown == rest ? "" : " …");
 }
 
 std::string describeValue(const FactSpec& fact, const std::string& value,

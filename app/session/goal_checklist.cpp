@@ -313,7 +313,7 @@ ChecklistRow GoalChecklist::rowOf(const Condition& condition) const {
     const bool namesValue = !threshold && condition.isEquality;
     const std::string target = operand == "none" ? operand : format(condition, operand);
     row.target = namesValue ? target : condition.relation + ' ' + target;
-    row.shortTarget = condition.sign + ' ' + target;
+    row.shortTarget = condition.isEquality ? target : condition.sign + ' ' + target;
     if (threshold && *threshold > 0) row.meter = {quantityOf(value).value_or(0), *threshold};
     return row;
 }

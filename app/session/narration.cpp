@@ -7,11 +7,11 @@ namespace lockstep::session {
 
 Narration narrate(const Moment& moment, Citations citations) {
     if (moment.step == 0) {
-        return {
-            "This is the initial state.",
-            moment.after->next()
-                ? "Click Step or Play to begin, or click the diagram to see the available actions."
-                : "No events are scheduled. Click the diagram to choose an action."};
+        return {"This is the initial state.",
+                moment.after->next()
+                    ? "Select Step or Play to begin, or select an item in the diagram to see its "
+                      "actions."
+                    : "No events are scheduled. Select an item in the diagram to see its actions."};
     }
     const Event* event = mainEvent(*moment.events);
     if (!event) return {quietStep(moment), {}};

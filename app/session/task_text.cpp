@@ -116,6 +116,8 @@ std::vector<AnswerRow> answerRows(const lesson::PagePlayer::Question& question,
 }
 
 std::string conditionsMet(const GoalStatus& status) {
+    if (status.rows.size() == 1)
+        return status.metCount() == 1 ? "Condition met" : "Condition not met";
     return text::message(
         "{met} of {conditions} met",
         {{"met", status.metCount()}, {"conditions", text::count(status.rows.size(), "condition")}});

@@ -102,7 +102,7 @@ settings:
     tooltip: The number of different keys among arriving messages. With none, messages have no key.
     when: dial.style != calls and dial.arrivals != none
   - name: limit
-    label: Queue capacity
+    label: Queue limit
     tooltip: How many messages can wait in the queue, and how many calls can wait at each service.
   - name: full
     label: When the queue is full

@@ -71,7 +71,7 @@ settings:
     tooltip: A server checks that it could win an election before it starts a new term.
     main: yes
   - name: check-quorum
-    label: Check quorum
+    label: CheckQuorum
     tooltip: A leader steps down if a majority has not replied within an election timeout.
     main: yes
   - name: sticky

@@ -239,7 +239,7 @@ settings:
     label: Workers per server
     tooltip: How many requests a server can process at once.
   - name: queue
-    label: Queue capacity per server
+    label: Queue limit per server
     tooltip: How many requests can wait at a server. Additional requests are dropped.
   - name: errors
     label: Server error rate
@@ -286,7 +286,7 @@ settings:
     tooltip: How long a consumer works on an order before it stores it.
     when: dial.shards != none
   - name: limit
-    label: Order queue capacity
+    label: Order queue limit
     tooltip: How many orders can wait. When the queue is full, requests fail.
     when: dial.shards != none
   - name: visibility

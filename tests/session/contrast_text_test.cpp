@@ -79,7 +79,7 @@ TEST(ContrastText, RoundNumbersAsFarAsTheyStillDiffer) {
     EXPECT_EQ(said(age, {}, "5004", "5001"), "Age: 5.004 s on the left, 5.001 s on the right.");
     const FactSpec waits{"waits", FactKind::list, "NUMBER", "Waits."};
     EXPECT_EQ(said(waits, {}, "100 200", "52.307"),
-              "Waits: 100 200 on the left, 52.3 on the right.");
+              "Waits: 100, 200 on the left; 52.3 on the right.");
 }
 
 TEST(ContrastText, RoundsAnExactHalfUp) {
@@ -87,12 +87,15 @@ TEST(ContrastText, RoundsAnExactHalfUp) {
     EXPECT_EQ(said(share, {}, "0.3125", "1"), "Moved: 31.3% on the left, 100% on the right.");
     const FactSpec age{"age", FactKind::time, "", "Age."};
     EXPECT_EQ(said(age, {}, "100.5", "0"), "Age: 101 ms on the left, 0 ms on the right.");
+    const FactSpec ratio{"ratio", FactKind::ratio, "", "Ratio."};
+    EXPECT_EQ(said(ratio, {}, "2.255", "1.055"), "Ratio: 2.26 on the left, 1.06 on the right.");
 }
 
 TEST(ContrastText, LongListsBeginWhereTheyDiffer) {
     const FactSpec terms{"terms", FactKind::list, "", "Terms."};
     EXPECT_EQ(said(terms, {}, "1 1 1 2 2 2 3 3 3 3 3 4 4 4 4 4 4 4 5", "1 1 1 2 2 2 3"),
-              "Terms: … 3 3 3 3 4 4 4 4 4 4 4 5 on the left, 1 1 1 2 2 2 3 on the right.");
+              "Terms: … 3, 3, 3, 3, 4, 4, 4, 4, 4, 4, 4, 5 on the left; 1, 1, 1, 2, 2, 2, 3 on the "
+              "right.");
 }
 
 TEST(ContrastText, RingTheServersThatItIsAbout) {
