@@ -28,5 +28,6 @@ add_library(lockstep_session STATIC
     shelf.cpp
     shelf_text.cpp
     task_text.cpp
+    timed_replay.cpp
     violation_search.cpp)
 target_link_libraries(lockstep_session PUBLIC lockstep_lesson lockstep_drawing PRIVATE lockstep_io)

@@ -2,6 +2,7 @@
 #include "session/sandbox_model.h"
 
 #include <algorithm>
+#include <charconv>
 #include <utility>
 
 #include "lesson/run.h"
@@ -92,6 +93,17 @@ std::string SandboxModel::changeSetting(std::size_t dial, DialValue value) {
                       [&](const Setting& setting) { return setting.name == info.name; });
         scenario.dials.push_back({info.name, text, {}, {}});
     });
+}
+
+std::string SandboxModel::changeSeed(std::string_view typed) {
+    typed.remove_prefix(std::min(typed.find_first_not_of(' '), typed.size()));
+    typed = typed.substr(0, typed.find_last_not_of(' ') + 1);
+    const char* end = typed.data() + typed.size();
+    std::uint64_t seed = 0;
+    const auto [stop, error] = std::from_chars(typed.data(), end, seed);
+    if (error != std::errc() || stop != end) return "The seed must be a whole number, such as 7.";
+    if (seed == run_.timeline().setup().scenario.seed) return {};
+    return restart([seed](Scenario& scenario) { scenario.seed = seed; });
 }
 
 std::string SandboxModel::changeServerCount(int count) {

@@ -34,6 +34,8 @@ public:
 
     // Changes a setting at the current step, or restarts the run if the setting requires that.
     std::string changeSetting(std::size_t dial, DialValue value);
+    // Restarts the run with the seed that the user has typed, unless it is the current one.
+    std::string changeSeed(std::string_view typed);
     // Restarts the run. Existing servers keep their names.
     std::string changeServerCount(int count);
 

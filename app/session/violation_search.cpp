@@ -8,23 +8,22 @@
 #include "base/text.h"
 #include "script/action_text.h"
 #include "script/exemptions.h"
-#include "script/player.h"
-#include "script/reader.h"
 #include "script/recording.h"
+#include "session/timed_replay.h"
 
 namespace lockstep::session {
 
 namespace {
 
-std::shared_ptr<Timeline> playWholeScript(const std::string& source, const Catalog& catalog,
-                                          std::vector<Fault>& faults) {
-    const auto script = script::readScript(source, catalog, faults);
-    if (!script) return nullptr;
-    std::shared_ptr<Timeline> timeline = script::open(*script);
-    if (!timeline) return nullptr;
-    script::Listener listener;
-    script::Player(*timeline, listener).play(script->commands);
-    return timeline;
+constexpr std::chrono::seconds longestReplay{20};
+
+std::shared_ptr<Timeline> replayForSearch(const std::string& source, const Catalog& catalog,
+                                          std::vector<Fault>& errors) {
+    Replay replay = replayScript(source, catalog, longestReplay);
+    if (replay.status == Replay::Status::tooLong)
+        replay.error.message = "This run is too long to search from. Go back to an earlier step.";
+    if (!replay.timeline) errors.push_back(replay.error);
+    return replay.timeline;
 }
 
 std::string describeExhausted(const explorer::Result& result, const Timeline& start) {
@@ -65,6 +64,22 @@ SearchServers searchServers(const explorer::Explorable& explorable, const TopicI
             std::clamp(explorable.habits().servers, topic.fewestServers, most)};
 }
 
+std::vector<SearchLimit> searchLimits(const explorer::Explorable& explorable,
+                                      const TopicInfo& topic, const explorer::Trial* trial) {
+    std::vector<explorer::Budget> named;
+    std::string ignored;  // the tests check every trial
+    if (trial) explorer::parseBudgets(trial->budgets, topic, named, ignored);
+    const std::vector<std::string> kinds = explorer::kindsOf(topic);
+    const std::vector<int> defaults = explorer::resolved(topic, explorable.habits(), {});
+    const std::vector<int> counts = explorer::resolved(topic, explorable.habits(), named);
+    std::vector<SearchLimit> limits;
+    for (std::size_t i = 0; i < kinds.size(); ++i) {
+        if (defaults[i] < 0 || defaults[i] > largestSearchLimit) continue;
+        limits.push_back({kinds[i], std::clamp(counts[i], 0, largestSearchLimit)});
+    }
+    return limits;
+}
+
 std::shared_ptr<Timeline> startSearch(const Run& run, const SearchStart& start,
                                       std::string& error) {
     const TopicInfo& topic = run.timeline().topic().info();
@@ -73,9 +88,9 @@ std::shared_ptr<Timeline> startSearch(const Run& run, const SearchStart& start,
     std::vector<Fault> faults;
     std::shared_ptr<Timeline> timeline;
     if (start.isFromCurrentStep) {
-        timeline = playWholeScript(script::writeRecording(run.timeline()), run.catalog(), faults);
+        timeline = replayForSearch(script::writeRecording(run.timeline()), run.catalog(), faults);
     } else if (trial && !trial->head.empty()) {
-        timeline = playWholeScript(explorer::scriptOf(*trial, topic.id), run.catalog(), faults);
+        timeline = replayForSearch(explorer::scriptOf(*trial, topic.id), run.catalog(), faults);
     } else {
         Scenario scenario = run.presentScenario();
         if (!scenario.derivedServers) scenario.servers = numberedServers(start.servers);

@@ -4,6 +4,7 @@
 
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "catalog/catalog.h"
 #include "explorer/result.h"
@@ -24,6 +25,15 @@ struct SearchServers {
     int usual = 0;
 };
 SearchServers searchServers(const explorer::Explorable& explorable, const TopicInfo& topic);
+
+// How many events of one kind a run may contain. Kinds that are unlimited by default are left out.
+struct SearchLimit {
+    std::string kind;
+    int count = 0;
+};
+inline constexpr int largestSearchLimit = 9;
+std::vector<SearchLimit> searchLimits(const explorer::Explorable& explorable,
+                                      const TopicInfo& topic, const explorer::Trial* trial);
 
 struct SearchStart {
     FlawSet flaws;

@@ -252,6 +252,12 @@ Progress translated(const KeptProgress& kept, const Outline& present,
     return now;
 }
 
+Progress readFrom(std::istream& lines, const Outline& lesson) {
+    const auto kept = ProgressReader(lesson).read(lines);
+    KeptProgress former;
+    return kept ? translated(*kept, lesson, former) : Progress();
+}
+
 }  // namespace
 
 Progress merged(const Progress& before, const Progress& here,
@@ -279,9 +285,7 @@ Progress merged(const Progress& before, const Progress& here,
 
 Progress readProgress(const std::string& text, const Outline& lesson) {
     std::istringstream lines(text);
-    const auto kept = ProgressReader(lesson).read(lines);
-    KeptProgress former;
-    return kept ? translated(*kept, lesson, former) : Progress();
+    return readFrom(lines, lesson);
 }
 
 ProgressStore::ProgressStore(fs::path folder) : folder_(std::move(folder)) {}
@@ -298,9 +302,7 @@ fs::path ProgressStore::fileOf(const std::string& lesson) const {
 
 Progress ProgressStore::load(const Outline& lesson) const {
     std::ifstream file(fileOf(lesson.lesson), std::ios::binary);
-    const auto kept = ProgressReader(lesson).read(file);
-    KeptProgress former;
-    return kept ? translated(*kept, lesson, former) : Progress();
+    return readFrom(file, lesson);
 }
 
 bool ProgressStore::save(const Outline& lesson, const Progress& before,

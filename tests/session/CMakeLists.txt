@@ -12,4 +12,5 @@ lockstep_test(test_session
   sandbox_test.cpp
   shelf_test.cpp
   task_text_test.cpp
+  timed_replay_test.cpp
   LIBS lockstep_session)

@@ -2,7 +2,6 @@
 #include "web/engine/sandbox_screen.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "base/message.h"
 #include "kernel/characters.h"
@@ -49,13 +48,7 @@ void SandboxScreen::addRunCommands() {
             request.at("count"), stage_.topic().fewestServers, stage_.topic().mostServers)));
     };
     commands["seed"] = [this](const Json& request) {
-        const std::string typed = request.at("text");
-        std::uint64_t seed = 0;
-        const char* end = typed.data() + typed.size();
-        const auto [stop, error] = std::from_chars(typed.data(), end, seed);
-        if (error != std::errc() || stop != end)
-            return context_.tell("The seed must be a whole number, such as 7.");
-        context_.tell(stage_.sandbox.restart([seed](Scenario& scenario) { scenario.seed = seed; }));
+        context_.tell(stage_.sandbox.changeSeed(request.at("text").get<std::string>()));
     };
     commands["branch"] = [this](const Json& request) {
         const int branch = request.at("index");
@@ -70,18 +63,11 @@ void SandboxScreen::addSearchQueries() {
         const explorer::Explorable& explorable = *context_.catalog.findExplorable(topic.id);
         const explorer::Trial* trial =
             session::trialFor(explorable, topic, stage_.timeline().world().flaws());
-        std::vector<explorer::Budget> named;
-        std::string ignored;  // the tests check every trial
-        if (trial) explorer::parseBudgets(trial->budgets, topic, named, ignored);
-        const std::vector<std::string> kinds = explorer::kindsOf(topic);
-        const std::vector<int> counts = explorer::resolved(topic, explorable.habits(), named);
-        constexpr int largestLimit = 9;
         Json limits = Json::array();
-        for (std::size_t i = 0; i < kinds.size(); ++i) {
-            if (counts[i] < 0 || counts[i] > largestLimit) continue;
-            limits.push_back({{"kind", kinds[i]},
-                              {"label", session::labelFromName(kinds[i])},
-                              {"count", counts[i]}});
+        for (const session::SearchLimit& limit : session::searchLimits(explorable, topic, trial)) {
+            limits.push_back({{"kind", limit.kind},
+                              {"label", session::labelFromName(limit.kind)},
+                              {"count", limit.count}});
         }
         std::string error;
         const auto start = session::startSearch(
@@ -89,7 +75,7 @@ void SandboxScreen::addSearchQueries() {
             {stage_.timeline().world().flaws(), session::searchServers(explorable, topic).usual},
             error);
         return {{"limits", limits},
-                {"largestLimit", largestLimit},
+                {"largestLimit", session::largestSearchLimit},
                 {"note", !error.empty() ? error
                          : trial        ? trial->begins
                                         : ""},

@@ -7,6 +7,7 @@
 #include "script/lines.h"
 #include "script/reader.h"
 #include "script/recording.h"
+#include "session/timed_replay.h"
 #include "session/violation_search.h"
 
 namespace lockstep::web {
@@ -21,58 +22,26 @@ std::string withLine(const Fault& fault) {
                          {{"line", fault.place.line}, {"error", fault.message}});
 }
 
-class LimitedListener final : public script::Listener {
-public:
-    void refused(const script::Command& command, const std::string& why) override {
-        refusal = {command.place, why};
-    }
-    bool listens() override { return std::chrono::steady_clock::now() < deadline_; }
-
-    Fault refusal;
-
-private:
-    std::chrono::steady_clock::time_point deadline_ =
-        std::chrono::steady_clock::now() + longestReplay;
-};
-
 }  // namespace
 
 std::shared_ptr<Timeline> playUntrusted(const std::string& source, const Catalog& catalog,
                                         std::string& error) {
-    std::vector<Fault> faults;
-    const auto script = script::readScript(source, catalog, faults);
-    if (!script) {
-        error = text::message("The run in this link has an error in {detail}.",
-                              {{"detail", withLine(faults.front())}});
-        return nullptr;
+    using Status = session::Replay::Status;
+    const session::Replay replay = session::replayScript(source, catalog, longestReplay);
+    if (replay.status == Status::tooLong) {
+        error =
+            "The run in this link is too long for the browser. Ask for a link to a shorter run.";
+    } else if (replay.status != Status::finished) {
+        error = text::message(replay.status == Status::unreadable
+                                  ? "The run in this link has an error in {detail}."
+                                  : "The run in this link stops at {detail}.",
+                              {{"detail", withLine(replay.error)}});
     }
-    std::shared_ptr<Timeline> timeline = script::open(*script);
-    LimitedListener listener;
-    script::Player player(*timeline, listener);
-    for (const script::Command& command : script->commands) {
-        const script::Outcome outcome = player.play(command);
-        if (outcome == script::Outcome::refused) {
-            error = text::message("The run in this link stops at {detail}.",
-                                  {{"detail", withLine(listener.refusal)}});
-            return nullptr;
-        }
-        if (outcome == script::Outcome::stopped || !listener.listens()) {
-            error =
-                "The run in this link is too long for the browser. Ask for a link to a shorter "
-                "run.";
-            return nullptr;
-        }
-    }
-    return timeline;
+    return replay.timeline;
 }
 
 std::string playCommands(const std::string& source, Timeline& timeline) {
-    std::vector<Fault> faults;
-    const auto commands = script::readCommands(source, timeline, faults);
-    if (!commands) return faults.front().message;
-    LimitedListener listener;
-    script::Player(timeline, listener).play(*commands);
-    return listener.refusal.message;
+    return session::replayCommands(source, timeline, longestReplay);
 }
 
 std::string transcriptOf(const std::string& source, const Catalog& catalog) {

@@ -12,7 +12,6 @@ namespace lockstep::window {
 
 namespace {
 
-constexpr int mostOfAKind = 9;
 constexpr int mostMillions = 50;
 constexpr int aMillion = 1'000'000;
 constexpr int fewestMegabytes = 16;
@@ -143,13 +142,9 @@ QWidget* ExplorePage::buildBounds() {
         const session::SearchServers range = session::searchServers(explorable_, topic);
         servers_ = add(tr("Servers"), range.fewest, range.most, range.usual);
     }
-    const auto kinds = explorer::kindsOf(topic);
-    const auto counts = explorer::resolved(topic, explorable_.habits(), {});
-    for (std::size_t i = 0; i < kinds.size(); ++i) {
-        // What only undoes is free, and so is everything that cannot be counted here.
-        if (counts[i] < 0 || counts[i] > mostOfAKind) continue;
-        const QString label = QString::fromStdString(session::labelFromName(kinds[i]));
-        budgets_.push_back({kinds[i], add(label, 0, mostOfAKind, counts[i])});
+    for (const session::SearchLimit& limit : session::searchLimits(explorable_, topic, nullptr)) {
+        const QString label = QString::fromStdString(session::labelFromName(limit.kind));
+        budgets_.push_back({limit.kind, add(label, 0, session::largestSearchLimit, limit.count)});
     }
     millions_ = add(tr("States (millions)"), 1, mostMillions,
                     static_cast<int>(session::defaultSearchStates / aMillion));
@@ -182,14 +177,9 @@ const explorer::Trial* ExplorePage::trial() const {
 void ExplorePage::takeTrial() {
     const TopicInfo& topic = session_.topic();
     const explorer::Trial* trial = this->trial();
-    std::vector<explorer::Budget> named;
-    std::string why;
-    if (trial) explorer::parseBudgets(trial->budgets, topic, named, why);
-    const auto kinds = explorer::kindsOf(topic);
-    const auto counts = explorer::resolved(topic, explorable_.habits(), named);
-    for (std::size_t i = 0; i < kinds.size(); ++i) {
+    for (const session::SearchLimit& limit : session::searchLimits(explorable_, topic, trial)) {
         for (const Budgeted& budget : budgets_)
-            if (budget.kind == kinds[i]) budget.count->setValue(counts[i]);
+            if (budget.kind == limit.kind) budget.count->setValue(limit.count);
     }
     const bool begins = trial && !trial->head.empty();
     begins_->setText(begins ? QString::fromStdString(trial->begins) : QString());

@@ -81,7 +81,7 @@ void SettingsPanel::buildSeedRow() {
     row->addWidget(seed_);
     connect(seed_, &QLineEdit::editingFinished, this, &SettingsPanel::changeSeed);
     connect(newSeed_, &QPushButton::clicked, this,
-            [this] { setSeed(QRandomGenerator::global()->bounded(1u, 10'000u)); });
+            [this] { setSeed(QString::number(QRandomGenerator::global()->bounded(1u, 10'000u))); });
 }
 
 void SettingsPanel::applyLook() {
@@ -202,22 +202,17 @@ void SettingsPanel::changeServers() {
     restart([this] { return session_.sandbox().changeServerCount(servers_->value()); });
 }
 
-void SettingsPanel::setSeed(std::uint64_t seed) {
-    const auto change = [seed](Scenario& scenario) { scenario.seed = seed; };
-    restart([&] { return session_.sandbox().restart(change); });
+void SettingsPanel::setSeed(const QString& seed) {
+    restart([&] { return session_.sandbox().changeSeed(seed.toStdString()); });
 }
 
 void SettingsPanel::changeSeed() {
     if (!session_.hasRun()) return;
-    bool isNumber = false;
-    const qulonglong wanted = seed_->text().trimmed().toULongLong(&isNumber);
-    if (!isNumber) {
-        seed_->setText(QString::number(session_.timeline().setup().scenario.seed));
-        showError(tr("The seed must be a whole number, such as 7."));
-        return;
-    }
-    if (wanted == session_.timeline().setup().scenario.seed) return;
-    setSeed(wanted);
+    const auto current = [this] {
+        return QString::number(session_.timeline().setup().scenario.seed);
+    };
+    if (seed_->text() != current()) setSeed(seed_->text());
+    seed_->setText(current());
 }
 
 }  // namespace lockstep::window

@@ -45,7 +45,7 @@ private:
     void change(std::size_t index, DialValue value);
     void changeServers();
     void changeSeed();
-    void setSeed(std::uint64_t seed);
+    void setSeed(const QString& seed);
     void restart(const std::function<std::string()>& work);
     void showError(const QString& error);
 

@@ -157,13 +157,8 @@ QWidget* TaskBar::dialEditor(std::size_t index) {
     auto* editor = new DialEditor(look_, dial, session::describeSetting(session_.topic(), dial),
                                   DialEditor::Layout::stacked, tools_);
     connect(editor, &DialEditor::turned, this, [this, index](DialValue value) {
-        const Setup& setup = session_.timeline().setup();
-        const std::string text = toText(session_.topic().dials[index], value, &setup);
-        menus_.perform(Action{Verb::setDial,
-                              {},
-                              {},
-                              static_cast<std::uint32_t>(index),
-                              fieldOf(setup.symbols.intern(text))});
+        const std::string error = session_.sandbox().changeSetting(index, value);
+        if (!error.empty()) session_.tell(QString::fromStdString(error));
     });
     connect(editor, &DialEditor::faulty, &session_, &Session::tell);
     editors_.emplace_back(index, editor);
