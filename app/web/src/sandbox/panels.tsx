@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The tabs beside the sandbox's diagram.
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { Cached } from '../components/cached';
 import { Icon, IconButton } from '../components/icon';
 import { CodeDialog } from '../components/rich_text';
 import { SettingEditor, TextSetting } from '../components/setting';
@@ -8,11 +9,33 @@ import type { Invariant, Rule, SandboxView, Settings, Tab } from '../protocol';
 import { useStore } from '../store';
 import { ChartView } from './chart';
 
+function RuleSection({ rule, onShowCode }: { rule: Rule; onShowCode: (link: string) => void }) {
+    const { title, code, lines } = rule;
+    return (
+        <section class={lines.some((line) => line.active) ? 'active' : ''}>
+            <div class="row nowrap">
+                <h2 class="grow">{title}</h2>
+                {code && (
+                    <button type="button" class="link" aria-label={`C++ code for: ${title}`} onClick={() => { onShowCode(code); }}>
+                        C++
+                    </button>
+                )}
+            </div>
+            {lines.map(({ text, active }, index) => (
+                <p key={index} aria-current={active && 'step'}>
+                    <code>{text}</code>
+                    {active && <small>{[active.actor, active.values].filter(Boolean).join(': ')}</small>}
+                </p>
+            ))}
+        </section>
+    );
+}
+
 function Rules({ rules }: { rules: Rule[] }) {
     const [link, setLink] = useState('');
     const list = useRef<HTMLDivElement>(null);
     const active = rules.findIndex((rule) => rule.lines.some((line) => line.active));
-    useLayoutEffect(() => {
+    useEffect(() => {
         // Only the panel scrolls. Scrolling the page would move the diagram out of view.
         const panel = list.current?.parentElement;
         const rule = list.current?.children[active];
@@ -24,34 +47,10 @@ function Rules({ rules }: { rules: Rule[] }) {
     }, [active]);
     return (
         <div ref={list} class="rules">
-            {rules.map(({ title, code, lines }) => (
-                <section key={title} class={lines.some((line) => line.active) ? 'active' : ''}>
-                    <div class="row nowrap">
-                        <h2 class="grow">{title}</h2>
-                        {code && (
-                            <button
-                                type="button"
-                                class="link"
-                                aria-label={`C++ code for: ${title}`}
-                                onClick={() => {
-                                    setLink(code);
-                                }}
-                            >
-                                C++
-                            </button>
-                        )}
-                    </div>
-                    {lines.map(({ text, active }, index) => (
-                        <p key={index} aria-current={active && 'step'}>
-                            <code>{text}</code>
-                            {active && (
-                                <small>
-                                    {[active.actor, active.values].filter(Boolean).join(': ')}
-                                </small>
-                            )}
-                        </p>
-                    ))}
-                </section>
+            {rules.map((rule) => (
+                <Cached key={rule.title} by={rule}>
+                    <RuleSection rule={rule} onShowCode={setLink} />
+                </Cached>
             ))}
             {link && (
                 <CodeDialog

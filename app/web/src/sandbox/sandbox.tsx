@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { Cached } from '../components/cached';
 import { Diagram } from '../components/diagram';
 import { Dialog, MenuEntry } from '../components/dialog';
 import { Icon, IconButton } from '../components/icon';
@@ -230,7 +231,7 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
             <main class="sandbox">
                 <h1 class="unseen">{view.title} sandbox</h1>
                 <section class="stage" aria-label="Simulation">
-                    <Actions view={view} isEmbedded={isEmbedded} />
+                    <Cached by={[view.actions, view.flaws, view.scenario, view.branches, view.branch]}><Actions view={view} isEmbedded={isEmbedded} /></Cached>
                     <Diagram hasActions>
                         <Narration stage={view.stage} />
                     </Diagram>
