@@ -21,7 +21,7 @@ std::string changedSettings(const Timeline& run, Step start, Step last) {
         const Action action = run.actionAt(step);
         if (action.verb == Verb::setFlaw) {
             settings.push_back(text::message(
-                action.m != 0 ? "With the flaw “{flaw}”" : "Without the flaw “{flaw}”",
+                action.m != 0 ? "With the flaw “{flaw}”" : "With the flaw “{flaw}” fixed",
                 {{"flaw", topic.flaws[action.n].title}}));
         } else {
             const std::string value(run.setup().symbols.text(symbolOf(action.m)));

@@ -21,10 +21,16 @@ LessonFlow::LessonFlow(Run& run) : run_(run) {
     });
 }
 
-void LessonFlow::openPage(const std::string& title, std::shared_ptr<Timeline> timeline) {
+const TopicInfo& LessonFlow::topic() const {
+    return (isOnPage() && topic_ ? *topic_ : run_.timeline().topic()).info();
+}
+
+void LessonFlow::openPage(const std::string& title, std::shared_ptr<Timeline> timeline,
+                          const std::string& topic) {
     if (run_.hasTimeline() && !showsPage()) ownRun_ = currentPosition();
     notifyRunLeft(timeline.get(), LeftRun::Why::replaced);
     title_ = title;
+    topic_ = run_.catalog().find(topic);
     page_ = {timeline, {}};
     left_ = touched_ = learnerActs_ = questionWaits_ = false;
     pageOpening.notify();

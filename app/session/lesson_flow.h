@@ -21,7 +21,11 @@ public:
     LessonFlow(const LessonFlow&) = delete;
     LessonFlow& operator=(const LessonFlow&) = delete;
 
-    void openPage(const std::string& title, std::shared_ptr<Timeline> timeline);
+    // `topic` is the lesson's own, which a page may leave for a comparison.
+    void openPage(const std::string& title, std::shared_ptr<Timeline> timeline,
+                  const std::string& topic = {});
+    // The lesson's topic on a lesson's page, and otherwise that of the run.
+    const TopicInfo& topic() const;
     const std::string& title() const { return title_; }
     bool isOpen() const { return page_.timeline != nullptr; }
     bool hasLeft() const { return isOpen() && left_; }
@@ -82,6 +86,7 @@ private:
 
     Run& run_;
     std::string title_;
+    const TopicInterface* topic_ = nullptr;
     Position page_;
     std::optional<Position> ownRun_;
     bool left_ = false;

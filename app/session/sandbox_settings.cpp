@@ -74,7 +74,12 @@ SettingText describeSetting(const TopicInfo& topic, const DialInfo& dial) {
 std::string valueLabel(const TopicInfo& topic, const DialInfo& dial, const std::string& value) {
     for (std::size_t i = 0; i < dial.choices.size(); ++i)
         if (dial.choices[i] == value) return describeSetting(topic, dial).choices[i].label;
-    return value;
+    // Scripts write "60 %" and "150..300 ms".
+    std::string label = value;
+    if (label.ends_with(" %")) label.erase(label.size() - 2, 1);
+    if (const std::size_t dots = label.find(".."); dots != std::string::npos)
+        label.replace(dots, 2, " to ");
+    return label;
 }
 
 SettingGroup SettingRow::groupAt(const Timeline& timeline) const {

@@ -28,21 +28,32 @@ void walk(std::string_view text, Plain plain, Place place) {
     }
 }
 
-// Appends a piece of a template that has no places in it.
-void appendPlain(std::string& text, std::string_view plain,
-                 Citations citations) {
-    while (true) {
-        const std::size_t open = plain.find(" [");
-        const std::size_t close = plain.find(']', open);
-        if (close == std::string_view::npos) break;
-        text += plain.substr(0, open);
-        const auto citation = plain.substr(open + 2, close - open - 2);
-        if (citations == Citations::keep)
-            text.append(" (").append(citation) += ')';
-        plain.remove_prefix(close + 1);
+// Appends the pieces of a template. An aside in square brackets can span
+// several pieces, but brackets in a field's value are ordinary text.
+class AsideWriter {
+public:
+    explicit AsideWriter(Citations citations)
+        : keepsAsides_(citations == Citations::keep) {}
+
+    void appendTemplate(std::string& text, std::string_view plain) {
+        while (true) {
+            const std::string_view mark = isInAside_ ? "]" : " [";
+            const std::size_t at = plain.find(mark);
+            appendValue(text, plain.substr(0, at));
+            if (at == std::string_view::npos) return;
+            if (keepsAsides_) text += isInAside_ ? ")" : " (";
+            isInAside_ = !isInAside_;
+            plain.remove_prefix(at + mark.size());
+        }
     }
-    text += plain;
-}
+    void appendValue(std::string& text, std::string_view value) const {
+        if (keepsAsides_ || !isInAside_) text += value;
+    }
+
+private:
+    bool keepsAsides_;
+    bool isInAside_ = false;
+};
 
 // A field as a sentence shows it, with the scenario's labels.
 std::string labelOf(const Field& field, const Setup& setup) {
@@ -101,21 +112,23 @@ std::string toText(const Event& event, const Setup& setup) {
 Telling told(const Event& event, const Setup& setup, Citations citations) {
     Telling telling;
     std::string* current = &telling.what;
+    AsideWriter writer(citations);
     walk(
         event.sentence.text,
         [&](std::string_view plain) {
             const std::size_t end =
                 current == &telling.what ? plain.find(". ") : plain.npos;
             if (end != plain.npos) {
-                appendPlain(*current, plain.substr(0, end + 1), citations);
+                writer.appendTemplate(*current, plain.substr(0, end + 1));
                 plain.remove_prefix(end + 2);
                 current = &telling.why;
             }
-            appendPlain(*current, plain, citations);
+            writer.appendTemplate(*current, plain);
         },
         [&](std::string_view, std::size_t index) {
             if (index < event.fields.size()) {
-                *current += labelOf(event.fields[index], setup);
+                writer.appendValue(*current,
+                                   labelOf(event.fields[index], setup));
             }
         });
     return telling;

@@ -74,7 +74,7 @@ void LessonPage::open(std::shared_ptr<const ShelfLesson> lesson, std::size_t pag
     auto run = lesson::openPage(lesson_->lesson, number_, session_.catalog(), faults);
     showFaults(faults);
     if (!run) return present(false);
-    session_.lesson().openPage(lesson_->lesson.meta.title, run);
+    session_.lesson().openPage(lesson_->lesson.meta.title, run, lesson_->lesson.meta.topic);
     // The page's own moves go through the session, which announces them like any other.
     screens_ = std::make_unique<session::PageScreens>(
         lesson_->lesson, number_, std::move(run), progress,

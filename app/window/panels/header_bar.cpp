@@ -127,7 +127,7 @@ void HeaderBar::setPlain(bool plain) {
 
 void HeaderBar::refresh() {
     if (!session_.hasRun()) return;
-    QString topic = QString::fromStdString(session_.topic().title).toHtmlEscaped();
+    QString topic = QString::fromStdString(session_.lesson().topic().title).toHtmlEscaped();
     if (!plain_) {
         topic = u"<a href='topics' style='color:%1; text-decoration:none'>%2</a>"_s.arg(
             look_.color(Ink::accent).name(), topic);

@@ -47,8 +47,8 @@ void take(World& world, ServerId id, const Letter& letter, MessageId message,
                   "event {number}, with physical timestamp {lamport} (the "
                   "message carried {sent})."
                 : "{process} receives a message from {sender}. This is its "
-                  "event {number}, with Lamport timestamp {lamport} (the "
-                  "message carried {sent}).",
+                  "event {number} [Lamport timestamp {lamport}; the message "
+                  "carried {sent}].",
             id, sender, event.number, world.at(id).stamps.lamport,
             letter.stamps.lamport);
 }
@@ -107,8 +107,8 @@ void happen(World& world, ServerId process, const Playing& playing) {
             usesPhysicalTime(world)
                 ? "Event {number} occurs locally at {process}. Its physical "
                   "timestamp is {lamport}."
-                : "Event {number} occurs locally at {process}. Its Lamport "
-                  "timestamp is {lamport}.",
+                : "Event {number} occurs locally at {process} [Lamport "
+                  "timestamp {lamport}].",
             event.number, process, world.at(process).stamps.lamport);
 }
 
@@ -123,8 +123,7 @@ void send(World& world, ServerId from, ServerId to, const Playing& playing) {
                   "sender's event {number}, and the message carries physical "
                   "timestamp {lamport}."
                 : "{sender} sends a message to {receiver}. This is the "
-                  "sender's event {number}, and the message carries Lamport "
-                  "timestamp {lamport}.",
+                  "sender's event {number} [Lamport timestamp {lamport}].",
             from, to, event.number, stamps.lamport);
 }
 
@@ -141,8 +140,7 @@ void broadcast(World& world, ServerId from, const Playing& playing) {
                   "is its event {number}, and every copy carries physical "
                   "timestamp {lamport}."
                 : "{sender} broadcasts a message to the other processes. This "
-                  "is its event {number}, and every copy carries Lamport "
-                  "timestamp {lamport}.",
+                  "is its event {number} [Lamport timestamp {lamport}].",
             from, event.number, stamps.lamport);
 }
 

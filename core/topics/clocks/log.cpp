@@ -114,8 +114,8 @@ void addLogged(World& world, ServerId id, const Counts& vector, Symbol text,
         return;
     }
     out.say(events.logged,
-            "{process} logs: {text}. This is its event {number}, with Lamport "
-            "timestamp {lamport}.",
+            "{process} logs: {text}. This is its event {number} [Lamport "
+            "timestamp {lamport}].",
             id, text, added.number, world.at(id).stamps.lamport);
 }
 
