@@ -16,7 +16,14 @@ function RuleSection({ rule, onShowCode }: { rule: Rule; onShowCode: (link: stri
             <div class="row nowrap">
                 <h2 class="grow">{title}</h2>
                 {code && (
-                    <button type="button" class="link" aria-label={`C++ code for: ${title}`} onClick={() => { onShowCode(code); }}>
+                    <button
+                        type="button"
+                        class="link"
+                        aria-label={`C++ code for: ${title}`}
+                        onClick={() => {
+                            onShowCode(code);
+                        }}
+                    >
                         C++
                     </button>
                 )}
@@ -24,7 +31,9 @@ function RuleSection({ rule, onShowCode }: { rule: Rule; onShowCode: (link: stri
             {lines.map(({ text, active }, index) => (
                 <p key={index} aria-current={active && 'step'}>
                     <code>{text}</code>
-                    {active && <small>{[active.actor, active.values].filter(Boolean).join(': ')}</small>}
+                    {active && (
+                        <small>{[active.actor, active.values].filter(Boolean).join(': ')}</small>
+                    )}
                 </p>
             ))}
         </section>

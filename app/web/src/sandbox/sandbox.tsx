@@ -231,7 +231,11 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
             <main class="sandbox">
                 <h1 class="unseen">{view.title} sandbox</h1>
                 <section class="stage" aria-label="Simulation">
-                    <Cached by={[view.actions, view.flaws, view.scenario, view.branches, view.branch]}><Actions view={view} isEmbedded={isEmbedded} /></Cached>
+                    <Cached
+                        by={[view.actions, view.flaws, view.scenario, view.branches, view.branch]}
+                    >
+                        <Actions view={view} isEmbedded={isEmbedded} />
+                    </Cached>
                     <Diagram hasActions>
                         <Narration stage={view.stage} />
                     </Diagram>
