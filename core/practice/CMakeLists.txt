@@ -1,0 +1,18 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Variable questions: reads practice files and generates variants. No Qt.
+lockstep_optimise(s)
+add_library(lockstep_practice STATIC
+  attempt.cpp attempt.h
+  check.cpp check.h
+  choices.cpp choices.h
+  definition.cpp definition.h
+  formula.cpp formula.h
+  functions.cpp functions.h
+  question.cpp question.h
+  scope.cpp scope.h
+  sequence.cpp sequence.h
+  source_map.h
+  value.cpp value.h
+  variant.cpp variant.h)
+target_link_libraries(lockstep_practice
+  PUBLIC lockstep_lesson lockstep_options)

@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+lockstep_test(test_practice practice_test.cpp LIBS lockstep_practice)
+target_compile_definitions(test_practice PRIVATE
+  "MANUAL_PAGE=\"${PROJECT_SOURCE_DIR}/resources/manual/variable-questions.md\"")
+
+# For proofreading: sample_practice FILE [VARIANTS [QUESTION-ID]]
+add_executable(sample_practice sample_practice.cpp)
+target_link_libraries(sample_practice PRIVATE lockstep_practice lockstep_options)
