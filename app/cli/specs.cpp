@@ -205,24 +205,6 @@ constexpr Example exportExamples[] = {
      "make a four-panel figure for a paper"},
 };
 
-constexpr OptionSpec publishOptions[] = {
-    {.name = "-o",
-     .value = "FOLDER|FILE.zip|FILE.html",
-     .summary = "write a site for any web server, a zip of that site, or one self-contained page",
-     .choice = {Source::files, ".zip .html"},
-     .needed = true,
-     .alsoCalled = "--out --output --file"},
-    {.name = "--player",
-     .value = "FOLDER",
-     .summary = "use the browser player in FOLDER (default: the one installed with Lockstep)",
-     .choice = {Source::files, "/"}},
-};
-constexpr Example publishExamples[] = {
-    {"lockstep publish -o site", "create a website with the built-in courses"},
-    {"lockstep publish election.md -o site", "create or update a website with your own lesson"},
-    {"lockstep publish election.md -o election.html", "create one file that needs no web server"},
-};
-
 constexpr OptionSpec rowsOptions[] = {
     {.name = "--load",
      .value = "FILE",
@@ -294,7 +276,9 @@ constexpr CommandSpec commands[] = {
          "\n"
          "--search looks in titles, subtitles, key terms and text, and lists the lesson that "
          "teaches a term first. If TEXT is a glossary term or its abbreviation, the definition "
-         "appears above the results.",
+         "appears above the results.\n\nGiven a course pack, a folder or a topic, lists or "
+         "searches only its lessons, in order.",
+     .rest = {"[COURSE...]", 0, anyNumber, "courses", {Source::files, ".md .zip"}},
      .options = lessonsOptions,
      .examples = lessonsExamples,
      .alsoCalled = "lesson ls list learn"},
@@ -313,8 +297,9 @@ constexpr CommandSpec commands[] = {
      .summary = "check lessons for errors",
      .description =
          "Runs each lesson and checks its format, links, answers and goals against the simulation. "
-         "Each PATH is a lesson file or a folder. Without a PATH, checks the built-in lessons.",
-     .rest = {"[PATH...]", 0, anyNumber, "lessons", {Source::files, ".md"}},
+         "Each PATH is a lesson file, a folder or a course pack. Without a PATH, checks the "
+         "built-in lessons.",
+     .rest = {"[PATH...]", 0, anyNumber, "lessons", {Source::files, ".md .zip"}},
      .options = checkOptions,
      .examples = checkExamples,
      .alsoCalled = "test lint validate verify"},
@@ -360,28 +345,16 @@ constexpr CommandSpec commands[] = {
          "show every stop in the run, or every milestone if the run has no stops. An image shows "
          "the end of a script or lesson page, unless you choose an earlier point. No display is "
          "required.\n\nAn ID such as TOPIC/lecture selects a built-in lesson. TOPIC/summary "
-         "selects a course's one-page summary, which is exported as a PDF.",
-     .rest = {"SCRIPT|LESSON.md|ID",
+         "selects a course's one-page summary, which is exported as a PDF. A course pack is "
+         "exported with all of its lessons, in order.",
+     .rest = {"SCRIPT|LESSON.md|ID|PACK",
               1,
               1,
               "a script, a lesson file or a built-in lesson's id",
-              {Source::files, ".lockstep .txt .md"}},
+              {Source::files, ".lockstep .txt .md .zip"}},
      .options = exportOptions,
      .examples = exportExamples,
      .alsoCalled = "save draw picture image render plot"},
-    {.name = "publish",
-     .run = publishSite,
-     .summary = "create a website where students take your lessons",
-     .description =
-         "Writes the browser version of Lockstep with your lessons. Each LESSON is a lesson file "
-         "or a built-in lesson's id. The lessons are checked first, and nothing is written if one "
-         "has errors. Only the lessons, the glossary.md beside them and the images that they use "
-         "are published, up to 50 MB in total.\n\nThe output folder must be new, empty, or a site "
-         "that you published before. Updating a site leaves your other files in it untouched.",
-     .rest = {"[LESSON|FOLDER...]", 0, anyNumber, "lessons", {Source::files, ".md"}},
-     .options = publishOptions,
-     .examples = publishExamples,
-     .alsoCalled = "deploy site web website share"},
     {.name = "rows",
      .run = rows,
      .summary = "load table rows into a script, or save them to a file",
@@ -437,12 +410,23 @@ constexpr CommandSpec commands[] = {
 
 }  // namespace
 
-std::span<const CommandSpec> allCommands() { return commands; }
+std::span<const CommandSpec> allCommands() {
+    static const std::vector<CommandSpec> all = [] {
+        std::vector<CommandSpec> list(std::begin(commands), std::end(commands));
+        const auto isExport = [](const CommandSpec& command) { return command.name == "export"; };
+        const std::span<const CommandSpec> added = courseCommands();
+        list.insert(std::find_if(list.begin(), list.end(), isExport) + 1, added.begin(),
+                    added.end());
+        return list;
+    }();
+    return all;
+}
 
 const CommandSpec* findCommand(std::string_view name) {
-    const auto found = std::find_if(std::begin(commands), std::end(commands),
-                                    [&](const CommandSpec& known) { return known.name == name; });
-    return found == std::end(commands) ? nullptr : found;
+    for (const CommandSpec& command : allCommands()) {
+        if (command.name == name) return &command;
+    }
+    return nullptr;
 }
 
 const OptionSpec* findOption(const CommandSpec& command, std::string_view name) {

@@ -23,7 +23,10 @@ int explore(const Words& words);
 int compareRuns(const Words& words);
 int fitLoadTest(const Words& words);
 int exportFigure(const Words& words);
+int createFromTemplate(const Words& words);
 int publishSite(const Words& words);
+int exportQuiz(const Words& words);
+int gradeResults(const Words& words);
 int rows(const Words& words);
 int importFile(const Words& words);
 int printCompletion(const Words& words);
@@ -89,6 +92,8 @@ struct CommandSpec {
 inline constexpr std::size_t anyNumber = ~std::size_t{0};
 
 std::span<const CommandSpec> allCommands();
+// The part of allCommands() for running a course.
+std::span<const CommandSpec> courseCommands();
 
 // The command with this name, or null.
 const CommandSpec* findCommand(std::string_view name);
@@ -97,7 +102,7 @@ const OptionSpec* findOption(const CommandSpec& command, std::string_view name);
 
 // What a window can open: scripts, lessons, and what other programs write.
 inline constexpr std::string_view openableFiles =
-    ".lockstep .txt .md .log .edn .json .jsonl .csv .tsv";
+    ".lockstep .txt .md .log .edn .json .jsonl .csv .tsv .zip";
 
 // The words of a list with spaces between.
 std::vector<std::string> wordsOf(std::string_view list);

@@ -16,7 +16,8 @@
 namespace lockstep::testing {
 namespace {
 
-const std::set<std::string> coreServices = {"kernel", "catalog", "script", "lesson", "explorer"};
+const std::set<std::string> coreServices = {"kernel",   "catalog",  "script",  "lesson",
+                                            "explorer", "practice", "grading", "authoring"};
 
 bool isQt(const std::string& include) {
     static const std::regex qt(R"(^(Q[A-Z]\w*(/.*)?|q[a-z]+\.h)$)");
@@ -154,7 +155,8 @@ TEST(Walls, ATopicKnowsNeitherScriptNorLesson) {
 }
 
 TEST(Walls, ServicesKnowNoTopic) {
-    for (const char* room : {"core/script", "core/lesson", "core/explorer", "core/catalog"}) {
+    for (const char* room : {"core/script", "core/lesson", "core/explorer", "core/catalog",
+                             "core/practice", "core/grading", "core/authoring"}) {
         const Complaints wrong =
             badIncludes(room, "only the generated catalog knows the topics",
                         [](auto& path) { return isTopicFolder(firstFolder(path)); });

@@ -18,6 +18,6 @@ lockstep_test(test_cli
   publish_test.cpp
   rows_test.cpp
   topics_test.cpp
-  LIBS lockstep_options lockstep_catalog)
+  LIBS lockstep_options lockstep_catalog lockstep_grading lockstep_lesson)
 add_dependencies(test_cli lockstep lockstep-window)
 target_compile_definitions(test_cli PRIVATE LOCKSTEP_HAS_MP4=$<TARGET_EXISTS:lockstep_film>)

@@ -3,10 +3,13 @@
 #include <gmock/gmock.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <sstream>
 
 #include "cli/fake_player.h"
 #include "cli/process.h"
+#include "grading/results_file.h"
+#include "lesson/reader.h"
 #include "support/paths.h"
 
 namespace lockstep::testing {
@@ -103,6 +106,19 @@ TEST(CliHelp, FitsATerminal) {
     }
 }
 
+// A class of one student, who has answered the first question of election.md.
+void writeSubmissions(const Folder& folder) {
+    const std::string text = contentOf(folder.path("election.md"));
+    grading::LessonWork work{
+        lesson::outlineOf(lesson::readLesson("election.md", text).lesson, text), {}};
+    work.progress.submit(work.outline.asked.front().place, {lesson::AnswerState::wrong, "0", {}});
+    std::filesystem::create_directory(folder.path("submissions"));
+    folder.write("submissions/student.txt",
+                 grading::writeResults({{"Test Student"}, "Leader election", 1, {work}}));
+    folder.write("roster.csv",
+                 "First name,Last name,Email address\nTest,Student,test@example.org\n");
+}
+
 // Each example is run in a folder that has the files which it names.
 TEST(CliHelp, ItsExamplesWork) {
     const std::string topic = lockstep({"help", "explore"}).output;
@@ -117,6 +133,7 @@ TEST(CliHelp, ItsExamplesWork) {
     folder.write("server.log", "sent\nann {\"ann\":1}\n");
     folder.write("election.md", contentOf((sourceFolder() / "lessons/raft/election.md").string()));
     writeFakePlayer(folder);
+    writeSubmissions(folder);
     int examples = 0;
     for (const std::string& command : proposed({""})) {
         std::istringstream lines(lockstep({"help", command}).output);

@@ -6,7 +6,8 @@
 //                   PLACEHOLDERS in capitals a form: its command and options have to be there
 //   core/topics/WORD/…  paths, which each topic has
 //   { …             output of --json: the program writes the same keys
-//   ---, and an id  a lesson: it plays, and all that it claims is true
+//   ---, a scenario a lesson: it plays, and all that it claims is true
+//   a vary block    a practice file, which passes the strict check
 //   id:, panels:, able: or ##  part of a lesson, course or glossary; see lesson_reference_test.cpp
 //   anything else   commands of a script, which some topic has to understand
 //
@@ -154,11 +155,16 @@ void checkLesson(const Block& block) {
     const Folder folder;
     const auto id = std::find_if(block.lines.begin(), block.lines.end(),
                                  [](const std::string& line) { return line.starts_with("id: "); });
-    ASSERT_NE(id, block.lines.end());
-    const fs::path file = folder.path(id->substr(4) + ".md");
+    const fs::path file = folder.path((id == block.lines.end() ? "lesson" : id->substr(4)) + ".md");
     fs::create_directories(file.parent_path());
     std::ofstream(file) << block.text();
     const Ended ended = lockstep({"check", file.string()});
+    EXPECT_EQ(ended.status, 0) << ended.errors;
+}
+
+void checkPractice(const Block& block) {
+    const Folder folder;
+    const Ended ended = lockstep({"check", "--strict", folder.write("practice.md", block.text())});
     EXPECT_EQ(ended.status, 0) << ended.errors;
 }
 
@@ -179,8 +185,10 @@ TEST_P(Example, DoesWhatThePageSays) {
     const Block& block = GetParam();
     SCOPED_TRACE(block.page + ':' + std::to_string(block.line) + '\n' + block.text());
     const std::string& first = block.lines.front();
-    if (first == "---" && block.hasLine("id: ")) {
+    if (first == "---" && block.hasLine("```lockstep")) {
         checkLesson(block);
+    } else if (block.hasLine("```vary")) {
+        checkPractice(block);
     } else if (block.hasLine("topic ")) {
         const Ended ended = lockstep({"run", "-"}, block.text());
         EXPECT_EQ(ended.status, 0) << ended.errors;
