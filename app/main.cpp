@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Commands run here at once. For a window, a picture or a table the program lockstep-window takes
+// Commands run here at once. For a window, a picture, a table or a zip, lockstep-window takes
 // over, with the same arguments: loading Qt takes longer than most commands.
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "cli/cli.h"
 #include "cli/console.h"
+#include "cli/sources.h"
 #include "cli/specs.h"
 #include "platform/platform.h"
 
@@ -38,7 +41,14 @@ int handOver() {
 }  // namespace
 
 int exportFigure(const Words&) { return handOver(); }
+int exportQuiz(const Words&) { return handOver(); }
 int rows(const Words&) { return handOver(); }
+
+std::optional<std::vector<packs::ArchiveFile>> readZipFile(const std::string&,
+                                                           const std::vector<std::string>&,
+                                                           std::string&) {
+    std::exit(handOver());
+}
 
 }  // namespace lockstep::cli
 

@@ -20,8 +20,10 @@ add_library(lockstep_cli STATIC
     compare_command.cpp
     completion.cpp
     console.cpp
+    course_specs.cpp
     explore_command.cpp
     fit_command.cpp
+    grade_command.cpp
     help.cpp
     import_command.cpp
     lesson_check.cpp
@@ -29,23 +31,29 @@ add_library(lockstep_cli STATIC
     list_commands.cpp
     moments.cpp
     near_misses.cpp
+    new_command.cpp
     publish_command.cpp
     run_command.cpp
+    sources.cpp
     specs.cpp
     topic_reference.cpp)
 target_link_libraries(lockstep_cli
     PUBLIC lockstep_options lockstep_platform
     PRIVATE lockstep_catalog lockstep_script lockstep_lesson lockstep_explorer lockstep_io
-            lockstep_site lockstep_slides)
+            lockstep_site lockstep_slides lockstep_session lockstep_practice lockstep_grading
+            lockstep_pack_files)
 file(RELATIVE_PATH player "${CMAKE_INSTALL_FULL_BINDIR}" "${CMAKE_INSTALL_FULL_DATADIR}/lockstep/web")
 target_compile_definitions(lockstep_cli PRIVATE "LOCKSTEP_INSTALLED_PLAYER=\"${player}\"")
 
 add_library(lockstep_cli_files OBJECT
     export_command.cpp
     export_order.cpp
+    quiz_command.cpp
     rows_command.cpp
-    scene_list.cpp)
+    scene_list.cpp
+    zip_files.cpp)
 target_link_libraries(lockstep_cli_files
     PUBLIC lockstep_cli
     PRIVATE lockstep_catalog lockstep_script lockstep_lesson lockstep_figures lockstep_charts
-            lockstep_exporting lockstep_publish lockstep_resources lockstep_qt lockstep_rows)
+            lockstep_exporting lockstep_publish lockstep_resources lockstep_qt lockstep_rows
+            lockstep_quiz lockstep_practice lockstep_packs)

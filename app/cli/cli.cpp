@@ -4,9 +4,11 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <system_error>
 
 #include "cli/console.h"
 #include "cli/near_misses.h"
+#include "cli/sources.h"
 #include "cli/specs.h"
 #include "kernel/suggestion.h"
 #include "platform/platform.h"
@@ -31,6 +33,24 @@ bool isFile(const std::string& word) {
     const std::string ending = inSmallLetters(std::filesystem::path(word).extension().string());
     const auto endings = wordsOf(openableFiles);
     return std::find(endings.begin(), endings.end(), ending) != endings.end();
+}
+
+// The window would open empty, so say at once what cannot be read.
+bool canOpen(const std::string& word) {
+    std::error_code ignored;
+    const bool isOption = word.starts_with('-');
+    // The window reports what is wrong inside a pack, so that a double-click shows it too.
+    if (!isOption && isZipPath(word) && std::filesystem::is_regular_file(word, ignored))
+        return true;
+    if (!isOption && std::filesystem::is_directory(word, ignored)) {
+        if (std::filesystem::exists(std::filesystem::path(word) / "course.md", ignored))
+            return true;
+        complain("lockstep: " + word + " is not a course pack; add a course.md with a title");
+        return false;
+    }
+    if (!isOption && isFile(word)) return readInput(word).has_value();
+    complain("lockstep: " + aboutUnknownCommand(word));
+    return false;
 }
 
 // Qt would end the program without a word that helps.
@@ -67,12 +87,7 @@ Call call(const std::vector<std::string>& arguments) {
         return {command->run(rest), {}};
     }
     for (const std::string& word : arguments) {
-        if (!isFile(word) || word.front() == '-') {
-            complain("lockstep: " + aboutUnknownCommand(word));
-            return {unreadable, {}};
-        }
-        // The window would open empty; say at once that it cannot be read.
-        if (!readInput(word)) return {unreadable, {}};
+        if (!canOpen(word)) return {unreadable, {}};
     }
     return window(arguments);
 }

@@ -2,10 +2,7 @@
 // lockstep export SCRIPT|LESSON.md -o OUT …: a picture of a moment, many of them, or a chart.
 #include <fmt/core.h>
 
-#include <QApplication>
 #include <algorithm>
-#include <chrono>
-#include <cstdio>
 #include <filesystem>
 
 #include "base/message.h"
@@ -15,15 +12,16 @@
 #include "cli/arguments.h"
 #include "cli/console.h"
 #include "cli/export_order.h"
+#include "cli/headless.h"
 #include "cli/moments.h"
 #include "cli/scene_list.h"
+#include "cli/sources.h"
 #include "cli/specs.h"
 #include "drawing/transform.h"
 #include "figures/catalog.h"
 #include "figures/space_time.h"
-#include "platform/platform.h"
+#include "lesson/pack.h"
 #include "publish/summary_pdf.h"
-#include "resources.h"
 #include "script/text.h"
 
 namespace lockstep::cli {
@@ -111,49 +109,13 @@ int exportSpaceTime(const slides::Slide* first, const slides::Slide& last,
         publish::saveFigure(order, scaled(figures::spaceTime(last.run->moment(), options), scale)));
 }
 
-// What Qt remarks about its surroundings, such as a missing XDG_RUNTIME_DIR, is none of the
-// caller's business: standard error has errors.
-void onlyErrors(QtMsgType type, const QMessageLogContext&, const QString& message) {
-    if (type == QtCriticalMsg || type == QtFatalMsg) complain(message.toStdString());
-}
-
-// No display is needed, and none is opened.
-class Drawing {
-public:
-    Drawing() : application_(count_, names_) { initResources(); }
-
-private:
-    static bool prepare() {
-        qputenv("QT_QPA_PLATFORM", "offscreen");
-        qInstallMessageHandler(onlyErrors);
-        return true;
-    }
-
-    bool isPrepared_ = prepare();
-    int count_ = 1;
-    char name_[9] = "lockstep";
-    char* names_[2] = {name_, nullptr};
-    QApplication application_;
-};
-
 int saveWatched(const publish::Order& order, const std::vector<slides::Slide>& scenes) {
-    using Clock = std::chrono::steady_clock;
-    const figures::FigureCatalog figures = figures::allFigures();
-    const bool terminal = platform::isTerminal(stderr);
-    const platform::StopRequest interrupt;
-    Clock::time_point next = Clock::now() + std::chrono::milliseconds(500);
-    bool isShown = false;
-    const auto progress = [&](double done) {
-        if (terminal && Clock::now() >= next) {
-            std::fprintf(stderr, "\r%3d%%", static_cast<int>(done * 100));
-            next += std::chrono::milliseconds(100);
-            isShown = true;
-        }
-        return !interrupt.flag();
+    const auto save = [&] {
+        TerminalProgress progress;
+        return publish::save(order, scenes, figures::allFigures(),
+                             [&](double done) { return progress.update(done); });
     };
-    const exporting::Result result = publish::save(order, scenes, figures, progress);
-    if (isShown) std::fputs("\r\x1b[K", stderr);
-    return tell(result);
+    return tell(save());
 }
 
 // The topics that write a file with this ending, such as traces for other programs.
@@ -243,8 +205,44 @@ int exportSummary(const Arguments& arguments, const lesson::Course& course) {
         complainOf("export", "a course summary is a PDF; use a file name that ends in .pdf");
         return unreadable;
     }
-    const Drawing drawing;
+    const HeadlessApplication application;
     return tell(publish::saveSummary(course, path));
+}
+
+bool namesCourse(const std::string& name) {
+    std::error_code ignored;
+    if (isZipPath(name) || std::filesystem::is_directory(name, ignored)) return true;
+    return std::filesystem::exists(name, ignored) ? lesson::packFolderOf(name).has_value()
+                                                  : lesson::builtInPack(name).has_value();
+}
+
+int exportCourse(const Arguments& arguments) {
+    const auto source = openSource("export", arguments.rest().front());
+    if (!source) return unreadable;
+    for (const char* option : {"--page", "--at", "--from", "--to", "--chart", "--space-time"}) {
+        if (!arguments.has(option)) continue;
+        complainOf("export", fmt::format("{} does not apply to a whole course; remove it, or "
+                                         "export a single lesson",
+                                         option));
+        return unreadable;
+    }
+    auto order = readOrder(arguments);
+    if (!order) return unreadable;
+    const bool isOnePicture = order->file.format != Format::pdf && !wantsMany(arguments, *order);
+    if (isOnePicture || isCsv(order->file.path) ||
+        arguments.value("--each").value_or("stop") != "stop") {
+        complainOf("export",
+                   "a course is exported with one slide per stop; use a .pptx, .pdf or "
+                   ".html file without --each, or export a single lesson");
+        return unreadable;
+    }
+    const Catalog catalog = allTopics();
+    const auto list = openCourseScenes(*source, order->text && order->strip == 0, catalog);
+    if (!list) return unreadable;
+    order->title = list->title;
+    order->subtitle = list->subtitle;
+    const HeadlessApplication application;
+    return saveWatched(*order, list->scenes);
 }
 
 }  // namespace
@@ -263,6 +261,7 @@ int exportFigure(const Words& words) {
     }
     if (const auto course = courseOfSummaryId(arguments->rest().front()))
         return exportSummary(*arguments, *course);
+    if (namesCourse(arguments->rest().front())) return exportCourse(*arguments);
     if (isUnknownLessonId("export", arguments->rest().front())) return unreadable;
     const Catalog catalog = allTopics();
     const auto writers = writersFor(target, catalog);
@@ -274,7 +273,7 @@ int exportFigure(const Words& words) {
     if (!list) return status;
     order->title = list->title;
     order->subtitle = list->subtitle;
-    const Drawing drawing;
+    const HeadlessApplication application;
     const slides::Slide& last = list->scenes.back();
     if (const auto chart = arguments->value("--chart")) {
         lesson::moveTo(*last.run, last.at);

@@ -8,8 +8,8 @@
 
 namespace lockstep::cli {
 
-// Checks the lessons at the paths, or the built-in ones if there are no paths, and prints the
-// warnings and errors to standard error.
+// Checks the lessons, practice files and packs (also zipped) at the paths, or the built-in ones if
+// there are no paths, and prints the warnings and errors to standard error.
 lesson::CheckResult checkAndReport(const std::vector<std::string>& paths, bool strict);
 
 }  // namespace lockstep::cli

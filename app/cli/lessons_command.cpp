@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// lockstep lessons [--search TEXT] [--json]
+// lockstep lessons [PACK...] [--search TEXT] [--json]
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -7,6 +7,7 @@
 #include "cli/arguments.h"
 #include "cli/columns.h"
 #include "cli/console.h"
+#include "cli/sources.h"
 #include "cli/specs.h"
 #include "lesson/files.h"
 #include "lesson/reader.h"
@@ -64,8 +65,18 @@ std::string noResultsMessage(const std::string& query, const std::string& sugges
     return fmt::format("No results for \"{}\". Did you mean \"{}\"?", query, suggestion);
 }
 
-int searchLessons(const std::vector<lesson::Lesson>& lessons, const std::string& query,
-                  bool asJson) {
+lesson::Glossary glossaryFor(const std::vector<LessonSource>& sources) {
+    lesson::Glossary glossary = lesson::embeddedGlossary();
+    lesson::Faults ignored;  // `lockstep check` reports them
+    for (const LessonSource& source : sources) {
+        for (const lesson::LessonFile& file : source.glossaries)
+            glossary.add(lesson::Glossary::read(file.text, ignored));
+    }
+    return glossary;
+}
+
+int searchLessons(const std::vector<lesson::Lesson>& lessons, const lesson::Glossary& glossary,
+                  const std::string& query, bool asJson) {
     if (query.find_first_not_of(" \t") == std::string::npos) {
         complainOf("lessons", "--search needs some text, such as --search quorum");
         return unreadable;
@@ -74,7 +85,6 @@ int searchLessons(const std::vector<lesson::Lesson>& lessons, const std::string&
     pointers.reserve(lessons.size());
     for (const lesson::Lesson& lesson : lessons)
         pointers.push_back(&lesson);
-    const lesson::Glossary& glossary = lesson::embeddedGlossary();
     const lesson::SearchResults results =
         lesson::SearchIndex(pointers, lesson::embeddedCourses(), glossary).find(query);
 
@@ -101,12 +111,17 @@ int searchLessons(const std::vector<lesson::Lesson>& lessons, const std::string&
 int listLessons(const Words& words) {
     const auto arguments = Arguments::read(words, "lessons");
     if (!arguments) return unreadable;
+    auto sources = openSources("lessons", arguments->rest());
+    if (!sources) return unreadable;
+    if (sources->empty()) sources->push_back({{}, true, {}, lesson::embeddedLessonFiles()});
     std::vector<lesson::Lesson> lessons;
-    for (const lesson::LessonFile& file : lesson::embeddedLessonFiles())
-        lessons.push_back(lesson::readLesson(file.name, file.text).lesson);
+    for (const LessonSource& source : *sources) {
+        for (const lesson::LessonFile& file : source.lessons)
+            lessons.push_back(lesson::readLesson(file).lesson);
+    }
     const bool asJson = arguments->has("--json");
     if (const auto query = arguments->value("--search"))
-        return searchLessons(lessons, *query, asJson);
+        return searchLessons(lessons, glossaryFor(*sources), *query, asJson);
     Output output;
     for (const lesson::Lesson& lesson : lessons)
         output.write(formatLesson(lesson, asJson));

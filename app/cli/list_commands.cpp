@@ -180,8 +180,13 @@ int checkLessons(const Words& words) {
         checkAndReport(arguments->rest(), arguments->has("--strict"));
     Output output;
     if (result.exitCode() == succeeded) {
-        output.write(text::message("{lessons} checked, no errors found\n",
-                                   {{"lessons", text::count(result.lessons, "lesson")}}));
+        std::vector<std::string> checked;
+        if (result.lessons > 0 || result.practiceFiles == 0)
+            checked.push_back(text::count(result.lessons, "lesson"));
+        if (result.practiceFiles > 0)
+            checked.push_back(text::count(result.practiceFiles, "practice file"));
+        output.write(
+            text::message("{files} checked, no errors found\n", {{"files", text::list(checked)}}));
     }
     return output.finish(result.exitCode());
 }

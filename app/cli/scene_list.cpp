@@ -8,6 +8,7 @@
 #include "cli/console.h"
 #include "cli/moments.h"
 #include "lesson/images.h"
+#include "lesson/reader.h"
 #include "script/text.h"
 #include "script/words.h"
 #include "slides/strip.h"
@@ -153,6 +154,43 @@ std::vector<Slide> stepsBetween(const Opened& opened, Each each, const std::opti
 }  // namespace
 
 bool isStop(const std::string& text) { return text.rfind(stopWord, 0) == 0; }
+
+std::optional<SceneList> openCourseScenes(const LessonSource& source, bool withTitles,
+                                          const Catalog& catalog) {
+    SceneList list{source.pack ? source.pack->course.title : std::string(),
+                   {},
+                   text::count(source.lessons.size(), "lesson")};
+    for (const lesson::LessonFile& file : source.lessons) {
+        lesson::Reading reading = lesson::readLesson(file);
+        std::vector<Fault>& faults = reading.faults;
+        if (faults.empty()) faults = lesson::loadImages(reading.lesson, file);
+        const std::vector<Stop> stops =
+            faults.empty() ? lesson::stopsOf(reading.lesson, catalog, faults) : std::vector<Stop>();
+        if (!faults.empty()) {
+            complain(lesson::toText({file.name, faults.front()}));
+            return std::nullopt;
+        }
+        if (withTitles && !stops.empty()) {
+            const lesson::Meta& meta = reading.lesson.meta;
+            Slide& title = list.scenes.emplace_back(slides::titleSlide(meta.title, meta.subtitle));
+            // Formats without slides draw a diagram in its place.
+            title.run = stops.front().run;
+            title.at = stops.front().at;
+            title.view = stops.front().view;
+            title.caption = meta.title;
+        }
+        for (const Stop& stop : stops)
+            list.scenes.push_back(slides::slideOf(stop));
+        if (const std::string error = slides::checkSlideCount(list.scenes.size()); !error.empty()) {
+            complainOf("export", error);
+            return std::nullopt;
+        }
+    }
+    if (!list.scenes.empty()) return list;
+    complainOf("export",
+               text::message("{file} has nothing to export", {{"file", source.argument}}));
+    return std::nullopt;
+}
 
 std::optional<SceneList> openScenes(const NamedScenes& asked, const Catalog& catalog, int& status) {
     status = unreadable;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "catalog/catalog.h"
+#include "cli/sources.h"
 #include "slides/slide.h"
 
 namespace lockstep::cli {
@@ -29,6 +30,11 @@ struct SceneList {
 
 // Nothing, a line on standard error and the exit code in `status`, if there are none.
 std::optional<SceneList> openScenes(const NamedScenes& asked, const Catalog& catalog, int& status);
+
+// The stops of all lessons in order, optionally with a title slide before each lesson. Nothing, and
+// a line on standard error, if a lesson has errors.
+std::optional<SceneList> openCourseScenes(const LessonSource& source, bool withTitles,
+                                          const Catalog& catalog);
 
 // Whether text names a stop: "stop 3".
 bool isStop(const std::string& text);

@@ -14,6 +14,11 @@
 
 namespace lockstep::exporting {
 
+struct WebLink {
+    std::string text;
+    std::string address;
+};
+
 // A moment as it is shown. At a stop a viewer stays; the others are passed on the way there.
 struct Frame {
     drawing::Figure figure;  // its description says all of it in words
@@ -24,6 +29,8 @@ struct Frame {
     // For what moves: until then the figure's messages fly, and that takes so many seconds.
     drawing::Time until = 0;
     double seconds = 0;
+
+    std::vector<WebLink> links = {};  // in the slide's text, for formats that can open them
 };
 
 struct SeriesOptions {

@@ -61,6 +61,7 @@ public:
             moment.insert(u"notes"_s, QString::fromStdString(frame.notes));
             moment.insert(u"description"_s, QString::fromStdString(frame.figure.description.text));
             parts_.noteLetters(Face::words, Weight::regular, frame.notes);
+            if (!frame.links.empty()) moment.insert(u"links"_s, linksOf(frame));
         }
         moments_.append(moment);
         return true;
@@ -83,7 +84,7 @@ public:
             "</style>\n</head>\n<body>\n<p id=\"spoken\" aria-live=\"polite\"></p>\n"
             "<svg id=\"picture\" role=\"img\"" +
             box +
-            "></svg>\n<div id=\"notes\" hidden></div>\n<nav><button "
+            "></svg>\n<div id=\"notes\" hidden></div>\n<nav><span id=\"links\"></span><button "
             "id=\"previous\" type=\"button\" "
             "aria-label=\"Back\">‹</button><span id=\"place\"></span><button id=\"next\" "
             "type=\"button\" aria-label=\"Next\">›</button></nav>\n<div id=\"pages\"></div>\n"
@@ -95,6 +96,16 @@ public:
     }
 
 private:
+    QJsonArray linksOf(const Frame& frame) {
+        QJsonArray links;
+        for (const WebLink& link : frame.links) {
+            links.append(QJsonObject{{u"text"_s, QString::fromStdString(link.text)},
+                                     {u"href"_s, QString::fromStdString(link.address)}});
+            parts_.noteLetters(Face::words, Weight::regular, link.text);
+        }
+        return links;
+    }
+
     // A mark that looks and moves the same is in the file once.
     std::size_t numberOf(const Mark& mark) {
         const std::string markup = animatedMark(mark, parts_);

@@ -7,6 +7,7 @@
 
 #include "exporting/figure_batch.h"
 #include "exporting/series.h"
+#include "lesson/link.h"
 #include "slides/strip.h"
 #include "slides/way.h"
 #include "theme/bitmaps.h"
@@ -84,6 +85,17 @@ Result saveNumbered(const Order& order, const std::vector<Slide>& all, Renderer&
     return batch.write();
 }
 
+std::vector<exporting::WebLink> webLinksOf(const Slide& slide) {
+    std::vector<exporting::WebLink> links;
+    for (const slides::Block& block : slide.blocks) {
+        lesson::visitLinks(block.nodes, [&](const lesson::Node& node) {
+            if (node.link == lesson::LinkKind::web)
+                links.push_back({lesson::plainText(node), lesson::webAddressOf(node.target)});
+        });
+    }
+    return links;
+}
+
 // Adds the slide's pages and, if there is a next slide to move to, the frames on the way there.
 bool addSlide(exporting::Series& series, const Order& order, const Slide& slide, const Slide* next,
               Renderer& renderer) {
@@ -94,7 +106,8 @@ bool addSlide(exporting::Series& series, const Order& order, const Slide& slide,
     for (const drawing::Figure& page : pages) {
         const bool isLast = &page == &pages.back();
         if (!series.add({page, slide.title, order.notes ? slide.notes : "", true,
-                         way.front().until.count(), isLast ? way.front().seconds : 0}))
+                         way.front().until.count(), isLast ? way.front().seconds : 0,
+                         webLinksOf(slide)}))
             return false;
     }
     if (!next) return true;

@@ -1,11 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/review_schedule.h"
 
+#include <deque>
 #include <set>
 
 #include "base/message.h"
 
 namespace lockstep::session {
+
+namespace {
+
+// Review shows the answer, so it must not ask what the learner has yet to answer in the lesson. The
+// sources that it returns point into `outlines`.
+std::vector<lesson::ReviewSource> withoutOpenQuestions(std::vector<lesson::ReviewSource> sources,
+                                                       const LessonShelf& shelf,
+                                                       std::deque<lesson::Outline>& outlines) {
+    for (lesson::ReviewSource& source : sources) {
+        const lesson::Progress progress = shelf.store().load(*source.outline);
+        if (!source.isKnown || progress.done) continue;
+        lesson::Outline& outline = outlines.emplace_back(*source.outline);
+        std::erase_if(outline.asked, [&](const lesson::AskedMark& asked) {
+            return progress.attemptsAt(asked.place).isEmpty();
+        });
+        source.outline = &outline;
+    }
+    return sources;
+}
+
+}  // namespace
 
 ReviewSchedule::ReviewSchedule(const LessonShelf& shelf)
     : shelf_(shelf), review_(lesson::loadReview(shelf.progressFolder())) {}
@@ -19,7 +41,8 @@ std::vector<lesson::ReviewSource> ReviewSchedule::sources() const {
         ids.insert(missed.question.lesson);
     std::vector<lesson::ReviewSource> sources;
     if (ids.empty()) return sources;
-    for (const ShelfLessons* lessons : {&shelf_.lessons(), &shelf_.added()}) {
+    const ShelfLessons inPacks = shelf_.packLessons();
+    for (const ShelfLessons* lessons : {&shelf_.lessons(), &shelf_.added(), &inPacks}) {
         for (const auto& listed : *lessons) {
             if (ids.erase(listed->lesson.meta.id) == 0) continue;
             const auto one = shelf_.find(listed->lesson.meta.id);
@@ -61,11 +84,13 @@ bool ReviewSchedule::answered(std::size_t missed, bool isRight, lesson::Day toda
 }
 
 std::vector<lesson::ReviewQuestion> ReviewSchedule::questions(lesson::Day today) const {
-    return review_.questions(sources(), today);
+    std::deque<lesson::Outline> outlines;
+    return review_.questions(withoutOpenQuestions(sources(), shelf_, outlines), today);
 }
 
 std::vector<lesson::ReviewQuestion> ReviewSchedule::practice(std::size_t round) const {
-    return review_.practice(sources(), round);
+    std::deque<lesson::Outline> outlines;
+    return review_.practice(withoutOpenQuestions(sources(), shelf_, outlines), round);
 }
 
 ReviewText describeDue(std::size_t questions) {

@@ -18,7 +18,7 @@ namespace lockstep::session {
 namespace {
 
 std::shared_ptr<ShelfLesson> parseLesson(lesson::LessonFile file, std::vector<Fault>& faults) {
-    lesson::Reading reading = lesson::readLesson(file.name, file.text);
+    lesson::Reading reading = lesson::readLesson(file);
     faults = std::move(reading.faults);
     // A lesson still opens without its images; `lockstep check` reports them.
     lesson::loadImages(reading.lesson, file);
@@ -52,6 +52,27 @@ std::size_t depthOf(const ShelfLessons& lessons, const ShelfLesson& one, std::si
     return depth;
 }
 
+lesson::Glossary readGlossaries(const std::vector<lesson::LessonFile>& files) {
+    lesson::Glossary glossary;
+    lesson::Faults ignored;  // `lockstep check` reports them
+    for (const lesson::LessonFile& file : files)
+        glossary.add(lesson::Glossary::read(file.text, ignored));
+    return glossary;
+}
+
+std::shared_ptr<const ShelfLesson> findIn(const ShelfLessons& lessons, const std::string& id) {
+    const auto found = std::find_if(lessons.begin(), lessons.end(),
+                                    [&](const auto& one) { return one->lesson.meta.id == id; });
+    return found == lessons.end() ? nullptr : *found;
+}
+
+// A lesson or lecture whose file is in the pack, as opposed to a built-in one that it refers to.
+std::shared_ptr<const ShelfLesson> findOwn(const ShelfCourse& pack, const std::string& id) {
+    auto found = findIn(pack.lessons, id);
+    if (!found) found = findIn(pack.lectures, id);
+    return found && found->file.packId == pack.key() ? found : nullptr;
+}
+
 }  // namespace
 
 const lesson::Term* ShelfLesson::findTerm(std::string_view word) const {
@@ -83,6 +104,7 @@ const LessonShelf::Contents& LessonShelf::contents() const {
         Contents& all = contents_.emplace();
         readLessons(all);
         sortIntoCourses(all);
+        all.courses.insert(all.courses.end(), packs_.begin(), packs_.end());
     }
     return *contents_;
 }
@@ -135,17 +157,23 @@ void LessonShelf::sortIntoCourses(Contents& all) {
 }
 
 const ShelfCourse* LessonShelf::courseOf(const lesson::Lesson& lesson) const {
+    for (const ShelfCourse& course : courses()) {
+        if (course.pack && findOwn(course, lesson.meta.id)) return &course;
+    }
     return findCourse(lesson.meta.topic);
 }
 
-const ShelfCourse* LessonShelf::findCourse(const std::string& topic) const {
+const ShelfCourse* LessonShelf::findCourse(const std::string& key) const {
     const auto found = std::find_if(courses().begin(), courses().end(),
-                                    [&](const auto& one) { return one.course.topic == topic; });
+                                    [&](const auto& one) { return one.key() == key; });
     return found == courses().end() ? nullptr : &*found;
 }
 
 std::shared_ptr<const ShelfLesson> LessonShelf::find(const std::string& id) const {
     if (const auto found = parsed_.find(id); found != parsed_.end()) return found->second;
+    for (const ShelfCourse& pack : packs_) {
+        if (auto own = findOwn(pack, id)) return own;
+    }
     auto file = lesson::embeddedLessonFile(id);
     if (!file) return nullptr;
     std::vector<Fault> ignored;  // the tests check the built-in lessons
@@ -154,14 +182,25 @@ std::shared_ptr<const ShelfLesson> LessonShelf::find(const std::string& id) cons
     return parsed_[id] = std::move(lesson);
 }
 
-const ShelfLesson* LessonShelf::lessonAfter(const ShelfLesson& current) const {
+const ShelfLesson* LessonShelf::lessonAfter(const ShelfLesson& current,
+                                            const std::string& courseKey) const {
+    const std::string& id = current.lesson.meta.id;
+    for (const ShelfCourse& pack : packs_) {
+        if (!findIn(pack.lessons, id) || (pack.key() != courseKey && !findOwn(pack, id))) continue;
+        bool isPast = false;
+        for (const auto& other : pack.lessons) {
+            if (isPast && !progressOf(*other).done) return other.get();
+            isPast = isPast || other->lesson.meta.id == id;
+        }
+        return nullptr;
+    }
     const bool isAdded = std::any_of(added_.begin(), added_.end(),
                                      [&](const auto& one) { return one.get() == &current; });
     bool isAfter = false;
     for (const auto& other : isAdded ? added_ : lessons()) {
         const bool isSameCourse = isAdded || other->lesson.meta.topic == current.lesson.meta.topic;
         if (isAfter && isSameCourse && !progressOf(*other).done) return other.get();
-        isAfter = isAfter || other->lesson.meta.id == current.lesson.meta.id;
+        isAfter = isAfter || other->lesson.meta.id == id;
     }
     return nullptr;
 }
@@ -175,6 +214,8 @@ ShelfLessons LessonShelf::startedLessons() const {
     const std::vector<std::string> builtIn = lesson::embeddedLessonIds();
     std::set<std::string> ids(builtIn.begin(), builtIn.end());
     for (const auto& one : added_)
+        ids.insert(one->lesson.meta.id);
+    for (const auto& one : packLessons())
         ids.insert(one->lesson.meta.id);
     ShelfLessons started;
     for (const std::string& id : ids) {
@@ -194,20 +235,108 @@ std::shared_ptr<const ShelfLesson> LessonShelf::open(const std::string& path, st
     }
     std::vector<Fault> faults;
     auto lesson = parseLesson(std::move(opened.lessons.front()), faults);
-    lesson::Faults ignored;  // `lockstep check` reports them
-    for (const lesson::LessonFile& file : opened.glossaries)
-        lesson->glossary.add(lesson::Glossary::read(file.text, ignored));
+    lesson->glossary = readGlossaries(opened.glossaries);
     if (faults.empty()) return lesson;
     error = lesson::toText({path, faults.front()});
     return nullptr;
 }
 
 void LessonShelf::add(std::shared_ptr<const ShelfLesson> lesson) {
-    parsed_[lesson->lesson.meta.id] = lesson;
+    const std::string id = lesson->lesson.meta.id;
+    parsed_[id] = lesson;
+    std::erase_if(added_, [&](const auto& one) { return one->lesson.meta.id == id; });
     const auto place = std::upper_bound(
         added_.begin(), added_.end(), lesson,
         [](const auto& a, const auto& b) { return a->lesson.meta.order < b->lesson.meta.order; });
     added_.insert(place, std::move(lesson));
+    searchIndex_.reset();
+    glossary_.reset();
+}
+
+std::vector<std::string> LessonShelf::addPack(lesson::Pack pack) {
+    ShelfCourse course{pack.course, {}};
+    const lesson::Glossary terms = readGlossaries(pack.glossaries);
+    std::vector<std::string> errors;
+    for (const lesson::LessonFile& file : pack.lessons) {
+        std::shared_ptr<const ShelfLesson> entry;
+        std::vector<Fault> faults;
+        if (file.embedded) {
+            entry = find((file.folder.filename() / std::filesystem::path(file.name).stem())
+                             .generic_string());
+        } else {
+            const auto own = parseLesson(file, faults);
+            own->glossary = terms;
+            entry = own;
+        }
+        if (!faults.empty()) errors.push_back(lesson::toText({file.name, faults.front()}));
+        if (!entry || !faults.empty()) continue;
+        (entry->lesson.meta.isLecture ? course.lectures : course.lessons).push_back(entry);
+    }
+    // The pack's lessons take the place of copies that were opened on their own.
+    std::erase_if(added_, [&](const auto& one) { return !!findOwn(course, one->lesson.meta.id); });
+    std::erase_if(parsed_, [&](const auto& one) { return !!findOwn(course, one.first); });
+    course.pack = std::make_shared<const lesson::Pack>(std::move(pack));
+    const auto old = std::find_if(packs_.begin(), packs_.end(), [&](const ShelfCourse& one) {
+        return one.key() == course.key();
+    });
+    (old == packs_.end() ? packs_.emplace_back() : *old) = std::move(course);
+    refreshPacks();
+    return errors;
+}
+
+void LessonShelf::removePack(const std::string& key) {
+    // `key` may belong to the course that is being removed.
+    std::erase_if(packs_, [removed = key](const ShelfCourse& one) { return one.key() == removed; });
+    refreshPacks();
+}
+
+void LessonShelf::refreshPacks() {
+    searchIndex_.reset();
+    glossary_.reset();
+    if (!contents_) return;
+    std::vector<ShelfCourse>& all = contents_->courses;
+    std::erase_if(all, [](const ShelfCourse& one) { return one.pack != nullptr; });
+    all.insert(all.end(), packs_.begin(), packs_.end());
+}
+
+ShelfLessons LessonShelf::packLessons() const {
+    ShelfLessons own;
+    for (const ShelfCourse& pack : packs_) {
+        for (const auto& one : pack.lessons) {
+            if (one->file.packId == pack.key()) own.push_back(one);
+        }
+    }
+    return own;
+}
+
+const lesson::Glossary& LessonShelf::glossary() const {
+    if (glossary_) return *glossary_;
+    lesson::Glossary& all = glossary_.emplace(lesson::embeddedGlossary());
+    for (const ShelfCourse& course : packs_)
+        all.add(readGlossaries(course.pack->glossaries));
+    for (const auto& one : added_)
+        all.add(one->glossary);
+    return all;
+}
+
+const lesson::SearchIndex& LessonShelf::searchIndex() const {
+    if (searchIndex_) return *searchIndex_;
+    std::set<std::string> ids;
+    std::vector<lesson::Course> summaries;
+    for (const ShelfCourse& course : courses()) {
+        summaries.push_back(course.course);
+        for (const ShelfLessons* list : {&course.lessons, &course.lectures}) {
+            for (const auto& one : *list)
+                ids.insert(one->lesson.meta.id);
+        }
+    }
+    for (const auto& one : added_)
+        ids.insert(one->lesson.meta.id);
+    std::vector<const lesson::Lesson*> complete;
+    for (const std::string& id : ids) {
+        if (const auto one = find(id)) complete.push_back(&one->lesson);
+    }
+    return searchIndex_.emplace(std::move(complete), summaries, glossary());
 }
 
 std::shared_ptr<void> LessonShelf::lockProgress() const {

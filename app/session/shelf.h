@@ -7,13 +7,17 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "lesson/course.h"
 #include "lesson/files.h"
 #include "lesson/glossary.h"
 #include "lesson/lesson.h"
+#include "lesson/pack.h"
 #include "lesson/progress.h"
+#include "lesson/search.h"
 
 namespace lockstep::session {
 
@@ -31,8 +35,12 @@ using ShelfLessons = std::vector<std::shared_ptr<const ShelfLesson>>;
 struct ShelfCourse {
     lesson::Course course;
     ShelfLessons lessons;
-    ShelfLessons lectures = {};  // the shortest first
+    ShelfLessons lectures = {};  // the shortest first, or in a pack's order
+    // Null for a built-in course. For a pack, `course.topic` is the pack's id and not a topic.
+    std::shared_ptr<const lesson::Pack> pack = {};
 
+    // Unique among the courses. findCourse() and search hits use it.
+    const std::string& key() const { return course.topic; }
     // The two halves of a title such as "Raft: many servers, one leader".
     std::string name() const;
     std::string description() const;
@@ -53,21 +61,39 @@ public:
     // The built-in lessons in course order, without the lectures.
     const ShelfLessons& lessons() const { return contents().lessons; }
     const ShelfLessons& lectures() const { return contents().lectures; }
+    // The built-in courses, followed by the packs in the order in which they were added.
     const std::vector<ShelfCourse>& courses() const { return contents().courses; }
     // The lessons that have saved progress, in the order of their ids.
     ShelfLessons startedLessons() const;
-    // These return null if there is no such course or lesson.
+    // These return null if there is no such course or lesson. A lesson's course is the pack that
+    // contains its file, or else its topic's course.
     const ShelfCourse* courseOf(const lesson::Lesson& lesson) const;
-    const ShelfCourse* findCourse(const std::string& topic) const;
+    const ShelfCourse* findCourse(const std::string& key) const;
     std::shared_ptr<const ShelfLesson> find(const std::string& id) const;
-    // The next lesson of the same course that is not done.
-    const ShelfLesson* lessonAfter(const ShelfLesson& current) const;
+    // The next lesson of the same course that is not done. `courseKey` names the course that the
+    // student came from, which matters for a built-in lesson that a pack refers to.
+    const ShelfLesson* lessonAfter(const ShelfLesson& current,
+                                   const std::string& courseKey = {}) const;
 
     // Reads a lesson file. Returns null and sets `error` if it has errors.
     static std::shared_ptr<const ShelfLesson> open(const std::string& path, std::string& error);
-    // Adds a teacher's lesson, which takes the place of a built-in one with the same id.
+    // Adds a teacher's lesson, which takes the place of any other with the same id.
     void add(std::shared_ptr<const ShelfLesson> lesson);
     const ShelfLessons& added() const { return added_; }
+
+    // Adds a pack as a course, replacing one with the same id. Progress is kept by lesson id, so it
+    // survives. Returns a line for each lesson that was left out because it has errors.
+    // Both functions invalidate all pointers to courses, and the search index.
+    std::vector<std::string> addPack(lesson::Pack pack);
+    void removePack(const std::string& key);
+    // The packs' own lessons, without lectures. They are in neither lessons() nor added().
+    ShelfLessons packLessons() const;
+
+    // The built-in terms and those of all packs and added lessons.
+    const lesson::Glossary& glossary() const;
+    // Covers all courses, packs and added lessons. A hit's id is for find() or findCourse(). Do not
+    // keep the reference or the results' `term`: add(), addPack() and removePack() rebuild it.
+    const lesson::SearchIndex& searchIndex() const;
 
     const lesson::ProgressStore& store() const { return store_; }
     const std::filesystem::path& progressFolder() const { return store_.folder(); }
@@ -90,13 +116,17 @@ private:
     void readLessons(Contents& all) const;
     static void sortIntoCourses(Contents& all);
     bool hasProgress(const std::string& id) const;
+    void refreshPacks();
 
     lesson::ProgressStore store_;
     Lock lock_;
     Listing listing_;
     ShelfLessons added_;
+    std::vector<ShelfCourse> packs_;
     mutable std::map<std::string, std::shared_ptr<const ShelfLesson>> parsed_;  // by id
     mutable std::optional<Contents> contents_;
+    mutable std::optional<lesson::Glossary> glossary_;
+    mutable std::optional<lesson::SearchIndex> searchIndex_;
 };
 
 // Where to continue: the lesson that was opened last, or the next unfinished one after it.

@@ -2,6 +2,7 @@
 #include "slides/rich_text.h"
 
 #include <algorithm>
+#include <string>
 #include <utility>
 
 #include "drawing/text_width.h"
@@ -12,6 +13,15 @@ namespace {
 
 using drawing::Text;
 using lesson::NodeKind;
+
+// An audience cannot click, so a slide spells out where a link leads, or at least its site.
+std::string addressAfter(const lesson::Node& link) {
+    constexpr std::size_t maxLength = 48;
+    std::string address = link.target.substr(link.target.find_first_not_of('/'));
+    if (address.ends_with('/')) address.pop_back();
+    if (address.size() > maxLength) address = address.substr(0, address.find_first_of("/?#"));
+    return lesson::plainText(link).find(address) == std::string::npos ? " (" + address + ')' : "";
+}
 
 class LineBreaker {
 public:
@@ -34,6 +44,7 @@ public:
         addText(node.text, style);
         for (const lesson::Node& child : node.children)
             add(child, style);
+        if (node.link == lesson::LinkKind::web) addText(addressAfter(node), style);
         if (node.kind < NodeKind::text) endParagraph();
     }
 

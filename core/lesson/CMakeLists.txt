@@ -10,6 +10,7 @@ find_library(LOCKSTEP_CMARK_LIBRARY cmark-gfm REQUIRED)
 lockstep_optimise(1)
 add_library(lockstep_lesson STATIC
   ahead.cpp ahead.h
+  attempts.cpp
   checker.cpp checker.h
   counterparts.cpp
   course.cpp
@@ -19,7 +20,9 @@ add_library(lockstep_lesson STATIC
   files.cpp files.h
   front_matter.cpp front_matter.h
   glossary.cpp glossary.h
+  goal_script.cpp goal_script.h
   grader.cpp grader.h
+  ids.cpp ids.h
   images.cpp images.h
   lesson.cpp lesson.h
   limits.h
@@ -30,6 +33,7 @@ add_library(lockstep_lesson STATIC
   next_question.cpp next_question.h
   node.cpp node.h
   outline.cpp outline.h
+  pack.cpp pack.h
   page_player.cpp page_player.h
   progress.cpp progress.h
   reader.cpp reader.h
@@ -51,7 +55,9 @@ add_library(lockstep_lesson STATIC
   trial.cpp trial.h
   view.cpp view.h
   view_reader.cpp view_reader.h
-  yaml.cpp yaml.h)
+  warnings.cpp warnings.h
+  yaml.cpp yaml.h
+  yaml_text.cpp yaml_text.h)
 target_include_directories(lockstep_lesson SYSTEM
   PRIVATE "${LOCKSTEP_CMARK_INCLUDE}")
 # Debian 13 has yaml-cpp::yaml-cpp, Debian 12 yaml-cpp.

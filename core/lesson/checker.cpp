@@ -2,7 +2,10 @@
 #include "lesson/checker.h"
 
 #include <algorithm>
+#include <filesystem>
+#include <iterator>
 #include <map>
+#include <system_error>
 #include <utility>
 
 #include "base/message.h"
@@ -10,9 +13,11 @@
 #include "lesson/course_checker.h"
 #include "lesson/excellence.h"
 #include "lesson/images.h"
+#include "lesson/pack.h"
 #include "lesson/reader.h"
 #include "lesson/rehearsal.h"
 #include "lesson/sandbox_checker.h"
+#include "lesson/warnings.h"
 #include "script/compare.h"
 #include "script/text.h"
 
@@ -37,9 +42,21 @@ void checkId(const LessonFile& file, const Lesson& lesson, Faults& faults) {
                              {{"id", script::shown(id)}, {"name", name}}));
 }
 
-void checkMeta(const LessonFile& file, const Lesson& lesson,
-               const Surroundings& around, Faults& faults) {
-    checkId(file, lesson, faults);
+// Built-in lessons state what an author's own files may leave out.
+void checkStrictMeta(const LessonFile& file, const Reading& reading,
+                     Faults& faults) {
+    const auto& derived = reading.derived;
+    for (const std::string& field : derived) {
+        faults.add({1, 1}, text::message("the front matter needs '{field}:' "
+                                         "to pass --strict; add it",
+                                         {{"field", field}}));
+    }
+    if (std::find(derived.begin(), derived.end(), "id") == derived.end())
+        checkId(file, reading.lesson, faults);
+}
+
+void checkMeta(const Lesson& lesson, const Surroundings& around,
+               Faults& faults) {
     const std::string& topic = lesson.meta.topic;
     if (!topic.empty() && !around.catalog.find(topic)) {
         std::vector<std::string> topics;
@@ -83,10 +100,12 @@ void checkFile(const LessonFile& file, const Surroundings& around,
                const CheckOptions& options, CheckResult& result) {
     std::vector<Fault> found = checkLesson(file, around, options);
     Faults warnings;
+    const Lesson lesson = readLesson(file).lesson;
+    if (!lesson.pages.empty()) warnAboutMath(file.text, warnings);
+    warnAboutIdleActions(lesson, around.catalog, warnings);
     if (found.empty() && options.checkDiagrams) {
         Faults errors;
-        options.checkDiagrams(readLesson(file.name, file.text).lesson, errors,
-                              warnings);
+        options.checkDiagrams(lesson, errors, warnings);
         found = errors.sorted();
     }
     for (Fault& fault : found)
@@ -95,21 +114,126 @@ void checkFile(const LessonFile& file, const Surroundings& around,
         result.warnings.push_back({file.name, std::move(fault)});
 }
 
+template <class Item>
+void moveInto(std::vector<Item>& target, std::vector<Item>& items) {
+    std::move(items.begin(), items.end(), std::back_inserter(target));
+}
+
+// A pack contributes only the files that belong to it.
+OpenedPaths openForChecking(const std::vector<std::string>& paths,
+                            CheckResult& result) {
+    std::vector<std::string> others;
+    std::vector<PackReading> packs;
+    for (const std::string& path : paths) {
+        const auto folder = packFolderOf(path);
+        folder ? packs.push_back(readPack(*folder)) : others.push_back(path);
+    }
+    OpenedPaths opened = openPaths(others);
+    // Packs further down in a folder. Their lessons are already open.
+    std::erase_if(opened.courses, [&](const LessonFile& course) {
+        if (!packFolderOf(course.folder)) return false;
+        PackReading& nested = packs.emplace_back(readPack(course.folder));
+        nested.pack = {};
+        return true;
+    });
+    const auto isBuiltIn = [](const LessonFile& file) { return file.embedded; };
+    for (PackReading& reading : packs) {
+        moveInto(result.faults, reading.errors);
+        moveInto(result.warnings, reading.warnings);
+        result.lessons += std::erase_if(reading.pack.lessons, isBuiltIn);
+        std::erase_if(reading.pack.practice, isBuiltIn);
+        moveInto(opened.lessons, reading.pack.lessons);
+        moveInto(opened.practice, reading.pack.practice);
+        moveInto(opened.glossaries, reading.pack.glossaries);
+    }
+    return opened;
+}
+
+// A lesson that is checked alone may have prerequisites in its pack or folder.
+void addNeighborIds(const LessonFile& file, Surroundings& around) {
+    namespace fs = std::filesystem;
+    std::vector<std::string> paths;
+    if (file.packId.empty()) {
+        std::error_code error;
+        for (fs::directory_iterator entry(file.folder, error);
+             !error && entry != fs::directory_iterator();
+             entry.increment(error)) {
+            if (hasLessonEnding(entry->path().string()))
+                paths.push_back(entry->path().string());
+        }
+    } else {
+        fs::path folder = file.folder;
+        for (const char letter : file.pathInPack) {
+            if (letter == '/') folder /= "..";
+        }
+        paths.push_back(folder.string());
+    }
+    for (const LessonFile& neighbor : openPaths(paths).lessons)
+        around.lessonIds.insert(readLesson(neighbor).lesson.meta.id);
+}
+
+void addLessonIds(const std::vector<LessonFile>& files, Surroundings& around,
+                  KindsByTopic& kinds, CheckResult& result) {
+    std::map<std::string, std::string> owners;  // id to file
+    std::vector<std::pair<std::string, const LessonFile*>> needs;
+    for (const LessonFile& file : files) {
+        const Lesson lesson = readLesson(file).lesson;
+        addKinds(lesson, kinds);
+        const std::string& id = lesson.meta.id;
+        around.lessonIds.insert(id);
+        for (const std::string& need : lesson.meta.needs)
+            needs.emplace_back(need, &file);
+        const auto [owner, isNew] = owners.try_emplace(id, file.name);
+        if (isNew) continue;
+        result.faults.push_back(
+            {file.name,
+             {{1, 1},
+              text::message(
+                  "the id {id} is already used by {owner}; give each "
+                  "lesson a unique id",
+                  {{"id", script::shown(id)}, {"owner", owner->second}})}});
+    }
+    std::set<std::filesystem::path> searched;
+    for (const auto& [need, file] : needs) {
+        if (!file->embedded && !around.lessonIds.contains(need) &&
+            searched.insert(file->folder).second)
+            addNeighborIds(*file, around);
+    }
+}
+
+void checkFiles(OpenedPaths opened, const CheckOptions& options,
+                const Catalog& catalog, CheckResult& result) {
+    result.unreadable = std::move(opened.unreadable);
+    result.lessons += opened.lessons.size();
+    Surroundings around = embeddedSurroundings(catalog);
+    for (const LessonFile& glossary : opened.glossaries)
+        addGlossary(glossary, around, result.faults);
+    checkCourses(opened.courses, catalog, result.faults);
+    checkSandboxes(opened.sandboxes, catalog, result.faults);
+    KindsByTopic kinds;
+    addLessonIds(opened.lessons, around, kinds, result);
+    if (options.strict) checkVariety(opened.courses, kinds, result.faults);
+    for (const LessonFile& file : opened.lessons)
+        checkFile(file, around, options, result);
+    if (!options.checkPractice) return;
+    result.practiceFiles = opened.practice.size();
+    for (const LessonFile& file : opened.practice)
+        options.checkPractice(file, around, result);
+}
+
 }  // namespace
 
 Surroundings embeddedSurroundings(const Catalog& catalog) {
     Surroundings around{catalog, embeddedGlossary(), {}};
-    for (const LessonFile& file : embeddedLessonFiles()) {
-        around.lessonIds.insert(
-            readLesson(file.name, file.text).lesson.meta.id);
-    }
+    for (std::string& id : embeddedLessonIds())
+        around.lessonIds.insert(std::move(id));
     return around;
 }
 
 std::vector<Fault> checkLesson(const LessonFile& file,
                                const Surroundings& around,
                                const CheckOptions& options) {
-    Reading reading = readLesson(file.name, file.text);
+    Reading reading = readLesson(file);
     Faults faults;
     for (const Fault& fault : loadImages(reading.lesson, file))
         faults.add(fault.place, fault.message);
@@ -117,7 +241,8 @@ std::vector<Fault> checkLesson(const LessonFile& file,
         faults.add(fault.place, fault.message);
     const Lesson& lesson = reading.lesson;
     if (lesson.pages.empty()) return faults.sorted();
-    checkMeta(file, lesson, around, faults);
+    if (options.strict || file.embedded) checkStrictMeta(file, reading, faults);
+    checkMeta(lesson, around, faults);
     const Observed observed = rehearse(lesson, around, faults);
     if (options.strict) {
         checkExcellence(lesson, observed, around.catalog, faults);
@@ -127,47 +252,39 @@ std::vector<Fault> checkLesson(const LessonFile& file,
 
 CheckResult check(const std::vector<std::string>& paths,
                   const CheckOptions& options, const Catalog& catalog) {
+    CheckResult result;
     OpenedPaths opened;
     if (paths.empty()) {
         opened.lessons = embeddedLessonFiles();
         opened.glossaries = embeddedGlossaries();
         opened.courses = embeddedCourseFiles();
         opened.sandboxes = embeddedSandboxFiles();
+        opened.practice = embeddedPracticeFiles();
     } else {
-        opened = openPaths(paths);
+        opened = openForChecking(paths, result);
     }
-    CheckResult result;
-    result.unreadable = std::move(opened.unreadable);
-    result.lessons = opened.lessons.size();
-    Surroundings around = embeddedSurroundings(catalog);
-    for (const LessonFile& glossary : opened.glossaries) {
-        addGlossary(glossary, around, result.faults);
-    }
-    checkCourses(opened.courses, catalog, result.faults);
-    checkSandboxes(opened.sandboxes, catalog, result.faults);
-    KindsByTopic kinds;
-    std::map<std::string, std::string> owners;  // id to file
-    for (const LessonFile& file : opened.lessons) {
-        const Lesson lesson = readLesson(file.name, file.text).lesson;
-        addKinds(lesson, kinds);
-        const std::string& id = lesson.meta.id;
-        around.lessonIds.insert(id);
-        const auto [owner, isNew] = owners.try_emplace(id, file.name);
-        if (!isNew && !id.empty()) {
-            result.faults.push_back(
-                {file.name,
-                 {{1, 1},
-                  text::message(
-                      "the id {id} is already used by {owner}; give each "
-                      "lesson a unique id",
-                      {{"id", script::shown(id)}, {"owner", owner->second}})}});
-        }
-    }
-    if (options.strict) checkVariety(opened.courses, kinds, result.faults);
-    for (const LessonFile& file : opened.lessons) {
-        checkFile(file, around, options, result);
-    }
+    checkFiles(std::move(opened), options, catalog, result);
     return result;
+}
+
+std::vector<Diagnostic> diagnoseLesson(const std::string& path,
+                                       const Catalog& catalog,
+                                       const std::optional<std::string>& text) {
+    CheckResult result;
+    checkFiles(text ? openUnsaved(path, *text) : openPaths({path}), {}, catalog,
+               result);
+    std::vector<Diagnostic> diagnostics;
+    for (std::string& reason : result.unreadable)
+        diagnostics.push_back({path, {}, std::move(reason)});
+    for (const FileFault& error : result.faults) {
+        diagnostics.push_back(
+            {error.file, error.fault.place, error.fault.message});
+    }
+    for (const FileFault& warning : result.warnings) {
+        diagnostics.push_back(
+            {warning.file, warning.fault.place, warning.fault.message, true});
+    }
+    return diagnostics;
 }
 
 }  // namespace lockstep::lesson

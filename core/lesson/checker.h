@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -14,6 +15,9 @@
 
 namespace lockstep::lesson {
 
+struct CheckResult;
+struct Surroundings;
+
 struct CheckOptions {
     // The properties of an excellent lesson too, where a machine can tell.
     bool strict = false;
@@ -21,12 +25,17 @@ struct CheckOptions {
     // draw them. Warnings do not change the exit code.
     std::function<void(const Lesson&, Faults& errors, Faults& warnings)>
         checkDiagrams = {};
+    // Checks a practice file, whose module depends on this one. Without it,
+    // practice files are skipped.
+    std::function<void(const LessonFile&, const Surroundings&, CheckResult&)>
+        checkPractice = {};
 };
 
 // What a check found. `unreadable` has a sentence for each path that could
 // not be read at all.
 struct CheckResult {
     std::size_t lessons = 0;
+    std::size_t practiceFiles = 0;
     std::vector<FileFault> faults;
     std::vector<FileFault> warnings;
     std::vector<std::string> unreadable;
@@ -38,10 +47,23 @@ struct CheckResult {
     }
 };
 
-// Plays the lessons at the paths, files or folders, and tells all that is
-// wrong with them. Without a path: the lessons inside the program.
+// Plays the lessons at the paths, files, folders or packs, and tells all that
+// is wrong with them. Without a path: the lessons inside the program.
 CheckResult check(const std::vector<std::string>& paths,
                   const CheckOptions& options, const Catalog& catalog);
+
+struct Diagnostic {
+    std::string file;  // the lesson or a glossary
+    Place place;       // line 0 if the file cannot be read
+    std::string message;
+    bool isWarning = false;
+};
+// Everything that `lockstep check` reports for one lesson file, except diagram
+// layout: errors first, each group in line order. If `text` is given, it stands
+// in for the file's contents, and the file need not exist.
+std::vector<Diagnostic> diagnoseLesson(
+    const std::string& path, const Catalog& catalog,
+    const std::optional<std::string>& text = {});
 
 // What a lesson may refer to beyond its own file.
 struct Surroundings {

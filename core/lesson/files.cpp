@@ -3,13 +3,14 @@
 
 #include <algorithm>
 #include <fstream>
-#include <set>
+#include <map>
 #include <system_error>
 
 #include "base/message.h"
 #include "catalog/embedded.h"
 #include "kernel/suggestion.h"
 #include "lesson/limits.h"
+#include "lesson/pack.h"
 
 namespace lockstep::lesson {
 
@@ -34,7 +35,13 @@ bool isLesson(const fs::path& path) {
     return hasLessonEnding(path.string()) && path.stem() != "README" &&
            path.filename() != "misconceptions.md" &&
            path.filename() != "syllabus.md" && !isGlossary(path) &&
-           !isCourse(path);
+           !isCourse(path) && !isPracticeFile(path);
+}
+
+// Editors' backups, version control, and the metadata that Finder adds to zips.
+bool isClutter(const fs::path& path) {
+    const std::string name = path.filename().string();
+    return name.starts_with('.') || name == "__MACOSX";
 }
 
 // Reads a regular file, but never a pipe or a device, which could be endless.
@@ -75,10 +82,11 @@ void openOne(const fs::path& path, OpenedPaths& opened) {
     LessonFile file{
         path.string(), std::move(*text), false,
         path.has_parent_path() ? path.parent_path() : fs::path(".")};
-    auto& list = isGlossary(path)  ? opened.glossaries
-                 : isCourse(path)  ? opened.courses
-                 : isSandbox(path) ? opened.sandboxes
-                                   : opened.lessons;
+    auto& list = isGlossary(path)       ? opened.glossaries
+                 : isCourse(path)       ? opened.courses
+                 : isSandbox(path)      ? opened.sandboxes
+                 : isPracticeFile(path) ? opened.practice
+                                        : opened.lessons;
     list.push_back(std::move(file));
 }
 
@@ -90,8 +98,10 @@ void openFolder(const fs::path& folder, OpenedPaths& opened) {
     while (!error && walk != fs::recursive_directory_iterator() &&
            found.size() <= mostFiles) {
         const fs::path& path = walk->path();
-        if (isLesson(path) || isGlossary(path) || isCourse(path) ||
-            isSandbox(path)) {
+        if (isClutter(path)) {
+            walk.disable_recursion_pending();
+        } else if (isLesson(path) || isGlossary(path) || isCourse(path) ||
+                   isSandbox(path) || isPracticeFile(path)) {
             found.push_back(path);
         }
         walk.increment(error);
@@ -109,8 +119,13 @@ void openFolder(const fs::path& folder, OpenedPaths& opened) {
         return;
     }
     std::sort(found.begin(), found.end());
-    const auto lessons = std::count_if(found.begin(), found.end(), isLesson);
-    if (lessons == 0 && !error) {
+    // A pack may consist of references to built-in lessons.
+    const bool hasContent =
+        std::any_of(found.begin(), found.end(), [](const fs::path& path) {
+            return isLesson(path) || isPracticeFile(path) ||
+                   (isCourse(path) && packFolderOf(path));
+        });
+    if (!hasContent && !error) {
         opened.unreadable.push_back(
             text::message("{folder}: no lessons in this folder; lesson files "
                           "have the extension .md",
@@ -121,12 +136,58 @@ void openFolder(const fs::path& folder, OpenedPaths& opened) {
 }
 
 void openGlossaryIn(const fs::path& folder, OpenedPaths& opened) {
-    const bool isOpen = std::any_of(
-        opened.glossaries.begin(), opened.glossaries.end(),
-        [&](const LessonFile& file) { return file.folder == folder; });
-    const fs::path path = folder / "glossary.md";
     std::error_code error;
+    const bool isOpen =
+        std::any_of(opened.glossaries.begin(), opened.glossaries.end(),
+                    [&](const LessonFile& file) {
+                        return fs::equivalent(file.folder, folder, error);
+                    });
+    const fs::path path = folder / "glossary.md";
     if (!isOpen && fs::is_regular_file(path, error)) openOne(path, opened);
+}
+
+struct EnclosingPack {
+    std::string id;  // empty if there is no pack
+    fs::path folder;
+    fs::path subfolder;  // from the pack's folder to where the search started
+};
+
+EnclosingPack findEnclosingPack(const fs::path& folder) {
+    constexpr int maxDepth = 4;
+    std::error_code error;
+    const fs::path start = fs::weakly_canonical(folder, error);
+    fs::path above = start;
+    for (int depth = 0; depth <= maxDepth && !error; ++depth) {
+        std::string why;
+        if (auto text = readAll(above / "course.md", maxLessonBytes, why)) {
+            return {packIdOf({"course.md", std::move(*text), false, above}),
+                    depth == 0 ? folder : above,
+                    start.lexically_relative(above)};
+        }
+        above = above.parent_path();
+    }
+    return {};
+}
+
+// Gives the files their pack's id, and opens the glossaries that they can use.
+void addContext(OpenedPaths& opened) {
+    std::map<fs::path, EnclosingPack> packs;  // by the folder of a file
+    for (auto* files : {&opened.lessons, &opened.practice}) {
+        for (LessonFile& file : *files) {
+            const auto [entry, isNew] = packs.try_emplace(file.folder);
+            EnclosingPack& pack = entry->second;
+            if (isNew) {
+                pack = findEnclosingPack(file.folder);
+                if (!pack.id.empty()) openGlossaryIn(pack.folder, opened);
+                openGlossaryIn(file.folder, opened);
+            }
+            if (pack.id.empty()) continue;
+            file.packId = pack.id;
+            file.pathInPack = (pack.subfolder / fs::path(file.name).filename())
+                                  .lexically_normal()
+                                  .generic_string();
+        }
+    }
 }
 
 std::vector<LessonFile> embeddedThat(bool (*fits)(const fs::path&)) {
@@ -144,6 +205,15 @@ std::vector<LessonFile> embeddedThat(bool (*fits)(const fs::path&)) {
 
 bool hasLessonEnding(std::string_view path) {
     return inSmallLetters(path).ends_with(".md");
+}
+
+bool isPracticeFile(const fs::path& path) {
+    const std::string name = inSmallLetters(path.filename().string());
+    return name == "practice.md" || name.ends_with(".practice.md");
+}
+
+std::vector<LessonFile> embeddedPracticeFiles() {
+    return embeddedThat(isPracticeFile);
 }
 
 std::vector<LessonFile> embeddedLessonFiles() { return embeddedThat(isLesson); }
@@ -188,11 +258,16 @@ OpenedPaths openPaths(const std::vector<std::string>& paths) {
             openOne(path, opened);
         }
     }
-    std::set<fs::path> folders;
-    for (const LessonFile& lesson : opened.lessons)
-        folders.insert(lesson.folder);
-    for (const fs::path& folder : folders)
-        openGlossaryIn(folder, opened);
+    addContext(opened);
+    return opened;
+}
+
+OpenedPaths openUnsaved(const std::string& path, std::string text) {
+    const fs::path folder = fs::path(path).parent_path();
+    OpenedPaths opened;
+    opened.lessons.push_back(
+        {path, std::move(text), false, folder.empty() ? "." : folder});
+    addContext(opened);
     return opened;
 }
 

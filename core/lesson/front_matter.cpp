@@ -56,4 +56,28 @@ std::optional<FrontMatter> cutFrontMatter(std::string_view& text,
     return cut;
 }
 
+bool startsWithFrontMatter(std::string_view text) {
+    const auto lines = script::linesOf(text);
+    const auto first = std::find_if(lines.begin(), lines.end(), hasText);
+    return first != lines.end() && isLine(*first, "---");
+}
+
+std::string withFrontMatterField(std::string_view text, std::string_view name,
+                                 std::string_view value) {
+    Fault ignored;
+    std::string result =
+        script::cleanText(text, ignored).value_or(std::string(text));
+    if (!startsWithFrontMatter(result)) result.insert(0, "---\n---\n");
+    const std::size_t start = result.find('\n', result.find("---"));
+    if (start == std::string::npos) return result;
+    const std::size_t end =
+        std::min(result.find("\n---", start), result.find("\n...", start));
+    const std::string key = '\n' + std::string(name) + ':';
+    const std::string line =
+        value.empty() ? "" : key + ' ' + std::string(value);
+    const std::size_t old = result.find(key, start);
+    if (old >= end) return result.insert(start, line);
+    return result.replace(old, result.find('\n', old + 1) - old, line);
+}
+
 }  // namespace lockstep::lesson

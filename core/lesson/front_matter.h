@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "lesson/yaml.h"
@@ -19,5 +20,12 @@ struct FrontMatter {
 std::optional<FrontMatter> cutFrontMatter(std::string_view& text,
                                           std::string_view needed,
                                           Faults& faults);
+
+bool startsWithFrontMatter(std::string_view text);
+
+// Sets a one-line field, or removes it if `value` is empty. The rest of the
+// text stays, apart from its encoding and line endings.
+std::string withFrontMatterField(std::string_view text, std::string_view name,
+                                 std::string_view value);
 
 }  // namespace lockstep::lesson

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lesson/link.h"
 
+#include <algorithm>
+#include <string_view>
 #include <utility>
 
 #include "base/message.h"
@@ -76,10 +78,30 @@ bool isMarkId(const std::string& target, const Timeline& timeline) {
     return isServer(name, timeline);
 }
 
+// The address keeps its percent-encoding, because it goes to a browser.
+std::optional<Link> readWebLink(const std::string& url, Place place,
+                                Faults& faults) {
+    constexpr std::string_view prefix = "https://";
+    const bool isValid =
+        inSmallLetters(url).starts_with(prefix) &&
+        url.find_first_not_of("/\\?#:", prefix.size()) == prefix.size() &&
+        std::none_of(url.begin(), url.end(), [](char letter) {
+            return static_cast<unsigned char>(letter) <= ' ';
+        });
+    if (isValid) return Link{LinkKind::web, url.substr(url.find('/'))};
+    faults.add(place,
+               text::message("unsupported link {url}; use a full address that "
+                             "starts with https:// and has no spaces",
+                             {{"url", script::shown(url)}}));
+    return {};
+}
+
 }  // namespace
 
 std::optional<Link> readLink(const std::string& url, Place place,
                              Faults& faults) {
+    if (inSmallLetters(url).starts_with("http"))
+        return readWebLink(url, place, faults);
     for (std::size_t kind = 1; kind < linkSchemes.size(); ++kind) {
         const std::string scheme(linkSchemes[kind]);
         if (!url.starts_with(scheme)) continue;
@@ -97,7 +119,8 @@ std::optional<Link> readLink(const std::string& url, Place place,
     faults.add(
         place,
         text::message(
-            "unsupported link {url}; use a show:, do:, term: or code: link",
+            "unsupported link {url}; use an https:, show:, do:, term: or "
+            "code: link",
             {{"url", script::shown(url)}}));
     return {};
 }

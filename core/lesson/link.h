@@ -18,8 +18,8 @@ struct Link {
     std::string target;
 };
 
-// Reads "show:S3" and the like. A target elsewhere is a fault: a lesson opens
-// nothing outside the program.
+// Reads "show:S3" and the like. The only links that lead outside the program
+// are https: links; any other scheme is an error.
 std::optional<Link> readLink(const std::string& url, Place place,
                              Faults& faults);
 

@@ -38,13 +38,14 @@ enum class LinkKind {
     act,   // do:crash S3                   does it
     term,  // term:commit                   tells what the word means
     code,  // code:raft/election#grant-vote opens the rule
+    web,   // https://raft.github.io        opens a browser, only on a click
 };
 // How their links begin.
-inline constexpr std::array<std::string_view, 5> linkSchemes{
-    "", "show:", "do:", "term:", "code:"};
+inline constexpr std::array<std::string_view, 6> linkSchemes{
+    "", "show:", "do:", "term:", "code:", "https:"};
 
 // A piece of a lesson's text: a small tree, safe to draw as it is. Raw HTML
-// is text, a link does one of the four things above and nothing else, and an
+// is text, a link does one of the five things above and nothing else, and an
 // image is a file beside the lesson.
 struct Node {
     NodeKind kind = NodeKind::text;
@@ -56,6 +57,11 @@ struct Node {
     // The contents of an image's file; null until loadImages has read it.
     std::shared_ptr<const std::string> image = {};
 };
+
+// A web link's whole address. As for any link, `target` lacks the scheme.
+inline std::string webAddressOf(const std::string& target) {
+    return "https:" + target;
+}
 
 // The words alone, for narration, searching and screen readers.
 std::string plainText(const Node& node);

@@ -3,11 +3,15 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
+#include <variant>
 
 #include "base/message.h"
 #include "lesson/front_matter.h"
+#include "lesson/ids.h"
 #include "lesson/limits.h"
 #include "lesson/markdown.h"
+#include "lesson/stopwatch.h"
 #include "lesson/task_reader.h"
 #include "lesson/view_reader.h"
 #include "lesson/yaml.h"
@@ -17,6 +21,8 @@
 namespace lockstep::lesson {
 
 namespace {
+
+constexpr int maxMinutes = 60;
 
 // An id is a path: lower case words with hyphens, with slashes between.
 void checkId(const std::string& word, Place place, Faults& faults) {
@@ -28,23 +34,25 @@ void checkId(const std::string& word, Place place, Faults& faults) {
                       !word.starts_with('/') && !word.ends_with('/') &&
                       std::all_of(word.begin(), word.end(), fits);
     if (isId) return;
-    faults.add(place, text::message("invalid id {id}; use the folder and file "
-                                    "name in lowercase, such as raft/election",
+    faults.add(place, text::message("invalid id {id}; use lowercase letters, "
+                                    "digits, hyphens and slashes, such as "
+                                    "cs451/week-1",
                                     {{"id", script::shown(word)}}));
 }
 
 Meta readMeta(const YamlNode& node, Faults& faults) {
     Meta meta;
     Fields fields(node, "the front matter", faults);
-    meta.id = fields.text("id");
-    if (fields.has("id")) checkId(meta.id, fields.placeOf("id"), faults);
-    meta.title = fields.text("title");
+    meta.id = fields.textIfAny("id");
+    if (!meta.id.empty()) checkId(meta.id, fields.placeOf("id"), faults);
+    meta.title = fields.textIfAny("title");
     meta.subtitle = fields.textIfAny("subtitle");
-    meta.topic = fields.text("topic");
+    meta.topic = fields.textIfAny("topic");
     if (fields.has("kind")) {
         meta.isLecture = fields.oneOf("kind", {"lesson", "lecture"}) == 1U;
     }
-    meta.minutes = fields.number("minutes", 1, 60);
+    if (!fields.textIfAny("minutes").empty())
+        meta.minutes = fields.number("minutes", 1, maxMinutes);
     if (fields.has("order")) meta.order = fields.number("order", 1, 99);
     for (const YamlNode& need : fields.texts("needs")) {
         checkId(need.text, need.place, faults);
@@ -57,7 +65,7 @@ Meta readMeta(const YamlNode& node, Faults& faults) {
     for (const YamlNode& term : fields.texts("terms"))
         meta.terms.push_back(term.text);
     meta.termsPlace = fields.placeOf("terms");
-    meta.source = fields.text("source");
+    meta.source = fields.textIfAny("source");
     for (const YamlNode& sentence : fields.texts("remember")) {
         meta.remember.push_back(sentence.text);
     }
@@ -68,20 +76,70 @@ Meta readMeta(const YamlNode& node, Faults& faults) {
     return meta;
 }
 
+std::string topicOf(const Code& scenario) {
+    for (const std::string_view line : script::linesOf(scenario.text)) {
+        std::optional<Fault> ignored;
+        const auto words = splitWords(line, ignored);
+        if (words.size() >= 2 && words[0].text == "topic")
+            return std::string(words[1].text);
+    }
+    return {};
+}
+
+// Does not run the simulation, so it leaves out the time spent watching.
+int estimateMinutes(const Lesson& lesson) {
+    Stopwatch stopwatch;
+    for (const Page& page : lesson.pages) {
+        for (const Piece& piece : page.pieces)
+            stopwatch.read(piece);
+    }
+    return std::min(stopwatch.minutes(), maxMinutes);
+}
+
+// Fills in the front matter that an author may leave out.
+void completeMeta(const LessonFile& file, Reading& reading) {
+    Lesson& lesson = reading.lesson;
+    Meta& meta = lesson.meta;
+    if (meta.id.empty()) {
+        reading.derived.emplace_back("id");
+        meta.id = derivedLessonId(file);
+    } else if (!file.packId.empty() && embeddedLessonFile(meta.id)) {
+        // An installed pack must not replace a built-in lesson.
+        meta.id = file.packId + '/' + meta.id;
+    }
+    meta.id = qualifiedId(meta.id, file.packId);
+    for (std::string& need : meta.needs)
+        need = qualifiedId(need, file.packId);
+    if (meta.topic.empty() && !lesson.pages.empty())
+        meta.topic = topicOf(lesson.pages.front().scenario);
+    if (meta.minutes == 0) {
+        reading.derived.emplace_back("minutes");
+        meta.minutes = estimateMinutes(lesson);
+    }
+    if (meta.source.empty()) reading.derived.emplace_back("source");
+}
+
 class LessonReader {
 public:
     LessonReader(Lesson& lesson, Faults& faults)
         : lesson_(lesson), faults_(faults) {}
 
     void read(std::string_view text) {
-        const auto head =
-            cutFrontMatter(text, "id, title, topic, minutes, source", faults_);
+        // A '#' heading and a scenario are enough to make a file a lesson.
+        const bool isBare = !startsWithFrontMatter(text) &&
+                            text.find("```lockstep") != std::string_view::npos;
+        const auto head = isBare ? FrontMatter{YamlNode(), 1}
+                                 : cutFrontMatter(text, "a title", faults_);
         if (!head) return;
-        if (head->fields) lesson_.meta = readMeta(*head->fields, faults_);
+        if (head->fields && head->fields->kind != YamlNode::Kind::none)
+            lesson_.meta = readMeta(*head->fields, faults_);
         const int firstLine = head->nextLine;
         for (Block& block : readMarkdown(text, firstLine, faults_)) {
             take(block);
         }
+        faults_.require(!head->fields || !lesson_.meta.title.empty(), {1, 1},
+                        "the lesson has no title; add 'title:' to the front "
+                        "matter, between two --- lines at the top");
         if (lesson_.pages.empty()) {
             faults_.add({firstLine, 1},
                         "the lesson has no pages; start one with '## Heading'");
@@ -106,6 +164,8 @@ private:
     }
 
     void takeTitle(const Block& block) {
+        if (lesson_.pages.empty() && lesson_.meta.title.empty())
+            lesson_.meta.title = block.text;
         if (!lesson_.pages.empty() || block.text != lesson_.meta.title) {
             faults_.add(
                 block.place,
@@ -253,8 +313,14 @@ private:
 }  // namespace
 
 Reading readLesson(std::string file, std::string_view text) {
+    return readLesson(
+        LessonFile{std::move(file), std::string(text), false, {}});
+}
+
+Reading readLesson(const LessonFile& file) {
+    const std::string& text = file.text;
     Reading reading;
-    reading.lesson.file = std::move(file);
+    reading.lesson.file = file.name;
     Faults faults;
     Fault fault;
     if (text.size() > maxLessonBytes) {
@@ -266,8 +332,14 @@ Reading readLesson(std::string file, std::string_view text) {
     } else {
         faults.add(fault.place, std::move(fault.message));
     }
+    completeMeta(file, reading);
     reading.faults = faults.sorted();
     return reading;
+}
+
+std::string textWithId(const LessonFile& file) {
+    return withFrontMatterField(file.text, "id",
+                                readLesson(file).lesson.meta.id);
 }
 
 }  // namespace lockstep::lesson

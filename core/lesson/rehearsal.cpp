@@ -285,6 +285,7 @@ private:
             case LinkKind::term:
                 if (around_.glossary.find(link.target)) break;
                 return around_.glossary.whyNotFound(link.target);
+            case LinkKind::web:
             case LinkKind::none: break;
         }
         return why;

@@ -13,6 +13,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "lesson/yaml_text.h"
 #include "script/text.h"
 
 namespace lockstep::lesson {
@@ -30,8 +31,10 @@ struct TooMuch {};
 // that we do not take, before anything is built from it.
 class Builder final : public YAML::EventHandler {
 public:
-    Builder(std::string_view source, Origin origin, Faults& faults)
+    Builder(std::string_view source, std::string_view unmasked, Origin origin,
+            Faults& faults)
         : source_(source),
+          unmasked_(unmasked),
           lines_(script::linesOf(source)),
           origin_(origin),
           faults_(faults) {}
@@ -52,7 +55,9 @@ public:
         if (!isClosed(mark))
             stop(mark, "unterminated string; add the closing quote");
         YamlNode scalar = node(YamlNode::Kind::scalar, mark);
-        scalar.text = value;
+        const auto start = static_cast<std::size_t>(mark.pos);
+        scalar.text = unmaskProse(
+            value, unmasked_.substr(std::min(start, unmasked_.size())));
         scalar.body = bodyAt(mark);
         put(std::move(scalar));
     }
@@ -216,6 +221,7 @@ private:
     }
 
     std::string_view source_;
+    std::string_view unmasked_;
     std::vector<std::string_view> lines_;
     Origin origin_;
     Faults& faults_;
@@ -226,7 +232,8 @@ private:
 
 std::string inOurWords(const std::string& message) {
     if (message.find("illegal map value") != std::string::npos) {
-        return "unexpected colon; put text that contains a colon in quotes";
+        return "unexpected colon; align this field with the others, or put "
+               "the text in quotes";
     }
     if (message.find("end of map") != std::string::npos ||
         message.find("end of sequence") != std::string::npos) {
@@ -258,9 +265,10 @@ std::optional<YamlNode> readYaml(std::string_view text, Origin origin,
                    "the block exceeds the limit of 64 KiB; shorten it");
         return {};
     }
-    Builder builder(text, origin, faults);
+    const std::string masked = maskProse(text);
+    Builder builder(masked, text, origin, faults);
     try {
-        std::istringstream stream{std::string(text)};
+        std::istringstream stream{masked};
         YAML::Parser parser(stream);
         const bool any = parser.HandleNextDocument(builder);
         if (any && parser.HandleNextDocument(builder)) {

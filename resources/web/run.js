@@ -93,11 +93,17 @@
         else leave('prev');
     }
 
+    function linkTo({ text, href }) {
+        const link = document.createElement('a');
+        return Object.assign(link, { text, href, target: '_blank', rel: 'noopener noreferrer' });
+    }
+
     function tell(index) {
         const moment = run.moments[index];
         const stop = stops.indexOf(index);
         get('spoken').textContent = moment.description;
         get('notes').textContent = moment.notes;
+        get('links').replaceChildren(...(moment.links ?? []).map(linkTo));
         get('place').textContent = `${stop + 1} / ${stops.length}`;
         picture.setAttribute('aria-label', moment.title);
         tellSpeaker(moment, run.moments[stops[stop + 1]]);
@@ -150,6 +156,7 @@
     function press(event) {
         const action = keys[event.key.length === 1 ? event.key.toLowerCase() : event.key];
         if (!action || event.ctrlKey || event.altKey || event.metaKey) return;
+        if (event.key === 'Enter' && event.target.href) return;
         event.preventDefault();
         action();
     }

@@ -7,6 +7,7 @@ lockstep_test(test_lesson
   course_test.cpp
   excellence_test.cpp
   files_test.cpp
+  forgiving_test.cpp
   glossary_test.cpp
   grader_test.cpp
   hostile_test.cpp

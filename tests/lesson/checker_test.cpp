@@ -175,8 +175,9 @@ TEST(LessonChecker, KnowsTopicAndNeeds) {
     EXPECT_THAT(with("topic: raft", "topic: rfat"), Contains(HasSubstr("unknown topic 'rfat'")));
     EXPECT_THAT(with("minutes: 5", "minutes: 5\nneeds: raft/nothing"),
                 Contains(HasSubstr("the prerequisite 'raft/nothing'")));
-    EXPECT_THAT(with("id: raft/sample", "id: raft/other"),
-                Contains(HasSubstr("rename the file to other.md")));
+    EXPECT_THAT(with("id: raft/sample", "id: raft/other"), IsEmpty());
+    text.replace(text.find("sample"), 6, "other");
+    EXPECT_THAT(faultsOfChecking(text, true), Contains(HasSubstr("rename the file to other.md")));
 }
 
 TEST(LessonChecker, AnEndingInCapitalsIsTheSameEnding) {
@@ -184,6 +185,8 @@ TEST(LessonChecker, AnEndingInCapitalsIsTheSameEnding) {
     for (const char* name : {"raft/sample.MD", "sample.MD", "sample.md"}) {
         const LessonFile file{name, lessonWith("Words.\n"), false, "."};
         EXPECT_THAT(lines(checkLesson(file, embeddedSurroundings(catalog), {})), IsEmpty()) << name;
+        EXPECT_THAT(lines(checkLesson(file, embeddedSurroundings(catalog), {true})),
+                    ::testing::Each(::testing::Not(HasSubstr("rename the file"))));
     }
 }
 

@@ -57,7 +57,7 @@ TEST(HostileLesson, YamlBombsDoNotGoOff) {
     EXPECT_THAT(faultsOfReading(lessonWith(fenced("ask", bomb))),
                 Contains(HasSubstr("YAML anchors")));
     EXPECT_THAT(faultsOfReading(lessonWith(
-                    fenced("ask", "text: " + repeated("[", 5'000) + repeated("]", 5'000)))),
+                    fenced("ask", "choices: " + repeated("[", 5'000) + repeated("]", 5'000)))),
                 Contains(HasSubstr("nested more than 8 levels deep")));
     std::string stairs;
     for (std::size_t step = 0; step < 100; ++step) {

@@ -25,6 +25,8 @@ TEST(Lessons, InTheProgramAreExcellent) {
     const CheckResult result = check({}, {true}, catalog);
     EXPECT_THAT(toTexts(result), IsEmpty());
     EXPECT_GE(result.lessons, 3U);
+    for (const FileFault& warning : result.warnings)
+        ADD_FAILURE() << toText(warning);
 }
 
 TEST(Lessons, OnTheDiskAreThoseInTheProgram) {

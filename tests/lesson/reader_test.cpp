@@ -122,19 +122,17 @@ const std::string asking =
 const std::vector<Wrong> wrongLessons{
     {"NoFrontMatter",
      "## A page\n",
-     {"1:1: missing front matter; start the file with id, title, topic, minutes, source between "
-      "two --- lines"}},
+     {"1:1: missing front matter; start the file with a title between two --- lines"}},
     {"OpenFrontMatter",
      "---\nid: a\n",
      {"1:1: unterminated front matter; close it with a --- line"}},
     {"EmptyFile",
      "",
-     {"1:1: missing front matter; start the file with id, title, topic, minutes, source between "
-      "two --- lines"}},
+     {"1:1: missing front matter; start the file with a title between two --- lines"}},
     {"MissingFields",
      "---\nid: raft/a\n---\n" + opening,
-     {"2:1: the front matter needs 'title:'", "2:1: the front matter needs 'topic:'",
-      "2:1: the front matter needs 'minutes:'", "2:1: the front matter needs 'source:'"}},
+     {"1:1: the lesson has no title; add 'title:' to the front matter, between two --- lines at "
+      "the top"}},
     {"BadMinutes",
      "---\nid: raft/a\ntitle: T\ntopic: raft\nminutes: soon\nsource: S\n---\n" + opening,
      {"5:10: 'minutes' must be a whole number from 1 to 60"}},
@@ -152,8 +150,9 @@ const std::vector<Wrong> wrongLessons{
      "---\nid: Raft Election\ntitle: T\ntopic: raft\nminutes: 5\nsource: S\n"
      "---\n" +
          opening,
-     {"2:5: invalid id 'Raft Election'; use the folder and file name in lowercase, such as "
-      "raft/election"}},
+     {"2:5: invalid id 'Raft Election'; use lowercase letters, digits, hyphens and slashes, such "
+      "as "
+      "cs451/week-1"}},
     {"BadMisconception",
      "---\nid: raft/a\ntitle: T\ntopic: raft\nminutes: 5\nsource: S\n"
      "misconceptions: [M1, six]\n---\n" +
@@ -205,12 +204,13 @@ const std::vector<Wrong> wrongLessons{
      lessonWith(fenced("ask", "role: predict\n" + asking)),
      {"14:1: the prediction has no outcome; add a ```do block after it"}},
     {"LinkElsewhere",
-     lessonWith("See [this](https://example.org/a).\n"),
-     {"14:12: unsupported link 'https://example.org/a'; use a show:, do:, term: or code: link"}},
+     lessonWith("See [this](http://example.org/a).\n"),
+     {"14:12: unsupported link 'http://example.org/a'; use a full address that starts with "
+      "https:// and has no spaces"}},
     {"ALinkAfterLettersOfSeveralBytes",
      lessonWith("Zwölf € 😀, [here](show:).\nä [b](x:1)\n\n- ü ![](a.png)\n"),
      {"14:19: the 'show:' link has no target; add one after the colon",
-      "15:7: unsupported link 'x:1'; use a show:, do:, term: or code: link",
+      "15:7: unsupported link 'x:1'; use an https:, show:, do:, term: or code: link",
       "17:9: the image has no alt text; describe it, as in ![description](file.png)"}},
     {"AFieldAfterLettersOfSeveralBytes",
      "---\nid: raft/a\ntitle: T\ntopic: raft\nminutes: 5\nsource: S\n"
@@ -223,11 +223,11 @@ const std::vector<Wrong> wrongLessons{
                        "kind: one\ntext: \"Größe € 😀 [x](x:1)\"\nchoices:\n"
                        "  - {text: ä, right: yes, feedback: \"ß [y](y:1)\"}\n"
                        "  - text: b\n    feedback: g\n")),
-     {"16:22: unsupported link 'x:1'; use a show:, do:, term: or code: link",
-      "18:44: unsupported link 'y:1'; use a show:, do:, term: or code: link"}},
+     {"16:22: unsupported link 'x:1'; use an https:, show:, do:, term: or code: link",
+      "18:44: unsupported link 'y:1'; use an https:, show:, do:, term: or code: link"}},
     {"NoYamlAfterLettersOfSeveralBytes",
-     lessonWith(fenced("ask", "kind: one\ntext: ä €: b\n")),
-     {"16:10: unexpected colon; put text that contains a colon in quotes"}},
+     lessonWith(fenced("ask", "kind: one\nrole: ä €: b\n")),
+     {"16:10: unexpected colon; align this field with the others, or put the text in quotes"}},
     {"ALongTitleIsCutBetweenItsLetters",
      lessonWith("# " + std::string(37, 'a') + "äöü\n"),
      {"14:1: unexpected heading '# " + std::string(37, 'a') +
@@ -238,8 +238,8 @@ const std::vector<Wrong> wrongLessons{
     {"SeveralAtOnce",
      lessonWith("[a](x:1)\nand [b](file:///etc/passwd)\n\n" +
                 fenced("ask", "kind: many\ntext: T\n")),
-     {"14:5: unsupported link 'x:1'; use a show:, do:, term: or code: link",
-      "15:9: unsupported link 'file:///etc/passwd'; use a show:, do:, term: or code: link",
+     {"14:5: unsupported link 'x:1'; use an https:, show:, do:, term: or code: link",
+      "15:9: unsupported link 'file:///etc/passwd'; use an https:, show:, do:, term: or code: link",
       "18:7: 'kind' cannot be 'many'; expected one, some, number, click, order or next"}},
     {"ARightChoiceWithAWrongReason",
      lessonWith(fenced("ask", asking + "    reason: wrong\n") +

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Only lockstep-window links this file, so that the light executable does not load libzip.
+#include "cli/sources.h"
+#include "packs/archive.h"
+
+namespace lockstep::cli {
+
+std::optional<std::vector<packs::ArchiveFile>> readZipFile(
+    const std::string& path, const std::vector<std::string>& extensions, std::string& error) {
+    return packs::readZip(path, extensions, error);
+}
+
+}  // namespace lockstep::cli

@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Course packs on disk, and templates for authors. No Qt.
+
+# The part without libzip, which the light executable links.
+add_library(lockstep_pack_files STATIC templates.cpp unpack.cpp)
+target_link_libraries(lockstep_pack_files PUBLIC lockstep_lesson PRIVATE lockstep_io)
+
+find_library(LOCKSTEP_ZIP zip REQUIRED)
+find_path(LOCKSTEP_ZIP_INCLUDE zip.h REQUIRED)
+add_library(lockstep_packs STATIC archive.cpp install.cpp)
+target_include_directories(lockstep_packs SYSTEM PRIVATE ${LOCKSTEP_ZIP_INCLUDE})
+target_link_libraries(lockstep_packs PUBLIC lockstep_pack_files PRIVATE lockstep_io ${LOCKSTEP_ZIP})
+set_target_properties(lockstep_pack_files lockstep_packs PROPERTIES AUTOMOC OFF)

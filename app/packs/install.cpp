@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "packs/install.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <system_error>
+#include <utility>
+
+#include "base/message.h"
+#include "io/atomic_write.h"
+#include "lesson/reader.h"
+#include "packs/archive.h"
+#include "packs/unpack.h"
+
+namespace lockstep::packs {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::string firstErrorIn(const lesson::PackReading& reading) {
+    if (!reading.errors.empty()) return lesson::toText(reading.errors.front());
+    for (const lesson::LessonFile& file : reading.pack.lessons) {
+        const std::vector<Fault> faults = lesson::readLesson(file).faults;
+        if (!faults.empty()) return lesson::toText({file.name, faults.front()});
+    }
+    return {};
+}
+
+// A teacher's folder may hold much else, so only the pack's texts and the images that they name are
+// copied. Returns nothing if those exceed the size limit.
+std::optional<std::vector<ArchiveFile>> filesToInstall(const lesson::Pack& pack) {
+    std::vector<ArchiveFile> files{{"course.md", pack.file.text}};
+    std::string allText;
+    for (const auto* list : {&pack.lessons, &pack.practice, &pack.glossaries}) {
+        for (const lesson::LessonFile& file : *list) {
+            if (file.embedded) continue;
+            files.push_back({file.pathInPack, file.text});
+            allText += file.text;
+        }
+    }
+    std::size_t bytes = allText.size();
+    std::error_code code;
+    const fs::path& folder = pack.file.folder;
+    for (fs::recursive_directory_iterator entry(folder, code);
+         !code && entry != fs::recursive_directory_iterator(); entry.increment(code)) {
+        const fs::path& path = entry->path();
+        if (!isImagePath(path) || allText.find(path.filename().string()) == std::string::npos)
+            continue;
+        const std::string relative = path.lexically_relative(folder).generic_string();
+        std::string ignored;  // `lockstep check` reports images that cannot be used
+        auto image = lesson::readImage(pack.file, relative, ignored);
+        if (!image) continue;
+        bytes += image->size();
+        if (bytes > maxArchiveMegabytes << 20) return std::nullopt;
+        files.push_back({relative, std::move(*image)});
+    }
+    return files;
+}
+
+// The old copy is moved aside only when the new one is complete, and is restored on failure.
+std::string replaceFolder(const fs::path& target, const std::vector<ArchiveFile>& files) {
+    std::string error;
+    const TemporaryFolder staging = makeTemporaryFolder(target.parent_path(), error);
+    if (staging) error = writeInto(*staging / "new", files);
+    if (!staging || !error.empty()) return error;
+    std::error_code ignored;
+    std::error_code code;
+    fs::rename(target, *staging / "old", ignored);
+    fs::rename(*staging / "new", target, code);
+    if (!code) return {};
+    fs::rename(*staging / "old", target, ignored);
+    return io::WriteError{target.string(), code.message()}.message();
+}
+
+}  // namespace
+
+bool isPackPath(const std::string& path) {
+    std::error_code ignored;
+    return hasZipExtension(path) || fs::path(path).filename() == "course.md" ||
+           fs::is_directory(path, ignored);
+}
+
+std::optional<lesson::Pack> installPack(const std::string& path, const fs::path& packsFolder,
+                                        std::string& error) {
+    std::error_code ignored;
+    TemporaryFolder unzipped;
+    fs::path folder = path;
+    if (hasZipExtension(path) && !fs::is_directory(path, ignored)) {
+        auto files = readZip(path, packExtensions, error);
+        if (files) unzipped = unpackPack(path, std::move(*files), error);
+        if (!unzipped) return std::nullopt;
+        folder = *unzipped;
+    } else if (folder.filename() == "course.md") {
+        folder = fs::absolute(folder, ignored).parent_path();
+    }
+    const lesson::PackReading reading = lesson::readPack(folder, unzipped ? path : std::string());
+    error = firstErrorIn(reading);
+    if (!error.empty()) return std::nullopt;
+    const auto files = filesToInstall(reading.pack);
+    const fs::path target = packsFolder / reading.pack.id;
+    error = files ? replaceFolder(target, *files)
+                  : text::message(
+                        "{pack}: the course pack exceeds the limit of {limit} MB; scale "
+                        "its images down",
+                        {{"pack", path}, {"limit", maxArchiveMegabytes}});
+    if (!error.empty()) return std::nullopt;
+    return lesson::readPack(target).pack;
+}
+
+std::vector<lesson::Pack> installedPacks(const fs::path& packsFolder) {
+    std::vector<lesson::Pack> installed;
+    std::error_code code;
+    for (fs::directory_iterator entry(packsFolder, code);
+         !code && entry != fs::directory_iterator(); entry.increment(code)) {
+        lesson::Pack pack = lesson::readPack(entry->path()).pack;
+        if (pack.id == entry->path().filename().string()) installed.push_back(std::move(pack));
+    }
+    std::sort(installed.begin(), installed.end(),
+              [](const lesson::Pack& a, const lesson::Pack& b) { return a.id < b.id; });
+    return installed;
+}
+
+std::string uninstallPack(const std::string& id, const fs::path& packsFolder) {
+    if (id.empty() || id.find_first_of("./\\:") != std::string::npos)
+        return text::message("{id} is not the id of a course pack", {{"id", id}});
+    std::error_code code;
+    fs::remove_all(packsFolder / id, code);
+    if (!code) return {};
+    return text::message("{folder}: cannot be removed: {reason}",
+                         {{"folder", (packsFolder / id).string()}, {"reason", code.message()}});
+}
+
+}  // namespace lockstep::packs

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// New lessons, lectures and course packs for an author to edit. Link lockstep_pack_files or
+// lockstep_packs.
+#pragma once
+
+#include <optional>
+#include <string>
+
+namespace lockstep::packs {
+
+enum class TemplateKind { lesson, lecture, course };
+
+struct TemplateRequest {
+    TemplateKind kind = TemplateKind::lesson;
+    std::string path;        // a file (".md" is added if there is no extension), or a folder
+    std::string topic = {};  // if empty, that of the first built-in course
+    // Copies this built-in lesson or lecture ("TOPIC/NAME"), or course ("TOPIC"), instead.
+    std::string from = {};
+};
+
+// Returns the path of the new file or folder. Never overwrites anything: on failure, returns
+// nothing and sets `error` to one line.
+std::optional<std::string> writeTemplate(const TemplateRequest& request, std::string& error);
+
+}  // namespace lockstep::packs

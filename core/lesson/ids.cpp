@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lesson/ids.h"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "kernel/hash.h"
+#include "kernel/suggestion.h"
+
+namespace lockstep::lesson {
+
+std::string slugOf(std::string_view text, std::size_t maxLength) {
+    constexpr std::size_t hashLength = 6;
+    std::string slug;
+    bool isLossy = false;
+    for (const char letter : inSmallLetters(text)) {
+        isLossy = isLossy || static_cast<unsigned char>(letter) >= 0x80;
+        if ((letter >= 'a' && letter <= 'z') ||
+            (letter >= '0' && letter <= '9')) {
+            slug += letter;
+        } else if (!slug.empty() && slug.back() != '-') {
+            slug += '-';
+        }
+    }
+    if (slug.ends_with('-')) slug.pop_back();
+    if (!isLossy && !slug.empty() && slug.size() <= maxLength) return slug;
+    slug.resize(std::min(slug.size(), maxLength - hashLength - 1));
+    if (!slug.empty() && slug.back() != '-') slug += '-';
+    return slug + fmt::format("{:06x}", Digest().add(text).value() & 0xffffffU);
+}
+
+std::string derivedLessonId(const LessonFile& file) {
+    constexpr std::size_t maxLength = 43;  // 80 with the pack's id
+    std::string name =
+        file.pathInPack.empty()
+            ? std::filesystem::path(file.name).filename().string()
+            : file.pathInPack;
+    if (hasLessonEnding(name)) name.resize(name.size() - 3);
+    return qualifiedId(slugOf(name, maxLength), file.packId);
+}
+
+std::string qualifiedId(const std::string& id, const std::string& packId) {
+    const bool isQualified = id.find('/') != std::string::npos;
+    return packId.empty() || isQualified ? id : packId + '/' + id;
+}
+
+}  // namespace lockstep::lesson
