@@ -21,6 +21,13 @@ void addQuestionLines(const lesson::QuestionResult& result, std::vector<ReportLi
     lines.push_back({LineKind::question, sign + lesson::plainText(result.ask->text)});
     const std::string given = text::join(result.given, separator);
     lines.push_back({LineKind::item, given.empty() ? "Skipped" : given, "Answer"});
+    // The report must not give away a question that is still to be answered.
+    if (result.attempts.isEmpty()) return;
+    if (result.attempts.wasRevealed) {
+        lines.push_back({LineKind::item, "The answer was revealed first", "First try"});
+    } else if (result.attempts.count > 1 || given.empty()) {
+        lines.push_back({LineKind::item, text::join(result.firstGiven, separator), "First try"});
+    }
     if (result.state != AnswerState::right)
         lines.push_back({LineKind::item, text::join(result.right, separator), "Correct answer"});
     const std::string explanation = lesson::plainText(result.explanation);
@@ -44,6 +51,18 @@ std::string scoreOf(const lesson::Results& results) {
     } else if (results.goals.size() == 1) {
         score += results.reached() == 1 ? " Goal reached." : " Goal not reached yet.";
     }
+    return score;
+}
+
+std::string firstTryOf(const lesson::Results& results) {
+    if (results.questions.empty()) return {};
+    std::string score =
+        text::message("First try: {correct} of {all} correct.",
+                      {{"correct", results.rightFirstTry()}, {"all", results.questions.size()}});
+    const std::size_t revealed = results.revealed();
+    if (revealed == 1) score += " 1 answer was revealed first.";
+    if (revealed > 1)
+        score += text::message(" {count} answers were revealed first.", {{"count", revealed}});
     return score;
 }
 
@@ -71,9 +90,13 @@ std::vector<MissedTask> missedTasks(const lesson::Results& results) {
             {result.where, lesson::plainText(result.ask->text), text::join(lines, "\n")});
     }
     for (const lesson::GoalResult& result : results.goals) {
-        if (result.isReached) continue;
-        missed.push_back({result.where, lesson::plainText(result.goal->text),
-                          "You haven't reached this goal yet."});
+        if (result.isRecorded) continue;
+        missed.push_back(
+            {result.where, lesson::plainText(result.goal->text),
+             result.isReached
+                 ? "You reached this goal, but your steps were not recorded. To get "
+                   "credit when you hand in, reach it again with the goal's own controls."
+                 : "You haven't reached this goal yet."});
     }
     return missed;
 }
@@ -88,6 +111,7 @@ std::vector<ReportLine> linesOf(const Report& report) {
     addItem("Lesson", report.meta.id);
     addItem("Random seed", seedsOf(report.results));
     addItem("Score", scoreOf(report.results));
+    addItem("For grading", firstTryOf(report.results));
     if (!report.meta.remember.empty()) lines.push_back({LineKind::heading, "Key takeaways"});
     for (const std::string& takeaway : report.meta.remember)
         lines.push_back({LineKind::sentence, takeaway});

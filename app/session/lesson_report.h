@@ -18,10 +18,12 @@ struct Report {
 
 // "3 of 9 correct, 1 incorrect, 5 skipped. Goal reached."
 std::string scoreOf(const lesson::Results& results);
+// "First try: 2 of 9 correct. 1 answer was revealed first." Empty if there are no questions.
+std::string firstTryOf(const lesson::Results& results);
 // "8, 3, 11"; empty if no page could be played.
 std::string seedsOf(const lesson::Results& results);
 
-// A question that was not answered correctly, or a goal that was not reached.
+// A question that was not answered correctly, or a goal that was not reached or not recorded.
 struct MissedTask {
     lesson::PieceKey place;
     std::string text;

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "session/shelf.h"
+
 namespace lockstep::session {
 
 namespace {
@@ -86,6 +88,24 @@ void updateCompletion(const lesson::Lesson& lesson, lesson::Progress& progress) 
     const std::vector<OpenTask> open = openTasks(lesson, progress);
     if (std::all_of(open.begin(), open.end(), [](const OpenTask& task) { return task.isGoal; }))
         progress.done = true;
+}
+
+std::string recordRevealed(const LessonShelf& shelf, const ShelfLesson& shown,
+                           const std::vector<lesson::PieceKey>& questions) {
+    if (shown.lesson.meta.isLecture) return {};
+    lesson::Progress saved = shelf.progressOf(shown);
+    lesson::Progress progress = saved;
+    for (const lesson::PieceKey& place : questions)
+        progress.reveal(place);
+    return progress == saved ? std::string() : shelf.keep(shown, saved, progress);
+}
+
+std::string recordRevealed(const LessonShelf& shelf, const ShelfLesson& shown) {
+    std::vector<lesson::PieceKey> questions;
+    for (const lesson::AskedMark& asked : shown.outline.asked) {
+        if (!asked.isGoal) questions.push_back(asked.place);
+    }
+    return recordRevealed(shelf, shown, questions);
 }
 
 }  // namespace lockstep::session

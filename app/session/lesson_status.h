@@ -11,6 +11,9 @@
 
 namespace lockstep::session {
 
+class LessonShelf;
+struct ShelfLesson;
+
 struct Feedback {
     enum class Verdict { correct, incorrect, wrongReason, revealed };
 
@@ -35,5 +38,13 @@ std::vector<OpenTask> openTasks(const lesson::Lesson& lesson, const lesson::Prog
 
 // Marks the lesson as done if no question is open. A lesson that is done stays done.
 void updateCompletion(const lesson::Lesson& lesson, lesson::Progress& progress);
+
+// Saves that the answers to these questions were shown outside the lesson, as in a presentation or
+// an export. Lectures are not graded, so nothing is saved for them. Returns an error message, which
+// is empty on success.
+std::string recordRevealed(const LessonShelf& shelf, const ShelfLesson& shown,
+                           const std::vector<lesson::PieceKey>& questions);
+// The same for every question of the lesson.
+std::string recordRevealed(const LessonShelf& shelf, const ShelfLesson& shown);
 
 }  // namespace lockstep::session

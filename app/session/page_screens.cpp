@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "lesson/goal_script.h"
 #include "session/lesson_status.h"
 
 namespace lockstep::session {
@@ -28,6 +29,20 @@ std::size_t countPieces(const lesson::Page& page, const Section& section) {
 PageScreens::Text blocksOf(const PageScreens::Text& text, std::size_t begin, std::size_t end) {
     return {text.begin() + static_cast<std::ptrdiff_t>(begin),
             text.begin() + static_cast<std::ptrdiff_t>(end)};
+}
+
+// Whether an answer is right is known only after its outcome, and changes if the lesson is edited.
+void recordVerdict(lesson::Progress& progress, lesson::PieceKey place,
+                   const lesson::GivenAnswer& graded) {
+    using lesson::AnswerState;
+    const auto saved = progress.answers.find(place);
+    if (saved == progress.answers.end() || graded.state == AnswerState::skipped) return;
+    lesson::Attempts history = progress.attemptsAt(place);
+    for (lesson::GivenAnswer* answer : {&saved->second, &history.first, &history.latest}) {
+        if (answer->state != AnswerState::skipped && answer->given == graded.given)
+            answer->state = graded.state;
+    }
+    progress.setAttempts(place, history);
 }
 
 }  // namespace
@@ -192,6 +207,8 @@ void PageScreens::answer(const lesson::GivenAnswer& given) {
     if (player_.state() != PlayerState::asking) return;
     stayOnTask();
     returnToRest();
+    // The answer counts even if the learner leaves before the outcome has played.
+    progress_.submit({page_, player_.questions().back().piece}, given);
     player_.answer(given);
     play();
 }
@@ -230,9 +247,7 @@ void PageScreens::play() {
             const std::size_t outcome = lesson::outcomeOf(page(), asked->piece);
             if (outcome < page().pieces.size()) playUpTo(outcome + 1);
         }
-        // The answer counts even if the learner leaves before the outcome has played.
-        const auto saved = progress_.answers.try_emplace({page_, asked->piece}, asked->given).first;
-        saved->second.state = asked->given.state;
+        recordVerdict(progress_, {page_, asked->piece}, asked->given);
         updateCompletion(lesson_, progress_);
     }
     if (goal() && isTaskReady()) rewind();
@@ -258,7 +273,11 @@ bool PageScreens::noticeSteps() {
     if (!goal() || !isTaskReady() || isGoalReached()) return false;
     player_.noticeSteps();
     if (!isGoalReached()) return false;
-    progress_.goals.insert({page_, player_.goals().back().piece});
+    const lesson::PagePlayer::OpenGoal& reached = player_.goals().back();
+    const lesson::PieceKey place(page_, reached.piece);
+    progress_.goals.insert(place);
+    if (auto script = lesson::recordGoal(page(), *run_, player_.home(), reached.reachedAt))
+        progress_.goalScripts.emplace(place, std::move(*script));
     return true;
 }
 

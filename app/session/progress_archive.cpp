@@ -10,7 +10,6 @@
 //     end
 #include "session/progress_archive.h"
 
-#include <algorithm>
 #include <fstream>
 #include <map>
 #include <set>
@@ -75,18 +74,6 @@ std::string readArchive(std::string_view archive, ArchiveFiles& files) {
     return "This progress file is incomplete. Export it again.";
 }
 
-lesson::Progress combined(lesson::Progress saved, const lesson::Progress& imported) {
-    if (imported.furthest > saved.furthest) saved.page = imported.page;
-    saved.furthest = std::max(saved.furthest, imported.furthest);
-    saved.done = saved.done || imported.done;
-    saved.goals.insert(imported.goals.begin(), imported.goals.end());
-    for (const auto& [place, answer] : imported.answers) {
-        lesson::GivenAnswer& own = saved.answers[place];
-        if (own.state == lesson::AnswerState::skipped) own = answer;
-    }
-    return saved;
-}
-
 }  // namespace
 
 std::string exportProgress(const LessonShelf& shelf) {
@@ -124,7 +111,8 @@ ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) 
             files.find(shelf.store().fileOf(one->outline.lesson).filename().string());
         if (found == files.end() || !holdsProgress(found->second)) continue;
         const lesson::Progress saved = shelf.progressOf(*one);
-        lesson::Progress both = combined(saved, lesson::readProgress(found->second, one->outline));
+        lesson::Progress both =
+            lesson::combined(saved, lesson::readProgress(found->second, one->outline));
         if (both.answers != saved.answers) updateCompletion(one->lesson, both);
         // Rewriting an unchanged file would make it the lesson that was opened last.
         if (both != saved && !shelf.store().save(one->outline, saved, both, error))

@@ -186,6 +186,7 @@ bool PagePlayer::noticeSteps() {
     }
     const auto look = [&] {
         std::erase_if(open, [&](OpenGoal* goal) {
+            goal->reachedAt = position();
             return goal->isReached = goal->when->holds(*run_);
         });
     };

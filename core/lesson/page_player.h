@@ -74,6 +74,7 @@ public:
         std::size_t piece = 0;
         std::optional<script::Expression> when;
         bool isReached = false;
+        RunPosition reachedAt = {};  // set by noticeSteps()
     };
 
     // Makes a change to the run, for who has to know of each.
@@ -116,6 +117,7 @@ public:
 
     // Whether the run stands where the page goes on from, and back to there.
     bool isHome() const { return position() == now_.home; }
+    const RunPosition& home() const { return now_.home; }
     void goHome() { goTo(now_.home); }
 
     // The run was moved by somebody else. A goal counts if it held after any

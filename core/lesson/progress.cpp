@@ -27,14 +27,20 @@ namespace {
 //     ask 1 one 77ab01fe 0 12ab.1 9f00.0      its questions, see outline.h
 //     answer right 0
 //     note I had forgotten the vote
+//     attempts 2                              unless the answer implies them
+//     revealed
+//     first wrong 1
+//     latest right 0
 //     goal 3 0b1c2d3e 44aa55bb
 //     reached
+//     script timeout S2\nstep 4
 //     former                                  no longer in the lesson
 //     ask 2 one 1a2b3c4d 0 12ab.1 9f00.0
 //     answer wrong 1
 //
 // The first release wrote `lockstep progress 1`, with the edition of the text
-// and each answer by page and piece.
+// and each answer by page and piece. Release 0.3.0 stops reading a question at
+// the first line that it does not know, so attempts and scripts come last.
 constexpr const char* firstHeading = "lockstep progress 1";
 constexpr const char* heading = "lockstep progress 2";
 constexpr std::size_t mostLines = 10000;
@@ -46,6 +52,8 @@ constexpr std::array<const char*, 3> stateWords{"right", "wrong", "skipped"};
 struct Given {
     std::optional<GivenAnswer> answer;
     bool isReached = false;
+    std::optional<Attempts> attempts = {};
+    std::string script = {};
 };
 
 struct KeptProgress {
@@ -83,6 +91,33 @@ std::string readRest(std::istringstream& words) {
     words.get();
     std::getline(words, rest);
     return unescaped(rest);
+}
+
+std::optional<GivenAnswer> readAnswerLine(std::istringstream& words) {
+    std::string state;
+    words >> state;
+    const auto found = std::find(stateWords.begin(), stateWords.end(), state);
+    if (found == stateWords.end()) return {};
+    const auto at = found - stateWords.begin();
+    return GivenAnswer{static_cast<AnswerState>(at), readRest(words), {}};
+}
+
+// False if the line is about neither attempts nor a script.
+bool readHistory(const std::string& word, std::istringstream& words,
+                 Given& given) {
+    if (word == "script") {
+        given.script = readRest(words);
+    } else if (word == "attempts") {
+        words >> given.attempts.emplace().count;
+    } else if (given.attempts && word == "revealed") {
+        given.attempts->wasRevealed = true;
+    } else if (given.attempts && (word == "first" || word == "latest")) {
+        (word == "first" ? given.attempts->first : given.attempts->latest) =
+            readAnswerLine(words).value_or(GivenAnswer());
+    } else {
+        return false;
+    }
+    return true;
 }
 
 // A line that is not understood is passed over: the rest still counts.
@@ -123,6 +158,8 @@ private:
                    (isFirst_ && word == "goal")) {
             if (Given* given = givenFor(words)) readGiven(word, words, *given);
         } else if (!isFirst_) {
+            if (isAsked_ && readHistory(word, words, kept_.given.back()))
+                return;
             readAsked(line);
         }
     }
@@ -153,13 +190,8 @@ private:
     static void readGiven(const std::string& word, std::istringstream& words,
                           Given& given) {
         if (word == "answer") {
-            std::string state;
-            words >> state;
-            const auto found =
-                std::find(stateWords.begin(), stateWords.end(), state);
-            if (found == stateWords.end()) return;
-            const auto at = found - stateWords.begin();
-            given.answer = {static_cast<AnswerState>(at), readRest(words), {}};
+            if (auto answer = readAnswerLine(words))
+                given.answer = std::move(answer);
         } else if (word != "note") {
             given.isReached = true;
         } else if (given.answer) {
@@ -183,6 +215,42 @@ private:
     bool isAsked_ = false;  // the line above belongs to a question
 };
 
+void writeGiven(const Given& given, std::ostream& text) {
+    const auto writeAnswer = [&](const char* word, const GivenAnswer& answer) {
+        text << word << ' '
+             << stateWords[static_cast<std::size_t>(answer.state)] << ' '
+             << escaped(answer.given) << '\n';
+    };
+    if (given.isReached) text << "reached\n";
+    if (given.answer) writeAnswer("answer", *given.answer);
+    if (given.answer && !given.answer->note.empty())
+        text << "note " << escaped(given.answer->note) << '\n';
+    if (!given.script.empty())
+        text << "script " << escaped(given.script) << '\n';
+    if (!given.attempts) return;
+    text << "attempts " << given.attempts->count << '\n';
+    if (given.attempts->wasRevealed) text << "revealed\n";
+    if (given.attempts->count == 0) return;
+    writeAnswer("first", given.attempts->first);
+    writeAnswer("latest", given.attempts->latest);
+}
+
+KeptProgress keptFrom(const Progress& progress, const Outline& lesson) {
+    KeptProgress kept{progress, lesson, {}};
+    for (const AskedMark& asked : lesson.asked) {
+        const PieceKey place = asked.place;
+        Given& given = kept.given.emplace_back();
+        given.isReached = progress.goals.contains(place);
+        if (progress.answers.contains(place))
+            given.answer = progress.answers.at(place);
+        if (progress.attempts.contains(place))
+            given.attempts = progress.attempts.at(place);
+        if (progress.goalScripts.contains(place))
+            given.script = progress.goalScripts.at(place);
+    }
+    return kept;
+}
+
 std::string toText(const KeptProgress& kept) {
     const auto& asked = kept.outline.asked;
     std::ostringstream text;
@@ -192,14 +260,8 @@ std::string toText(const KeptProgress& kept) {
     std::size_t at = 0;
     const auto writePage = [&](std::size_t page) {
         for (; at < asked.size() && asked[at].place.first == page; ++at) {
-            const Given& given = kept.given[at];
             text << toLine(asked[at]);
-            if (given.isReached) text << "reached\n";
-            if (!given.answer) continue;
-            const auto& [state, words, note] = *given.answer;
-            text << "answer " << stateWords[static_cast<std::size_t>(state)]
-                 << ' ' << escaped(words) << '\n';
-            if (!note.empty()) text << "note " << escaped(note) << '\n';
+            writeGiven(kept.given[at], text);
         }
     };
     const auto& headings = kept.outline.headings;
@@ -210,6 +272,18 @@ std::string toText(const KeptProgress& kept) {
     if (at < asked.size()) text << "former\n";
     writePage(nowhere);
     return text.str();
+}
+
+// Choices are kept by their places in the file, which may have changed.
+GivenAnswer renumbered(GivenAnswer answer, const Counterpart& same) {
+    if (same.choices.empty()) return answer;
+    std::istringstream words(std::exchange(answer.given, {}));
+    for (std::size_t choice = 0; words >> choice;) {
+        if (choice >= same.choices.size()) continue;
+        if (!answer.given.empty()) answer.given += ' ';
+        answer.given += std::to_string(same.choices[choice]);
+    }
+    return answer;
 }
 
 // In the places of the present text. What was answered and is no longer asked
@@ -228,7 +302,7 @@ Progress translated(const KeptProgress& kept, const Outline& present,
     now.furthest = std::max(now.page, pageNow(kept.pages.furthest));
     for (std::size_t at = 0; at < kept.given.size(); ++at) {
         const Given& given = kept.given[at];
-        if (!given.answer && !given.isReached) continue;
+        if (!given.answer && !given.isReached && !given.attempts) continue;
         const auto& same = found.asked[at];
         if (!same) {
             former.outline.asked.push_back(kept.outline.asked[at]);
@@ -238,16 +312,14 @@ Progress translated(const KeptProgress& kept, const Outline& present,
         }
         const PieceKey place = present.asked[same->asked].place;
         if (given.isReached) now.goals.insert(place);
-        if (!given.answer) continue;
-        GivenAnswer& answer = now.answers[place] = *given.answer;
-        if (same->choices.empty()) continue;
-        // Choices are kept by their places in the file, which may have changed.
-        std::istringstream words(std::exchange(answer.given, {}));
-        for (std::size_t choice = 0; words >> choice;) {
-            if (choice >= same->choices.size()) continue;
-            if (!answer.given.empty()) answer.given += ' ';
-            answer.given += std::to_string(same->choices[choice]);
-        }
+        if (given.isReached && !given.script.empty())
+            now.goalScripts[place] = given.script;
+        if (given.answer) now.answers[place] = renumbered(*given.answer, *same);
+        if (!given.attempts) continue;
+        Attempts history = *given.attempts;
+        history.first = renumbered(history.first, *same);
+        history.latest = renumbered(history.latest, *same);
+        now.setAttempts(place, history);
     }
     return now;
 }
@@ -260,27 +332,14 @@ Progress readFrom(std::istream& lines, const Outline& lesson) {
 
 }  // namespace
 
-Progress merged(const Progress& before, const Progress& here,
-                const Progress& there) {
-    Progress both = there;
-    if (here.page != before.page) both.page = here.page;
-    both.furthest = std::max(here.furthest, there.furthest);
-    both.done = here.done || there.done;
-    for (const auto& [key, answer] : before.answers) {
-        if (!here.answers.contains(key)) both.answers.erase(key);
-    }
-    for (const auto& [key, answer] : here.answers) {
-        const auto old = before.answers.find(key);
-        const bool isNew = old == before.answers.end() || old->second != answer;
-        if (isNew) both.answers[key] = answer;
-    }
-    for (const PieceKey& key : before.goals) {
-        if (!here.goals.contains(key)) both.goals.erase(key);
-    }
-    for (const PieceKey& key : here.goals) {
-        if (!before.goals.contains(key)) both.goals.insert(key);
-    }
-    return both;
+Progress translated(const Progress& progress, const Outline& before,
+                    const Outline& now) {
+    KeptProgress former;
+    return translated(keptFrom(progress, before), now, former);
+}
+
+std::string writeProgress(const Progress& progress, const Outline& lesson) {
+    return toText(keptFrom(progress, lesson));
 }
 
 Progress readProgress(const std::string& text, const Outline& lesson) {
@@ -323,13 +382,7 @@ bool ProgressStore::save(const Outline& lesson, const Progress& before,
         beside += ".old";
         fs::rename(target, beside, error);
     }
-    KeptProgress kept{both, lesson, {}};
-    for (const AskedMark& asked : lesson.asked) {
-        const auto answer = both.answers.find(asked.place);
-        Given& given = kept.given.emplace_back();
-        if (answer != both.answers.end()) given.answer = answer->second;
-        given.isReached = both.goals.contains(asked.place);
-    }
+    KeptProgress kept = keptFrom(both, lesson);
     for (std::size_t at = 0; at < former.given.size() && at < mostFormer;
          ++at) {
         kept.outline.asked.push_back(former.outline.asked[at]);

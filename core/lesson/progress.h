@@ -20,6 +20,21 @@ struct GivenAnswer {
     bool operator==(const GivenAnswer&) const = default;
 };
 
+// The history of one question. Once the learner has answered or seen the key,
+// `first` and `wasRevealed` never change again.
+struct Attempts {
+    std::size_t count = 0;     // answers submitted; Show answer is not one
+    bool wasRevealed = false;  // the key was shown before the first answer
+    GivenAnswer first;         // skipped while `count` is 0; never has a note
+    GivenAnswer latest;        // likewise
+
+    bool operator==(const Attempts&) const = default;
+    bool isEmpty() const { return count == 0 && !wasRevealed; }
+    bool isRightFirstTry() const {
+        return !wasRevealed && first.state == AnswerState::right;
+    }
+};
+
 // How far a learner has come in one lesson.
 struct Progress {
     std::size_t page = 0;      // where to go on
@@ -27,16 +42,51 @@ struct Progress {
     bool done = false;
     std::map<PieceKey, GivenAnswer> answers;
     std::set<PieceKey> goals;
+    // Only the histories that `answers` does not imply. Use attemptsAt().
+    std::map<PieceKey, Attempts> attempts = {};
+    // How each goal was reached (goal_script.h). A reached goal without a
+    // script stays reached, but earns no point.
+    std::map<PieceKey, std::string> goalScripts = {};
 
     bool operator==(const Progress&) const = default;
     bool started() const { return page > 0 || done || !answers.empty(); }
+
+    // An answer without a recorded history, as older releases saved it, is a
+    // first attempt. A skipped one was revealed.
+    Attempts attemptsAt(PieceKey place) const;
+    // Call after changing `answers`, not before.
+    void setAttempts(PieceKey place, const Attempts& history);
+    // Every question that has been answered or revealed.
+    std::set<PieceKey> attempted() const;
+
+    // Records a new answer, or with a skipped one, that the key was shown.
+    void submit(PieceKey place, const GivenAnswer& answer);
+    // Records that the key was shown outside the lesson. The question stays
+    // open, and nothing changes if it has been answered.
+    void reveal(PieceKey place);
+    // Opens a question again and keeps its history. Use this for Try again
+    // instead of erasing from `answers`. A goal that was reached without a
+    // script is opened again too.
+    void retry(PieceKey place);
 };
 
 // What came of one lesson in two windows that both began with `before`: what
 // was changed here counts, and for the rest what the other window kept. What is
-// done stays done.
+// done stays done, and the attempt that was saved first stays the first.
 Progress merged(const Progress& before, const Progress& here,
                 const Progress& there);
+
+// Adds progress from another device or a later results file. The first attempts
+// in `saved` stay, and adding the same progress twice changes nothing.
+Progress combined(Progress saved, const Progress& imported);
+
+// Moves progress from one edition of a lesson to another (see outline.h), and
+// drops what is no longer asked.
+Progress translated(const Progress& progress, const Outline& before,
+                    const Outline& now);
+
+// The text of a progress file.
+std::string writeProgress(const Progress& progress, const Outline& lesson);
 
 // The progress that the text of a progress file holds for this lesson.
 Progress readProgress(const std::string& text, const Outline& lesson);

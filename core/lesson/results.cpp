@@ -46,6 +46,8 @@ void addQuestions(const PagePlayer& player, std::size_t page,
             result.note = kept->second.note;
             result.given = givenWords(*question.ask, kept->second);
         }
+        result.attempts = progress.attemptsAt(result.where);
+        result.firstGiven = givenWords(*question.ask, result.attempts.first);
         if (question.key) {
             result.right = rightWords(*question.ask, *question.key);
             result.explanation = explanationOf(*question.ask, *question.key);
@@ -60,7 +62,8 @@ void addGoals(const Page& page, std::size_t number, const Progress& progress,
         const Goal* goal = goalAt(page, at);
         const PieceKey where(number, at);
         if (!goal) continue;
-        results.goals.push_back({where, goal, progress.goals.contains(where)});
+        results.goals.push_back({where, goal, progress.goals.contains(where),
+                                 progress.goalScripts.contains(where)});
     }
 }
 
@@ -100,6 +103,18 @@ std::size_t Results::reached() const {
     return static_cast<std::size_t>(
         std::count_if(goals.begin(), goals.end(),
                       [](const auto& one) { return one.isReached; }));
+}
+
+std::size_t Results::rightFirstTry() const {
+    return static_cast<std::size_t>(std::count_if(
+        questions.begin(), questions.end(),
+        [](const auto& one) { return one.attempts.isRightFirstTry(); }));
+}
+
+std::size_t Results::revealed() const {
+    return static_cast<std::size_t>(std::count_if(
+        questions.begin(), questions.end(),
+        [](const auto& one) { return one.attempts.wasRevealed; }));
 }
 
 Results resultsOf(const Lesson& lesson, const Progress& progress,

@@ -28,12 +28,15 @@ struct QuestionResult {
     std::vector<std::string> right;
     std::string note;               // what the learner says was wrong
     std::vector<Node> explanation;  // of the right answer
+    Attempts attempts = {};
+    std::vector<std::string> firstGiven = {};
 };
 
 struct GoalResult {
     PieceKey where;
     const Goal* goal = nullptr;  // of the lesson
     bool isReached = false;
+    bool isRecorded = false;  // it has a script, so it can be graded
 };
 
 struct Results {
@@ -43,6 +46,8 @@ struct Results {
 
     std::size_t count(AnswerState state) const;
     std::size_t reached() const;
+    std::size_t rightFirstTry() const;
+    std::size_t revealed() const;
 };
 
 // Plays the lesson with these answers, for only then is it known what is right.
