@@ -1,0 +1,15 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The lesson editor's model: edits a lesson file and proposes questions. No Qt.
+lockstep_optimise(1)
+add_library(lockstep_authoring STATIC
+  document.cpp document.h
+  document_questions.cpp
+  document_stops.cpp
+  facts.cpp facts.h
+  markup.cpp markup.h
+  proposals.cpp proposals.h
+  run_path.cpp run_path.h
+  scenes.cpp scenes.h
+  source.cpp source.h
+  yaml_editor.cpp yaml_editor.h)
+target_link_libraries(lockstep_authoring PUBLIC lockstep_lesson)

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "authoring/facts.h"
+
+#include <algorithm>
+#include <cctype>
+#include <cmath>
+#include <locale>
+#include <sstream>
+
+#include "base/text.h"
+#include "lesson/grader.h"
+#include "script/compare.h"
+#include "script/expression.h"
+
+namespace lockstep::authoring {
+namespace {
+
+using lesson::Contrast;
+using Words = std::vector<std::string>;
+
+Words wordsIn(const std::string& line) {
+    Words words;
+    std::istringstream stream(line);
+    for (std::string word; stream >> word;)
+        words.push_back(word);
+    return words;
+}
+
+bool isPlaceholder(const std::string& part) {
+    return std::isupper(static_cast<unsigned char>(part.front())) != 0;
+}
+
+bool isQuantity(const FactSpec& fact) {
+    return fact.kind == FactKind::number || fact.kind == FactKind::ratio ||
+           fact.kind == FactKind::share || fact.kind == FactKind::time;
+}
+
+bool namesServers(const FactSpec& fact) {
+    return fact.kind == FactKind::server ||
+           (fact.kind == FactKind::list && fact.words == "SERVER");
+}
+
+Words nearbyNumbers(const FactSpec& fact, const std::string& value) {
+    const double number = numberIn(value).value_or(0);
+    const bool isSmallCount = fact.kind == FactKind::number && number < 12 &&
+                              number == std::floor(number);
+    const std::vector<double> guesses =
+        isSmallCount ? std::vector{number + 1, number - 1, number + 2}
+                     : std::vector{number * 2, number / 2, number / 4};
+    const bool isWhole =
+        fact.kind == FactKind::number && value.find('.') == std::string::npos;
+    Words values;
+    for (const double guess : guesses) {
+        if (guess >= 0 && (fact.kind != FactKind::share || guess <= 1))
+            values.push_back(text::decimal(guess, isWhole ? 0 : 3));
+    }
+    return values;
+}
+
+}  // namespace
+
+std::optional<double> numberIn(const std::string& value) {
+    if (!script::isNumber(value)) return std::nullopt;
+    std::istringstream stream(value);
+    stream.imbue(std::locale::classic());
+    double number = 0;
+    stream >> number;
+    return number;
+}
+
+std::string factName(const Contrast& change) {
+    Words parts = Glob(change.fact.name).written();
+    auto name = change.of.begin();
+    for (std::string& part : parts)
+        if (isPlaceholder(part) && name != change.of.end())
+            part = quotedPart(*name++);
+    return text::join(parts, ".");
+}
+
+std::string factLabel(const Contrast& change, const Setup& setup) {
+    std::string label(change.fact.meaning.label);
+    if (label.size() > 1 && !std::isupper(static_cast<unsigned char>(label[1])))
+        label[0] = static_cast<char>(std::tolower(label[0]));
+    // "Calls that succeeded" is the label of a count.
+    const std::string first = label.substr(0, label.find(' '));
+    if (change.fact.kind == FactKind::number && first.ends_with('s') &&
+        !first.ends_with("'s"))
+        label.insert(0, "the number of ");
+    auto name = change.of.begin();
+    const Glob form(change.fact.name);
+    for (const std::string& part : form.written()) {
+        if (!isPlaceholder(part) || name == change.of.end()) continue;
+        const std::string shown = setup.label(*name++);
+        const std::size_t at = label.find(part);
+        if (at != std::string::npos) label.replace(at, part.size(), shown);
+    }
+    return label;
+}
+
+std::string valueLabel(const FactSpec& fact, const std::string& value,
+                       const Setup& setup) {
+    if (value == "none") return "None";
+    const auto number = isQuantity(fact) ? numberIn(value) : std::nullopt;
+    if (number && fact.kind == FactKind::share) return text::percent(*number);
+    if (number && fact.kind == FactKind::time)
+        return text::decimal(*number, *number < 10 ? 1 : 0) + " ms";
+    if (number) return text::decimal(*number);
+    Words words = wordsIn(value);
+    if (namesServers(fact)) {
+        for (std::string& word : words)
+            word = setup.label(word);
+        return text::list(words);
+    }
+    if (fact.kind == FactKind::list) return text::join(words, ", ");
+    std::string label = setup.label(value);
+    if (fact.kind != FactKind::word || label.empty()) return label;
+    std::replace(label.begin(), label.end(), '-', ' ');
+    label[0] = static_cast<char>(std::toupper(label[0]));
+    return label;
+}
+
+Words alternativesTo(const Contrast& change, const Timeline& after) {
+    const FactSpec& fact = change.fact;
+    Words values{change.left};
+    const auto add = [&](const Words& more) {
+        values.insert(values.end(), more.begin(), more.end());
+    };
+    if (isQuantity(fact)) {
+        add(nearbyNumbers(fact, change.right));
+        return values;
+    }
+    // What the same fact is for other servers or keys.
+    Words pattern = Glob(fact.name).written();
+    std::replace_if(pattern.begin(), pattern.end(), isPlaceholder, "*");
+    const Glob siblings(text::join(pattern, "."));
+    for (const auto& sibling : script::readFacts(after, siblings))
+        values.push_back(sibling.second);
+    if (fact.kind == FactKind::word) {
+        add(wordsIn(fact.words));
+    } else if (namesServers(fact)) {
+        Words members = wordsIn(change.right);
+        Words everyone;
+        for (const auto& server : after.setup().scenario.servers)
+            everyone.push_back(server.name);
+        if (members.size() > 1) {
+            members.pop_back();
+            values.push_back(text::join(members, " "));
+            values.push_back(text::join(everyone, " "));
+        }
+        add(everyone);
+    }
+    return values;
+}
+
+std::optional<int> rankOf(const Contrast& change) {
+    constexpr std::size_t maxValueBytes = 20;
+    constexpr std::size_t longLabel = 60;
+    const FactSpec& fact = change.fact;
+    if (fact.isSetting ||
+        std::max(change.left.size(), change.right.size()) > maxValueBytes)
+        return std::nullopt;
+    // Nobody can predict a list of measurements.
+    if (fact.kind == FactKind::list &&
+        change.right.find('.') != std::string::npos)
+        return std::nullopt;
+    const int penalty = fact.meaning.label.size() > longLabel ? 2 : 0;
+    if (fact.kind == FactKind::word || namesServers(fact)) return penalty;
+    if (fact.kind == FactKind::number) return penalty + 1;
+    return penalty + (isQuantity(fact) ? 4 : 3);
+}
+
+bool areAlike(const FactSpec& fact, const std::string& a,
+              const std::string& b) {
+    constexpr double tolerance = 0.15;
+    const auto x = numberIn(a);
+    const auto y = numberIn(b);
+    const bool isExact =
+        fact.kind == FactKind::number && (a + b).find('.') == std::string::npos;
+    if (!x || !y || !isQuantity(fact) || isExact)
+        return lesson::sameAnswer(a, b);
+    return std::abs(*x - *y) <= tolerance * std::max(*x, *y);
+}
+
+}  // namespace lockstep::authoring

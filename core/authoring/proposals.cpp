@@ -1,0 +1,315 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "authoring/proposals.h"
+
+#include <algorithm>
+#include <chrono>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "authoring/facts.h"
+#include "authoring/markup.h"
+#include "authoring/yaml_editor.h"
+#include "base/message.h"
+#include "base/text.h"
+#include "kernel/short_text.h"
+#include "kernel/step_words.h"
+
+#include "lesson/next_question.h"
+#include "lesson/run.h"
+#include "lesson/side_by_side.h"
+#include "script/words.h"
+
+namespace lockstep::authoring {
+namespace {
+
+using lesson::Contrast;
+using Words = std::vector<std::string>;
+
+constexpr Step maxLookahead = 400;
+constexpr std::size_t maxMilestones = 3;
+constexpr std::size_t maxFactsPerOutcome = 3;
+constexpr std::size_t maxTriedFacts = 12;
+constexpr std::size_t maxProposals = 9;
+constexpr std::size_t maxWrongChoices = 3;
+constexpr std::size_t maxNamedActions = 3;
+
+bool isUserAction(const RunPath& path, Step step) {
+    return std::any_of(path.actions.begin(), path.actions.end(),
+                       [&](const RunPath::UserAction& action) {
+                           return action.step == step && !action.isDelivery;
+                       });
+}
+
+class Proposer {
+public:
+    Proposer(const RunPath& moment, const Timeline& before, Timeline& after)
+        : moment_(moment), before_(before), after_(after) {}
+
+    // Asks about the moment at which `after` stands.
+    void askAboutFacts() {
+        outcome_ = pathOf(after_);
+        const auto premise = describePremise();
+        if (!premise) return;
+        std::set<std::string> kinds;
+        std::size_t strong = 0;
+        for (const Contrast& change : rankedChanges()) {
+            if (strong == maxFactsPerOutcome || kinds.size() == maxTriedFacts)
+                break;
+            if (kinds.contains(change.fact.name) ||
+                areAlike(change.fact, change.left, change.right))
+                continue;
+            if (!asked_.insert(factName(change) + '=' + change.right).second)
+                continue;
+            kinds.insert(change.fact.name);
+            if (askAbout(change, *premise)) ++strong;
+        }
+    }
+
+    // The correct choice is tied to a fact that the next milestone changes.
+    void askWhatIsNext(Step lastStep) {
+        seek(after_, moment_);
+        const auto next = lesson::askWhatIsNext(after_);
+        if (!next || next->steps == 0 ||
+            moment_.steps() + next->steps > lastStep)
+            return;
+        after_.seek(moment_.steps() + next->steps);
+        const std::vector<Contrast> changes = rankedChanges();
+        if (changes.empty()) return;
+        const std::string when =
+            factName(changes[0]) + " = " + script::quoted(changes[0].right);
+        std::vector<Fault> faults;
+        const auto condition =
+            lesson::readCondition({when, {}}, after_, faults);
+        if (!condition || !condition->holds(after_)) return;
+        Proposal proposal;
+        proposal.text =
+            next->given.empty()
+                ? "What happens next?"
+                : text::message("What happens after the action `{action}`?",
+                                {{"action", next->given}});
+        for (const lesson::NextChoice& choice : next->choices) {
+            proposal.choices.push_back({choice.text, "",
+                                        choice.right ? when : "",
+                                        choice.feedback, choice.right});
+        }
+        proposal.explanation = narrate(after_.step());
+        proposal.outcome = pathOf(after_);
+        proposals_.push_back(std::move(proposal));
+    }
+
+    std::vector<Proposal> take() {
+        proposals_.insert(proposals_.end(), weak_.begin(), weak_.end());
+        if (proposals_.size() > maxProposals) proposals_.resize(maxProposals);
+        return std::move(proposals_);
+    }
+
+private:
+    std::vector<Contrast> rankedChanges() const {
+        std::vector<Contrast> changes =
+            lesson::contrastsOf(before_, after_, {});
+        std::erase_if(changes,
+                      [](const Contrast& one) { return !rankOf(one); });
+        std::stable_sort(changes.begin(), changes.end(),
+                         [](const Contrast& a, const Contrast& b) {
+                             return rankOf(a) < rankOf(b);
+                         });
+        return changes;
+    }
+
+    // Students cannot foresee the author's actions, so the question names them.
+    std::optional<std::string> describePremise() const {
+        Words actions;
+        bool hasDeliveries = false;
+        for (const RunPath::UserAction& action : outcome_.actions) {
+            if (action.step <= moment_.steps()) continue;
+            hasDeliveries = hasDeliveries || action.isDelivery;
+            if (!action.isDelivery) actions.push_back('`' + action.line + '`');
+        }
+        if (actions.size() > maxNamedActions) return std::nullopt;
+        const Duration elapsed = outcome_.time - moment_.time;
+        const Step steps = outcome_.steps() - moment_.steps();
+        const bool isTimed = elapsed >= std::chrono::milliseconds(1);
+        if (!isTimed && steps == actions.size() && steps > 0) {
+            return text::message("Suppose we run {actions}.",
+                                 {{"actions", text::list(actions)}});
+        }
+        const std::string length = isTimed && !hasDeliveries
+                                       ? toShortText(elapsed)
+                                       : text::count(steps, "step");
+        return text::message(
+            actions.empty() ? "The simulation continues for {length}."
+                            : "The simulation continues for {length}, during "
+                              "which we run {actions}.",
+            {{"length", length}, {"actions", text::list(actions)}});
+    }
+
+    std::string narrate(Step step) const {
+        const Event* event = mainEvent(after_.eventsAt(step));
+        if (!event) return {};
+        const Telling words = told(*event, after_.setup(), Citations::omit);
+        return words.why.empty() ? words.what : words.what + ' ' + words.why;
+    }
+
+    // The step that last changed the fact.
+    Step causeOf(const std::string& fact) const {
+        const Glob glob(fact);
+        const auto valueIn = [&](const AnyWorld& world) {
+            std::string found;
+            world.visitFacts(glob, [&](std::string_view, const Value& value) {
+                found = value.text();
+            });
+            return found;
+        };
+        const Step last = outcome_.steps();
+        Step cause = last;
+        after_.visitSteps(
+            std::max(moment_.steps(), last - std::min(last, maxLookahead)) + 1,
+            last,
+            [&](Step step, const AnyWorld& old, const AnyWorld& now,
+                const Events&) {
+                if (valueIn(old) != valueIn(now)) cause = step;
+            });
+        return cause;
+    }
+
+    std::vector<Proposal::Choice> choicesFor(const Contrast& change) const {
+        const auto label = [&](const std::string& value) {
+            return valueLabel(change.fact, value, after_.setup());
+        };
+        const std::string correct = label(change.right);
+        std::vector<Proposal::Choice> choices{
+            {correct, change.right, "", "The simulation confirms it.", true}};
+        for (const std::string& value : alternativesTo(change, after_)) {
+            const std::string shown = label(value);
+            const auto isSame = [&](const Proposal::Choice& other) {
+                return other.text == shown ||
+                       areAlike(change.fact, other.value, value);
+            };
+            if (choices.size() > maxWrongChoices || shown.empty() ||
+                std::any_of(choices.begin(), choices.end(), isSame))
+                continue;
+            choices.push_back(
+                {shown, value, "",
+                 text::message(value == change.left
+                                   ? "That is the value beforehand. It changes "
+                                     "to “{correct}”."
+                                   : "In the simulation, the result is "
+                                     "“{correct}”.",
+                               {{"correct", correct}}),
+                 false});
+        }
+        // A natural order does not hint at the correct choice.
+        std::sort(choices.begin(), choices.end(),
+                  [](const Proposal::Choice& a, const Proposal::Choice& b) {
+                      return std::pair(numberIn(a.value), a.text) <
+                             std::pair(numberIn(b.value), b.text);
+                  });
+        return choices;
+    }
+
+    // Returns true if the question is a strong one.
+    bool askAbout(const Contrast& change, const std::string& premise) {
+        Proposal proposal;
+        proposal.answer = factName(change);
+        std::vector<Fault> faults;
+        const auto fact =
+            lesson::readQuestion({proposal.answer, {}}, after_, faults);
+        if (!fact || fact->value(after_) != change.right) return false;
+        proposal.choices = choicesFor(change);
+        if (proposal.choices.size() < 2) return false;
+        proposal.text =
+            text::message("{premise} Predict {fact}.",
+                          {{"premise", premise},
+                           {"fact", factLabel(change, after_.setup())}});
+        const Step cause = causeOf(proposal.answer);
+        proposal.explanation = narrate(cause);
+        proposal.outcome = outcome_;
+        // "Crash S1. Is S1 down?" gives its answer away.
+        const bool isStrong = !isUserAction(outcome_, cause) &&
+                              (proposal.choices.size() > 2 ||
+                               change.fact.kind == FactKind::word) &&
+                              (kindsAsked_.insert(change.fact.name).second ||
+                               rankOf(change) == 0);
+        (isStrong ? proposals_ : weak_).push_back(std::move(proposal));
+        return isStrong;
+    }
+
+    const RunPath& moment_;
+    const Timeline& before_;
+    Timeline& after_;
+    RunPath outcome_;
+    std::set<std::string> asked_;
+    std::set<std::string> kindsAsked_;
+    std::vector<Proposal> proposals_;
+    std::vector<Proposal> weak_;  // they come last
+};
+
+}  // namespace
+
+const Proposal::Choice& Proposal::correctChoice() const {
+    return *std::find_if(choices.begin(), choices.end(),
+                         [](const Choice& choice) { return choice.isCorrect; });
+}
+
+std::vector<Proposal> proposeQuestions(const RunPath& moment,
+                                       const RunPath& future, bool endsAtStop,
+                                       const Catalog& catalog) {
+    constexpr Step stepsWithoutMilestone = 10;
+    const auto before = replay(moment, catalog);
+    const auto after = replay(future, catalog);
+    if (!before || !after) return {};
+    const Step from = moment.steps();
+    const Time latest = future.time + std::chrono::minutes(1);
+    while (!endsAtStop && after->step() < from + maxLookahead &&
+           after->stepClock(latest)) {
+    }
+    const Step last = after->stepCount();
+    if (last == from) return {};
+
+    std::set<Step> outcomes;
+    std::size_t milestones = 0;
+    for (const Mark& mark : after->marks()) {
+        if (mark.step <= from || milestones == maxMilestones ||
+            outcomes.size() == maxMilestones + maxNamedActions)
+            continue;
+        if (outcomes.insert(mark.step).second &&
+            !isUserAction(future, mark.step))
+            ++milestones;
+    }
+    if (milestones < maxMilestones && !endsAtStop)
+        outcomes.insert(std::min(last, from + stepsWithoutMilestone));
+
+    Proposer proposer(moment, *before, *after);
+    if (endsAtStop) proposer.askAboutFacts();
+    proposer.askWhatIsNext(last);
+    for (const Step step : outcomes) {
+        after->seek(step);
+        proposer.askAboutFacts();
+    }
+    return proposer.take();
+}
+
+std::string askBlockOf(const Proposal& proposal, const std::string& id) {
+    const auto markdown = [](const std::string& typed) {
+        return escapedInline(typed, Escaping::links);
+    };
+    std::string block = "id: " + id + "\nkind: one\ntext: " +
+                        yamlScalar(markdown(proposal.text)) + '\n';
+    if (!proposal.answer.empty())
+        block += "answer: " + yamlScalar(proposal.answer) + '\n';
+    block += "choices:\n";
+    for (const Proposal::Choice& choice : proposal.choices) {
+        Entries entries{{"text", markdown(choice.text)}};
+        if (!choice.value.empty()) entries.emplace_back("value", choice.value);
+        if (!choice.when.empty()) entries.emplace_back("when", choice.when);
+        entries.emplace_back("feedback", markdown(choice.feedback));
+        block += yamlItem(entries, 2) + '\n';
+    }
+    if (!proposal.explanation.empty())
+        block +=
+            "explain: " + yamlScalar(markdown(proposal.explanation)) + '\n';
+    return block;
+}
+
+}  // namespace lockstep::authoring

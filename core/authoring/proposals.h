@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Proposes questions about what happens after a moment.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "authoring/run_path.h"
+
+namespace lockstep::authoring {
+
+// The texts are as the author would type them.
+struct Proposal {
+    struct Choice {
+        std::string text;
+        std::string value;  // compared with `answer`
+        std::string when;   // used if there is no `answer`
+        std::string feedback;
+        bool isCorrect = false;
+    };
+
+    std::string text;
+    std::string answer;  // a fact, or empty
+    std::vector<Choice> choices;
+    std::string explanation;
+    RunPath outcome;  // where the answer is computed
+
+    const Choice& correctChoice() const;
+};
+
+// `future` continues `moment`, and the clock takes over where it ends. If
+// `endsAtStop`, the outcomes stay within `future`, and one of them is its end.
+// The best proposals come first.
+std::vector<Proposal> proposeQuestions(const RunPath& moment,
+                                       const RunPath& future, bool endsAtStop,
+                                       const Catalog& catalog);
+
+// The body of the question's `ask` block.
+std::string askBlockOf(const Proposal& proposal, const std::string& id);
+
+}  // namespace lockstep::authoring
