@@ -3,7 +3,7 @@
 find_library(LOCKSTEP_CMARK_EXTENSIONS cmark-gfm-extensions REQUIRED) # tables in the manual
 
 add_library(lockstep_window STATIC
-    action_menus.cpp columns.cpp commands.cpp comparison.cpp
+    action_menus.cpp columns.cpp commands.cpp comparison.cpp course_actions.cpp
     focus_keys.cpp look.cpp main_window.cpp run.cpp settings.cpp stage_view.cpp
     folder_lock.cpp panel_choice.cpp session.cpp side_by_side.cpp
     start_page.cpp window_commands.cpp workspace.cpp workspace_columns.cpp
@@ -13,6 +13,7 @@ add_library(lockstep_window STATIC
     learn/scenes.cpp learn/search_page.cpp learn/summary_view.cpp learn/words.cpp
     lesson/ask_card.cpp lesson/choice.cpp lesson/condition_row.cpp lesson/feedback_card.cpp
     lesson/flow_layout.cpp lesson/footer.cpp lesson/goal_card.cpp lesson/page.cpp lesson/panel.cpp
+    lesson/live_lesson.cpp lesson/watcher.cpp
     lesson/panel_links.cpp lesson/reading_look.cpp lesson/recording_player.cpp lesson/report.cpp
     lesson/report_file.cpp lesson/screen.cpp lesson/shelf.cpp
     lesson/status_icon.cpp lesson/task_card.h lesson/text.cpp lesson/trial_view.cpp
@@ -31,7 +32,7 @@ add_library(lockstep_window STATIC
     presenting/wall_commands.cpp presenting/wall_cover.cpp presenting/wall_words.cpp
     review/beliefs.cpp review/book.cpp review/page.cpp
     runs/kept_runs.cpp runs/last_runs.cpp runs/row_files.cpp runs/run_files.cpp
-    runs/run_opening.cpp
+    runs/pack_files.cpp runs/run_opening.cpp
     widgets/announce.cpp widgets/banner.cpp widgets/button_frame.cpp widgets/choice_box.cpp
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp
     widgets/grouped_grid.cpp widgets/menu_button.cpp
@@ -40,6 +41,13 @@ target_link_libraries(lockstep_window
     PUBLIC lockstep_publish lockstep_session lockstep_theme
            lockstep_stage lockstep_charts lockstep_figures lockstep_qt
     PRIVATE lockstep_desktop lockstep_script lockstep_lesson lockstep_exporting
-            lockstep_resources lockstep_rows lockstep_platform
+            lockstep_resources lockstep_rows lockstep_platform lockstep_packs lockstep_practice
             "${LOCKSTEP_CMARK_EXTENSIONS}" "${LOCKSTEP_CMARK_LIBRARY}")
 target_include_directories(lockstep_window SYSTEM PRIVATE "${LOCKSTEP_CMARK_INCLUDE}")
+
+# These libraries and the window use each other, which CMake allows for static libraries.
+foreach(part author hand_in quiz)
+  add_subdirectory(${part})
+  target_link_libraries(lockstep_window PRIVATE lockstep_window_${part})
+endforeach()
+set_target_properties(lockstep_window PROPERTIES LINK_INTERFACE_MULTIPLICITY 3)

@@ -93,7 +93,7 @@ QMenu* Commands::makeMenu(const std::function<bool()>& hasRun) {
             group = command.group;
             sub = menu->addMenu(group);
             // Once for all that need a run; else each says it for itself.
-            QAction* none = sub->addAction(tr("Open a simulation to enable these commands"));
+            QAction* none = sub->addAction(tr("Open a simulation to enable the dimmed commands"));
             none->setEnabled(false);
             const bool needsRun = std::any_of(all_.begin(), all_.end(), [&](const Command& one) {
                 return one.group == group && one.needsRun;

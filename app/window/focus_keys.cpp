@@ -73,7 +73,41 @@ QLineEdit* answerFieldFor(const QKeyEvent& key, const QWidget& receiver,
     return nullptr;
 }
 
+bool containsWidget(const QWidget* area, const QWidget* widget) {
+    return widget && (widget == area || area->isAncestorOf(widget));
+}
+
+// The widget that last had the focus in an area, or else the first that accepts it. May be null.
+QWidget* focusTargetIn(QWidget* area) {
+    const auto acceptsFocus = [area](const QWidget* widget) {
+        return containsWidget(area, widget) && (widget->focusPolicy() & Qt::TabFocus) != 0 &&
+               widget->isVisible() && widget->isEnabled();
+    };
+    if (QWidget* last = area->focusWidget(); acceptsFocus(last)) return last;
+    QWidget* widget = area;
+    do {
+        if (acceptsFocus(widget)) return widget;
+        widget = widget->nextInFocusChain();
+    } while (widget != area);
+    return nullptr;
+}
+
 }  // namespace
+
+void focusNextArea(const std::vector<QWidget*>& areas, int by,
+                   const std::function<void(QWidget*)>& bringForward) {
+    const auto count = static_cast<int>(areas.size());
+    const auto here = std::find_if(areas.begin(), areas.end(), [](const QWidget* area) {
+        return containsWidget(area, QApplication::focusWidget());
+    });
+    int at = here == areas.end() ? (by > 0 ? -1 : 0) : static_cast<int>(here - areas.begin());
+    for (int tried = 0; tried < count; ++tried) {
+        at = (at + by + count) % count;
+        QWidget* area = areas[static_cast<std::size_t>(at)];
+        bringForward(area);
+        if (QWidget* target = focusTargetIn(area)) return target->setFocus(Qt::TabFocusReason);
+    }
+}
 
 FocusKeys::FocusKeys(const Commands& commands, const Sheets& sheets, Workspace& workspace,
                      std::vector<LessonPage*> pages)

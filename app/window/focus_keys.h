@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QObject>
+#include <functional>
 #include <vector>
 
 namespace lockstep::window {
@@ -28,5 +29,9 @@ private:
     std::vector<LessonPage*> pages_;
     const QObject* clicked_ = nullptr;  // has the keyboard by the mouse; only compared
 };
+
+// Moves the focus to the next area that accepts it, or to the previous one if `by` is -1.
+void focusNextArea(const std::vector<QWidget*>& areas, int by,
+                   const std::function<void(QWidget*)>& bringForward);
 
 }  // namespace lockstep::window

@@ -5,14 +5,18 @@
 #include <QCloseEvent>
 #include <QGridLayout>
 #include <QMimeData>
+#include <QRandomGenerator>
 #include <QScreen>
 #include <QTimer>
 #include <algorithm>
 
 #include "platform/desktop.h"
 #include "theme/style_sheet.h"
+#include "window/author/author.h"
+#include "window/course_actions.h"
 #include "window/learn/learn_page.h"
 #include "window/learn/words.h"
+#include "window/lesson/live_lesson.h"
 #include "window/lesson/page.h"
 #include "window/lesson/panel.h"
 #include "window/lesson/trial_view.h"
@@ -39,29 +43,6 @@ namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-bool containsWidget(const QWidget* area, const QWidget* widget) {
-    return widget && (widget == area || area->isAncestorOf(widget));
-}
-
-// The widget that last had the focus in an area, or else the first that accepts it. May be null.
-QWidget* focusTargetIn(QWidget* area) {
-    const auto acceptsFocus = [area](const QWidget* widget) {
-        return containsWidget(area, widget) && (widget->focusPolicy() & Qt::TabFocus) != 0 &&
-               widget->isVisible() && widget->isEnabled();
-    };
-    if (QWidget* last = area->focusWidget(); acceptsFocus(last)) return last;
-    QWidget* widget = area;
-    do {
-        if (acceptsFocus(widget)) return widget;
-        widget = widget->nextInFocusChain();
-    } while (widget != area);
-    return nullptr;
-}
-
-}  // namespace
-
 MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& figures,
                        QWidget* parent)
     : QMainWindow(parent),
@@ -82,6 +63,7 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
     build();
     connectParts();
     connectLearning();
+    connectCourses();
     applyLook();
     resize(QSize(std::clamp(room.width() * 85 / 100, 1024, 2600),
                  std::clamp(room.height() * 85 / 100, 720, 1600))
@@ -139,6 +121,16 @@ void MainWindow::build() {
     presenting_ = std::make_unique<Presenting>(Presenting::Parts{
         *this, session_, figures_, look_, settings_, sheets_, *banner_, *lessonPanel_, *files_,
         *asker_, workspace_->stage(), [this] { return isInWorkspace(); }});
+    author_ =
+        std::make_unique<Author>(Author::Parts{*this, session_, figures_, look_, settings_,
+                                               *banner_, *header_, *workspace_, *presenting_});
+    courses_ = std::make_unique<CourseActions>(CourseActions::Parts{
+        *this, session_, figures_, look_, settings_, sheets_, *banner_, *lessonPanel_, *learnPage_,
+        files_->packs(), *author_, [this] { return isInWorkspace(); }});
+    liveLesson_ = new LiveLesson(
+        {session_, *lessonPanel_, *presenting_, *banner_, [this] { return author_->isEditing(); }},
+        centre);
+    layout->addWidget(liveLesson_);
     auto* catchingUp = new CatchingUpNote(look_, pages_);
     catchingUp->follow(files_->opening());
     catchingUp->follow(lastRuns_->keeper().opening());
@@ -191,7 +183,8 @@ void MainWindow::connectParts() {
     connect(trials_, &Trials::changed, this, &MainWindow::enableCommands);
     connect(trials_, &Trials::finished, lessonPanel_, &LessonPanel::focusPage);
     connect(&lessonPanel_->page(), &LessonPage::progressed, review_, &ReviewBook::noticeSoon);
-    connect(reviewPage_, &ReviewPage::ended, this, [this] { showLessons(); });
+    connect(reviewPage_, &ReviewPage::ended, this,
+            [this] { showLessons(reviewPage_->practicedCourse()); });
     connect(reviewPage_, &ReviewPage::beliefsAsked, this, [this] { showBeliefs(); });
     for (const LessonPage* page : {&lessonPanel_->page(), &reviewPage_->page()})
         connect(page, &LessonPage::beliefAsked, this, &MainWindow::showBeliefs);
@@ -237,6 +230,26 @@ void MainWindow::connectLearning() {
     connect(&session_, &Session::lessonChanged, this, [this] {
         const bool isInLesson = session_.lesson().isOnPage() && lessonPanel_->hasLesson();
         header_->setSubtitle(isInLesson ? subtitleOf(*lessonPanel_->lesson()) : QString());
+    });
+}
+
+void MainWindow::connectCourses() {
+    connect(startPage_, &StartPage::teachAsked, courses_.get(), &CourseActions::showTeaching);
+    connect(courses_.get(), &CourseActions::newLectureRequested, this, &MainWindow::newLecture);
+    connect(courses_.get(), &CourseActions::practiceRequested, this, &MainWindow::practiceCourse);
+    connect(reviewPage_, &ReviewPage::coursePracticeRequested, courses_.get(),
+            &CourseActions::practice);
+    connect(&files_->packs(), &PackFiles::changed, this, [this](const QString& key) {
+        sheets_.close();
+        learnPage_->reloadCourses();
+        showLessons(key);
+    });
+    connect(author_.get(), &Author::workspaceRequested, this, &MainWindow::enterWorkspace);
+    connect(author_.get(), &Author::workspaceRequested, liveLesson_, &QWidget::hide);
+    connect(files_.get(), &FileActions::lessonChosen, liveLesson_, &LiveLesson::watch);
+    connect(liveLesson_, &LiveLesson::opened, this, &MainWindow::enterWorkspace);
+    connect(liveLesson_, &LiveLesson::reloaded, this, [this] {
+        if (!isInWorkspace()) session_.playback().pause();
     });
 }
 
@@ -288,17 +301,10 @@ void MainWindow::moveFocus(int by) {
     for (QWidget* page :
          std::initializer_list<QWidget*>{startPage_, learnPage_->shown(), reviewPage_})
         if (page->isVisible()) areas.push_back(page);
-    const auto count = static_cast<int>(areas.size());
-    const auto here = std::find_if(areas.begin(), areas.end(), [](const QWidget* area) {
-        return containsWidget(area, QApplication::focusWidget());
-    });
-    int at = here == areas.end() ? (by > 0 ? -1 : 0) : static_cast<int>(here - areas.begin());
-    for (int tried = 0; tried < count; ++tried) {
-        at = (at + by + count) % count;
-        QWidget* area = areas[static_cast<std::size_t>(at)];
+    if (liveLesson_->isVisible()) areas.push_back(liveLesson_);
+    focusNextArea(areas, by, [this](QWidget* area) {
         if (isInWorkspace()) workspace_->bringForward(area);
-        if (QWidget* target = focusTargetIn(area)) return target->setFocus(Qt::TabFocusReason);
-    }
+    });
 }
 
 void MainWindow::enableCommands() {
@@ -313,6 +319,8 @@ void MainWindow::showLessons(const QString& topic, const QString& lesson) {
 }
 
 void MainWindow::openLesson(const QString& id) {
+    if (const ShelfCourse* course = learnPage_->shownCourse())
+        settings_.setLastCourse(QString::fromStdString(course->key()));
     const QString why = lessonPanel_->openLesson(id);
     if (!why.isEmpty()) return banner_->complain(why);
     enterWorkspace();
@@ -324,6 +332,15 @@ int MainWindow::reviewCount() const { return static_cast<int>(review_->questions
 void MainWindow::showReview(bool isPractice) {
     leaveRunFor(reviewPage_);
     isPractice ? reviewPage_->practice() : reviewPage_->begin();
+}
+
+void MainWindow::practiceCourse(const QString& key) {
+    const ShelfCourse& course = *lessonPanel_->shelf().findCourse(key.toStdString());
+    leaveRunFor(reviewPage_);
+    if (reviewPage_->practiceCourse(course, QRandomGenerator::global()->generate64())) return;
+    showLessons(key);
+    banner_->inform(
+        tr("“%1” has no practice questions.").arg(QString::fromStdString(course.name())));
 }
 
 void MainWindow::showBeliefs(const QString& first) {
@@ -346,6 +363,13 @@ void MainWindow::showBeliefs(const QString& first) {
 
 void MainWindow::play() {
     chooseTopic(tr("Choose a topic"), [this](const TopicInterface& topic) { startTopic(topic); });
+}
+
+void MainWindow::newLecture() {
+    chooseTopic(tr("Choose a topic for your lecture"), [this](const TopicInterface& topic) {
+        startTopic(topic, false);
+        if (session_.hasRun()) author_->newLecture();
+    });
 }
 
 void MainWindow::startTopic(const TopicInterface& topic, bool playing) {
@@ -393,6 +417,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     session_.playback().pause();
     keepSettings();
     lastRuns_->keeper().keepNow();
+    author_->keepNow();
     presenting_->end();
     if (comparison_.window()) comparison_.window()->close();
     QMainWindow::closeEvent(event);

@@ -23,10 +23,13 @@
 
 namespace lockstep::window {
 
+class Author;
 class Banner;
+class CourseActions;
 class HeaderBar;
 class LearnPage;
 class LessonPanel;
+class LiveLesson;
 class NextAsker;
 class Presenting;
 class ReviewBook;
@@ -55,6 +58,7 @@ public:
     Sheet* sheet() { return sheets_.current(); }
     Presenting& presenting() { return *presenting_; }
     ReviewPage& reviewPage() { return *reviewPage_; }
+    LiveLesson& liveLesson() { return *liveLesson_; }
 
     // What works for it.
     const Catalog& catalog() const { return catalog_; }
@@ -70,6 +74,8 @@ public:
     NextAsker& asker() { return *asker_; }
     ReviewBook& review() { return *review_; }
     Commands& commands() { return *commands_; }
+    Author& author() { return *author_; }
+    CourseActions& courses() { return *courses_; }
 
     bool isOnStartPage() const;
     // A run is on screen, and not the start page, the lessons or the review.
@@ -81,6 +87,8 @@ public:
     // Opens the sandbox on the topic's first scenario. It does not play while motion is reduced.
     void startTopic(const TopicInterface& topic, bool playing = true);
     void play();
+    // Asks for a topic, and opens the editor on its first scenario.
+    void newLecture();
     // With one topic there is nothing to choose.
     void chooseTopic(const QString& title, const std::function<void(const TopicInterface&)>& then);
     // All there is to learn; or the course of a topic, at one of its lessons.
@@ -101,6 +109,8 @@ private:
     void build();
     void connectParts();
     void connectLearning();
+    void connectCourses();
+    void practiceCourse(const QString& key);
     void applyLook();
     void enableCommands();
     void leaveRunFor(QWidget* page);
@@ -125,6 +135,7 @@ private:
     LessonPanel* lessonPanel_ = nullptr;
     Trials* trials_ = nullptr;
     ReviewPage* reviewPage_ = nullptr;
+    LiveLesson* liveLesson_ = nullptr;
     NextAsker* asker_ = nullptr;
     ReviewBook* review_ = nullptr;
     QString pacedFor_;  // the topic that the present speed is of
@@ -134,6 +145,8 @@ private:
     std::unique_ptr<WindowCommands> commands_;
     std::unique_ptr<FocusKeys> focusKeys_;
     std::unique_ptr<Presenting> presenting_;
+    std::unique_ptr<CourseActions> courses_;
+    std::unique_ptr<Author> author_;  // last, because it uses the others until it is destroyed
 };
 
 }  // namespace lockstep::window

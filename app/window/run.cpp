@@ -10,6 +10,7 @@
 #include "catalog/catalog.h"
 #include "figures/catalog.h"
 #include "resources.h"
+#include "window/author/author.h"
 #include "window/main_window.h"
 
 namespace lockstep::window {
@@ -50,6 +51,7 @@ int run(QApplication& application, const std::vector<std::string>& files) {
     const bool isSmall = window.screen()->availableGeometry().height() < 860;
     isSmall ? window.showMaximized() : window.show();
     window.lastRuns().begin(files.empty() ? QString() : QString::fromStdString(files.front()));
+    window.author().offerRecovery();
     return application.exec();
 }
 

@@ -56,6 +56,10 @@ public:
     QString learnerName() const;
     void setLearnerName(const QString& name);
 
+    // The key of the course that the student last opened a lesson from.
+    QString lastCourse() const;
+    void setLastCourse(const QString& key);
+
     // Where runs and progress are kept.
     static QString dataFolder();
     // The file that the run of the last start was saved to, as releases up to 0.2 wrote it; it is

@@ -27,6 +27,7 @@ constexpr double demoSpeed = 0.04;
 // After so much simulated time the small cluster begins again, with another seed.
 constexpr Duration demoLength = std::chrono::milliseconds(900);
 constexpr int mostRecent = 4;
+constexpr int doorHeight = 74;
 
 // Fills a list anew, each entry with what it is for.
 template <class Entries, class Add>
@@ -93,7 +94,7 @@ void StartPage::applyLook() {
     lead_->setStyleSheet(u"QLabel { font-size: %1px; }"_s.arg(look_.pixels(15)));
     layOut();
     left_->layout()->setSpacing(look_.pixels(12));
-    for (Door* door : {learn_, play_, present_})
+    for (Door* door : {learn_, play_, present_, teach_})
         door->setMaximumWidth(look_.pixels(560));
     narration_->setMinimumHeight(look_.pixels(64));
     if (isVisible()) setLiving(living_.value_or(!look_.reducedMotion()));
@@ -122,12 +123,15 @@ void StartPage::buildDoors(QVBoxLayout* column) {
                      tr("Change settings, crash servers and see what happens."), this);
     present_ = new Door(look_, Door::Sign::screen, tr("Present"),
                         tr("Full-screen lectures and live demos for your class."), this);
-    for (Door* door : {learn_, play_, present_}) {
+    teach_ = new Door(look_, Door::Sign::pencil, tr("Teach"),
+                      tr("Write your own lectures and lessons, and export quizzes."), this);
+    for (Door* door : {learn_, play_, present_, teach_}) {
         column->addWidget(door);
     }
     connect(learn_, &Door::clicked, this, &StartPage::learnAsked);
     connect(play_, &Door::clicked, this, &StartPage::playAsked);
     connect(present_, &Door::clicked, this, &StartPage::presentAsked);
+    connect(teach_, &Door::clicked, this, &StartPage::teachAsked);
     auto* row = new QHBoxLayout;
     row->setSpacing(4);
     continue_ = new QPushButton(this);
@@ -288,12 +292,12 @@ QRect Door::wordsIn(int width) const {
 }
 
 int Door::heightForWidth(int width) const {
-    return std::max(look_.pixels(92), wordsIn(width).height() + look_.pixels(24));
+    return std::max(look_.pixels(doorHeight), wordsIn(width).height() + look_.pixels(24));
 }
 
 QSize Door::sizeHint() const { return {look_.pixels(380), heightForWidth(look_.pixels(380))}; }
 
-QSize Door::minimumSizeHint() const { return {look_.pixels(220), look_.pixels(92)}; }
+QSize Door::minimumSizeHint() const { return {look_.pixels(220), look_.pixels(doorHeight)}; }
 
 void Door::paintEvent(QPaintEvent*) {
     QPainter painter(this);
@@ -339,6 +343,15 @@ void Door::paintSign(QPainter& painter, QRectF area) const {
             triangle.lineTo(area.left() + area.width() * 0.2, area.bottom());
             triangle.closeSubpath();
             painter.drawPath(triangle);
+            break;
+        }
+        case Sign::pencil: {
+            const auto at = [&area](double x, double y) {
+                return area.topLeft() + QPointF(x * area.width(), y * area.height());
+            };
+            painter.drawPolygon(
+                QPolygonF({at(0, 1), at(0.06, 0.7), at(0.76, 0), at(1, 0.24), at(0.3, 0.94)}));
+            painter.drawLine(at(0.6, 0.16), at(0.84, 0.4));
             break;
         }
         case Sign::screen:

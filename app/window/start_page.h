@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where one comes in: three doors, what was open before, and a small cluster that lives.
+// Where one comes in: four doors, what was open before, and a small cluster that lives.
 #pragma once
 
 #include <QAbstractButton>
@@ -26,7 +26,7 @@ class Door final : public QAbstractButton {
     Q_OBJECT
 
 public:
-    enum class Sign { book, hand, screen };
+    enum class Sign { book, hand, screen, pencil };
 
     Door(const Look& look, Sign sign, const QString& word, const QString& sentence,
          QWidget* parent = nullptr);
@@ -60,6 +60,7 @@ public:
     Door* learnDoor() { return learn_; }
     Door* playDoor() { return play_; }
     Door* presentDoor() { return present_; }
+    Door* teachDoor() { return teach_; }
     // What can be gone on with: the run that is open, and files.
     void setContinue(const QString& words);
     void setRecentFiles(const QStringList& paths);
@@ -78,6 +79,7 @@ Q_SIGNALS:
     void learnAsked();
     void playAsked();
     void presentAsked();
+    void teachAsked();
     void continueAsked();
     void openAsked();
     void fileAsked(const QString& path);
@@ -111,6 +113,7 @@ private:
     Door* learn_ = nullptr;
     Door* play_ = nullptr;
     Door* present_ = nullptr;
+    Door* teach_ = nullptr;
     QPushButton* continue_ = nullptr;
     QWidget* lastRuns_ = nullptr;
     QWidget* recent_ = nullptr;

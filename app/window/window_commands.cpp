@@ -4,7 +4,9 @@
 #include <algorithm>
 
 #include "window/action_menus.h"
+#include "window/author/author.h"
 #include "window/comparison.h"
+#include "window/course_actions.h"
 #include "window/dialogs/export_dialog.h"
 #include "window/dialogs/help_pages.h"
 #include "window/lesson/page.h"
@@ -40,12 +42,14 @@ WindowCommands::WindowCommands(MainWindow& window)
       look_(window.look()),
       workspace_(window.workspace()),
       lessons_(window.lessonPanel()),
-      sheets_(window.sheets()) {
+      sheets_(window.sheets()),
+      author_(window.author()) {
     addRunCommands();
     addActCommands();
     addViewCommands();
     addLookCommands();
     addLessonCommands();
+    addTeachCommands();
     addFileCommands();
     addHelpCommands();
     addRefusals();
@@ -191,13 +195,14 @@ void WindowCommands::addLessonCommands() {
     beginGroup(tr("Learn and present"), false);
     add(u"lessons"_s, tr("All lessons"), {u"Ctrl+L"_s}, [this] { window_.showLessons(); });
     add(u"review"_s, tr("Review"), {u"Ctrl+R"_s}, [this] { window_.showReview(); });
+    add(u"practice"_s, tr("Practice…"), {}, [this] { window_.courses().practice(); });
     add(u"beliefs"_s, tr("Common misconceptions"), {}, [this] { window_.showBeliefs(); });
     beginGroup(tr("Learn and present"), true);
     add(u"return"_s, tr("Leave or resume lesson"), {u"R"_s}, [this] { switchLessonAndOwnRun(); });
     add(u"workshop"_s, tr("Toggle sandbox"), {u"O"_s}, [this] { workspace_.toggleWorkshop(); });
     beginGroup(tr("Learn and present"), false);
     add(u"present"_s, tr("Start/stop presenting"), {u"F5"_s},
-        [this] { window_.presenting().start(); });
+        [this] { author_.isEditing() ? author_.present() : window_.presenting().start(); });
     add(u"home"_s, tr("Start page"), {u"Alt+Home"_s}, [this] { window_.goHome(); });
 }
 
@@ -221,6 +226,40 @@ void WindowCommands::switchLessonAndOwnRun() {
     lessons_.focusPage();
 }
 
+void WindowCommands::addTeachCommands() {
+    CourseActions& courses = window_.courses();
+    beginGroup(tr("Teach"), false);
+    add(u"newLecture"_s, tr("New lecture…"), {}, [this] { window_.newLecture(); });
+    add(u"copyLesson"_s, tr("Copy a built-in lesson…"), {},
+        [&courses] { courses.chooseLessonToCopy(); });
+    add(u"openForEditing"_s, tr("Open for editing…"), {}, [this] { author_.chooseAndOpenFile(); });
+    add(u"resumeEditing"_s, tr("Return to the editor"), {}, [this] {
+        author_.hasDocument() ? author_.resume()
+                              : window_.banner().inform(tr("No document is open in the editor."));
+    });
+    add(u"exportQuiz"_s, tr("Export quiz…"), {}, [&courses] { courses.exportQuiz(); });
+    beginGroup(tr("Teach"), true);
+    add(u"editLesson"_s, tr("Edit this lesson"), {}, [&courses] { courses.editLessonOnScreen(); });
+    add(u"addStop"_s, tr("Add stop"), {u"Ctrl+Return"_s}, [this] { addStop(); });
+    add(u"closeEditor"_s, tr("Close the editor"), {}, [this] {
+        if (author_.hasDocument()) author_.close();
+    });
+    refuse({u"editLesson"_s}, [&courses] {
+        return courses.hasLessonOnScreen() ? QString() : tr("no lesson is open");
+    });
+    refuse({u"resumeEditing"_s, u"closeEditor"_s},
+           [this] { return author_.hasDocument() ? QString() : tr("no document is open"); });
+    refuse({u"addStop"_s}, [this] {
+        return workspace_.face() == Workspace::Face::lesson ? tr("open the sandbox first")
+                                                            : QString();
+    });
+}
+
+// A student who presses Ctrl+Enter to submit an answer should not end up in the editor.
+void WindowCommands::addStop() {
+    if (workspace_.face() != Workspace::Face::lesson) author_.addStop();
+}
+
 // --- Files --------------------------------------------------------------------------------------
 
 void WindowCommands::addFileCommands() {
@@ -230,19 +269,25 @@ void WindowCommands::addFileCommands() {
     beginGroup(tr("File"), false);
     add(u"new"_s, tr("New run"), {u"Ctrl+N"_s}, [this] { window_.play(); });
     add(u"open"_s, tr("Open…"), {u"Ctrl+O"_s}, [&files] { files.chooseAndOpen(); });
+    add(u"openPack"_s, tr("Open course pack…"), {}, [&files] { files.packs().chooseAndOpen(); });
     addSubmenu(tr("Recent files"), [&files](QMenu& menu) { files.fillRecent(menu); });
     add(u"bringBack"_s, tr("Restore previous run"), {u"U"_s}, [&runs] { runs.bringBackLast(); });
     addSubmenu(tr("Recent runs"), [&runs](QMenu& menu) { runs.fillMenu(menu); });
     beginGroup(tr("File"), true);
-    add(u"save"_s, tr("Save"), {u"Ctrl+S"_s}, [&files] { files.save(); });
-    add(u"saveAs"_s, tr("Save as…"), {u"Ctrl+Shift+S"_s}, [&files] { files.chooseAndSave(); });
+    add(u"save"_s, tr("Save"), {u"Ctrl+S"_s},
+        [this, &files] { author_.isEditing() ? author_.save() : files.save(); });
+    add(u"saveAs"_s, tr("Save as…"), {u"Ctrl+Shift+S"_s},
+        [this, &files] { author_.isEditing() ? author_.saveAs() : files.chooseAndSave(); });
     add(u"loadRows"_s, tr("Import rows…"), {}, [&rows] { rows.chooseAndLoad(); });
     add(u"saveRows"_s, tr("Export rows…"), {}, [&rows] { rows.chooseAndSave(); });
     add(u"copyText"_s, tr("Copy as script"), {u"Ctrl+Shift+T"_s}, [&files] { files.copyAsText(); });
-    add(u"export"_s, tr("Export…"), {u"Ctrl+E"_s}, [this] { window_.presenting().exportRun(); });
+    add(u"export"_s, tr("Export…"), {u"Ctrl+E"_s}, [this] {
+        author_.isEditing() ? author_.exportSlides() : window_.presenting().exportRun();
+    });
     add(u"copyImage"_s, tr("Copy as image"), {u"Ctrl+Shift+C"_s},
         [this] { copyPicture(workspace_.stage(), window_.banner()); });
     beginGroup(tr("File"), false);
+    add(u"handIn"_s, tr("Hand in…"), {}, [this] { window_.courses().handIn(); });
     add(u"exportProgress"_s, tr("Export progress…"), {}, [&files] { files.exportProgress(); });
     add(u"importProgress"_s, tr("Import progress…"), {}, [&files] { files.importProgress(); });
     add(u"quit"_s, tr("Quit"), {u"Ctrl+Q"_s}, [this] { window_.close(); });

@@ -10,6 +10,7 @@
 
 namespace lockstep::window {
 
+class Author;
 class LessonPanel;
 class MainWindow;
 class Sheets;
@@ -28,11 +29,13 @@ private:
     void addViewCommands();
     void addLookCommands();
     void addLessonCommands();
+    void addTeachCommands();
     void addFileCommands();
     void addHelpCommands();
     void addRefusals();
     void allowLessonKeys();
 
+    void addStop();
     void switchLessonAndOwnRun();
     QString switchRefusal() const;  // empty if it can
     void chooseTheme(theme::Choice choice);
@@ -48,6 +51,7 @@ private:
     Workspace& workspace_;
     LessonPanel& lessons_;
     Sheets& sheets_;
+    Author& author_;
 };
 
 }  // namespace lockstep::window

@@ -35,6 +35,8 @@
   <provides>
     <binary>lockstep</binary>
     <mediatype>text/x-lockstep</mediatype>
+    <mediatype>text/x-lockstep-course</mediatype>
+    <mediatype>application/x-lockstep-course+zip</mediatype>
   </provides>
   <content_rating type="oars-1.1"/>
   <releases>

@@ -5,4 +5,15 @@
     <sub-class-of type="text/plain"/>
     <glob pattern="*.lockstep"/>
   </mime-type>
+  <mime-type type="text/x-lockstep-course">
+    <comment>Lockstep course</comment>
+    <sub-class-of type="text/markdown"/>
+    <glob pattern="course.md" weight="80"/>
+  </mime-type>
+  <!-- Other zip files stay with the archive manager. -->
+  <mime-type type="application/x-lockstep-course+zip">
+    <comment>Lockstep course pack</comment>
+    <sub-class-of type="application/zip"/>
+    <glob pattern="*.lockstep.zip" weight="80"/>
+  </mime-type>
 </mime-info>

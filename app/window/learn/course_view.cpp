@@ -5,6 +5,7 @@
 
 #include "session/shelf_text.h"
 #include "window/learn/words.h"
+#include "window/lesson/flow_layout.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
@@ -47,26 +48,51 @@ QWidget* CourseView::makeHead(const ShelfCourse& course) {
     auto* left = new QVBoxLayout;
     left->setSpacing(6);
     left->addWidget(makeLabel(QString::fromStdString(course.course.title), "title", head));
-    left->addWidget(makeLabel(QString::fromStdString(course.course.problem), "body", head));
+    if (!course.course.problem.empty())
+        left->addWidget(makeLabel(QString::fromStdString(course.course.problem), "body", head));
     const int done = session::progressIn(course, shelf_).done;
     left->addWidget(
         makeLabel(QString::fromStdString(session::lineOf(course, done)), "muted", head));
-    const WayOn way = findWayOn(shelf_, course.lessons);
-    if (way.lesson) {
-        goOn_ = new QPushButton(way.isBeginning
-                                    ? tr("Start here")
-                                    : withoutKey(tr("Continue: %1").arg(titleOf(*way.lesson))),
-                                head);
-        setRole(goOn_, "primary");
-        const QString id = QString::fromStdString(way.lesson->lesson.meta.id);
-        connect(goOn_, &QPushButton::clicked, this, [this, id] { Q_EMIT lessonAsked(id); });
-        left->addSpacing(4);
-        left->addWidget(goOn_, 0, Qt::AlignLeft);
-    }
+    left->addSpacing(4);
+    left->addWidget(makeActions(course));
     left->addStretch(1);
     head_->addLayout(left, 3);
     if (!course.course.able.empty()) head_->addWidget(makeAble(course.course), 2);
     return head;
+}
+
+QWidget* CourseView::makeActions(const ShelfCourse& course) {
+    auto* actions = new QWidget(this);
+    auto* row = new LessonFlowLayout(actions, look_.pixels(8));
+    const auto add = [&](const QString& label, const QString& tip) {
+        auto* button = new QPushButton(label, actions);
+        button->setToolTip(tip);
+        row->addWidget(button);
+        return button;
+    };
+    if (const WayOn way = findWayOn(shelf_, course.lessons); way.lesson) {
+        goOn_ = add(way.isBeginning ? tr("Start here")
+                                    : withoutKey(tr("Continue: %1").arg(titleOf(*way.lesson))),
+                    {});
+        setRole(goOn_, "primary");
+        const QString id = QString::fromStdString(way.lesson->lesson.meta.id);
+        connect(goOn_, &QPushButton::clicked, this, [this, id] { Q_EMIT lessonAsked(id); });
+    }
+    connect(
+        add(tr("Practice"), tr("Answer as many new questions as you like. They are not graded.")),
+        &QPushButton::clicked, this, &CourseView::practiceRequested);
+    if (!course.lessons.empty()) {
+        connect(add(tr("Hand in…"), tr("Save your results in a file for your teacher")),
+                &QPushButton::clicked, this, &CourseView::handInRequested);
+    }
+    connect(add(tr("Export quiz…"), tr("Create a quiz for Moodle or Canvas, or a printed exam")),
+            &QPushButton::clicked, this, &CourseView::quizRequested);
+    if (course.pack) {
+        const QString key = QString::fromStdString(course.key());
+        connect(add(tr("Remove…"), tr("Remove this course from Lockstep and keep your progress")),
+                &QPushButton::clicked, this, [this, key] { Q_EMIT removalRequested(key); });
+    }
+    return actions;  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the widget owns its layout.
 }
 
 QWidget* CourseView::makeAble(const lesson::Course& course) {
@@ -89,6 +115,7 @@ LearnCard* CourseView::addCard(const CardWords& words,
 }
 
 void CourseView::addLessons(const ShelfCourse& course) {
+    if (course.lessons.empty() && course.course.summary.empty()) return;
     grid_->beginGroup(tr("Lessons"));
     int number = 0;
     for (const auto& lesson : course.lessons) {
@@ -115,7 +142,7 @@ void CourseView::addSummary(const ShelfCourse& course) {
     words.about = tr("The key terms, rules and trade-offs of this course");
     words.line = tr("One page · Read it here or export it as a PDF");
     const QString topic = QString::fromStdString(course.course.topic);
-    connect(addCard(words, course.lessons.front(), SceneView::Of::topic, topic + u"/summary"_s),
+    connect(addCard(words, coverOf(course), SceneView::Of::topic, topic + u"/summary"_s),
             &LearnCard::clicked, this, [this, topic] { Q_EMIT summaryAsked(topic); });
 }
 

@@ -32,6 +32,10 @@ Q_SIGNALS:
     void lessonAsked(const QString& id);
     void lectureAsked(const QString& id);
     void summaryAsked(const QString& topic);
+    void practiceRequested();
+    void handInRequested();
+    void quizRequested();
+    void removalRequested(const QString& key);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -39,6 +43,7 @@ protected:
 private:
     void layOut();
     QWidget* makeHead(const ShelfCourse& course);
+    QWidget* makeActions(const ShelfCourse& course);
     QWidget* makeAble(const lesson::Course& course);
     void addLessons(const ShelfCourse& course);
     void addSummary(const ShelfCourse& course);

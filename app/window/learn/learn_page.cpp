@@ -56,6 +56,9 @@ QWidget* LearnPage::buildHead() {
     title_ = makeLabel(tr("Learn"), "title", head);
     back_ = new QPushButton(head);
     setRole(back_, "link");
+    openPack_ = new QPushButton(tr("Open course pack…"), head);
+    openPack_->setToolTip(tr("Add a course that your teacher gave you"));
+    setRole(openPack_, "link");
     search_ = new QLineEdit(head);
     search_->setClearButtonEnabled(true);
     search_->setPlaceholderText(tr("Search lessons and terms (Ctrl+F)"));
@@ -63,7 +66,9 @@ QWidget* LearnPage::buildHead() {
     row->addWidget(title_);
     row->addWidget(back_);
     row->addStretch(1);
+    row->addWidget(openPack_);
     row->addWidget(search_);
+    connect(openPack_, &QPushButton::clicked, this, &LearnPage::packRequested);
     connect(back_, &QPushButton::clicked, this, &LearnPage::goUp);
     connect(search_, &QLineEdit::textChanged, this, &LearnPage::find);
     connect(search_, &QLineEdit::returnPressed, this, [this] {
@@ -108,6 +113,7 @@ void LearnPage::layOut() {
         if (view->layout()->contentsMargins().left() != side)
             view->layout()->setContentsMargins(side, 0, side, look_.pixels(16));
     }
+    openPack_->setVisible(width() >= look_.pixels(760));
     search_->setFixedWidth(isNarrow ? width() / 2 : look_.pixels(320));
 }
 
@@ -169,6 +175,12 @@ void LearnPage::showCourses() {
     focusFirst();
 }
 
+void LearnPage::reloadCourses() {
+    openCourse_ = nullptr;
+    scenes_.forget();
+    showCourses();
+}
+
 void LearnPage::showCourse(const QString& topic, const QString& lesson) {
     const ShelfCourse* course = shelf_.findCourse(topic.toStdString());
     if (!course) return showCourses();
@@ -195,7 +207,8 @@ void LearnPage::showSummary(const QString& topic) {
 }
 
 void LearnPage::fillSummary() {
-    const bool isLast = openCourse_ == &shelf_.courses().back();
+    // The packs come after the built-in courses, and are not part of their sequence.
+    const bool isLast = openCourse_ == &shelf_.courses().back() || (openCourse_ + 1)->pack;
     summary_->setCourse(*openCourse_, isLast ? nullptr : openCourse_ + 1);
 }
 

@@ -35,6 +35,8 @@ public:
     void showSummary(const QString& topic);
     // Rebuilds the current view from the saved progress.
     void refresh();
+    // Call when a pack was added or removed. It returns to the list of courses.
+    void reloadCourses();
 
     QLineEdit* search() { return search_; }
     QPushButton* backButton() { return back_; }
@@ -47,11 +49,16 @@ public:
     bool showsCourses() const { return isShown(overview_); }
     bool showsCourse() const { return isShown(course_); }
     bool showsSummary() const { return isShown(summary_); }
+    // Null unless a course or its summary is shown.
+    const ShelfCourse* shownCourse() const {
+        return showsCourse() || showsSummary() ? openCourse_ : nullptr;
+    }
 
 Q_SIGNALS:
     void lessonAsked(const QString& id);
     void lectureAsked(const QString& id);
     void reviewAsked(bool isPractice);
+    void packRequested();
     // There is nothing further back on this page.
     void left();
 
@@ -78,6 +85,7 @@ private:
     Scenes scenes_;
     QPushButton* back_ = nullptr;
     QLabel* title_ = nullptr;
+    QPushButton* openPack_ = nullptr;
     QLineEdit* search_ = nullptr;
     QStackedWidget* stack_ = nullptr;
     Overview* overview_ = nullptr;

@@ -60,9 +60,9 @@ void Overview::layOut() {
 }
 
 QWidget* Overview::makeWayOn() {
-    const WayOn way = findWayOn(shelf_, shelf_.lessons());
+    const WayOn way = findWayOn(shelf_, shelf_.learningOrder());
     if (!way.lesson) return makeDone();
-    const ShelfCourse* course = shelf_.courseOf(way.lesson->lesson);
+    const ShelfCourse* course = shelf_.courseFor(*way.lesson);
     auto* frame = new QFrame(this);
     setRole(frame, "callout");
     auto* row = rowIn(frame, {10, 10, 18, 10}, 16);
@@ -123,6 +123,11 @@ QWidget* Overview::makeReview() {
 
 CardGrid* Overview::makeCourses() {
     auto* grid = new CardGrid(look_, LearnCard::Shape::tile, this);
+    for (const ShelfCourse& course : shelf_.courses()) {
+        if (!course.pack) continue;
+        if (grid->cards().empty()) grid->beginGroup(tr("Your courses"));
+        grid->add(makeCard(course));
+    }
     for (const auto& group : lesson::groupTopics(catalog_, lesson::embeddedCourses())) {
         bool hasHeading = false;
         for (const TopicInterface* topic : group.topics) {
@@ -143,8 +148,8 @@ LearnCard* Overview::makeCard(const ShelfCourse& course) {
     words.about = QString::fromStdString(course.description());
     words.line = QString::fromStdString(session::lineOf(course, progress.done));
     words.done = progress.share;
-    auto* card = new LearnCard(words, LearnCard::Shape::tile, course.lessons.front(),
-                               SceneView::Of::topic, scenes_, look_);
+    auto* card = new LearnCard(words, LearnCard::Shape::tile, coverOf(course), SceneView::Of::topic,
+                               scenes_, look_);
     const QString topic = QString::fromStdString(course.course.topic);
     card->setObjectName(topic);
     card->setToolTip(QString::fromStdString(course.course.problem));

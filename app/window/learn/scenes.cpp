@@ -142,12 +142,12 @@ std::shared_ptr<const Figure> Scenes::emblem(const std::string& topic) {
 SceneView::SceneView(Scenes& scenes, const Look& look, std::shared_ptr<const ShelfLesson> lesson,
                      Of what, QWidget* parent)
     : QWidget(parent), scenes_(scenes), look_(look), lesson_(std::move(lesson)) {
-    if (what == Of::topic) {
+    if (lesson_ && what == Of::topic) {
         if (auto emblem = scenes_.emblem(lesson_->lesson.meta.topic)) take(std::move(emblem));
     }
     setAttribute(Qt::WA_TransparentForMouseEvents);
     connect(&scenes_, &Scenes::made, this, [this](const QString& id) {
-        if (id.toStdString() == lesson_->lesson.meta.id) update();
+        if (lesson_ && id.toStdString() == lesson_->lesson.meta.id) update();
     });
     connect(&look_, &Look::changed, this, [this] {
         picture_.spoil();
@@ -169,7 +169,7 @@ void SceneView::take(std::shared_ptr<const Figure> figure) {
 
 void SceneView::paintEvent(QPaintEvent*) {
     // Asked for by whoever is seen, and no sooner.
-    if (!figure_) {
+    if (!figure_ && lesson_) {
         if (auto figure = scenes_.find(lesson_)) take(std::move(figure));
     }
     QPainter painter(this);

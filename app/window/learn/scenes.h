@@ -31,6 +31,8 @@ public:
 
     // Null until it is there; made() tells, unless the lesson has none.
     std::shared_ptr<const drawing::Figure> find(const std::shared_ptr<const ShelfLesson>& lesson);
+    // Call when a lesson may have been replaced by a new version with the same id.
+    void forget() { scenes_.clear(); }
     // Null for a topic without one.
     std::shared_ptr<const drawing::Figure> emblem(const std::string& topic);
 
@@ -53,7 +55,7 @@ class SceneView final : public QWidget {
 public:
     enum class Of { lesson, topic };
 
-    // A topic without an emblem shows the lesson's scene.
+    // A topic without an emblem shows the lesson's scene. Without a lesson, the view is blank.
     SceneView(Scenes& scenes, const Look& look, std::shared_ptr<const ShelfLesson> lesson, Of what,
               QWidget* parent = nullptr);
 

@@ -91,24 +91,10 @@ void FoundButton::paintEvent(QPaintEvent*) {
 SearchPage::SearchPage(const LessonShelf& shelf, const Look& look, QWidget* parent)
     : QWidget(parent), shelf_(shelf), look_(look), column_(columnIn(this, {}, 8)) {}
 
-const lesson::SearchIndex& SearchPage::index() {
-    if (index_) return *index_;
-    std::vector<const lesson::Lesson*> lessons;
-    std::vector<lesson::Course> courses;
-    for (const ShelfCourse& course : shelf_.courses()) {
-        courses.push_back(course.course);
-        for (const auto* list : {&course.lessons, &course.lectures}) {
-            for (const auto& one : *list)
-                lessons.push_back(&one->lesson);
-        }
-    }
-    return index_.emplace(std::move(lessons), courses, lesson::embeddedGlossary());
-}
-
 void SearchPage::find(const QString& typed) {
     found_.clear();
     clearLayout(*column_);
-    const lesson::SearchResults results = index().find(typed.toStdString());
+    const lesson::SearchResults results = shelf_.searchIndex().find(typed.toStdString());
     definition_ = results.term ? makeDefinition(*results.term) : nullptr;
     if (definition_) column_->addWidget(definition_);
     for (const lesson::SearchHit& hit : results.hits) {
@@ -140,7 +126,7 @@ QWidget* SearchPage::makeDefinition(const lesson::Term& term) {
 FoundButton* SearchPage::makeLessonButton(const lesson::SearchHit& hit) {
     const QString id = QString::fromStdString(hit.id);
     const auto found = shelf_.find(id);
-    const QString course = QString::fromStdString(shelf_.courseOf(found->lesson)->name());
+    const QString course = QString::fromStdString(shelf_.courseFor(*found)->name());
     const bool isLecture = hit.kind == lesson::SearchKind::lecture;
     const QString status =
         isLecture ? tr("Lecture · %1").arg(QString::fromStdString(session::durationOf(*found)))

@@ -7,7 +7,6 @@
 #include <QVBoxLayout>
 #include <QWidget>
 #include <memory>
-#include <optional>
 #include <vector>
 
 #include "lesson/search.h"
@@ -57,7 +56,6 @@ Q_SIGNALS:
     void wordsAsked(const QString& words);
 
 private:
-    const lesson::SearchIndex& index();
     QWidget* makeDefinition(const lesson::Term& term);
     FoundButton* makeLessonButton(const lesson::SearchHit& hit);
     FoundButton* makeCourseButton(const lesson::SearchHit& hit);
@@ -65,7 +63,6 @@ private:
 
     const LessonShelf& shelf_;
     const Look& look_;
-    std::optional<lesson::SearchIndex> index_;  // built for the first search
     QWidget* definition_ = nullptr;
     std::vector<FoundButton*> found_;
     QVBoxLayout* column_;

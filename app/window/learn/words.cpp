@@ -18,4 +18,9 @@ QStringList termsOf(const ShelfLesson& lesson) {
     return terms;
 }
 
+std::shared_ptr<const ShelfLesson> coverOf(const ShelfCourse& course) {
+    if (!course.lessons.empty()) return course.lessons.front();
+    return course.lectures.empty() ? nullptr : course.lectures.front();
+}
+
 }  // namespace lockstep::window

@@ -4,6 +4,7 @@
 
 #include <QString>
 #include <QStringList>
+#include <memory>
 
 #include "window/lesson/shelf.h"
 
@@ -12,5 +13,7 @@ namespace lockstep::window {
 QString titleOf(const ShelfLesson& lesson);
 QString subtitleOf(const ShelfLesson& lesson);
 QStringList termsOf(const ShelfLesson& lesson);
+// The lesson or lecture whose picture stands for the course. Null if a pack has neither.
+std::shared_ptr<const ShelfLesson> coverOf(const ShelfCourse& course);
 
 }  // namespace lockstep::window

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/lesson/panel.h"
 
+#include <QDir>
+#include <QFileInfo>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QScrollBar>
@@ -10,6 +12,8 @@
 #include <vector>
 
 #include "lesson/link.h"
+#include "lesson/run.h"
+#include "window/hand_in/hand_in_dialog.h"
 #include "window/lesson/page.h"
 #include "window/lesson/page_progress.h"
 #include "window/lesson/reading_look.h"
@@ -84,8 +88,14 @@ void LessonPanel::build() {
             Qt::QueuedConnection);
     connect(report_, &LessonReport::allAsked, this, &LessonPanel::showLessons,
             Qt::QueuedConnection);
-    connect(report_, &LessonReport::summaryAsked, this, &LessonPanel::summaryAsked,
-            Qt::QueuedConnection);
+    connect(
+        report_, &LessonReport::summaryAsked, this, [this] { Q_EMIT summaryAsked(courseKey()); },
+        Qt::QueuedConnection);
+    connect(report_, &LessonReport::handInAsked, this, [this] {
+        connect(handIn(), &HandInDialog::saved, this, [this](const QString& path) {
+            session_.tell(tr("Saved as %1.").arg(QDir::toNativeSeparators(path)));
+        });
+    });
     connect(report_, &LessonReport::pieceAsked, this, &LessonPanel::openTask);
     connect(report_, &LessonReport::told, &session_, &Session::tell);
     connect(unfinished_, &UnfinishedLesson::taskAsked, this, &LessonPanel::openTask);
@@ -151,6 +161,7 @@ QWidget* LessonPanel::buildTerm() {
     termText_ = new QLabel(term_);
     termText_->setWordWrap(true);
     termText_->setTextFormat(Qt::RichText);
+    followLinksIn(*termText_, [this](LinkKind kind, const QString& to) { follow(kind, to); });
     termClose_ = new QPushButton(tr("Close"), term_);
     setRole(termClose_, "link");
     connect(termClose_, &QPushButton::clicked, term_, &QWidget::hide);
@@ -180,7 +191,7 @@ void LessonPanel::showScenes() { pageView_->showScenes(); }
 QString LessonPanel::openLesson(const QString& id) {
     auto lesson = shelf_.find(id);
     if (!lesson) return tr("Lesson “%1” was not found.").arg(id);
-    begin(std::move(lesson));
+    open(std::move(lesson));
     return {};
 }
 
@@ -188,8 +199,53 @@ QString LessonPanel::openFile(const QString& path) {
     std::string error;
     auto lesson = LessonShelf::open(path.toStdString(), error);
     if (!lesson) return QString::fromStdString(error);
-    begin(std::move(lesson));
+    open(std::move(lesson), QFileInfo(path).absoluteFilePath());
     return {};
+}
+
+void LessonPanel::open(std::shared_ptr<const ShelfLesson> lesson, const QString& path) {
+    path_ = path;
+    newVersion_.reset();
+    begin(std::move(lesson));
+    Q_EMIT lessonOpened();
+}
+
+void LessonPanel::reload(std::shared_ptr<const ShelfLesson> lesson) {
+    newVersion_ = std::move(lesson);
+    reopenIfOutdated();
+}
+
+void LessonPanel::showNewVersion() {
+    const lesson::Page& before = lesson_->lesson.pages[page_];
+    const auto task = pageView_->task();
+    const std::size_t section =
+        task ? session::sectionOfPiece(before, *task) : session::sectionsOf(before).size() - 1;
+    const bool atTask = pageView_->screen() != LessonPage::Screen::text;
+    const bool wasAtEnd = stack_->currentWidget() != lessonView_;
+    const std::size_t page = lesson::findCounterparts(lesson_->outline, newVersion_->outline)
+                                 .pageFor(page_, newVersion_->lesson.pages.size());
+    keep();
+    lesson_ = std::exchange(newVersion_, nullptr);
+    progress_ = shelf_.progressOf(*lesson_);
+    kept_ = progress_;
+    isOutdated_ = false;
+    const std::size_t sections = session::sectionsOf(lesson_->lesson.pages[page]).size();
+    openPage(page, {std::min(section, sections - 1), atTask});
+    if (wasAtEnd) finish();
+}
+
+HandInDialog* LessonPanel::handIn() {
+    keep();
+    const ShelfCourse* course = shelf_.courseFor(*lesson_);
+    // A built-in lesson that a pack lists counts toward the pack.
+    const bool isReference = course && course->pack && lesson_->file.embedded;
+    return isReference ? openHandIn(shelf_, *course, window())
+                       : openHandIn(shelf_, lesson_, window());
+}
+
+QString LessonPanel::courseKey() const {
+    const ShelfCourse* course = lesson_ ? shelf_.courseFor(*lesson_) : nullptr;
+    return course ? QString::fromStdString(course->key()) : QString();
 }
 
 void LessonPanel::begin(std::shared_ptr<const ShelfLesson> lesson) {
@@ -209,7 +265,15 @@ void LessonPanel::reloadProgress() {
 // An outdated page would ask the imported questions again and replace their answers. A learner who
 // is working on another run is not interrupted, and gets the new page on returning.
 void LessonPanel::reopenIfOutdated() {
-    if (isOutdated_ && pageView_->isHere()) begin(lesson_);
+    // A page whose scenario has errors has no run of its own to be on.
+    const bool isHere = pageView_->isHere() || (newVersion_ && hasBrokenPage());
+    if (newVersion_ && isHere) return showNewVersion();
+    if (isOutdated_ && isHere) begin(lesson_);
+}
+
+bool LessonPanel::hasBrokenPage() const {
+    std::vector<Fault> ignored;
+    return !lesson::openPage(lesson_->lesson, page_, session_.catalog(), ignored);
 }
 
 void LessonPanel::openPage(std::size_t page) { openPage(page, {}); }
@@ -234,7 +298,7 @@ void LessonPanel::openEndOfPage(std::size_t page) {
 
 // Asks one question again, or offers one goal, and then returns to the last screen.
 void LessonPanel::openTask(std::size_t page, std::size_t piece) {
-    progress_.answers.erase({page, piece});
+    progress_.retry({page, piece});
     openPage(page, {session::sectionOfPiece(lesson_->lesson.pages[page], piece), false, true});
 }
 
@@ -264,11 +328,10 @@ void LessonPanel::finish() {
 }
 
 void LessonPanel::showReport() {
-    const ShelfLesson* next = shelf_.lessonAfter(*lesson_);
-    const ShelfCourse* course = shelf_.courseOf(lesson_->lesson);
+    const ShelfLesson* next = shelf_.lessonAfter(*lesson_, courseKey().toStdString());
+    const ShelfCourse* course = shelf_.courseFor(*lesson_);
     // A lesson from a file has a topic too, but is not part of its course.
-    const bool isInCourse =
-        course && std::count(course->lessons.begin(), course->lessons.end(), lesson_) > 0;
+    const bool isInCourse = course && listsLesson(*course, *lesson_);
     report_->show(lesson_, progress_, next,
                   progress_.done && !next && isInCourse && !course->course.summary.empty());
     stack_->setCurrentWidget(reportScroll_);
@@ -279,8 +342,8 @@ void LessonPanel::showReport() {
 
 void LessonPanel::showLessons() {
     keep();
-    const lesson::Meta here = lesson_ ? lesson_->lesson.meta : lesson::Meta();
-    Q_EMIT lessonsAsked(QString::fromStdString(here.topic), QString::fromStdString(here.id));
+    Q_EMIT lessonsAsked(courseKey(),
+                        lesson_ ? QString::fromStdString(lesson_->lesson.meta.id) : QString());
 }
 
 void LessonPanel::refresh() {

@@ -19,6 +19,7 @@
 
 namespace lockstep::window {
 
+class HandInDialog;
 class LessonPage;
 class LessonReport;
 class UnfinishedLesson;
@@ -38,6 +39,12 @@ public:
     QString openLesson(const QString& id);
     // A lesson's file. What is wrong with it comes back in one line, with its place.
     QString openFile(const QString& path);
+    // Opens a lesson where the student left it. `path` is the file that the user chose, if any.
+    void open(std::shared_ptr<const ShelfLesson> lesson, const QString& path = {});
+    // Shows a new version of the open lesson, on the same page.
+    void reload(std::shared_ptr<const ShelfLesson> lesson);
+    // Opens the Hand in dialog. Requires a lesson.
+    HandInDialog* handIn();
     // Opens a page of the current lesson at its first screen.
     void openPage(std::size_t page);
     // Call after an import. If it changed the open lesson's progress, that lesson is opened again.
@@ -61,6 +68,8 @@ public:
 
     bool hasLesson() const { return lesson_ != nullptr; }
     const std::shared_ptr<const ShelfLesson>& lesson() const { return lesson_; }
+    // Absolute. Empty for a built-in lesson or one from an installed pack.
+    const QString& path() const { return path_; }
     std::size_t pageNumber() const { return page_; }  // from 0
     LessonPage& page() { return *pageView_; }
     // After the last page comes one of these two.
@@ -68,8 +77,10 @@ public:
     UnfinishedLesson& unfinished() { return *unfinished_; }
     bool showsReport() const { return stack_->currentWidget() == reportScroll_; }
     const LessonShelf& shelf() const { return shelf_; }
+    LessonShelf& shelf() { return shelf_; }
 
 Q_SIGNALS:
+    void lessonOpened();
     // The page with all lessons: at the one that is open, if there is one.
     void lessonsAsked(const QString& topic, const QString& lesson);
     void summaryAsked(const QString& topic);
@@ -96,6 +107,9 @@ private:
     void finish();
     void showReport();
     void reopenIfOutdated();
+    void showNewVersion();
+    bool hasBrokenPage() const;
+    QString courseKey() const;
     void refresh();
     void keep();
     void follow(lesson::LinkKind kind, const QString& target);
@@ -106,6 +120,8 @@ private:
     const Look& readingLook_;
     LessonShelf shelf_;
     std::shared_ptr<const ShelfLesson> lesson_;
+    std::shared_ptr<const ShelfLesson> newVersion_;  // waits until the student is on the page
+    QString path_;
     lesson::Progress progress_;
     lesson::Progress kept_;  // as it stood in the file last
     std::size_t page_ = 0;

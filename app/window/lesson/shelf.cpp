@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/lesson/shelf.h"
 
+#include <algorithm>
+#include <set>
+#include <string>
+
 #include "window/folder_lock.h"
+#include "window/settings.h"
 
 namespace lockstep::window {
 
@@ -9,5 +14,40 @@ LessonShelf::LessonShelf(const QString& progressFolder)
     : session::LessonShelf(progressFolder.toStdWString(), [](const std::filesystem::path& folder) {
           return std::make_shared<FolderLock>(QString::fromStdWString(folder.wstring()));
       }) {}
+
+const ShelfCourse* LessonShelf::courseFor(const ShelfLesson& lesson) const {
+    const ShelfCourse* last = findCourse(Settings().lastCourse().toStdString());
+    if (last && listsLesson(*last, lesson)) return last;
+    for (const ShelfCourse& course : courses()) {
+        if (course.pack && listsLesson(course, lesson)) return &course;
+    }
+    return courseOf(lesson.lesson);
+}
+
+session::ShelfLessons LessonShelf::learningOrder() const {
+    session::ShelfLessons order;
+    std::set<std::string> ids;
+    const auto add = [&](const session::ShelfLessons& more) {
+        for (const auto& lesson : more) {
+            if (ids.insert(lesson->lesson.meta.id).second) order.push_back(lesson);
+        }
+    };
+    if (const ShelfCourse* last = findCourse(Settings().lastCourse().toStdString()))
+        add(last->pack ? last->lessons : lessons());
+    for (const ShelfCourse& course : courses()) {
+        if (course.pack) add(course.lessons);
+    }
+    add(lessons());
+    return order;
+}
+
+bool listsLesson(const ShelfCourse& course, const ShelfLesson& lesson) {
+    // A separate file can have the id of a built-in lesson.
+    return std::any_of(course.lessons.begin(), course.lessons.end(), [&](const auto& listed) {
+        return listed->lesson.meta.id == lesson.lesson.meta.id &&
+               listed->file.embedded == lesson.file.embedded &&
+               listed->file.packId == lesson.file.packId;
+    });
+}
 
 }  // namespace lockstep::window

@@ -24,6 +24,14 @@ public:
                  lesson::Progress& progress) const {
         return QString::fromStdString(session::LessonShelf::keep(lesson, before, progress));
     }
+
+    // The course in which the student is taking this lesson, since a pack can list a built-in one.
+    // The last course used comes first, then the packs, then the topic's course. May be null.
+    const ShelfCourse* courseFor(const ShelfLesson& lesson) const;
+    // The lessons of all courses, with courses in the same order of preference.
+    session::ShelfLessons learningOrder() const;
 };
+
+bool listsLesson(const ShelfCourse& course, const ShelfLesson& lesson);
 
 }  // namespace lockstep::window

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/lesson/text.h"
 
+#include <QDesktopServices>
 #include <QGuiApplication>
 #include <QKeyEvent>
 #include <QScrollBar>
 #include <QStyle>
 #include <QTextBlock>
+#include <QToolTip>
+#include <QUrl>
 #include <QWheelEvent>
 #include <algorithm>
 #include <cmath>
@@ -14,6 +17,7 @@
 #include "lesson/images.h"
 #include "svg/xml.h"
 #include "theme/bitmaps.h"
+#include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -30,7 +34,19 @@ constexpr int cardImageWidth = 220;
 constexpr int lineHeightPercent = 122;
 constexpr int labelLineHeightPercent = 114;
 
+bool isWebLink(const QUrl& url) { return url.scheme() == "https"_L1; }
+
+// The encoded form exposes a host name that only looks like a familiar one.
+void showAddress(const QUrl& url, QWidget* widget) {
+    if (!isWebLink(url)) return QToolTip::hideText();
+    QToolTip::showText(QCursor::pos(), tipText(url.toString(QUrl::FullyEncoded)), widget);
+}
+
 void follow(const FollowLink& follow, const QString& url) {
+    if (const QUrl address(url); isWebLink(address)) {
+        QDesktopServices::openUrl(address);
+        return;
+    }
     const std::string target = url.toStdString();
     for (std::size_t kind = 1; kind < lesson::linkSchemes.size(); ++kind) {
         const std::string_view scheme = lesson::linkSchemes[kind];
@@ -166,6 +182,13 @@ QString htmlOf(const std::vector<Node>& nodes, const Look& look, int imageWidth)
     return HtmlWriter(look, imageWidth > 0 ? imageWidth : look.pixels(cardImageWidth)).write(nodes);
 }
 
+void followLinksIn(QLabel& label, const FollowLink& follow) {
+    QObject::connect(&label, &QLabel::linkActivated, &label,
+                     [follow](const QString& url) { window::follow(follow, url); });
+    QObject::connect(&label, &QLabel::linkHovered, &label,
+                     [&label](const QString& url) { showAddress(QUrl(url), &label); });
+}
+
 QString plainOf(const std::vector<Node>& nodes) {
     return QString::fromStdString(lesson::plainText(nodes));
 }
@@ -181,8 +204,12 @@ LessonText::LessonText(std::vector<Node> nodes, const Look& look, FollowLink fol
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
     viewport()->setAutoFillBackground(false);
-    connect(this, &QTextBrowser::anchorClicked, this,
-            [this](const QUrl& url) { window::follow(follow_, url.toString(QUrl::FullyDecoded)); });
+    connect(this, &QTextBrowser::anchorClicked, this, [this](const QUrl& url) {
+        window::follow(follow_,
+                       url.toString(isWebLink(url) ? QUrl::FullyEncoded : QUrl::FullyDecoded));
+    });
+    connect(this, &QTextBrowser::highlighted, this,
+            [this](const QUrl& url) { showAddress(url, this); });
     connect(&look_, &Look::changed, this, [this] {
         html_.clear();
         render();
@@ -318,8 +345,7 @@ QLabel* lessonLabel(const std::vector<Node>& nodes, const Look& look, const Foll
     QObject::connect(&look, &Look::changed, label, write);
     if (hasLink(nodes)) {
         label->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
-        QObject::connect(label, &QLabel::linkActivated, label,
-                         [follow](const QString& url) { window::follow(follow, url); });
+        followLinksIn(*label, follow);
     }
     return label;
 }

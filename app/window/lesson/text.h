@@ -17,8 +17,11 @@ namespace lockstep::window {
 QString htmlOf(const std::vector<lesson::Node>& nodes, const Look& look, int imageWidth = 0);
 QString plainOf(const std::vector<lesson::Node>& nodes);
 
-// Follows a link, "show:S3", when it is clicked or chosen by key.
+// Follows a link, "show:S3", when it is clicked or chosen by key. It is not called for web links,
+// which open in the browser.
 using FollowLink = std::function<void(lesson::LinkKind kind, const QString& target)>;
+// For a label whose text comes from htmlOf().
+void followLinksIn(QLabel& label, const FollowLink& follow);
 
 class LessonText final : public QTextBrowser {
     Q_OBJECT

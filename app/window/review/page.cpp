@@ -4,9 +4,15 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLocale>
+#include <QTextDocument>
+#include <QToolTip>
 #include <QVBoxLayout>
+#include <optional>
+#include <utility>
 
 #include "lesson/link.h"
+#include "practice/sequence.h"
+#include "session/course_practice.h"
 #include "window/lesson/reading_look.h"
 #include "window/lesson/trial_view.h"
 #include "window/panels/narration_bar.h"
@@ -19,6 +25,19 @@ namespace lockstep::window {
 using lesson::LinkKind;
 using namespace Qt::StringLiterals;
 
+namespace {
+
+lesson::Glossary packGlossaryOf(const ShelfCourse& course) {
+    lesson::Glossary glossary;
+    if (!course.pack) return glossary;
+    lesson::Faults ignored;  // `lockstep check` reports them
+    for (const lesson::LessonFile& file : course.pack->glossaries)
+        glossary.add(lesson::Glossary::read(file.text, ignored));
+    return glossary;
+}
+
+}  // namespace
+
 ReviewPage::ReviewPage(ReviewBook& book, const Catalog& catalog,
                        const figures::FigureCatalog& figures, const Look& look, QWidget* parent)
     : QWidget(parent), book_(book), look_(look), session_(catalog) {
@@ -30,8 +49,7 @@ ReviewPage::ReviewPage(ReviewBook& book, const Catalog& catalog,
     new Trials(session_, figures, look_, *page_, this);
     connect(page_, &LessonPage::progressed, this, &ReviewPage::noticeAnswer);
     connect(&session_, &Session::moved, narration_, &NarrationBar::readAloud);
-    connect(page_, &LessonPage::finished, this,
-            [this] { at_ < questions_.size() ? showNext() : showEnd(); });
+    connect(page_, &LessonPage::finished, this, &ReviewPage::advance);
     connect(next_, &QPushButton::clicked, this, &ReviewPage::ended);
 }
 
@@ -66,14 +84,22 @@ QWidget* ReviewPage::buildColumn() {
     column->addLayout(head);
     head->setContentsMargins(sides);
     head->addWidget(count_, 1);
-    QPushButton* exit = addLink(*head, tr("Exit review"));
-    exit->setObjectName(u"exitReview"_s);
-    connect(exit, &QPushButton::clicked, this, &ReviewPage::ended);
+    exit_ = addLink(*head, tr("Exit review"));
+    exit_->setObjectName(u"exitReview"_s);
+    connect(exit_, &QPushButton::clicked, this, &ReviewPage::ended);
     for (QLabel* label : {title_, origin_}) {
         label->setContentsMargins(sides);
         column->addWidget(label);
     }
     column->addWidget(page_, 1);
+    practiceOffer_ = new QWidget(side);
+    auto* offer = rowIn(practiceOffer_, sides + QMargins(0, 10, 0, 10), 16);
+    offer->addWidget(
+        makeLabel(tr("Courses also offer unlimited practice."), "body", practiceOffer_), 1);
+    auto* choose = new QPushButton(tr("Practice a course…"), practiceOffer_);
+    offer->addWidget(choose);
+    connect(choose, &QPushButton::clicked, this, &ReviewPage::coursePracticeRequested);
+    column->addWidget(practiceOffer_);
     beliefs_ = new QPushButton(tr("Common misconceptions"), side);
     setRole(beliefs_, "link");
     connect(beliefs_, &QPushButton::clicked, this, &ReviewPage::beliefsAsked);
@@ -96,7 +122,43 @@ void ReviewPage::begin() {
 
 void ReviewPage::practice() { ask(book_.practice(practiceRounds_++)); }
 
+bool ReviewPage::practiceCourse(const ShelfCourse& course, std::uint64_t seed) {
+    variants_ = std::make_unique<lockstep::practice::Sequence>(session::practiceQuestionsOf(course),
+                                                               seed, session_.catalog());
+    courseKey_ = QString::fromStdString(course.key());
+    glossary_ = packGlossaryOf(course);
+    at_ = 0;
+    answered_ = right_ = 0;
+    title_->setText(QString::fromStdString(course.name()));
+    exit_->setText(tr("Exit practice"));
+    return showNextVariant();
+}
+
+bool ReviewPage::showNextVariant() {
+    const std::optional<lockstep::practice::Variant> variant = variants_->next();
+    if (!variant) return false;
+    count_->setText(tr("PRACTICE · QUESTION %1").arg(++at_));
+    showScore();
+    showQuestion(lesson::cutTo(variant->lesson, {0, variant->piece}), false);
+    return true;
+}
+
+void ReviewPage::showScore() {
+    origin_->setText(answered_ == 0 ? tr("Practice as long as you like. Nothing here is graded.")
+                                    : tr("%1 of %2 correct so far").arg(right_).arg(answered_));
+}
+
+void ReviewPage::advance() {
+    if (!variants_) return at_ < questions_.size() ? showNext() : showEnd();
+    // Only a course with a single variant has no different one to follow it.
+    if (!showNextVariant()) Q_EMIT ended();
+}
+
 void ReviewPage::ask(std::vector<lesson::ReviewQuestion> questions) {
+    variants_.reset();
+    courseKey_.clear();
+    glossary_ = {};
+    exit_->setText(tr("Exit review"));
     questions_ = std::move(questions);
     at_ = 0;
     right_ = 0;
@@ -105,18 +167,22 @@ void ReviewPage::ask(std::vector<lesson::ReviewQuestion> questions) {
 
 void ReviewPage::showNext() {
     const lesson::ReviewQuestion& asked = questions_[at_++];
-    auto lesson = std::make_shared<ShelfLesson>();
-    lesson->lesson = lesson::cutTo(*asked.lesson, asked.place);
-    progress_ = {};
-    isAnswered_ = false;
-    setSceneShown(true);
     count_->setText(tr("REVIEW · %1 OF %2").arg(at_).arg(questions_.size()));
     const session::ReviewText heading =
         session::describeQuestion(asked, session_.catalog().find(asked.lesson->meta.topic)->info());
     title_->setText(QString::fromStdString(heading.title));
     origin_->setText(QString::fromStdString(heading.detail));
+    showQuestion(lesson::cutTo(*asked.lesson, asked.place), at_ == questions_.size());
+}
+
+void ReviewPage::showQuestion(lesson::Lesson cut, bool isLast) {
+    auto lesson = std::make_shared<ShelfLesson>();
+    lesson->lesson = std::move(cut);
+    progress_ = {};
+    isAnswered_ = false;
+    setSceneShown(true);
     const std::size_t last = lesson->lesson.pages.size() - 1;
-    page_->open(std::move(lesson), last, progress_, {.isLastPage = at_ == questions_.size()});
+    page_->open(std::move(lesson), last, progress_, {.isLastPage = isLast});
     title_->setFocus();
 }
 
@@ -131,9 +197,15 @@ void ReviewPage::keyPressEvent(QKeyEvent* event) {
 // The first answer counts.
 void ReviewPage::noticeAnswer() {
     if (isAnswered_ || progress_.answers.empty()) return;
+    // The score would give away the outcome that is still playing.
+    if (variants_ && page_->screen() == LessonPage::Screen::outcome) return;
     isAnswered_ = true;
     const bool isRight = progress_.answers.begin()->second.state == lesson::AnswerState::right;
     right_ += isRight ? 1 : 0;
+    if (variants_) {
+        ++answered_;
+        return showScore();
+    }
     book_.answered(questions_[at_ - 1].missed, isRight);
 }
 
@@ -141,7 +213,8 @@ void ReviewPage::noticeAnswer() {
 void ReviewPage::setSceneShown(bool shown) {
     scene_->setVisible(shown);
     page_->setVisible(shown);
-    findChild<QPushButton*>(u"exitReview"_s)->setVisible(shown);
+    exit_->setVisible(shown);
+    practiceOffer_->setVisible(!shown);
     next_->setVisible(!shown);
     beliefs_->setVisible(!shown);
     practice_->setVisible(!shown && book_.canPractice());
@@ -165,6 +238,16 @@ void ReviewPage::showEnd() {
 
 void ReviewPage::follow(LinkKind kind, const QString& target) {
     if (kind == LinkKind::act) session_.act(target);
+    if (kind == LinkKind::term) {
+        const lesson::Term* term = glossary_.find(target.toStdString());
+        if (!term) term = lesson::embeddedGlossary().find(target.toStdString());
+        if (!term) return;
+        // Rich text, so that the tooltip wraps.
+        QToolTip::showText(QCursor::pos(),
+                           Qt::convertFromPlainText(plainOf(term->meaning), Qt::WhiteSpaceNormal),
+                           this);
+        announce(*this, plainOf(term->meaning));
+    }
     if (kind != LinkKind::show) return;
     std::string why;
     const std::string mark = lesson::markOf(target.toStdString(), session_.timeline(), why);

@@ -13,6 +13,7 @@
 #include <algorithm>
 
 #include "exporting/exporting.h"
+#include "packs/install.h"
 #include "script/importing.h"
 #include "script/lines.h"
 #include "script/reader.h"
@@ -260,13 +261,15 @@ FileActions::FileActions(Session& session, Settings& settings, LessonPanel& less
       lessons_(lessons),
       banner_(banner),
       window_(window),
-      opening_(std::make_unique<RunOpening>(session)) {
+      opening_(std::make_unique<RunOpening>(session)),
+      packs_(lessons.shelf(), settings, banner, window) {
     connect(opening_.get(), &RunOpening::opened, this, &FileActions::opened);
 }
 
 FileActions::~FileActions() = default;
 
 bool FileActions::open(const QString& path) {
+    if (packs::isPackPath(path.toStdString())) return packs_.open(path);
     if (!isLessonFile(path)) {
         return opening_->openFile(path, [this, path](OpenedRun& run) {
             if (!run.fault.isEmpty()) banner_.complain(run.fault);
@@ -276,13 +279,13 @@ bool FileActions::open(const QString& path) {
             settings_.addRecentFile(path);
         });
     }
-    const QString fault = lessons_.openFile(path);
+    const QFileInfo file(path);
+    const QString fault = lessons_.openFile(file.absoluteFilePath());
+    if (file.isFile()) Q_EMIT lessonChosen(file.absoluteFilePath(), fault.isEmpty());
     if (!fault.isEmpty()) {
         banner_.complain(fault);
         return false;
     }
-    lessonFile_ = {QString::fromStdString(session_.lesson().title()),
-                   QFileInfo(path).absoluteFilePath()};
     settings_.addRecentFile(path);
     Q_EMIT opened();
     lessons_.focusTitle();
@@ -292,7 +295,7 @@ bool FileActions::open(const QString& path) {
 bool FileActions::chooseAndOpen() {
     const QString path = QFileDialog::getOpenFileName(
         window_, tr("Open"), settings_.lastFolder(),
-        tr("Runs and lessons (*.lockstep *.md);;"
+        tr("Runs, lessons and course packs (*.lockstep *.md *.zip);;"
            "Logs, histories, traces, load tests (*.log *.txt *.edn *.json *.jsonl *.csv *.tsv);;"
            "All files (*)"));
     return !path.isEmpty() && open(path);
@@ -384,14 +387,10 @@ void FileActions::importProgress() {
 }
 
 QString FileActions::openLesson() const {
-    if (!session_.lesson().isOpen()) return {};
-    const QString title = QString::fromStdString(session_.lesson().title());
-    if (title == lessonFile_.first) return lessonFile_.second;
-    for (const auto& lesson : lessons_.shelf().lessons()) {
-        const lesson::Meta& meta = lesson->lesson.meta;
-        if (title == QString::fromStdString(meta.title)) return QString::fromStdString(meta.id);
-    }
-    return {};
+    if (!session_.lesson().isOpen() || !lessons_.hasLesson()) return {};
+    const lesson::Meta& meta = lessons_.lesson()->lesson.meta;
+    if (meta.title != session_.lesson().title()) return {};
+    return lessons_.path().isEmpty() ? QString::fromStdString(meta.id) : lessons_.path();
 }
 
 }  // namespace lockstep::window

@@ -8,10 +8,10 @@
 #include <QString>
 #include <atomic>
 #include <memory>
-#include <utility>
 
 #include "catalog/catalog.h"
 #include "kernel/timeline.h"
+#include "window/runs/pack_files.h"
 #include "window/session.h"
 #include "window/settings.h"
 
@@ -32,7 +32,7 @@ public:
                 QWidget* window);
     ~FileActions() override;
 
-    // A script, recording or lesson. False if it could not be opened.
+    // A script, recording, lesson or course pack. False if it could not be opened.
     bool open(const QString& path);
     bool saveAs(const QString& path);
     // The same, with a file that is asked for.
@@ -48,9 +48,12 @@ public:
     // The lesson that is open, by its id or its file; empty if there is none.
     QString openLesson() const;
     RunOpening& opening() { return *opening_; }
+    PackFiles& packs() { return packs_; }
 
 Q_SIGNALS:
     void opened();
+    // The user chose this lesson file. `isShown` is false if its errors kept it from opening.
+    void lessonChosen(const QString& path, bool isShown);
     void progressImported();
 
 private:
@@ -60,7 +63,7 @@ private:
     Banner& banner_;
     QWidget* window_;
     std::unique_ptr<RunOpening> opening_;
-    std::pair<QString, QString> lessonFile_;  // title and path of the one opened last
+    PackFiles packs_;
 };
 
 bool isLessonFile(const QString& name);

@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/course_actions.h"
+
+#include <QDir>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPushButton>
+#include <QStringList>
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "session/lesson_status.h"
+#include "window/author/author.h"
+#include "window/hand_in/hand_in_dialog.h"
+#include "window/learn/learn_page.h"
+#include "window/learn/words.h"
+#include "window/lesson/panel.h"
+#include "window/quiz/quiz_dialog.h"
+#include "window/runs/pack_files.h"
+#include "window/settings.h"
+#include "window/widgets/banner.h"
+#include "window/widgets/entry_button.h"
+#include "window/widgets/grouped_grid.h"
+#include "window/widgets/roles.h"
+#include "window/widgets/sheet.h"
+
+namespace lockstep::window {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// A grid of buttons for a sheet, which closes before the chosen action runs.
+class ActionGrid final : public QWidget {
+public:
+    ActionGrid(const Look& look, Sheets& sheets, int columns)
+        : look_(look),
+          sheets_(sheets),
+          grid_(
+              new GroupedGrid(look, {.minCardWidth = 220, .maxColumns = columns, .gap = 8}, this)) {
+        columnIn(this, {0, 0, 8, 0})->addWidget(grid_);
+    }
+
+    void beginGroup(const QString& heading) { grid_->beginGroup(heading); }
+    void add(const QString& title, const QString& description, std::function<void()> action) {
+        auto* button = new EntryButton(look_, title, description, grid_);
+        grid_->addCard(button);
+        connect(
+            button, &QAbstractButton::clicked, &sheets_,
+            [&sheets = sheets_, action = std::move(action)] {
+                sheets.close();
+                action();
+            },
+            Qt::QueuedConnection);
+    }
+
+private:
+    const Look& look_;
+    Sheets& sheets_;
+    GroupedGrid* grid_;
+};
+
+// Each item's user data is the id of a lesson or lecture.
+void fillLessonList(QListWidget& list, const LessonShelf& shelf, const QString& query) {
+    const QStringList words = query.split(u' ', Qt::SkipEmptyParts);
+    list.clear();
+    const auto add = [&](const ShelfCourse& course, const ShelfLesson& lesson) {
+        QStringList parts{QString::fromStdString(course.name()), titleOf(lesson)};
+        if (lesson.lesson.meta.isLecture) parts.insert(1, CourseActions::tr("Lecture"));
+        const QString label = parts.join(u"  ·  "_s);
+        const bool matches = std::all_of(words.begin(), words.end(), [&](const QString& word) {
+            return label.contains(word, Qt::CaseInsensitive);
+        });
+        if (!matches) return;
+        list.addItem(label);
+        list.item(list.count() - 1)
+            ->setData(Qt::UserRole, QString::fromStdString(lesson.lesson.meta.id));
+    };
+    for (const ShelfCourse& course : shelf.courses()) {
+        if (course.pack) continue;
+        for (const auto* lessons : {&course.lectures, &course.lessons}) {
+            for (const auto& lesson : *lessons)
+                add(course, *lesson);
+        }
+    }
+    if (list.count() > 0) return list.setCurrentRow(0);
+    list.addItem(CourseActions::tr("No results for \"%1\".").arg(query.trimmed()));
+    list.item(0)->setFlags(Qt::NoItemFlags);
+}
+
+}  // namespace
+
+CourseActions::CourseActions(Parts parts) : parts_(std::move(parts)) {
+    const CourseView* view = &parts_.learn.course();
+    connect(view, &CourseView::practiceRequested, this, &CourseActions::practice);
+    connect(view, &CourseView::handInRequested, this, &CourseActions::handIn);
+    connect(view, &CourseView::quizRequested, this, &CourseActions::exportQuiz);
+    connect(view, &CourseView::removalRequested, &parts_.packs, &PackFiles::confirmAndRemove);
+    connect(&parts_.learn, &LearnPage::packRequested, &parts_.packs, &PackFiles::chooseAndOpen);
+}
+
+bool CourseActions::hasLessonOnScreen() const {
+    return parts_.isInWorkspace() && !parts_.author.isEditing() &&
+           parts_.session.lesson().isOpen() && parts_.lessons.hasLesson();
+}
+
+const ShelfCourse* CourseActions::courseOnScreen() const {
+    if (parts_.learn.isVisible()) return parts_.learn.shownCourse();
+    const LessonPanel& lessons = parts_.lessons;
+    return hasLessonOnScreen() ? lessons.shelf().courseFor(*lessons.lesson()) : nullptr;
+}
+
+void CourseActions::withCourse(const QString& title,
+                               const std::function<void(const ShelfCourse&)>& action) {
+    if (const ShelfCourse* course = courseOnScreen()) return action(*course);
+    const LessonShelf& shelf = parts_.lessons.shelf();
+    auto* grid = new ActionGrid(parts_.look, parts_.sheets, 4);
+    for (const bool packs : {true, false}) {
+        for (const ShelfCourse& course : shelf.courses()) {
+            if ((course.pack != nullptr) != packs) continue;
+            grid->add(QString::fromStdString(course.name()),
+                      QString::fromStdString(course.description()),
+                      [&shelf, action, key = course.key()] {
+                          if (const ShelfCourse* chosen = shelf.findCourse(key)) action(*chosen);
+                      });
+        }
+    }
+    parts_.sheets.open(title, {}, grid, 1080)->focusFirst();
+}
+
+void CourseActions::practice() {
+    withCourse(tr("Choose a course to practice"), [this](const ShelfCourse& course) {
+        Q_EMIT practiceRequested(QString::fromStdString(course.key()));
+    });
+}
+
+void CourseActions::handIn() {
+    if (hasLessonOnScreen()) return reportSaved(parts_.lessons.handIn());
+    withCourse(tr("Choose a course to hand in"), [this](const ShelfCourse& course) {
+        reportSaved(openHandIn(parts_.lessons.shelf(), course, &parts_.window));
+    });
+}
+
+void CourseActions::reportSaved(const HandInDialog* dialog) {
+    connect(dialog, &HandInDialog::saved, this, [this](const QString& path) {
+        parts_.banner.inform(tr("Saved as %1.").arg(QDir::toNativeSeparators(path)));
+    });
+}
+
+// The dialog has its own list of courses.
+void CourseActions::exportQuiz() {
+    const QuizSelection selection{courseOnScreen(),
+                                  hasLessonOnScreen() ? parts_.lessons.lesson() : nullptr};
+    auto* dialog = new QuizDialog(parts_.look, parts_.session.catalog(), parts_.figures,
+                                  parts_.lessons.shelf(), selection, parts_.settings.lastFolder(),
+                                  &parts_.window);
+    connect(dialog, &QuizDialog::exported, this,
+            [this](const QString&, const QString& summary) { parts_.banner.inform(summary); });
+    dialog->open();
+}
+
+void CourseActions::showTeaching() {
+    Author& author = parts_.author;
+    auto* grid = new ActionGrid(parts_.look, parts_.sheets, 3);
+    if (author.hasDocument()) {
+        grid->beginGroup(tr("In progress"));
+        grid->add(tr("Return to the editor"), tr("Continue working on the open document."),
+                  [&author] { author.resume(); });
+    }
+    grid->beginGroup(tr("Write a lecture or lesson"));
+    grid->add(tr("New lecture…"), tr("Run a simulation and capture each moment you want to show."),
+              [this] { Q_EMIT newLectureRequested(); });
+    grid->add(tr("Copy a built-in lesson…"), tr("Adapt any lesson or lecture to your class."),
+              [this] { chooseLessonToCopy(); });
+    grid->add(tr("Open for editing…"), tr("Edit a lecture or lesson that you saved earlier."),
+              [&author] { author.chooseAndOpenFile(); });
+    grid->beginGroup(tr("Run a course"));
+    grid->add(tr("Export quiz…"), tr("Create question variants for Moodle, Canvas or paper."),
+              [this] { exportQuiz(); });
+    grid->add(tr("Open course pack…"), tr("Add a course to Learn, as your students will see it."),
+              [this] { parts_.packs.chooseAndOpen(); });
+    parts_.sheets.open(tr("Teach with Lockstep"), {}, grid, 860)->focusFirst();
+}
+
+void CourseActions::chooseLessonToCopy() {
+    const LessonShelf& shelf = parts_.lessons.shelf();
+    auto* page = new QWidget;
+    auto* search = new QLineEdit(page);
+    search->setPlaceholderText(tr("Search by course or title"));
+    search->setAccessibleName(search->placeholderText());
+    auto* list = new QListWidget(page);
+    list->setAccessibleName(tr("Lessons and lectures"));
+    list->setMinimumHeight(parts_.look.pixels(360));
+    list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    auto* copy = new QPushButton(tr("Edit a copy"), page);
+    setRole(copy, "primary");
+    auto* column = columnIn(page, {0, 0, 8, 0}, 10);
+    column->addWidget(search);
+    column->addWidget(list, 1);
+    column->addWidget(copy, 0, Qt::AlignRight);
+    fillLessonList(*list, shelf, {});
+    connect(search, &QLineEdit::textChanged, list, [list, copy, &shelf](const QString& query) {
+        fillLessonList(*list, shelf, query);
+        copy->setEnabled(list->currentItem() != nullptr);
+    });
+    connect(search, &QLineEdit::returnPressed, copy, &QPushButton::click);
+    connect(list, &QListWidget::itemActivated, copy, &QPushButton::click);
+    connect(
+        copy, &QPushButton::clicked, page,
+        [this, list, &shelf] {
+            const QListWidgetItem* item = list->currentItem();
+            const auto lesson = item ? shelf.find(item->data(Qt::UserRole).toString()) : nullptr;
+            if (!lesson) return;
+            parts_.sheets.close();
+            edit(*lesson, 0, true);
+        },
+        Qt::QueuedConnection);
+    parts_.sheets.open(tr("Copy a built-in lesson or lecture"), {}, page, 720);
+    search->setFocus();
+}
+
+void CourseActions::editLessonOnScreen() {
+    const LessonPanel& lessons = parts_.lessons;
+    if (!hasLessonOnScreen()) return parts_.banner.inform(tr("Open a lesson first."));
+    // Edits to an installed pack would be lost at its next update, so its lessons are copied too.
+    edit(*lessons.lesson(), lessons.pageNumber(), lessons.path().isEmpty());
+}
+
+void CourseActions::edit(const ShelfLesson& lesson, std::size_t page, bool asCopy) {
+    // The editor shows every answer.
+    const std::string error = session::recordRevealed(parts_.lessons.shelf(), lesson);
+    if (!error.empty()) parts_.banner.complain(QString::fromStdString(error));
+    lesson::LessonFile file = lesson.file;
+    file.embedded = asCopy;
+    parts_.author.edit(file, page);
+}
+
+}  // namespace lockstep::window

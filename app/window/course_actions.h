@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What students and teachers do with a course besides taking its lessons: practicing, handing in,
+// exporting a quiz, and starting to write.
+#pragma once
+
+#include <QObject>
+#include <QString>
+#include <cstddef>
+#include <functional>
+
+#include "figures/catalog.h"
+#include "window/lesson/shelf.h"
+
+namespace lockstep::window {
+
+class Author;
+class Banner;
+class HandInDialog;
+class LearnPage;
+class LessonPanel;
+class Look;
+class PackFiles;
+class Session;
+class Settings;
+class Sheets;
+
+class CourseActions final : public QObject {
+    Q_OBJECT
+
+public:
+    struct Parts {
+        QWidget& window;
+        Session& session;
+        const figures::FigureCatalog& figures;
+        const Look& look;
+        Settings& settings;
+        Sheets& sheets;
+        Banner& banner;
+        LessonPanel& lessons;
+        LearnPage& learn;
+        PackFiles& packs;
+        Author& author;
+        std::function<bool()> isInWorkspace;
+    };
+
+    explicit CourseActions(Parts parts);
+
+    // These use the lesson or course on screen. If there is none, the user chooses a course.
+    void practice();
+    void handIn();
+    void exportQuiz();
+
+    // The sheet behind the start page's Teach button.
+    void showTeaching();
+    void chooseLessonToCopy();
+    void editLessonOnScreen();
+    bool hasLessonOnScreen() const;
+
+Q_SIGNALS:
+    void practiceRequested(const QString& courseKey);
+    void newLectureRequested();
+
+private:
+    const ShelfCourse* courseOnScreen() const;
+    void withCourse(const QString& title, const std::function<void(const ShelfCourse&)>& action);
+    void reportSaved(const HandInDialog* dialog);
+    void edit(const ShelfLesson& lesson, std::size_t page, bool asCopy);
+
+    Parts parts_;
+};
+
+}  // namespace lockstep::window
