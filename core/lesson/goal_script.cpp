@@ -191,7 +191,9 @@ std::string replayGoal(const Page& page, const Goal& goal, Timeline& run,
     const auto back =
         lines.empty() ? std::nullopt : stepsAfter("go ", lines[0]);
     const bool goesBack = back && *back <= start.step;
-    moveTo(run, start);
+    run.switchTo(start.branch, start.step);
+    // Seeking replays many steps, so it is not repeated without need.
+    if (positionOf(run) != start) moveTo(run, start);
     if (goesBack) run.seek(*back);
     run.openBranch({});
     for (std::size_t at = goesBack ? 1 : 0; at < lines.size(); ++at) {

@@ -1,0 +1,17 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Results files, and the grades that are computed from them. No Qt.
+
+lockstep_optimise(1)
+add_library(lockstep_grading STATIC
+  class_summary.cpp class_summary.h
+  gradebook.cpp gradebook.h
+  grader.cpp grader.h
+  names.cpp names.h
+  results_file.cpp results_file.h
+  roster.cpp roster.h
+  roster_match.cpp
+  score.cpp score.h)
+target_link_libraries(lockstep_grading
+  PUBLIC lockstep_lesson lockstep_table)
+# The browser links only results_file.cpp and score.cpp.
+set_target_properties(lockstep_grading PROPERTIES UNITY_BUILD OFF)

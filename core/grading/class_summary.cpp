@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "grading/class_summary.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "lesson/misconceptions.h"
+#include "lesson/results.h"
+
+namespace lockstep::grading {
+
+namespace {
+
+constexpr std::size_t summaryListLength = 5;
+
+// The students who hold each misconception, by its id.
+using Believers = std::map<std::string, std::set<const GradebookEntry*>>;
+
+struct QuestionTally {
+    const GradedLesson* graded = nullptr;
+    lesson::PieceKey place;
+    std::size_t attempted = 0;
+    std::size_t missed = 0;
+    std::size_t revealed = 0;
+    std::map<std::string, std::size_t> wrongAnswers = {};  // by their text
+
+    const lesson::Ask& ask() const {
+        return *lesson::askAt(graded->lesson.pages[place.first], place.second);
+    }
+};
+
+std::string answerText(const lesson::Ask& ask, const lesson::Answer& answer) {
+    if (!answer.typed.empty()) return answer.typed.substr(0, maxNameLength);
+    std::vector<std::string> choices;
+    for (const std::size_t choice : answer.picked) {
+        if (choices.size() < ask.choices.size())
+            choices.push_back(lesson::wordsOf(ask.choices[choice]));
+    }
+    return text::join(choices,
+                      ask.kind == lesson::AskKind::order ? ", then " : "; ");
+}
+
+void addAttempt(const GradebookEntry& entry, const lesson::Attempts& history,
+                QuestionTally& tally, Believers& believers) {
+    if (history.isEmpty()) return;
+    ++tally.attempted;
+    if (history.isRightFirstTry()) return;
+    ++tally.missed;
+    if (history.wasRevealed) {
+        ++tally.revealed;
+        return;
+    }
+    const lesson::Ask& ask = tally.ask();
+    const lesson::Answer answer = lesson::answerFrom(ask, history.first.given);
+    ++tally.wrongAnswers[answerText(ask, answer)];
+    const lesson::Grade grade =
+        lesson::grade(ask, tally.graded->keys.at(tally.place), answer);
+    for (const lesson::Remark& remark : grade.remarks) {
+        if (!remark.misconception.empty())
+            believers[remark.misconception].insert(&entry);
+    }
+}
+
+std::string describeScores(const std::vector<GradedLesson>& lessons,
+                           const std::vector<GradebookEntry>& entries) {
+    Score sum;
+    std::vector<double> shares;
+    for (const GradebookEntry& entry : entries) {
+        const Score score = entry.total(lessons);
+        sum += score;
+        shares.push_back(score.fraction());
+    }
+    std::sort(shares.begin(), shares.end());
+    const std::size_t count = shares.size();
+    const double median = (shares[(count - 1) / 2] + shares[count / 2]) / 2;
+    return text::message(
+        "Graded {students} on {lessons} ({points}).\n"
+        "First try: mean {mean}, median {median}, range {low} to {high}. "
+        "After retries: mean {retries}.\n",
+        {{"students", text::count(count, "student")},
+         {"lessons", text::count(lessons.size(), "lesson")},
+         {"points", text::count(sum.possible / count, "point")},
+         {"mean", text::percent(sum.fraction(), 0)},
+         {"median", text::percent(median, 0)},
+         {"low", text::percent(shares.front(), 0)},
+         {"high", text::percent(shares.back(), 0)},
+         {"retries", text::percent(static_cast<double>(sum.afterRetries) /
+                                       static_cast<double>(sum.possible),
+                                   0)}});
+}
+
+std::string describeQuestion(const QuestionTally& tally) {
+    std::string lines = text::message(
+        "  {missed} of {attempted} missed: {question}\n"
+        "    {lesson}, page {page}\n",
+        {{"missed", tally.missed},
+         {"attempted", tally.attempted},
+         {"question", singleLine(lesson::plainText(tally.ask().text))},
+         {"lesson", singleLine(tally.graded->lesson.meta.title)},
+         {"page", tally.place.first + 1}});
+    const auto common = std::max_element(
+        tally.wrongAnswers.begin(), tally.wrongAnswers.end(),
+        [](const auto& a, const auto& b) { return a.second < b.second; });
+    if (common != tally.wrongAnswers.end()) {
+        lines += text::message(
+            "    Most common wrong answer ({students}): {answer}\n",
+            {{"students", text::count(common->second, "student")},
+             {"answer", singleLine(common->first)}});
+    }
+    if (tally.revealed > 0) {
+        lines += text::message(
+            "    {students} revealed the answer first\n",
+            {{"students", text::count(tally.revealed, "student")}});
+    }
+    return lines;
+}
+
+std::string describeMisconceptions(const Believers& believers) {
+    if (believers.empty()) return {};
+    std::multimap<std::size_t, std::string, std::greater<>> ranked;
+    for (const auto& [id, students] : believers)
+        ranked.emplace(students.size(), id);
+    std::map<std::string, std::string> beliefs;
+    for (const lesson::Misconception& known : lesson::embeddedMisconceptions())
+        beliefs[known.id] = known.belief + " (" + known.id + ')';
+    std::string lines = "\nMost common misconceptions:\n";
+    std::size_t listed = 0;
+    for (const auto& [count, id] : ranked) {
+        if (listed++ == summaryListLength) break;
+        lines += "  " + text::count(count, "student") + ": " +
+                 singleLine(beliefs.contains(id) ? beliefs[id] : id) + '\n';
+    }
+    return lines;
+}
+
+}  // namespace
+
+std::string classSummary(const std::vector<GradedLesson>& lessons,
+                         const std::vector<GradebookEntry>& entries) {
+    if (entries.empty()) return {};
+    std::vector<QuestionTally> tallies;
+    Believers believers;
+    for (std::size_t at = 0; at < lessons.size(); ++at) {
+        for (const auto& [place, key] : lessons[at].keys) {
+            QuestionTally tally{&lessons[at], place};
+            for (const GradebookEntry& entry : entries) {
+                addAttempt(entry, entry.work()[at].attemptsAt(place), tally,
+                           believers);
+            }
+            if (tally.missed > 0) tallies.push_back(tally);
+        }
+    }
+    std::stable_sort(
+        tallies.begin(), tallies.end(),
+        [](const auto& a, const auto& b) { return a.missed > b.missed; });
+    std::string summary = describeScores(lessons, entries);
+    if (!tallies.empty()) summary += "\nMost-missed questions:\n";
+    for (std::size_t at = 0; at < tallies.size() && at < summaryListLength;
+         ++at)
+        summary += describeQuestion(tallies[at]);
+    return summary + describeMisconceptions(believers);
+}
+
+}  // namespace lockstep::grading

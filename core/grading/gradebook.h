@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Turns a class's results files into one entry per student.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "grading/grader.h"
+#include "grading/results_file.h"
+#include "grading/score.h"
+
+namespace lockstep::grading {
+
+inline constexpr std::size_t maxResultsMegabytes = 4;
+
+// Whether a file that starts with these bytes is a results file.
+bool isResultsFile(std::string_view start);
+
+struct GradedFile {
+    std::string path;
+    Student student;
+    std::int64_t savedAt = 0;
+    CheckedWork work;
+};
+
+// One student. With several files, the earliest attempt at each question is the
+// first, and the newest file has the latest.
+class GradebookEntry {
+public:
+    explicit GradebookEntry(GradedFile file);
+    void add(const GradebookEntry& other);
+
+    const Student& student() const { return student_; }
+    const CheckedWork& work() const { return work_; }
+    const std::vector<GradedFile>& files() const { return files_; }
+    // "Ada Lovelace (ada@example.edu)"
+    std::string label() const;
+    std::string paths() const;
+    Score total(const std::vector<GradedLesson>& lessons) const;
+
+private:
+    Student student_;
+    CheckedWork work_;
+    std::vector<GradedFile> files_;  // the oldest first
+};
+
+class Gradebook {
+public:
+    explicit Gradebook(Grader& grader) : grader_(grader) {}
+
+    // Grades the contents of a file. Anything wrong with it becomes a message.
+    void addFile(const std::string& path, std::string_view bytes);
+    void rejectFile(const std::string& path, const std::string& reason);
+    // Call once, after the last file. The entries are sorted by name.
+    std::vector<GradebookEntry> finish();
+
+    // Lines that are safe to print on a terminal.
+    const std::vector<std::string>& messages() const { return messages_; }
+    std::size_t rejectedFiles() const { return rejected_; }
+
+private:
+    void warn(const std::string& path, const std::string& message);
+    void reportLookalikes(const std::vector<GradebookEntry>& entries);
+
+    Grader& grader_;
+    std::vector<GradedFile> files_;
+    std::map<std::string, std::string> pathsByContents_;
+    std::vector<std::string> messages_;
+    std::size_t rejected_ = 0;
+};
+
+// A row for each student. `points` adds the grade, scaled to that maximum.
+std::string gradesCsv(const std::vector<GradedLesson>& lessons,
+                      const std::vector<GradebookEntry>& entries,
+                      std::optional<double> points);
+
+}  // namespace lockstep::grading

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "grading/grader.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "grading/score.h"
+#include "kernel/glob.h"
+#include "lesson/goal_script.h"
+#include "lesson/reader.h"
+#include "lesson/run.h"
+
+namespace lockstep::grading {
+
+namespace {
+
+using lesson::AnswerState;
+
+// Returns what kept a key from being computed. A failed `expect` does not,
+// since students were able to take the lesson all the same.
+std::vector<Fault> findKeys(GradedLesson& graded, const Catalog& catalog) {
+    std::shared_ptr<Timeline> run;
+    const std::vector<lesson::Page>& pages = graded.lesson.pages;
+    for (std::size_t page = 0; page < pages.size(); ++page) {
+        std::vector<Fault> faults;
+        if (!run || !pages[page].scenario.empty())
+            run = lesson::openPage(graded.lesson, page, catalog, faults);
+        if (!run) return faults;
+        lesson::PagePlayer player(graded.lesson, page, run);
+        while (player.forward()) {
+        }
+        for (const lesson::PagePlayer::Question& asked : player.questions()) {
+            if (!asked.key) return player.takeFaults();
+            graded.keys.emplace(lesson::PieceKey(page, asked.piece),
+                                *asked.key);
+        }
+    }
+    return {};
+}
+
+void gradeAnswers(const GradedLesson& graded, lesson::Progress& progress) {
+    for (const auto& [place, key] : graded.keys) {
+        lesson::Attempts history = progress.attemptsAt(place);
+        if (history.count == 0) continue;
+        const lesson::Ask& ask =
+            *lesson::askAt(graded.lesson.pages[place.first], place.second);
+        for (lesson::GivenAnswer* answer : {&history.first, &history.latest}) {
+            const bool isRight =
+                lesson::grade(ask, key, lesson::answerFrom(ask, answer->given))
+                    .right;
+            answer->state = isRight ? AnswerState::right : AnswerState::wrong;
+        }
+        progress.setAttempts(place, history);
+    }
+}
+
+// Of all facts, only `broken` comes from checking invariants at each step.
+bool readsViolations(const lesson::Goal& goal) {
+    const std::vector<std::string> facts = lesson::factsReadBy(goal.when);
+    return std::any_of(facts.begin(), facts.end(), [](const std::string& fact) {
+        return Glob(fact).matches("broken");
+    });
+}
+
+// The same path on a timeline that skips the work which only a display needs.
+// That makes a step several times faster.
+std::shared_ptr<Timeline> withoutNarration(std::shared_ptr<Timeline> run,
+                                           const lesson::Goal& goal) {
+    std::vector<Fault> ignored;  // this scenario has started before
+    std::shared_ptr<Timeline> copy =
+        Timeline::start(run->topic(), run->setup().scenario, ignored,
+                        {.narrate = false, .check = readsViolations(goal)});
+    if (!copy) return run;
+    // Recorded actions refer to symbols by number.
+    const Symbols& symbols = run->setup().symbols;
+    for (std::size_t at = 0; at < symbols.size(); ++at)
+        copy->setup().symbols.intern(symbols.text(static_cast<Symbol>(at)));
+    for (Step step = 1; step <= run->step(); ++step) {
+        const TimedAction timed = run->recordedOn(run->branch(), step);
+        const auto due = copy->world().next();
+        if (due && due->action == timed.action && due->time == timed.time) {
+            copy->stepClock();
+            continue;
+        }
+        copy->wait(timed.time);
+        if (!copy->act(timed.action).empty()) return run;
+    }
+    copy->wait(run->time());
+    return copy;
+}
+
+}  // namespace
+
+Grader::Grader(const Catalog& catalog, std::string packId)
+    : catalog_(catalog), packId_(std::move(packId)) {}
+
+std::string Grader::addLesson(const lesson::LessonFile& file) {
+    lesson::Reading reading = lesson::readLesson(file);
+    if (reading.lesson.meta.isLecture) return {};
+    if (!reading.faults.empty())
+        return lesson::toText({file.name, reading.faults.front()});
+    GradedLesson graded{std::move(reading.lesson), {}, {}};
+    graded.outline = lesson::outlineOf(graded.lesson, file.text);
+    const bool isListedTwice =
+        std::any_of(lessons_.begin(), lessons_.end(), [&](const auto& other) {
+            return other.outline.lesson == graded.outline.lesson;
+        });
+    if (isListedTwice || graded.outline.asked.empty()) return {};
+    const std::vector<Fault> faults = findKeys(graded, catalog_);
+    if (!faults.empty()) return lesson::toText({file.name, faults.front()});
+    lessons_.push_back(std::move(graded));
+    goalRuns_.emplace_back();
+    return {};
+}
+
+const LessonWork* Grader::findWork(const Submission& submission,
+                                   const std::string& id) const {
+    const std::string prefix = packId_ + '/';
+    const std::string alias =
+        id.starts_with(prefix) ? id.substr(prefix.size()) : prefix + id;
+    for (const std::string& wanted : {id, alias}) {
+        for (const LessonWork& work : submission.lessons) {
+            if (work.outline.lesson == wanted) return &work;
+        }
+    }
+    return nullptr;
+}
+
+std::string Grader::replay(std::size_t index, lesson::PieceKey goal,
+                           const std::string& script) {
+    GoalRun& cached = goalRuns_[index][goal];
+    const auto known = cached.verdicts.find(script);
+    if (known != cached.verdicts.end()) return known->second;
+    const lesson::Lesson& graded = lessons_[index].lesson;
+    const lesson::Page& page = graded.pages[goal.first];
+    // A timeline keeps all of its branches, so it is rebuilt once it is large.
+    if (!cached.run || cached.replayedSteps > lesson::maxGoalSteps) {
+        std::vector<Fault> ignored;  // addLesson() has opened this page
+        cached.run = lesson::openPage(graded, goal.first, catalog_, ignored);
+        if (!cached.run) return "the lesson's page has an error";
+        lesson::playBlocks(page, *cached.run);
+        cached.run =
+            withoutNarration(cached.run, *lesson::goalAt(page, goal.second));
+        cached.start = lesson::positionOf(*cached.run);
+        cached.replayedSteps = 0;
+    }
+    std::string verdict =
+        lesson::replayGoal(page, *lesson::goalAt(page, goal.second),
+                           *cached.run, cached.start, script);
+    const Step end = cached.run->step();
+    cached.replayedSteps += end - std::min(end, cached.start.step);
+    cached.verdicts.emplace(script, verdict);
+    return verdict;
+}
+
+CheckedSubmission Grader::check(const Submission& submission) {
+    CheckedSubmission checked;
+    checked.work.resize(lessons_.size());
+    for (std::size_t index = 0; index < lessons_.size(); ++index) {
+        const GradedLesson& graded = lessons_[index];
+        const std::string& id = graded.outline.lesson;
+        const LessonWork* work = findWork(submission, id);
+        if (!work) continue;
+        checked.isForThisCourse = true;
+        lesson::Progress& progress = checked.work[index];
+        progress =
+            lesson::translated(work->progress, work->outline, graded.outline);
+        gradeAnswers(graded, progress);
+        std::erase_if(progress.goalScripts, [&](const auto& recorded) {
+            const std::string why =
+                replay(index, recorded.first, recorded.second);
+            if (why.empty()) return false;
+            checked.warnings.push_back(text::message(
+                "no point for the goal on page {page} of {lesson}: {reason}",
+                {{"page", recorded.first.first + 1},
+                 {"lesson", id},
+                 {"reason", why}}));
+            return true;
+        });
+        const std::size_t given =
+            scoreOf(work->outline, work->progress).attempted;
+        const std::size_t kept = scoreOf(graded.outline, progress).attempted;
+        if (kept >= given) continue;
+        checked.warnings.push_back(text::message(
+            "ignored {answers} to {lesson}, which has changed since; grade "
+            "with the version that the student took",
+            {{"answers", text::count(given - kept, "answer")},
+             {"lesson", id}}));
+    }
+    return checked;
+}
+
+}  // namespace lockstep::grading

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Checks students' answers and goals against the simulation.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "catalog/catalog.h"
+#include "grading/results_file.h"
+#include "kernel/timeline.h"
+#include "lesson/files.h"
+#include "lesson/grader.h"
+#include "lesson/page_player.h"
+
+namespace lockstep::grading {
+
+struct GradedLesson {
+    lesson::Lesson lesson;
+    lesson::Outline outline;
+    std::map<lesson::PieceKey, lesson::AnswerKey> keys;
+};
+
+// One progress for each of the grader's lessons. Its states are recomputed, and
+// it has only the goal scripts that reach their goals.
+using CheckedWork = std::vector<lesson::Progress>;
+
+struct CheckedSubmission {
+    CheckedWork work;
+    bool isForThisCourse = false;  // it has work in at least one lesson
+    std::vector<std::string> warnings;
+};
+
+class Grader {
+public:
+    // A lesson's id may have "`packId`/" in front of it in one place and not in
+    // the other, if it was also handed out by itself.
+    explicit Grader(const Catalog& catalog, std::string packId = {});
+
+    // Plays the lesson once to find its keys. Returns an error as one line, or
+    // an empty string. Lectures and lessons without tasks are left out.
+    std::string addLesson(const lesson::LessonFile& file);
+    const std::vector<GradedLesson>& lessons() const { return lessons_; }
+
+    CheckedSubmission check(const Submission& submission);
+
+private:
+    // A page's run, which every student's replay branches from.
+    struct GoalRun {
+        std::shared_ptr<Timeline> run;
+        lesson::RunPosition start;
+        std::size_t replayedSteps = 0;
+        std::map<std::string, std::string> verdicts;  // by script
+    };
+
+    const LessonWork* findWork(const Submission& submission,
+                               const std::string& id) const;
+    std::string replay(std::size_t index, lesson::PieceKey goal,
+                       const std::string& script);
+
+    const Catalog& catalog_;
+    std::string packId_;
+    std::vector<GradedLesson> lessons_;
+    std::vector<std::map<lesson::PieceKey, GoalRun>> goalRuns_;  // by lesson
+};
+
+}  // namespace lockstep::grading

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A teacher's gradebook, as Moodle or Canvas exports it.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "grading/gradebook.h"
+#include "grading/names.h"
+#include "table/records.h"
+
+namespace lockstep::grading {
+
+inline constexpr std::size_t maxRosterMegabytes = 20;
+inline constexpr std::size_t maxRosterRows = 20'000;
+
+struct RosterStudent {
+    std::size_t record = 0;
+    std::string label;  // safe to print on a terminal
+    NameWords name;
+    std::vector<std::string> ids;  // as idKey() has them
+};
+
+class Roster {
+public:
+    static std::optional<Roster> read(std::string_view bytes,
+                                      table::TableFault& error);
+
+    const std::vector<RosterStudent>& students() const { return students_; }
+
+    // Finds the column to fill, or plans to add it at the end. Returns an error
+    // message, which is empty on success.
+    std::string chooseColumn(const std::string& name);
+    bool addsColumn() const { return column_ >= header().cells.size(); }
+    // The chosen column's header.
+    const std::string& columnName() const { return columnName_; }
+    // From Canvas's Points Possible row, if the column exists.
+    std::optional<double> pointsPossible() const;
+    bool isExcused(std::size_t student) const;
+
+    // The file with these grades, by student. No other byte changes, except
+    // that a new column also gets its header and its `points` possible.
+    std::string filled(const std::map<std::size_t, double>& grades,
+                       double points) const;
+
+private:
+    enum class Encoding { utf8, windows1252, utf16Little, utf16Big };
+
+    const table::Record& header() const { return records_[header_]; }
+    void keepBytes(std::string_view bytes, const std::string& decoded);
+    void findStudents();
+    std::string headerField() const;
+    std::string encoded(const std::string& text) const;
+
+    Encoding encoding_ = Encoding::utf8;
+    std::string byteOrderMark_;
+    std::string text_;  // the file's own bytes, except that UTF-16 is decoded
+    table::Form form_;
+    std::vector<table::Record> records_;
+    std::size_t header_ = 0;
+    std::optional<std::size_t> pointsRecord_;
+    std::vector<RosterStudent> students_;
+    std::size_t column_ = 0;
+    std::string columnName_;
+};
+
+struct RosterMatch {
+    // By roster student. Entries that are the same student have been combined.
+    std::map<std::size_t, GradebookEntry> matched;
+    std::vector<GradebookEntry> unmatched;
+    std::vector<std::string> messages;  // safe to print on a terminal
+};
+RosterMatch matchRoster(const std::vector<RosterStudent>& students,
+                        const std::vector<GradebookEntry>& entries);
+
+}  // namespace lockstep::grading
