@@ -61,6 +61,8 @@ void LessonReport::show(std::shared_ptr<const ShelfLesson> lesson, const lesson:
     title_ = add(QString::fromStdString(meta.title), meta.remember.empty() ? "title" : "heading");
     addRemembered();
     add(score(), "muted");
+    const std::string firstTry = session::firstTryOf(report_.results);
+    if (!firstTry.empty()) add(QString::fromStdString(firstTry), "muted");
     next_ = nullptr;
     for (const session::OpenTask& task : session::openTasks(lesson_->lesson, progress)) {
         if (progress.done || task.isGoal) continue;
@@ -72,6 +74,9 @@ void LessonReport::show(std::shared_ptr<const ShelfLesson> lesson, const lesson:
         break;
     }
     offersSummary ? addSummaryOffer() : addNext(next);
+    QPushButton* handIn = addButton(tr("Hand in…"), nullptr);
+    handIn->setToolTip(tr("Save a results file for your teacher"));
+    connect(handIn, &QPushButton::clicked, this, &LessonReport::handInAsked);
     addMissed();
     addSaving();
     column_->addStretch(1);

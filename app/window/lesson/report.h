@@ -43,6 +43,7 @@ public:
 Q_SIGNALS:
     void lessonAsked(const QString& id);
     void allAsked();
+    void handInAsked();
     void summaryAsked(const QString& topic);
     // A question or a goal is to be tried again.
     void pieceAsked(std::size_t page, std::size_t piece);

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/presenting/presenting.h"
 
+#include <QComboBox>
 #include <QGuiApplication>
 #include <QScreen>
+#include <set>
 #include <utility>
 
 #include "platform/desktop.h"
+#include "session/lesson_status.h"
 #include "session/playback.h"
 #include "window/dialogs/export_dialog.h"
 #include "window/lesson/panel.h"
@@ -20,6 +23,28 @@
 namespace lockstep::window {
 
 using lesson::Stop;
+
+namespace {
+
+// The question whose answer can be seen now. Before the answer's own stop, the presenter view
+// previews it, and stepping plays the outcome.
+std::optional<lesson::PieceKey> revealedQuestion(const lesson::Lesson& shown,
+                                                 const StopPlayer& player, bool isPreviewed) {
+    const Stop* stop = player.stop();
+    if (!stop || !stop->ask) return {};
+    if (stop->kind != Stop::Kind::answer && !isPreviewed) {
+        const lesson::RunPosition here = lesson::positionOf(*stop->run);
+        if (!player.isAstray() || (here.branch == stop->at.branch && here < stop->at)) return {};
+    }
+    const lesson::Page& page = shown.pages[stop->page];
+    for (std::size_t piece = 0; piece < page.pieces.size(); ++piece) {
+        const lesson::Ask* ask = lesson::askAt(page, piece);
+        if (ask && ask->place.line == stop->ask->place.line) return {{stop->page, piece}};
+    }
+    return {};
+}
+
+}  // namespace
 
 Presenting::Presenting(Parts parts) : QObject(&parts.window), parts_(std::move(parts)) {
     // What is plugged in or out changes the places of the windows, and nothing else.
@@ -49,17 +74,41 @@ void Presenting::exportRun() {
     parts_.session.playback().pause();
     const auto lesson = lessonOnScreen();
     openExport({parts_.session.catalog(), parts_.stage.slide(),
-                lesson ? std::optional(lesson->lesson) : std::nullopt});
+                lesson ? std::optional(lesson->lesson) : std::nullopt},
+               lesson.get());
 }
 
-void Presenting::openExport(ExportSource source) {
+void Presenting::openExport(ExportSource source, const ShelfLesson* shown) {
     // During a presentation, the audience should not have to watch.
     QWidget* parent = wall_ ? wall_.data() : &parts_.window;
     if (presenter_ && presenter_->isVisible()) parent = presenter_.get();
-    const ExportDialog* dialog =
+    ExportDialog* dialog =
         openExportDialog(std::move(source), parts_.figures, parts_.look, parts_.settings, parent);
     connect(dialog, &ExportDialog::saved, this,
             [this](const QString& path) { parts_.banner.inform(tr("Saved as %1.").arg(path)); });
+    if (!shown) return;
+    connect(dialog, &ExportDialog::saved, this, [this, dialog, exported = *shown] {
+        // The other extents have only steps that the learner has already seen.
+        const auto extent = static_cast<Extent>(dialog->extents()->currentData().toInt());
+        if (extent == Extent::stops || extent == Extent::strip)
+            session::recordRevealed(parts_.lessons.shelf(), exported);
+    });
+}
+
+// A failure to save is not worth interrupting a lecture for. The lesson reports it when it is
+// taken.
+void Presenting::watchForAnswers(const ShelfLesson& shown) {
+    if (shown.lesson.meta.isLecture) return;
+    const auto notice = [this, presented = std::make_shared<const ShelfLesson>(shown),
+                         recorded = std::make_shared<std::set<lesson::PieceKey>>()] {
+        const auto question = revealedQuestion(presented->lesson, wall_->player(),
+                                               presenter_ && presenter_->isVisible());
+        if (question && recorded->insert(*question).second)
+            session::recordRevealed(parts_.lessons.shelf(), *presented, {*question});
+    };
+    connect(&wall_->player(), &StopPlayer::changed, wall_, notice);
+    connect(&wall_->commands(), &WallCommands::notesAsked, wall_, notice);
+    notice();
 }
 
 void Presenting::choose() {
@@ -85,7 +134,7 @@ void Presenting::choose() {
         Qt::QueuedConnection);
     connect(picker, &TalkPicker::exportChosen, this, [this](const QString& id) {
         if (const auto lecture = parts_.lessons.shelf().find(id))
-            openExport({parts_.session.catalog(), std::nullopt, lecture->lesson});
+            openExport({parts_.session.catalog(), std::nullopt, lecture->lesson}, lecture.get());
     });
     then(&TalkPicker::runChosen, [this] {
         Q_EMIT workspaceAsked();
@@ -131,8 +180,9 @@ void Presenting::presentLesson(const ShelfLesson& lesson, std::size_t page) {
     session_->playback().setSpeed(parts_.session.playback().speed());
     asker_ = std::make_unique<NextAsker>(*session_, [] { return false; });
     open(*session_, *asker_, std::move(talk));
-    connect(&wall_->commands(), &WallCommands::exportAsked, this, [this, shown = lesson.lesson] {
-        openExport({parts_.session.catalog(), std::nullopt, shown});
+    watchForAnswers(lesson);
+    connect(&wall_->commands(), &WallCommands::exportAsked, this, [this, shown = lesson] {
+        openExport({parts_.session.catalog(), std::nullopt, shown.lesson}, &shown);
     });
 }
 

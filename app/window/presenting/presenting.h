@@ -63,7 +63,9 @@ Q_SIGNALS:
 
 private:
     std::shared_ptr<const ShelfLesson> lessonOnScreen() const;
-    void openExport(ExportSource source);
+    // `shown` is the lesson that is exported, if any.
+    void openExport(ExportSource source, const ShelfLesson* shown = nullptr);
+    void watchForAnswers(const ShelfLesson& shown);
     void open(Session& session, NextAsker& asker, Talk talk);
     void place();
     void finish();

@@ -36,6 +36,12 @@ TalkPicker::TalkPicker(const LessonShelf& shelf, const Session& session, const L
         connect(add(tr("Your %1 run").arg(topic), tr("Present it from the current step")),
                 &QAbstractButton::clicked, this, &TalkPicker::runChosen);
     }
+    bool hasPacks = false;
+    for (const ShelfCourse& course : shelf.courses()) {
+        if (!course.pack || course.lectures.empty()) continue;
+        if (!std::exchange(hasPacks, true)) addHeading(tr("Your courses"));
+        addCourse(course);
+    }
     for (const auto& group : lesson::groupTopics(session.catalog(), lesson::embeddedCourses())) {
         bool hasHeading = false;
         for (const TopicInterface* topic : group.topics) {
@@ -59,6 +65,7 @@ TalkPicker::TalkPicker(const LessonShelf& shelf, const Session& session, const L
 void TalkPicker::addCourse(const ShelfCourse& course) {
     auto* row = new QBoxLayout(isNarrow_ ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     QLabel* name = makeLabel(QString::fromStdString(course.name()), "body", this);
+    name->setTextFormat(Qt::PlainText);
     if (!isNarrow_) name->setFixedWidth(look_.pixels(150));
     row->addWidget(name);
     for (const auto& lecture : course.lectures)
