@@ -212,6 +212,8 @@ QPageSize::PageSizeId paperSizeFor(const QLocale& locale) {
     return QPageSize::A4;
 }
 
+QPageSize::PageSizeId defaultPaperSize() { return paperSizeFor(paperLocale()); }
+
 QByteArray summaryPdf(const lesson::Course& course, QPageSize::PageSizeId paper) {
     const QSizeF size = QPageSize(paper).sizePoints();
     SummaryPage page(course, size);
@@ -221,7 +223,7 @@ QByteArray summaryPdf(const lesson::Course& course, QPageSize::PageSizeId paper)
 }
 
 exporting::Result saveSummary(const lesson::Course& course, const QString& path) {
-    return exporting::writeFile(path, summaryPdf(course, paperSizeFor(paperLocale())));
+    return exporting::writeFile(path, summaryPdf(course, defaultPaperSize()));
 }
 
 }  // namespace lockstep::publish

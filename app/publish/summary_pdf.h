@@ -13,6 +13,8 @@ namespace lockstep::publish {
 
 // Letter in the countries that use it, and A4 elsewhere.
 QPageSize::PageSizeId paperSizeFor(const QLocale& locale);
+// The paper size of the user's locale.
+QPageSize::PageSizeId defaultPaperSize();
 
 // Always one page: the text is set as large as fits, in several columns if that helps.
 QByteArray summaryPdf(const lesson::Course& course, QPageSize::PageSizeId paper);

@@ -4,15 +4,15 @@
 if(LOCKSTEP_BENCH)
   lockstep_optimise(3)
   add_executable(bench_core balance_measures.cpp cap_measures.cpp clocks_measures.cpp
-    copies_measures.cpp core_measures.cpp main.cpp observe_measures.cpp
-    ring_measures.cpp scale_measures.cpp table.cpp)
+    copies_measures.cpp core_measures.cpp grading_measures.cpp main.cpp
+    observe_measures.cpp ring_measures.cpp scale_measures.cpp table.cpp)
   target_include_directories(bench_core PRIVATE ..)
   target_link_libraries(bench_core PRIVATE
     lockstep_balance lockstep_clocks lockstep_eventual lockstep_paxos
     lockstep_queue lockstep_raft lockstep_ring
     lockstep_scale lockstep_script lockstep_figures_observe
     lockstep_figures_ring lockstep_figures_scale lockstep_catalog
-    lockstep_explorer lockstep_kernel lockstep_options)
+    lockstep_explorer lockstep_grading lockstep_session lockstep_kernel lockstep_options)
 
   add_executable(bench_growth growth_main.cpp growth_workloads.cpp table.cpp)
   target_link_libraries(bench_growth PRIVATE
@@ -21,7 +21,7 @@ if(LOCKSTEP_BENCH)
   if(TARGET lockstep_window)
     add_executable(bench_window slides_measures.cpp window_main.cpp table.cpp)
     target_link_libraries(bench_window PRIVATE
-      lockstep_publish lockstep_window lockstep_session lockstep_stage lockstep_charts
+      lockstep_publish lockstep_quiz lockstep_window lockstep_session lockstep_stage lockstep_charts
       lockstep_figures lockstep_balance
       lockstep_catalog lockstep_raft lockstep_resources lockstep_qt Qt6::Test)
   endif()

@@ -5,7 +5,9 @@
 #include <QFileInfo>
 #include <QTemporaryDir>
 
+#include "lesson/pack.h"
 #include "publish/save.h"
+#include "quiz/export.h"
 
 namespace lockstep::bench {
 namespace {
@@ -54,6 +56,19 @@ Saved save(const QString& name, const std::vector<Slide>& scenes,
             static_cast<double>(QFileInfo(order.file.path).size()) / 1e6};
 }
 
+// 100 variants of every variable question in the course, each with its diagram.
+Saved saveQuiz(const Catalog& catalog, const figures::FigureCatalog& figures) {
+    const QTemporaryDir folder;
+    const QString path = folder.filePath(u"quiz.xml"_s);
+    const double began = processorSeconds();
+    quiz::Selection selection;
+    selection.addPack(lesson::builtInPack("raft").value());
+    const quiz::Result result = quiz::exportQuiz(selection, {path.toStdString(), {}, 100}, catalog,
+                                                 figures, [](double) { return true; });
+    if (result.status != quiz::Result::Status::written) qFatal("%s", result.message.c_str());
+    return {processorSeconds() - began, static_cast<double>(QFileInfo(path).size()) / 1e6};
+}
+
 std::string sizeInWords(const Saved& saved) { return readable(saved.megabytes) + " MB"; }
 
 }  // namespace
@@ -76,13 +91,16 @@ std::vector<Row> slidesAndFilms(const Catalog& catalog, const figures::FigureCat
     film.modules = QCoreApplication::applicationDirPath() + u"/../../app"_s;
     const Saved gif = save(u"film.gif"_s, {first, last}, figures, film);
     const Saved mp4 = save(u"film.mp4"_s, {first, last}, figures, film);
-    return {{"Slides: 100 stops as .pptx", deck.seconds, Wanted::below, 3, "s", sizeInWords(deck)},
-            {"Slides: 30 stops as .html", page.megabytes, Wanted::below, 1.5, "MB",
-             readable(page.seconds) + " s"},
-            {"Films: 10 s of 1280x720 as .gif", gif.seconds, Wanted::below, 10, "s", ""},
-            {"Films: size of that .gif", gif.megabytes, Wanted::below, 3, "MB", ""},
-            {"Films: 10 s of 1920x1080 as .mp4", mp4.seconds, Wanted::below, 30, "s",
-             sizeInWords(mp4)}};
+    const Saved bank = saveQuiz(catalog, figures);
+    return {
+        {"Slides: 100 stops as .pptx", deck.seconds, Wanted::below, 3, "s", sizeInWords(deck)},
+        {"Slides: 30 stops as .html", page.megabytes, Wanted::below, 1.5, "MB",
+         readable(page.seconds) + " s"},
+        {"Films: 10 s of 1280x720 as .gif", gif.seconds, Wanted::below, 10, "s", ""},
+        {"Films: size of that .gif", gif.megabytes, Wanted::below, 3, "MB", ""},
+        {"Films: 10 s of 1920x1080 as .mp4", mp4.seconds, Wanted::below, 30, "s", sizeInWords(mp4)},
+        {"Quiz: 100 variants of a course as .xml", bank.seconds, Wanted::below, 20, "s",
+         sizeInWords(bank)}};
 }
 
 }  // namespace lockstep::bench

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// lockstep quiz LESSON|COURSE... -o OUT: questions for Moodle, Canvas or a printed exam.
+#include <cstdint>
+#include <filesystem>
+#include <limits>
+#include <optional>
+#include <string>
+#include <system_error>
+#include <vector>
+
+#include "base/message.h"
+#include "catalog/catalog.h"
+#include "cli/arguments.h"
+#include "cli/console.h"
+#include "cli/headless.h"
+#include "cli/sources.h"
+#include "cli/specs.h"
+#include "figures/catalog.h"
+#include "kernel/characters.h"
+#include "quiz/export.h"
+#include "quiz/selection.h"
+#include "script/words.h"
+
+namespace lockstep::cli {
+namespace {
+
+// The option defaults to 1.
+std::optional<std::uint64_t> readQuizNumber(const Arguments& arguments, const char* option,
+                                            std::uint64_t min, std::uint64_t max) {
+    const std::string value = arguments.value(option).value_or("1");
+    const std::optional<std::uint64_t> number = script::wholeNumber(value, max);
+    if (number && *number >= min) return number;
+    complainOf(
+        "quiz",
+        text::message(
+            "invalid value {value} for {option}; expected a whole number from {min} to {max}",
+            {{"value", shown(value)}, {"option", option}, {"min", min}, {"max", max}}));
+    return std::nullopt;
+}
+
+std::string checkQuizFiles(const Arguments& arguments, const quiz::Request& request) {
+    if (arguments.has("--key") && request.keyPath.empty())
+        return "--key is empty; give it a file name that ends in .pdf or .csv";
+    for (const std::string& input : arguments.rest()) {
+        for (const std::string& output : {request.path, request.keyPath}) {
+            std::error_code ignored;
+            if (!std::filesystem::equivalent(input, output, ignored)) continue;
+            return text::message("{file} is an input file; choose a different output file",
+                                 {{"file", output}});
+        }
+    }
+    return quiz::checkRequest(request);
+}
+
+std::optional<quiz::Request> readQuizRequest(const Arguments& arguments) {
+    const auto variants = readQuizNumber(arguments, "--variants", 1, quiz::maxVariants);
+    if (!variants) return std::nullopt;
+    const auto seed =
+        readQuizNumber(arguments, "--seed", 0, std::numeric_limits<std::uint64_t>::max());
+    if (!seed) return std::nullopt;
+    quiz::Request request{arguments.value("-o").value_or(""), arguments.value("--key").value_or(""),
+                          static_cast<std::size_t>(*variants), *seed};
+    const std::string error = checkQuizFiles(arguments, request);
+    if (error.empty()) return request;
+    complainOf("quiz", error);
+    return std::nullopt;
+}
+
+quiz::Selection selectQuestions(const std::vector<LessonSource>& sources) {
+    quiz::Selection selection;
+    for (const LessonSource& source : sources) {
+        if (source.pack) {
+            selection.addPack(*source.pack);
+            continue;
+        }
+        for (const lesson::LessonFile& file : source.lessons)
+            selection.addLesson(file);
+        // A single lesson brings only the variable questions that name it.
+        std::error_code ignored;
+        const bool isFolder =
+            !source.isBuiltIn && std::filesystem::is_directory(source.argument, ignored);
+        if (!isFolder && !source.lessons.empty()) continue;
+        for (const lesson::LessonFile& file : source.practice)
+            selection.addPractice(file);
+    }
+    return selection;
+}
+
+quiz::Result exportWithProgress(const quiz::Selection& selection, const quiz::Request& request) {
+    const HeadlessApplication application;
+    TerminalProgress progress;
+    return quiz::exportQuiz(selection, request, allTopics(), figures::allFigures(),
+                            [&progress](double done) { return progress.update(done); });
+}
+
+}  // namespace
+
+int exportQuiz(const Words& words) {
+    const auto arguments = Arguments::read(words, "quiz");
+    if (!arguments) return unreadable;
+    const auto request = readQuizRequest(*arguments);
+    if (!request) return unreadable;
+    const auto sources = openSources("quiz", arguments->rest());
+    if (!sources) return unreadable;
+
+    const quiz::Result result = exportWithProgress(selectQuestions(*sources), *request);
+    using Status = quiz::Result::Status;
+    if (result.status == Status::invalidQuestion) {
+        complain(result.message);
+        return failed;
+    }
+    if (result.status != Status::written) {
+        complainOf("quiz", result.status == Status::canceled ? "canceled; no files were written"
+                                                             : result.message);
+        return unreadable;
+    }
+    for (const std::string& warning : result.warnings)
+        complainOf("quiz", "warning: " + warning);
+    Output output;
+    output.write(result.message + '\n');
+    return output.finish(succeeded);
+}
+
+}  // namespace lockstep::cli

@@ -1,0 +1,286 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "quiz/export.h"
+
+#include <QFileInfo>
+#include <QString>
+#include <filesystem>
+#include <functional>
+#include <system_error>
+#include <utility>
+#include <variant>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "io/atomic_write.h"
+#include "kernel/hash.h"
+#include "lesson/images.h"
+#include "practice/variant.h"
+#include "publish/summary_pdf.h"
+#include "quiz/formats.h"
+#include "quiz/items.h"
+
+namespace lockstep::quiz {
+namespace {
+
+using Status = Result::Status;
+
+std::string extensionOf(const std::string& path) {
+    return QFileInfo(QString::fromStdString(path)).suffix().toLower().toStdString();
+}
+
+// Neither file needs to exist.
+bool isSameFile(const std::string& one, const std::string& other) {
+    namespace fs = std::filesystem;
+    std::error_code ignored;
+    const auto resolved = [&](const std::string& path) {
+        return fs::weakly_canonical(fs::absolute(path, ignored), ignored);
+    };
+    return fs::equivalent(one, other, ignored) || resolved(one) == resolved(other);
+}
+
+std::size_t plannedQuestions(const Selection& selection, std::size_t variants, bool repeatsFixed) {
+    std::size_t count = 0;
+    for (const Source& source : selection.sources()) {
+        const auto* fixed = std::get_if<lesson::Lesson>(&source);
+        count += fixed ? questionCount(*fixed) * (repeatsFixed ? variants : 1) : variants;
+    }
+    return count;
+}
+
+// Maps the progress of one phase to its part of the whole.
+Progress phase(const Progress& progress, double start, double end) {
+    return [&progress, start, end](double done) { return progress(start + done * (end - start)); };
+}
+
+class QuizBuilder {
+public:
+    QuizBuilder(Quiz& quiz, Result& result, const Catalog& catalog,
+                const figures::FigureCatalog& figures)
+        : quiz_(quiz), result_(result), catalog_(catalog), figures_(figures) {}
+
+    // Returns false and sets the result's status if the export must stop.
+    bool build(const Selection& selection, const Progress& progress) {
+        const auto total = static_cast<double>(plannedQuestions(selection, quiz_.versions, false));
+        const auto proceeds = [&] {
+            if (!progress(static_cast<double>(quiz_.itemCount()) / total))
+                result_.status = Status::canceled;
+            return result_.status == Status::written;
+        };
+        for (const Source& source : selection.sources()) {
+            if (const auto* variable = std::get_if<VariableQuestion>(&source)) {
+                addVariable(*variable, proceeds);
+            } else {
+                addFixed(std::get<lesson::Lesson>(source));
+            }
+            if (!proceeds()) return false;
+        }
+        return true;
+    }
+
+private:
+    void fail(const std::string& file, const Fault& fault) {
+        result_.status = Status::invalidQuestion;
+        result_.message = lesson::toText({file, fault});
+    }
+
+    void addFixed(const lesson::Lesson& lesson) {
+        std::vector<Fault> faults;
+        std::vector<Item> items = itemsOf(lesson, quiz_.seed, catalog_, figures_, faults);
+        if (!faults.empty()) return fail(lesson.file, faults.front());
+        for (std::size_t index = 0; index < items.size(); ++index) {
+            Question& question = quiz_.questions.emplace_back();
+            question.name = text::message("{lesson}, question {number}",
+                                          {{"lesson", lesson.meta.title}, {"number", index + 1}});
+            question.lesson = lesson.meta.title;
+            question.variants.push_back(std::move(items[index]));
+        }
+    }
+
+    void addVariable(const VariableQuestion& source, const std::function<bool()>& proceeds) {
+        quiz_.questions.push_back({source.question.title, {}, true});
+        std::vector<Item>& items = quiz_.questions.back().variants;
+        practice::Sampler sampler(source.question, quiz_.seed, catalog_);
+        while (items.size() < quiz_.versions) {
+            std::optional<practice::Variant> variant = sampler.next();
+            if (!variant) break;
+            std::vector<Fault> faults = lesson::loadImages(variant->lesson, source.file);
+            const std::uint64_t seed = Digest().add(quiz_.seed).add(items.size()).value();
+            std::vector<Item> made = itemsOf(variant->lesson, seed, catalog_, figures_, faults);
+            if (!faults.empty())
+                return fail(source.file.name, variant->sourceMap.toSource(faults.front()));
+            items.push_back(std::move(made.front()));
+            // The sampler has shuffled the choices, unless the author wants them in order.
+            items.back().shufflesChoices = items.back().kind == Kind::order;
+            if (!proceeds()) return;
+        }
+        if (items.empty()) return fail(source.file.name, whyNoVariant(source.question, sampler));
+        for (const Fault& fault : sampler.faults())
+            result_.warnings.push_back(lesson::toText({source.file.name, fault}));
+    }
+
+    static Fault whyNoVariant(const practice::Question& question,
+                              const practice::Sampler& sampler) {
+        if (!sampler.faults().empty()) return sampler.faults().front();
+        return {
+            question.place,
+            "no variant of this question is valid; run 'lockstep check' on the file to see why"};
+    }
+
+    Quiz& quiz_;
+    Result& result_;
+    const Catalog& catalog_;
+    const figures::FigureCatalog& figures_;
+};
+
+std::string describeFixed(const Quiz& quiz, Medium medium) {
+    std::size_t count = 0;
+    std::vector<std::string> lessons;
+    for (const Question& question : quiz.questions) {
+        if (question.isVariable) continue;
+        ++count;
+        const std::string title = '\'' + question.lesson + '\'';
+        if (lessons.empty() || lessons.back() != title) lessons.push_back(title);
+    }
+    if (count == 0) return {};
+    constexpr std::size_t maxListed = 5;
+    if (lessons.size() > maxListed) lessons = {text::count(lessons.size(), "lesson")};
+    return text::message(medium == Medium::exam
+                             ? " {questions} from {lessons} cannot vary, and {appear} in every "
+                               "version."
+                             : " {questions} from {lessons} cannot vary, and {appear} once.",
+                         {{"questions", text::count(count, "question")},
+                          {"lessons", text::list(lessons)},
+                          {"appear", text::noun(count, "appears", "appear")}});
+}
+
+std::string describeShortfalls(const Quiz& quiz, Medium medium) {
+    std::vector<std::string> shortfalls;
+    for (const Question& question : quiz.questions) {
+        if (!question.isVariable || question.variants.size() == quiz.versions) continue;
+        shortfalls.push_back(
+            text::message("{variants} of '{question}'",
+                          {{"variants", text::count(question.variants.size(), "variant")},
+                           {"question", question.name}}));
+    }
+    if (shortfalls.empty()) return {};
+    return text::message(medium == Medium::exam
+                             ? " Found only {shortfalls}, so some versions share a variant."
+                             : " Found only {shortfalls}.",
+                         {{"shortfalls", text::list(shortfalls)}});
+}
+
+std::string summaryOf(const Quiz& quiz, const Request& request, Medium medium) {
+    std::string content = text::count(quiz.itemCount(), "question");
+    if (medium == Medium::exam) {
+        content = text::message("{versions} of an exam with {questions}",
+                                {{"versions", text::count(quiz.versions, "version")},
+                                 {"questions", text::count(quiz.questions.size(), "question")}});
+    } else if (quiz.itemCount() > quiz.questions.size()) {
+        content = text::message("{questions} ({count} for each student)",
+                                {{"questions", content}, {"count", quiz.questions.size()}});
+    }
+    return text::message(request.keyPath.empty()
+                             ? "Wrote {content} to {file}."
+                             : "Wrote {content} to {file}, and the answer key to {key}.",
+                         {{"content", content}, {"file", request.path}, {"key", request.keyPath}}) +
+           describeFixed(quiz, medium) + describeShortfalls(quiz, medium);
+}
+
+std::string checkSize(const Selection& selection, const Request& request, Medium medium) {
+    const std::size_t count = plannedQuestions(selection, request.variants, medium == Medium::exam);
+    if (count == 0) {
+        return "there are no questions to export; choose a lesson that has questions, or a course "
+               "that has variable questions";
+    }
+    if (count <= maxQuestions) return {};
+    return text::message(
+        "this would export {count} questions, and the limit is {limit}; choose fewer variants or "
+        "lessons",
+        {{"count", text::grouped(count)}, {"limit", text::grouped(maxQuestions)}});
+}
+
+Document writeQuiz(const Quiz& quiz, Format format, const Progress& progress) {
+    if (format == Format::moodle) return moodleXml(quiz, progress);
+    if (format == Format::qti) return qtiPackage(quiz, progress);
+    return examPdf(quiz, publish::defaultPaperSize(), progress);
+}
+
+Document writeKey(const Quiz& quiz, const std::string& path, Medium medium,
+                  const Progress& progress) {
+    if (extensionOf(path) == "csv") return {keyCsv(quiz, medium)};
+    return keyPdf(quiz, medium, publish::defaultPaperSize(), progress);
+}
+
+Result resultOfFailed(const Document& document) {
+    return {document.error.empty() ? Status::canceled : Status::refused, document.error};
+}
+
+}  // namespace
+
+std::optional<Format> formatOf(const std::string& path) {
+    const std::string extension = extensionOf(path);
+    if (extension == "xml") return Format::moodle;
+    if (extension == "zip") return Format::qti;
+    if (extension == "pdf") return Format::exam;
+    return std::nullopt;
+}
+
+std::string checkRequest(const Request& request) {
+    if (request.variants < 1 || request.variants > maxVariants) {
+        return text::message("the number of variants must be from 1 to {limit}",
+                             {{"limit", maxVariants}});
+    }
+    if (!formatOf(request.path)) {
+        return text::message(
+            "{file}: unknown file extension; use .xml for Moodle, .zip for Canvas or .pdf for an "
+            "exam",
+            {{"file", request.path}});
+    }
+    if (const auto error = io::checkWritable(request.path)) return error->message();
+    if (request.keyPath.empty()) return {};
+    const std::string extension = extensionOf(request.keyPath);
+    if (extension != "pdf" && extension != "csv") {
+        return text::message("{file}: unknown file extension for an answer key; use .pdf or .csv",
+                             {{"file", request.keyPath}});
+    }
+    if (isSameFile(request.path, request.keyPath)) {
+        return text::message("{file} is also the exam; choose a different file for the answer key",
+                             {{"file", request.keyPath}});
+    }
+    const auto error = io::checkWritable(request.keyPath);
+    return error ? error->message() : std::string();
+}
+
+Result exportQuiz(const Selection& selection, const Request& request, const Catalog& catalog,
+                  const figures::FigureCatalog& figures, const Progress& progress) {
+    if (std::string error = checkRequest(request); !error.empty())
+        return {Status::refused, std::move(error)};
+    if (!selection.errors().empty())
+        return {Status::invalidQuestion, lesson::toText(selection.errors().front())};
+    const Format format = formatOf(request.path).value_or(Format::exam);
+    const Medium medium = format == Format::exam ? Medium::exam : Medium::bank;
+    if (std::string error = checkSize(selection, request, medium); !error.empty())
+        return {Status::refused, std::move(error)};
+
+    constexpr double built = 0.25;
+    const double written = request.keyPath.empty() ? 1 : 0.9;
+    Quiz quiz{selection.title(), request.variants, request.seed};
+    Result result;
+    if (!QuizBuilder(quiz, result, catalog, figures).build(selection, phase(progress, 0, built)))
+        return result;
+    const Document document = writeQuiz(quiz, format, phase(progress, built, written));
+    if (document.bytes.empty()) return resultOfFailed(document);
+    std::vector<io::FileContents> files{{request.path, document.bytes}};
+    Document key;
+    if (!request.keyPath.empty()) {
+        key = writeKey(quiz, request.keyPath, medium, phase(progress, written, 1));
+        if (key.bytes.empty()) return resultOfFailed(key);
+        files.push_back({request.keyPath, key.bytes});
+    }
+    if (!progress(1)) return {Status::canceled, {}};
+    if (const auto error = io::writeFiles(files)) return {Status::refused, error->message()};
+    result.message = summaryOf(quiz, request, medium);
+    return result;
+}
+
+}  // namespace lockstep::quiz

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "quiz/html.h"
+
+#include <QBuffer>
+#include <QByteArray>
+#include <QImage>
+#include <QList>
+#include <QString>
+#include <algorithm>
+#include <cmath>
+#include <vector>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "exporting/exporting.h"
+#include "exporting/palette.h"
+#include "svg/xml.h"
+#include "theme/bitmaps.h"
+
+namespace lockstep::quiz {
+namespace {
+
+using exporting::escaped;
+
+// In pixels of the image and of the page, for each unit of the diagram.
+constexpr double diagramImageScale = 1.5;
+constexpr double diagramDisplayScale = 1.1;
+
+// Empty for nodes that need no element.
+std::string_view htmlTagOf(lesson::NodeKind kind) {
+    using enum lesson::NodeKind;
+    switch (kind) {
+        case paragraph: return "p";
+        case heading: return "h4";
+        case bullets: return "ul";
+        case numbers: return "ol";
+        case item: return "li";
+        case quote: return "blockquote";
+        case emphasis: return "em";
+        case strong: return "strong";
+        case code: return "code";
+        default: return {};
+    }
+}
+
+// escaped() would turn the line breaks and tabs into single spaces.
+std::string listingHtml(const std::string& listing) {
+    QByteArray code = QByteArray::fromStdString(listing).replace('\t', "    ");
+    if (code.endsWith('\n')) code.chop(1);
+    std::vector<std::string> lines;
+    for (const QByteArray& line : code.split('\n'))
+        lines.push_back(escaped(line.toStdString()));
+    return element("pre", text::join(lines, "<br/>"));
+}
+
+std::string nodeHtml(const lesson::Node& node, const ImageTag& imageTag) {
+    using lesson::NodeKind;
+    if (node.kind == NodeKind::image) return imageTag(node);
+    if (node.kind == NodeKind::listing) return listingHtml(node.text);
+    if (node.kind == NodeKind::lineBreak) return "<br/>";
+    if (node.kind == NodeKind::rule) return "<hr/>";
+    // A paragraph's margins would spread a list out.
+    const bool isTight = node.kind == NodeKind::item && node.children.size() == 1 &&
+                         node.children.front().kind == NodeKind::paragraph;
+    std::string content =
+        escaped(node.text) +
+        toHtml(isTight ? node.children.front().children : node.children, imageTag);
+    if (node.link == lesson::LinkKind::web) {
+        // Following a link in the same tab would leave the quiz.
+        return element("a", content,
+                       attribute("href", lesson::webAddressOf(node.target)) +
+                           R"( target="_blank" rel="noopener noreferrer")");
+    }
+    const std::string_view tag = htmlTagOf(node.kind);
+    if (tag.empty()) return content;
+    return element(tag, content);
+}
+
+// A diagram has few colors, so a palette makes the file several times smaller and faster to
+// compress. Unlike exporting::toPng, this writes no text into the file.
+std::string diagramPng(const drawing::Figure& diagram) {
+    exporting::ExportOptions options;
+    options.theme = theme::Kind::light;
+    options.scale = diagramImageScale;
+    const QImage image = exporting::toImage(diagram, options);
+    if (image.isNull()) return {};
+    // Every other pixel is enough to find the colors.
+    exporting::Palette palette(image.scaled(image.size() / 2));
+    QImage indexed(image.size(), QImage::Format_Indexed8);
+    indexed.setColorTable(QList<QRgb>(palette.colors().begin(), palette.colors().end()));
+    const int width = image.width();
+    for (int y = 0; y < image.height(); ++y) {
+        const auto* colors = reinterpret_cast<const QRgb*>(image.constScanLine(y));
+        uchar* indexes = indexed.scanLine(y);
+        for (int x = 0; x < width; ++x) {
+            const bool isRepeated = x > 0 && colors[x] == colors[x - 1];
+            indexes[x] = isRepeated ? indexes[x - 1] : palette.indexOf(colors[x]);
+        }
+    }
+    // The default resolution depends on the screen.
+    constexpr int dotsPerMeter = 6000;
+    indexed.setDotsPerMeterX(dotsPerMeter);
+    indexed.setDotsPerMeterY(dotsPerMeter);
+    constexpr int fastCompression = 65;  // Qt's name for zlib's level 3
+    QBuffer file;
+    indexed.save(&file, "png", fastCompression);
+    return file.data().toStdString();
+}
+
+std::string imgTag(const std::string& url, const std::string& altText, double width) {
+    return "<img" + attribute("src", url) + attribute("alt", altText) +
+           attribute("width", std::to_string(std::lround(width))) +
+           R"( style="max-width: 100%; height: auto;"/>)";
+}
+
+}  // namespace
+
+std::string element(std::string_view name, std::string_view content, std::string_view attributes) {
+    std::string markup = "<";
+    markup.append(name).append(attributes).append(">").append(content);
+    markup.append("</").append(name).append(">");
+    return markup;
+}
+
+std::string attribute(std::string_view name, std::string_view value) {
+    return exporting::attribute(name, escaped(value));
+}
+
+std::string toHtml(const RichText& nodes, const ImageTag& imageTag) {
+    std::string html;
+    for (const lesson::Node& node : nodes)
+        html += nodeHtml(node, imageTag);
+    return html;
+}
+
+std::string PlatformHtml::text(const RichText& nodes) {
+    return toHtml(nodes, [this](const lesson::Node& image) { return imageTag(image); });
+}
+
+std::string PlatformHtml::question(const Item& item) {
+    std::string html = text(item.context);
+    if (!item.diagram.marks.empty()) {
+        const std::string name = "diagram-" + std::to_string(++diagrams_) + ".png";
+        html += element(
+            "p", imgTag(addFile_(name, diagramPng(item.diagram)), item.diagram.description.text,
+                        item.diagram.size.width * diagramDisplayScale));
+    }
+    html += element("p", text(item.prompt));
+    if (item.kind == Kind::multiple) html += element("p", "Select all that apply.");
+    if (item.kind == Kind::order) html += element("p", "Choose an item for each position.");
+    return html;
+}
+
+std::string PlatformHtml::imageTag(const lesson::Node& image) {
+    constexpr int maxPixels = 1200;
+    constexpr double maxDisplayWidth = 600;
+    if (!image.image) return escaped(image.text);
+    const auto inserted = images_.try_emplace(*image.image);
+    LessonImage& stored = inserted.first->second;
+    if (inserted.second) {
+        // The author's file name might give away the answer.
+        stored.name = "image-" + std::to_string(images_.size());
+        stored.bitmap = theme::scaledBitmap(*image.image, {maxPixels, maxPixels});
+    }
+    if (!stored.bitmap) return escaped(image.text);
+    const std::string name = stored.name + (stored.bitmap->format == "jpeg" ? ".jpg" : ".png");
+    return imgTag(addFile_(name, stored.bitmap->file), image.text,
+                  std::min(stored.bitmap->size.width, maxDisplayWidth));
+}
+
+std::string positionLabel(std::size_t index) {
+    return text::message("Position {number}", {{"number", index + 1}});
+}
+
+double toDouble(const std::string& number) { return QByteArray::fromStdString(number).toDouble(); }
+
+std::string toDecimal(double number) {
+    constexpr int places = 9;
+    return text::decimal(number, places);
+}
+
+}  // namespace lockstep::quiz

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "quiz/selection.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "kernel/hash.h"
+#include "lesson/images.h"
+#include "lesson/reader.h"
+
+namespace lockstep::quiz {
+namespace {
+
+namespace fs = std::filesystem;
+
+// The files whose questions can name this lesson.
+std::vector<lesson::LessonFile> practiceFilesFor(const lesson::LessonFile& file) {
+    if (file.embedded) {
+        std::vector<lesson::LessonFile> files = lesson::embeddedPracticeFiles();
+        std::erase_if(files, [&](const auto& practice) { return practice.folder != file.folder; });
+        return files;
+    }
+    fs::path folder = file.folder.empty() ? fs::path(".") : file.folder;
+    if (!file.pathInPack.empty()) {
+        for (auto depth = std::count(file.pathInPack.begin(), file.pathInPack.end(), '/');
+             depth > 0; --depth)
+            folder /= "..";
+        std::vector<lesson::LessonFile> files = lesson::readPack(folder).pack.practice;
+        std::erase_if(files, [](const auto& practice) { return practice.embedded; });
+        return files;
+    }
+    std::vector<std::string> paths;
+    std::error_code error;
+    for (fs::directory_iterator entry(folder, error), end; !error && entry != end;
+         entry.increment(error)) {
+        const fs::path& path = entry->path();
+        if (lesson::isPracticeFile(path) && !path.filename().string().starts_with('.'))
+            paths.push_back(path.lexically_normal().string());
+    }
+    std::sort(paths.begin(), paths.end());
+    return lesson::openPaths(paths).practice;
+}
+
+}  // namespace
+
+void Selection::addLesson(const lesson::LessonFile& file) {
+    const lesson::Meta meta = addFixedQuestions(file).meta;
+    addTitle(meta.title);
+    if (meta.id.empty()) return;
+    for (const lesson::LessonFile& practice : practiceFilesFor(file))
+        addVariableQuestions(practice, meta.id);
+}
+
+void Selection::addPractice(const lesson::LessonFile& file) { addVariableQuestions(file, {}); }
+
+void Selection::addPack(const lesson::Pack& pack) {
+    addTitle(pack.course.title);
+    for (const lesson::LessonFile& file : pack.lessons) {
+        if (pack.file.embedded) break;
+        if (!file.embedded) {
+            addFixedQuestions(file);
+            continue;
+        }
+        const std::string id = lesson::readLesson(file).lesson.meta.id;
+        for (const lesson::LessonFile& practice : practiceFilesFor(file))
+            addVariableQuestions(practice, id);
+    }
+    for (const lesson::LessonFile& practice : pack.practice)
+        addPractice(practice);
+}
+
+std::string Selection::title() const {
+    constexpr std::size_t maxListed = 2;
+    if (titles_.empty()) return "Quiz";
+    if (titles_.size() <= maxListed) return text::join(titles_, "; ");
+    return text::message("{title} and {count} more",
+                         {{"title", titles_.front()}, {"count", titles_.size() - 1}});
+}
+
+lesson::Lesson Selection::addFixedQuestions(const lesson::LessonFile& file) {
+    lesson::Reading reading = lesson::readLesson(file);
+    if (!added_.insert(Digest().add(file.text).value()).second) return std::move(reading.lesson);
+    if (reading.faults.empty()) reading.faults = lesson::loadImages(reading.lesson, file);
+    addErrors(file.name, reading.faults);
+    sources_.emplace_back(reading.lesson);
+    return std::move(reading.lesson);
+}
+
+void Selection::addVariableQuestions(const lesson::LessonFile& file, const std::string& lessonId) {
+    practice::PracticeFile parsed = practice::readPractice(file);
+    addErrors(file.name, parsed.faults);
+    const Digest fileDigest = Digest().add(file.text);
+    for (practice::Question& question : parsed.questions) {
+        if (!lessonId.empty() && !practice::belongsTo(question, lessonId)) continue;
+        if (added_.insert(Digest(fileDigest).add(question.id).value()).second)
+            sources_.emplace_back(VariableQuestion{std::move(question), file});
+    }
+}
+
+void Selection::addTitle(const std::string& title) {
+    if (std::find(titles_.begin(), titles_.end(), title) == titles_.end()) titles_.push_back(title);
+}
+
+void Selection::addErrors(const std::string& file, const std::vector<Fault>& faults) {
+    for (const Fault& fault : faults)
+        errors_.push_back({file, fault});
+}
+
+}  // namespace lockstep::quiz

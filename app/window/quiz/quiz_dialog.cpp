@@ -1,0 +1,379 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/quiz/quiz_dialog.h"
+
+#include <QApplication>
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QFormLayout>
+#include <QHBoxLayout>
+#include <QSignalBlocker>
+#include <QStringList>
+#include <algorithm>
+#include <limits>
+#include <optional>
+#include <utility>
+
+#include "lesson/pack.h"
+#include "quiz/export.h"
+#include "quiz/selection.h"
+#include "session/lesson_status.h"
+#include "window/widgets/choice_box.h"
+#include "window/widgets/roles.h"
+
+namespace lockstep::window {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+// The lesson list's entry for the whole course. The others hold an index into quizLessons().
+constexpr int wholeCourse = -1;
+
+session::ShelfLessons quizLessons(const session::ShelfCourse& course) {
+    session::ShelfLessons lessons = course.lessons;
+    lessons.insert(lessons.end(), course.lectures.begin(), course.lectures.end());
+    return lessons;
+}
+
+int indexOfLesson(const session::ShelfCourse& course, const session::ShelfLesson& wanted) {
+    const session::ShelfLessons lessons = quizLessons(course);
+    const auto found = std::find_if(lessons.begin(), lessons.end(), [&](const auto& lesson) {
+        return lesson->file.name == wanted.file.name && lesson->file.text == wanted.file.text;
+    });
+    return found == lessons.end() ? wholeCourse : static_cast<int>(found - lessons.begin());
+}
+
+quiz::Selection selectionOf(const session::ShelfCourse& course, int lesson) {
+    quiz::Selection selection;
+    if (lesson != wholeCourse) {
+        selection.addLesson(quizLessons(course)[static_cast<std::size_t>(lesson)]->file);
+    } else if (course.pack) {
+        selection.addPack(*course.pack);
+    } else if (const std::optional<lesson::Pack> pack = lesson::builtInPack(course.key())) {
+        selection.addPack(*pack);
+    }
+    return selection;
+}
+
+// The library's errors are worded for the command line, and may start with a file name.
+QString asQuizSentence(const quiz::Result& result, const QString& path) {
+    QString message = QString::fromStdString(result.message);
+    const bool startsWithFile = result.status == quiz::Result::Status::invalidQuestion ||
+                                message.startsWith(QFileInfo(path).path());
+    if (!startsWithFile && !message.isEmpty()) message[0] = message[0].toUpper();
+    return message + u'.';
+}
+
+}  // namespace
+
+QuizDialog::QuizDialog(const Look& look, const Catalog& catalog,
+                       const figures::FigureCatalog& figures, const session::LessonShelf& shelf,
+                       const QuizSelection& selection, const QString& folder, QWidget* parent)
+    : QDialog(parent),
+      catalog_(catalog),
+      figures_(figures),
+      shelf_(shelf),
+      form_(new QWidget(this)),
+      course_(new ChoiceBox(look, form_)),
+      lesson_(new ChoiceBox(look, form_)),
+      format_(new ChoiceBox(look, form_)),
+      variants_(new QSpinBox(form_)),
+      seed_(new QSpinBox(form_)),
+      key_(new ChoiceBox(look, form_)),
+      path_(new QLineEdit(form_)),
+      hint_(makeLabel({}, "small", this)),
+      error_(makeLabel({}, "body", this)),
+      progress_(new QProgressBar(this)),
+      export_(new QPushButton(tr("Export"), this)) {
+    setWindowTitle(tr("Export quiz or exam"));
+    setObjectName(u"quiz"_s);
+    setAttribute(Qt::WA_DeleteOnClose);
+    format_->addItem(tr("Moodle XML"), u"xml"_s);
+    format_->addItem(tr("Canvas (QTI 1.2)"), u"zip"_s);
+    format_->addItem(tr("Printed exam (PDF)"), u"pdf"_s);
+    key_->addItem(tr("None"), QString());
+    key_->addItem(tr("PDF, with explanations"), u"pdf"_s);
+    key_->addItem(tr("Spreadsheet (CSV)"), u"csv"_s);
+    variants_->setRange(1, static_cast<int>(quiz::maxVariants));
+    variants_->setValue(5);
+    seed_->setRange(0, std::numeric_limits<int>::max());
+    seed_->setValue(1);
+    seed_->setToolTip(tr("Choose another number to get a different set of variants."));
+    suggestedName_ = u"quiz"_s;
+    path_->setText(QDir(folder).filePath(suggestedName_ + u".xml"_s));
+    buildLayout(look);
+    addCourses(selection);
+    connectControls();
+    suggestFileName();
+    pathEdited();
+}
+
+void QuizDialog::addCourses(const QuizSelection& selection) {
+    courses_ = shelf_.courses();
+    std::size_t chosen = 0;
+    for (std::size_t index = 0; index < courses_.size(); ++index) {
+        course_->addItem(QString::fromStdString(courses_[index].course.title));
+        if (selection.course && selection.course->key() == courses_[index].key()) chosen = index;
+    }
+    looseCourse_ = courses_.size();
+    courses_.push_back({{}, shelf_.added()});
+    int lesson = wholeCourse;
+    if (selection.lesson) {
+        const auto contains = [&](const session::ShelfCourse& course) {
+            return indexOfLesson(course, *selection.lesson) != wholeCourse;
+        };
+        if (std::none_of(courses_.begin(), courses_.end(), contains))
+            courses_.back().lessons.push_back(selection.lesson);
+        if (!contains(courses_[chosen])) {
+            chosen = static_cast<std::size_t>(
+                std::find_if(courses_.begin(), courses_.end(), contains) - courses_.begin());
+        }
+        lesson = indexOfLesson(courses_[chosen], *selection.lesson);
+    }
+    if (!courses_.back().lessons.empty()) course_->addItem(tr("Your lessons"));
+    course_->setCurrentIndex(static_cast<int>(chosen));
+    courseChosen();
+    lesson_->setCurrentIndex(std::max(0, lesson_->findData(lesson)));
+}
+
+void QuizDialog::buildLayout(const Look& look) {
+    auto* choosePath = new QPushButton(tr("Browse…"), form_);
+    auto* cancel = new QPushButton(tr("Cancel"), this);
+    connect(choosePath, &QPushButton::clicked, this, &QuizDialog::browse);
+    connect(cancel, &QPushButton::clicked, this, &QuizDialog::reject);
+    setRole(export_, "primary");
+    export_->setDefault(true);
+    setState(error_, "no");
+    error_->setObjectName(u"error"_s);
+    error_->setTextFormat(Qt::PlainText);
+    hint_->setTextFormat(Qt::PlainText);
+    hint_->setAlignment(Qt::AlignTop);
+    hint_->setMinimumHeight(look.pixels(54));
+    progress_->setRange(0, 1000);
+    progress_->setTextVisible(false);
+    progress_->setAccessibleName(tr("Progress"));
+    progress_->hide();
+    path_->setMinimumWidth(look.pixels(380));
+
+    auto* form = new QFormLayout(form_);
+    form->setContentsMargins({});
+    form->setVerticalSpacing(10);
+    form->setHorizontalSpacing(16);
+    const std::pair<QString, QWidget*> rows[] = {
+        {tr("Course"), course_},     {tr("Questions"), lesson_}, {tr("Format"), format_},
+        {tr("Variants"), variants_}, {tr("Seed"), seed_},        {tr("Answer key"), key_}};
+    for (const auto& [label, field] : rows) {
+        field->setAccessibleName(label);
+        form->addRow(label, field);
+    }
+    for (QSpinBox* box : {variants_, seed_})
+        box->setFixedWidth(look.pixels(140));
+    // A long title must not stretch the dialog.
+    for (QComboBox* box : {course_, lesson_})
+        box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    auto* pathRow = new QHBoxLayout;
+    pathRow->setSpacing(8);
+    pathRow->addWidget(path_, 1);
+    pathRow->addWidget(choosePath);
+    path_->setAccessibleName(tr("File"));
+    form->addRow(tr("File"), pathRow);
+
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(progress_, 3);
+    buttons->addStretch(1);
+    buttons->addWidget(cancel);
+    buttons->addWidget(export_);
+    auto* layout = columnIn(this, {24, 20, 24, 20}, 14);
+    layout->addWidget(form_);
+    layout->addWidget(hint_);
+    layout->addWidget(error_);
+    layout->addLayout(buttons);
+    setTabOrder(path_, choosePath);
+    setTabOrder(choosePath, cancel);
+    setTabOrder(cancel, export_);
+}
+
+void QuizDialog::connectControls() {
+    connect(course_, &QComboBox::currentIndexChanged, this, [this] {
+        courseChosen();
+        suggestFileName();
+    });
+    connect(lesson_, &QComboBox::currentIndexChanged, this, &QuizDialog::suggestFileName);
+    connect(format_, &QComboBox::currentIndexChanged, this, [this] {
+        // An exam is of little use without its key.
+        if (format_->currentData() == u"pdf"_s && key_->currentIndex() == 0)
+            key_->setCurrentIndex(key_->findData(u"pdf"_s));
+        suggestFileName();
+    });
+    connect(key_, &QComboBox::currentIndexChanged, this, &QuizDialog::showHint);
+    connect(path_, &QLineEdit::textChanged, this, &QuizDialog::pathEdited);
+    connect(export_, &QPushButton::clicked, this, &QuizDialog::exportQuiz);
+}
+
+void QuizDialog::courseChosen() {
+    const QSignalBlocker blocker(lesson_);
+    const auto index = static_cast<std::size_t>(course_->currentIndex());
+    lesson_->clear();
+    if (index != looseCourse_) {
+        lesson_->addItem(courses_[index].pack ? tr("All questions in the course pack")
+                                              : tr("All variable questions in the course"),
+                         wholeCourse);
+    }
+    int position = 0;
+    for (const auto& lesson : quizLessons(courses_[index]))
+        lesson_->addItem(QString::fromStdString(lesson->lesson.meta.title), position++);
+}
+
+void QuizDialog::suggestFileName() {
+    const session::ShelfCourse& course =
+        courses_[static_cast<std::size_t>(course_->currentIndex())];
+    const int lesson = lesson_->currentData().toInt();
+    const std::string id =
+        lesson == wholeCourse
+            ? course.key()
+            : quizLessons(course)[static_cast<std::size_t>(lesson)]->lesson.meta.id;
+    const QString extension = format_->currentData().toString();
+    const QString suggestion = QString::fromStdString(id).replace(u'/', u'-') +
+                               (extension == u"pdf"_s ? u"-exam"_s : u"-quiz"_s);
+    const QFileInfo file(path_->text().trimmed());
+    QString name =
+        quiz::formatOf(file.fileName().toStdString()) ? file.completeBaseName() : file.fileName();
+    if (name == suggestedName_ || name.isEmpty()) name = suggestion;
+    suggestedName_ = suggestion;
+    path_->setText(file.dir().filePath(name + u'.' + extension));
+    showHint();
+}
+
+// Typing a file extension also chooses the format.
+void QuizDialog::pathEdited() {
+    const int index = format_->findData(QFileInfo(path_->text().trimmed()).suffix().toLower());
+    if (index >= 0) {
+        const QSignalBlocker blocker(format_);
+        format_->setCurrentIndex(index);
+    }
+    showHint();
+}
+
+// Any change also withdraws the last error or offer to replace a file.
+void QuizDialog::showHint() {
+    mayReplace_.clear();
+    error_->hide();
+    export_->setText(tr("Export"));
+    export_->setEnabled(!QFileInfo(path_->text().trimmed()).fileName().isEmpty());
+    const QString hints[] = {
+        tr("Import the file into your question bank. Each variable question has its own category, "
+           "so add one random question from each to your quiz."),
+        tr("In your course's settings, choose Import Course Content and then QTI .zip file. Each "
+           "student gets one variant of each question."),
+        tr("The file has one version of the exam for each variant, and each version starts on a "
+           "new "
+           "page.")};
+    QString hint = hints[format_->currentIndex()];
+    if (const QString key = keyPath(); !key.isEmpty())
+        hint += u' ' + tr("The answer key will be saved as %1.").arg(QFileInfo(key).fileName());
+    hint_->setText(hint);
+}
+
+void QuizDialog::browse() {
+    const QString chosen = QFileDialog::getSaveFileName(
+        this, tr("Save as"), outputPath(), u"*."_s + format_->currentData().toString());
+    if (chosen.isEmpty()) return;
+    path_->setText(chosen);
+    mayReplace_ = QStringList{chosen};  // the file dialog has already asked
+}
+
+QString QuizDialog::outputPath() const {
+    QString path = path_->text().trimmed();
+    if (path.startsWith(u"~/"_s)) path.replace(0, 1, QDir::homePath());
+    if (!quiz::formatOf(path.toStdString())) path += u'.' + format_->currentData().toString();
+    return path;
+}
+
+QString QuizDialog::keyPath() const {
+    const QString extension = key_->currentData().toString();
+    if (extension.isEmpty()) return {};
+    const QFileInfo file(outputPath());
+    return file.dir().filePath(file.completeBaseName() + u"-key."_s + extension);
+}
+
+// Existing files are replaced only on a second click.
+bool QuizDialog::confirmReplacing() {
+    QStringList names;
+    for (const QString& path : {outputPath(), keyPath()}) {
+        if (!QFileInfo(path).isFile() || mayReplace_.contains(path)) continue;
+        mayReplace_ << path;
+        names << QFileInfo(path).fileName();
+    }
+    if (names.isEmpty()) return true;
+    showError(names.size() == 1
+                  ? tr("%1 already exists. Do you want to replace it?").arg(names.front())
+                  : tr("%1 and %2 already exist. Do you want to replace them?")
+                        .arg(names.front(), names.back()));
+    export_->setText(tr("Replace"));
+    return false;
+}
+
+void QuizDialog::exportQuiz() {
+    if (!confirmReplacing()) return;
+    const QString path = outputPath();
+    const quiz::Request request{path.toStdString(), keyPath().toStdString(),
+                                static_cast<std::size_t>(variants_->value()),
+                                static_cast<std::uint64_t>(seed_->value())};
+    const auto setExporting = [this](bool isExporting) {
+        isExporting_ = isExporting;
+        form_->setEnabled(!isExporting);
+        export_->setEnabled(!isExporting);
+        progress_->setValue(0);
+        progress_->setVisible(isExporting);
+    };
+    error_->hide();
+    isCanceled_ = false;
+    setExporting(true);
+    const quiz::Result result =
+        quiz::exportQuiz(selectionOf(courses_[static_cast<std::size_t>(course_->currentIndex())],
+                                     lesson_->currentData().toInt()),
+                         request, catalog_, figures_, [this](double done) {
+                             progress_->setValue(static_cast<int>(done * progress_->maximum()));
+                             QApplication::processEvents();
+                             return !isCanceled_;
+                         });
+    setExporting(false);
+    export_->setFocus();
+    if (result.status == quiz::Result::Status::canceled) return;
+    if (result.status != quiz::Result::Status::written)
+        return showError(asQuizSentence(result, path));
+    QString summary = QString::fromStdString(result.message);
+    if (!result.warnings.empty())
+        summary += u' ' + tr("Warning: %1.").arg(QString::fromStdString(result.warnings.front()));
+    recordRevealedAnswers();
+    Q_EMIT exported(path, summary);
+    accept();
+}
+
+// A student can export a lesson's answers too, and their results must say so.
+void QuizDialog::recordRevealedAnswers() const {
+    const int chosen = lesson_->currentData().toInt();
+    int index = 0;
+    for (const auto& lesson :
+         quizLessons(courses_[static_cast<std::size_t>(course_->currentIndex())])) {
+        if (chosen == wholeCourse ? !lesson->file.embedded : chosen == index)
+            session::recordRevealed(shelf_, *lesson);
+        ++index;
+    }
+}
+
+void QuizDialog::showError(const QString& message) {
+    error_->setText(message);
+    error_->show();
+    adjustSize();
+}
+
+void QuizDialog::reject() {
+    if (isExporting_) {
+        isCanceled_ = true;
+    } else {
+        QDialog::reject();
+    }
+}
+
+}  // namespace lockstep::window

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gmock/gmock.h>
+
+#include <QFile>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTimer>
+#include <fstream>
+#include <memory>
+#include <string>
+
+#include "samples.h"
+#include "support/paths.h"
+#include "window/quiz/quiz_dialog.h"
+
+namespace lockstep::window {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+class QuizDialogTest : public ::testing::Test {
+protected:
+    void SetUp() override {
+        const std::string path = folder_.filePath(u"week1.md"_s).toStdString();
+        std::ofstream(path) << testing::sampleLesson;
+        std::string error;
+        lesson_ = session::LessonShelf::open(path, error);
+        ASSERT_TRUE(lesson_) << error;
+        dialog_ =
+            std::make_unique<QuizDialog>(look_, catalog_, figures_, shelf_,
+                                         QuizSelection{nullptr, lesson_}, folder_.path(), nullptr);
+        dialog_->setAttribute(Qt::WA_DeleteOnClose, false);
+        dialog_->show();
+    }
+
+    template <class Widget>
+    Widget& field(const QString& name) {
+        for (Widget* widget : dialog_->findChildren<Widget*>()) {
+            if (widget->accessibleName() == name || widget->property("text") == name)
+                return *widget;
+        }
+        qFatal("The dialog has no field named %s", qPrintable(name));
+    }
+
+    QTemporaryDir folder_;
+    Look look_;
+    Catalog catalog_ = allTopics();
+    figures::FigureCatalog figures_ = figures::allFigures();
+    session::LessonShelf shelf_{folder_.filePath(u"progress"_s).toStdString(),
+                                {},
+                                session::LessonShelf::Listing::frontMatter};
+    std::shared_ptr<const session::ShelfLesson> lesson_;
+    std::unique_ptr<QuizDialog> dialog_;
+};
+
+TEST_F(QuizDialogTest, AnExamComesWithItsKeyAndReplacesFilesOnlyOnRequest) {
+    const std::string key = folder_.filePath(u"class-week1-exam-key.pdf"_s).toStdString();
+    std::ofstream(key) << "old";
+    const QSignalSpy exported(dialog_.get(), &QuizDialog::exported);
+    field<QComboBox>(u"Format"_s).setCurrentText(u"Printed exam (PDF)"_s);
+    field<QSpinBox>(u"Variants"_s).setValue(2);
+    field<QPushButton>(u"Export"_s).click();
+    EXPECT_EQ(testing::readFile(key), "old");
+    EXPECT_TRUE(exported.isEmpty());
+
+    field<QPushButton>(u"Replace"_s).click();
+    ASSERT_EQ(exported.size(), 1);
+    EXPECT_EQ(exported.front().at(0).toString(), folder_.filePath(u"class-week1-exam.pdf"_s));
+    EXPECT_THAT(exported.front().at(1).toString().toStdString(),
+                ::testing::HasSubstr("2 versions of an exam with 6 questions"));
+    EXPECT_TRUE(testing::readFile(key).starts_with("%PDF"));
+    EXPECT_FALSE(dialog_->isVisible());
+    EXPECT_EQ(shelf_.progressOf(*lesson_).attempted().size(), 6U) << "the answers were revealed";
+}
+
+TEST_F(QuizDialogTest, CancelStopsTheExportAndKeepsTheDialogOpen) {
+    const QString path = folder_.filePath(u"canvas.zip"_s);
+    field<QLineEdit>(u"File"_s).setText(path);
+    EXPECT_EQ(field<QComboBox>(u"Format"_s).currentText(), u"Canvas (QTI 1.2)"_s);
+    QTimer::singleShot(0, &field<QPushButton>(u"Cancel"_s), &QPushButton::click);
+    field<QPushButton>(u"Export"_s).click();
+    EXPECT_FALSE(QFile::exists(path));
+    EXPECT_TRUE(dialog_->isVisible());
+    EXPECT_TRUE(shelf_.progressOf(*lesson_).attempted().empty());
+
+    field<QPushButton>(u"Export"_s).click();
+    EXPECT_TRUE(QFile::exists(path));
+}
+
+}  // namespace
+}  // namespace lockstep::window
