@@ -162,6 +162,15 @@ std::string courseFile(const std::string& name, const std::vector<std::string>& 
         templateCourse, {{"id", lesson::slugOf(name, lesson::maxPackIdLength)}, {"lessons", list}});
 }
 
+// Makes the questions of a copied practice file belong to the copied lessons.
+std::string withLocalLessonIds(std::string text, const std::string& prefix) {
+    const std::string field = "\nlesson: ";
+    for (std::size_t at = text.find(field + prefix); at != std::string::npos;
+         at = text.find(field + prefix, at + 1))
+        text.erase(at + field.size(), prefix.size());
+    return text;
+}
+
 void addCourseCopy(NewFiles& files, const lesson::Pack& course, const std::string& name) {
     const std::string prefix = course.id + '/';
     std::vector<std::string> names;
@@ -176,8 +185,10 @@ void addCourseCopy(NewFiles& files, const lesson::Pack& course, const std::strin
                   withFrontMatterField(copyOf(file, names.back()), "needs", list));
     }
     for (const auto* list : {&course.practice, &course.glossaries}) {
-        for (const LessonFile& file : *list)
-            addLesson(files, file, fs::path(file.name).filename().string(), file.text);
+        for (const LessonFile& file : *list) {
+            addLesson(files, file, fs::path(file.name).filename().string(),
+                      withLocalLessonIds(file.text, prefix));
+        }
     }
     std::string text = withFrontMatterField(course.file.text, "order", "");
     text.insert(text.find("\n---"), "\nlessons:\n  - " + text::join(names, "\n  - "));

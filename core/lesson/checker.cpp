@@ -149,7 +149,7 @@ OpenedPaths openForChecking(const std::vector<std::string>& paths,
     return opened;
 }
 
-// A lesson that is checked alone may have prerequisites in its pack or folder.
+// A file that is checked alone may refer to the lessons in its pack or folder.
 void addNeighborIds(const LessonFile& file, Surroundings& around) {
     namespace fs = std::filesystem;
     std::vector<std::string> paths;
@@ -217,8 +217,11 @@ void checkFiles(OpenedPaths opened, const CheckOptions& options,
         checkFile(file, around, options, result);
     if (!options.checkPractice) return;
     result.practiceFiles = opened.practice.size();
-    for (const LessonFile& file : opened.practice)
+    for (const LessonFile& file : opened.practice) {
+        if (!file.embedded && opened.lessons.empty())
+            addNeighborIds(file, around);
         options.checkPractice(file, around, result);
+    }
 }
 
 }  // namespace
