@@ -147,6 +147,7 @@ void StageView::light(const QString& markId) {
 }
 
 bool StageView::isTaken(const QString& markId) const {
+    if (editorPicker_ && editorPicker_(markId)) return true;
     return (picker_ && picker_(markId)) || (clickTaker_ && clickTaker_(markId));
 }
 
@@ -234,7 +235,7 @@ std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool cap
     if (!topic) return std::nullopt;
     const Moment moment = session_.timeline().moment();
     figures::View view = viewFor(size, caption);
-    if (isSandbox_ && hasChosenPanels())
+    if (isSandbox_ && hasChosenPanels() && !editorView_)
         panelChoice_.apply(topic->diagram(moment, view.state), view);
     return figures::buildFigure(*topic, moment, view);
 }
@@ -247,8 +248,15 @@ figures::View StageView::viewFor(drawing::Size size, bool caption) const {
     const bool isProjected = look_.theme().kind == theme::Kind::projector;
     if (wallScale_ || (isProjected && !session_.lesson().isOnPage()))
         view.minScale = figures::slideMinScale;
-    slides::applyLessonView(view, session_.lesson().view(), session_.topic());
+    if (editorView_ && !editorView_->panels.empty()) view.minScale = 0;
+    slides::applyLessonView(view, editorView_.value_or(session_.lesson().view()), session_.topic());
     return view;
+}
+
+void StageView::setEditorView(std::optional<lesson::View> view) {
+    if (view == editorView_) return;
+    editorView_ = std::move(view);
+    rebuild(false);
 }
 
 void StageView::setSandbox(bool isSandbox) {

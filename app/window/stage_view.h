@@ -7,6 +7,7 @@
 #include <QWidget>
 #include <functional>
 #include <memory>
+#include <optional>
 
 #include "figures/catalog.h"
 #include "slides/slide.h"
@@ -64,6 +65,13 @@ public:
     void resetPanels();
     bool hasChosenPanels() const { return !panelChoice_.isAutomatic(); }
 
+    // While a lesson is being edited, the diagram shows this view of a stop instead.
+    void setEditorView(std::optional<lesson::View> view);
+    // Gets each click before the other takers, and returns true to consume it.
+    void setEditorPicker(std::function<bool(const QString& markId)> picker) {
+        editorPicker_ = std::move(picker);
+    }
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
     void showEvent(QShowEvent* event) override;
@@ -92,6 +100,8 @@ private:
     stage::Stage* stage_;
     std::function<bool(const QString&)> clickTaker_;
     std::function<bool(const QString&)> picker_;
+    std::function<bool(const QString&)> editorPicker_;
+    std::optional<lesson::View> editorView_;
     bool stale_ = true;
     QTimer transition_;
     const TopicInfo* topic_ = nullptr;  // of the run on screen

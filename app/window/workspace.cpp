@@ -155,10 +155,19 @@ QWidget* Workspace::buildActionRow(ActionMenus& menus, QWidget* centre) {
     panelsButton_->setToolTip(tr("Choose what the diagram shows"));
     connect(panelsButton_->menu(), &QMenu::aboutToShow, this,
             [this] { fillPanelsMenu(*panelsButton_->menu(), *this, session_); });
+    addStop_ = new QPushButton(tr("Add stop"), holder);
+    setRole(addStop_, "flat");
+    addStop_->setToolTip(tr("Capture this moment as a stop in a lecture (Ctrl+Enter)"));
+    sidePanelButton_ = new QPushButton(tr("Scenario and settings"), holder);
+    setRole(sidePanelButton_, "flat");
+    sidePanelButton_->setCheckable(true);
+    sidePanelButton_->hide();
+    connect(sidePanelButton_, &QPushButton::clicked, this, &Workspace::setRightShown);
     auto* row = rowIn(holder, {}, 6);
     row->addWidget(actionBar_, 1);
     row->addStretch(0);
-    row->addWidget(panelsButton_);
+    for (QPushButton* button : {panelsButton_, addStop_, sidePanelButton_})
+        row->addWidget(button);
     const auto applyLook = [this, row] {
         row->setContentsMargins(look_.pixels(16), look_.air(8), look_.pixels(10), 0);
     };
@@ -212,6 +221,41 @@ void Workspace::showLesson() {
     setLeftShown(true);
 }
 
+// --- The lesson editor --------------------------------------------------------------------------
+
+void Workspace::setEditorPanes(const EditorPanes& panes) {
+    editor_ = panes;
+    static_cast<QVBoxLayout*>(layout())->insertWidget(0, panes.toolbar);
+    static_cast<QVBoxLayout*>(layout())->setStretchFactor(columns_, 1);
+    left_->layout()->addWidget(panes.stops);
+    ofWorkshop_.front()->layout()->addWidget(panes.aboveDiagram);
+    foot_->layout()->addWidget(panes.belowTimeline);
+    columns_->add(panes.inspector, Columns::Rank::side);
+    columns_->setTitle(panes.inspector, tr("Stop"));
+}
+
+void Workspace::setEditing(bool editing) {
+    if (editing == editing_) return;
+    editing_ = editing;
+    if (editing) rightWantedBeforeEditing_ = rightWanted_;
+    rightWanted_ = !editing && rightWantedBeforeEditing_;
+    for (QWidget* pane : {editor_.toolbar, editor_.stops, editor_.aboveDiagram,
+                          editor_.belowTimeline, static_cast<QWidget*>(sidePanelButton_)})
+        pane->setVisible(editing);
+    for (QWidget* part : std::initializer_list<QWidget*>{panelsButton_, addStop_, lesson_})
+        if (part) part->setVisible(!editing);
+    columns_->setTitle(left_, editing ? tr("Stops") : tr("Lesson"));
+    dragged_ = false;
+    showColumns();
+    applyFace();
+    layOut();
+}
+
+void Workspace::showInspector() {
+    if (rightWanted_) setRightShown(false);
+    columns_->bringForward(editor_.inspector);
+}
+
 // --- Lesson and workshop ------------------------------------------------------------------------
 
 // The lesson's run is known by its page being on it; acting there does not change the face.
@@ -228,7 +272,7 @@ void Workspace::noticeLesson() {
 void Workspace::applyFace() {
     const auto run = lessonRun_.lock();
     const bool isLesson =
-        !workshopOpen_ && lesson_ && run && run == session_.run().sharedTimeline();
+        !workshopOpen_ && !editing_ && lesson_ && run && run == session_.run().sharedTimeline();
     const Face face = isLesson ? Face::lesson : Face::workshop;
     if (face == face_) return;
     face_ = face;
@@ -240,7 +284,7 @@ void Workspace::applyFace() {
     if (!isLesson && lessonCodeBox_) lessonCodeBox_->hide();
     narration_->setPlain(isLesson);
     stage_->setSandbox(!isLesson);
-    columns_->setWanted(right_, rightWanted_ && !isLesson);
+    showColumns();
     showPictures();
     layOut();
     Q_EMIT faceChanged(face);

@@ -60,6 +60,22 @@ public:
     void showSettings();
     void toggleAdvancedSettings();
 
+    // The lesson editor's panes surround the sandbox. The list of stops takes the place of the
+    // lesson's text, and the inspector takes turns with the side panel.
+    struct EditorPanes {
+        QWidget* toolbar = nullptr;
+        QWidget* stops = nullptr;
+        QWidget* aboveDiagram = nullptr;
+        QWidget* belowTimeline = nullptr;
+        QWidget* inspector = nullptr;
+    };
+    // Call once, before setEditing(). The workspace takes ownership of the panes.
+    void setEditorPanes(const EditorPanes& panes);
+    void setEditing(bool editing);
+    bool isEditing() const { return editing_; }
+    void showInspector();
+    QPushButton* addStopButton() { return addStop_; }
+
     // An imported run opens with the diagram alone. The user's layout returns with the next run.
     bool showsImport() const { return layoutBeforeImport_.has_value(); }
     Settings::Layout userLayout() const;
@@ -134,6 +150,7 @@ private:
     void showPictures();
     void layOut();
     void sharePictures();
+    void showColumns();
 
     Session& session_;
     const Look& look_;
@@ -175,6 +192,11 @@ private:
     bool leftWanted_ = false;
     bool rightWanted_ = true;
     std::optional<Settings::Layout> layoutBeforeImport_;
+    EditorPanes editor_;
+    bool editing_ = false;
+    bool rightWantedBeforeEditing_ = true;
+    QPushButton* addStop_ = nullptr;
+    QPushButton* sidePanelButton_ = nullptr;
     bool dragged_ = false;  // the columns have the widths that the user gave them
 };
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What stands beside what in the workspace, and what gives way where there is no room.
+#include <QGridLayout>
 #include <algorithm>
 
 #include "window/columns.h"
@@ -10,22 +11,24 @@
 #include "window/panels/narration_bar.h"
 #include "window/panels/settings_panel.h"
 #include "window/panels/space_time_view.h"
+#include "window/panels/timeline_strip.h"
 #include "window/stage_view.h"
 #include "window/workspace.h"
 
 namespace lockstep::window {
 
 Settings::Layout Workspace::userLayout() const {
+    const bool sidePanel = editing_ ? rightWantedBeforeEditing_ : rightWanted_;
     return layoutBeforeImport_.value_or(
-        Settings::Layout{rightWanted_, chartsBeside_, static_cast<int>(right_->chosenTab())});
+        Settings::Layout{sidePanel, chartsBeside_, static_cast<int>(right_->chosenTab())});
 }
 
 void Workspace::setUserLayout(const Settings::Layout& layout) {
     const bool isTab = layout.tab >= 0 && layout.tab < tabs()->count();
     right_->chooseTab(isTab ? static_cast<Tab>(layout.tab) : Tab::rules);
     chartsBeside_ = layout.chartsBeside;
-    rightWanted_ = layout.sidePanel;
-    columns_->setWanted(right_, rightWanted_ && face_ == Face::workshop);
+    (editing_ ? rightWantedBeforeEditing_ : rightWanted_) = layout.sidePanel;
+    showColumns();
     dragged_ = false;
     layOut();
     showPictures();
@@ -43,6 +46,13 @@ void Workspace::applyImportLayout() {
     actionBar_->setVisible(!isImport);
     right_->setImported(isImport);
     setUserLayout(isImport ? Settings::Layout{false, false, static_cast<int>(Tab::log)} : saved);
+}
+
+void Workspace::showColumns() {
+    columns_->setWanted(left_, leftWanted_ || editing_);
+    columns_->setWanted(right_, rightWanted_ && face_ == Face::workshop);
+    if (editor_.inspector) columns_->setWanted(editor_.inspector, editing_ && !rightWanted_);
+    sidePanelButton_->setChecked(rightWanted_);
 }
 
 void Workspace::showSettings() {
@@ -68,7 +78,7 @@ void Workspace::showPicture() {
 
 void Workspace::setLeftShown(bool shown) {
     leftWanted_ = shown && session_.lesson().isOpen();
-    columns_->setWanted(left_, leftWanted_);
+    columns_->setWanted(left_, leftWanted_ || editing_);
     if (leftWanted_) columns_->bringForward(left_);
     applyFace();
     layOut();
@@ -80,7 +90,7 @@ void Workspace::setRightShown(bool shown) {
         shown = true;
     }
     rightWanted_ = shown;
-    columns_->setWanted(right_, shown);
+    showColumns();
     if (shown) columns_->bringForward(right_);
     layOut();
 }
@@ -164,6 +174,16 @@ void Workspace::layOut() {
     columns_->setMost(total < look_.pixels(640)                 ? 1
                       : isLesson || total >= look_.pixels(1000) ? 3
                                                                 : 2);
+    // The timeline is taller while it has flags for the stops.
+    foot_->findChild<QGridLayout*>()->setRowMinimumHeight(0, strip_->minimumHeight());
+    if (editing_) {
+        const int stops = look_.pixels(208);
+        const int right = std::clamp(total * 27 / 100, look_.pixels(308), look_.pixels(460));
+        left_->setMinimumWidth(look_.pixels(170));
+        const int centre = std::max(200, total - stops - right - 2);
+        if (!dragged_) columns_->splitter()->setSizes({stops, centre, right, right});
+        return;
+    }
     const auto share = [&](int left, int right, int used) {
         if (!dragged_) columns_->splitter()->setSizes({left, std::max(200, total - used), right});
     };
@@ -189,17 +209,20 @@ void Workspace::layOut() {
 
 std::vector<QWidget*> Workspace::areas() {
     std::vector<QWidget*> areas;
-    if (leftWanted_) areas.push_back(left_);
+    if (editing_) areas.push_back(editor_.toolbar);
+    if (leftWanted_ || editing_) areas.push_back(left_);
     for (QWidget* area : std::initializer_list<QWidget*>{ofWorkshop_.front(), pictures_})
         if (area->isVisibleTo(centre_)) areas.push_back(area);
     areas.push_back(foot_);
     if (rightWanted_ && face_ == Face::workshop) areas.push_back(right_);
+    if (editing_ && !rightWanted_) areas.push_back(editor_.inspector);
     return areas;
 }
 
 void Workspace::bringForward(const QWidget* area) {
     for (const QWidget* column : std::initializer_list<const QWidget*>{left_, centre_, right_})
         if (column == area || column->isAncestorOf(area)) columns_->bringForward(column);
+    if (area == editor_.inspector) columns_->bringForward(area);
 }
 
 }  // namespace lockstep::window

@@ -192,10 +192,10 @@ private:
             choices.push_back(
                 {shown, value, "",
                  text::message(value == change.left
-                                   ? "That is the value beforehand. It changes "
-                                     "to “{correct}”."
+                                   ? "That is the current value. It changes "
+                                     "to {correct}."
                                    : "In the simulation, the result is "
-                                     "“{correct}”.",
+                                     "{correct}.",
                                {{"correct", correct}}),
                  false});
         }
@@ -226,11 +226,14 @@ private:
         proposal.explanation = narrate(cause);
         proposal.outcome = outcome_;
         // "Crash S1. Is S1 down?" gives its answer away.
-        const bool isStrong = !isUserAction(outcome_, cause) &&
-                              (proposal.choices.size() > 2 ||
-                               change.fact.kind == FactKind::word) &&
-                              (kindsAsked_.insert(change.fact.name).second ||
-                               rankOf(change) == 0);
+        const bool isStrong =
+            !isUserAction(outcome_, cause) &&
+            (proposal.choices.size() > 2 ||
+             change.fact.kind == FactKind::word) &&
+            kindsAsked_
+                .insert(change.fact.name +
+                        (rankOf(change) == 0 ? change.right : ""))
+                .second;
         (isStrong ? proposals_ : weak_).push_back(std::move(proposal));
         return isStrong;
     }

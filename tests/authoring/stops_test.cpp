@@ -95,6 +95,25 @@ TEST_F(Authoring, RearrangingKeepsEveryMomentAndHandWrittenScript) {
     }
 }
 
+TEST_F(Authoring, AScriptThatGoesBackKeepsItsMomentOrBlocksTheChange) {
+    Document document = open(Document::emptyLecture("raft") +
+                             "## A\n```lockstep\ntopic raft\n```\n```do\nstep 9\n```\nOne\n"
+                             "## B\n```do\nback 4\n```\nTwo\n## C\n```do\nstep 2\n```\nThree");
+    std::vector<Snapshot> expected = snapshotsOf(document);
+    document.select(1);
+    const auto other = run("topic raft\nstep 5\ncrash S1\n");
+    capture(document, *other);
+    expected.insert(expected.begin() + 2, snapshotOf(*other));
+    EXPECT_EQ(snapshotsOf(document), expected);
+
+    Document branched =
+        open(Document::emptyLecture("raft") +
+             "## A\n```lockstep\ntopic raft\n```\n```do\nbranch x\nstep 2\n```\nOne\n"
+             "## B\n```do\ngo x\n```\nTwo\n");
+    EXPECT_THAT(branched.removeStop(), ::testing::HasSubstr("hand-written script"));
+    EXPECT_EQ(branched.size(), 2U);
+}
+
 TEST_F(Authoring, DeletingTheFirstStopKeepsTheCommentsOfTheOthers) {
     Document document = open(handWritten);
     EXPECT_EQ(document.removeStop(), "");

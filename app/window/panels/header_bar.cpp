@@ -92,8 +92,8 @@ void HeaderBar::fit() {
     const int statusWidth = isSandbox ? look_.pixels(260) : 0;
     for (int level = 5; level >= 0; --level) {
         subtitle_->setVisible(runShown_ && plain_ && !subtitle_->text().isEmpty() && level > 4);
-        export_->setVisible(isSandbox && level > 3);
-        present_->setVisible(isSandbox && level > 2);
+        export_->setVisible(isSandbox && !editing_ && level > 3);
+        present_->setVisible(isSandbox && !editing_ && level > 2);
         crumbs_->setVisible(runShown_ && level > 0);
         lights_->setMode(!runShown_  ? Mode::hidden
                          : plain_    ? Mode::violations
@@ -125,6 +125,11 @@ void HeaderBar::setPlain(bool plain) {
     setRunShown(runShown_);
 }
 
+void HeaderBar::setEditing(bool editing) {
+    editing_ = editing;
+    refresh();
+}
+
 void HeaderBar::refresh() {
     if (!session_.hasRun()) return;
     QString topic = QString::fromStdString(session_.lesson().topic().title).toHtmlEscaped();
@@ -133,7 +138,9 @@ void HeaderBar::refresh() {
             look_.color(Ink::accent).name(), topic);
     }
     QString where = tr("Sandbox");
-    if (session_.lesson().isOnPage()) {
+    if (editing_) {
+        where = tr("Editor");
+    } else if (session_.lesson().isOnPage()) {
         where = QString::fromStdString(session_.lesson().title());
     } else if (!session_.runName().isEmpty()) {
         where = QFileInfo(session_.runName()).completeBaseName();

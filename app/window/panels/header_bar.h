@@ -80,6 +80,8 @@ public:
     void setRunShown(bool shown);
     // In a lesson: where one is, and what is broken.
     void setPlain(bool plain);
+    // The lesson editor has its own Present and Export buttons.
+    void setEditing(bool editing);
     // The open lesson's subtitle, which follows its title if there is room.
     void setSubtitle(const QString& subtitle);
     // Shows this widget in the middle of the header while the sandbox is open.
@@ -102,6 +104,7 @@ private:
     Session& session_;
     const Look& look_;
     bool plain_ = false;
+    bool editing_ = false;
     bool runShown_ = true;
     QPushButton* home_;
     QLabel* crumbs_;

@@ -8,6 +8,7 @@
 #include <QToolTip>
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "session/narration.h"
 #include "window/widgets/icons.h"
@@ -21,6 +22,7 @@ namespace {
 
 constexpr double smallestSpan = 24;
 constexpr std::size_t mostLanes = 3;
+constexpr int flagSize = 19;
 
 }  // namespace
 
@@ -39,6 +41,7 @@ TimelineStrip::TimelineStrip(Session& session, const Look& look,
     connect(&session_, &Session::moved, this, &TimelineStrip::follow);
     connect(&session_, &Session::timeShown, this, [this] { update(); });
     connect(&look_, &Look::changed, this, [this] {
+        setMinimumHeight(flags_ ? sizeHint().height() : 0);
         updateGeometry();
         update();
     });
@@ -47,7 +50,55 @@ TimelineStrip::TimelineStrip(Session& session, const Look& look,
     readHistory();
 }
 
-QSize TimelineStrip::sizeHint() const { return {look_.pixels(180), look_.pixels(42)}; }
+QSize TimelineStrip::sizeHint() const {
+    return {look_.pixels(flags_ ? 240 : 180), look_.pixels(flags_ ? 42 + flagSize : 42)};
+}
+
+void TimelineStrip::setStopFlags(std::optional<std::vector<StopFlag>> flags) {
+    flags_ = std::move(flags);
+    if (flags_) {
+        std::stable_sort(flags_->begin(), flags_->end(),
+                         [](const StopFlag& a, const StopFlag& b) { return a.step < b.step; });
+    }
+    setMinimumHeight(flags_ ? sizeHint().height() : 0);
+    updateGeometry();
+    update();
+}
+
+// Flags that would overlap move apart, first to the right and then back from the right edge.
+std::vector<QRectF> TimelineStrip::flagRects() const {
+    std::vector<QRectF> rects;
+    if (!flags_) return rects;
+    const double size = look_.pixels(flagSize);
+    double edge = 1;
+    for (const StopFlag& flag : *flags_) {
+        rects.emplace_back(std::max(edge, placeOf(flag.step) - size / 2), 1, size, size - 2);
+        edge = rects.back().right() + 2;
+    }
+    edge = width() - 1;
+    for (auto rect = rects.rbegin(); rect != rects.rend(); ++rect) {
+        rect->moveRight(std::min(edge, rect->right()));
+        edge = rect->left() - 2;
+    }
+    return rects;
+}
+
+void TimelineStrip::paintFlags(QPainter& painter, const QRectF& bar) {
+    if (!flags_) return;
+    const std::vector<QRectF> rects = flagRects();
+    painter.setFont(look_.words(11, QFont::DemiBold));
+    for (std::size_t i = 0; i < rects.size(); ++i) {
+        const StopFlag& flag = (*flags_)[i];
+        painter.setPen(QPen(look_.color(flag.isSelected ? Ink::accent : Ink::line), 1.2));
+        painter.drawLine(QPointF(rects[i].center().x(), rects[i].bottom()),
+                         QPointF(placeOf(flag.step), bar.top()));
+        painter.setPen(QPen(look_.color(flag.isSelected ? Ink::accent : Ink::muted), 1.2));
+        painter.setBrush(look_.color(flag.isSelected ? Ink::accent : Ink::panel));
+        painter.drawRoundedRect(rects[i], 4, 4);
+        painter.setPen(look_.color(flag.isSelected ? Ink::accent.on() : Ink::text));
+        painter.drawText(rects[i], Qt::AlignCenter, QString::number(flag.stop + 1));
+    }
+}
 
 void TimelineStrip::readHistory() {
     if (!session_.hasRun()) return;
@@ -99,8 +150,8 @@ void TimelineStrip::follow() {
 
 QRectF TimelineStrip::barRect() const {
     const double left = look_.pixels(12);
-    return {left, static_cast<double>(look_.pixels(17)), width() - 2 * left,
-            static_cast<double>(look_.pixels(9))};
+    return {left, static_cast<double>(look_.pixels(flags_ ? 17 + flagSize : 17)),
+            width() - 2 * left, static_cast<double>(look_.pixels(9))};
 }
 
 QRectF TimelineStrip::laneRect(std::size_t lane) const {
@@ -143,6 +194,7 @@ void TimelineStrip::paintEvent(QPaintEvent*) {
     painter.setPen(Qt::NoPen);
     painter.setBrush(look_.color(Ink::line.soft()));
     painter.drawRoundedRect(bar, bar.height() / 2, bar.height() / 2);
+    paintFlags(painter, bar);
     paintEras(painter, bar);
     paintLanes(painter);
     paintMarks(painter, bar);
@@ -259,6 +311,9 @@ int TimelineStrip::laneUnder(QPointF place) const {
 
 void TimelineStrip::mousePressEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton || !session_.hasRun()) return;
+    const std::vector<QRectF> rects = flagRects();
+    for (std::size_t i = 0; flags_ && i < rects.size(); ++i)
+        if (rects[i].contains(event->position())) return Q_EMIT stopClicked((*flags_)[i].stop);
     const int lane = laneUnder(event->position());
     if (lane >= 0) {
         const Lane chosen = lanes_[static_cast<std::size_t>(lane)];

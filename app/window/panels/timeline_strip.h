@@ -4,6 +4,7 @@
 #pragma once
 
 #include <QAbstractSlider>
+#include <optional>
 #include <vector>
 
 #include "figures/catalog.h"
@@ -25,6 +26,20 @@ public:
     Step stepAt(double place) const;
     // What a band is called: "term 3", or "down".
     QString eraLabel(std::uint32_t era) const;
+
+    // A numbered flag above the strip, for a stop of the lesson that is being edited.
+    struct StopFlag {
+        std::size_t stop = 0;  // from 0
+        Step step = 0;
+        bool isSelected = false;
+    };
+    // The strip makes room for flags unless it is given std::nullopt.
+    void setStopFlags(std::optional<std::vector<StopFlag>> flags);
+    // One rectangle for each flag, in the order of their steps.
+    std::vector<QRectF> flagRects() const;
+
+Q_SIGNALS:
+    void stopClicked(std::size_t stop);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -52,6 +67,7 @@ private:
     const std::vector<std::string>* eraWords() const;
     QString eraLabel(std::uint32_t era, const std::vector<std::string>* words) const;
     void paintMarks(QPainter& painter, const QRectF& bar);
+    void paintFlags(QPainter& painter, const QRectF& bar);
     void paintLanes(QPainter& painter);
     void paintHandle(QPainter& painter, const QRectF& bar);
     QRectF barRect() const;
@@ -67,6 +83,7 @@ private:
     std::vector<EraChange> eras_;
     std::vector<Break> breaks_;
     std::vector<Lane> lanes_;
+    std::optional<std::vector<StopFlag>> flags_;
     double span_ = 24;  // steps from end to end
     bool dragging_ = false;
 };

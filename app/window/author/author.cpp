@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/author/author.h"
+
+#include <QFile>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <optional>
+
+#include "window/author/bars.h"
+#include "window/author/editor.h"
+#include "window/author/files.h"
+#include "window/author/inspector.h"
+#include "window/author/preview.h"
+#include "window/author/stop_list.h"
+#include "window/dialogs/export_dialog.h"
+#include "window/presenting/presenting.h"
+#include "window/widgets/banner.h"
+#include "window/workspace.h"
+
+namespace lockstep::window {
+
+using authoring::Document;
+
+Author::Author(const Parts& parts) : parts_(parts) {
+    connect(parts_.workspace.addStopButton(), &QPushButton::clicked, this, &Author::addStop);
+}
+
+Author::~Author() = default;
+
+// Most sessions never open the editor, so it is built on first use.
+void Author::createEditor() {
+    if (editor_) return;
+    editor_ = std::make_unique<author::Editor>(parts_);
+    files_ = std::make_unique<author::Files>(*editor_);
+    const Workspace::EditorPanes panes{
+        new author::Toolbar(*this, *editor_, *files_), new author::StopList(*editor_),
+        new author::DiagramBar(*editor_), new author::NotesBar(*editor_),
+        new author::Inspector(*editor_)};
+    parts_.workspace.setEditorPanes(panes);
+}
+
+bool Author::hasDocument() const { return editor_ && editor_->hasDocument(); }
+
+bool Author::isEditing() const {
+    return editor_ && editor_->isActive() && parts_.workspace.isVisibleTo(&parts_.window);
+}
+
+// --- Opening ------------------------------------------------------------------------------------
+
+void Author::show() {
+    // A lesson whose scenarios all have errors still needs a sandbox to open around.
+    const Catalog& catalog = parts_.session.catalog();
+    if (!parts_.session.hasRun()) {
+        const TopicInterface* topic = catalog.find(editor_->document().lesson().meta.topic);
+        parts_.session.sandbox().openTopic(topic ? *topic : *catalog.topics().front());
+    }
+    parts_.session.playback().pause();
+    editor_->setActive(true);
+    Q_EMIT workspaceRequested();
+}
+
+void Author::openText(const std::string& text, const QString& path, std::size_t page) {
+    editor_->open(text);
+    files_->track(path, text);
+    editor_->select(page);
+    show();
+}
+
+void Author::newLecture() {
+    createEditor();
+    files_->confirmDiscard(
+        [this] { openText(Document::emptyLecture(parts_.session.topic().id), {}, 0); });
+}
+
+void Author::openFile(const QString& path, std::size_t page) {
+    createEditor();
+    if (hasDocument() && QFileInfo(path).absoluteFilePath() == files_->path()) return resume();
+    QString error;
+    const std::string text = author::readForEditing(path, error);
+    if (!error.isEmpty()) return parts_.banner.complain(error);
+    files_->confirmDiscard([this, text, path, page] { openText(text, path, page); });
+}
+
+void Author::chooseAndOpenFile() {
+    const QString path = QFileDialog::getOpenFileName(
+        &parts_.window, tr("Open for editing"), parts_.settings.lastFolder(), tr("Lessons (*.md)"));
+    if (!path.isEmpty()) openFile(path);
+}
+
+void Author::edit(const lesson::LessonFile& file, std::size_t page) {
+    const QString path = QString::fromStdString(file.name);
+    if (!file.embedded && QFileInfo(path).isFile()) return openFile(path, page);
+    if (const auto fault = Document::refusal(file.text))
+        return parts_.banner.complain(QString::fromStdString(lesson::toText({file.name, *fault})));
+    createEditor();
+    Document copy(parts_.session.catalog(), {}, file.text);
+    copy.removeId();
+    files_->confirmDiscard([this, text = copy.bytes(), page] { openText(text, {}, page); });
+}
+
+void Author::addStop() {
+    hasDocument() ? show() : newLecture();
+    editor_->addStop();
+}
+
+void Author::resume() {
+    if (!hasDocument()) return;
+    editor_->showSelected();
+    show();
+}
+
+void Author::offerRecovery() {
+    const std::optional<author::Draft> found = author::findAbandonedDraft();
+    if (!found) return;
+    const auto restore = [this, draft = *found] {
+        createEditor();
+        files_->confirmDiscard([this, draft] {
+            openText(draft.text, {}, draft.selected);
+            files_->adopt(draft);
+        });
+    };
+    author::prompt(parts_.window, tr("“%1” has unsaved changes.").arg(found->title),
+                   tr("Lockstep kept your work from the last session."),
+                   {{tr("Continue editing"), QMessageBox::AcceptRole, restore},
+                    {tr("Discard"), QMessageBox::DestructiveRole,
+                     [file = found->draftFile] { QFile::remove(file); }},
+                    {tr("Not now"), QMessageBox::RejectRole, {}}});
+}
+
+// --- The open document --------------------------------------------------------------------------
+
+void Author::save() { files_->save(); }
+
+void Author::saveAs() { files_->chooseAndSave(); }
+
+void Author::present() {
+    if (parts_.presenting.wall()) return;
+    if (const auto lesson = files_->toLesson()) parts_.presenting.presentLesson(*lesson);
+}
+
+void Author::exportSlides() {
+    const auto lesson = files_->toLesson();
+    if (!lesson) return;
+    parts_.session.playback().pause();
+    const ExportDialog* dialog =
+        openExportDialog({parts_.session.catalog(), std::nullopt, lesson->lesson}, parts_.figures,
+                         parts_.look, parts_.settings, &parts_.window);
+    connect(dialog, &ExportDialog::saved, this,
+            [this](const QString& path) { parts_.banner.inform(tr("Saved as %1.").arg(path)); });
+}
+
+void Author::preview() {
+    const auto lesson = files_->toLesson();
+    if (!lesson) return;
+    parts_.session.playback().pause();
+    auto* window = new author::Preview(parts_, lesson, editor_->document().selected());
+    // It must not outlive the theme and the figures, which belong to the main window.
+    connect(this, &QObject::destroyed, window, [window] { delete window; });
+    window->show();
+}
+
+void Author::close() {
+    if (!hasDocument()) return;
+    files_->confirmDiscard([this] {
+        editor_->close();
+        files_->track({}, {});
+    });
+}
+
+void Author::keepNow() {
+    if (files_) files_->writeDraft();
+}
+
+}  // namespace lockstep::window

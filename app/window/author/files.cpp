@@ -1,0 +1,368 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/author/files.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QUuid>
+#include <utility>
+
+#include "io/atomic_write.h"
+#include "io/read_file.h"
+#include "lesson/checker.h"
+#include "lesson/images.h"
+#include "lesson/limits.h"
+#include "slides/diagram_check.h"
+#include "window/author/editor.h"
+#include "window/session.h"
+#include "window/settings.h"
+#include "window/widgets/banner.h"
+
+namespace lockstep::window::author {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QDir draftFolder() { return {Settings::dataFolder() + u"/drafts"_s}; }
+
+// Null if a running window has the lock. A crashed window's lock is taken over.
+std::shared_ptr<QLockFile> lockDraft(const QString& draftFile) {
+    auto lock = std::make_shared<QLockFile>(draftFile + u".lock"_s);
+    lock->setStaleLockTime(0);
+    return lock->tryLock() ? lock : nullptr;
+}
+
+// A lesson file may be in UTF-16, so its bytes cannot be a JSON string.
+QString toBase64(const std::string& bytes) {
+    return QString::fromLatin1(QByteArray::fromStdString(bytes).toBase64());
+}
+
+std::string fromBase64(const QJsonValue& value) {
+    return QByteArray::fromBase64(value.toString().toLatin1()).toStdString();
+}
+
+// One byte over the limit is enough for the reader to refuse the file.
+io::ReadResult readLessonBytes(const QString& path) {
+    if (QFileInfo::exists(path) && !QFileInfo(path).isFile()) return {{}, "it is not a file"};
+    return io::readFile(path.toStdString(), lesson::maxLessonBytes + 1);
+}
+
+}  // namespace
+
+std::optional<Draft> findAbandonedDraft() {
+    for (const QFileInfo& entry :
+         draftFolder().entryInfoList({u"*.json"_s}, QDir::Files, QDir::Time)) {
+        auto lock = lockDraft(entry.filePath());
+        QFile file(entry.filePath());
+        if (!lock || !file.open(QIODevice::ReadOnly)) continue;
+        const QJsonObject fields = QJsonDocument::fromJson(file.readAll()).object();
+        Draft draft{entry.filePath(),
+                    fields[u"title"].toString(),
+                    fields[u"path"].toString(),
+                    fromBase64(fields[u"saved"]),
+                    fromBase64(fields[u"text"]),
+                    static_cast<std::size_t>(fields[u"selected"].toInt()),
+                    std::move(lock)};
+        if (!Document::refusal(draft.text)) return draft;
+    }
+    return std::nullopt;
+}
+
+QMessageBox* prompt(QWidget& window, const QString& question, const QString& details,
+                    const std::vector<Answer>& answers) {
+    auto* box = new QMessageBox(QMessageBox::NoIcon, Files::tr("Lesson editor"), question,
+                                QMessageBox::NoButton, &window);
+    box->setTextFormat(Qt::PlainText);
+    box->setInformativeText(details);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    for (const Answer& answer : answers) {
+        QPushButton* button = box->addButton(answer.label, answer.role);
+        if (!box->defaultButton()) box->setDefaultButton(button);
+        if (answer.action) QObject::connect(button, &QPushButton::clicked, box, answer.action);
+    }
+    box->open();
+    return box;
+}
+
+std::string readForEditing(const QString& path, QString& error) {
+    io::ReadResult file = readLessonBytes(path);
+    if (!file.error.empty()) {
+        error = Files::tr("Cannot open %1: %2.").arg(path, QString::fromStdString(file.error));
+    } else if (const auto fault = Document::refusal(file.bytes)) {
+        error = QString::fromStdString(lesson::toText({path.toStdString(), *fault}));
+    }
+    return std::move(file.bytes);
+}
+
+Files::Files(Editor& editor) : editor_(editor) {
+    const auto setUp = [this](QTimer& timer, int milliseconds, const Continuation& work) {
+        timer.setSingleShot(true);
+        timer.setInterval(milliseconds);
+        connect(&timer, &QTimer::timeout, this, work);
+    };
+    setUp(draftTimer_, 1000, [this] { writeDraft(); });
+    setUp(diskTimer_, 200, [this] { checkDisk(); });
+    setUp(checkTimer_, 1200, [this] { findProblems(); });
+    for (const auto signal :
+         {&QFileSystemWatcher::fileChanged, &QFileSystemWatcher::directoryChanged})
+        connect(&watcher_, signal, this, [this] { diskTimer_.start(); });
+    connect(&editor_, &Editor::changed, this, &Files::noteEdit);
+    connect(&editor_, &Editor::typed, this, &Files::noteEdit);
+}
+
+Files::~Files() { delete conflict_; }
+
+void Files::track(const QString& path, std::string saved) {
+    path_ = path.isEmpty() ? path : QFileInfo(path).absoluteFilePath();
+    saved_ = std::move(saved);
+    watch();
+    writeDraft();
+    problems_.clear();
+    checkedText_.clear();
+    noteEdit();
+}
+
+void Files::adopt(const Draft& draft) {
+    track(draft.path, draft.saved);
+    if (!hasDraftFailed_) QFile::remove(draft.draftFile);
+    checkDisk();
+}
+
+bool Files::isModified() const {
+    return editor_.hasDocument() && editor_.document().bytes() != saved_;
+}
+
+void Files::noteEdit() {
+    if (!draftTimer_.isActive()) draftTimer_.start();
+    checkTimer_.start();
+    Q_EMIT statusChanged();
+}
+
+// --- Saving -------------------------------------------------------------------------------------
+
+QString Files::suggestedPath() const {
+    if (!path_.isEmpty()) return path_;
+    static const QRegularExpression separators(u"[^\\p{L}\\p{N}]+"_s);
+    const QString title = QString::fromStdString(editor_.document().lesson().meta.title);
+    const QString name = title.toLower().split(separators, Qt::SkipEmptyParts).join(u'-').left(60);
+    return QDir(editor_.parts().settings.lastFolder())
+        .filePath((name.isEmpty() ? u"lecture"_s : name) + u".md"_s);
+}
+
+bool Files::write(const QString& path) {
+    const std::string bytes = editor_.document().bytes();
+    if (const auto error = io::writeFile(path.toStdString(), bytes)) {
+        editor_.parts().banner.complain(QString::fromStdString(error->message()));
+        return false;
+    }
+    editor_.document().endTyping();
+    track(path, bytes);
+    editor_.parts().settings.addRecentFile(path_);
+    editor_.parts().session.tell(tr("Saved as %1.").arg(QFileInfo(path).fileName()));
+    return true;
+}
+
+void Files::save(const Continuation& then) {
+    if (path_.isEmpty() || !editor_.hasStops()) return chooseAndSave(then);
+    const auto finish = [this, then] {
+        if (write(path_) && then) then();
+    };
+    changeOnDisk() ? checkDisk(finish) : finish();
+}
+
+void Files::chooseAndSave(const Continuation& then) {
+    if (!editor_.hasStops()) return editor_.parts().banner.inform(tr("Add a stop before saving."));
+    auto* dialog =
+        new QFileDialog(&editor_.parts().window, tr("Save as"), {}, tr("Lessons (*.md)"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setDefaultSuffix(u"md"_s);
+    dialog->selectFile(suggestedPath());
+    connect(dialog, &QFileDialog::fileSelected, this, [this, then](const QString& path) {
+        if (saveAs(path) && then) then();
+    });
+    dialog->open();
+}
+
+bool Files::saveAs(const QString& path) {
+    const QString name = QFileInfo(path).fileName().toLower();
+    const bool isReserved = name == "course.md"_L1 || name == "glossary.md"_L1 ||
+                            lesson::isPracticeFile(name.toStdString());
+    if (isReserved || !lesson::hasLessonEnding(name.toStdString())) {
+        editor_.parts().banner.complain(
+            tr("%1 would not open as a lesson. Choose another name that ends in .md.")
+                .arg(QFileInfo(path).fileName()));
+        return false;
+    }
+    // A copy gets its id from its own file name.
+    if (!path_.isEmpty() && QFileInfo(path).fileName() != QFileInfo(path_).fileName())
+        editor_.document().removeId();
+    return write(path);
+}
+
+void Files::confirmDiscard(const Continuation& then) {
+    if (!isModified()) return then();
+    const QString title = QString::fromStdString(editor_.document().lesson().meta.title);
+    prompt(editor_.parts().window, tr("Save your changes to “%1”?").arg(title), {},
+           {{tr("Save"), QMessageBox::AcceptRole, [this, then] { save(then); }},
+            {tr("Discard"), QMessageBox::DestructiveRole, then},
+            {tr("Cancel"), QMessageBox::RejectRole, {}}});
+}
+
+void Files::writeDraft() {
+    draftTimer_.stop();
+    if (!isModified()) {
+        if (!draftFile_.isEmpty()) QFile::remove(draftFile_);
+        return;
+    }
+    if (!draftLock_) {
+        QDir().mkpath(draftFolder().path());
+        draftFile_ =
+            draftFolder().filePath(QUuid::createUuid().toString(QUuid::Id128) + u".json"_s);
+        draftLock_ = lockDraft(draftFile_);
+    }
+    const Document& document = editor_.document();
+    const QJsonObject fields{{u"title"_s, QString::fromStdString(document.lesson().meta.title)},
+                             {u"path"_s, path_},
+                             {u"saved"_s, toBase64(saved_)},
+                             {u"text"_s, toBase64(document.bytes())},
+                             {u"selected"_s, static_cast<int>(document.selected())}};
+    const auto error =
+        io::writeFile(draftFile_.toStdString(), QJsonDocument(fields).toJson().toStdString());
+    if (error && !hasDraftFailed_) {
+        editor_.parts().banner.complain(tr("Autosave failed, so save your work yourself. %1")
+                                            .arg(QString::fromStdString(error->message())));
+    }
+    hasDraftFailed_ = error.has_value();
+}
+
+// --- Changes on disk ----------------------------------------------------------------------------
+
+// Text editors replace a file rather than write to it, which only its folder reports.
+void Files::watch() {
+    const QStringList watched = watcher_.files() + watcher_.directories();
+    if (!watched.isEmpty()) watcher_.removePaths(watched);
+    if (path_.isEmpty()) return;
+    for (const QString& path : {path_, QFileInfo(path_).path()})
+        if (QFileInfo::exists(path)) watcher_.addPath(path);
+}
+
+std::optional<std::string> Files::changeOnDisk() const {
+    if (path_.isEmpty() || !editor_.hasDocument()) return std::nullopt;
+    io::ReadResult file = readLessonBytes(path_);
+    if (!file.error.empty() || file.bytes == saved_) return std::nullopt;
+    return std::move(file.bytes);
+}
+
+void Files::reload(const std::string& bytes) {
+    if (const auto fault = Document::refusal(bytes)) {
+        problems_ = {
+            {tr("The file on disk cannot be loaded. Line %1: %2")
+                 .arg(QString::number(fault->place.line), QString::fromStdString(fault->message)),
+             std::nullopt}};
+        checkedText_.clear();
+        checkTimer_.stop();
+        return Q_EMIT statusChanged();
+    }
+    saved_ = bytes;
+    const Editor::Edit replace = [&](Document& document) {
+        document.reload(bytes);
+        return Document::Error();
+    };
+    editor_.isActive() ? editor_.applyAndShow(replace) : editor_.apply(replace);
+    editor_.parts().session.tell(tr("Reloaded %1.").arg(QFileInfo(path_).fileName()));
+}
+
+void Files::checkDisk(const Continuation& afterKeeping) {
+    watch();
+    const auto bytes = changeOnDisk();
+    if (!bytes) return checkTimer_.start();
+    if (conflict_ && conflict_->isVisible()) return;
+    if (!isModified() || *bytes == editor_.document().bytes()) return reload(*bytes);
+    const auto keep = [this, seen = *bytes, afterKeeping] {
+        saved_ = seen;
+        noteEdit();
+        if (afterKeeping) afterKeeping();
+    };
+    const auto load = [this] {
+        if (const auto latest = changeOnDisk()) reload(*latest);
+    };
+    conflict_ = prompt(
+        editor_.parts().window,
+        tr("%1 has changed on disk, and you have unsaved edits.").arg(QFileInfo(path_).fileName()),
+        tr("If you keep your version, saving replaces the file. If you reload, Undo brings your "
+           "edits back."),
+        {{tr("Keep my version"), QMessageBox::AcceptRole, keep},
+         {tr("Reload"), QMessageBox::DestructiveRole, load},
+         {tr("Decide later"), QMessageBox::RejectRole, {}}});
+}
+
+// --- Checking -----------------------------------------------------------------------------------
+
+void Files::findProblems() {
+    checkTimer_.stop();
+    const std::string bytes = editor_.hasStops() ? editor_.document().bytes() : std::string();
+    if (!bytes.empty() && bytes == checkedText_) return;
+    checkedText_ = bytes;
+    problems_.clear();
+    if (bytes.empty()) return Q_EMIT statusChanged();
+    const lesson::Lesson& parsed = editor_.document().lesson();
+    const std::string path = suggestedPath().toStdString();
+    const auto add = [&](Place place, const std::string& message) {
+        std::optional<std::size_t> stop;
+        for (std::size_t page = 0; page < parsed.pages.size(); ++page)
+            if (parsed.pages[page].place.line <= place.line) stop = page;
+        const QString where = stop ? tr("Stop %1, line %2").arg(*stop + 1).arg(place.line)
+                                   : tr("Line %1").arg(place.line);
+        problems_.push_back({where + u": "_s + QString::fromStdString(message), stop});
+    };
+    const Catalog& catalog = editor_.parts().session.catalog();
+    bool hasErrors = false;
+    for (const lesson::Diagnostic& found : lesson::diagnoseLesson(path, catalog, bytes)) {
+        hasErrors = hasErrors || !found.isWarning;
+        if (found.file == path) add(found.place, found.message);
+    }
+    if (!hasErrors) {
+        lesson::Faults errors;
+        lesson::Faults warnings;
+        slides::checkOptions(false, catalog, editor_.parts().figures)
+            .checkDiagrams(parsed, errors, warnings);
+        for (const Fault& fault : errors.sorted())
+            add(fault.place, fault.message);
+    }
+    Q_EMIT statusChanged();
+}
+
+std::shared_ptr<const session::ShelfLesson> Files::toLesson() const {
+    Banner& banner = editor_.parts().banner;
+    if (!editor_.hasStops()) {
+        banner.inform(tr("Add a stop first."));
+        return nullptr;
+    }
+    const QFileInfo location(suggestedPath());
+    auto result = std::make_shared<session::ShelfLesson>();
+    result->file = {location.filePath().toStdString(), editor_.document().bytes(), false,
+                    location.path().toStdString()};
+    lesson::Reading reading = lesson::readLesson(result->file);
+    if (!reading.faults.empty()) {
+        banner.complain(QString::fromStdString(
+            lesson::toText({location.fileName().toStdString(), reading.faults.front()})));
+        return nullptr;
+    }
+    lesson::loadImages(reading.lesson, result->file);  // missing ones are among the problems
+    result->lesson = std::move(reading.lesson);
+    result->outline = lesson::outlineOf(result->lesson, result->file.text);
+    if (path_.isEmpty()) return result;
+    lesson::Faults ignored;
+    for (const lesson::LessonFile& file : lesson::openPaths({result->file.name}).glossaries)
+        result->glossary.add(lesson::Glossary::read(file.text, ignored));
+    return result;
+}
+
+}  // namespace lockstep::window::author

@@ -1,0 +1,438 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/author/inspector.h"
+
+#include <QApplication>
+#include <QScrollBar>
+#include <QTimer>
+#include <algorithm>
+#include <utility>
+
+#include "window/author/text_field.h"
+#include "window/lesson/flow_layout.h"
+#include "window/look.h"
+#include "window/widgets/icons.h"
+#include "window/widgets/plain_text.h"
+#include "window/widgets/roles.h"
+
+namespace lockstep::window::author {
+
+using namespace Qt::StringLiterals;
+using authoring::QuestionField;
+using drawing::Ink;
+
+namespace {
+
+QLabel* makeCaption(const QString& text, QWidget* parent) {
+    auto* label = new QLabel(text, parent);
+    setState(label, "active");
+    return label;
+}
+
+// "cell/S3/1" becomes "Cell S3 1".
+QString itemLabel(std::string item) {
+    std::replace(item.begin(), item.end(), '/', ' ');
+    const QString label = QString::fromStdString(item);
+    return item.find(' ') == item.npos ? label : label.left(1).toUpper() + label.mid(1);
+}
+
+}  // namespace
+
+Inspector::Inspector(Editor& editor) : editor_(editor), content_(new QWidget) {
+    setAccessibleName(tr("Selected stop"));
+    setMinimumWidth(260);
+    scroll_ = makeScrollArea(content_, this);
+    scroll_->setFocusPolicy(Qt::NoFocus);
+    columnIn(this)->addWidget(scroll_);
+    keepFocusInSight(scroll_, 24);
+    connect(&editor_, &Editor::changed, this, [this] {
+        proposals_.reset();
+        rebuild();
+    });
+    // Typing speaker notes can add or remove their block, which renumbers the text slots.
+    connect(&editor_, &Editor::typed, this, [this] {
+        if (editor_.hasStops() && editor_.document().slotCount() != slotCount_) rebuild();
+    });
+    connect(&editor_, &Editor::viewChanged, this, &Inspector::showPosition);
+    connect(&editor_, &Editor::stopAdded, this, [this] { focusOn(u"title"_s); });
+    connect(&editor_, &Editor::calloutAdded, this, [this] {
+        const Document& document = editor_.document();
+        focusOn(
+            u"callout%1"_s.arg(document.stop(document.selected()).emphasis.callouts.size() - 1));
+    });
+    connect(&editor_.parts().look, &Look::changed, this, &Inspector::rebuild);
+}
+
+void Inspector::rebuild() {
+    const Look& look = editor_.parts().look;
+    const QWidget* focused = QApplication::focusWidget();
+    const bool hadFocus = focused && content_->isAncestorOf(focused);
+    const QString focusName = hadFocus ? focused->objectName() : QString();
+    const std::size_t selected = editor_.hasStops() ? editor_.document().selected() : 0;
+    const bool isSameStop = std::exchange(shownStop_, selected) == selected && !proposals_;
+    const int scrolled = isSameStop ? scroll_->verticalScrollBar()->value() : 0;
+    // Otherwise the focus would move to the next pane, where typed letters are commands.
+    if (hadFocus) setFocus();
+    // It is deleted later, because one of its buttons may have caused this.
+    scroll_->takeWidget()->setParent(this);
+    content_->hide();
+    content_->deleteLater();
+
+    slotCount_ = editor_.hasStops() ? editor_.document().slotCount() : 0;
+    content_ = new QWidget;
+    awayNote_ = nullptr;
+    const int margin = look.pixels(16);
+    column_ = columnIn(content_, {margin, look.pixels(8), margin, margin}, look.pixels(5));
+    if (!editor_.hasStops()) {
+        addIntroduction();
+    } else if (proposals_) {
+        addProposals(*proposals_);
+    } else {
+        const authoring::Stop stop = editor_.document().stop(selected);
+        addHeader(stop);
+        addTexts(stop);
+    }
+    column_->addStretch(1);
+    showPosition();
+    scroll_->setWidget(content_);
+    content_->setAutoFillBackground(false);
+    content_->show();
+    QTimer::singleShot(0, content_,
+                       [this, scrolled] { scroll_->verticalScrollBar()->setValue(scrolled); });
+    if (!hadFocus) return;
+    auto* same = content_->findChild<QWidget*>(focusName);
+    if (auto* field = qobject_cast<TextField*>(same)) field->moveCursor(QTextCursor::End);
+    if (same && same->isEnabled() && same->isVisible()) same->setFocus();
+}
+
+void Inspector::focusOn(const QString& name) {
+    auto* widget = content_->findChild<QWidget*>(name);
+    if (!widget) return;
+    widget->setFocus();
+    if (auto* field = qobject_cast<TextField*>(widget)) field->selectAll();
+    // The fields find their heights first.
+    constexpr int layoutMilliseconds = 30;
+    QTimer::singleShot(layoutMilliseconds, widget, [this, widget] {
+        if (content_->isAncestorOf(widget)) scroll_->ensureWidgetVisible(widget);
+    });
+}
+
+void Inspector::showPosition() {
+    if (awayNote_) awayNote_->setVisible(!editor_.isAtStop());
+}
+
+// --- Building blocks ----------------------------------------------------------------------------
+
+QHBoxLayout* Inspector::addCaption(const QString& text) {
+    auto* row = new QHBoxLayout;
+    row->addWidget(makeCaption(text, content_), 1);
+    column_->addSpacing(editor_.parts().look.pixels(5));
+    column_->addLayout(row);
+    return row;
+}
+
+TextField* Inspector::makeField(const QString& name, const QString& label, const std::string& text,
+                                int minLines, const Setter& set) {
+    auto* field = new TextField(label, minLines, content_);
+    field->setObjectName(name);
+    field->load(QString::fromStdString(text));
+    connect(field, &TextField::edited, this, [this, field, set](const std::string& typed) {
+        if (content_->isAncestorOf(field))
+            editor_.type([&](Document& document) { return set(document, typed); });
+    });
+    return field;
+}
+
+TextField* Inspector::makeQuestionField(const QString& label, const std::string& text,
+                                        const QuestionField& field) {
+    const QStringList kinds{u"question"_s, u"explanation"_s, u"choice"_s, u"feedback"_s};
+    const QString name =
+        u"%1%2.%3"_s.arg(kinds[static_cast<int>(field.kind)]).arg(field.question).arg(field.choice);
+    return makeField(name, label, text, 1, [field](Document& document, const std::string& typed) {
+        return document.setQuestionText(field, typed);
+    });
+}
+
+QPushButton* Inspector::makeButton(const QString& name, const QString& label, const char* role,
+                                   const std::function<void()>& work) {
+    auto* button = new QPushButton(withoutKey(label), content_);
+    button->setObjectName(name);
+    setRole(button, role);
+    connect(button, &QPushButton::clicked, this, work);
+    return button;
+}
+
+QPushButton* Inspector::makeRemoveButton(const QString& name, const QString& label,
+                                         const Editor::Edit& edit) {
+    QPushButton* button = makeButton(name, {}, "flat", [this, edit] { editor_.apply(edit); });
+    button->setIcon(iconFor(Sign::cross, editor_.parts().look, Ink::muted));
+    button->setAccessibleName(label);
+    button->setToolTip(label);
+    return button;
+}
+
+// --- The stop -----------------------------------------------------------------------------------
+
+void Inspector::addIntroduction() {
+    column_->addSpacing(8);
+    column_->addWidget(makeLabel(tr("No stops yet"), "heading", content_));
+    column_->addWidget(makeLabel(
+        tr("Step or play the simulation, and take any actions you like. When the diagram shows "
+           "something that you want to talk about, click “Add stop here”. Each stop becomes a "
+           "slide."),
+        "body", content_));
+}
+
+void Inspector::addHeader(const authoring::Stop& stop) {
+    const std::size_t index = shownStop_;
+    auto* row = new QHBoxLayout;
+    row->setSpacing(0);
+    row->addWidget(makeLabel(tr("Stop %1").arg(index + 1), "heading", content_), 1);
+    const auto addMove = [&](const QString& arrow, const QString& label, std::size_t to) {
+        QPushButton* button =
+            makeButton(label, arrow, "link", [this, to] { editor_.moveStop(to); });
+        button->setAccessibleName(label);
+        button->setToolTip(label);
+        button->setEnabled(to < editor_.document().size());
+        row->addWidget(button);
+    };
+    addMove(u"↑"_s, tr("Move up"), index - 1);
+    addMove(u"↓"_s, tr("Move down"), index + 1);
+    row->addWidget(
+        makeButton(u"duplicate"_s, tr("Duplicate"), "link", [this] { editor_.duplicateStop(); }));
+    row->addWidget(makeButton(u"delete"_s, tr("Delete"), "link", [this] { editor_.removeStop(); }));
+    column_->addLayout(row);
+
+    auto* note = new QFrame(content_);
+    setRole(note, "callout");
+    auto* inside = columnIn(note, {10, 8, 10, 4});
+    inside->addWidget(makeLabel(tr("The diagram shows a different moment."), "body", note));
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(makeButton(u"showStop"_s, tr("Back to this stop"), "link",
+                                  [this] { editor_.showSelected(); }));
+    if (stop.questions.empty() && !stop.hasGoal) {
+        buttons->addWidget(makeButton(u"useMoment"_s, tr("Move this stop here"), "link",
+                                      [this] { editor_.useCurrentMoment(); }));
+    }
+    buttons->addStretch(1);
+    inside->addLayout(buttons);
+    column_->addWidget(note);
+    awayNote_ = note;
+}
+
+void Inspector::addTexts(const authoring::Stop& stop) {
+    addCaption(tr("Title"));
+    column_->addWidget(makeField(u"title"_s, tr("Title"), stop.title, 1, &Document::setStopTitle));
+    const auto addText = [&](const authoring::Stop::Text& text) {
+        const bool isFirst = &text == stop.texts.data();
+        const QString label = isFirst                ? tr("Text")
+                              : text.followsQuestion ? tr("Text after the question")
+                                                     : tr("More text");
+        addCaption(label);
+        TextField* field =
+            makeField(isFirst ? u"text"_s : u"text%1"_s.arg(text.slot), label, text.text, 3,
+                      [slot = text.slot](Document& document, const std::string& typed) {
+                          return document.setText(slot, typed);
+                      });
+        if (isFirst && stop.questions.empty())
+            field->setPlaceholderText(tr("A presentation skips a stop that has no text."));
+        column_->addWidget(field);
+    };
+    for (const authoring::Stop::Text& text : stop.texts)
+        if (!text.followsQuestion) addText(text);
+    addEmphasis(stop.emphasis);
+    for (std::size_t index = 0; index < stop.questions.size(); ++index)
+        addQuestion(stop.questions[index], index);
+    for (const authoring::Stop::Text& text : stop.texts)
+        if (text.followsQuestion) addText(text);
+    for (std::size_t index = 1; index < stop.notes.size(); ++index) {
+        addCaption(tr("Later speaker notes"));
+        column_->addWidget(makeField(u"notes%1"_s.arg(index), tr("Later speaker notes"),
+                                     stop.notes[index], 2,
+                                     [index](Document& document, const std::string& typed) {
+                                         return document.setNotes(index, typed);
+                                     }));
+    }
+    column_->addSpacing(8);
+    if (stop.hasGoal) {
+        column_->addWidget(
+            makeLabel(tr("This stop also has a goal, which you can change in a text editor."),
+                      "small", content_));
+    } else if (stop.questions.empty()) {
+        column_->addWidget(makeButton(u"addQuestion"_s, tr("Add question"), "quiet", [this] {
+            proposals_ = editor_.proposals();
+            rebuild();
+            focusOn(proposals_->empty() ? u"cancel"_s : u"proposal0"_s);
+        }));
+    }
+}
+
+void Inspector::addEmphasis(const lesson::Emphasis& emphasis) {
+    if (!emphasis.highlights.empty()) {
+        addCaption(tr("Highlights"));
+        auto* chips = new QWidget(content_);
+        auto* flow = new LessonFlowLayout(chips, 4);
+        for (const lesson::Reference& item : emphasis.highlights) {
+            QPushButton* chip =
+                makeButton(u"highlight%1"_s.arg(flow->count()), itemLabel(item.name) + u"  ×"_s,
+                           "quiet", [this, name = item.name] { editor_.toggleHighlight(name); });
+            chip->setAccessibleName(tr("Remove the highlight on %1").arg(itemLabel(item.name)));
+            flow->addWidget(chip);
+        }
+        column_->addWidget(chips);
+    }
+    for (std::size_t index = 0; index < emphasis.callouts.size(); ++index) {
+        const lesson::Callout& callout = emphasis.callouts[index];
+        const QString label = callout.item.name.empty()
+                                  ? tr("Callout")
+                                  : tr("Callout on %1").arg(itemLabel(callout.item.name));
+        addCaption(label);
+        auto* row = new QHBoxLayout;
+        row->addWidget(makeField(u"callout%1"_s.arg(index), label, callout.text, 1,
+                                 [index](Document& document, const std::string& typed) {
+                                     return document.setCallout(index, typed);
+                                 }),
+                       1);
+        row->addWidget(makeRemoveButton(
+            u"removeCallout%1"_s.arg(index), tr("Remove callout"),
+            [index](Document& document) { return document.removeCallout(index); }));
+        column_->addLayout(row);
+    }
+}
+
+// --- Questions ----------------------------------------------------------------------------------
+
+void Inspector::addQuestion(const Question& question, std::size_t index) {
+    using Kind = QuestionField::Kind;
+    addCaption(tr("Question"))
+        ->addWidget(makeButton(
+            u"removeQuestion%1"_s.arg(index), tr("Remove question"), "link", [this, index] {
+                editor_.applyAndShow(
+                    [index](Document& document) { return document.removeQuestion(index); });
+            }));
+    column_->addWidget(makeQuestionField(tr("Question"), question.text, {Kind::text, index, 0}));
+    const bool isOrder = question.kind == lesson::AskKind::order;
+    if (!isOrder) addAnswerCard(question, index);
+    bool hasCaption = false;
+    for (std::size_t choice = 0; choice < question.choices.size(); ++choice) {
+        if (question.choices[choice].isCorrect && !isOrder) continue;
+        if (!std::exchange(hasCaption, true))
+            addCaption(isOrder ? tr("Items to sort") : tr("Wrong answers and feedback"));
+        column_->addWidget(makeChoice(question, index, choice));
+    }
+    constexpr std::size_t maxChoices = 6;
+    const bool isMultipleChoice =
+        question.kind == lesson::AskKind::one || question.kind == lesson::AskKind::some;
+    if (isMultipleChoice && question.choices.size() < maxChoices) {
+        const auto add = [this, index, count = question.choices.size()] {
+            editor_.apply([index](Document& document) { return document.addWrongChoice(index); });
+            focusOn(u"choice%1.%2"_s.arg(index).arg(count));
+        };
+        column_->addWidget(
+            makeButton(u"addChoice%1"_s.arg(index), tr("+ Add a wrong answer"), "link", add), 0,
+            Qt::AlignLeft);
+    }
+    addCaption(tr("Explanation"));
+    column_->addWidget(
+        makeQuestionField(tr("Explanation"), question.explanation, {Kind::explanation, index, 0}));
+}
+
+void Inspector::addAnswerCard(const Question& question, std::size_t index) {
+    const Look& look = editor_.parts().look;
+    auto* card = new QFrame(content_);
+    card->setObjectName(u"answerCard"_s);
+    card->setStyleSheet(
+        u"#answerCard { background: %1; border: 1px solid %2; border-radius: 8px; }"_s.arg(
+            look.color(Ink::yes.soft()).name(), look.color(Ink::yes).name()));
+    auto* inside = columnIn(card, {10, 8, 10, 10}, 6);
+    auto* row = new QHBoxLayout;
+    row->addWidget(makeCaption(tr("Correct answer"), card));
+    QLabel* origin =
+        makeLabel(question.isComputed ? tr("Computed by the simulation") : tr("Set in the file"),
+                  "small", card);
+    origin->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    row->addWidget(origin, 1);
+    inside->addLayout(row);
+    for (std::size_t choice = 0; choice < question.choices.size(); ++choice)
+        if (question.choices[choice].isCorrect)
+            inside->addWidget(makeChoice(question, index, choice));
+    if (inside->count() == 1)
+        inside->addWidget(makeLabel(QString::fromStdString(question.answer), "heading", card));
+    column_->addSpacing(4);
+    column_->addWidget(card);
+}
+
+// Short choices stand beside their feedback, and long ones above it.
+QWidget* Inspector::makeChoice(const Question& question, std::size_t index, std::size_t choice) {
+    using Kind = QuestionField::Kind;
+    constexpr std::size_t shortChoiceBytes = 12;
+    const authoring::Stop::Choice& shown = question.choices[choice];
+    const bool isShort = std::all_of(
+        question.choices.begin(), question.choices.end(),
+        [&](const authoring::Stop::Choice& one) { return one.text.size() <= shortChoiceBytes; });
+    const bool isOrder = question.kind == lesson::AskKind::order;
+    auto* box = new QWidget(content_);
+    auto* row = rowIn(box, {0, 0, 0, isShort ? 0 : 4}, 2);
+    auto* fields = new QBoxLayout(isShort ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    fields->setSpacing(4);
+    row->addLayout(fields, 1);
+    const QString label = tr("Choice %1").arg(choice + 1);
+    TextField* text = makeQuestionField(label, shown.text, {Kind::choice, index, choice});
+    text->setReadOnly(!question.showsChoices());
+    text->setStyleSheet(u"font-weight: 600;"_s);
+    fields->addWidget(text, 2, Qt::AlignTop);
+    if (isOrder) return box;
+    TextField* feedback = makeQuestionField(tr("Feedback for choice %1").arg(choice + 1),
+                                            shown.feedback, {Kind::feedback, index, choice});
+    feedback->setPlaceholderText(tr("Feedback"));
+    fields->addWidget(feedback, 3, Qt::AlignTop);
+    if (shown.isCorrect || question.choices.size() <= 2) return box;
+    row->addWidget(
+        makeRemoveButton(
+            u"removeChoice%1.%2"_s.arg(index).arg(choice), tr("Remove choice %1").arg(choice + 1),
+            [index, choice](Document& document) { return document.removeChoice(index, choice); }),
+        0, Qt::AlignTop);
+    return box;
+}
+
+void Inspector::addProposals(const std::vector<authoring::Proposal>& proposals) {
+    auto* row = new QHBoxLayout;
+    row->addWidget(makeLabel(tr("Choose a question"), "heading", content_), 1);
+    row->addWidget(makeButton(u"cancel"_s, tr("Cancel"), "link", [this] {
+        proposals_.reset();
+        rebuild();
+        focusOn(u"addQuestion"_s);
+    }));
+    column_->addLayout(row);
+    column_->addWidget(makeLabel(
+        proposals.empty()
+            ? tr("Nothing that students could predict happens after this stop. Take an action in "
+                 "the diagram and step forward, and then click “Add question” again.")
+            : tr("The simulation computes each answer. You can change the wording afterward."),
+        "muted", content_));
+    for (std::size_t index = 0; index < proposals.size(); ++index) {
+        const authoring::Proposal& proposal = proposals[index];
+        const QString text = QString::fromStdString(proposal.text).remove(u'`');
+        auto* card = new QFrame(content_);
+        setRole(card, "card");
+        auto* inside = columnIn(card, {10, 8, 6, 4}, 2);
+        inside->addWidget(makeLabel(text, "body", card));
+        QLabel* answer =
+            makeLabel(tr("Answer: %1").arg(QString::fromStdString(proposal.correctChoice().text)),
+                      "small", card);
+        QPushButton* use =
+            makeButton(u"proposal%1"_s.arg(index), tr("Use"), "link", [this, proposal] {
+                editor_.applyAndShow(
+                    [&](Document& document) { return document.addQuestion(proposal); });
+                focusOn(u"question0.0"_s);
+            });
+        use->setAccessibleName(tr("Use this question: %1").arg(text));
+        use->setAccessibleDescription(answer->text());
+        auto* bottom = new QHBoxLayout;
+        bottom->addWidget(answer, 1);
+        bottom->addWidget(use);
+        inside->addLayout(bottom);
+        column_->addWidget(card);
+    }
+}
+
+}  // namespace lockstep::window::author

@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The lesson editor in the real window.
+#include <QAccessible>
+#include <QDir>
+#include <QFile>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QMessageBox>
+#include <QTextEdit>
+#include <algorithm>
+#include <stdexcept>
+
+#include "../window/opened_window.h"
+#include "lesson/checker.h"
+#include "window/author/author.h"
+#include "window/author/editor.h"
+#include "window/author/files.h"
+#include "window/author/preview.h"
+#include "window/dialogs/export_dialog.h"
+#include "window/lesson/panel.h"
+#include "window/panels/timeline_strip.h"
+#include "window/presenting/presenting.h"
+#include "window/widgets/banner.h"
+
+namespace lockstep::testing {
+namespace {
+
+using namespace Qt::StringLiterals;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+
+class LessonEditor : public OpenedWindow {
+protected:
+    window::Author& author() { return window->author(); }
+    authoring::Document& document() { return author().editor().document(); }
+    QString path() const { return home.filePath(u"week4.md"_s); }
+
+    template <class Widget = QWidget>
+    Widget* find(const QString& name) {
+        settle();
+        for (Widget* widget : window->findChildren<Widget*>(name))
+            if (widget->isVisible()) return widget;
+        throw std::runtime_error("no visible widget named " + name.toStdString());
+    }
+    void typeInto(const QString& name, const QString& text) {
+        QWidget* field = find(name);
+        field->setFocus();
+        QTest::keyClick(field, Qt::Key_A, Qt::ControlModifier);
+        QTest::keyClicks(field, text);
+    }
+    void addStopAt(Step wanted) {
+        while (step() < wanted)
+            ASSERT_TRUE(session().run().step());
+        click(author().isEditing() ? find(u"addStopHere"_s) : workspace().addStopButton());
+        settle();
+    }
+    void startLecture() {
+        enter();
+        window->activateWindow();
+        ASSERT_TRUE(QTest::qWaitForWindowActive(window.get()));
+        for (const Step wanted : {0U, 6U, 14U})
+            addStopAt(wanted);
+    }
+    std::vector<Step> stopSteps() {
+        std::vector<Step> steps;
+        for (std::size_t i = 0; i < document().size(); ++i)
+            steps.push_back(document().moment(i).steps());
+        return steps;
+    }
+
+    QMessageBox* prompt() {
+        for (QMessageBox* box : window->findChildren<QMessageBox*>())
+            if (box->isVisible()) return box;
+        return nullptr;
+    }
+    void answer(const QString& label) {
+        ASSERT_TRUE(QTest::qWaitFor([this] { return prompt() != nullptr; }));
+        for (QAbstractButton* button : prompt()->buttons())
+            if (button->text() == label) return button->click();
+        FAIL() << "no such answer";
+    }
+    QByteArray fileContents() const {
+        QFile file(path());
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    void writeFile(const QByteArray& bytes) const {
+        QFile file(path());
+        ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+        file.write(bytes);
+    }
+};
+
+TEST_F(LessonEditor, BuildsALectureThatPassesTheCheckAndPresents) {
+    startLecture();
+    typeInto(u"lessonTitle"_s, u"Week 4: elections"_s);
+    typeInto(u"title"_s, u"A leader"_s);
+    typeInto(u"notes"_s, u"Pause here."_s);
+    typeInto(u"text"_s, u"## The votes are in"_s);
+    EXPECT_EQ(step(), 14U) << "typed keys must not act in the sandbox";
+
+    author().editor().select(1);
+    click(find(u"addQuestion"_s));
+    click(find(u"proposal0"_s));
+    typeInto(u"question0.0"_s, u"Who wins?"_s);
+    ASSERT_TRUE(author().files().saveAs(path()));
+    EXPECT_EQ(lesson::check({path().toStdString()}, {}, catalog).exitCode(), 0);
+    EXPECT_EQ(document().lesson().meta.title, "Week 4: elections");
+    EXPECT_EQ(document().stop(1).questions.at(0).text, "Who wins?");
+    EXPECT_EQ(document().stop(2).texts[0].text, "## The votes are in");
+    EXPECT_EQ(document().stop(2).texts.size(), 1U);
+    EXPECT_EQ(document().stop(2).notes[0], "Pause here.");
+    author().files().findProblems();
+    EXPECT_TRUE(author().files().problems().empty());
+
+    click(find(u"exportLesson"_s));
+    find<window::ExportDialog>(u"export"_s)->reject();
+    click(find(u"presentLesson"_s));
+    EXPECT_NE(window->presenting().wall(), nullptr);
+}
+
+TEST_F(LessonEditor, StopsAreSelectedAndRearrangedByKeyboardAndOnTheTimeline) {
+    startLecture();
+    const auto flags = workspace().strip().flagRects();
+    ASSERT_EQ(flags.size(), 3U);
+    QTest::mouseClick(&workspace().strip(), Qt::LeftButton, {}, flags[0].center().toPoint());
+    EXPECT_EQ(step(), 0U);
+
+    auto* list = find<QListWidget>(u"stops"_s);
+    list->setFocus();
+    QTest::keyClick(list, Qt::Key_Down);
+    EXPECT_EQ(step(), 6U);
+    QTest::keyClick(list, Qt::Key_Down, Qt::AltModifier);
+    EXPECT_THAT(stopSteps(), ElementsAre(0, 14, 6));
+    QTest::keyClick(list, Qt::Key_D, Qt::ControlModifier);
+    EXPECT_THAT(stopSteps(), ElementsAre(0, 14, 6, 6));
+    QTest::keyClick(list, Qt::Key_Home);
+    QTest::keyClick(list, Qt::Key_Delete);
+    EXPECT_THAT(stopSteps(), ElementsAre(14, 6, 6));
+    for (int i = 0; i < 3; ++i)
+        QTest::keyClick(list, Qt::Key_Z, Qt::ControlModifier);
+    EXPECT_THAT(stopSteps(), ElementsAre(0, 6, 14));
+    EXPECT_EQ(list->count(), 3);
+    EXPECT_EQ(step(), 6U);
+}
+
+TEST_F(LessonEditor, ClicksInTheDiagramHighlightAndAddCallouts) {
+    startLecture();
+    stage::Stage* stage = workspace().stage().stage();
+    click(find(u"highlightTool"_s));
+    for (const QString& server : {u"server/S1"_s, u"server/S2"_s, u"server/S1"_s})
+        stage->activate(server, {});
+    EXPECT_NE(drawing::findMark(*stage->figure(), "server/S2/highlight"), nullptr);
+    click(find(u"calloutTool"_s));
+    stage->activate(u"server/S3"_s, {});
+    typeInto(u"callout0"_s, u"The leader"_s);
+    const bool hadLogs = find<QPushButton>(u"panel logs"_s)->isChecked();
+    click(find(u"panel logs"_s));
+
+    const authoring::Stop stop = document().stop(2);
+    ASSERT_EQ(stop.emphasis.highlights.size(), 1U);
+    EXPECT_EQ(stop.emphasis.highlights[0].name, "S2");
+    EXPECT_EQ(stop.emphasis.callouts.at(0).text, "The leader");
+    EXPECT_EQ(std::count(stop.panels.begin(), stop.panels.end(), "logs"), hadLogs ? 0 : 1);
+    session().run().step();
+    EXPECT_EQ(drawing::findMark(*stage->figure(), "server/S2/highlight"), nullptr);
+    click(find(u"showStop"_s));
+    EXPECT_EQ(step(), 14U);
+}
+
+TEST_F(LessonEditor, ReloadsAChangedFileOrAsksAboutUnsavedEdits) {
+    startLecture();
+    typeInto(u"title"_s, u"First"_s);
+    ASSERT_TRUE(author().files().saveAs(path()));
+    writeFile(fileContents().replace("## First", "## Second"));
+    ASSERT_TRUE(QTest::qWaitFor([this] { return document().stop(2).title == "Second"; }));
+    EXPECT_EQ(find<QTextEdit>(u"title"_s)->toPlainText(), u"Second"_s);
+
+    typeInto(u"title"_s, u"Mine"_s);
+    writeFile(fileContents().replace("## Second", "## Theirs"));
+    author().save();
+    EXPECT_TRUE(fileContents().contains("## Theirs"));
+    answer(u"Reload"_s);
+    EXPECT_EQ(document().stop(2).title, "Theirs");
+    author().editor().undo();
+    author().save();
+    EXPECT_TRUE(fileContents().contains("## Mine"));
+
+    writeFile(fileContents().replace("step 8", "explode"));
+    author().files().checkDisk();
+    author().files().findProblems();
+    ASSERT_EQ(author().files().problems().size(), 1U);
+    EXPECT_EQ(author().files().problems()[0].stop, 2U);
+}
+
+TEST_F(LessonEditor, UnsavedWorkSurvivesACrashUntilItIsDiscarded) {
+    startLecture();
+    typeInto(u"title"_s, u"Nearly lost"_s);
+    const std::string text = document().bytes();
+    const QDir drafts(window::Settings::dataFolder() + u"/drafts"_s);
+    ASSERT_TRUE(QTest::qWaitFor([&] {
+        const QStringList names = drafts.entryList({u"*.json"_s});
+        QFile draft(drafts.filePath(names.value(0)));
+        return draft.open(QIODevice::ReadOnly) &&
+               draft.readAll().contains(QByteArray::fromStdString(text).toBase64());
+    }));
+    EXPECT_FALSE(window::author::findAbandonedDraft()) << "its window is still running";
+    window.reset();  // without a close event
+    open();
+    author().offerRecovery();
+    answer(u"Continue editing"_s);
+    ASSERT_TRUE(author().isEditing());
+    EXPECT_EQ(document().bytes(), text);
+    EXPECT_EQ(step(), 14U);
+
+    author().close();
+    answer(u"Cancel"_s);
+    EXPECT_TRUE(author().isEditing());
+    author().close();
+    answer(u"Discard"_s);
+    EXPECT_FALSE(author().isEditing());
+    EXPECT_TRUE(workspace().isRightShown());
+    EXPECT_TRUE(drafts.entryList({u"*.json"_s}).isEmpty());
+}
+
+TEST_F(LessonEditor, ClosingTheWindowKeepsTheLastKeystroke) {
+    startLecture();
+    typeInto(u"title"_s, u"Last words"_s);
+    EXPECT_TRUE(window->close());
+    window.reset();
+    EXPECT_THAT(window::author::findAbandonedDraft().value().text, HasSubstr("## Last words"));
+}
+
+TEST_F(LessonEditor, EditsACopyOfABuiltInLessonAndPreviewsIt) {
+    ASSERT_EQ(window->lessonPanel().openLesson(u"raft/election"_s), QString());
+    window->enterWorkspace();
+    author().edit(window->lessonPanel().lesson()->file, 1);
+    ASSERT_TRUE(author().isEditing());
+    EXPECT_EQ(workspace().face(), window::Workspace::Face::workshop);
+    EXPECT_TRUE(author().editor().isAtStop());
+    typeInto(u"title"_s, u"My heading"_s);
+
+    click(find(u"preview"_s));
+    auto* preview = window->findChild<window::author::Preview*>();
+    ASSERT_NE(preview, nullptr);
+    EXPECT_EQ(preview->panel().pageNumber(), 1U);
+    EXPECT_EQ(preview->panel().lesson()->lesson.pages[1].title, "My heading");
+    EXPECT_NE(preview->panel().lesson()->lesson.meta.id, "raft/election");
+    preview->close();
+
+    // Taking a lesson hides the editor, and keeps its document.
+    window->lessonPanel().openLesson(u"raft/election"_s);
+    EXPECT_FALSE(author().isEditing());
+    EXPECT_EQ(workspace().face(), window::Workspace::Face::lesson);
+    author().resume();
+    EXPECT_EQ(find<QTextEdit>(u"title"_s)->toPlainText(), u"My heading"_s);
+}
+
+TEST_F(LessonEditor, RefusesFilesThatAreNotLessons) {
+    writeFile("Shopping list\n");
+    author().openFile(path());
+    EXPECT_THAT(window->banner().text().toStdString(), HasSubstr("week4.md:1:1"));
+    EXPECT_FALSE(author().hasDocument());
+    startLecture();
+    EXPECT_FALSE(author().files().saveAs(home.filePath(u"course.md"_s)));
+    EXPECT_FALSE(author().files().saveAs(home.filePath(u"missing/a.md"_s)));
+    EXPECT_TRUE(author().files().isModified());
+}
+
+TEST_F(LessonEditor, EveryControlFitsAndHasAName) {
+    startLecture();
+    click(find(u"addQuestion"_s));
+    click(find(u"proposal0"_s));
+    settle();
+    EXPECT_EQ(window->size(), QSize(1366, 768));
+    EXPECT_EQ(workspace().strip().visibleRegion().boundingRect().height(),
+              workspace().strip().sizeHint().height());
+    EXPECT_GE(workspace().stage().width(), 760);
+    EXPECT_GE(workspace().stage().height(), 380);
+    for (QWidget* widget : workspace().findChildren<QWidget*>()) {
+        if (!widget->isVisible() || !(widget->focusPolicy() & Qt::TabFocus)) continue;
+        SCOPED_TRACE(widget->metaObject()->className() + widget->objectName().toStdString());
+        EXPECT_FALSE(
+            QAccessible::queryAccessibleInterface(widget)->text(QAccessible::Name).isEmpty());
+        EXPECT_LE(widget->mapTo(window.get(), widget->rect().topRight()).x(), window->width());
+    }
+}
+
+}  // namespace
+}  // namespace lockstep::testing
