@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "kernel/hash.h"
 #include "lesson/images.h"
+#include "lesson/markdown.h"
 #include "lesson/reader.h"
 
 namespace lockstep::quiz {
@@ -55,7 +56,13 @@ void Selection::addLesson(const lesson::LessonFile& file) {
         addVariableQuestions(practice, meta.id);
 }
 
-void Selection::addPractice(const lesson::LessonFile& file) { addVariableQuestions(file, {}); }
+void Selection::addPractice(const lesson::LessonFile& file) {
+    lesson::Faults ignored;  // readPractice reports the file's errors
+    const std::vector<lesson::Block> blocks = lesson::readMarkdown(file.text, 1, ignored);
+    if (!blocks.empty() && blocks.front().kind == lesson::Block::Kind::title)
+        addTitle(blocks.front().text);
+    addVariableQuestions(file, {});
+}
 
 void Selection::addPack(const lesson::Pack& pack) {
     addTitle(pack.course.title);
@@ -70,7 +77,7 @@ void Selection::addPack(const lesson::Pack& pack) {
             addVariableQuestions(practice, id);
     }
     for (const lesson::LessonFile& practice : pack.practice)
-        addPractice(practice);
+        addVariableQuestions(practice, {});
 }
 
 std::string Selection::title() const {
