@@ -25,6 +25,8 @@ Attempts impliedAttempts(const Progress& progress, PieceKey place) {
 // before what this window adds.
 Attempts mergedAttempts(const Attempts& before, const Attempts& here,
                         const Attempts& there) {
+    // Saving the same history twice is not a retry.
+    if (!here.isEmpty() && here == there) return there;
     Attempts both = there.isEmpty() ? before : there;
     if (here.count == 0) {
         both.wasRevealed |= both.count == 0 && here.wasRevealed;
