@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// lockstep publish [LESSON|FOLDER…] -o FOLDER|FILE.zip|FILE.html [--player FOLDER]
+// lockstep publish [LESSON|FOLDER…] -o FOLDER|FILE.zip|FILE.html [--scorm] [--player FOLDER]
 #include <algorithm>
 #include <filesystem>
-#include <iterator>
 #include <map>
+#include <set>
 
 #include "base/message.h"
 #include "base/text.h"
 #include "cli/arguments.h"
 #include "cli/console.h"
 #include "cli/lesson_check.h"
-#include "cli/moments.h"
+#include "cli/sources.h"
 #include "cli/specs.h"
 #include "io/atomic_write.h"
 #include "kernel/suggestion.h"
@@ -18,6 +18,7 @@
 #include "platform/platform.h"
 #include "publish/site_folder.h"
 #include "publish/site_lessons.h"
+#include "publish/site_scorm.h"
 #include "publish/site_zip.h"
 #include "script/text.h"
 
@@ -26,7 +27,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-enum class SiteFormat { folder, zip, html };
+enum class SiteFormat { folder, zip, html, scorm };
 
 struct SiteOutput {
     std::string path;
@@ -34,8 +35,8 @@ struct SiteOutput {
 };
 
 struct SiteInputs {
-    std::vector<lesson::LessonFile> lessons;
-    std::vector<lesson::LessonFile> glossaries;
+    std::vector<LessonSource> opened;  // keeps the files of zipped packs on disk
+    publish::SiteSources sources;
     std::vector<std::string> paths;  // the arguments that are not built-in ids
 };
 
@@ -44,8 +45,14 @@ int refusePublishing(const std::string& reason) {
     return unreadable;
 }
 
-std::optional<SiteOutput> parseSiteOutput(const std::string& path) {
+std::optional<SiteOutput> parseSiteOutput(const std::string& path, bool isScorm) {
     const std::string extension = inSmallLetters(fs::path(path).extension().string());
+    if (isScorm) {
+        if (extension == ".zip") return SiteOutput{path, SiteFormat::scorm};
+        refusePublishing(text::message("a SCORM package is a zip file, not {file}; use -o FILE.zip",
+                                       {{"file", script::shown(path)}}));
+        return std::nullopt;
+    }
     if (extension == ".zip") return SiteOutput{path, SiteFormat::zip};
     if (extension == ".html" || extension == ".htm") return SiteOutput{path, SiteFormat::html};
     // A folder may have a dot in its name, but these were meant as files.
@@ -80,28 +87,28 @@ std::optional<fs::path> findPlayer(const std::optional<std::string>& given) {
 }
 
 std::optional<SiteInputs> openSiteInputs(const std::vector<std::string>& names) {
-    SiteInputs inputs;
-    inputs.glossaries = lesson::embeddedGlossaries();
-    for (const std::string& name : names) {
-        if (auto builtIn = builtInLesson(name)) {
-            inputs.lessons.push_back(std::move(*builtIn));
+    auto opened = openSources("publish", names);
+    if (!opened) return std::nullopt;
+    SiteInputs inputs{std::move(*opened), {}, {}};
+    publish::SiteSources& sources = inputs.sources;
+    sources.glossaries = lesson::embeddedGlossaries();
+    const auto append = [](auto& all, const auto& more) {
+        all.insert(all.end(), more.begin(), more.end());
+    };
+    for (const LessonSource& source : inputs.opened) {
+        if (!source.isBuiltIn) inputs.paths.push_back(source.argument);
+        if (source.pack) {
+            sources.courses.push_back(*source.pack);
             continue;
         }
-        if (isUnknownLessonId("publish", name)) return std::nullopt;
-        lesson::OpenedPaths opened = lesson::openPaths({name});
-        if (!opened.unreadable.empty()) {
-            complain(opened.unreadable.front());
-            return std::nullopt;
-        }
-        inputs.paths.push_back(name);
-        std::move(opened.lessons.begin(), opened.lessons.end(), std::back_inserter(inputs.lessons));
-        std::move(opened.glossaries.begin(), opened.glossaries.end(),
-                  std::back_inserter(inputs.glossaries));
+        append(sources.lessons, source.lessons);
+        append(sources.practice, source.practice);
+        append(sources.glossaries, source.glossaries);
     }
-    if (names.empty() || !inputs.lessons.empty()) return inputs;
-    refusePublishing(
-        text::message("{file} is not a lesson; specify a lesson file or a folder of lessons",
-                      {{"file", names.front()}}));
+    if (names.empty() || !sources.lessons.empty() || !sources.courses.empty()) return inputs;
+    refusePublishing(text::message(
+        "{file} is not a lesson; specify a lesson file, a folder of lessons or a course pack",
+        {{"file", names.front()}}));
     return std::nullopt;
 }
 
@@ -121,10 +128,19 @@ std::string checkSiteOutput(const SiteOutput& output, const SiteInputs& inputs,
         return text::message("{output} overlaps the player in {player}; choose a different -o",
                              {{"output", output.path}, {"player", player.string()}});
     }
-    for (const lesson::LessonFile& file : inputs.lessons) {
-        if (file.embedded || !isWithin(file.name, output.path)) continue;
-        return text::message("{output} contains the lesson {file}; choose a different -o",
-                             {{"output", output.path}, {"file", file.name}});
+    for (const LessonSource& source : inputs.opened) {
+        if (source.isBuiltIn) continue;
+        for (const lesson::LessonFile& file : source.lessons) {
+            if (file.embedded || source.temporaryFolder || !isWithin(file.name, output.path))
+                continue;
+            return text::message("{output} contains the lesson {file}; choose a different -o",
+                                 {{"output", output.path}, {"file", file.name}});
+        }
+        if (source.pack && isWithin(source.argument, output.path)) {
+            return text::message(
+                "{output} would replace the course pack {pack}; choose a different -o",
+                {{"output", output.path}, {"pack", source.argument}});
+        }
     }
     if (output.format == SiteFormat::folder) return publish::checkSiteFolder(output.path);
     const auto error = io::checkWritable(output.path);
@@ -135,7 +151,7 @@ std::string checkSiteOutput(const SiteOutput& output, const SiteInputs& inputs,
 bool checkBuiltInIds(const std::vector<lesson::LessonFile>& lessons) {
     std::map<std::string, const lesson::LessonFile*> owners;
     for (const lesson::LessonFile& file : lessons) {
-        const std::string id = lesson::readLesson(file.name, file.text).lesson.meta.id;
+        const std::string id = lesson::readLesson(file).lesson.meta.id;
         const auto [owner, isNew] = owners.try_emplace(id, &file);
         if (isNew) continue;
         const lesson::LessonFile& other = file.embedded ? *owner->second : file;
@@ -150,16 +166,30 @@ bool checkBuiltInIds(const std::vector<lesson::LessonFile>& lessons) {
     return true;
 }
 
+bool checkCourseIds(const std::vector<lesson::Pack>& courses) {
+    std::set<std::string> ids;
+    for (const lesson::Pack& pack : courses) {
+        if (ids.insert(pack.id).second) continue;
+        return complainOf(
+            "publish", text::message("two courses have the id {id}; publish only one of them, or "
+                                     "change the id in course.md",
+                                     {{"id", pack.id}}));
+    }
+    return true;
+}
+
 // Returns an error message, which is empty on success.
 std::string writeSite(const SiteOutput& output, const fs::path& player,
-                      const publish::SiteFiles& lessons) {
+                      const publish::SiteContent& content, const publish::ScormTitle& title) {
     // Finish the write even after Ctrl+C, so that no temporary files are left behind.
     const platform::StopRequest deferredSignals(platform::quitSignals());
     std::string error;
     std::optional<std::string> bytes;
     if (output.format == SiteFormat::html) {
-        bytes = publish::buildStandalonePage(player, lessons, error);
-    } else if (auto files = publish::buildSite(player, lessons, error)) {
+        bytes = publish::buildStandalonePage(player, content, error);
+    } else if (output.format == SiteFormat::scorm) {
+        bytes = publish::buildScormPackage(player, content, title, error);
+    } else if (auto files = publish::buildSite(player, content, error)) {
         if (output.format == SiteFormat::folder)
             return publish::writeSiteFolder(output.path, *files);
         files->push_back(publish::manifestOf(*files));
@@ -175,6 +205,10 @@ std::string publishedMessage(const SiteOutput& output, std::size_t lessonCount) 
     const char* format = "Published {lessons} to {output}; upload this folder to any web server\n";
     if (output.format == SiteFormat::zip) {
         format = "Published {lessons} to {output}; unzip it on any web server\n";
+    } else if (output.format == SiteFormat::scorm) {
+        format =
+            "Published {lessons} to {output}; add it to your learning platform as a SCORM "
+            "package\n";
     } else if (output.format == SiteFormat::html) {
         format = "Published {lessons} to {output}; open this file in a browser, or share it\n";
     }
@@ -188,7 +222,8 @@ std::string publishedMessage(const SiteOutput& output, std::size_t lessonCount) 
 int publishSite(const Words& words) {
     const auto arguments = Arguments::read(words, "publish");
     if (!arguments) return unreadable;
-    const auto output = parseSiteOutput(arguments->value("-o").value_or(""));
+    const auto output =
+        parseSiteOutput(arguments->value("-o").value_or(""), arguments->has("--scorm"));
     if (!output) return unreadable;
     const auto player = findPlayer(arguments->value("--player"));
     if (!player) return unreadable;
@@ -198,18 +233,23 @@ int publishSite(const Words& words) {
     // Checking the lessons takes the longest, so every other reason to refuse comes first.
     std::string error = checkSiteOutput(*output, *inputs, *player);
     if (!error.empty()) return refusePublishing(error);
-    const auto files = publish::collectLessonFiles(inputs->lessons, inputs->glossaries, error);
-    if (!files) return refusePublishing(error);
+    const publish::SiteSources& sources = inputs->sources;
+    const auto content = publish::collectContent(sources, error);
+    if (!content) return refusePublishing(error);
+    const std::vector<lesson::Lesson> lessons = publish::publishedLessons(sources);
+    if (output->format == SiteFormat::scorm) error = publish::checkScormLimits(lessons);
+    if (!error.empty()) return refusePublishing(error);
+    if (!checkCourseIds(sources.courses)) return failed;
     if (!inputs->paths.empty()) {
         const int status = checkAndReport(inputs->paths, false).exitCode();
         if (status != succeeded) return status;
     }
-    if (!checkBuiltInIds(inputs->lessons)) return failed;
+    if (!checkBuiltInIds(sources.lessons)) return failed;
 
-    error = writeSite(*output, *player, *files);
+    error = writeSite(*output, *player, *content, publish::scormTitleOf(sources.courses, lessons));
     if (!error.empty()) return refusePublishing(error);
     Output console;
-    console.write(publishedMessage(*output, inputs->lessons.size()));
+    console.write(publishedMessage(*output, lessons.size()));
     return console.finish(succeeded);
 }
 

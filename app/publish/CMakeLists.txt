@@ -5,7 +5,8 @@ target_link_libraries(lockstep_publish PUBLIC lockstep_slides lockstep_exporting
 
 # Writes the browser version with a teacher's lessons. It does not use Qt.
 find_package(ZLIB REQUIRED)
-add_library(lockstep_site STATIC site.cpp site_folder.cpp site_lessons.cpp site_zip.cpp)
+add_library(lockstep_site STATIC site.cpp site_folder.cpp site_lessons.cpp site_scorm.cpp
+    site_zip.cpp)
 set_target_properties(lockstep_site PROPERTIES AUTOMOC OFF)
 target_link_libraries(lockstep_site
     PUBLIC lockstep_lesson

@@ -22,14 +22,22 @@ std::string toBase64(const std::string& bytes) {
     return url;
 }
 
-std::string lessonsJson(const SiteFiles& lessons) {
+std::string lessonsJson(const SiteContent& content) {
     script::JsonWriter json;
     json.beginObject().key("files").beginArray();
-    for (const SiteFile& file : lessons) {
+    for (const SiteFile& file : content.files) {
         json.beginObject().key("path").text(file.path);
         json.key("data").text(toBase64(file.bytes)).endObject();
     }
-    json.endArray().endObject();
+    json.endArray();
+    if (!content.courses.empty()) {
+        json.key("courses").beginArray();
+        for (const std::string& course : content.courses)
+            json.text(course);
+        json.endArray();
+    }
+    if (content.isScorm) json.key("isScorm").boolean(true);
+    json.endObject();
     // A file name must not be able to end the <script> element that holds the JSON.
     std::string escaped;
     escaped.reserve(json.result().size());
@@ -70,11 +78,11 @@ bool isPlayer(const fs::path& folder) {
            fs::is_regular_file(folder / "standalone.html", ignored);
 }
 
-std::optional<SiteFiles> buildSite(const fs::path& player, const SiteFiles& lessons,
+std::optional<SiteFiles> buildSite(const fs::path& player, const SiteContent& content,
                                    std::string& error) {
     const fs::path root = player / "site";
     SiteFiles files;
-    files.push_back({"lessons.json", lessonsJson(lessons)});
+    files.push_back({"lessons.json", lessonsJson(content)});
     std::error_code failure;
     for (fs::recursive_directory_iterator entry(root, failure), end; !failure && entry != end;
          entry.increment(failure)) {
@@ -94,7 +102,7 @@ std::optional<SiteFiles> buildSite(const fs::path& player, const SiteFiles& less
     return files;
 }
 
-std::optional<std::string> buildStandalonePage(const fs::path& player, const SiteFiles& lessons,
+std::optional<std::string> buildStandalonePage(const fs::path& player, const SiteContent& content,
                                                std::string& error) {
     const std::string startTag = R"(<script type="application/json" id="lessons.json">)";
     const std::string noLessons = lessonsJson({});
@@ -107,7 +115,7 @@ std::optional<std::string> buildStandalonePage(const fs::path& player, const Sit
         error = damagedPlayer(path, "expected exactly one empty lessons.json element");
         return std::nullopt;
     }
-    page->replace(at + startTag.size(), noLessons.size(), lessonsJson(lessons));
+    page->replace(at + startTag.size(), noLessons.size(), lessonsJson(content));
     return page;
 }
 

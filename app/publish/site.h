@@ -16,12 +16,20 @@ struct SiteFile {
 };
 using SiteFiles = std::vector<SiteFile>;
 
+// What a teacher adds to the player. It becomes lessons.json.
+struct SiteContent {
+    SiteFiles files;
+    // In order: the directory of a pack in `files`, or the topic of a built-in course.
+    std::vector<std::string> courses = {};
+    bool isScorm = false;  // the page reports to a learning platform
+};
+
 bool isPlayer(const std::filesystem::path& folder);
 
 // These return nothing and set `error` if the player is damaged.
-std::optional<SiteFiles> buildSite(const std::filesystem::path& player, const SiteFiles& lessons,
+std::optional<SiteFiles> buildSite(const std::filesystem::path& player, const SiteContent& content,
                                    std::string& error);
 std::optional<std::string> buildStandalonePage(const std::filesystem::path& player,
-                                               const SiteFiles& lessons, std::string& error);
+                                               const SiteContent& content, std::string& error);
 
 }  // namespace lockstep::publish

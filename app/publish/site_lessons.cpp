@@ -45,8 +45,25 @@ struct ImageFinder {
     }
 };
 
+// A practice file is a template and cannot be read as a lesson, so this looks for ![text](path).
+std::set<std::string> imagePathsInTemplate(const std::string& source) {
+    std::set<std::string> paths;
+    for (auto at = source.find("!["); at != std::string::npos; at = source.find("![", at + 2)) {
+        const std::size_t start = source.find("](", at);
+        if (start == std::string::npos) break;
+        const bool isBracketed = source.compare(start + 2, 1, "<") == 0;
+        const std::size_t first = start + (isBracketed ? 3 : 2);
+        const std::string path =
+            source.substr(first, source.find_first_of(isBracketed ? ">\n" : " )\n", first) - first);
+        lesson::Faults ignored;
+        if (lesson::checkImagePath(path, {}, ignored)) paths.insert(path);
+    }
+    return paths;
+}
+
 std::set<std::string> imagePathsOf(const lesson::LessonFile& file) {
-    const lesson::Reading reading = lesson::readLesson(file.name, file.text);
+    if (lesson::isPracticeFile(file.name)) return imagePathsInTemplate(file.text);
+    const lesson::Reading reading = lesson::readLesson(file);
     ImageFinder finder;
     for (const lesson::Page& page : reading.lesson.pages) {
         for (const lesson::Piece& piece : page.pieces)
@@ -72,35 +89,69 @@ public:
                                    {{"file", file.name}});
             return false;
         }
-        directories_.try_emplace(sourceFolderOf(file), std::to_string(directories_.size()));
-        return add(file, fs::path(file.name).filename(), file.text);
+        if (!directories_.contains(sourceFolderOf(file)))
+            directories_[sourceFolderOf(file)] = newDirectory();
+        // Away from its pack, a lesson would get a different id.
+        const bool needsId = !file.packId.empty() && !lesson::isPracticeFile(file.name);
+        return add(file, directoryOf(file), fs::path(file.name).filename(),
+                   needsId ? lesson::textWithId(file) : file.text);
     }
 
     bool addGlossary(const lesson::LessonFile& file) {
-        return !directories_.contains(sourceFolderOf(file)) || add(file, "glossary.md", file.text);
+        return !directories_.contains(sourceFolderOf(file)) ||
+               add(file, directoryOf(file), "glossary.md", file.text);
     }
 
-    bool addImagesOf(const lesson::LessonFile& file) {
-        for (const std::string& path : imagePathsOf(file)) {
-            if (added_.contains(sitePath(file, path))) continue;
-            std::string ignored;
-            auto bytes = lesson::readImage(file, path, ignored);
-            if (bytes && !add(file, path, std::move(*bytes))) return false;
+    bool addImagesOf(const lesson::LessonFile& file) { return addImages(file, directoryOf(file)); }
+
+    // A pack keeps its layout, so that its lessons keep their ids.
+    bool addCourse(const lesson::Pack& pack) {
+        if (pack.file.embedded) {
+            content_.courses.push_back(pack.id);
+            return true;
+        }
+        const fs::path root = content_.courses.emplace_back(newDirectory());
+        if (!add(pack.file, root, "course.md", pack.file.text)) return false;
+        for (const auto* files : {&pack.lessons, &pack.practice, &pack.glossaries}) {
+            for (const lesson::LessonFile& file : *files) {
+                if (file.embedded) continue;
+                const fs::path path = root / file.pathInPack;
+                if (!add(file, path.parent_path(), path.filename(), file.text)) return false;
+                if (files != &pack.glossaries && !addImages(file, path.parent_path())) return false;
+            }
         }
         return true;
     }
 
-    SiteFiles takeFiles() { return std::move(files_); }
+    SiteContent takeContent() { return std::move(content_); }
 
 private:
-    std::string sitePath(const lesson::LessonFile& owner, const fs::path& name) const {
-        return (directories_.at(sourceFolderOf(owner)) / name).lexically_normal().generic_string();
+    std::string newDirectory() { return std::to_string(directoryCount_++); }
+
+    const fs::path& directoryOf(const lesson::LessonFile& file) const {
+        return directories_.at(sourceFolderOf(file));
     }
 
-    bool add(const lesson::LessonFile& owner, const fs::path& name, std::string bytes) {
-        std::string path = sitePath(owner, name);
+    static std::string sitePath(const fs::path& directory, const fs::path& name) {
+        return (directory / name).lexically_normal().generic_string();
+    }
+
+    bool addImages(const lesson::LessonFile& file, const fs::path& directory) {
+        for (const std::string& path : imagePathsOf(file)) {
+            if (added_.contains(sitePath(directory, path))) continue;
+            std::string ignored;
+            auto bytes = lesson::readImage(file, path, ignored);
+            if (bytes && !add(file, directory, path, std::move(*bytes))) return false;
+        }
+        return true;
+    }
+
+    bool add(const lesson::LessonFile& owner, const fs::path& directory, const fs::path& name,
+             std::string bytes) {
+        std::string path = sitePath(directory, name);
         if (!added_.insert(path).second) return true;
-        const std::string source = (owner.folder / name).lexically_normal().string();
+        const std::string source =
+            (fs::path(owner.name).parent_path() / name).lexically_normal().string();
         if (path.find("..") != std::string::npos) {
             error_ = text::message("{file}: a published file name cannot contain '..'; rename it",
                                    {{"file", source}});
@@ -114,33 +165,55 @@ private:
                 {{"limit", maxSiteLessonMegabytes}, {"file", source}});
             return false;
         }
-        files_.push_back({std::move(path), std::move(bytes)});
+        content_.files.push_back({std::move(path), std::move(bytes)});
         return true;
     }
 
     std::string& error_;
     std::map<fs::path, fs::path> directories_;  // by source folder
     std::set<std::string> added_;
-    SiteFiles files_;
+    SiteContent content_;
+    std::size_t directoryCount_ = 0;
     std::size_t totalBytes_ = 0;
 };
 
 }  // namespace
 
-std::optional<SiteFiles> collectLessonFiles(const std::vector<lesson::LessonFile>& lessons,
-                                            const std::vector<lesson::LessonFile>& glossaries,
-                                            std::string& error) {
+std::vector<lesson::Lesson> publishedLessons(const SiteSources& sources) {
+    std::vector<lesson::Lesson> lessons;
+    std::set<std::string> ids;
+    const auto add = [&](const std::vector<lesson::LessonFile>& files, bool withLectures) {
+        for (const lesson::LessonFile& file : files) {
+            lesson::Lesson one = lesson::readLesson(file).lesson;
+            if ((withLectures || !one.meta.isLecture) && ids.insert(one.meta.id).second)
+                lessons.push_back(std::move(one));
+        }
+    };
+    for (const lesson::Pack& pack : sources.courses)
+        add(pack.lessons, !pack.file.embedded);
+    add(sources.lessons, true);
+    return lessons;
+}
+
+std::optional<SiteContent> collectContent(const SiteSources& sources, std::string& error) {
     LessonCollector collector(error);
-    for (const lesson::LessonFile& file : lessons) {
-        if (!collector.addLesson(file)) return std::nullopt;
+    for (const auto* files : {&sources.lessons, &sources.practice}) {
+        for (const lesson::LessonFile& file : *files) {
+            if (!collector.addLesson(file)) return std::nullopt;
+        }
     }
-    for (const lesson::LessonFile& file : glossaries) {
+    for (const lesson::LessonFile& file : sources.glossaries) {
         if (!collector.addGlossary(file)) return std::nullopt;
     }
-    for (const lesson::LessonFile& file : lessons) {
-        if (!collector.addImagesOf(file)) return std::nullopt;
+    for (const auto* files : {&sources.lessons, &sources.practice}) {
+        for (const lesson::LessonFile& file : *files) {
+            if (!collector.addImagesOf(file)) return std::nullopt;
+        }
     }
-    return collector.takeFiles();
+    for (const lesson::Pack& pack : sources.courses) {
+        if (!collector.addCourse(pack)) return std::nullopt;
+    }
+    return collector.takeContent();
 }
 
 }  // namespace lockstep::publish

@@ -8,6 +8,8 @@
 #include <vector>
 
 #include "lesson/files.h"
+#include "lesson/lesson.h"
+#include "lesson/pack.h"
 #include "publish/site.h"
 
 namespace lockstep::publish {
@@ -15,13 +17,23 @@ namespace lockstep::publish {
 // Every visitor downloads all of the lessons at once.
 inline constexpr std::size_t maxSiteLessonMegabytes = 50;
 
-// Returns the lessons in their order, then the glossaries beside them, then the images that they
-// use. Each source folder becomes a numbered directory. An image that cannot be read is left out,
-// because the lesson checker reports it with its location.
+struct SiteSources {
+    std::vector<lesson::Pack> courses;  // packs and built-in courses
+    // The files that are in none of the courses.
+    std::vector<lesson::LessonFile> lessons;
+    std::vector<lesson::LessonFile> practice;
+    std::vector<lesson::LessonFile> glossaries;
+};
+
+// Every lesson and lecture that a student sees, each once. A built-in course's lectures are not.
+std::vector<lesson::Lesson> publishedLessons(const SiteSources& sources);
+
+// Returns the lessons in their order, the practice files, the glossaries beside them, the images
+// that they use, and then the packs. Each source folder and each pack becomes a numbered directory.
+// An image that cannot be read is left out, because the lesson checker reports it with its
+// location.
 //
 // Returns nothing and sets `error` if the files are too large or one has an unusable name.
-std::optional<SiteFiles> collectLessonFiles(const std::vector<lesson::LessonFile>& lessons,
-                                            const std::vector<lesson::LessonFile>& glossaries,
-                                            std::string& error);
+std::optional<SiteContent> collectContent(const SiteSources& sources, std::string& error);
 
 }  // namespace lockstep::publish

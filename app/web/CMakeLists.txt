@@ -2,23 +2,32 @@
 # The engine behind the browser version. A native build compiles it only for the linter.
 find_package(nlohmann_json REQUIRED)
 
+add_library(lockstep_suspend_data STATIC EXCLUDE_FROM_ALL scorm/suspend_data.cpp)
+target_link_libraries(lockstep_suspend_data PUBLIC lockstep_lesson)
+target_include_directories(lockstep_suspend_data PUBLIC ..)
+
 add_library(lockstep_web STATIC EXCLUDE_FROM_ALL
     engine/action_menu.cpp
     engine/comparison_screen.cpp
+    engine/coursework.cpp
     engine/engine.cpp
     engine/lesson_page.cpp
     engine/lesson_screen.cpp
     engine/library.cpp
+    engine/practice_screen.cpp
     engine/review_screen.cpp
     engine/rich_text.cpp
     engine/sandbox_panels.cpp
     engine/sandbox_screen.cpp
+    engine/scorm_session.cpp
     engine/scripts.cpp
     engine/settings.cpp
     engine/stage.cpp
     engine/task_cards.cpp)
-target_link_libraries(lockstep_web PUBLIC lockstep_slides lockstep_svg nlohmann_json::nlohmann_json)
-set_target_properties(lockstep_web PROPERTIES UNITY_BUILD_BATCH_SIZE 7)
+target_link_libraries(lockstep_web PUBLIC
+    lockstep_grading lockstep_practice lockstep_slides lockstep_suspend_data lockstep_svg
+    nlohmann_json::nlohmann_json)
+set_target_properties(lockstep_web PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
 
 add_executable(engine EXCLUDE_FROM_ALL engine/main.cpp)
 target_link_libraries(engine PRIVATE lockstep_web)
@@ -28,5 +37,6 @@ if(EMSCRIPTEN)
     -sMODULARIZE "-sENVIRONMENT=web,worker" -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM
     "-sEXPORTED_FUNCTIONS=_call,_malloc,_free"
     "-sEXPORTED_RUNTIME_METHODS=FS,addFunction,stringToNewUTF8,UTF8ToString")
-  add_custom_command(TARGET engine POST_BUILD COMMAND xz --force --keep --check=crc32 engine.wasm)
+  add_custom_command(TARGET engine POST_BUILD
+    COMMAND xz --force --keep --check=crc32 --lzma2=preset=9e,dict=16MiB,pb=0 engine.wasm)
 endif()

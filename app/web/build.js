@@ -114,9 +114,9 @@ const icon = addAsset('icon.svg', readFileSync(join(resources, 'icons/lockstep.s
 const assets = {
     engine: addAsset('engine.bin', readFileSync(join(buildFolder, 'app/web/engine.wasm.xz'))),
     worker: addAsset('worker.js', (await bundle('src/worker.ts')).js),
+    licenses: addAsset('licenses.txt', readFileSync(join(buildFolder, 'licenses.txt'))),
 };
-const licenses = readFileSync(join(buildFolder, 'licenses.txt'), 'utf8');
-const { js, css } = await bundle('src/main.tsx', { ASSETS: assets, LICENSES: licenses });
+const { js, css } = await bundle('src/main.tsx', { ASSETS: assets });
 const noLessons = '{"files":[]}';
 
 site.set('lessons.json', Buffer.from(noLessons));

@@ -128,6 +128,61 @@ TEST_F(CliPublish, AcceptsBuiltInIds) {
     expectRefusal(publish("raft/electoin -o site"), "did you mean raft/election?");
 }
 
+TEST_F(CliPublish, APackKeepsItsLayoutAndLeavesOutOtherFiles) {
+    write("cs/course.md", "---\ntitle: CS 451\nlessons:\n  - raft/election\n  - w1/one.md\n---\n");
+    write("cs/w1/one.md", sampleLesson("one", "![Rack](rack.png)"));
+    write("cs/w1/rack.png", samplePng());
+    write("cs/glossary.md", "## gadget\n\nA small device.\n");
+    write("cs/grades.csv", "Ann,A");
+    write("cs/chart.png", samplePng());
+    write("cs/practice.md",
+          "## Doubling\n\n```vary\nid: double\nparameters:\n  n: 3..9\n```\n\n"
+          "```lockstep\ntopic raft\nservers ${n}\n```\n\n![Chart](chart.png)\n\n"
+          "```ask\nkind: number\ntext: What is twice ${n}?\nanswer: ${2 * n}\n"
+          "otherwise: Multiply by two.\nexplain: Add ${n} to itself.\n```\n");
+    expectSuccess(publish("cs ring -o site"));
+    EXPECT_THAT(published("path"), ElementsAre("0/course.md", "0/w1/one.md", "0/w1/rack.png",
+                                               "0/practice.md", "0/chart.png", "0/glossary.md"));
+    EXPECT_THAT(read("site/lessons.json"), HasSubstr(R"("courses":["0","ring"])"));
+    expectRefusal(publish("cs cs/course.md -o site"), "two courses have the id cs-451", 1);
+}
+
+TEST_F(CliPublish, AZippedPackGivesTheSameSiteAndIsNeverOverwritten) {
+    write("cs/course.md", "---\ntitle: CS 451\n---\n");
+    write("cs/one.md", sampleLesson("one", "![Rack](rack.png)"));
+    write("cs/rack.png", samplePng());
+    ASSERT_EQ(run("cmake -E tar cf cs.zip --format=zip cs").status, 0);
+    expectSuccess(publish("cs -o first"));
+    expectSuccess(publish("cs.zip -o second"));
+    EXPECT_EQ(snapshot("first"), snapshot("second"));
+    expectRefusal(publish("cs.zip --scorm -o ./cs.zip"), "would replace the course pack");
+}
+
+TEST_F(CliPublish, AScormPackageHasAManifestAndOnePage) {
+    write("cs/course.md",
+          "---\nid: cs451\ntitle: R&D <" + std::string(191, 'x') + "> and more\n---\n");
+    write("cs/one.md", sampleLesson("one"));
+    expectRefusal(publish("cs --scorm -o site"), "use -o FILE.zip");
+    expectSuccess(publish("cs --scorm -o package.zip"));
+    if (!isInstalled("unzip")) GTEST_SKIP() << "unzip is not installed";
+    EXPECT_EQ(run("unzip -Z1 package.zip").output, "imsmanifest.xml\nindex.html\n");
+    EXPECT_THAT(run("unzip -p package.zip index.html").output, HasSubstr(R"("isScorm":true)"));
+    const std::string manifest = run("unzip -p package.zip imsmanifest.xml").output;
+    EXPECT_THAT(manifest, HasSubstr(R"(<manifest identifier="lockstep.cs451")"));
+    EXPECT_THAT(manifest,
+                HasSubstr("<title>R&amp;D &lt;" + std::string(191, 'x') + "&gt;…</title>"));
+    for (const char* part :
+         {R"(identifierref="page")", R"(<resource identifier="page")",
+          R"(adlcp:scormtype="sco" href="index.html")", R"(<file href="index.html"/>)"})
+        EXPECT_THAT(manifest, HasSubstr(part));
+}
+
+TEST_F(CliPublish, RefusesAScormPackageWhoseScoreWouldNotFit) {
+    for (int number = 0; number < 151; ++number)
+        write("many/" + std::to_string(number) + ".md", sampleLesson("n" + std::to_string(number)));
+    expectRefusal(publish("many --scorm -o package.zip"), "at most 150 lessons");
+}
+
 TEST_F(CliPublish, EmbedsEscapedJsonInTheStandalonePage) {
     write("one.md", sampleLesson("one", "![Rack](a<b.png)"));
     write("a<b.png", samplePng());

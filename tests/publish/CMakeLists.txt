@@ -5,3 +5,4 @@ lockstep_test(test_publish
   save_test.cpp
   summary_pdf_test.cpp
   LIBS lockstep_publish lockstep_script lockstep_catalog lockstep_qt)
+lockstep_test(test_suspend_data suspend_data_test.cpp LIBS lockstep_suspend_data lockstep_grading)

@@ -84,6 +84,13 @@ test('a single file works from disk, including the search in a worker', async ({
     await expect(page.getByText(/States: /)).toBeVisible();
 });
 
+test('the licenses load when they are opened', async ({ page }) => {
+    await page.goto('#/');
+    await button(page, 'Menu').click();
+    await page.getByText('Licenses').click();
+    await expect(page.getByRole('dialog')).toContainText('GNU General Public License');
+});
+
 test.describe('a published site', () => {
     test.use({ serviceWorkers: 'allow', allowedErrors: /ERR_CONNECTION|Content Security Policy/ });
     test('picks up a new version, and then works offline', async ({ page }) => {

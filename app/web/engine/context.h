@@ -7,6 +7,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <string>
+#include <vector>
 
 #include "catalog/catalog.h"
 #include "figures/catalog.h"
@@ -27,6 +28,12 @@ struct Context {
     figures::FigureCatalog figures = figures::allFigures();
     // The page mirrors this folder in the browser's storage.
     session::LessonShelf shelf{"/progress", {}, session::LessonShelf::Listing::frontMatter};
+    // From `lockstep publish`: the keys of packs and built-in courses, and the other practice
+    // files.
+    std::vector<std::string> publishedCourses;
+    std::vector<lesson::LessonFile> ownPractice;
+    std::string visitedCourse;  // the key of the course page that the student came from
+    std::string lastLesson;     // the id of the lesson that was saved last
 
     theme::Palette palette;
     bool reducesMotion = false;

@@ -3,9 +3,10 @@
 
 #include "base/message.h"
 #include "kernel/characters.h"
-#include "lesson/files.h"
 #include "session/progress_archive.h"
+#include "web/engine/coursework.h"
 #include "web/engine/lesson_screen.h"
+#include "web/engine/practice_screen.h"
 #include "web/engine/review_screen.h"
 #include "web/engine/sandbox_screen.h"
 #include "web/engine/scripts.h"
@@ -33,6 +34,8 @@ Json colorsOf(theme::Palette palette) {
 
 Engine::Engine() {
     library_.addQueries(queries_);
+    scorm_.addQueries(queries_);
+    addCourseworkQueries(queries_, context_);
     addSetupQueries();
     addOpenCommands();
     queries_["exportProgress"] = [this](const Json&) -> Json {
@@ -80,16 +83,6 @@ void Engine::addSetupQueries() {
             stage->hover(request.at("id"));
         return Json();
     };
-    // Returns the errors.
-    queries_["addLessons"] = [this](const Json& request) {
-        Json errors = Json::array();
-        for (const lesson::LessonFile& file : lesson::openPaths(request.at("paths")).lessons) {
-            std::string error;
-            auto lesson = session::LessonShelf::open(file.name, error);
-            lesson ? context_.shelf.add(std::move(lesson)) : errors.push_back(error);
-        }
-        return errors;
-    };
 }
 
 void Engine::addOpenCommands() {
@@ -99,6 +92,18 @@ void Engine::addOpenCommands() {
         auto review = std::make_unique<ReviewScreen>(context_);
         review->start(request.at("isPractice"));
         screen_ = std::move(review);
+    };
+    commands_["openPractice"] = [this](const Json& request) {
+        const std::string key = request.at("course");
+        const std::uint32_t seed = request.at("seed");
+        auto practice = std::make_unique<PracticeScreen>(context_, key, seed);
+        if (practice->showNext()) {
+            screen_ = std::move(practice);
+        } else if (key == ownLessonsKey || context_.shelf.findCourse(key)) {
+            error_ = "This course has no practice questions.";
+        } else {
+            error_ = "There is no course with this name.";
+        }
     };
     commands_["openSandbox"] = [this](const Json& request) {
         auto sandbox = std::make_unique<SandboxScreen>(context_);

@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "web/engine/library.h"
+#include "web/engine/scorm_session.h"
 
 namespace lockstep::web {
 
@@ -28,6 +29,7 @@ private:
 
     Context context_;
     Library library_{context_};
+    ScormSession scorm_{context_};
     std::unique_ptr<Screen> screen_;
     Commands commands_;
     Queries queries_;

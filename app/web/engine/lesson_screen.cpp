@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "web/engine/coursework.h"
+
 namespace lockstep::web {
 
 namespace {
@@ -18,7 +20,7 @@ LessonScreen::LessonScreen(Context& shared, std::shared_ptr<const session::Shelf
     progress = saved_;
     commands["openTask"] = [this](const Json& request) {
         const lesson::PieceKey place(request.at("page"), request.at("piece"));
-        progress.answers.erase(place);
+        progress.retry(place);
         openPage(place.first,
                  session::sectionOfPiece(shelfLesson_->lesson.pages.at(place.first), place.second),
                  true);
@@ -56,6 +58,7 @@ void LessonScreen::openEndOfPage(std::size_t page) {
 void LessonScreen::onProgress() {
     context.tell(context.shelf.keep(*shelfLesson_, saved_, progress));
     context.hasSaved = true;
+    context.lastLesson = shelfLesson_->lesson.meta.id;
 }
 
 void LessonScreen::onFinished() {
@@ -96,8 +99,11 @@ Json LessonScreen::reportView() const {
     Json report{{"isDone", progress.done},
                 {"takeaways", shelfLesson_->lesson.meta.remember},
                 {"score", session::scoreOf(results)},
+                {"firstTry", session::firstTryOf(results)},
                 {"missed", missed}};
-    if (const session::ShelfLesson* next = context.shelf.lessonAfter(*shelfLesson_))
+    const session::ShelfCourse* course = courseFor(*shelfLesson_, context);
+    if (const session::ShelfLesson* next =
+            context.shelf.lessonAfter(*shelfLesson_, course ? course->key() : std::string()))
         report["next"] = {{"id", next->lesson.meta.id}, {"title", next->lesson.meta.title}};
     return report;
 }
@@ -109,10 +115,11 @@ Json LessonScreen::view() {
               {"title", meta.title},
               {"number", current_ + 1},
               {"pages", shelfLesson_->lesson.pages.size()}};
-    // A teacher's lesson has a topic too, but is not part of its course.
-    const session::ShelfCourse* course = context.shelf.findCourse(meta.topic);
-    if (course && shelfLesson_->file.embedded)
-        view["course"] = {{"topic", meta.topic}, {"name", course->name()}};
+    if (const session::ShelfCourse* course = courseFor(*shelfLesson_, context)) {
+        view["course"] = {{"topic", course->key()},
+                          {"name", course->name()},
+                          {"hasSummary", !course->course.summary.empty()}};
+    }
     switch (part_) {
         case Part::page: view["page"] = pageView(); break;
         case Part::unfinished: view["unfinished"] = unfinishedView(); break;

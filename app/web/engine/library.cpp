@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "web/engine/library.h"
 
+#include <algorithm>
+
 #include "catalog/embedded.h"
 #include "lesson/misconceptions.h"
 #include "lesson/topic_groups.h"
 #include "session/review_schedule.h"
 #include "session/rule_finder.h"
 #include "session/shelf_text.h"
+#include "web/engine/coursework.h"
 #include "web/engine/rich_text.h"
 #include "web/engine/stage.h"
 
@@ -53,31 +56,24 @@ Json excerptPieces(const lesson::SearchHit& hit) {
 }  // namespace
 
 void Library::addQueries(Queries& queries) {
-    queries["overview"] = [this](const Json&) { return overview(); };
+    queries["overview"] = [this](const Json& request) { return overview(request.at("isPackage")); };
     queries["course"] = [this](const Json& request) { return course(request.at("topic")); };
     queries["topics"] = [this](const Json&) { return topics(); };
     queries["search"] = [this](const Json& request) { return search(request.at("text")); };
     queries["misconceptions"] = [](const Json&) { return misconceptionsJson(); };
     queries["code"] = [](const Json& request) { return ruleCode(request.at("link")); };
-    queries["term"] = [](const Json& request) {
+    queries["term"] = [this](const Json& request) {
         const lesson::Term* term =
-            lesson::embeddedGlossary().find(request.at("word").get<std::string>());
+            context_.shelf.glossary().find(request.at("word").get<std::string>());
         return term ? termJson(*term) : Json();
     };
     queries["glossary"] = [this](const Json&) {
-        const lesson::Glossary all = glossary();
+        const lesson::Glossary& all = context_.shelf.glossary();
         Json terms = Json::array();
         for (const std::string& word : all.words())
             terms.push_back(termJson(*all.find(word)));
         return terms;
     };
-}
-
-lesson::Glossary Library::glossary() const {
-    lesson::Glossary all = lesson::embeddedGlossary();
-    for (const auto& lesson : context_.shelf.added())
-        all.add(lesson->glossary);
-    return all;
 }
 
 Json Library::emblem(const std::string& topic) const {
@@ -100,6 +96,26 @@ Json Library::lessonCard(const std::string& id) const {
             {"share", session::shareDone(*found, progress)}};
 }
 
+Json Library::lessonCards(const session::ShelfLessons& lessons) const {
+    Json cards = Json::array();
+    for (const auto& lesson : lessons)
+        cards.push_back(lessonCard(lesson->lesson.meta.id));
+    return cards;
+}
+
+Json Library::courseCard(const session::ShelfCourse& course) const {
+    const session::CourseProgress progress = session::progressIn(course, context_.shelf);
+    // A pack has no emblem of its own, so it borrows its first lesson's.
+    const session::ShelfLessons& listed = course.lessons.empty() ? course.lectures : course.lessons;
+    const std::string description = course.description();
+    return {{"topic", course.key()},
+            {"name", course.name()},
+            {"description", description.empty() ? course.course.problem : description},
+            {"line", session::lineOf(course, progress.done)},
+            {"share", progress.share},
+            {"emblem", emblem(listed.empty() ? course.key() : listed.front()->lesson.meta.topic)}};
+}
+
 Json Library::nextLesson(const session::ShelfLessons& lessons) const {
     const session::WayOn next = session::findWayOn(context_.shelf, lessons);
     if (!next.lesson) return nullptr;
@@ -108,32 +124,38 @@ Json Library::nextLesson(const session::ShelfLessons& lessons) const {
             {"isBeginning", next.isBeginning}};
 }
 
-Json Library::overview() {
+// A SCORM package lists only its own lessons, because progress in others would not be saved.
+Json Library::overview(bool isPackage) {
     const session::LessonShelf& shelf = context_.shelf;
+    context_.visitedCourse.clear();
     Json groups = Json::array();
     for (const lesson::TopicGroup& group :
          lesson::groupTopics(context_.catalog, lesson::embeddedCourses())) {
         Json cards = Json::array();
         for (const TopicInterface* topic : group.topics) {
-            const session::ShelfCourse* course = shelf.findCourse(topic->info().id);
-            if (!course) continue;
-            const session::CourseProgress progress = session::progressIn(*course, shelf);
-            cards.push_back({{"topic", topic->info().id},
-                             {"name", course->name()},
-                             {"description", course->description()},
-                             {"line", session::lineOf(*course, progress.done)},
-                             {"share", progress.share},
-                             {"emblem", emblem(topic->info().id)}});
+            if (const session::ShelfCourse* course = shelf.findCourse(topic->info().id))
+                cards.push_back(courseCard(*course));
         }
         if (!cards.empty()) groups.push_back({{"name", group.name}, {"cards", cards}});
     }
-    Json own = Json::array();
-    for (const auto& lesson : shelf.added())
-        own.push_back(lessonCard(lesson->lesson.meta.id));
-    Json next = nextLesson(shelf.added());
-    Json page{{"groups", groups},
-              {"own", own},
-              {"next", next.is_null() ? nextLesson(shelf.lessons()) : next}};
+    Json courses = Json::array();
+    for (const std::string& key : context_.publishedCourses)
+        courses.push_back(courseCard(*shelf.findCourse(key)));
+    session::ShelfLessons assigned = publishedLessons(context_);
+    // A course's lectures are not part of its sequence.
+    std::erase_if(assigned, [&](const auto& one) {
+        return one->lesson.meta.isLecture && courseFor(*one, context_);
+    });
+    Json next = nextLesson(assigned);
+    const bool staysInPackage = isPackage && !assigned.empty();
+    Json page{{"groups", staysInPackage ? Json::array() : groups},
+              {"published",
+               {{"key", ownLessonsKey},
+                {"name", ownLessonsName},
+                {"courses", courses},
+                {"lessons", lessonCards(shelf.added())},
+                {"canPractice", !context_.ownPractice.empty()}}},
+              {"next", next.is_null() && !staysInPackage ? nextLesson(shelf.lessons()) : next}};
 
     session::ReviewSchedule schedule(shelf);
     context_.hasSaved = schedule.notice(context_.today);
@@ -145,12 +167,10 @@ Json Library::overview() {
     return page;
 }
 
-Json Library::course(const std::string& topic) const {
-    const session::ShelfCourse* course = context_.shelf.findCourse(topic);
+Json Library::course(const std::string& key) {
+    const session::ShelfCourse* course = context_.shelf.findCourse(key);
     if (!course) return nullptr;
-    Json lessons = Json::array();
-    for (const auto& lesson : course->lessons)
-        lessons.push_back(lessonCard(lesson->lesson.meta.id));
+    context_.visitedCourse = key;
     Json summary = Json::array();
     for (const lesson::SummarySection& section : course->course.summary)
         summary.push_back({{"heading", section.heading}, {"text", richText(section.text)}});
@@ -160,7 +180,10 @@ Json Library::course(const std::string& topic) const {
             {"outcomes", course->course.able},
             {"line", session::lineOf(*course, session::progressIn(*course, context_.shelf).done)},
             {"next", nextLesson(course->lessons)},
-            {"lessons", lessons},
+            {"lessons", lessonCards(course->lessons)},
+            {"lectures", course->pack ? lessonCards(course->lectures) : Json::array()},
+            {"hasSandbox", !course->pack},
+            {"canPractice", !practiceQuestions(key, context_).empty()},
             {"summary", summary}};
 }
 
@@ -183,28 +206,25 @@ Json Library::topics() const {
     return groups;
 }
 
-Json Library::search(const std::string& query) {
+Json Library::search(const std::string& query) const {
     constexpr std::size_t maxHits = 30;
     const session::LessonShelf& shelf = context_.shelf;
-    if (!index_) {
-        std::vector<const lesson::Lesson*> lessons;
-        for (const auto& lesson : shelf.added())
-            lessons.push_back(&lesson->lesson);
-        for (const auto& listed : shelf.lessons()) {
-            const auto lesson = shelf.find(listed->lesson.meta.id);
-            if (lesson->file.embedded) lessons.push_back(&lesson->lesson);
-        }
-        indexedGlossary_ = glossary();
-        index_.emplace(std::move(lessons), lesson::embeddedCourses(), indexedGlossary_);
-    }
-    const lesson::SearchResults results = index_->find(query);
+    lesson::SearchResults results = shelf.searchIndex().find(query);
+    // The browser cannot present, so it lists only the lectures that a teacher has published.
+    const session::ShelfLessons published = publishedLessons(context_);
+    std::erase_if(results.hits, [&](const lesson::SearchHit& hit) {
+        const auto found = hit.kind == lesson::SearchKind::course ? nullptr : shelf.find(hit.id);
+        return found && found->lesson.meta.isLecture &&
+               std::none_of(published.begin(), published.end(),
+                            [&](const auto& one) { return one->lesson.meta.id == hit.id; });
+    });
     Json hits = Json::array();
     for (const lesson::SearchHit& hit : results.hits) {
         if (hits.size() == maxHits) break;
         const bool isCourse = hit.kind == lesson::SearchKind::course;
         const auto found = isCourse ? nullptr : shelf.find(hit.id);
         const session::ShelfCourse* course =
-            shelf.findCourse(found ? found->lesson.meta.topic : hit.id);
+            found ? shelf.courseOf(found->lesson) : shelf.findCourse(hit.id);
         hits.push_back(
             {{"id", hit.id},
              {"isCourse", isCourse},

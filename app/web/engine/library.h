@@ -2,9 +2,6 @@
 // The pages that only list and explain things: courses, topics, search, glossary and code.
 #pragma once
 
-#include <optional>
-
-#include "lesson/search.h"
 #include "web/engine/context.h"
 
 namespace lockstep::web {
@@ -16,18 +13,17 @@ public:
     void addQueries(Queries& queries);
 
 private:
-    Json overview();
-    Json course(const std::string& topic) const;
+    Json overview(bool isPackage);
+    Json course(const std::string& key);
     Json topics() const;
-    Json search(const std::string& query);
+    Json search(const std::string& query) const;
+    Json courseCard(const session::ShelfCourse& course) const;
+    Json lessonCards(const session::ShelfLessons& lessons) const;
     Json lessonCard(const std::string& id) const;
     Json nextLesson(const session::ShelfLessons& lessons) const;
     Json emblem(const std::string& topic) const;
-    lesson::Glossary glossary() const;
 
     Context& context_;
-    lesson::Glossary indexedGlossary_;
-    std::optional<lesson::SearchIndex> index_;
 };
 
 }  // namespace lockstep::web

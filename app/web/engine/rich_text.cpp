@@ -40,7 +40,8 @@ Json richText(const std::vector<lesson::Node>& nodes) {
         json["children"] = richText(node.children);
         if (node.kind == lesson::NodeKind::link) {
             json["scheme"] = lesson::linkSchemes[static_cast<std::size_t>(node.link)];
-            json["target"] = node.target;
+            json["target"] = node.link == lesson::LinkKind::web ? lesson::webAddressOf(node.target)
+                                                                : node.target;
         }
         if (node.image) {
             const bool isPng = node.image->starts_with("\x89PNG");

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { useEffect, useLayoutEffect, useReducer, useState } from 'preact/hooks';
 import { ActionMenu } from './components/action_menu';
-import { Problem } from './components/shell';
+import { Problem, Title } from './components/shell';
 import { LessonScreen } from './lesson/lesson';
-import { ReviewScreen } from './lesson/review';
+import { PracticeScreen, ReviewScreen } from './lesson/review';
 import { CoursePage, SummaryPage } from './library/course';
 import { LearnPage, TopicsPage } from './library/learn';
 import { GlossaryPage, MisconceptionsPage } from './library/reference';
@@ -38,7 +38,19 @@ function Notice() {
 }
 
 function Content({ route }: { route: Route }) {
-    const { view, hasCrashed } = useStore();
+    const { view, hasCrashed, platform } = useStore();
+    if (platform?.hasFinished) {
+        return (
+            <main class="page narrow stack">
+                <Title>Your work is saved</Title>
+                <p>{platform.summary}</p>
+                <p class="muted">
+                    You can close this window. To continue later, open the activity again in your
+                    learning platform.
+                </p>
+            </main>
+        );
+    }
     if (hasCrashed) {
         return (
             <Problem
@@ -72,6 +84,8 @@ function Content({ route }: { route: Route }) {
             return <LessonScreen view={view} />;
         case 'review':
             return <ReviewScreen view={view} />;
+        case 'practice':
+            return <PracticeScreen view={view} />;
         case 'sandbox':
             return <SandboxScreen view={view} isEmbedded={route.isEmbedded} />;
         case 'none':

@@ -25,10 +25,22 @@ export async function loadEngineCode(): Promise<WebAssembly.Module> {
     );
 }
 
-/** The lessons that a teacher has added with `lockstep publish`. */
-export async function loadOwnLessons(): Promise<{ path: string; data: string }[]> {
+/** What a teacher has added with `lockstep publish`. */
+export interface Published {
+    files: { path: string; data: string }[];
+    courses?: string[];
+    isScorm?: boolean;
+}
+
+export async function loadPublished(): Promise<Published> {
     const text = embedded('lessons.json') ?? (await (await download('lessons.json')).text());
-    return (JSON.parse(text) as { files: { path: string; data: string }[] }).files;
+    return JSON.parse(text) as Published;
+}
+
+/** The license notices of everything that the site contains. */
+export async function loadLicenses(): Promise<string> {
+    const inline = embedded(ASSETS.licenses);
+    return (inline ? new Response(fromBase64(inline)) : await download(ASSETS.licenses)).text();
 }
 
 let workerUrl: string | undefined;

@@ -31,6 +31,4 @@ declare module 'lockstep-engine' {
 declare module '*.css';
 
 /** The paths of the files whose names contain a hash of their contents. */
-declare const ASSETS: { engine: string; worker: string };
-/** The license notices of everything that the site contains. */
-declare const LICENSES: string;
+declare const ASSETS: { engine: string; worker: string; licenses: string };

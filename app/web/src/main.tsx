@@ -1,33 +1,43 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { render } from 'preact';
 import { App } from './app';
-import { isSingleFile, loadEngineCode, loadOwnLessons } from './assets';
+import { isSingleFile, loadEngineCode, loadPublished, type Published } from './assets';
 import { fromBase64 } from './bytes';
 import { Engine } from './engine';
+import { links, showInAddressBar } from './routes';
+import { ScormStorage } from './scorm';
 import { Store } from './store';
 import './styles/base.css';
 import './styles/library.css';
 import './styles/player.css';
 import './styles/sandbox.css';
 
-function addOwnLessons(store: Store, engine: Engine, files: { path: string; data: string }[]) {
-    const paths = files.map(({ path, data }) => {
-        const target = `/lessons/${path}`;
+function addPublished(store: Store, engine: Engine, { files, courses = [] }: Published) {
+    const folder = '/lessons';
+    for (const { path, data } of files) {
+        const target = `${folder}/${path}`;
         engine.files.mkdirTree(target.slice(0, target.lastIndexOf('/')));
         engine.files.writeFile(target, fromBase64(data));
-        return target;
-    });
-    const errors = store.query('addLessons', {
-        paths: paths.filter((path) => /\.md$/i.test(path)),
-    });
-    store.tell(errors.join('\n'));
+    }
+    const paths = files.map(({ path }) => path);
+    store.tell(store.query('addPublished', { folder, files: paths, courses }).join('\n'));
+}
+
+function resumeFromPlatform(store: Store) {
+    const start = store.platform?.resume(
+        (saved) => store.query('scormResume', saved),
+        () => store.query('scormReport', {}),
+    );
+    if (start?.lesson) showInAddressBar(links.lesson(start.lesson));
+    else if (start?.course) showInAddressBar(links.course(start.course));
 }
 
 async function start() {
-    const [code, files] = await Promise.all([loadEngineCode(), loadOwnLessons()]);
+    const [code, published] = await Promise.all([loadEngineCode(), loadPublished()]);
     const engine = await Engine.start(code);
-    const store = new Store(engine, code);
-    addOwnLessons(store, engine, files);
+    const store = new Store(engine, code, published.isScorm ? ScormStorage.connect() : null);
+    addPublished(store, engine, published);
+    resumeFromPlatform(store);
     document.getElementById('loading')?.remove();
     render(<App store={store} />, document.body.appendChild(document.createElement('div')));
     if (isSingleFile || !('serviceWorker' in navigator)) return;

@@ -170,6 +170,7 @@ export interface Report {
     isDone: boolean;
     takeaways: string[];
     score: string;
+    firstTry: string;
     missed: { task: Task; text: string; detail: string }[];
     next?: { id: string; title: string };
 }
@@ -180,7 +181,7 @@ export interface LessonView {
     title: string;
     number: number;
     pages: number;
-    course?: { topic: string; name: string };
+    course?: { topic: string; name: string; hasSummary: boolean };
     page?: Page;
     unfinished?: Unfinished;
     report?: Report;
@@ -192,6 +193,34 @@ export interface ReviewView {
     count: number;
     page?: Page;
     end?: { nextDay: number; canPractice: boolean };
+}
+
+export interface PracticeView {
+    kind: 'practice';
+    /** Empty before the first answer. */
+    tally: string;
+    course?: { topic: string; name: string };
+    page: Page;
+}
+
+// --- Results
+
+export interface Student {
+    name: string;
+    id: string;
+}
+
+export type HandInTarget = { course: string } | { lesson: string };
+
+export interface ScormReport {
+    suspendData: string;
+    location: string;
+    isComplete: boolean;
+    /** A percentage; empty before the first answer. */
+    score: string;
+    /** The first attempts since the previous report. */
+    interactions: { id: string; type: string; student_response?: string; result: string }[];
+    summary: string;
 }
 
 // --- The sandbox
@@ -291,16 +320,28 @@ export interface LessonCard {
     share: number;
 }
 
+export interface TopicCard {
+    /** A topic, or a course pack's id. */
+    topic: string;
+    name: string;
+    description: string;
+    line: string;
+    share: number;
+    emblem: string[];
+}
+
 export interface TopicGroup {
     name: string;
-    cards: {
-        topic: string;
-        name: string;
-        description: string;
-        line: string;
-        share: number;
-        emblem: string[];
-    }[];
+    cards: TopicCard[];
+}
+
+export interface PublishedSection {
+    /** Stands for `lessons` wherever a course's key is expected. */
+    key: string;
+    name: string;
+    courses: TopicCard[];
+    lessons: LessonCard[];
+    canPractice: boolean;
 }
 
 export interface NextLesson {
@@ -317,6 +358,9 @@ export interface Course {
     line: string;
     next: NextLesson | null;
     lessons: LessonCard[];
+    lectures: LessonCard[];
+    hasSandbox: boolean;
+    canPractice: boolean;
     summary: { heading: string; text: TextNode[] }[];
 }
 
@@ -337,7 +381,8 @@ export interface Misconception {
 
 // --- Requests and replies
 
-export type View = LessonView | ReviewView | SandboxView | { kind: 'none'; error: string };
+export type View =
+    LessonView | ReviewView | PracticeView | SandboxView | { kind: 'none'; error: string };
 
 interface SliderMove {
     dial: number;
@@ -354,6 +399,7 @@ export type Command =
     | { call: 'type' | 'note' | 'submitPrompt' | 'seed'; text: string }
     | { call: 'openLesson'; id: string; page?: number; atEnd?: boolean }
     | { call: 'openReview'; isPractice: boolean }
+    | { call: 'openPractice'; course: string; seed: number }
     | ({ call: 'openSandbox' } & ({ topic: string; scenario: number } | { script: string }))
     | ({ call: 'openTask' } & Task)
     | { call: 'tick'; seconds: number }
@@ -376,12 +422,12 @@ export interface Queries {
     resize: [{ slot: number; width: number; height: number }, null];
     panel: [{ name: string }, null];
     hover: [{ id: string }, null];
-    addLessons: [{ paths: string[] }, string[]];
+    addPublished: [{ folder: string; files: string[]; courses: string[] }, string[]];
     overview: [
-        Nothing,
+        { isPackage: boolean },
         {
             groups: TopicGroup[];
-            own: LessonCard[];
+            published: PublishedSection;
             next: NextLesson | null;
             review?: { title: string; detail: string; isDue: boolean };
         },
@@ -394,6 +440,16 @@ export interface Queries {
     code: [{ link: string }, { path: string; code: string } | null];
     misconceptions: [Nothing, Misconception[]];
     reportFile: [{ name: string; date: string }, string];
+    handInScopes: [HandInTarget, { label: string; summary: string }[]];
+    resultsFile: [
+        HandInTarget & Student & { scope: number; savedAt: number },
+        { name: string; text: string } | { error: string },
+    ];
+    scormResume: [
+        { suspendData: string; location: string },
+        { lesson?: string; course?: string } | null,
+    ];
+    scormReport: [Nothing, ScormReport];
     reviewEnd: [{ nextDate: string }, { title: string; detail: string }];
     exportProgress: [Nothing, { name: string; text: string }];
     importProgress: [{ text: string }, { succeeded: boolean; message: string }];

@@ -26,6 +26,7 @@ export const links = {
     misconceptions: '#/misconceptions',
     review: '#/review',
     practice: '#/practice',
+    coursePractice: (course: string) => path('practice', course),
     course: (topic: string) => path('course', topic),
     summary: (topic: string) => path('summary', topic),
     search: (text: string) => `#/search/${encodeURIComponent(text)}`,
@@ -81,8 +82,17 @@ async function parse(fragment: string): Promise<Route> {
         case 'search':
             return { page, text: name };
         case 'review':
+            return screen({ call: 'openReview', isPractice: false });
         case 'practice':
-            return screen({ call: 'openReview', isPractice: page === 'practice' });
+            return screen(
+                name
+                    ? {
+                          call: 'openPractice',
+                          course: name,
+                          seed: Math.floor(Math.random() * 2 ** 32),
+                      }
+                    : { call: 'openReview', isPractice: true },
+            );
         case 'lesson':
             return screen(
                 lessonCommand([name, ...rest].join('/'), new URLSearchParams(query).get('page')),

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Keeps preferences and the engine's progress folder in the browser's local storage.
 import type { FileSystem } from 'lockstep-engine';
+import type { Student } from './protocol';
 
-const FOLDER = '/progress';
+export const PROGRESS_FOLDER = '/progress';
 const PREFIX = 'lockstep/progress/';
 
 const UNAVAILABLE =
@@ -26,18 +27,36 @@ export function writePreference(name: string, value: string): void {
     }
 }
 
+/** Where the engine's progress folder is kept between visits. */
+export interface ProgressStorage {
+    /** Why progress cannot be saved; empty if it can. */
+    readonly problem: string;
+    readonly student: Student;
+    saveStudent(student: Student): void;
+    /** Called before each request to the engine. */
+    pull(): void;
+    /** Called after the engine has saved something. */
+    push(isTyping: boolean): void;
+}
+
 /**
  * The engine merges its changes with what is in the folder, just as two desktop windows do. So two
  * tabs stay consistent if each calls `pull` before a command and `push` after it.
  */
-export class ProgressStorage {
-    /** Why progress cannot be saved; empty if it can. */
+export class BrowserStorage implements ProgressStorage {
     problem = '';
     /** Each file's stored value when it was last read or written: its time, then its text. */
     private readonly stored = new Map<string, string>();
 
-    constructor(private readonly files: FileSystem) {
-        files.mkdirTree(FOLDER);
+    constructor(private readonly files: FileSystem) {}
+
+    get student(): Student {
+        return { name: readPreference('name'), id: readPreference('student-id') };
+    }
+
+    saveStudent({ name, id }: Student): void {
+        writePreference('name', name);
+        writePreference('student-id', id);
     }
 
     pull(): void {
@@ -50,8 +69,8 @@ export class ProgressStorage {
                 if (value === this.stored.get(name) || !/^\w[\w.-]*$/.test(name)) continue;
                 this.stored.set(name, value);
                 const time = parseInt(value) || 0;
-                this.files.writeFile(`${FOLDER}/${name}`, textOf(value));
-                this.files.utime(`${FOLDER}/${name}`, time, time);
+                this.files.writeFile(`${PROGRESS_FOLDER}/${name}`, textOf(value));
+                this.files.utime(`${PROGRESS_FOLDER}/${name}`, time, time);
             }
         } catch {
             this.problem = UNAVAILABLE;
@@ -60,9 +79,11 @@ export class ProgressStorage {
 
     push(): void {
         try {
-            for (const name of this.files.readdir(FOLDER)) {
+            for (const name of this.files.readdir(PROGRESS_FOLDER)) {
                 if (name.startsWith('.')) continue;
-                const text = this.files.readFile(`${FOLDER}/${name}`, { encoding: 'utf8' });
+                const text = this.files.readFile(`${PROGRESS_FOLDER}/${name}`, {
+                    encoding: 'utf8',
+                });
                 if (text === textOf(this.stored.get(name) ?? '')) continue;
                 const value = `${Date.now()}\n${text}`;
                 localStorage.setItem(PREFIX + name, value);

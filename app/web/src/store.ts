@@ -4,7 +4,14 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Engine } from './engine';
 import type { Command, DiagramUpdate, Menu, Queries, Reply, View } from './protocol';
-import { ProgressStorage, readPreference, writePreference } from './storage';
+import type { ScormStorage } from './scorm';
+import {
+    BrowserStorage,
+    PROGRESS_FOLDER,
+    type ProgressStorage,
+    readPreference,
+    writePreference,
+} from './storage';
 
 export interface DiagramListener {
     update(update: DiagramUpdate): void;
@@ -39,8 +46,11 @@ export class Store {
     constructor(
         private readonly engine: Engine,
         readonly code: WebAssembly.Module,
+        /** Null unless this is a SCORM package in a learning platform. */
+        readonly platform: ScormStorage | null,
     ) {
-        this.storage = new ProgressStorage(engine.files);
+        engine.files.mkdirTree(PROGRESS_FOLDER);
+        this.storage = platform ?? new BrowserStorage(engine.files);
         this.applyLook();
         for (const query of [prefersDark, prefersStill, phoneScreen])
             query.addEventListener('change', () => {
@@ -55,7 +65,17 @@ export class Store {
     readonly send = (command: Command): void => {
         this.menu = null;
         this.storage.pull();
-        this.call(command);
+        this.call({ ...command });
+    };
+
+    /** Stays on the page if the platform does not save the latest work. */
+    readonly exitPlatform = (): void => {
+        this.platform?.push(false);
+        if (!this.platform?.problem) {
+            this.send({ call: 'close' });
+            this.platform?.finish();
+        }
+        this.onChange();
     };
 
     query<Name extends keyof Queries>(name: Name, request: Queries[Name][0]): Queries[Name][1] {
@@ -98,7 +118,7 @@ export class Store {
         this.refresh();
     }
 
-    private call(request: object): Reply {
+    private call(request: { call: string; [field: string]: unknown }): Reply {
         const now = new Date();
         const today = Date.UTC(now.getFullYear(), now.getMonth(), now.getDate()) / MS_PER_DAY;
         let reply: Reply;
@@ -109,7 +129,7 @@ export class Store {
             this.onChange();
             throw error;
         }
-        if (reply.hasSaved) this.storage.push();
+        if (reply.hasSaved) this.storage.push(request.call === 'note');
         if (reply.view) this.view = reply.view;
         if (reply.menu) this.menu = reply.menu;
         if (reply.notice) this.notice = { text: reply.notice };

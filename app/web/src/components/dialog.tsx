@@ -27,10 +27,17 @@ interface DialogProps {
     onClose: () => void;
     /** A popup opens beside the pointer. On a phone, every dialog is a sheet at the bottom. */
     isPopup?: boolean;
+    isNarrow?: boolean;
     children: ComponentChildren;
 }
 
-export function Dialog({ title, onClose, isPopup = false, children }: DialogProps) {
+export function Dialog({
+    title,
+    onClose,
+    isPopup = false,
+    isNarrow = false,
+    children,
+}: DialogProps) {
     const ref = useRef<HTMLDialogElement>(null);
     const titleId = useId();
     useLayoutEffect(() => {
@@ -47,7 +54,7 @@ export function Dialog({ title, onClose, isPopup = false, children }: DialogProp
     return (
         <dialog
             ref={ref}
-            class={isPopup ? 'popup' : ''}
+            class={isPopup ? 'popup' : isNarrow ? 'narrow' : ''}
             aria-labelledby={titleId}
             onCancel={onClose}
             onMouseDown={(event) => {

@@ -55,6 +55,19 @@ function toElement(node: TextNode, follow: (link: TextNode) => void): ComponentC
             return node.source ? <img src={node.source} alt={node.text} /> : node.text;
         case 'link': {
             if (!node.scheme) return children;
+            if (node.scheme === 'https:') {
+                return (
+                    <a
+                        href={node.target}
+                        title={node.target}
+                        target="_blank"
+                        rel="noopener noreferrer"
+                    >
+                        {children}
+                        <span class="unseen"> (opens in a new tab)</span>
+                    </a>
+                );
+            }
             // Unlike a <button>, a span wraps with the sentence around it.
             const onKeyDown = (event: KeyboardEvent) => {
                 if (event.key !== 'Enter' && event.key !== ' ') return;

@@ -2,7 +2,7 @@
 // The header, the main menu, and the frame around a page.
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { saveFile } from '../assets';
+import { loadLicenses, saveFile } from '../assets';
 import { links } from '../routes';
 import { useStore } from '../store';
 import { Dialog, MenuEntry } from './dialog';
@@ -14,7 +14,7 @@ const MAX_IMPORT_BYTES = 9 << 20;
 
 const themes = { auto: 'Automatic', light: 'Light', dark: 'Dark', projector: 'Projector' };
 
-function MainMenu({ onClose }: { onClose: () => void }) {
+function ProgressEntries() {
     const store = useStore();
     const fileInput = useRef<HTMLInputElement>(null);
     const [result, setResult] = useState({ succeeded: true, message: '' });
@@ -34,6 +34,41 @@ function MainMenu({ onClose }: { onClose: () => void }) {
         store.refresh();
     };
     return (
+        <>
+            <MenuEntry label="Export progress" onClick={exportProgress} />
+            <MenuEntry label="Import progress…" onClick={() => fileInput.current?.click()} />
+            <input
+                ref={fileInput}
+                type="file"
+                accept=".txt,text/plain"
+                hidden
+                onChange={(event) => void importProgress(event.currentTarget)}
+            />
+            <p class={`small ${result.succeeded ? 'good' : 'bad'}`} role="status">
+                {result.message}
+            </p>
+        </>
+    );
+}
+
+function Licenses() {
+    const [text, setText] = useState('Loading…');
+    const load = () => {
+        loadLicenses().then(setText, () => {
+            setText('The licenses could not be loaded. Check your connection.');
+        });
+    };
+    return (
+        <details class="small muted" onToggle={load}>
+            <summary>Licenses</summary>
+            <pre tabIndex={0}>{text}</pre>
+        </details>
+    );
+}
+
+function MainMenu({ onClose }: { onClose: () => void }) {
+    const store = useStore();
+    return (
         <Dialog title="Menu" isPopup onClose={onClose}>
             <nav aria-label="Menu" onClick={onClose}>
                 <a class="entry" href={links.learn}>
@@ -50,18 +85,18 @@ function MainMenu({ onClose }: { onClose: () => void }) {
                 </a>
             </nav>
             <hr />
-            <MenuEntry label="Export progress" onClick={exportProgress} />
-            <MenuEntry label="Import progress…" onClick={() => fileInput.current?.click()} />
-            <input
-                ref={fileInput}
-                type="file"
-                accept=".txt,text/plain"
-                hidden
-                onChange={(event) => void importProgress(event.currentTarget)}
-            />
-            <p class={`small ${result.succeeded ? 'good' : 'bad'}`} role="status">
-                {result.message}
-            </p>
+            {/* Imported answers would change the score that a platform has recorded. */}
+            {store.platform ? (
+                <MenuEntry
+                    label="Save and exit"
+                    onClick={() => {
+                        onClose();
+                        store.exitPlatform();
+                    }}
+                />
+            ) : (
+                <ProgressEntries />
+            )}
             <hr />
             <div class="stack">
                 <label class="setting-head">
@@ -79,13 +114,10 @@ function MainMenu({ onClose }: { onClose: () => void }) {
                         ))}
                     </select>
                 </label>
-                {store.view.kind === 'lesson' && (
+                {store.view.kind === 'lesson' && !store.platform && (
                     <CopyField label="Link to this page" text={location.href} />
                 )}
-                <details class="small muted">
-                    <summary>Licenses</summary>
-                    <pre tabIndex={0}>{LICENSES}</pre>
-                </details>
+                <Licenses />
             </div>
         </Dialog>
     );

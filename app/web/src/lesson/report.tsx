@@ -5,8 +5,8 @@ import { saveFile } from '../assets';
 import { Title } from '../components/shell';
 import type { LessonView, Report, Unfinished } from '../protocol';
 import { links } from '../routes';
-import { readPreference, writePreference } from '../storage';
 import { useStore } from '../store';
+import { HandInButton, PlatformScore } from './hand_in';
 
 export function UnfinishedPage({ unfinished }: { unfinished: Unfinished }) {
     const { send } = useStore();
@@ -65,7 +65,7 @@ export function UnfinishedPage({ unfinished }: { unfinished: Unfinished }) {
 
 export function ReportPage({ view, report }: { view: LessonView; report: Report }) {
     const store = useStore();
-    const [name, setName] = useState(readPreference('name'));
+    const [name, setName] = useState(store.storage.student.name);
     const { next } = report;
     const save = () => {
         const date = new Date().toLocaleDateString('en-US', { dateStyle: 'long' });
@@ -80,7 +80,9 @@ export function ReportPage({ view, report }: { view: LessonView; report: Report 
                 <p class="caps">{report.isDone ? 'Lesson complete' : 'In progress'}</p>
                 <Title>{view.title}</Title>
                 <p class="lead">{report.score}</p>
+                {report.firstTry && <p class="muted">{report.firstTry}</p>}
             </div>
+            <PlatformScore />
             {report.takeaways.length > 0 && (
                 <section class="outcomes">
                     <h2>Key takeaways</h2>
@@ -97,7 +99,7 @@ export function ReportPage({ view, report }: { view: LessonView; report: Report 
                         Next: {next.title}
                     </a>
                 )}
-                {!next && view.course && (
+                {!next && view.course?.hasSummary && (
                     <a class="button primary" href={links.summary(view.course.topic)}>
                         Read the course summary
                     </a>
@@ -108,6 +110,7 @@ export function ReportPage({ view, report }: { view: LessonView; report: Report 
                 >
                     All lessons
                 </a>
+                <HandInButton target={{ lesson: view.id }} />
             </div>
             {report.missed.length > 0 && (
                 <section class="stack">
@@ -144,7 +147,10 @@ export function ReportPage({ view, report }: { view: LessonView; report: Report 
                         autoComplete="name"
                         onInput={(event) => {
                             setName(event.currentTarget.value);
-                            writePreference('name', event.currentTarget.value);
+                            store.storage.saveStudent({
+                                ...store.storage.student,
+                                name: event.currentTarget.value,
+                            });
                         }}
                     />
                 </label>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { Header, Title } from '../components/shell';
-import type { ReviewView } from '../protocol';
+import type { PracticeView, ReviewView } from '../protocol';
 import { links } from '../routes';
 import { MS_PER_DAY, useStore } from '../store';
 import { Progress } from './lesson';
@@ -41,6 +41,22 @@ function ReviewEnd({ nextDay, canPractice }: { nextDay: number; canPractice: boo
                 </a>
             </div>
         </main>
+    );
+}
+
+export function PracticeScreen({ view: { course, tally, page } }: { view: PracticeView }) {
+    const parent = course
+        ? { link: links.course(course.topic), label: course.name }
+        : { link: links.learn, label: 'Learn' };
+    return (
+        <div class="screen">
+            <Header parent={parent} title="Practice">
+                <span class="page-count" role="status">
+                    {tally}
+                </span>
+            </Header>
+            <LessonPage page={page} />
+        </div>
     );
 }
 

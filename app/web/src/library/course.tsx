@@ -3,6 +3,7 @@ import { useMemo } from 'preact/hooks';
 import { Icon } from '../components/icon';
 import { RichText } from '../components/rich_text';
 import { Header, Problem, Title } from '../components/shell';
+import { HandInButton, PlatformScore } from '../lesson/hand_in';
 import { links } from '../routes';
 import { useStore } from '../store';
 import { LessonList } from './learn';
@@ -18,6 +19,7 @@ export function CoursePage({ topic }: { topic: string }) {
     const course = useCourse(topic);
     if (!course) return <Problem message={NO_COURSE} />;
     const { next } = course;
+    const lead = course.problem || course.description;
     return (
         <>
             <Header parent={{ link: links.learn, label: 'Learn' }} title={course.name} />
@@ -25,7 +27,7 @@ export function CoursePage({ topic }: { topic: string }) {
                 <div class="course-head">
                     <div class="stack">
                         <Title>{course.name}</Title>
-                        <p class="lead">{course.problem}</p>
+                        {lead && <p class="lead">{lead}</p>}
                         <p class="muted">{course.line}</p>
                         <div class="row">
                             {next && (
@@ -33,30 +35,50 @@ export function CoursePage({ topic }: { topic: string }) {
                                     {next.isBeginning ? 'Start here' : 'Continue'}
                                 </a>
                             )}
-                            <a class="button" href={links.summary(topic)}>
-                                Summary
-                            </a>
-                            <a class="button" href={links.sandbox(topic)}>
-                                Sandbox
-                            </a>
+                            {course.canPractice && (
+                                <a class="button" href={links.coursePractice(topic)}>
+                                    Practice
+                                </a>
+                            )}
+                            {course.summary.length > 0 && (
+                                <a class="button" href={links.summary(topic)}>
+                                    Summary
+                                </a>
+                            )}
+                            {course.hasSandbox && (
+                                <a class="button" href={links.sandbox(topic)}>
+                                    Sandbox
+                                </a>
+                            )}
+                            {course.lessons.length > 0 && (
+                                <HandInButton target={{ course: topic }} />
+                            )}
                         </div>
                     </div>
-                    <section class="outcomes">
-                        <h2>What you’ll learn to do</h2>
-                        <ul>
-                            {course.outcomes.map((outcome) => (
-                                <li key={outcome}>
-                                    <Icon name="check" />
-                                    {outcome}
-                                </li>
-                            ))}
-                        </ul>
-                    </section>
+                    {course.outcomes.length > 0 && (
+                        <section class="outcomes">
+                            <h2>What you’ll learn to do</h2>
+                            <ul>
+                                {course.outcomes.map((outcome) => (
+                                    <li key={outcome}>
+                                        <Icon name="check" />
+                                        {outcome}
+                                    </li>
+                                ))}
+                            </ul>
+                        </section>
+                    )}
                 </div>
-                <section>
-                    <h2 class="caps">Lessons</h2>
-                    <LessonList lessons={course.lessons} />
-                </section>
+                <PlatformScore />
+                {Object.entries({ Lessons: course.lessons, Lectures: course.lectures }).map(
+                    ([heading, lessons]) =>
+                        lessons.length > 0 && (
+                            <section key={heading}>
+                                <h2 class="caps">{heading}</h2>
+                                <LessonList lessons={lessons} />
+                            </section>
+                        ),
+                )}
             </main>
         </>
     );

@@ -4,7 +4,8 @@ import { useMemo } from 'preact/hooks';
 import { Emblem } from '../components/diagram';
 import { Icon } from '../components/icon';
 import { Header, Title } from '../components/shell';
-import type { LessonCard, NextLesson, TopicGroup } from '../protocol';
+import { HandInButton, PlatformScore } from '../lesson/hand_in';
+import type { LessonCard, NextLesson, PublishedSection, TopicCard, TopicGroup } from '../protocol';
 import { links } from '../routes';
 import { useStore } from '../store';
 
@@ -39,32 +40,62 @@ export function LessonList({ lessons }: { lessons: LessonCard[] }) {
     );
 }
 
+function Cards({ cards, linkTo }: { cards: TopicCard[]; linkTo: (topic: string) => string }) {
+    return (
+        <ul class="cards">
+            {cards.map((card) => (
+                <li key={card.topic}>
+                    <a class="card" href={linkTo(card.topic)}>
+                        <Emblem marks={card.emblem} />
+                        <div>
+                            <h3>{card.name}</h3>
+                            <p>{card.description}</p>
+                            <p class="muted small">{card.line}</p>
+                            {card.share > 0 && <progress value={card.share} aria-hidden="true" />}
+                        </div>
+                    </a>
+                </li>
+            ))}
+        </ul>
+    );
+}
+
 function Groups({ groups, linkTo }: { groups: TopicGroup[]; linkTo: (topic: string) => string }) {
     return (
         <>
             {groups.map((group) => (
                 <section key={group.name}>
                     <h2 class="caps">{group.name}</h2>
-                    <ul class="cards">
-                        {group.cards.map((card) => (
-                            <li key={card.topic}>
-                                <a class="card" href={linkTo(card.topic)}>
-                                    <Emblem marks={card.emblem} />
-                                    <div>
-                                        <h3>{card.name}</h3>
-                                        <p>{card.description}</p>
-                                        <p class="muted small">{card.line}</p>
-                                        {card.share > 0 && (
-                                            <progress value={card.share} aria-hidden="true" />
-                                        )}
-                                    </div>
-                                </a>
-                            </li>
-                        ))}
-                    </ul>
+                    <Cards cards={group.cards} linkTo={linkTo} />
                 </section>
             ))}
         </>
+    );
+}
+
+function Published({ section }: { section: PublishedSection }) {
+    const { key, name, courses, lessons, canPractice } = section;
+    if (courses.length + lessons.length === 0) return null;
+    return (
+        <section>
+            <h2 class="caps">{name}</h2>
+            <div class="stack">
+                {courses.length > 0 && <Cards cards={courses} linkTo={links.course} />}
+                {lessons.length > 0 && (
+                    <>
+                        <LessonList lessons={lessons} />
+                        <div class="row">
+                            {canPractice && (
+                                <a class="button" href={links.coursePractice(key)}>
+                                    Practice
+                                </a>
+                            )}
+                            <HandInButton target={{ course: key }} />
+                        </div>
+                    </>
+                )}
+            </div>
+        </section>
     );
 }
 
@@ -87,8 +118,8 @@ function Continue({ next: { lesson, emblem, isBeginning } }: { next: NextLesson 
 
 export function LearnPage() {
     const store = useStore();
-    const { groups, own, next, review } = useMemo(
-        () => store.query('overview', {}),
+    const { groups, published, next, review } = useMemo(
+        () => store.query('overview', { isPackage: store.platform !== null }),
         [store, store.revision],
     );
     return (
@@ -114,12 +145,8 @@ export function LearnPage() {
                         </section>
                     )}
                 </div>
-                {own.length > 0 && (
-                    <section>
-                        <h2 class="caps">From your instructor</h2>
-                        <LessonList lessons={own} />
-                    </section>
-                )}
+                <PlatformScore />
+                <Published section={published} />
                 <Groups groups={groups} linkTo={links.course} />
                 <p>
                     <a href={links.misconceptions}>Common misconceptions</a>

@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "web/engine/coursework.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include "base/message.h"
+#include "grading/score.h"
+#include "lesson/files.h"
+#include "lesson/pack.h"
+#include "session/course_practice.h"
+
+namespace lockstep::web {
+
+namespace {
+
+struct HandInScope {
+    std::string label;
+    std::string title;
+    session::ShelfLessons lessons;
+};
+
+bool listsLesson(const session::ShelfLessons& lessons, const std::string& id) {
+    return std::any_of(lessons.begin(), lessons.end(),
+                       [&](const auto& one) { return one->lesson.meta.id == id; });
+}
+
+// `lockstep publish` gives each pack, and each folder of other lessons, a directory of its own.
+// Returns the errors.
+Json addPublished(const Json& request, Context& context) {
+    namespace fs = std::filesystem;
+    const fs::path root = request.at("folder").get<std::string>();
+    Json errors = Json::array();
+    std::set<fs::path> packFolders;
+    for (const std::string key : request.at("courses")) {
+        if (!fs::exists(root / key)) {
+            if (context.shelf.findCourse(key)) context.publishedCourses.push_back(key);
+            continue;
+        }
+        packFolders.insert(key);
+        lesson::Pack pack = lesson::readPack(root / key).pack;
+        context.publishedCourses.push_back(pack.id);
+        for (const std::string& error : context.shelf.addPack(std::move(pack)))
+            errors.push_back(error);
+    }
+    std::vector<std::string> paths;
+    for (const std::string path : request.at("files")) {
+        if (lesson::hasLessonEnding(path) && !packFolders.contains(*fs::path(path).begin()))
+            paths.push_back((root / path).string());
+    }
+    lesson::OpenedPaths opened = lesson::openPaths(paths);
+    for (const lesson::LessonFile& file : opened.lessons) {
+        std::string error;
+        auto lesson = session::LessonShelf::open(file.name, error);
+        lesson ? context.shelf.add(std::move(lesson)) : errors.push_back(error);
+    }
+    context.ownPractice = std::move(opened.practice);
+    return errors;
+}
+
+// For {course: KEY} or {lesson: ID}. The widest scope comes first.
+std::vector<HandInScope> handInScopes(const Json& request, const Context& context) {
+    const session::LessonShelf& shelf = context.shelf;
+    const auto single = shelf.find(request.value("lesson", ""));
+    const session::ShelfCourse* course =
+        single ? courseFor(*single, context) : shelf.findCourse(request.value("course", ""));
+    std::vector<HandInScope> scopes;
+    if (course && (!single || listsLesson(course->lessons, single->lesson.meta.id))) {
+        scopes.push_back({text::message("Whole course: {name}", {{"name", course->name()}}),
+                          course->name(), course->lessons});
+    } else if (!course && shelf.added().size() > 1) {
+        session::ShelfLessons own = shelf.added();
+        std::erase_if(own, [](const auto& one) { return one->lesson.meta.isLecture; });
+        scopes.push_back({"All lessons from your instructor", "Lessons", own});
+    }
+    const auto only = !single && scopes.empty() ? shelf.added().at(0) : single;
+    if (only) {
+        const std::string& title = only->lesson.meta.title;
+        scopes.push_back(
+            {text::message("This lesson: {title}", {{"title", title}}), title, {only}});
+    }
+    return scopes;
+}
+
+std::string describeWork(const std::vector<grading::LessonWork>& lessons) {
+    grading::Score score;
+    for (const grading::LessonWork& work : lessons)
+        score += grading::scoreOf(work.outline, work.progress);
+    if (score.possible == 0) return "There are no questions or goals to hand in.";
+    std::string lines = text::message(
+        "Questions and goals attempted: {attempted} of {possible}\n"
+        "Points on the first try: {score} of {possible}",
+        {{"attempted", score.attempted}, {"possible", score.possible}, {"score", score.firstTry}});
+    if (score.revealed > 0) {
+        lines += text::message("\nAnswers revealed first (no points): {count}",
+                               {{"count", score.revealed}});
+    }
+    if (score.unverifiedGoals > 0) {
+        lines += text::message(
+            "\nGoals without recorded steps (no points): {count}. To reach one again, choose Try "
+            "again on its lesson's report.",
+            {{"count", score.unverifiedGoals}});
+    }
+    return lines;
+}
+
+Json resultsFile(const Json& request, const Context& context) {
+    const grading::Student student{grading::singleLine(request.at("name").get<std::string>()),
+                                   grading::singleLine(request.at("id").get<std::string>())};
+    const std::string error = grading::checkStudent(student);
+    if (!error.empty()) return {{"error", error}};
+    const std::size_t index = request.at("scope");
+    const HandInScope scope = handInScopes(request, context).at(index);
+    return {{"name", grading::resultsFileName(student, scope.title)},
+            {"text", grading::writeResults({student, scope.title, request.at("savedAt"),
+                                            workOn(scope.lessons, context.shelf)})}};
+}
+
+}  // namespace
+
+void addCourseworkQueries(Queries& queries, Context& context) {
+    queries["addPublished"] = [&context](const Json& request) {
+        return addPublished(request, context);
+    };
+    queries["handInScopes"] = [&context](const Json& request) {
+        Json scopes = Json::array();
+        for (const HandInScope& scope : handInScopes(request, context)) {
+            scopes.push_back({{"label", scope.label},
+                              {"summary", describeWork(workOn(scope.lessons, context.shelf))}});
+        }
+        return scopes;
+    };
+    queries["resultsFile"] = [&context](const Json& request) {
+        return resultsFile(request, context);
+    };
+}
+
+const session::ShelfCourse* courseFor(const session::ShelfLesson& lesson, const Context& context) {
+    const std::string& id = lesson.lesson.meta.id;
+    std::vector<std::string> keys = context.publishedCourses;
+    keys.insert(keys.begin(), context.visitedCourse);
+    for (const std::string& key : keys) {
+        const session::ShelfCourse* course = context.shelf.findCourse(key);
+        if (course && (listsLesson(course->lessons, id) || listsLesson(course->lectures, id)))
+            return course;
+    }
+    // A teacher's lesson has a topic too, but is not part of its course.
+    return lesson.file.embedded ? context.shelf.courseOf(lesson.lesson) : nullptr;
+}
+
+session::ShelfLessons publishedLessons(const Context& context) {
+    session::ShelfLessons all;
+    const auto add = [&](const session::ShelfLessons& lessons) {
+        for (const auto& one : lessons)
+            if (!listsLesson(all, one->lesson.meta.id)) all.push_back(one);
+    };
+    for (const std::string& key : context.publishedCourses) {
+        const session::ShelfCourse& course = *context.shelf.findCourse(key);
+        add(course.lessons);
+        if (course.pack) add(course.lectures);
+    }
+    add(context.shelf.added());
+    return all;
+}
+
+std::vector<practice::Question> practiceQuestions(const std::string& key, const Context& context) {
+    if (key == ownLessonsKey) return practice::readQuestions(context.ownPractice);
+    const session::ShelfCourse* course = context.shelf.findCourse(key);
+    return course ? session::practiceQuestionsOf(*course) : std::vector<practice::Question>();
+}
+
+std::vector<grading::LessonWork> workOn(const session::ShelfLessons& lessons,
+                                        const session::LessonShelf& shelf) {
+    std::vector<grading::LessonWork> work;
+    for (const auto& listed : lessons) {
+        const auto complete = shelf.find(listed->lesson.meta.id);
+        work.push_back({complete->outline, shelf.progressOf(*complete)});
+    }
+    return work;
+}
+
+}  // namespace lockstep::web

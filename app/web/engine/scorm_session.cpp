@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "web/engine/scorm_session.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <sstream>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "grading/score.h"
+#include "web/engine/coursework.h"
+#include "web/scorm/suspend_data.h"
+
+namespace lockstep::web {
+
+namespace {
+
+constexpr std::size_t maxScormText = 255;
+
+// SCORM allows only visible ASCII characters in an identifier.
+std::string scormIdentifier(std::string text) {
+    std::replace_if(
+        text.begin(), text.end(), [](char byte) { return byte <= ' ' || byte > '~'; }, '_');
+    return text.substr(0, maxScormText);
+}
+
+// "0 2" becomes "a,c", in the order of the lesson file.
+std::string choiceLetters(const std::string& given) {
+    std::vector<std::string> letters;
+    std::istringstream words(given);
+    for (std::size_t choice = 0; words >> choice;)
+        letters.emplace_back(1, static_cast<char>('a' + std::min<std::size_t>(choice, 25)));
+    return text::join(letters, ",");
+}
+
+bool isAttempted(const lesson::AskedMark& task, const lesson::Progress& progress) {
+    return task.isGoal ? progress.goalScripts.contains(task.place)
+                       : !progress.attemptsAt(task.place).isEmpty();
+}
+
+// The fields of cmi.interactions.N for a task's first attempt.
+Json interactionOf(const grading::LessonWork& work, std::size_t index) {
+    const lesson::AskedMark& task = work.outline.asked[index];
+    const std::string id = scormIdentifier(work.outline.lesson + ':' +
+                                           (task.id.empty() ? std::to_string(index + 1) : task.id));
+    if (task.isGoal) return {{"id", id}, {"type", "performance"}, {"result", "correct"}};
+    const lesson::Attempts attempts = work.progress.attemptsAt(task.place);
+    const char* type = task.kind == lesson::AskKind::number  ? "numeric"
+                       : task.kind == lesson::AskKind::click ? "fill-in"
+                       : task.kind == lesson::AskKind::order ? "sequencing"
+                                                             : "choice";
+    if (attempts.wasRevealed) return {{"id", id}, {"type", type}, {"result", "neutral"}};
+    const std::string& given = attempts.first.given;
+    return {
+        {"id", id},
+        {"type", type},
+        {"student_response", scormIdentifier(task.choices.empty() ? given : choiceLetters(given))},
+        {"result", attempts.isRightFirstTry() ? "correct" : "wrong"}};
+}
+
+}  // namespace
+
+void ScormSession::addQueries(Queries& queries) {
+    queries["scormResume"] = [this](const Json& request) { return resume(request); };
+    queries["scormReport"] = [this](const Json&) { return report(); };
+}
+
+// Returns null if the platform's data cannot be read.
+Json ScormSession::resume(const Json& request) {
+    const session::LessonShelf& shelf = context_.shelf;
+    lessons_ = publishedLessons(context_);
+    if (lessons_.empty()) lessons_ = shelf.lessons();
+    for (auto& listed : lessons_)
+        listed = shelf.find(listed->lesson.meta.id);
+    std::vector<grading::LessonWork> lessons = workOn(lessons_, shelf);
+    if (!decodeSuspendData(request.at("suspendData").get<std::string>(), lessons)) return nullptr;
+
+    const std::string location = request.at("location");
+    for (std::size_t at = 0; at < lessons.size(); ++at) {
+        grading::LessonWork& work = lessons[at];
+        if (work.progress == lesson::Progress()) continue;
+        for (const lesson::AskedMark& task : work.outline.asked)
+            if (isAttempted(task, work.progress))
+                reported_.emplace(work.outline.lesson, task.place);
+        lesson::Progress nothing;
+        context_.tell(shelf.keep(*lessons_[at], nothing, work.progress));
+        if (scormIdentifier(work.outline.lesson) == location) {
+            context_.lastLesson = work.outline.lesson;
+        } else {
+            // Continue leads to the lesson whose file is the newest.
+            std::error_code ignored;
+            std::filesystem::last_write_time(shelf.store().fileOf(work.outline.lesson), {},
+                                             ignored);
+        }
+    }
+    return startOf(context_.lastLesson);
+}
+
+Json ScormSession::startOf(const std::string& location) const {
+    const session::LessonShelf& shelf = context_.shelf;
+    if (const auto last = lessons_.size() == 1 ? lessons_.front() : shelf.find(location)) {
+        // A lesson is done once its questions are answered, which can be before its last page.
+        const lesson::Progress progress = shelf.progressOf(*last);
+        if (!progress.done || progress.page > 0) return {{"lesson", last->lesson.meta.id}};
+    }
+    if (context_.publishedCourses.size() == 1 && shelf.added().empty())
+        return {{"course", context_.publishedCourses.front()}};
+    return Json::object();
+}
+
+Json ScormSession::report() {
+    const std::vector<grading::LessonWork> lessons = workOn(lessons_, context_.shelf);
+    const bool hasOnlyLectures = std::all_of(lessons_.begin(), lessons_.end(), [](const auto& one) {
+        return one->lesson.meta.isLecture;
+    });
+    grading::Score score;
+    bool isComplete = true;
+    std::string current;
+    Json interactions = Json::array();
+    for (std::size_t at = 0; at < lessons.size(); ++at) {
+        const grading::LessonWork& work = lessons[at];
+        if (work.outline.lesson == context_.lastLesson) current = context_.lastLesson;
+        if (lessons_[at]->lesson.meta.isLecture && !hasOnlyLectures) continue;
+        score += grading::scoreOf(work.outline, work.progress);
+        isComplete = isComplete && work.progress.done;
+        for (std::size_t index = 0; index < work.outline.asked.size(); ++index) {
+            const lesson::AskedMark& task = work.outline.asked[index];
+            if (isAttempted(task, work.progress) &&
+                reported_.emplace(work.outline.lesson, task.place).second)
+                interactions.push_back(interactionOf(work, index));
+        }
+    }
+    const std::string percentage = text::decimal(100 * score.fraction());
+    return {
+        {"suspendData", encodeSuspendData(lessons, current)},
+        {"location", scormIdentifier(current)},
+        {"isComplete", isComplete},
+        {"score", score.attempted > 0 ? percentage : ""},
+        {"interactions", interactions},
+        {"summary", score.possible == 0
+                        ? "Your progress is saved in your learning platform."
+                        : text::message("Your score so far is {percentage}% ({score} of "
+                                        "{points}). Only your first attempt at a question counts.",
+                                        {{"percentage", percentage},
+                                         {"score", score.firstTry},
+                                         {"points", text::count(score.possible, "point")}})}};
+}
+
+}  // namespace lockstep::web

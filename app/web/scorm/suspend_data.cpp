@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Numbers are written in base 64 with a fixed width, which is in parentheses below.
+//
+//     data    = "lockstep1" checksum(4) { "~" lesson }
+//     lesson  = id(6) layout(3) page(2) furthest-and-done(2) states [ "." keys { "." answer } ]
+//     answer  = first [ "!" count [ "!" latest [ "!" note ] ] ]
+//
+// `states` has one digit for every task, meaning a question or a goal. Each task whose state is not
+// zero has a key(3) and an answer. The id, the layout and the keys are hashes.
+#include "web/scorm/suspend_data.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <set>
+
+#include "kernel/hash.h"
+
+namespace lockstep::web {
+namespace {
+
+using lesson::AnswerState;
+using lesson::AskedMark;
+
+constexpr std::string_view signature = "lockstep";
+constexpr std::string_view signatureAndVersion = "lockstep1";
+constexpr std::string_view digits =
+    "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz-_";
+constexpr std::size_t checksumWidth = 4;
+constexpr std::size_t idWidth = 6;
+constexpr std::size_t keyWidth = 3;
+constexpr std::size_t pageWidth = 2;
+constexpr std::size_t prefixWidth = signatureAndVersion.size() + checksumWidth;
+constexpr std::size_t headerWidth = idWidth + keyWidth + 2 * pageWidth;
+constexpr std::size_t lastPage = 2047;
+static_assert(prefixWidth + maxScormLessons * (1 + headerWidth) + maxScormTasks <= maxSuspendData);
+
+// Stands in for the script of a goal that earned its point in an earlier session.
+constexpr const char* restoredScript = "step 0\n";
+
+// Each level includes the ones before it.
+enum class Detail { states, keys, answers, notes };
+enum class Shown { open, answered, revealed };
+
+std::string toDigits(std::uint64_t number, std::size_t width) {
+    std::string text;
+    for (; text.size() < width; number /= digits.size())
+        text += digits[number % digits.size()];
+    return text;
+}
+
+std::size_t fromDigits(std::string_view text) {
+    std::size_t number = 0;
+    for (auto digit = text.rbegin(); digit != text.rend(); ++digit)
+        number = number * digits.size() + digits.find(*digit) % digits.size();
+    return number;
+}
+
+std::string hashOf(std::string_view text, std::size_t width) {
+    return toDigits(Digest().add(text).value(), width);
+}
+
+std::vector<std::string_view> splitAt(std::string_view text, char separator) {
+    std::vector<std::string_view> parts;
+    for (std::size_t start = 0; start <= text.size();) {
+        const std::size_t end = std::min(text.find(separator, start), text.size());
+        parts.push_back(text.substr(start, end - start));
+        start = end + 1;
+    }
+    return parts;
+}
+
+std::string escapeField(std::string_view text) {
+    std::string field;
+    for (const char byte : text) {
+        if (byte == ' ') {
+            field += '_';
+        } else if (byte != '_' && digits.find(byte) != std::string_view::npos) {
+            field += byte;
+        } else {
+            field += '*' + toDigits(static_cast<unsigned char>(byte), 2);
+        }
+    }
+    return field;
+}
+
+std::string unescapeField(std::string_view field) {
+    std::string text;
+    for (std::size_t at = 0; at < field.size(); ++at) {
+        if (field[at] == '*') {
+            text += static_cast<char>(fromDigits(field.substr(at + 1, 2)));
+            at += 2;
+        } else {
+            text += field[at] == '_' ? ' ' : field[at];
+        }
+    }
+    return text;
+}
+
+std::string keyOf(const AskedMark& task) {
+    Digest digest;
+    digest.add(task.isGoal ? 0 : 1 + static_cast<std::uint64_t>(task.kind));
+    task.id.empty() ? digest.add(task.words) : digest.add(task.id);
+    return toDigits(digest.value(), keyWidth);
+}
+
+// Changes with any edit that could give a stored position or choice another meaning.
+std::string layoutOf(const lesson::Outline& outline) {
+    Digest digest;
+    for (const AskedMark& task : outline.asked) {
+        digest.add(keyOf(task)).add(task.sense);
+        for (const lesson::ChoiceMark& choice : task.choices)
+            digest.add(choice.words).add(choice.test);
+    }
+    return toDigits(digest.value(), keyWidth);
+}
+
+// --- Encoding -----------------------------------------------------------------------------------
+
+std::size_t toTernary(AnswerState state) {
+    return state == AnswerState::skipped ? 0 : state == AnswerState::right ? 1 : 2;
+}
+
+AnswerState fromTernary(std::size_t digit) {
+    return digit == 0 ? AnswerState::skipped : digit == 1 ? AnswerState::right : AnswerState::wrong;
+}
+
+// Zero if the student has not worked on the task.
+std::size_t stateOf(const AskedMark& task, const lesson::Progress& progress) {
+    if (task.isGoal) {
+        if (!progress.goals.contains(task.place)) return 0;
+        return progress.goalScripts.contains(task.place) ? 2 : 1;
+    }
+    const lesson::Attempts attempts = progress.attemptsAt(task.place);
+    const auto answer = progress.answers.find(task.place);
+    const Shown shown = answer == progress.answers.end()               ? Shown::open
+                        : answer->second.state == AnswerState::skipped ? Shown::revealed
+                                                                       : Shown::answered;
+    return toTernary(attempts.first.state) + 3 * toTernary(attempts.latest.state) +
+           9 * static_cast<std::size_t>(shown) + (attempts.wasRevealed ? 27 : 0);
+}
+
+std::string encodeAnswer(const AskedMark& task, const lesson::Progress& progress, Detail detail) {
+    const lesson::Attempts attempts = progress.attemptsAt(task.place);
+    const auto answer = progress.answers.find(task.place);
+    const bool hasNote =
+        detail == Detail::notes && answer != progress.answers.end() && !answer->second.note.empty();
+    std::string text = escapeField(attempts.first.given);
+    if (attempts.count < 2 && !hasNote) return text;
+    text += '!' + toDigits(std::min(attempts.count, digits.size() - 1), 1);
+    text += '!' + escapeField(attempts.latest.given);
+    return hasNote ? text + '!' + escapeField(answer->second.note) : text;
+}
+
+std::string encodeLesson(const grading::LessonWork& work, Detail detail) {
+    const lesson::Progress& progress = work.progress;
+    std::string record = '~' + hashOf(work.outline.lesson, idWidth) + layoutOf(work.outline);
+    record += toDigits(std::min(progress.page, lastPage), pageWidth);
+    record +=
+        toDigits(2 * std::min(progress.furthest, lastPage) + (progress.done ? 1 : 0), pageWidth);
+    std::string keys;
+    std::string answers;
+    for (const AskedMark& task : work.outline.asked) {
+        const std::size_t state = stateOf(task, progress);
+        record += digits[state];
+        if (state == 0) continue;
+        keys += keyOf(task);
+        answers += '.' + encodeAnswer(task, progress, detail);
+    }
+    if (detail >= Detail::keys) record += '.' + keys;
+    if (detail >= Detail::answers) record += answers;
+    return record;
+}
+
+// --- Decoding -----------------------------------------------------------------------------------
+
+void restoreTask(const AskedMark& task, std::size_t state, std::string_view answer,
+                 lesson::Progress& progress) {
+    if (task.isGoal) {
+        progress.goals.insert(task.place);
+        if (state == 2) progress.goalScripts[task.place] = restoredScript;
+        return;
+    }
+    const std::vector<std::string_view> fields = splitAt(answer, '!');
+    lesson::Attempts attempts;
+    attempts.wasRevealed = state >= 27;
+    attempts.first = {fromTernary(state % 3), unescapeField(fields[0]), {}};
+    attempts.latest = {fromTernary(state / 3 % 3), attempts.first.given, {}};
+    if (fields.size() >= 3) {
+        attempts.count = fromDigits(fields[1]);
+        attempts.latest.given = unescapeField(fields[2]);
+    } else if (attempts.first.state != AnswerState::skipped) {
+        attempts.count = attempts.first == attempts.latest ? 1 : 2;
+    }
+    const auto shown = static_cast<Shown>(state / 9 % 3);
+    if (shown == Shown::revealed) progress.answers[task.place] = {};
+    if (shown == Shown::answered && !attempts.latest.given.empty()) {
+        lesson::GivenAnswer& restored = progress.answers[task.place] = attempts.latest;
+        if (fields.size() >= 4) restored.note = unescapeField(fields[3]);
+    }
+    progress.setAttempts(task.place, attempts);
+}
+
+lesson::Progress decodeLesson(std::string_view record, const lesson::Outline& outline) {
+    lesson::Progress progress;
+    const std::size_t finalPage = std::max<std::size_t>(outline.headings.size(), 1) - 1;
+    const std::size_t furthest = fromDigits(record.substr(headerWidth - pageWidth, pageWidth));
+    progress.page = std::min(fromDigits(record.substr(idWidth + keyWidth, pageWidth)), finalPage);
+    progress.furthest = std::min(furthest / 2, finalPage);
+    progress.done = furthest % 2 == 1;
+
+    const bool isUnchanged = record.substr(idWidth, keyWidth) == layoutOf(outline);
+    const std::vector<std::string_view> parts = splitAt(record.substr(headerWidth), '.');
+    const std::string_view states = parts[0];
+    const std::string_view keys = parts.size() > 1 ? parts[1] : std::string_view();
+    std::set<lesson::PieceKey> matched;
+    std::size_t rank = 0;  // among the tasks whose state is not zero
+    for (std::size_t at = 0; at < states.size(); ++at) {
+        const std::size_t state = fromDigits(states.substr(at, 1));
+        if (state == 0) continue;
+        if (isUnchanged && at < outline.asked.size()) {
+            restoreTask(outline.asked[at], state,
+                        rank + 2 < parts.size() ? parts[rank + 2] : std::string_view(), progress);
+        } else if (rank * keyWidth < keys.size()) {
+            // The choices may have moved, so only the outcome is restored.
+            for (const AskedMark& task : outline.asked) {
+                if (keyOf(task) != keys.substr(rank * keyWidth, keyWidth)) continue;
+                if (!matched.insert(task.place).second) continue;
+                restoreTask(task, state, {}, progress);
+                break;
+            }
+        }
+        ++rank;
+    }
+    return progress;
+}
+
+}  // namespace
+
+std::string encodeSuspendData(const std::vector<grading::LessonWork>& lessons,
+                              std::string_view current) {
+    std::vector<std::string> records(lessons.size());
+    std::size_t size = prefixWidth;
+    const auto encode = [&](std::size_t at, Detail detail) {
+        if (lessons[at].progress == lesson::Progress()) return;
+        size -= records[at].size();
+        records[at] = encodeLesson(lessons[at], detail);
+        size += records[at].size();
+    };
+    for (std::size_t at = 0; at < lessons.size(); ++at)
+        encode(at, Detail::notes);
+
+    // Finished lessons give way first, because the student is least likely to return to them.
+    enum class Group { finished, unfinished, inUse };
+    const auto shorten = [&](Group group, Detail detail) {
+        for (std::size_t at = 0; at < lessons.size() && size > maxSuspendData; ++at) {
+            const Group own = lessons[at].outline.lesson == current ? Group::inUse
+                              : lessons[at].progress.done           ? Group::finished
+                                                                    : Group::unfinished;
+            if (own == group) encode(at, detail);
+        }
+    };
+    for (const Detail detail : {Detail::answers, Detail::keys, Detail::states}) {
+        shorten(Group::finished, detail);
+        shorten(Group::unfinished, detail);
+        if (detail == Detail::answers) shorten(Group::inUse, detail);
+    }
+    shorten(Group::inUse, Detail::keys);
+    shorten(Group::inUse, Detail::states);
+
+    std::string body;
+    for (const std::string& record : records)
+        body += record;
+    return std::string(signatureAndVersion) + hashOf(body, checksumWidth) + body;
+}
+
+bool decodeSuspendData(std::string_view data, std::vector<grading::LessonWork>& lessons) {
+    if (!data.starts_with(signature)) return true;
+    if (!data.starts_with(signatureAndVersion) || data.size() < prefixWidth) return false;
+    const std::string_view body = data.substr(prefixWidth);
+    if (data.substr(signatureAndVersion.size(), checksumWidth) != hashOf(body, checksumWidth))
+        return false;
+    const std::vector<std::string_view> records = splitAt(body, '~');
+    for (grading::LessonWork& work : lessons) {
+        const std::string id = hashOf(work.outline.lesson, idWidth);
+        for (const std::string_view record : records) {
+            if (record.size() >= headerWidth && record.starts_with(id))
+                work.progress = decodeLesson(record, work.outline);
+        }
+    }
+    return true;
+}
+
+}  // namespace lockstep::web

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Fits a student's progress into the 4,096 characters of SCORM 1.2's cmi.suspend_data.
+//
+// The score, the position in each lesson and the outcome of every first attempt always fit. If the
+// rest does not, it is dropped in this order: notes, the answers themselves, and the keys that find
+// a question again after its lesson was edited. A question whose answer was dropped is open again,
+// but its first attempt still stands. Goal scripts are never stored.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "grading/results_file.h"
+
+namespace lockstep::web {
+
+inline constexpr std::size_t maxSuspendData = 4096;
+// Within these limits, the part that is never dropped fits.
+inline constexpr std::size_t maxScormLessons = 150;
+inline constexpr std::size_t maxScormTasks = 1900;  // questions and goals
+
+// The lesson with the id `current` is the last to lose anything. The result is printable ASCII
+// without spaces, and has nothing that HTML, JavaScript or a URL would have to escape.
+std::string encodeSuspendData(const std::vector<grading::LessonWork>& lessons,
+                              std::string_view current);
+
+// Sets the progress of the lessons that the data mentions, and ignores another program's data.
+// Returns false and changes nothing if the data is damaged or from a newer release.
+[[nodiscard]] bool decodeSuspendData(std::string_view data,
+                                     std::vector<grading::LessonWork>& lessons);
+
+}  // namespace lockstep::web

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+import type { Page } from '@playwright/test';
+import { expect, expectAccessible, reducedMotion, test } from './support/fixtures';
+import { advance, answer, press, reachGoal, writePack } from './support/pack';
+import { launch, openPlatform, servePackage, setOffline, stateOf } from './support/platform';
+import type { Site } from './support/server';
+
+test.use(reducedMotion);
+
+let site: Site;
+test.beforeEach(async () => {
+    site = await servePackage(writePack());
+});
+test.afterEach(() => {
+    site.close();
+});
+
+async function expectFinishedOnce(page: Page) {
+    await expect.poll(async () => (await stateOf(page)).calls.at(-1)).toBe('finish');
+    const { calls, violations } = await stateOf(page);
+    expect(violations).toEqual([]);
+    expect(calls.filter((call) => /^(initialize|finish)$/.test(call))).toEqual([
+        'initialize',
+        'finish',
+    ]);
+}
+
+test('a package reports the first-attempt score and resumes from the platform', async ({
+    page,
+}) => {
+    let frame = await launch(page, site, { 'cmi.core.student_name': 'Lovelace, Ada' });
+    await frame.getByRole('link', { name: 'Start here' }).click();
+    expect((await stateOf(page)).committed['cmi.core.lesson_status']).toBe('incomplete');
+    await answer(frame, 'Three');
+    expect((await stateOf(page)).committed).toMatchObject({
+        'cmi.core.score.raw': '0',
+        'cmi.interactions.0.student_response': 'b',
+        'cmi.interactions.0.result': 'wrong',
+    });
+    await advance(frame);
+    await reachGoal(frame);
+    // This is all that survives if the browser crashes now.
+    const { committed } = await stateOf(page);
+    expect(committed).toMatchObject({
+        'cmi.core.lesson_status': 'incomplete',
+        'cmi.core.lesson_location': 'cs451/week-1-quorums',
+        'cmi.core.score.raw': '33.33',
+        'cmi.core.score.max': '100',
+        'cmi.core.exit': 'suspend',
+        'cmi.core.session_time': expect.stringMatching(/^0000:0\d:\d\d$/),
+    });
+    await page.locator('iframe').evaluate((element: HTMLIFrameElement) => {
+        element.src = 'about:blank';
+    });
+    await expectFinishedOnce(page);
+    expect(await page.evaluate(() => localStorage.length)).toBe(0);
+
+    // With nothing in the browser's storage, this is the same as another computer.
+    frame = await launch(page, site, committed);
+    await expect(frame.getByRole('heading', { name: 'Crashes' })).toBeVisible();
+    await advance(frame);
+    await expect(frame.getByLabel('Your name')).toHaveValue('Lovelace, Ada');
+    await press(frame, 'Try again: How many votes elect a leader?');
+    await answer(frame, 'Two');
+    await advance(frame);
+    await expect(frame.getByText('33.33% (1 of 3 points)')).toBeVisible();
+    await frame.getByRole('link', { name: 'Next: Staying available' }).click();
+    await setOffline(page, true);
+    await answer(frame, 1);
+    await expect(frame.getByRole('alert')).toContainText('did not save');
+    await setOffline(page, false);
+    await advance(frame);
+    await expect(frame.getByRole('alert')).toHaveCount(0);
+    await press(frame, 'Save and exit');
+    await expect(frame.getByRole('heading', { name: 'Your work is saved' })).toBeVisible();
+    await page.locator('iframe').evaluate((element) => {
+        element.remove();
+    });
+    await expectFinishedOnce(page);
+    expect((await stateOf(page)).committed).toMatchObject({
+        'cmi.core.lesson_status': 'completed',
+        'cmi.core.score.raw': '66.67',
+    });
+});
+
+test('students who share a browser do not share progress', async ({ page }) => {
+    // Without a platform, the package is a plain page that uses the browser's storage.
+    await page.goto(`${site.url}index.html#/lesson/cs451/week-1-quorums`);
+    await answer(page, 'Two');
+    expect(await page.evaluate(() => localStorage.length)).toBeGreaterThan(0);
+
+    await openPlatform(page, site, {});
+    const [popup] = await Promise.all([
+        page.waitForEvent('popup'),
+        page.evaluate(() => void open('index.html')),
+    ]);
+    await expect(popup.getByRole('link', { name: 'Start here' })).toBeVisible();
+    await expect(popup.getByText('0% (0 of 3 points)')).toBeVisible();
+    await expectAccessible(popup);
+    expect((await stateOf(page)).committed['cmi.core.score.raw']).toBeUndefined();
+});
+
+test('damaged data does not cost the student their score', async ({ page }) => {
+    const saved = { 'cmi.suspend_data': 'lockstep1abcd~cut', 'cmi.core.score.raw': '100' };
+    const frame = await launch(page, site, saved);
+    await expect(frame.getByRole('alert')).toContainText('cannot read the progress');
+    await frame.getByRole('link', { name: 'Start here' }).click();
+    await answer(frame, 'Three');
+    const { calls } = await stateOf(page);
+    expect(calls.filter((call) => /^set .*(score|suspend_data)/.test(call))).toEqual([]);
+});
