@@ -70,7 +70,7 @@ async function playOwnLesson(page: Page) {
     await new Student(page, 'mouse').finishLesson(async () => {
         await expect(page.locator('img[src=x], b')).toHaveCount(0);
     });
-    await expect(page.getByText('1 of 1 correct')).toBeVisible();
+    await expect(page.locator('.lead')).toContainText('1 of 1 correct');
 }
 
 test('a single file works from disk, including the search in a worker', async ({ page }) => {
