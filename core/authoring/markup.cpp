@@ -13,6 +13,8 @@ namespace lockstep::authoring {
 namespace {
 
 constexpr std::size_t npos = std::string_view::npos;
+// YAML reads this word, in any case, as no value.
+constexpr std::string_view nullWord = "null";
 // The characters whose backslash the editor adds and hides.
 constexpr std::string_view escapable = "\\#`~-=<[&+>.)";
 
@@ -151,10 +153,13 @@ std::string escapedLiteral(std::string_view typed) {
 }
 
 std::string yamlScalar(std::string_view line, bool inFlow) {
+    const bool isNullWord = std::equal(
+        line.begin(), line.end(), nullWord.begin(), nullWord.end(),
+        [](unsigned char a, char b) { return std::tolower(a) == b; });
     const bool isPlain =
         !line.empty() && std::isalnum(static_cast<unsigned char>(line[0])) &&
         line.find_first_of(inFlow ? ":#,[]{}?\"'" : ":#") == npos &&
-        line != "null" && line != "Null" && line != "NULL";
+        !isNullWord;
     if (isPlain) return std::string(line);
     std::string quoted = "\"";
     for (const char c : line) {

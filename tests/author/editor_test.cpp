@@ -266,8 +266,29 @@ TEST_F(LessonEditor, RefusesFilesThatAreNotLessons) {
     EXPECT_TRUE(author().files().isModified());
 }
 
+TEST_F(LessonEditor, AddStopFitsBesideEveryTopicsActionsAndCapturesIt) {
+    for (const auto& topic : catalog.topics()) {
+        window->startTopic(*topic, false);
+        settle();
+        EXPECT_TRUE(workspace().addStopButton()->isVisible());
+        for (const lesson::Sandbox::Button& action : session().sandbox().content().actions)
+            EXPECT_TRUE(workspace().actionBar().button(action.verb.name)->isVisible())
+                << action.label;
+    }
+    for (const auto& topic : catalog.topics()) {
+        window->startTopic(*topic, false);
+        session().run().step();
+        author().addStop();
+    }
+    EXPECT_EQ(document().size(), catalog.topics().size());
+    author().files().findProblems();
+    for (const auto& problem : author().files().problems())
+        ADD_FAILURE() << problem.message.toStdString();
+}
+
 TEST_F(LessonEditor, EveryControlFitsAndHasAName) {
     startLecture();
+    author().editor().select(1);
     click(find(u"addQuestion"_s));
     click(find(u"proposal0"_s));
     settle();
@@ -277,7 +298,9 @@ TEST_F(LessonEditor, EveryControlFitsAndHasAName) {
     EXPECT_GE(workspace().stage().width(), 760);
     EXPECT_GE(workspace().stage().height(), 380);
     for (QWidget* widget : workspace().findChildren<QWidget*>()) {
-        if (!widget->isVisible() || !(widget->focusPolicy() & Qt::TabFocus)) continue;
+        const bool takesFocus =
+            (widget->focusPolicy() & Qt::TabFocus) != 0 && !widget->focusProxy();
+        if (!widget->isVisible() || !takesFocus) continue;
         SCOPED_TRACE(widget->metaObject()->className() + widget->objectName().toStdString());
         EXPECT_FALSE(
             QAccessible::queryAccessibleInterface(widget)->text(QAccessible::Name).isEmpty());

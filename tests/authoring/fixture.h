@@ -101,7 +101,7 @@ topic raft
 servers 3
 ```
 
-## Before   
+##   Before ##
 
 [//]: # (check the projector)
 

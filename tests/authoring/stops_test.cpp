@@ -2,7 +2,6 @@
 // Capturing and rearranging stops, and the questions that are proposed for them.
 #include <algorithm>
 #include <map>
-#include <random>
 
 #include "fixture.h"
 #include "lesson/sandbox.h"
@@ -64,7 +63,9 @@ TEST_F(Authoring, MovingAStopAwayAndBackRestoresTheFile) {
 }
 
 TEST_F(Authoring, RearrangingKeepsEveryMomentAndHandWrittenScript) {
-    std::mt19937 random(38);
+    // A fixed, irregular sequence of positions.
+    std::size_t state = 38;
+    const auto nextNumber = [&] { return state = (state * 75 + 74) % 65537; };
     for (const std::string& text :
          {std::string(handWritten), lesson::embeddedLessonFile("raft/lecture").value().text,
           lesson::embeddedLessonFile("raft/election").value().text,
@@ -73,8 +74,8 @@ TEST_F(Authoring, RearrangingKeepsEveryMomentAndHandWrittenScript) {
         document.removeId();
         std::vector<Snapshot> expected = snapshotsOf(document);
         for (int round = 0; round < 12; ++round) {
-            const std::size_t from = random() % document.size();
-            const std::size_t to = random() % document.size();
+            const std::size_t from = nextNumber() % document.size();
+            const std::size_t to = nextNumber() % document.size();
             const auto at = [&](std::size_t i) { return expected.begin() + static_cast<long>(i); };
             const Snapshot moved = expected[from];
             document.select(from);
@@ -118,7 +119,7 @@ TEST_F(Authoring, DeletingTheFirstStopKeepsTheCommentsOfTheOthers) {
     Document document = open(handWritten);
     EXPECT_EQ(document.removeStop(), "");
     std::string expected = handWritten;
-    const std::size_t begin = expected.find("## Before");
+    const std::size_t begin = expected.find("##   Before");
     expected.erase(begin, expected.find("## The vote") - begin);
     EXPECT_EQ(document.bytes(),
               replaced(expected, "\nS1 is about", "\n```do\ncrash S3\n```\n\nS1 is about"));

@@ -67,7 +67,7 @@ TEST_F(Authoring, KeepsUtf16) {
     };
     Document document = open(encode(handWritten));
     EXPECT_EQ(document.setStopTitle("First"), "");
-    EXPECT_EQ(document.bytes(), encode(replaced(handWritten, "Before   ", "First")));
+    EXPECT_EQ(document.bytes(), encode(replaced(handWritten, "##   Before ##", "## First")));
     EXPECT_EQ(document.setStopTitle("Café 🚀"), "");
     EXPECT_EQ(open(document.bytes()).stop(0).title, "Café 🚀");
 }
