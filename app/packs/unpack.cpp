@@ -2,9 +2,9 @@
 #include "packs/unpack.h"
 
 #include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <map>
-#include <random>
 #include <system_error>
 
 #include "base/message.h"
@@ -23,11 +23,11 @@ bool isImagePath(const fs::path& path) {
 }
 
 TemporaryFolder makeTemporaryFolder(const fs::path& parent, std::string& error) {
-    std::random_device random;
+    auto number = std::chrono::steady_clock::now().time_since_epoch().count();
     std::error_code code;
     fs::create_directories(parent, code);
     while (!code) {
-        const fs::path folder = parent / (".lockstep-" + std::to_string(random()));
+        const fs::path folder = parent / (".lockstep-" + std::to_string(number++));
         if (!fs::create_directory(folder, code)) continue;
         fs::permissions(folder, fs::perms::owner_all, code);
         return {new fs::path(folder), [](const fs::path* path) {

@@ -151,7 +151,7 @@ void StartPage::buildDoors(QVBoxLayout* column) {
     auto* flow = new LessonFlowLayout(lists, 24);
     for (QWidget* list : {lastRuns_, recent_})
         flow->addWidget(list);
-    column->addWidget(lists);
+    column->addWidget(lists);  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): it owns `flow`.
     connect(continue_, &QPushButton::clicked, this, &StartPage::continueAsked);
     connect(open, &QPushButton::clicked, this, &StartPage::openAsked);
 }

@@ -113,7 +113,7 @@ void Progress::reveal(PieceKey place) {
     setAttempts(place, history);
 }
 
-void Progress::retry(PieceKey place) {
+void Progress::reopen(PieceKey place) {
     const Attempts history = attemptsAt(place);
     answers.erase(place);
     setAttempts(place, history);

@@ -67,7 +67,7 @@ struct Progress {
     // Opens a question again and keeps its history. Use this for Try again
     // instead of erasing from `answers`. A goal that was reached without a
     // script is opened again too.
-    void retry(PieceKey place);
+    void reopen(PieceKey place);
 };
 
 // What came of one lesson in two windows that both began with `before`: what

@@ -301,7 +301,10 @@ TEST_F(LessonEditor, EveryControlFitsAndHasAName) {
         const bool takesFocus =
             (widget->focusPolicy() & Qt::TabFocus) != 0 && !widget->focusProxy();
         if (!widget->isVisible() || !takesFocus) continue;
-        SCOPED_TRACE(widget->metaObject()->className() + widget->objectName().toStdString());
+        std::string path = widget->objectName().toStdString();
+        for (const QWidget* part = widget; part; part = part->parentWidget())
+            path += std::string(" ") + part->metaObject()->className();
+        SCOPED_TRACE(path);
         EXPECT_FALSE(
             QAccessible::queryAccessibleInterface(widget)->text(QAccessible::Name).isEmpty());
         EXPECT_LE(widget->mapTo(window.get(), widget->rect().topRight()).x(), window->width());

@@ -52,7 +52,7 @@ struct OpenLesson {
         EXPECT_EQ(shelf.keep(*one, saved, progress), "");
     }
     void tryAgain() {
-        progress.retry(leaderQuestion);
+        progress.reopen(leaderQuestion);
         open(0);
     }
     void goToGoal() {
@@ -180,7 +180,7 @@ TEST_F(FirstAttempt, OfAnOlderReleaseIsItsAnswerAndItsGoalIsUnverified) {
             toLine(outline.asked[1]) + "answer skipped \n" + toLine(outline.asked[2]) + "reached\n",
         outline);
     EXPECT_EQ(grading::scoreOf(outline, old), (grading::Score{3, 1, 1, 3, 1, 1}));
-    old.retry(crashGoal);
+    old.reopen(crashGoal);
     EXPECT_THAT(old.goals, IsEmpty());
 }
 
@@ -194,7 +194,7 @@ TEST_F(GoalScript, HasOnlyTheSuccessfulTryAndEndsWhereTheGoalWasReached) {
     const std::string script = window.onDisk().goalScripts.at(crashGoal);
     EXPECT_EQ(script, "latency 20 ms\ncrash S2\nidle 1 ms\ncrash S3");
     EXPECT_EQ(window.replay(script), "");
-    window.progress.retry(crashGoal);
+    window.progress.reopen(crashGoal);
     EXPECT_TRUE(window.progress.goals.contains(crashGoal));
 }
 

@@ -23,7 +23,7 @@ using ::testing::StartsWith;
 const std::string titleOnly = "---\ntitle: Week 4: Raft\n---\n" + opening + "Words.\n";
 
 TEST(Forgiving, OnlyTheTitleIsRequired) {
-    const Meta meta = readLesson("/home/ann/Week 4.MD", titleOnly).lesson.meta;
+    const Meta meta = readLesson("teaching/Week 4.MD", titleOnly).lesson.meta;
     EXPECT_EQ(meta.id, "week-4");
     EXPECT_EQ(meta.title, "Week 4: Raft");
     EXPECT_EQ(meta.topic, "raft");

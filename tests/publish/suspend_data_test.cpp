@@ -51,7 +51,7 @@ void answerEverything(Course& course) {
             if (history == 0 || history == 1) progress.submit(task.place, {});
             if (history >= 3)
                 progress.submit(task.place, {AnswerState::wrong, "0 2", "Why? ~.!_é"});
-            if (history == 5) progress.retry(task.place);
+            if (history == 5) progress.reopen(task.place);
             if (history == 1 || history == 2 || history == 4)
                 progress.submit(task.place, {AnswerState::right, "-1.5", {}});
         }

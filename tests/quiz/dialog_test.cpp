@@ -4,7 +4,6 @@
 #include <QFile>
 #include <QSignalSpy>
 #include <QTemporaryDir>
-#include <QTimer>
 #include <fstream>
 #include <memory>
 #include <string>
@@ -12,6 +11,7 @@
 #include "samples.h"
 #include "support/paths.h"
 #include "window/quiz/quiz_dialog.h"
+#include "window/widgets/call_later.h"
 
 namespace lockstep::window {
 namespace {
@@ -77,7 +77,8 @@ TEST_F(QuizDialogTest, CancelStopsTheExportAndKeepsTheDialogOpen) {
     const QString path = folder_.filePath(u"canvas.zip"_s);
     field<QLineEdit>(u"File"_s).setText(path);
     EXPECT_EQ(field<QComboBox>(u"Format"_s).currentText(), u"Canvas (QTI 1.2)"_s);
-    QTimer::singleShot(0, &field<QPushButton>(u"Cancel"_s), &QPushButton::click);
+    QPushButton& cancel = field<QPushButton>(u"Cancel"_s);
+    window::callQueued(&cancel, [&cancel] { cancel.click(); });
     field<QPushButton>(u"Export"_s).click();
     EXPECT_FALSE(QFile::exists(path));
     EXPECT_TRUE(dialog_->isVisible());

@@ -28,6 +28,7 @@ protected:
         for (const lesson::AskedMark& asked : shelved->outline.asked) {
             if (asked.isGoal || asked.kind != kind) continue;
             progress.answers[asked.place] = {lesson::AnswerState::wrong, "0", {}};
+            progress.furthest = asked.place.first;
             break;
         }
         lesson::Progress before;

@@ -50,7 +50,7 @@ void LessonPage::addAnswerCommands() {
     commands["hint"] = [this](const Json&) { ++draft_.hintsShown; };
     commands["reveal"] = [this](const Json&) { drive([this] { screens_->answer({}); }); };
     commands["tryAgain"] = [this](const Json&) {
-        progress.retry(taskKey());
+        progress.reopen(taskKey());
         reopen(screens_->section(), entry_.isOnlySection);
     };
     commands["note"] = [this](const Json& request) {

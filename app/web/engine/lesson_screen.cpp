@@ -20,7 +20,7 @@ LessonScreen::LessonScreen(Context& shared, std::shared_ptr<const session::Shelf
     progress = saved_;
     commands["openTask"] = [this](const Json& request) {
         const lesson::PieceKey place(request.at("page"), request.at("piece"));
-        progress.retry(place);
+        progress.reopen(place);
         openPage(place.first,
                  session::sectionOfPiece(shelfLesson_->lesson.pages.at(place.first), place.second),
                  true);

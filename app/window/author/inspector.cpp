@@ -3,13 +3,13 @@
 
 #include <QApplication>
 #include <QScrollBar>
-#include <QTimer>
 #include <algorithm>
 #include <utility>
 
 #include "window/author/text_field.h"
 #include "window/lesson/flow_layout.h"
 #include "window/look.h"
+#include "window/widgets/call_later.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
@@ -96,8 +96,7 @@ void Inspector::rebuild() {
     scroll_->setWidget(content_);
     content_->setAutoFillBackground(false);
     content_->show();
-    QTimer::singleShot(0, content_,
-                       [this, scrolled] { scroll_->verticalScrollBar()->setValue(scrolled); });
+    callQueued(content_, [this, scrolled] { scroll_->verticalScrollBar()->setValue(scrolled); });
     if (!hadFocus) return;
     auto* same = content_->findChild<QWidget*>(focusName);
     if (auto* field = qobject_cast<TextField*>(same)) field->moveCursor(QTextCursor::End);
@@ -111,7 +110,7 @@ void Inspector::focusOn(const QString& name) {
     if (auto* field = qobject_cast<TextField*>(widget)) field->selectAll();
     // The fields find their heights first.
     constexpr int layoutMilliseconds = 30;
-    QTimer::singleShot(layoutMilliseconds, widget, [this, widget] {
+    callAfter(layoutMilliseconds, widget, [this, widget] {
         if (content_->isAncestorOf(widget)) scroll_->ensureWidgetVisible(widget);
     });
 }

@@ -16,6 +16,7 @@
 #include "window/author/editor.h"
 #include "window/look.h"
 #include "window/session.h"
+#include "window/widgets/call_later.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window::author {
@@ -157,7 +158,7 @@ protected:
         stopAutoScroll();
         setState(NoState);
         viewport()->update();
-        QTimer::singleShot(0, &editor_, [&editor = editor_, to] { editor.moveStop(to); });
+        callQueued(&editor_, [&editor = editor_, to] { editor.moveStop(to); });
     }
 
 private:

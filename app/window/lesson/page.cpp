@@ -253,7 +253,7 @@ TaskCard* LessonPage::makeFeedbackCard(bool isNew) {
     connect(card, &LessonFeedbackCard::replayAsked, this, &LessonPage::replay);
     connect(card, &LessonFeedbackCard::beliefAsked, this, &LessonPage::beliefAsked);
     connect(card, &LessonFeedbackCard::retryAsked, this, [this, key] {
-        progress_->retry(key);
+        progress_->reopen(key);
         reopen(screens_->section(), false);
     });
     connect(card, &LessonFeedbackCard::noteWritten, this, [this, key](const QString& note) {

@@ -298,7 +298,7 @@ void LessonPanel::openEndOfPage(std::size_t page) {
 
 // Asks one question again, or offers one goal, and then returns to the last screen.
 void LessonPanel::openTask(std::size_t page, std::size_t piece) {
-    progress_.retry({page, piece});
+    progress_.reopen({page, piece});
     openPage(page, {session::sectionOfPiece(lesson_->lesson.pages[page], piece), false, true});
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "lesson/files.h"
+#include "window/widgets/call_later.h"
 
 namespace lockstep::window {
 
@@ -82,12 +83,9 @@ void LessonWatcher::startCheck(const Texts& texts) {
         const auto text = opened ? std::optional(opened->file.text) : std::nullopt;
         const LessonCheck check{path, lesson::diagnoseLesson(path.toStdString(), catalog_, text),
                                 std::move(opened)};
-        QMetaObject::invokeMethod(
-            this,
-            [this, check, texts, generation] {
-                if (generation == generation_) finishCheck(check, texts);
-            },
-            Qt::QueuedConnection);
+        callQueued(this, [this, check, texts, generation] {
+            if (generation == generation_) finishCheck(check, texts);
+        });
     });
 }
 

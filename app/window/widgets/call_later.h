@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Deferred calls. QTimer::singleShot() does the same, but clang-tidy 14 reports it as a leak inside
+// Qt's header, where the finding cannot be suppressed.
+#pragma once
+
+#include <QObject>
+#include <QTimer>
+#include <functional>
+#include <utility>
+
+namespace lockstep::window {
+
+// Runs `work` from the event loop of `context`, unless that is destroyed first. Any thread can
+// call this.
+inline void callQueued(const QObject* context, std::function<void()> work) {
+    const QObject trigger;
+    QObject::connect(&trigger, &QObject::destroyed, context, std::move(work), Qt::QueuedConnection);
+}
+
+// The same after a delay, from the thread of `context`.
+inline void callAfter(int milliseconds, QObject* context, std::function<void()> work) {
+    auto* timer = new QTimer(context);
+    timer->setSingleShot(true);
+    QObject::connect(timer, &QTimer::timeout, context, std::move(work));
+    QObject::connect(timer, &QTimer::timeout, timer, &QObject::deleteLater);
+    timer->start(milliseconds);
+}
+
+}  // namespace lockstep::window
