@@ -277,6 +277,7 @@ void Inspector::addEmphasis(const lesson::Emphasis& emphasis) {
             chip->setAccessibleName(tr("Remove the highlight on %1").arg(itemLabel(item.name)));
             flow->addWidget(chip);
         }
+        // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): `chips` owns its layout.
         column_->addWidget(chips);
     }
     for (std::size_t index = 0; index < emphasis.callouts.size(); ++index) {
