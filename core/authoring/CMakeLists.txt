@@ -12,4 +12,6 @@ add_library(lockstep_authoring STATIC
   scenes.cpp scenes.h
   source.cpp source.h
   yaml_editor.cpp yaml_editor.h)
-target_link_libraries(lockstep_authoring PUBLIC lockstep_lesson)
+target_link_libraries(lockstep_authoring
+  PUBLIC lockstep_lesson
+  PRIVATE lockstep_table)

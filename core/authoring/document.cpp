@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "kernel/characters.h"
 #include "script/text.h"
+#include "table/encoding.h"
 
 namespace lockstep::authoring {
 namespace {
@@ -27,21 +28,6 @@ std::string byteOrderMarkOf(std::string_view bytes) {
     for (const char* mark : {"\xEF\xBB\xBF", "\xFF\xFE", "\xFE\xFF"})
         if (bytes.starts_with(mark)) return mark;
     return {};
-}
-
-std::string toUtf16(std::string_view text, bool isBigEndian) {
-    std::string bytes;
-    const auto add = [&](char32_t unit) {
-        bytes += static_cast<char>(isBigEndian ? unit >> 8 : unit & 0xFF);
-        bytes += static_cast<char>(isBigEndian ? unit & 0xFF : unit >> 8);
-    };
-    while (!text.empty()) {
-        const auto [code, length] = firstCharacter(text);
-        if (code > 0xFFFF) add(0xD800 + ((code - 0x10000) >> 10));
-        add(code > 0xFFFF ? 0xDC00 + (code & 0x3FF) : code);
-        text.remove_prefix(std::max<std::size_t>(length, 1));
-    }
-    return bytes;
 }
 
 Stop::Question describeQuestion(const lesson::Ask& ask, const YamlNode& map,
@@ -133,7 +119,8 @@ Document::Document(const Catalog& catalog, PanelLister panels,
 std::string Document::bytes() const {
     const std::string& text = source().text();
     if (byteOrderMark_.size() != 2) return byteOrderMark_ + text;
-    return byteOrderMark_ + toUtf16(text, byteOrderMark_ == "\xFE\xFF");
+    return byteOrderMark_ +
+           table::encodeUtf16(text, byteOrderMark_ == "\xFE\xFF");
 }
 
 Stop Document::stop(std::size_t index) const {

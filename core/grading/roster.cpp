@@ -138,23 +138,6 @@ bool usesDecimalComma(const std::vector<table::Record>& records) {
     return false;
 }
 
-std::string toUtf16(std::string_view text, bool isBigEndian) {
-    std::string bytes;
-    const auto add = [&](char32_t unit) {
-        const auto high = static_cast<char>(unit >> 8U);
-        const auto low = static_cast<char>(unit & 0xFFU);
-        bytes += isBigEndian ? high : low;
-        bytes += isBigEndian ? low : high;
-    };
-    while (!text.empty()) {
-        const auto [code, length] = firstCharacter(text);
-        text.remove_prefix(std::max<std::size_t>(length, 1));
-        if (code >= 0x10000) add(0xD800 + ((code - 0x10000) >> 10U));
-        add(code >= 0x10000 ? 0xDC00 + (code & 0x3FFU) : code);
-    }
-    return bytes;
-}
-
 }  // namespace
 
 std::optional<Roster> Roster::read(std::string_view bytes,
@@ -202,9 +185,9 @@ void Roster::keepBytes(std::string_view bytes, const std::string& decoded) {
     bytes.remove_prefix(byteOrderMark_.size());
     text_ = decoded;
     if (bytes == decoded) return;
-    if (bytes == toUtf16(decoded, false)) {
+    if (bytes == table::encodeUtf16(decoded, false)) {
         encoding_ = Encoding::utf16Little;
-    } else if (bytes == toUtf16(decoded, true)) {
+    } else if (bytes == table::encodeUtf16(decoded, true)) {
         encoding_ = Encoding::utf16Big;
     } else {
         encoding_ = Encoding::windows1252;
@@ -302,7 +285,7 @@ std::string Roster::headerField() const {
 std::string Roster::encoded(const std::string& text) const {
     const bool isBig = encoding_ == Encoding::utf16Big;
     const bool isWide = isBig || encoding_ == Encoding::utf16Little;
-    return byteOrderMark_ + (isWide ? toUtf16(text, isBig) : text);
+    return byteOrderMark_ + (isWide ? table::encodeUtf16(text, isBig) : text);
 }
 
 std::string Roster::filled(const std::map<std::size_t, double>& grades,

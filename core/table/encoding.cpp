@@ -244,4 +244,19 @@ DecodedText decodeText(std::string_view bytes) {
                                      {{"word", wordAt(bytes, odd)}})}};
 }
 
+std::string encodeUtf16(std::string_view text, bool bigEndian) {
+    std::string bytes;
+    const auto add = [&](char32_t unit) {
+        bytes += static_cast<char>(bigEndian ? unit >> 8 : unit & 0xFF);
+        bytes += static_cast<char>(bigEndian ? unit & 0xFF : unit >> 8);
+    };
+    while (!text.empty()) {
+        const auto [code, length] = firstCharacter(text);
+        if (code > 0xFFFF) add(0xD800 + ((code - 0x10000) >> 10));
+        add(code > 0xFFFF ? 0xDC00 + (code & 0x3FF) : code);
+        text.remove_prefix(std::max<std::size_t>(length, 1));
+    }
+    return bytes;
+}
+
 }  // namespace lockstep::table

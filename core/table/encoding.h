@@ -21,5 +21,7 @@ DecodedText decodeText(std::string_view bytes);
 
 // Requires bytes without a byte order mark.
 DecodedText decodeUtf16(std::string_view bytes, bool bigEndian);
+// The reverse, from UTF-8. It adds no byte order mark.
+std::string encodeUtf16(std::string_view text, bool bigEndian);
 
 }  // namespace lockstep::table
