@@ -48,7 +48,7 @@ RunPath pathToTip(const Timeline& run);
 // Requires to.continues(from).
 std::string scriptBetween(const RunPath& from, const RunPath& to);
 
-// A new timeline that stands at the end of the path. Null if there is no path.
+// A new timeline, positioned at the end of the path. Null if there is no path.
 std::shared_ptr<Timeline> replay(const RunPath& path, const Catalog& catalog);
 // Moves to a moment that the timeline's current branch passes through.
 void seek(Timeline& run, const RunPath& moment);

@@ -19,7 +19,7 @@ namespace {
 using lesson::AnswerState;
 
 // Returns what kept a key from being computed. A failed `expect` does not,
-// since students were able to take the lesson all the same.
+// because students could still take the lesson.
 std::vector<Fault> findKeys(GradedLesson& graded, const Catalog& catalog) {
     std::shared_ptr<Timeline> run;
     const std::vector<lesson::Page>& pages = graded.lesson.pages;
