@@ -24,6 +24,7 @@
 #include <set>
 #include <sstream>
 
+#include "cli/fake_player.h"
 #include "cli/process.h"
 #include "docs/blocks.h"
 #include "support/paths.h"
@@ -71,8 +72,11 @@ public:
     Workplace() {
         fs::create_directory_symlink(sourceFolder() / "lessons", folder_.path("lessons"));
         fs::copy(sourceFolder() / "tests/docs/files", folder_.path(""));
+        writeFakePlayer(folder_);
     }
-    void run(const std::string& line) const {
+    void run(std::string line) const {
+        // The default suite does not build the browser version.
+        if (line.starts_with("lockstep publish ")) line += " --player player";
         // The explorer says by its exit code that a broken rule did harm.
         const bool finds = line.find(" explore ") != std::string::npos &&
                            line.find(" --flaw ") != std::string::npos;
