@@ -306,7 +306,7 @@ void Topic::prepare(Scenario& scenario, std::vector<Fault>& faults) {
         if (!why.empty()) faults.push_back({dial.valuePlace, why});
     }
     const bool isShop = scenario.givens.empty() || scenario.servers.empty();
-    if (!isShop || scenario.derivedServers) return;
+    if (!isShop) return;
     if (!scenario.servers.empty()) {
         faults.push_back(
             {scenario.serversPlace,
