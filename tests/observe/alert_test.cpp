@@ -173,6 +173,27 @@ TEST(ObserveAlert, TheBurnRateDoesBestOnIncidentsThatNobodyHasSeen) {
     }
 }
 
+TEST(ObserveAlert, ASteadyTallyCountsLikeATally) {
+    Tally tally;
+    SteadyTally steady(100);
+    for (int interval = 1; interval <= 20; ++interval) {
+        const Time now = evaluationInterval * interval;
+        tally.add(now, 100, interval % 7);
+        steady.addInterval(interval % 7);
+        for (Time from = seconds(-25); from <= now + seconds(25); from += seconds(5))
+            ASSERT_EQ(steady.since(from), tally.since(from)) << from.count();
+    }
+}
+
+TEST(ObserveAlert, AScoreDoesNotDependOnEarlierTests) {
+    AlertSettings sleepy;
+    sleepy.hold = hours(3);
+    const Score first = tryOut(sleepy, false, Random(77));
+    EXPECT_NE(tryOut({}, false, Random(77)), first);
+    EXPECT_NE(tryOut(sleepy, false, Random(78)), first);
+    EXPECT_EQ(tryOut(sleepy, false, Random(77)), first);
+}
+
 TEST(ObserveAlert, TheScoreIsReadAsFacts) {
     Lab lab("topic observe\nalert burn-rate");
     EXPECT_EQ(lab.fact("score.found"), "none");

@@ -19,16 +19,20 @@ void set(Alert& alert, bool firing, Time now) {
     alert.firing = firing;
 }
 
+Burn burnOf(const Count& count, const AlertSettings& settings) {
+    return {count.bad * million, count.all * (million - settings.objective)};
+}
+
 // Like a ratio of two Prometheus rates, a window that reaches back before the
 // start of the run uses the requests that it does contain.
-bool isAbove(const Tally& tally, Time now, Duration window,
-             std::uint64_t tenths, const AlertSettings& settings) {
-    return burnOf(tally, now, window, settings).isAbove(tenths);
+bool isAbove(const auto& tally, Time now, Duration window, std::uint64_t tenths,
+             const AlertSettings& settings) {
+    return burnOf(tally.since(now - window), settings).isAbove(tenths);
 }
 
 // [burn-rate]
 template <std::size_t Size>
-bool burns(const BurnRule (&rules)[Size], const Tally& tally, Time now,
+bool burns(const BurnRule (&rules)[Size], const auto& tally, Time now,
            const AlertSettings& settings, bool longOnly) {
     for (const BurnRule& rule : rules) {
         const bool matters =
@@ -42,7 +46,7 @@ bool burns(const BurnRule (&rules)[Size], const Tally& tally, Time now,
 // [burn-rate]
 
 // [threshold]
-bool isOverThreshold(Alerts& alerts, const Tally& tally, Time now,
+bool isOverThreshold(Alerts& alerts, const auto& tally, Time now,
                      const AlertSettings& settings) {
     const Count count = tally.since(now - settings.window);
     const bool above = count.bad * million > count.all * settings.threshold;
@@ -54,6 +58,14 @@ bool isOverThreshold(Alerts& alerts, const Tally& tally, Time now,
     return now - *alerts.aboveSince >= settings.hold;
 }
 // [threshold]
+
+bool shouldPage(Alerts& alerts, const auto& tally, Time now,
+                const AlertSettings& settings, bool longOnly) {
+    if (settings.rule == AlertRule::threshold)
+        return isOverThreshold(alerts, tally, now, settings);
+    alerts.aboveSince.reset();
+    return burns(pageRules, tally, now, settings, longOnly);
+}
 
 }  // namespace
 
@@ -87,10 +99,18 @@ Count Tally::since(Time from) const {
     return {now.by, now.all - before.all, now.bad - before.bad};
 }
 
+Count SteadyTally::since(Time from) const {
+    const auto size = static_cast<std::int64_t>(bad_.size()) - 1;
+    const std::int64_t before =
+        std::clamp<std::int64_t>(from / evaluationInterval, 0, size);
+    return {evaluationInterval * size,
+            static_cast<std::uint64_t>(size - before) * perInterval_,
+            bad_.back() - bad_[static_cast<std::size_t>(before)]};
+}
+
 Burn burnOf(const Tally& tally, Time now, Duration window,
             const AlertSettings& settings) {
-    const Count count = tally.since(now - window);
-    return {count.bad * million, count.all * (million - settings.objective)};
+    return burnOf(tally.since(now - window), settings);
 }
 
 // [budget]
@@ -113,14 +133,16 @@ std::uint32_t budgetLeft(const Tally& tally, Time now,
 void evaluate(Alerts& alerts, const Tally& tally, Time now,
               const AlertSettings& settings, bool longOnly) {
     if (now < firstEvaluation) return;
-    if (settings.rule == AlertRule::threshold) {
-        set(alerts.page, isOverThreshold(alerts, tally, now, settings), now);
-        set(alerts.ticket, false, now);
-        return;
-    }
-    alerts.aboveSince.reset();
-    set(alerts.page, burns(pageRules, tally, now, settings, longOnly), now);
-    set(alerts.ticket, burns(ticketRules, tally, now, settings, longOnly), now);
+    set(alerts.page, shouldPage(alerts, tally, now, settings, longOnly), now);
+    const bool opensTicket = settings.rule == AlertRule::burnRate &&
+                             burns(ticketRules, tally, now, settings, longOnly);
+    set(alerts.ticket, opensTicket, now);
+}
+
+void evaluatePage(Alerts& alerts, const SteadyTally& tally, Time now,
+                  const AlertSettings& settings, bool longOnly) {
+    if (now < firstEvaluation) return;
+    set(alerts.page, shouldPage(alerts, tally, now, settings, longOnly), now);
 }
 
 }  // namespace lockstep::observe

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <tuple>
+#include <vector>
 
 #include "kernel/chunked_list.h"
 #include "kernel/random.h"
@@ -107,6 +108,25 @@ inline constexpr Time firstEvaluation = evaluationInterval;
 // burn rate, which end an alarm soon after its cause, are not looked at.
 void evaluate(Alerts& alerts, const Tally& tally, Time now,
               const AlertSettings& settings, bool longOnly);
+
+// A Tally for traffic with the same number of requests in every evaluation
+// interval. It finds the start of a window by division instead of a search.
+class SteadyTally {
+public:
+    explicit SteadyTally(std::uint64_t perInterval)
+        : perInterval_(perInterval) {}
+
+    void addInterval(std::uint64_t bad) { bad_.push_back(bad_.back() + bad); }
+    Count since(Time from) const;
+
+private:
+    std::uint64_t perInterval_;
+    std::vector<std::uint64_t> bad_{0};  // running totals, by interval
+};
+
+// The part of evaluate() that concerns the page.
+void evaluatePage(Alerts& alerts, const SteadyTally& tally, Time now,
+                  const AlertSettings& settings, bool longOnly);
 
 // How an alert performs on ten simulated days with six incidents, four of which
 // consume enough of a 99.9% SLO's error budget to deserve a page.

@@ -2,6 +2,8 @@
 // Tests an alerting rule on ten days of simulated traffic.
 #include <algorithm>
 #include <array>
+#include <map>
+#include <vector>
 
 #include "observe/alert.h"
 
@@ -46,8 +48,10 @@ struct Day {
     std::optional<Time> found;
 };
 
-std::array<Day, kinds.size()> draw(Random& random) {
-    std::array<Day, kinds.size()> days;
+using Days = std::array<Day, kinds.size()>;
+
+Days draw(Random& random) {
+    Days days;
     for (std::size_t i = 0; i < days.size(); ++i)
         days[i].kind = kinds[i];
     for (std::size_t i = days.size(); i > 1; --i)
@@ -71,28 +75,63 @@ std::uint64_t errorsOf(Random& random, std::uint32_t share) {
     return bad;
 }
 
+// The incident that is going on, or that ended within the last hour.
+Day* incidentAt(Days& days, Time now) {
+    for (Day& day : days) {
+        if (now > day.from && now <= day.to + hours(1)) return &day;
+    }
+    return nullptr;
+}
+
+struct TestTraffic {
+    Days days;
+    std::vector<std::uint8_t> errors;  // by tick
+};
+
+TestTraffic drawTraffic(Random random) {
+    TestTraffic traffic{draw(random), {}};
+    traffic.errors.reserve(testPeriod / tick);
+    for (Time now = tick; now <= testPeriod; now += tick) {
+        const Day* today = incidentAt(traffic.days, now);
+        const bool isBad = today && now <= today->to;
+        traffic.errors.push_back(static_cast<std::uint8_t>(
+            errorsOf(random, isBad ? today->errors : usualErrors)));
+    }
+    return traffic;
+}
+
+// Drawing 8.64 million requests is most of a test's cost, and the result does
+// not depend on the alert. Seeking and grading use the same few seeds over and
+// over, so it is cached. The reference is valid until the next call.
+const TestTraffic& trafficFor(Random random) {
+    constexpr std::size_t maxCached = 64;  // 86 KB each
+    thread_local std::map<std::uint64_t, TestTraffic> cache;
+    const auto found = cache.find(random.state());
+    if (found != cache.end()) return found->second;
+    if (cache.size() == maxCached) cache.clear();
+    return cache.emplace(random.state(), drawTraffic(random)).first->second;
+}
+
 }  // namespace
 
 // [try-out]
 // A page counts as detecting a significant incident if it fires during the
 // incident or within an hour after it. Every other page is a false alarm.
 Score tryOut(const AlertSettings& settings, bool longOnly, Random random) {
-    auto days = draw(random);
-    Tally tally;
+    const TestTraffic& traffic = trafficFor(random);
+    Days days = traffic.days;
+    SteadyTally tally(perTick);
     Alerts alerts;
     Score score;
-    for (Time now = tick; now <= testPeriod; now += tick) {
-        const auto today =
-            std::find_if(days.begin(), days.end(), [&](const Day& day) {
-                return now > day.from && now <= day.to + hours(1);
-            });
-        const bool isBad = today != days.end() && now <= today->to;
-        tally.add(now, perTick,
-                  errorsOf(random, isBad ? today->errors : usualErrors));
+    Time now{};
+    for (const std::uint8_t errors : traffic.errors) {
+        now += tick;
+        tally.addInterval(errors);
         const bool fired = alerts.page.firing;
-        evaluate(alerts, tally, now, settings, longOnly);
+        evaluatePage(alerts, tally, now, settings, longOnly);
         if (fired || !alerts.page.firing) continue;
-        if (today == days.end() || !today->kind.isWorthPage) {
+        Day* today = incidentAt(days, now);
+        if (!today || !today->kind.isWorthPage) {
             ++score.falsePages;
         } else if (!today->found) {
             today->found = now;
