@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // lockstep grade COURSE FILE... -o FILE.csv [--roster FILE] [--column NAME] [--points N]
 #include <algorithm>
+#include <ctime>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -290,6 +291,7 @@ int gradeResults(const Words& words) {
     }
     const Catalog catalog = allTopics();
     grading::Grader grader(catalog, packIdFor(*source));
+    grader.setClock([] { return static_cast<double>(std::clock()) / CLOCKS_PER_SEC; });
     error = addGradedLessons(*source, grader);
     if (!error.empty()) return refuseGrading(error);
     std::optional<grading::Roster> roster;

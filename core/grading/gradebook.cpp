@@ -195,6 +195,12 @@ void Gradebook::addFile(const std::string& path, std::string_view bytes) {
     if (parsed.status != ParsedResults::Status::valid)
         return rejectFile(path, whyUnreadable(parsed.status, text));
     const Submission& submission = parsed.submission;
+    std::string contents = writeResults(submission);
+    const auto first = pathsByContents_.find(contents);
+    if (first != pathsByContents_.end()) {
+        return warn(path, text::message("duplicate of {file}; counted once",
+                                        {{"file", first->second}}));
+    }
     CheckedSubmission checked = grader_.check(submission);
     if (!checked.isForThisCourse) {
         return rejectFile(
@@ -204,12 +210,7 @@ void Gradebook::addFile(const std::string& path, std::string_view bytes) {
                           {{"name", submission.student.name},
                            {"course", shown(submission.course)}}));
     }
-    const auto [first, isNew] =
-        pathsByContents_.emplace(writeResults(submission), path);
-    if (!isNew) {
-        return warn(path, text::message("duplicate of {file}; counted once",
-                                        {{"file", first->second}}));
-    }
+    pathsByContents_.emplace(std::move(contents), path);
     for (const std::string& warning : checked.warnings)
         warn(path, warning);
     files_.push_back({path, submission.student, submission.savedAt,

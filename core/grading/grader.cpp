@@ -2,6 +2,7 @@
 #include "grading/grader.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 
 #include "base/message.h"
@@ -91,6 +92,21 @@ std::shared_ptr<Timeline> withoutNarration(std::shared_ptr<Timeline> run,
     return copy;
 }
 
+std::uint64_t totalStepsToReplay(const CheckedWork& work) {
+    std::uint64_t steps = 0;
+    for (const lesson::Progress& progress : work) {
+        for (const auto& [place, script] : progress.goalScripts)
+            steps += lesson::stepsToReplay(script);
+    }
+    return steps;
+}
+
+std::string timeLimitReason() {
+    return text::message(
+        "replaying this file's goals exceeds the limit of {seconds} s",
+        {{"seconds", maxSecondsPerFile}});
+}
+
 }  // namespace
 
 Grader::Grader(const Catalog& catalog, std::string packId)
@@ -128,31 +144,72 @@ const LessonWork* Grader::findWork(const Submission& submission,
     return nullptr;
 }
 
+bool Grader::prepareRun(std::size_t index, lesson::PieceKey goal) {
+    GoalRun& cached = goalRuns_[index][goal];
+    // A timeline keeps all of its branches, so it is rebuilt once it is large.
+    if (cached.run && cached.replayedSteps <= lesson::maxGoalSteps) return true;
+    const lesson::Lesson& graded = lessons_[index].lesson;
+    const lesson::Page& page = graded.pages[goal.first];
+    std::vector<Fault> ignored;  // addLesson() has opened this page
+    cached.run = lesson::openPage(graded, goal.first, catalog_, ignored);
+    if (!cached.run) return false;
+    lesson::playBlocks(page, *cached.run);
+    cached.run =
+        withoutNarration(cached.run, *lesson::goalAt(page, goal.second));
+    cached.start = lesson::positionOf(*cached.run);
+    cached.replayedSteps = 0;
+    return true;
+}
+
 std::string Grader::replay(std::size_t index, lesson::PieceKey goal,
-                           const std::string& script) {
+                           const std::string& script, double& seconds) {
+    if (seconds > maxSecondsPerFile) return timeLimitReason();
     GoalRun& cached = goalRuns_[index][goal];
     const auto known = cached.verdicts.find(script);
     if (known != cached.verdicts.end()) return known->second;
-    const lesson::Lesson& graded = lessons_[index].lesson;
-    const lesson::Page& page = graded.pages[goal.first];
-    // A timeline keeps all of its branches, so it is rebuilt once it is large.
-    if (!cached.run || cached.replayedSteps > lesson::maxGoalSteps) {
-        std::vector<Fault> ignored;  // addLesson() has opened this page
-        cached.run = lesson::openPage(graded, goal.first, catalog_, ignored);
-        if (!cached.run) return "the lesson's page has an error";
-        lesson::playBlocks(page, *cached.run);
-        cached.run =
-            withoutNarration(cached.run, *lesson::goalAt(page, goal.second));
-        cached.start = lesson::positionOf(*cached.run);
-        cached.replayedSteps = 0;
-    }
+    // The lesson's own steps do not count against the student's time.
+    if (!prepareRun(index, goal)) return "the lesson's page has an error";
+    const lesson::Page& page = lessons_[index].lesson.pages[goal.first];
+    const double began = clock_() - seconds;
+    const auto isOutOfTime = [&] {
+        seconds = clock_() - began;
+        return seconds > maxSecondsPerFile;
+    };
     std::string verdict =
         lesson::replayGoal(page, *lesson::goalAt(page, goal.second),
-                           *cached.run, cached.start, script);
+                           *cached.run, cached.start, script, isOutOfTime);
     const Step end = cached.run->step();
     cached.replayedSteps += end - std::min(end, cached.start.step);
+    // Not cached, because another file may have enough time for this script.
+    if (isOutOfTime()) return timeLimitReason();
     cached.verdicts.emplace(script, verdict);
     return verdict;
+}
+
+void Grader::verifyGoals(CheckedSubmission& checked) {
+    if (totalStepsToReplay(checked.work) > maxStepsPerFile) {
+        checked.warnings.push_back(text::message(
+            "no points for goals: together, their recordings exceed the limit "
+            "of {steps} steps for one file; check them with the student",
+            {{"steps", text::grouped(maxStepsPerFile)}}));
+        for (lesson::Progress& progress : checked.work)
+            progress.goalScripts.clear();
+        return;
+    }
+    double seconds = 0;
+    for (std::size_t index = 0; index < lessons_.size(); ++index) {
+        std::erase_if(checked.work[index].goalScripts, [&](const auto& goal) {
+            const std::string why =
+                replay(index, goal.first, goal.second, seconds);
+            if (why.empty()) return false;
+            checked.warnings.push_back(text::message(
+                "no point for the goal on page {page} of {lesson}: {reason}",
+                {{"page", goal.first.first + 1},
+                 {"lesson", lessons_[index].outline.lesson},
+                 {"reason", why}}));
+            return true;
+        });
+    }
 }
 
 CheckedSubmission Grader::check(const Submission& submission) {
@@ -168,17 +225,6 @@ CheckedSubmission Grader::check(const Submission& submission) {
         progress =
             lesson::translated(work->progress, work->outline, graded.outline);
         gradeAnswers(graded, progress);
-        std::erase_if(progress.goalScripts, [&](const auto& recorded) {
-            const std::string why =
-                replay(index, recorded.first, recorded.second);
-            if (why.empty()) return false;
-            checked.warnings.push_back(text::message(
-                "no point for the goal on page {page} of {lesson}: {reason}",
-                {{"page", recorded.first.first + 1},
-                 {"lesson", id},
-                 {"reason", why}}));
-            return true;
-        });
         const std::size_t given =
             scoreOf(work->outline, work->progress).attempted;
         const std::size_t kept = scoreOf(graded.outline, progress).attempted;
@@ -189,6 +235,7 @@ CheckedSubmission Grader::check(const Submission& submission) {
             {{"answers", text::count(given - kept, "answer")},
              {"lesson", id}}));
     }
+    verifyGoals(checked);
     return checked;
 }
 

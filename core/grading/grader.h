@@ -3,9 +3,11 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "catalog/catalog.h"
@@ -16,6 +18,12 @@
 #include "lesson/page_player.h"
 
 namespace lockstep::grading {
+
+// Limits on replaying all the goals of one file. Counting steps is not enough,
+// because a single action, such as rebuilding a large data structure, can cost
+// as much as thousands of steps.
+inline constexpr Step maxStepsPerFile = 1'000'000;
+inline constexpr int maxSecondsPerFile = 10;
 
 struct GradedLesson {
     lesson::Lesson lesson;
@@ -44,6 +52,9 @@ public:
     std::string addLesson(const lesson::LessonFile& file);
     const std::vector<GradedLesson>& lessons() const { return lessons_; }
 
+    // Enables maxSecondsPerFile. The clock returns seconds of processor time.
+    void setClock(std::function<double()> clock) { clock_ = std::move(clock); }
+
     CheckedSubmission check(const Submission& submission);
 
 private:
@@ -57,11 +68,15 @@ private:
 
     const LessonWork* findWork(const Submission& submission,
                                const std::string& id) const;
+    bool prepareRun(std::size_t index, lesson::PieceKey goal);
+    // Adds the time that it takes to `seconds`.
     std::string replay(std::size_t index, lesson::PieceKey goal,
-                       const std::string& script);
+                       const std::string& script, double& seconds);
+    void verifyGoals(CheckedSubmission& checked);
 
     const Catalog& catalog_;
     std::string packId_;
+    std::function<double()> clock_ = [] { return 0.0; };
     std::vector<GradedLesson> lessons_;
     std::vector<std::map<lesson::PieceKey, GoalRun>> goalRuns_;  // by lesson
 };

@@ -100,10 +100,14 @@ std::optional<Step> stepsAfter(std::string_view command,
 
 // False if the line is not something that the learner could have done here.
 bool replayLine(std::string_view line, const std::vector<Tool>& tools,
-                Timeline& run) {
+                Timeline& run, const std::function<bool()>& shouldStop) {
+    constexpr Step stepsPerPoll = 100;
+    if (shouldStop && shouldStop()) return false;
     if (const auto steps = stepsAfter("step ", line)) {
-        for (Step step = 0; step < *steps; ++step) {
+        for (Step step = 1; step <= *steps; ++step) {
             if (!run.stepClock()) return false;
+            if (step % stepsPerPoll == 0 && shouldStop && shouldStop())
+                return false;
         }
         return true;
     }
@@ -125,19 +129,25 @@ bool replayLine(std::string_view line, const std::vector<Tool>& tools,
            run.act(*action).empty();
 }
 
-bool exceedsGoalLimits(std::string_view script) {
-    if (script.size() > maxGoalBytes) return true;
+// Empty if the script exceeds a limit.
+std::optional<Step> stepsWithinLimits(std::string_view script) {
+    if (script.size() > maxGoalBytes) return {};
     const auto lines = script::linesOf(script);
+    if (lines.size() > maxGoalLines) return {};
     Step steps = 0;
     for (const std::string_view line : lines) {
         steps += std::min(stepsAfter("step ", line).value_or(0),
                           Step{maxGoalSteps + 1});
-        if (steps > maxGoalSteps) return true;
+        if (steps > maxGoalSteps) return {};
     }
-    return lines.size() > maxGoalLines;
+    return steps;
 }
 
 }  // namespace
+
+Step stepsToReplay(std::string_view script) {
+    return stepsWithinLimits(script).value_or(0);
+}
 
 std::optional<std::string> recordGoal(const Page& page, const Timeline& run,
                                       const RunPosition& start,
@@ -172,13 +182,14 @@ std::optional<std::string> recordGoal(const Page& page, const Timeline& run,
     }
     writer.addIdle(reached.time - world->now());
     std::string script = text::join(writer.take(), "\n");
-    if (script.empty() || exceedsGoalLimits(script)) return {};
+    if (script.empty() || !stepsWithinLimits(script)) return {};
     return script;
 }
 
 std::string replayGoal(const Page& page, const Goal& goal, Timeline& run,
-                       const RunPosition& start, std::string_view script) {
-    if (exceedsGoalLimits(script)) {
+                       const RunPosition& start, std::string_view script,
+                       const std::function<bool()>& shouldStop) {
+    if (!stepsWithinLimits(script)) {
         return text::message(
             "the recording exceeds the limit of {steps} steps, {lines} lines "
             "or {bytes} bytes",
@@ -197,7 +208,7 @@ std::string replayGoal(const Page& page, const Goal& goal, Timeline& run,
     if (goesBack) run.seek(*back);
     run.openBranch({});
     for (std::size_t at = goesBack ? 1 : 0; at < lines.size(); ++at) {
-        if (replayLine(lines[at], tools, run)) continue;
+        if (replayLine(lines[at], tools, run, shouldStop)) continue;
         return text::message("the action {line} is not possible in this goal",
                              {{"line", shown(lines[at])}});
     }

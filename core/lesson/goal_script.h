@@ -11,6 +11,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -30,9 +31,15 @@ std::optional<std::string> recordGoal(const Page& page, const Timeline& run,
                                       const RunPosition& start,
                                       const RunPosition& reached);
 
+// The simulation steps that replayGoal would take at most: none if the script
+// exceeds a limit.
+Step stepsToReplay(std::string_view script);
+
 // Plays the script from `start` on a new branch. Returns why it does not reach
-// the goal, or an empty string if it does.
+// the goal, or an empty string if it does. Gives up as soon as `shouldStop`
+// returns true; the result is then not empty, but says nothing about the goal.
 std::string replayGoal(const Page& page, const Goal& goal, Timeline& run,
-                       const RunPosition& start, std::string_view script);
+                       const RunPosition& start, std::string_view script,
+                       const std::function<bool()>& shouldStop = {});
 
 }  // namespace lockstep::lesson

@@ -107,6 +107,62 @@ TEST_F(Grading, RecomputesScoresAndReplaysGoals) {
     EXPECT_THAT(book.messages(), ElementsAre(HasSubstr("b: no point for the goal on page 1")));
 }
 
+TEST_F(Grading, ReplaysNoGoalOfAFileWithTooManySteps) {
+    grading::Submission submission{{"Eve"}, "", 0, {}};
+    for (int week = 2; week <= 7; ++week) {
+        const std::string id = "week" + std::to_string(week);
+        ASSERT_EQ(grader.addLesson({id + ".md", replaced(sampleLesson, "week1", id), false, {}}),
+                  "");
+        lesson::Progress progress;
+        progress.submit(leaderQuestion, {AnswerState::right, "0", {}});
+        progress.goals.insert(crashGoal);
+        // The replay ends at the first line, which keeps the test fast.
+        progress.goalScripts[crashGoal] = "crash S9\nstep 200000";
+        submission.lessons.push_back({grader.lessons().back().outline, progress});
+    }
+    std::string& last = submission.lessons.back().progress.goalScripts[crashGoal];
+    last = "crash S2\ncrash S3";
+    const auto atLimit = grader.check(submission);
+    EXPECT_EQ(atLimit.warnings.size(), 5U);
+    EXPECT_EQ(grading::scoreOf(grader.lessons().back().outline, atLimit.work.back()).firstTry, 2U);
+
+    last += "\nstep 1";
+    const auto pastLimit = grader.check(submission);
+    EXPECT_THAT(pastLimit.warnings, ElementsAre(HasSubstr("limit of 1,000,000 steps")));
+    const auto score = grading::scoreOf(grader.lessons().back().outline, pastLimit.work.back());
+    EXPECT_EQ(score.firstTry, 1U);
+    EXPECT_EQ(score.unverifiedGoals, 1U);
+}
+
+TEST_F(Grading, StopsReplayingAFileThatRunsOutOfTime) {
+    // Each reading of this clock takes a second.
+    int readings = 0;
+    grader.setClock([&] { return ++readings; });
+    const std::string solution = "crash S2\ncrash S3";
+    std::string manyActions;
+    for (int repeat = 0; repeat < 100; ++repeat)
+        manyActions += "crash S1\nrestart S1\n";
+    for (const std::string& detour : {manyActions, std::string("step 5000\n")}) {
+        readings = 0;
+        const auto file = grading::parseResults(fileOf({"Eve"}, "0", detour + solution));
+        EXPECT_THAT(grader.check(file.submission).warnings,
+                    ElementsAre(HasSubstr("limit of 10 s")));
+        EXPECT_LT(readings, 2 * grading::maxSecondsPerFile);
+    }
+    // Each file has its own time, and running out of it says nothing about the script.
+    book.addFile("a", fileOf({"Ada"}, "0", solution));
+    grader.setClock([] { return 0; });
+    book.addFile("b", fileOf({"Bob"}, "1", manyActions + solution));
+    EXPECT_EQ(rows(), "Ada,,2,3,66.7,2,0,1,0,2,a\r\nBob,,1,3,33.3,1,0,1,0,1,b\r\n");
+}
+
+TEST_F(Grading, ReplaysARepeatedLessonOnce) {
+    auto submission = grading::parseResults(fileOf({"Eve"}, "0", "crash S2")).submission;
+    submission.lessons.resize(500, grading::LessonWork(submission.lessons.front()));
+    book.addFile("e", grading::writeResults(submission));
+    EXPECT_THAT(book.messages(), ElementsAre(HasSubstr("do not reach the goal")));
+}
+
 TEST_F(Grading, AcceptsConvertedFilesAndCountsThemOnce) {
     const std::string file = fileOf({"Ada"}, "0");
     book.addFile("a", "\xEF\xBB\xBF" + replaced(file, "\n", " \r\n") + "\r\n");
@@ -243,7 +299,8 @@ TEST_P(BuiltInCourse, GivesFullPointsForItsOwnKeysAndSolutions) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Grading, BuiltInCourse, ::testing::Values("raft", "ring", "clocks"));
+INSTANTIATE_TEST_SUITE_P(Grading, BuiltInCourse,
+                         ::testing::Values("raft", "ring", "clocks", "observe"));
 
 }  // namespace
 }  // namespace lockstep::testing
