@@ -11,7 +11,7 @@ Row raftWithRequests();
 Row raftNarrated();
 std::vector<Row> seekingInAMillion();
 Row simulatedMinute();
-Row gradingAClass();
+std::vector<Row> gradingAClass();
 Row exploredStates();
 Row exploredMemory();
 std::vector<Row> exploredPaxos();

@@ -10,12 +10,23 @@
 #include "lesson/pack.h"
 
 namespace lockstep::bench {
+namespace {
 
-Row gradingAClass() {
+// Where a solution tests an alert, the student first tests a threshold alert of their own.
+lesson::Progress distinctWork(const lesson::Progress& perfect, std::size_t student) {
+    lesson::Progress progress = testing::variedProgress(perfect, student);
+    for (auto& [place, script] : progress.goalScripts) {
+        if (script.find("try-out") != std::string::npos)
+            script.insert(0, "window " + std::to_string(student + 1) + " min\ntry-out\n");
+    }
+    return progress;
+}
+
+Row gradingCourse(const std::string& topic, const std::string& what) {
     const Catalog catalog = allTopics();
     const auto openCourse = [&] {
         grading::Grader grader(catalog);
-        const lesson::Pack course = lesson::builtInPack("raft").value_or(lesson::Pack());
+        const lesson::Pack course = lesson::builtInPack(topic).value_or(lesson::Pack());
         for (const lesson::LessonFile& file : course.lessons)
             grader.addLesson(file);
         return grader;
@@ -26,7 +37,7 @@ Row gradingAClass() {
         const lesson::Progress perfect = testing::perfectProgress(graded, catalog);
         for (std::size_t at = 0; at < students.size(); ++at) {
             students[at].student.name = "Student " + std::to_string(at);
-            students[at].lessons.push_back({graded.outline, testing::variedProgress(perfect, at)});
+            students[at].lessons.push_back({graded.outline, distinctWork(perfect, at)});
         }
     }
     std::vector<std::string> files;
@@ -42,13 +53,27 @@ Row gradingAClass() {
     const auto entries = gradebook.finish();
     grading::gradesCsv(grader.lessons(), entries, {});
     grading::classSummary(grader.lessons(), entries);
-    return {"Grading 120 results files for the Raft course",
-            processorSeconds() - began,
+    const double seconds = processorSeconds() - began;
+    std::size_t unverified = 0;
+    for (const grading::GradebookEntry& entry : entries)
+        unverified += entry.total(grader.lessons()).unverifiedGoals;
+    return {what,
+            seconds,
             Wanted::below,
             5,
             "s",
             text::count(entries.size(), "student") + ", " +
-                text::count(grader.lessons().size(), "lesson")};
+                text::count(grader.lessons().size(), "lesson") + ", " +
+                text::count(unverified, "unverified goal")};
+}
+
+}  // namespace
+
+// Of all courses, `observe` has the most expensive action, and `system` the slowest replays.
+std::vector<Row> gradingAClass() {
+    return {gradingCourse("raft", "Grading 120 results files for the Raft course"),
+            gradingCourse("observe", "Grading 120 distinct solutions, observe course"),
+            gradingCourse("system", "Grading 120 distinct solutions, system course")};
 }
 
 }  // namespace lockstep::bench

@@ -43,7 +43,7 @@ constexpr Measure measures[] = {
     {"clocks order", one<lockstep::bench::clocksOrder>},
     {"clocks import", one<lockstep::bench::clocksImport>},
     {"observe trace", lockstep::bench::observeLongTrace},
-    {"grading", one<lockstep::bench::gradingAClass>},
+    {"grading", lockstep::bench::gradingAClass},
 };
 
 }  // namespace
