@@ -12,6 +12,7 @@
 #include "lesson/images.h"
 #include "lesson/markdown.h"
 #include "lesson/reader.h"
+#include "practice/pack_questions.h"
 
 namespace lockstep::quiz {
 namespace {
@@ -46,6 +47,16 @@ std::vector<lesson::LessonFile> practiceFilesFor(const lesson::LessonFile& file)
     return lesson::openPaths(paths).practice;
 }
 
+void addNewQuestions(const lesson::LessonFile& file,
+                     const std::vector<practice::Question>& questions,
+                     std::set<std::uint64_t>& added, std::vector<Source>& sources) {
+    const Digest fileDigest = Digest().add(file.text);
+    for (const practice::Question& question : questions) {
+        if (added.insert(Digest(fileDigest).add(question.id).value()).second)
+            sources.emplace_back(VariableQuestion{question, file});
+    }
+}
+
 }  // namespace
 
 void Selection::addLesson(const lesson::LessonFile& file) {
@@ -66,18 +77,15 @@ void Selection::addPractice(const lesson::LessonFile& file) {
 
 void Selection::addPack(const lesson::Pack& pack) {
     addTitle(pack.course.title);
-    for (const lesson::LessonFile& file : pack.lessons) {
-        if (pack.file.embedded) break;
-        if (!file.embedded) {
-            addFixedQuestions(file);
-            continue;
-        }
-        const std::string id = lesson::readLesson(file).lesson.meta.id;
-        for (const lesson::LessonFile& practice : practiceFilesFor(file))
-            addVariableQuestions(practice, id);
+    const practice::PackQuestions variable = practice::readPackQuestions(pack);
+    auto group = variable.groups.begin();
+    for (std::size_t at = 0; at <= pack.lessons.size(); ++at) {
+        if (at < pack.lessons.size() && !pack.lessons[at].embedded)
+            addFixedQuestions(pack.lessons[at]);
+        for (; group != variable.groups.end() && group->position == at; ++group)
+            addNewQuestions(group->file, group->questions, added_, sources_);
     }
-    for (const lesson::LessonFile& practice : pack.practice)
-        addVariableQuestions(practice, {});
+    errors_.insert(errors_.end(), variable.errors.begin(), variable.errors.end());
 }
 
 std::string Selection::title() const {
@@ -100,12 +108,10 @@ lesson::Lesson Selection::addFixedQuestions(const lesson::LessonFile& file) {
 void Selection::addVariableQuestions(const lesson::LessonFile& file, const std::string& lessonId) {
     practice::PracticeFile parsed = practice::readPractice(file);
     addErrors(file.name, parsed.faults);
-    const Digest fileDigest = Digest().add(file.text);
-    for (practice::Question& question : parsed.questions) {
-        if (!lessonId.empty() && !practice::belongsTo(question, lessonId)) continue;
-        if (added_.insert(Digest(fileDigest).add(question.id).value()).second)
-            sources_.emplace_back(VariableQuestion{std::move(question), file});
-    }
+    std::erase_if(parsed.questions, [&](const practice::Question& question) {
+        return !lessonId.empty() && !practice::belongsTo(question, lessonId);
+    });
+    addNewQuestions(file, parsed.questions, added_, sources_);
 }
 
 void Selection::addTitle(const std::string& title) {

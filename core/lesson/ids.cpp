@@ -41,6 +41,11 @@ std::string derivedLessonId(const LessonFile& file) {
     return qualifiedId(slugOf(name, maxLength), file.packId);
 }
 
+std::string builtInLessonId(std::string_view path) {
+    const std::filesystem::path file(path);
+    return (file.parent_path().filename() / file.stem()).generic_string();
+}
+
 std::string qualifiedId(const std::string& id, const std::string& packId) {
     const bool isQualified = id.find('/') != std::string::npos;
     return packId.empty() || isQualified ? id : packId + '/' + id;

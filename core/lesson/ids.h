@@ -21,6 +21,9 @@ std::string slugOf(std::string_view text, std::size_t maxLength);
 // pack is stored.
 std::string derivedLessonId(const LessonFile& file);
 
+// "lessons/raft/election.md" has the id "raft/election".
+std::string builtInLessonId(std::string_view path);
+
 // In a pack, an id without a slash gets the pack's id as a prefix.
 std::string qualifiedId(const std::string& id, const std::string& packId);
 

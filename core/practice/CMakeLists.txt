@@ -8,6 +8,7 @@ add_library(lockstep_practice STATIC
   definition.cpp definition.h
   formula.cpp formula.h
   functions.cpp functions.h
+  pack_questions.cpp pack_questions.h
   question.cpp question.h
   scope.cpp scope.h
   sequence.cpp sequence.h

@@ -23,6 +23,7 @@
 #include "practice/check.h"
 #include "practice/definition.h"
 #include "practice/formula.h"
+#include "practice/pack_questions.h"
 #include "practice/question.h"
 #include "practice/scope.h"
 #include "practice/sequence.h"
@@ -331,6 +332,24 @@ TEST(PracticeCourses, EachHasFiveQuestionsThatPassTheStrictCheck) {
         EXPECT_GE(builtInQuestions(course.topic).size(), 5U) << course.topic;
     for (const lesson::LessonFile& file : lesson::embeddedPracticeFiles())
         EXPECT_EQ(errorsIn(file, true), "");
+}
+
+TEST(PackQuestions, AQuestionOfAListedLessonIsNotRepeatedWithItsCourse) {
+    lesson::Pack pack;
+    pack.lessons = {{"week1.md", "", false, {}},
+                    lesson::embeddedLessonFile("raft/election").value_or(lesson::LessonFile())};
+    pack.practice = lesson::builtInPack("raft").value_or(lesson::Pack()).practice;
+    const PackQuestions read = readPackQuestions(pack);
+    EXPECT_TRUE(read.errors.empty());
+    ASSERT_EQ(read.groups.size(), 2U);
+    EXPECT_EQ(read.groups[0].position, 1U);
+    EXPECT_EQ(read.groups[1].position, 2U);
+    for (const QuestionGroup& group : read.groups) {
+        for (const Question& question : group.questions)
+            EXPECT_EQ(belongsTo(question, "raft/election"), group.position == 1) << question.id;
+    }
+    EXPECT_EQ(read.groups[0].questions.size() + read.groups[1].questions.size(),
+              builtInQuestions("raft").size());
 }
 
 }  // namespace
