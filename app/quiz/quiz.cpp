@@ -27,12 +27,6 @@ std::vector<std::size_t> answerPositions(const Entry& entry) {
     return positions;
 }
 
-std::string csvRow(std::vector<std::string> cells) {
-    for (std::string& cell : cells)
-        cell = table::csvField(std::move(cell));
-    return text::join(cells, ",") + '\n';
-}
-
 }  // namespace
 
 std::size_t Quiz::itemCount() const {
@@ -103,7 +97,7 @@ std::string keyCsv(const Quiz& quiz, Medium medium) {
             if (isExam) cells.push_back(shortAnswer(entry));
             cells.push_back(answerText(entry));
             cells.push_back(lesson::plainText(keyExplanation(*entry.item)));
-            csv += csvRow(std::move(cells));
+            csv += table::csvRow(cells, "\n");
         }
     }
     return csv;

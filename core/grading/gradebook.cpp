@@ -101,14 +101,6 @@ std::string labelsOf(const std::vector<const GradebookEntry*>& entries) {
     return text::list(labels);
 }
 
-std::string csvRow(const std::vector<std::string>& cells) {
-    std::vector<std::string> fields;
-    fields.reserve(cells.size());
-    for (const std::string& cell : cells)
-        fields.push_back(table::csvField(cell));
-    return text::join(fields, ",") + "\r\n";
-}
-
 std::string csvHeader(const std::vector<GradedLesson>& lessons, bool hasGrade) {
     std::vector<std::string> cells{"Name", "ID"};
     if (hasGrade) cells.emplace_back("Grade");
@@ -125,7 +117,7 @@ std::string csvHeader(const std::vector<GradedLesson>& lessons, bool hasGrade) {
              {"points", graded.outline.asked.size()}}));
     }
     cells.emplace_back("Files");
-    return csvRow(cells);
+    return table::csvRow(cells, "\r\n");
 }
 
 }  // namespace
@@ -286,7 +278,7 @@ std::string gradesCsv(const std::vector<GradedLesson>& lessons,
                 scoreOf(lessons[at].outline, entry.work()[at]).firstTry));
         }
         cells.push_back(entry.paths());
-        csv += csvRow(cells);
+        csv += table::csvRow(cells, "\r\n");
     }
     // Without a byte order mark, Excel garbles names that are not ASCII.
     const bool isAscii = std::all_of(csv.begin(), csv.end(), [](char c) {

@@ -45,6 +45,16 @@ std::string csvField(std::string cell) {
     return field + '"';
 }
 
+std::string csvRow(const std::vector<std::string>& cells,
+                   std::string_view lineEnd) {
+    std::string row;
+    for (const std::string& cell : cells) {
+        if (&cell != &cells.front()) row += ',';
+        row += csvField(cell);
+    }
+    return row.append(lineEnd);
+}
+
 std::string withGuard(std::string cell) {
     if (isFormula(cell)) cell.insert(cell.begin(), '\'');
     return cell;
