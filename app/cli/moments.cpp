@@ -59,9 +59,7 @@ bool isUnknownLessonId(std::string_view command, const std::string& name) {
     const std::filesystem::path path(name);
     const bool looksLikeId = path.is_relative() && path.has_parent_path() && !path.has_extension();
     if (!looksLikeId || exists(path, ignored) || builtInLesson(name)) return false;
-    std::vector<std::string> ids;
-    for (const lesson::LessonFile& file : lesson::embeddedLessonFiles())
-        ids.push_back((file.folder.filename() / std::filesystem::path(file.name).stem()).string());
+    const std::vector<std::string> ids = lesson::embeddedLessonIds();
     complainOf(
         command,
         text::message(

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "lesson/ids.h"
 #include "lesson/images.h"
 #include "lesson/reader.h"
 
@@ -261,8 +262,7 @@ std::vector<std::string> LessonShelf::addPack(lesson::Pack pack) {
         std::shared_ptr<const ShelfLesson> entry;
         std::vector<Fault> faults;
         if (file.embedded) {
-            entry = find((file.folder.filename() / std::filesystem::path(file.name).stem())
-                             .generic_string());
+            entry = find(lesson::builtInLessonId(file.name));
         } else {
             const auto own = parseLesson(file, faults);
             own->glossary = terms;

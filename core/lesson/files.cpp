@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "catalog/embedded.h"
 #include "kernel/suggestion.h"
+#include "lesson/ids.h"
 #include "lesson/limits.h"
 #include "lesson/pack.h"
 
@@ -221,10 +222,7 @@ std::vector<LessonFile> embeddedLessonFiles() { return embeddedThat(isLesson); }
 std::vector<std::string> embeddedLessonIds() {
     std::vector<std::string> ids;
     for (const EmbeddedFile& file : embeddedLessons()) {
-        const fs::path path(file.path);
-        if (!isLesson(path)) continue;
-        ids.push_back(
-            (path.parent_path().filename() / path.stem()).generic_string());
+        if (isLesson(file.path)) ids.push_back(builtInLessonId(file.path));
     }
     return ids;
 }
