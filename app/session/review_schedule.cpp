@@ -10,13 +10,15 @@ namespace lockstep::session {
 
 namespace {
 
-// Review shows the answer, so it must not ask what the learner has yet to answer in the lesson. The
-// sources that it returns point into `outlines`.
-std::vector<lesson::ReviewSource> withoutOpenQuestions(std::vector<lesson::ReviewSource> sources,
-                                                       const LessonShelf& shelf,
-                                                       std::deque<lesson::Outline>& outlines) {
+// Fills in how far the learner got in each lesson. Review shows the answer, so this also removes
+// the questions that they have yet to answer. The sources that it returns point into `outlines`.
+std::vector<lesson::ReviewSource> withProgress(std::vector<lesson::ReviewSource> sources,
+                                               const LessonShelf& shelf,
+                                               std::deque<lesson::Outline>& outlines) {
     for (lesson::ReviewSource& source : sources) {
         const lesson::Progress progress = shelf.store().load(*source.outline);
+        source.isKnown = progress.started();
+        source.furthest = progress.done ? lesson::nowhere : progress.furthest;
         if (!source.isKnown || progress.done) continue;
         lesson::Outline& outline = outlines.emplace_back(*source.outline);
         std::erase_if(outline.asked, [&](const lesson::AskedMark& asked) {
@@ -32,7 +34,7 @@ std::vector<lesson::ReviewSource> withoutOpenQuestions(std::vector<lesson::Revie
 ReviewSchedule::ReviewSchedule(const LessonShelf& shelf)
     : shelf_(shelf), review_(lesson::loadReview(shelf.progressFolder())) {}
 
-// In course order, which is the order of the practice questions.
+// In course order, which is the order of the practice questions. withProgress() completes them.
 std::vector<lesson::ReviewSource> ReviewSchedule::sources() const {
     std::set<std::string> ids;
     for (const auto& one : shelf_.startedLessons())
@@ -46,9 +48,7 @@ std::vector<lesson::ReviewSource> ReviewSchedule::sources() const {
         for (const auto& listed : *lessons) {
             if (ids.erase(listed->lesson.meta.id) == 0) continue;
             const auto one = shelf_.find(listed->lesson.meta.id);
-            const lesson::Progress progress = shelf_.progressOf(*one);
-            sources.push_back({&one->lesson, &one->outline, progress.started(),
-                               progress.done ? lesson::nowhere : progress.furthest});
+            sources.push_back({&one->lesson, &one->outline});
         }
     }
     return sources;
@@ -85,12 +85,12 @@ bool ReviewSchedule::answered(std::size_t missed, bool isRight, lesson::Day toda
 
 std::vector<lesson::ReviewQuestion> ReviewSchedule::questions(lesson::Day today) const {
     std::deque<lesson::Outline> outlines;
-    return review_.questions(withoutOpenQuestions(sources(), shelf_, outlines), today);
+    return review_.questions(withProgress(sources(), shelf_, outlines), today);
 }
 
 std::vector<lesson::ReviewQuestion> ReviewSchedule::practice(std::size_t round) const {
     std::deque<lesson::Outline> outlines;
-    return review_.practice(withoutOpenQuestions(sources(), shelf_, outlines), round);
+    return review_.practice(withProgress(sources(), shelf_, outlines), round);
 }
 
 ReviewText describeDue(std::size_t questions) {
