@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "authoring/markup.h"
 #include "base/message.h"
 #include "base/text.h"
 #include "catalog/embedded.h"
@@ -56,7 +57,7 @@ run `lockstep check` on this file after you edit it.
 constexpr std::string_view templateCourse = R"(---
 # Students' progress is saved under the id, so keep it once you hand the course out.
 id: {id}
-title: My course
+title: {title}
 description: Say in one sentence what students will learn.
 # In teaching order: files in this folder, and ids from `lockstep lessons`.
 lessons:
@@ -158,8 +159,11 @@ std::string courseFile(const std::string& name, const std::vector<std::string>& 
     std::string list;
     for (const std::string& entry : lessons)
         list += "  - " + entry + '\n';
-    return text::message(
-        templateCourse, {{"id", lesson::slugOf(name, lesson::maxPackIdLength)}, {"lessons", list}});
+    const std::string title = authoring::singleLine(name);
+    return text::message(templateCourse,
+                         {{"id", lesson::slugOf(name, lesson::maxPackIdLength)},
+                          {"title", authoring::yamlScalar(title.empty() ? "My course" : title)},
+                          {"lessons", list}});
 }
 
 // Makes the questions of a copied practice file belong to the copied lessons.

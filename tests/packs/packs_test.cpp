@@ -262,6 +262,21 @@ TEST_F(Packs, EveryTopicHasWorkingTemplates) {
     }
 }
 
+TEST_F(Packs, ANewCourseIsTitledAfterItsFolder) {
+    const auto titleOf = [&](const std::string& name) {
+        EXPECT_TRUE(writeTemplate({TemplateKind::course, path(name)}, error_)) << error_;
+        const lesson::PackReading reading = lesson::readPack(path(name));
+        EXPECT_THAT(reading.errors, IsEmpty()) << name;
+        return reading.pack.course.title;
+    };
+    for (const char* name : {"cs451", "CS 451: Systems #2", "2027", "null", "[a], {lessons} *b*",
+                             R"("Quoted" \n it's)", "- Systèmes répartis"})
+        EXPECT_EQ(titleOf(name), name);
+    EXPECT_EQ(titleOf("fall/Databases/"), "Databases");
+    EXPECT_EQ(titleOf("a\nid: b"), "a id: b");
+    EXPECT_EQ(titleOf(" "), "My course");
+}
+
 TEST_F(Packs, CopiesOfBuiltInsGetNewIds) {
     EXPECT_EQ(writeTemplate({TemplateKind::lesson, path("mine"), "", "raft/election"}, error_),
               path("mine.md"));
