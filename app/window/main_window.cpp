@@ -13,6 +13,7 @@
 #include "platform/desktop.h"
 #include "theme/style_sheet.h"
 #include "window/author/author.h"
+#include "window/author/lesson_buttons.h"
 #include "window/course_actions.h"
 #include "window/learn/learn_page.h"
 #include "window/learn/words.h"
@@ -234,6 +235,7 @@ void MainWindow::connectLearning() {
 }
 
 void MainWindow::connectCourses() {
+    new author::LessonButtons(*this);
     connect(startPage_, &StartPage::teachAsked, courses_.get(), &CourseActions::showTeaching);
     connect(courses_.get(), &CourseActions::newLectureRequested, this, &MainWindow::newLecture);
     connect(courses_.get(), &CourseActions::practiceRequested, this, &MainWindow::practiceCourse);

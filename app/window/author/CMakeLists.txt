@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The lesson editor, which opens around the sandbox.
 add_library(lockstep_window_author STATIC
-    author.cpp bars.cpp editor.cpp files.cpp inspector.cpp preview.cpp stop_list.cpp text_field.cpp)
+    author.cpp bars.cpp editor.cpp files.cpp inspector.cpp lesson_buttons.cpp preview.cpp
+    stop_list.cpp text_field.cpp)
 target_link_libraries(lockstep_window_author
     PUBLIC lockstep_authoring lockstep_window lockstep_qt
     PRIVATE lockstep_io)

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/author/lesson_buttons.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QSettings>
+#include <QStringList>
+
+#include "window/course_actions.h"
+#include "window/lesson/panel.h"
+#include "window/main_window.h"
+#include "window/panels/header_bar.h"
+#include "window/presenting/presenting.h"
+#include "window/settings.h"
+#include "window/widgets/roles.h"
+#include "window/workspace.h"
+
+namespace lockstep::window::author {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr const char* authoredKey = "files/authored";
+
+QSettings editorSettings() {
+    return {Settings::dataFolder() + u"/editor.ini"_s, QSettings::IniFormat};
+}
+
+QStringList authoredFiles() { return editorSettings().value(authoredKey).toStringList(); }
+
+}  // namespace
+
+void rememberAuthoredFile(const QString& path) {
+    constexpr qsizetype maxFiles = 500;
+    QStringList files = authoredFiles();
+    files.removeAll(path);
+    files.prepend(path);
+    editorSettings().setValue(authoredKey, QStringList(files.mid(0, maxFiles)));
+}
+
+LessonButtons::LessonButtons(MainWindow& window)
+    : QObject(&window.header()),
+      window_(window),
+      edit_(new QPushButton(tr("Edit"), &window.header())),
+      present_(new QPushButton(tr("Present"), &window.header())) {
+    HeaderBar& header = window_.header();
+    edit_->setObjectName(u"editOpenLesson"_s);
+    edit_->setToolTip(tr("Open this page in the editor"));
+    present_->setObjectName(u"presentOpenLesson"_s);
+    present_->setToolTip(tr("Present from this page (F5)"));
+    setRole(present_, "quiet");
+    auto* row = static_cast<QBoxLayout*>(header.layout());
+    QWidget* previous = header.exportButton();
+    for (QPushButton* button : {edit_, present_}) {
+        row->insertWidget(row->indexOf(header.menuButton()), button);
+        QWidget::setTabOrder(previous, button);
+        previous = button;
+        button->hide();
+    }
+    connect(edit_, &QPushButton::clicked, &window_.courses(), &CourseActions::editLessonOnScreen);
+    connect(present_, &QPushButton::clicked, &window_.presenting(), &Presenting::start);
+    const LessonPanel* lessons = &window_.lessonPanel();
+    connect(lessons, &LessonPanel::lessonOpened, this, [this, lessons] {
+        isAuthored_ = !lessons->path().isEmpty() && (lessons->lesson()->lesson.meta.isLecture ||
+                                                     authoredFiles().contains(lessons->path()));
+        refresh();
+    });
+    connect(&window_.workspace(), &Workspace::faceChanged, this, &LessonButtons::refresh);
+    window_.workspace().installEventFilter(this);
+}
+
+void LessonButtons::refresh() {
+    const Workspace& workspace = window_.workspace();
+    for (QPushButton* button : {edit_, present_}) {
+        button->setVisible(isAuthored_ && !workspace.isHidden() &&
+                           workspace.face() == Workspace::Face::lesson);
+    }
+}
+
+bool LessonButtons::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent) refresh();
+    return false;
+}
+
+}  // namespace lockstep::window::author
