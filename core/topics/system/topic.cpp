@@ -175,14 +175,19 @@ std::vector<FlawSpec> flaws() {
 
 template <class Part, class PartWorld>
 void shareFlaws(const World& world, PartWorld& part) {
-    const auto& there = Part::info().flaws;
-    const auto& here = Topic::info().flaws;
-    for (std::size_t i = 0; i < here.size(); ++i) {
-        const std::size_t place = placeOf(there, here[i].name);
-        if (place == there.size()) continue;
-        part.flaws.set(static_cast<int>(place),
-                       world.flaws.has(static_cast<int>(i)));
-    }
+    // This runs at every step, so the names are matched only once.
+    static const auto places = [] {
+        std::vector<std::pair<int, int>> pairs;
+        const auto& there = Part::info().flaws;
+        const auto& here = Topic::info().flaws;
+        for (std::size_t i = 0; i < here.size(); ++i) {
+            const std::size_t place = placeOf(there, here[i].name);
+            if (place < there.size()) pairs.emplace_back(i, place);
+        }
+        return pairs;
+    }();
+    for (const auto& [here, there] : places)
+        part.flaws.set(there, world.flaws.has(here));
 }
 
 // The flaws that are on, and who is up and how slow, as the parts have it.
