@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The half of the platform module that needs Qt. The other half is core/platform.
+# What only the desktop programs need from the operating system. See also core/platform.
 add_library(lockstep_desktop_portable STATIC desktop_portable.cpp)
 target_link_libraries(lockstep_desktop_portable PUBLIC lockstep_qt)
 if(TARGET Qt6::DBus AND NOT LOCKSTEP_PORTABLE)
@@ -8,3 +8,27 @@ if(TARGET Qt6::DBus AND NOT LOCKSTEP_PORTABLE)
 else()
   add_library(lockstep_desktop ALIAS lockstep_desktop_portable)
 endif()
+
+# Runs a student's program in simulated time. See supervisor/README.md.
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64"
+   AND NOT LOCKSTEP_PORTABLE)
+  add_executable(lockstep-supervisor
+    supervisor/launch.cpp
+    supervisor/main.cpp
+    supervisor/scheduler.cpp
+    supervisor/system_calls.cpp)
+  target_link_libraries(lockstep-supervisor PRIVATE lockstep_options)
+  set_target_properties(lockstep-supervisor PROPERTIES
+    AUTOMOC OFF RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/app")
+  install(TARGETS lockstep-supervisor RUNTIME DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}")
+
+  add_library(lockstep_supervised STATIC supervisor/client.cpp)
+  add_dependencies(lockstep_supervised lockstep-supervisor)
+  file(RELATIVE_PATH libexec "${CMAKE_INSTALL_FULL_BINDIR}" "${CMAKE_INSTALL_FULL_LIBEXECDIR}")
+  target_compile_definitions(lockstep_supervised
+    PRIVATE "LOCKSTEP_INSTALLED_SUPERVISOR=\"${libexec}\"")
+else()
+  add_library(lockstep_supervised STATIC supervised_process_unsupported.cpp)
+endif()
+target_link_libraries(lockstep_supervised PUBLIC lockstep_options PRIVATE lockstep_platform)
+set_target_properties(lockstep_supervised PROPERTIES AUTOMOC OFF)

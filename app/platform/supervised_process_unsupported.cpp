@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "platform/supervised_process.h"
+
+namespace lockstep::platform {
+
+SupervisedProcess::SupervisedProcess(const ProcessOptions&) {}
+
+SupervisedProcess::~SupervisedProcess() = default;
+
+ProcessReport SupervisedProcess::run(std::chrono::microseconds, std::string_view) {
+    return {ProcessStatus::unsupported};
+}
+
+}  // namespace lockstep::platform

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Starts the program under ptrace and seccomp, and carries its standard streams.
+#pragma once
+
+#include <sys/types.h>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+#include "platform/supervised_process.h"
+
+namespace lockstep::supervisor {
+
+// Thrown when the program cannot continue.
+struct Ended {
+    platform::ProcessStatus status;
+    int code = 0;
+};
+
+class Program {
+public:
+    // Leaves the child stopped before its exec. Throws Ended.
+    void launch(const char* directory, char** command);
+    pid_t pid() const { return pid_; }
+    // Why the first process ended, given its wait status.
+    Ended explainExit(int status) const;
+
+    void addInput(std::string_view line);
+    // Reads what is in the output pipes, and returns whether there was anything. Throws Ended if
+    // the program has printed too much since the last resetFloodLimit().
+    bool drainOutput();
+    // Also writes pending input. Returns whether any bytes have moved since the last call, which
+    // does not depend on when drainOutput() was called in between.
+    bool transfer();
+    void resetFloodLimit() { recentBytes_ = output_.size() + log_.size(); }
+
+    bool hasLines() const;
+    bool hasPrintedMessage() const { return hasPrintedMessage_; }
+    // These keep an unfinished last line for later, unless the program has ended.
+    std::string takeOutput();
+    std::string takeLog(bool hasEnded);
+
+private:
+    pid_t pid_ = -1;
+    int inputPipe_ = -1;
+    int outputPipe_ = -1;
+    int logPipe_ = -1;
+    int errorPipe_ = -1;  // the child reports a failed exec here
+    std::string input_;
+    std::string output_;
+    std::string log_;
+    std::size_t recentBytes_ = 0;
+    bool hasMoved_ = false;
+    bool hasPrintedMessage_ = false;
+};
+
+}  // namespace lockstep::supervisor
