@@ -16,6 +16,7 @@ endif()
 
 set(CMAKE_AUTOMOC ON)
 add_subdirectory(platform)
+add_subdirectory(nodes)
 add_subdirectory(stage)
 add_subdirectory(exporting)
 add_subdirectory(charts)

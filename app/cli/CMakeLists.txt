@@ -32,6 +32,9 @@ add_library(lockstep_cli STATIC
     moments.cpp
     near_misses.cpp
     new_command.cpp
+    nodes_arguments.cpp
+    nodes_command.cpp
+    nodes_specs.cpp
     publish_command.cpp
     run_command.cpp
     sources.cpp
@@ -41,7 +44,7 @@ target_link_libraries(lockstep_cli
     PUBLIC lockstep_options lockstep_platform
     PRIVATE lockstep_catalog lockstep_script lockstep_lesson lockstep_explorer lockstep_io
             lockstep_site lockstep_slides lockstep_session lockstep_practice lockstep_grading
-            lockstep_pack_files)
+            lockstep_pack_files lockstep_nodes)
 file(RELATIVE_PATH player "${CMAKE_INSTALL_FULL_BINDIR}" "${CMAKE_INSTALL_FULL_DATADIR}/lockstep/web")
 target_compile_definitions(lockstep_cli PRIVATE "LOCKSTEP_INSTALLED_PLAYER=\"${player}\"")
 

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "cli/nodes_command.h"
+
 namespace lockstep::cli {
 namespace {
 
@@ -417,6 +419,8 @@ std::span<const CommandSpec> allCommands() {
         const std::span<const CommandSpec> added = courseCommands();
         list.insert(std::find_if(list.begin(), list.end(), isExport) + 1, added.begin(),
                     added.end());
+        const auto isExplore = [](const CommandSpec& command) { return command.name == "explore"; };
+        list.insert(std::find_if(list.begin(), list.end(), isExplore) + 1, nodesCommand());
         return list;
     }();
     return all;

@@ -307,7 +307,9 @@ bool ActionReader::readMessage() {
     }
     const std::string kind = withPlainDashes(words_[next_].text);
     const auto& kinds = topic_.messageKinds;
-    if (std::find(kinds.begin(), kinds.end(), kind) == kinds.end()) {
+    // A topic that declares no types lets the user's program invent them.
+    if (!kinds.empty() &&
+        std::find(kinds.begin(), kinds.end(), kind) == kinds.end()) {
         std::string list;
         for (const auto& known : kinds)
             list += ' ' + known;

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// lockstep nodes --workload W [OPTION...] -- PROGRAM [ARGUMENT...]
+#include "cli/nodes_command.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <utility>
+#include <variant>
+
+#include "base/message.h"
+#include "catalog/catalog.h"
+#include "cli/complaints.h"
+#include "cli/console.h"
+#include "nodes/report.h"
+#include "platform/platform.h"
+#include "script/command_reader.h"
+#include "script/head.h"
+#include "script/reader.h"
+#include "script/released.h"
+#include "script/text.h"
+
+namespace lockstep::cli {
+namespace {
+
+constexpr int invariantViolated = 3;
+
+class NodeScriptListener : public script::Listener {
+public:
+    NodeScriptListener(Timeline& timeline, const std::atomic<bool>& cancel)
+        : timeline_(timeline), cancel_(cancel) {}
+
+    void began(const script::Command& command) override {
+        Time limit = Time::max();
+        if (const auto* run = std::get_if<script::RunCommand>(&command.what))
+            limit = timeline_.time() + run->duration;
+        if (const auto* idle = std::get_if<script::IdleCommand>(&command.what))
+            limit = timeline_.time() + idle->duration;
+        nodes::limitLookahead(timeline_, limit);
+    }
+    void printed(const Timeline&, const script::FactList& facts) override {
+        for (const auto& [name, value] : facts)
+            printedFacts.emplace_back(name, value);
+    }
+    bool listens() override { return !cancel_ && !nodes::hasStopped(timeline_); }
+
+    std::vector<std::pair<std::string, std::string>> printedFacts;
+
+private:
+    Timeline& timeline_;
+    const std::atomic<bool>& cancel_;
+};
+
+void showSearchProgress(const nodes::SearchProgress& progress) {
+    const std::string line =
+        progress.remaining == 0
+            ? text::message("Schedules tried: {runs}", {{"runs", progress.runs}})
+            : text::message(
+                  "Schedule {runs} failed. Shrinking it; requests and faults left: {left}",
+                  {{"runs", progress.runs}, {"left", progress.remaining}});
+    std::fputs(("\r\x1b[K" + line).c_str(), stderr);
+}
+
+class NodesCommand {
+public:
+    explicit NodesCommand(NodesArguments arguments)
+        : arguments_(std::move(arguments)), topic_(*catalog_.find(nodes::topicId)) {}
+
+    int run() {
+        if (!arguments_.script) return play({arguments_.appliedTo({})});
+        const auto bytes = readInput(*arguments_.script);
+        if (!bytes) return unreadable;
+        Fault fault;
+        const auto text = script::cleanText(*bytes, fault);
+        if (!text) return reject({fault});
+        return script::recordedBy(*text).empty() ? playScript(*text) : repeatSavedRun(*text);
+    }
+
+private:
+    int reject(const std::vector<Fault>& faults) const {
+        if (faults.front().place.line > 0) {
+            complain(*arguments_.script, faults.front());
+        } else {
+            complainOf("nodes", faults.front().message);
+        }
+        return unreadable;
+    }
+
+    int rejectScript(const std::string& why) const { return reject({{{1, 1}, why}}); }
+    int rejectTopic() const {
+        return rejectScript(text::message("this file is about another topic; it must use {topic}",
+                                          {{"topic", nodes::topicId}}));
+    }
+
+    int repeatSavedRun(const std::string& text) {
+        std::vector<Fault> faults;
+        const auto saved = script::readScript(text, catalog_, faults);
+        if (!saved) return reject(faults);
+        if (saved->topic != &topic_) return rejectTopic();
+        if (arguments_.search)
+            return rejectScript("a search makes its own schedules; remove --search or --script");
+        const auto timeline = script::open(*saved);
+        Complaining<script::Listener> listener(*arguments_.script);
+        if (script::Player(*timeline, listener).play(saved->commands) == script::Outcome::refused)
+            return unreadable;
+        nodes::Schedule schedule = nodes::scheduleOf(*timeline);
+        schedule.scenario = arguments_.appliedTo(std::move(schedule.scenario));
+        return play(std::move(schedule));
+    }
+
+    // The header may leave out the topic. Returns the index of the first line after it.
+    std::size_t readHeader(std::vector<std::string_view> lines, script::Script& header,
+                           std::vector<Fault>& faults) const {
+        const std::string topicLine = std::string("topic ") + nodes::topicId;
+        const bool hasTopic = std::any_of(lines.begin(), lines.end(), [](std::string_view line) {
+            return line.substr(std::min(line.find_first_not_of(' '), line.size()))
+                .starts_with("topic ");
+        });
+        if (hasTopic) return script::readHeadLines(lines, catalog_, header, faults);
+        lines.insert(lines.begin(), topicLine);
+        const std::size_t body = script::readHeadLines(lines, catalog_, header, faults);
+        for (Fault& fault : faults)
+            --fault.place.line;
+        for (Setting& setting : header.scenario.dials) {
+            --setting.place.line;
+            --setting.valuePlace.line;
+        }
+        return body - 1;
+    }
+
+    int playScript(const std::string& text) {
+        const auto lines = script::linesOf(text);
+        script::Script header;
+        nodes::PlayedRun run;
+        const std::size_t body = readHeader(lines, header, run.faults);
+        if (!run.faults.empty()) return reject(run.faults);
+        if (header.topic != &topic_) return rejectTopic();
+        const Scenario scenario = arguments_.appliedTo(header.scenario);
+        if (std::none_of(scenario.dials.begin(), scenario.dials.end(),
+                         [](const Setting& setting) { return setting.name == "workload"; })) {
+            return rejectScript("the script does not name a workload; add --workload W");
+        }
+        run.timeline = Timeline::start(topic_, scenario, run.faults);
+        if (!run.timeline) return reject(run.faults);
+        const auto commands = script::readCommandLines(lines, body, *run.timeline, run.faults);
+        if (!run.faults.empty()) return reject(run.faults);
+        if (commands.empty()) return play({scenario});
+        if (arguments_.search) {
+            return reject(
+                {{commands.front().place,
+                  "a search makes its own schedules; keep only the header of the script"}});
+        }
+
+        nodes::attach(*run.timeline, arguments_.program);
+        Complaining<NodeScriptListener> listener(*arguments_.script, *run.timeline, stop_.flag());
+        const script::Outcome outcome = script::Player(*run.timeline, listener).play(commands);
+        run.verdict =
+            outcome == script::Outcome::refused
+                ? nodes::verdictOf(*run.timeline)
+                : nodes::complete(*run.timeline, arguments_.time.value_or(nodes::defaultRunTime),
+                                  {&stop_.flag()});
+        const int status = conclude({run, nullptr, std::move(listener.printedFacts)});
+        return status == succeeded && outcome != script::Outcome::done ? failed : status;
+    }
+
+    int play(nodes::Schedule schedule) {
+        if (arguments_.search) return search(schedule.scenario);
+        schedule.finish = arguments_.time.value_or(schedule.finish);
+        const auto run = nodes::play(topic_, schedule, arguments_.program, {&stop_.flag()});
+        return run.timeline ? conclude({run}) : reject(run.faults);
+    }
+
+    int search(const Scenario& scenario) {
+        nodes::SearchOptions options = *arguments_.search;
+        options.cancel = &stop_.flag();
+        const bool isTerminal = platform::isTerminal(stderr);
+        if (isTerminal) options.progress = showSearchProgress;
+        const auto result = nodes::search(topic_, scenario, arguments_.program, options);
+        if (isTerminal) std::fputs("\r\x1b[K", stderr);
+        return result.run.timeline ? conclude({result.run, &result}) : reject(result.run.faults);
+    }
+
+    bool save(const Timeline& timeline) const {
+        const std::string text = nodes::savedRun(timeline);
+        if (!text.empty()) return writeFile(*arguments_.output, text);
+        return complainOf(
+            "nodes",
+            "the run exceeds the limit of 16 MB for a saved run; use a shorter --time, "
+            "a lower rate or fewer nodes");
+    }
+
+    int conclude(const nodes::Report& report) const {
+        using Kind = nodes::Verdict::Kind;
+        const nodes::Verdict& verdict = report.run.verdict;
+        nodes::detach(*report.run.timeline);
+        const bool isSaved = arguments_.output && save(*report.run.timeline);
+        std::string text = arguments_.json ? toJson(report) : toText(report);
+        if (!arguments_.json && isSaved) {
+            text += text::message("Saved the run. To step through it: lockstep {file}\n",
+                                  {{"file", *arguments_.output}});
+        } else if (!arguments_.json && !arguments_.output && verdict.kind == Kind::violated) {
+            text += "To save this run and step through it, add -o bug.lockstep.\n";
+        }
+        Output output;
+        output.write(text);
+        if (verdict.kind == Kind::programError) complainOf("nodes", nodes::describeError(verdict));
+        if (verdict.kind == Kind::violated) return output.finish(invariantViolated);
+        const bool isComplete = verdict.kind == Kind::passed && (isSaved || !arguments_.output);
+        return output.finish(isComplete ? succeeded : failed);
+    }
+
+    NodesArguments arguments_;
+    Catalog catalog_ = allTopics();
+    const TopicInterface& topic_;
+    platform::StopRequest stop_{platform::quitSignals()};
+};
+
+}  // namespace
+
+int runNodes(const Words& words) {
+    auto arguments = NodesArguments::read(words);
+    return arguments ? NodesCommand(std::move(*arguments)).run() : unreadable;
+}
+
+}  // namespace lockstep::cli

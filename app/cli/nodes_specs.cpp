@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The options, help text and examples of `lockstep nodes`.
+#include "cli/nodes_command.h"
+
+namespace lockstep::cli {
+namespace {
+
+constexpr OptionSpec nodesOptions[] = {
+    {.name = "--workload",
+     .value = "W",
+     .summary = "echo, unique-ids, broadcast, g-set, g-counter, pn-counter or lin-kv",
+     .choice = {Source::words, "echo unique-ids broadcast g-set g-counter pn-counter lin-kv"},
+     .alsoCalled = "-w"},
+    {.name = "--nodes",
+     .value = "N",
+     .summary = "number of nodes, from 1 to 25 (default: 5)",
+     .alsoCalled = "--node-count --servers -n"},
+    {.name = "--seed", .value = "S", .summary = "choose a different run (default: 1)"},
+    {.name = "--time",
+     .value = "DURATION",
+     .summary = "how long the clients send requests (default: 10 s, or 20 s in a search)",
+     .alsoCalled = "--time-limit --duration"},
+    {.name = "--set",
+     .value = "SETTING=VALUE",
+     .summary = "change a setting, such as loss=20%, latency=100ms, rate=50 or topology=line",
+     .repeats = true,
+     .alsoCalled = "--rate --latency --loss --topology"},
+    {.name = "--script",
+     .value = "FILE",
+     .summary = "play these commands first, or repeat the requests and faults of a saved run",
+     .choice = {Source::files, ".lockstep .txt"}},
+    {.name = "--search",
+     .value = "RUNS",
+     .summary = "try up to RUNS random fault schedules, and shrink the first one that fails",
+     .alsoCalled = "--nemesis --fuzz --test-count"},
+    {.name = "--faults",
+     .value = "LIST",
+     .summary = "what a search injects: partition,loss,delay (the default), duplicate, crash",
+     .choice = {Source::words, "partition loss delay duplicate crash"}},
+    {.name = "--step-limit",
+     .value = "DURATION",
+     .summary = "how long a node may compute in one step, in real time (default: 5 s)",
+     .alsoCalled = "--timeout"},
+    {.name = "-o",
+     .value = "RUN.lockstep",
+     .summary = "save the run with the nodes' output, so that it opens without the program",
+     .choice = {Source::files, ".lockstep"},
+     .alsoCalled = "--out --output --save"},
+    {.name = "--json", .summary = "print the result and the clients' history as one JSON object"},
+};
+
+constexpr Example nodesExamples[] = {
+    {"lockstep nodes --workload echo -- python3 echo.py", "test a node"},
+    {"lockstep nodes --workload broadcast --search 20 -o run.lockstep -- python3 broadcast.py",
+     "look for a bug, and save the failing run"},
+    {"lockstep nodes --script run.lockstep -- python3 broadcast.py",
+     "repeat that schedule after a fix"},
+};
+
+}  // namespace
+
+CommandSpec nodesCommand() {
+    return {.name = "nodes",
+            .run = runNodes,
+            .summary = "run your own Maelstrom nodes in simulated time",
+            .description =
+                "Starts PROGRAM once for each node, sends it a workload's requests, and checks the "
+                "responses. The same seed always gives the same run. Write -- before the program "
+                "if it has options of its own. This needs Linux on x86-64, and it is not a "
+                "security sandbox: the program runs with your permissions.\n\nThe exit code is 0 "
+                "if the invariants hold, 3 if one is violated, and 1 if the program cannot be run "
+                "or breaks the protocol.",
+            .rest = {"-- PROGRAM [ARGUMENT...]",
+                     1,
+                     anyNumber,
+                     "the program to run",
+                     {Source::files, ".py .js .rb .sh"}},
+            .options = nodesOptions,
+            .examples = nodesExamples,
+            .alsoCalled = "node program"};
+}
+
+}  // namespace lockstep::cli

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodes/schedule.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "maelstrom/checks.h"
+#include "maelstrom/events.h"
+#include "maelstrom/output_log.h"
+#include "maelstrom/world.h"
+#include "script/action_text.h"
+#include "script/recording.h"
+#include "script/text.h"
+
+namespace lockstep::nodes {
+namespace {
+
+using maelstrom::Phase;
+
+const maelstrom::World& worldOf(const Timeline& timeline) {
+    return timeline.world().as<maelstrom::World>();
+}
+
+// Message numbers change with the program, so a message between nodes is named by its type and
+// link if that identifies it.
+std::string portableLine(const Action& action, const AnyWorld& world, const TopicInfo& topic) {
+    std::string line = toText(action, topic, world.setup());
+    if (action.verb > Verb::delay) return line;
+    const auto& nodes = world.as<maelstrom::World>();
+    const auto& packet = *nodes.cluster.find(action.n);
+    const std::string number = std::to_string(action.n);
+    std::string named = line;
+    named.replace(named.find(number), number.size(),
+                  quotedWord(nodes.text(packet.body.type)) + ' ' + world.setup().name(packet.from) +
+                      "->" + world.setup().name(packet.to));
+    Fault fault;
+    std::string why;
+    const auto written = parseAction(named, topic, world.setup(), fault);
+    return written && resolve(*written, world, why) == action ? named : line;
+}
+
+// Moves a run forward, but never past its first violation or error.
+class Driver {
+public:
+    Driver(Timeline& timeline, const PlayOptions& options)
+        : timeline_(timeline), options_(options), isViolated_(timeline.brokenSoFar() != 0) {}
+    ~Driver() { limitLookahead(timeline_, Time::max()); }
+    Driver(const Driver&) = delete;
+    Driver& operator=(const Driver&) = delete;
+
+    bool isCanceled() const { return options_.cancel && *options_.cancel; }
+    bool canContinue() const {
+        return !isViolated_ && !worldOf(timeline_).hasFailed() && !isCanceled() &&
+               worldOf(timeline_).clients.phase != Phase::done;
+    }
+
+    bool step(Time limit) {
+        limitLookahead(timeline_, limit);
+        if (!canContinue() || !timeline_.stepClock(limit)) return false;
+        isViolated_ = !timeline_.currentBreaks().empty();
+        return true;
+    }
+
+    // Returns why the command is not possible, or an empty string.
+    std::string play(const TimedCommand& command) {
+        while (step(command.time - Duration(1))) {
+        }
+        for (int count = 0; count < command.stepsBefore && step(command.time); ++count) {
+        }
+        if (!canContinue()) return {};
+        timeline_.wait(command.time);
+        Fault fault;
+        const auto written =
+            parseAction(command.line, timeline_.topic().info(), timeline_.setup(), fault);
+        if (!written) return fault.message;
+        std::string why;
+        const auto action = resolve(*written, timeline_.world(), why);
+        if (action) why = timeline_.act(*action);
+        isViolated_ = !timeline_.currentBreaks().empty();
+        return why;
+    }
+
+private:
+    Timeline& timeline_;
+    PlayOptions options_;
+    bool isViolated_;
+};
+
+// Replaying one node catches most programs that are not deterministic, at little cost.
+void checkRepeatability(const Timeline& timeline, Verdict& verdict) {
+    const maelstrom::World& world = worldOf(timeline);
+    for (const ServerId id : world.cluster.servers()) {
+        const maelstrom::Node& node = world.nodes[id.index];
+        if (!node.isReady) continue;
+        const std::string problem = world.outputs->verify(node.position);
+        if (problem.empty()) return;
+        const std::string& name = world.setup->name(id);
+        verdict = {Verdict::Kind::programError, timeline.step(), timeline.time(), -1, name,
+                   name + ' ' + problem};
+        return;
+    }
+}
+
+}  // namespace
+
+Schedule scheduleOf(const Timeline& timeline) {
+    Schedule schedule{forOwnProgram(timeline.setup().scenario)};
+    const Step last = timeline.stepCount();
+    // A run that was cut short gets time to reach the same situation with slower code.
+    schedule.finish = timeline.timeAt(last) + std::chrono::seconds(2);
+    Time time{-1};
+    int stepsBefore = 0;
+    bool isFinished = false;
+    const auto visit = [&](Step step, const AnyWorld& before, const AnyWorld&, const Events&) {
+        const Action action = timeline.actionAt(step);
+        if (std::exchange(time, timeline.timeAt(step)) != time) stepsBefore = 0;
+        if (isFinished || action.verb == Verb::setFlaw) return;
+        if (action == topicAction(maelstrom::NodeVerb::finish)) {
+            schedule.finish = time;
+            isFinished = true;
+            return;
+        }
+        // These steps happen by themselves: timers, and deliveries that are due.
+        const auto* packet = before.as<maelstrom::World>().cluster.find(action.n);
+        if ((action.verb == Verb::deliver && packet->due <= time) ||
+            action.verb >= topicAction(maelstrom::NodeVerb::start).verb) {
+            ++stepsBefore;
+            return;
+        }
+        schedule.commands.push_back({time, portableLine(action, before, timeline.topic().info()),
+                                     std::exchange(stepsBefore, 0)});
+    };
+    if (last > 0) timeline.visitSteps(1, last, visit);
+    return schedule;
+}
+
+Verdict verdictOf(const Timeline& timeline) {
+    const maelstrom::World& world = worldOf(timeline);
+    const std::vector<Break> breaks = timeline.breaks();
+    if (!breaks.empty()) {
+        const Break& first = breaks.front();
+        return {Verdict::Kind::violated, first.step, timeline.timeAt(first.step),
+                first.invariant,         {},         first.explanation};
+    }
+    const Step step = timeline.step();
+    if (world.hasFailed()) {
+        return {Verdict::Kind::programError,
+                step,
+                timeline.timeAt(step),
+                -1,
+                world.setup->name(world.failedNode),
+                std::string(world.text(world.failure))};
+    }
+    const bool isDone = world.clients.phase == Phase::done;
+    return {isDone ? Verdict::Kind::passed : Verdict::Kind::interrupted,
+            step,
+            timeline.time(),
+            -1,
+            {},
+            {},
+            isDone && !maelstrom::isLinearizabilityDecided(world)};
+}
+
+PlayedRun play(const TopicInterface& topic, const Schedule& schedule, const Program& program,
+               const PlayOptions& options) {
+    PlayedRun run;
+    run.timeline = Timeline::start(topic, forOwnProgram(schedule.scenario), run.faults,
+                                   {.narrate = !options.isTrial, .check = true});
+    if (!run.timeline) return run;
+    attach(*run.timeline, program);
+    Driver driver(*run.timeline, options);
+    for (const TimedCommand& command : schedule.commands) {
+        if (command.time > schedule.finish) break;
+        const std::string why = driver.play(command);
+        if (!why.empty()) run.skipped.push_back(command.line + ": " + why);
+    }
+    run.verdict = complete(*run.timeline, schedule.finish, options);
+    return run;
+}
+
+Verdict complete(Timeline& timeline, Time finish, const PlayOptions& options) {
+    Driver driver(timeline, options);
+    if (worldOf(timeline).clients.phase == Phase::running)
+        driver.play({std::max(finish, timeline.time()), "finish"});
+    while (driver.step(Time::max())) {
+    }
+    Verdict verdict = verdictOf(timeline);
+    if (verdict.kind == Verdict::Kind::violated && timeline.step() != verdict.step)
+        timeline.seek(verdict.step);
+    const bool hasResult =
+        verdict.kind == Verdict::Kind::passed || verdict.kind == Verdict::Kind::violated;
+    if (hasResult && !options.isTrial && !driver.isCanceled() && !worldOf(timeline).hasFailed())
+        checkRepeatability(timeline, verdict);
+    return verdict;
+}
+
+std::string savedRun(const Timeline& timeline) {
+    // The snapshot replays the run from its recorded outputs alone.
+    std::string text = script::snapshotSession(timeline)();
+    return text.size() <= script::longestText ? text : std::string();
+}
+
+}  // namespace lockstep::nodes

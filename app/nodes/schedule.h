@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A schedule is a run without the nodes' outputs: a scenario, and the requests and faults that
+// happen at given times. It can therefore be played against a different version of the program.
+#pragma once
+
+#include <atomic>
+#include <climits>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "nodes/program.h"
+
+namespace lockstep::nodes {
+
+inline constexpr Duration defaultRunTime = std::chrono::seconds(10);
+
+struct TimedCommand {
+    Time time{};
+    std::string line;  // an action, as in a script
+    // How many of the steps that are due at exactly this time come first.
+    int stepsBefore = INT_MAX;
+};
+
+struct Schedule {
+    Scenario scenario;
+    std::vector<TimedCommand> commands = {};  // sorted by time
+    Time finish = defaultRunTime;             // when the recovery and the final checks begin
+};
+
+// What the user or a search did in a run, up to the end of its current branch.
+Schedule scheduleOf(const Timeline& timeline);
+
+struct Verdict {
+    enum class Kind { passed, violated, programError, interrupted };
+    Kind kind = Kind::passed;
+    Step step = 0;
+    Time time{};
+    int invariant = -1;   // an index into the topic's invariants
+    std::string node;     // the one that caused a program error
+    std::string message;  // a violation's explanation, or an error that starts with the node's name
+    bool isUndecided = false;  // a history was too large to check for linearizability
+};
+
+// The first violation on the current branch, or else the error that stopped the run.
+Verdict verdictOf(const Timeline& timeline);
+
+struct PlayedRun {
+    std::shared_ptr<Timeline> timeline;  // still attached; null if the scenario is invalid
+    std::vector<Fault> faults;           // why it is invalid
+    Verdict verdict;
+    std::vector<std::string> skipped;  // commands that were not possible, each with the reason
+};
+
+struct PlayOptions {
+    const std::atomic<bool>* cancel = nullptr;
+    // A search needs only the verdict, and skips the narration and the repeatability check.
+    bool isTrial = false;
+};
+
+// Plays until the workload is complete, or to the first violation or error.
+PlayedRun play(const TopicInterface& topic, const Schedule& schedule, const Program& program,
+               const PlayOptions& options = {});
+
+// The same for a run that has already begun. If it has not reached `finish`, it continues to then.
+Verdict complete(Timeline& timeline, Time finish, const PlayOptions& options = {});
+
+// The run as a file that opens at its current step, or an empty string if it is too large to open.
+std::string savedRun(const Timeline& timeline);
+
+}  // namespace lockstep::nodes

@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodes/search.h"
+
+#include <algorithm>
+#include <future>
+#include <optional>
+#include <set>
+#include <thread>
+#include <utility>
+
+#include "base/message.h"
+
+namespace lockstep::nodes {
+namespace {
+
+using std::chrono::milliseconds;
+using Kind = Verdict::Kind;
+
+constexpr std::size_t maxThreads = 8;
+constexpr std::size_t shrinkTrialsForViolation = 200;
+// Reproducing an error can take a whole step limit of real time.
+constexpr std::size_t shrinkTrialsForError = 20;
+
+bool isFailure(const Verdict& verdict) {
+    return verdict.kind == Kind::violated || verdict.kind == Kind::programError;
+}
+
+bool isSameFailure(const Verdict& a, const Verdict& b) {
+    return a.kind == b.kind && a.invariant == b.invariant;
+}
+
+class Search {
+public:
+    Search(const TopicInterface& topic, const Program& program, const SearchOptions& options)
+        : topic_(topic), program_(program), options_(options) {}
+
+    SearchResult run(const Scenario& scenario) {
+        SearchResult result;
+        const auto start = topic_.start(scenario, result.run.faults);
+        if (!start) return result;
+        const auto planOf = [&](std::size_t index) {
+            Scenario seeded = scenario;
+            seeded.seed += index;
+            return randomPlan(seeded, *start, topic_.info(),
+                              index == 0 ? std::vector<FaultType>() : options_.faults,
+                              options_.length);
+        };
+        // The first run also checks that the program works at all, and that it repeats itself.
+        best_ = planOf(0);
+        result.run = play(topic_, best_.schedule(), program_, {options_.cancel});
+        failure_ = result.run.verdict;
+        result.runs = progress_.runs = 1;
+        result.schedule = best_.schedule();
+        result.commandsBeforeShrinking = result.schedule.commands.size();
+        if (failure_.kind == Kind::programError || failure_.kind == Kind::interrupted)
+            return result;
+        detach(*result.run.timeline);
+        if (!isFailure(failure_)) {
+            findFirst(static_cast<std::size_t>(options_.runs - 1),
+                      [&](std::size_t index) { return planOf(index + 1); });
+        }
+        result.runs = progress_.runs;
+        if (!isFailure(failure_)) {
+            if (isCanceled()) result.run.verdict.kind = Kind::interrupted;
+            attach(*result.run.timeline, program_);
+            return result;
+        }
+        result.commandsBeforeShrinking = best_.schedule().commands.size();
+        shrink();
+        result.schedule = best_.schedule();
+        result.run = playFailure(result.schedule);
+        return result;
+    }
+
+private:
+    using Planner = std::function<SchedulePlan(std::size_t)>;
+
+    bool isCanceled() const { return options_.cancel && *options_.cancel; }
+
+    // Tries the plans in order, several at a time, and keeps the first that fails. While shrinking,
+    // only the same kind of failure counts.
+    std::optional<std::size_t> findFirst(std::size_t count, const Planner& planOf) {
+        const bool isShrinking = isFailure(failure_);
+        if (isShrinking) count = std::min(count, trialsLeft_);
+        const std::size_t threads =
+            std::clamp<std::size_t>(std::thread::hardware_concurrency(), 1, maxThreads);
+        for (std::size_t first = 0; first < count && !isCanceled(); first += threads) {
+            std::vector<std::pair<SchedulePlan, std::future<Verdict>>> batch;
+            for (std::size_t index = first; index < std::min(count, first + threads); ++index) {
+                SchedulePlan plan = planOf(index);
+                auto verdict = std::async(std::launch::async, [this, schedule = plan.schedule()] {
+                    return play(topic_, schedule, program_, {options_.cancel, true}).verdict;
+                });
+                batch.emplace_back(std::move(plan), std::move(verdict));
+            }
+            for (std::size_t at = 0; at < batch.size(); ++at) {
+                const Verdict verdict = batch[at].second.get();
+                if (verdict.kind == Kind::interrupted) return {};
+                if (isShrinking) {
+                    --trialsLeft_;
+                } else {
+                    ++progress_.runs;
+                }
+                const bool fails =
+                    isShrinking ? isSameFailure(verdict, failure_) : isFailure(verdict);
+                if (fails) keep(std::move(batch[at].first), verdict);
+                if (options_.progress) options_.progress(progress_);
+                if (fails) return first + at;
+            }
+        }
+        return {};
+    }
+
+    // Whatever comes after the failure cannot have caused it.
+    void keep(SchedulePlan plan, const Verdict& verdict) {
+        best_ = std::move(plan);
+        failure_ = verdict;
+        best_.finish = std::min(best_.finish, verdict.time);
+        std::erase_if(best_.items, [&](const SchedulePlan::Item& item) {
+            return item.front().time > best_.finish;
+        });
+        progress_.remaining = best_.items.size();
+    }
+
+    void shrink() {
+        trialsLeft_ =
+            failure_.kind == Kind::violated ? shrinkTrialsForViolation : shrinkTrialsForError;
+        keep(best_, Verdict(failure_));
+        removeItems();
+        finishEarlier();
+        closeGaps();
+    }
+
+    // Delta debugging (Zeller and Hildebrandt, 2002): removes large groups first, then smaller
+    // ones.
+    void removeItems() {
+        for (std::size_t size = (best_.items.size() + 1) / 2; size > 0;) {
+            const std::size_t before = best_.items.size();
+            for (std::size_t from = 0; from < best_.items.size();) {
+                const SchedulePlan base = best_;
+                const std::size_t total = base.items.size();
+                const auto found = findFirst((total - from + size - 1) / size, [&](std::size_t at) {
+                    SchedulePlan plan = base;
+                    const auto item = [&](std::size_t index) {
+                        return plan.items.begin() +
+                               static_cast<std::ptrdiff_t>(std::min(index, total));
+                    };
+                    plan.items.erase(item(from + at * size), item(from + (at + 1) * size));
+                    return plan;
+                });
+                if (!found) break;
+                from += *found * size;
+            }
+            const bool repeats = size == 1 && best_.items.size() < before;
+            if (!repeats) size = size == 1 ? 0 : (std::min(size, best_.items.size()) + 1) / 2;
+        }
+    }
+
+    void finishEarlier() {
+        if (failure_.time <= best_.finish) return;
+        const SchedulePlan base = best_;
+        const Time last = base.items.empty() ? Time() : base.items.back().front().time;
+        std::vector<Time> times;
+        for (const int pause : {100, 500, 2000}) {
+            if (last + milliseconds(pause) < base.finish)
+                times.push_back(last + milliseconds(pause));
+        }
+        findFirst(times.size(), [&](std::size_t index) {
+            SchedulePlan plan = base;
+            plan.finish = times[index];
+            return plan;
+        });
+    }
+
+    // Tries to shorten each long pause, from the last to the first.
+    void closeGaps() {
+        constexpr Duration shortPause = milliseconds(100);
+        std::set<Time, std::greater<>> times{Time()};
+        for (const TimedCommand& command : best_.schedule().commands)
+            times.insert(command.time);
+        for (auto later = times.begin(); std::next(later) != times.end(); ++later) {
+            const Duration saved = *later - *std::next(later) - shortPause;
+            if (saved < 2 * shortPause) continue;
+            findFirst(1, [&](std::size_t) {
+                SchedulePlan plan = best_;
+                if (plan.finish >= *later) plan.finish -= saved;
+                for (SchedulePlan::Item& item : plan.items) {
+                    for (TimedCommand& command : item) {
+                        if (command.time >= *later) command.time -= saved;
+                    }
+                }
+                return plan;
+            });
+        }
+    }
+
+    PlayedRun playFailure(const Schedule& schedule) const {
+        PlayedRun run = play(topic_, schedule, program_);
+        if (isFailure(run.verdict)) return run;
+        run.verdict.kind = Kind::programError;
+        run.verdict.node = failure_.node.empty() ? "n0" : failure_.node;
+        run.verdict.message = text::message(
+            "{node} or another node did not repeat itself: the same schedule failed once and "
+            "passed once; make sure that the program does not depend on files, sockets or other "
+            "processes",
+            {{"node", run.verdict.node}});
+        return run;
+    }
+
+    const TopicInterface& topic_;
+    const Program& program_;
+    const SearchOptions& options_;
+    SchedulePlan best_;
+    Verdict failure_;
+    SearchProgress progress_;
+    std::size_t trialsLeft_ = 0;
+};
+
+}  // namespace
+
+SearchResult search(const TopicInterface& topic, const Scenario& scenario, const Program& program,
+                    const SearchOptions& options) {
+    return Search(topic, program, options).run(forOwnProgram(scenario));
+}
+
+}  // namespace lockstep::nodes

@@ -1,0 +1,22 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Nodes that speak Maelstrom's protocol, their clients and the workloads' checks.
+
+find_package(nlohmann_json REQUIRED)
+
+add_library(lockstep_maelstrom STATIC
+  checks.cpp
+  clients.cpp
+  examples.cpp
+  facts.cpp
+  json.cpp
+  linearizability.cpp
+  nodes.cpp
+  output_log.cpp
+  output_text.cpp
+  services.cpp
+  topic.cpp
+  verbs.cpp
+  workload.cpp)
+target_link_libraries(lockstep_maelstrom
+  PUBLIC lockstep_kernel
+  PRIVATE lockstep_explorer nlohmann_json::nlohmann_json)

@@ -1,0 +1,353 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "maelstrom/nodes.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "maelstrom/clients.h"
+#include "maelstrom/events.h"
+#include "maelstrom/examples.h"
+#include "maelstrom/json.h"
+#include "maelstrom/output_log.h"
+#include "maelstrom/output_text.h"
+#include "maelstrom/services.h"
+
+namespace lockstep::maelstrom {
+namespace {
+
+// This client sends `init` and `topology`. They are part of starting a node, so
+// they do not travel over the network.
+constexpr const char* setupClient = "c0";
+constexpr int initId = 1;
+constexpr int topologyId = 2;
+constexpr Duration initTimeout = std::chrono::seconds(10);
+constexpr Duration longestLookahead = std::chrono::seconds(10);
+constexpr std::size_t maxInFlight = 10'000;
+constexpr MessageId maxMessages = 500'000;
+
+std::string initLine(const World& world, ServerId id) {
+    Json body = {{"type", "init"}, {"msg_id", initId}};
+    body["node_id"] = world.setup->name(id);
+    for (const ServerId other : world.cluster.servers())
+        body["node_ids"].push_back(world.setup->name(other));
+    return messageLine(setupClient, world.setup->name(id), body);
+}
+
+std::string topologyLine(const World& world, ServerId id) {
+    Json body = {{"type", "topology"}, {"msg_id", topologyId}};
+    for (const ServerId node : world.cluster.servers()) {
+        Json& names = body["topology"][world.setup->name(node)];
+        names = Json::array();
+        for (const ServerId other :
+             neighborsOf(node, world.nodes.size(), world.settings.topology)) {
+            names.push_back(world.setup->name(other));
+        }
+    }
+    return messageLine(setupClient, world.setup->name(id), body);
+}
+
+bool isKnownName(const World& world, const std::string& name) {
+    return world.setup->find(name) || isService(name) || name == setupClient ||
+           isClient(world, name);
+}
+
+// Returns what is wrong with a line of standard output, or an empty string.
+std::string problemWith(const World& world, std::string_view line,
+                        const Json& message) {
+    const std::string quoted = excerptAround(line, 0);
+    if (!message.is_object()) {
+        return text::message(
+            "printed {line}, which is not a valid JSON object; print one "
+            "message per line, and write logs to standard error",
+            {{"line", quoted}});
+    }
+    if (!member(message, "src").is_string() ||
+        !member(message, "dest").is_string() || !message.contains("body")) {
+        return text::message(
+            "printed {line}, which is not a message; a message needs a body "
+            "and the strings src and dest",
+            {{"line", quoted}});
+    }
+    for (const char* field : {"dest", "src"}) {
+        const std::string name = stringMember(message, field);
+        if (isKnownName(world, name)) continue;
+        return text::message(
+            "sent a message whose {field} is the unknown node '{name}'; use a "
+            "name from node_ids (n0 to n{last}), a client that has sent a "
+            "request, lin-kv or seq-kv",
+            {{"field", field},
+             {"name", shortened(name, 40)},
+             {"last", world.nodes.size() - 1}});
+    }
+    if (world.cluster.packets.size() < maxInFlight &&
+        world.cluster.nextMessage <= maxMessages) {
+        return {};
+    }
+    return "floods the network, which is limited to 10,000 messages in flight "
+           "and 500,000 per run; check that nodes do not forward the same "
+           "message forever";
+}
+
+// Handles everything that one node prints in one step.
+class NodeStep {
+public:
+    NodeStep(World& world, ServerId id, const Playing& playing)
+        : world_(world),
+          id_(id),
+          node_(world.nodes[id.index]),
+          playing_(playing) {}
+
+    // Without a line, the node's timer fires.
+    void run(Symbol line) {
+        const bool wasReady = node_.isReady;
+        react(line);
+        if (!wasReady && node_.isReady && problem_.empty() &&
+            world_.settings.workload == Workload::broadcast) {
+            react(world_.symbol(topologyLine(world_, id_)));
+        }
+        world_.activity = {world_.activity.number + 1, id_,
+                           world_.symbol(input_), world_.symbol(output_),
+                           world_.symbol(log_)};
+        world_.lastActive = world_.cluster.now;
+        narrateSends();
+        if (!problem_.empty()) failNode(world_, id_, problem_, playing_);
+        if (!wasReady) scheduleRequests(world_);
+    }
+
+private:
+    void react(Symbol line) {
+        const std::string_view input = world_.text(line);
+        if (!input.empty()) input_.append(input) += '\n';
+        if (world_.settings.program == Program::example) {
+            handle(runExample(world_, id_, input));
+        } else if (input.empty()) {
+            handle(world_.outputs->wake(node_.position));
+        } else {
+            handle(world_.outputs->deliver(node_.position, world_.cluster.now,
+                                           input));
+        }
+    }
+
+    void handle(const Reaction& reaction) {
+        output_ += reaction.output;
+        log_ += reaction.log;
+        for (const std::string_view line : nonblankLines(reaction.log)) {
+            const auto state = stateIn(line);
+            if (state && parseJson(*state).is_object())
+                node_.state = world_.symbol(*state);
+        }
+        for (const std::string_view line : nonblankLines(reaction.output)) {
+            const Json message = parseJson(line);
+            problem_ = problemWith(world_, line, message);
+            if (!problem_.empty()) return;
+            send(line, message);
+        }
+        problem_ = reaction.failure;
+    }
+
+    // [send]
+    void send(std::string_view line, const Json& json) {
+        const std::string to = stringMember(json, "dest");
+        const Json& body = member(json, "body");
+        if (to == setupClient) return answerSetup(body);
+        const std::string type = stringMember(body, "type");
+        Message message{
+            Route::peer,
+            world_.symbol(type.empty() ? "message" : shortened(type, 40)),
+            world_.symbol(line)};
+        sends_[std::string(world_.text(message.type))].push_back(to);
+        auto& cluster = world_.cluster;
+        // Each message gets its own random numbers. Removing one request from a
+        // schedule then leaves unrelated delays and losses as they were.
+        cluster.random = Random(Digest()
+                                    .add(world_.setup->scenario.seed)
+                                    .add(id_.index)
+                                    .add(to)
+                                    .add(cluster.now.count() / 1000)
+                                    .add(sentTo_[to]++)
+                                    .value());
+        if (const auto peer = world_.setup->find(to)) {
+            ++world_.peerMessages;
+            if (*peer == id_) return cluster.schedule(id_, id_, message);
+            return Outbox<Message>(cluster, id_, playing_).send(*peer, message);
+        }
+        message.party = world_.symbol(to);
+        if (isService(to)) return callService(world_, id_, message);
+        sendToClient(world_, id_, message, body);
+    }
+    // [send]
+
+    void answerSetup(const Json& body) {
+        if (node_.isReady || stringMember(body, "type") != "init_ok" ||
+            member(body, "in_reply_to") != initId) {
+            return;
+        }
+        node_.isReady = true;
+        node_.initDeadline.stop();
+    }
+
+    void narrateSends() const {
+        if (!playing_.events) return;
+        Outbox<Message> out(world_.cluster, id_, playing_);
+        for (const auto& [type, all] : sends_) {
+            std::vector<std::string> names;
+            for (const std::string& name : all) {
+                if (std::count(names.begin(), names.end(), name) == 0)
+                    names.push_back(name);
+            }
+            const Symbol recipients = world_.symbol(text::list(names));
+            if (names.size() == all.size()) {
+                out.say(events.sent, "{server} sends {type} to {recipients}.",
+                        id_, world_.symbol(type), recipients);
+            } else {
+                out.say(events.sent,
+                        "{server} sends {count} {type} messages to "
+                        "{recipients}.",
+                        id_, all.size(), world_.symbol(type), recipients);
+            }
+        }
+    }
+
+    World& world_;
+    ServerId id_;
+    Node& node_;
+    const Playing& playing_;
+    std::string input_;
+    std::string output_;
+    std::string log_;
+    std::string problem_;
+    std::map<std::string, std::vector<std::string>> sends_;  // by type
+    std::map<std::string, std::uint32_t> sentTo_;
+};
+
+bool canStart(const World& world, ServerId id, Time time) {
+    const auto position =
+        world.outputs->begin(id, world.nodes[id.index].starts, time);
+    return world.outputs->canDeliver(position, time, initLine(world, id));
+}
+
+// The running node that may print something soonest.
+std::optional<ServerId> firstToWake(const World& world, Time& time) {
+    std::optional<ServerId> first;
+    time = never;
+    for (const ServerId id : world.cluster.servers()) {
+        if (!world.cluster.up(id)) continue;
+        const Time due =
+            world.outputs->quietUntil(world.nodes[id.index].position);
+        if (due >= time) continue;
+        time = due;
+        first = id;
+    }
+    return first;
+}
+
+}  // namespace
+
+// [start]
+void startNode(World& world, ServerId id, const Playing& playing) {
+    Node& node = world.nodes[id.index];
+    if (world.settings.program == Program::own)
+        node.position =
+            world.outputs->begin(id, node.starts, world.cluster.now);
+    ++node.starts;
+    node.initDeadline = world.cluster.after(initTimeout);
+    Outbox<Message>(world.cluster, id, playing)
+        .say(events.started,
+             "{server} starts and receives init. The message tells it its own "
+             "name and the names of the other nodes.",
+             id);
+    NodeStep(world, id, playing).run(world.symbol(initLine(world, id)));
+}
+// [start]
+
+// [deliver]
+void deliverToNode(World& world, const Packet<Message>& packet,
+                   const Playing& playing) {
+    if (world.nodes[packet.to.index].starts == 0)
+        startNode(world, packet.to, playing);
+    if (world.hasFailed()) return;
+    const Message& message = packet.body;
+    const Field sender = message.route == Route::peer ? Field(packet.from)
+                                                      : Field(message.party);
+    Outbox<Message>(world.cluster, packet.to, playing)
+        .say(events.received, "{server} receives {type} from {sender}.",
+             packet.to, message.type, sender);
+    if (message.route == Route::fromClient) noteDelivery(world, message);
+    NodeStep(world, packet.to, playing).run(message.line);
+}
+// [deliver]
+
+// [wake]
+void wakeNode(World& world, ServerId id, const Playing& playing) {
+    Outbox<Message>(world.cluster, id, playing)
+        .say(events.woke, "A timer fires on {server}.", id);
+    NodeStep(world, id, playing).run(Symbol::none);
+}
+// [wake]
+
+void failNode(World& world, ServerId id, const std::string& problem,
+              const Playing& playing) {
+    world.failure = world.symbol(world.setup->name(id) + ' ' + problem);
+    world.failedNode = id;
+    Outbox<Message>(world.cluster, id, playing)
+        .say(events.failed, "The run stops because of {server}. {problem}.", id,
+             world.failure);
+}
+
+std::optional<Due> nextStep(const World& world, std::optional<Due> scheduled) {
+    if (world.hasFailed()) return {};
+    if (world.settings.program == Program::example) return scheduled;
+    const Time now = world.cluster.now;
+    const Time horizon =
+        scheduled ? scheduled->time
+                  : std::max(now, world.lastActive + longestLookahead);
+    // Always advancing the earliest node keeps every process from running past
+    // a message that another one is about to send.
+    Time time{};
+    std::optional<ServerId> first;
+    while ((first = firstToWake(world, time)) && time <= horizon) {
+        const auto position = world.nodes[first->index].position;
+        if (world.outputs->hasWake(position))
+            return Due{topicAction(NodeVerb::wake, *first),
+                       std::max(time, now)};
+        if (!world.outputs->lookAhead(position)) return {};
+    }
+    if (!scheduled && first) return Due{topicAction(NodeVerb::wait), horizon};
+    if (scheduled && isRecorded(world, scheduled->action, horizon))
+        return scheduled;
+    return {};
+}
+
+bool isRecorded(const World& world, const Action& action, Time time) {
+    if (world.settings.program == Program::example ||
+        world.outputs->hasProgram()) {
+        return true;
+    }
+    const auto& cluster = world.cluster;
+    if (action.verb == Verb::restart ||
+        action.verb == topicAction(NodeVerb::start).verb) {
+        return canStart(world, action.a, time);
+    }
+    if (action.verb == topicAction(NodeVerb::finish).verb) {
+        for (const ServerId id : cluster.servers()) {
+            if (!cluster.up(id) && !canStart(world, id, time)) return false;
+        }
+    }
+    if (action.verb != Verb::deliver) return true;
+    const Packet<Message>& packet = *cluster.find(action.n);
+    const Message& message = packet.body;
+    if (!cluster.up(packet.to) || cluster.blocked(packet.from, packet.to) ||
+        message.route == Route::toClient || message.route == Route::toService) {
+        return true;
+    }
+    const Node& node = world.nodes[packet.to.index];
+    if (node.starts == 0) return canStart(world, packet.to, time);
+    return world.outputs->canDeliver(node.position, time,
+                                     world.text(message.line));
+}
+
+}  // namespace lockstep::maelstrom

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <vector>
+
+#include "kernel/declaration.h"
+#include "maelstrom/world.h"
+
+namespace lockstep::maelstrom {
+
+std::vector<DeclaredVerb<World>> verbs();
+
+}  // namespace lockstep::maelstrom

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "maelstrom/workload.h"
+
+#include <algorithm>
+
+namespace lockstep::maelstrom {
+namespace {
+
+// Moving on to a new key keeps each linearizability check small.
+constexpr std::uint32_t requestsPerKey = 50;
+
+bool areNeighbors(std::size_t low, std::size_t high, std::size_t nodeCount,
+                  Topology topology) {
+    std::size_t width = 1;
+    while (width * width < nodeCount)
+        ++width;
+    switch (topology) {
+        case Topology::grid:
+            return high == low + width || (high == low + 1 && high % width > 0);
+        case Topology::line: return high == low + 1;
+        case Topology::total: return true;
+        case Topology::tree2: return (high - 1) / 2 == low;
+        case Topology::tree3: return (high - 1) / 3 == low;
+        case Topology::tree4: return (high - 1) / 4 == low;
+    }
+    return false;
+}
+
+}  // namespace
+
+const char* nameOf(RequestType type) {
+    constexpr const char* names[] = {"echo", "generate", "broadcast", "add",
+                                     "read", "write",    "cas"};
+    return names[static_cast<std::size_t>(type)];
+}
+
+bool isPartOf(RequestType type, Workload workload) {
+    switch (type) {
+        case RequestType::echo: return workload == Workload::echo;
+        case RequestType::generate: return workload == Workload::uniqueIds;
+        case RequestType::broadcast: return workload == Workload::broadcast;
+        case RequestType::add:
+            return workload == Workload::gSet || isCounter(workload);
+        case RequestType::read:
+            return workload != Workload::echo &&
+                   workload != Workload::uniqueIds;
+        case RequestType::write:
+        case RequestType::cas: return workload == Workload::linKv;
+    }
+    return false;
+}
+
+std::string toCommand(const Call& call, std::string_view node) {
+    std::string command = nameOf(call.type) + (' ' + std::string(node));
+    if (!call.key.empty()) command += ' ' + call.key;
+    if (!call.expected.empty()) command += '=' + call.expected;
+    if (call.value.empty()) return command;
+    return command + (call.type == RequestType::write ? '=' : ' ') + call.value;
+}
+
+Call RequestGenerator::next(Workload workload) {
+    const std::string key = std::to_string(count / requestsPerKey);
+    const std::string value = std::to_string(++count);
+    if (workload == Workload::echo)
+        return {RequestType::echo, {}, "hello-" + value};
+    if (workload == Workload::uniqueIds) return {RequestType::generate};
+    const bool hasKeys = workload == Workload::linKv;
+    if (count > 1 && random.below(5) < 2)
+        return {RequestType::read, hasKeys ? key : ""};
+    if (workload == Workload::broadcast)
+        return {RequestType::broadcast, {}, value};
+    if (workload == Workload::gSet) return {RequestType::add, {}, value};
+    if (isCounter(workload)) {
+        const bool subtracts =
+            workload == Workload::pnCounter && random.below(2) == 0;
+        const std::string amount = std::to_string(1 + random.below(9));
+        return {RequestType::add, {}, subtracts ? '-' + amount : amount};
+    }
+    const std::string expected = std::to_string(lastWritten);
+    const bool compares = lastWritten > 0 && random.below(3) == 0;
+    lastWritten = count;
+    if (compares) return {RequestType::cas, key, value, expected};
+    return {RequestType::write, key, value};
+}
+
+Duration RequestGenerator::pause(std::uint32_t requestsPerSecond) {
+    // Two in three pauses are up to three times the mean, and the rest are
+    // close to zero.
+    const std::uint64_t longest =
+        std::max<std::uint64_t>(3000 / requestsPerSecond, 1);
+    const bool isShort = random.below(3) == 0;
+    const std::uint64_t range =
+        isShort ? std::min<std::uint64_t>(longest / 10, 12) : longest;
+    return std::chrono::milliseconds(random.below(range + 1));
+}
+
+ServerSet neighborsOf(ServerId node, std::size_t nodeCount, Topology topology) {
+    ServerSet neighbors;
+    for (const ServerId other : ServerSet::firstOf(nodeCount)) {
+        const auto [low, high] = std::minmax(node.index, other.index);
+        if (low != high && areNeighbors(low, high, nodeCount, topology))
+            neighbors.insert(other);
+    }
+    return neighbors;
+}
+
+}  // namespace lockstep::maelstrom
