@@ -11,6 +11,7 @@ add_library(lockstep_authoring STATIC
   run_path.cpp run_path.h
   scenes.cpp scenes.h
   source.cpp source.h
+  wording.cpp wording.h
   yaml_editor.cpp yaml_editor.h)
 target_link_libraries(lockstep_authoring
   PUBLIC lockstep_lesson

@@ -9,6 +9,8 @@
 #include "authoring/yaml_editor.h"
 #include "base/message.h"
 #include "kernel/characters.h"
+#include "lesson/images.h"
+#include "lesson/link.h"
 #include "script/text.h"
 #include "table/encoding.h"
 
@@ -71,6 +73,32 @@ std::vector<Stop::Text> textsOf(const Source& source, const PageSource& page) {
     return texts;
 }
 
+std::vector<lesson::Node> imagesOf(const lesson::Piece& piece) {
+    std::vector<lesson::Node> images;
+    const auto add = [&](const std::vector<lesson::Node>& nodes) {
+        for (lesson::Node& image : lesson::imagesIn(nodes))
+            images.push_back(std::move(image));
+    };
+    if (const auto* prose = std::get_if<lesson::Prose>(&piece))
+        add(prose->nodes);
+    if (const auto* notes = std::get_if<lesson::Notes>(&piece))
+        add(notes->nodes);
+    if (const auto* goal = std::get_if<lesson::Goal>(&piece)) {
+        add(goal->text);
+        std::for_each(goal->hints.begin(), goal->hints.end(), add);
+    }
+    if (const auto* ask = std::get_if<lesson::Ask>(&piece)) {
+        for (const auto* nodes :
+             {&ask->text, &ask->hint, &ask->otherwise, &ask->explain})
+            add(*nodes);
+        for (const lesson::Choice& choice : ask->choices) {
+            add(choice.text);
+            add(choice.feedback);
+        }
+    }
+    return images;
+}
+
 // Typed text must not add, remove or swallow pages and blocks.
 bool hasSameBlocks(const Source& a, const Source& b) {
     const auto names = [](const Source& source) {
@@ -89,6 +117,10 @@ bool hasSameBlocks(const Source& a, const Source& b) {
 
 bool Stop::Question::showsChoices() const {
     return kind != lesson::AskKind::number && kind != lesson::AskKind::click;
+}
+
+bool Stop::Question::canChooseAnswer() const {
+    return kind == lesson::AskKind::one && !isComputed;
 }
 
 std::string Document::emptyLecture(const std::string& topic) {
@@ -150,6 +182,19 @@ Stop Document::stop(std::size_t index) const {
                              keys[number].value_or(lesson::AnswerKey())));
     }
     return stop;
+}
+
+std::set<std::string> Document::images() const {
+    std::set<std::string> paths;
+    lesson::Faults ignored;
+    for (const lesson::Page& parsed : lesson().pages) {
+        for (const lesson::Piece& piece : parsed.pieces) {
+            for (const lesson::Node& image : imagesOf(piece))
+                if (lesson::checkImagePath(image.target, image.place, ignored))
+                    paths.insert(image.target);
+        }
+    }
+    return paths;
 }
 
 const RunPath& Document::moment(std::size_t index) const {

@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -40,6 +41,8 @@ struct Stop {
 
         // Otherwise, choices only attach feedback to typed or clicked values.
         bool showsChoices() const;
+        // Whether the author, not the simulation, picks the one correct choice.
+        bool canChooseAnswer() const;
     };
 
     std::string title;
@@ -82,6 +85,8 @@ public:
     const lesson::Lesson& lesson() const { return state_.reading.lesson; }
     std::size_t size() const { return source().pages().size(); }
     Stop stop(std::size_t index) const;
+    // The valid paths of the lesson's images, relative to its folder.
+    std::set<std::string> images() const;
     // The path has no header if the stop's scenario has errors.
     const RunPath& moment(std::size_t index) const;
     // The end of the run that passes through this stop and those after it.
@@ -136,6 +141,11 @@ public:
     std::vector<Proposal> proposals(const RunPath& explored) const;
     // Requires a stop without a question or goal.
     Error addQuestion(const Proposal& proposal);
+    // The same, with placeholder texts and no outcome. The author decides which
+    // choice is correct.
+    Error addOwnQuestion();
+    // Requires a question that canChooseAnswer().
+    Error setCorrectChoice(std::size_t question, std::size_t choice);
     Error removeQuestion(std::size_t question);
     Error setQuestionText(const QuestionField& field, std::string_view typed);
     Error addWrongChoice(std::size_t question);

@@ -47,6 +47,37 @@ Document::Error Document::addQuestion(const Proposal& proposal) {
                        planned, selected_);
 }
 
+Document::Error Document::addOwnQuestion() {
+    if (page().leadIn() < page().fences.size())
+        return "This stop already has a question or goal.";
+    std::string body =
+        "id: " + unusedId() + "\nkind: one\ntext: Your question\nchoices:\n";
+    for (const int number : {1, 2, 3}) {
+        Entries entries{{"text", "Answer " + std::to_string(number)},
+                        {"feedback", ""}};
+        if (number == 1) entries.emplace_back("right", "yes");
+        body += yamlItem(entries, 2) + '\n';
+    }
+    const std::size_t end =
+        source().nextLine(source().trimmed(page().whole).end);
+    return edit({source().insertBlock(end, fenced("ask", body))});
+}
+
+Document::Error Document::setCorrectChoice(std::size_t question,
+                                           std::size_t choice) {
+    const std::vector<YamlNode> choices =
+        itemsOf(page().named("ask")[question]->yaml(), "choices");
+    Splices splices;
+    for (std::size_t index = 0; index < choices.size(); ++index) {
+        if (choices[index].fields.empty()) return invalidYaml;
+        if (index != choice && !choices[index].find("right")) continue;
+        splices.push_back(
+            YamlEditor(source(), choices[index])
+                .setText("right", index == choice ? "yes" : "no"));
+    }
+    return edit(std::move(splices));
+}
+
 // The outcome goes with the page's only question, or the stop would show it.
 Document::Error Document::removeQuestion(std::size_t question) {
     const Fence* ask = page().named("ask")[question];

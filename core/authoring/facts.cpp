@@ -5,6 +5,7 @@
 #include <cctype>
 #include <cmath>
 #include <locale>
+#include <set>
 #include <sstream>
 
 #include "base/text.h"
@@ -17,6 +18,47 @@ namespace {
 
 using lesson::Contrast;
 using Words = std::vector<std::string>;
+
+Words nearbyNumbers(const FactSpec& fact, const std::string& value) {
+    const double number = numberIn(value).value_or(0);
+    const bool isSmallCount = fact.kind == FactKind::number && number < 12 &&
+                              number == std::floor(number);
+    const std::vector<double> guesses =
+        isSmallCount ? std::vector{number + 1, number - 1, number + 2}
+                     : std::vector{number * 2, number / 2, number / 4};
+    const bool isWhole =
+        fact.kind == FactKind::number && value.find('.') == std::string::npos;
+    Words values;
+    for (const double guess : guesses) {
+        if (guess >= 0 && (fact.kind != FactKind::share || guess <= 1))
+            values.push_back(text::decimal(guess, isWhole ? 0 : 3));
+    }
+    return values;
+}
+
+// A topic declares the states of all its configurations. Only those that occur
+// near this moment are known to be possible with the current settings.
+Words statesSeen(const FactSpec& fact, const Glob& facts, const Timeline& run) {
+    constexpr Step range = 400;
+    std::set<std::string> seen;
+    const auto collect = [&](const AnyWorld& world) {
+        world.visitFacts(facts, [&](std::string_view, const Value& value) {
+            seen.insert(value.text());
+        });
+    };
+    collect(run.start());
+    run.visitSteps(run.step() > range ? run.step() - range : 1,
+                   std::min(run.stepCount(), run.step() + range),
+                   [&](Step, const AnyWorld&, const AnyWorld& now,
+                       const Events&) { collect(now); });
+    Words states = wordsIn(fact.words);
+    std::erase_if(states, [&](const std::string& state) {
+        return !seen.contains(state);
+    });
+    return states;
+}
+
+}  // namespace
 
 Words wordsIn(const std::string& line) {
     Words words;
@@ -40,25 +82,6 @@ bool namesServers(const FactSpec& fact) {
            (fact.kind == FactKind::list && fact.words == "SERVER");
 }
 
-Words nearbyNumbers(const FactSpec& fact, const std::string& value) {
-    const double number = numberIn(value).value_or(0);
-    const bool isSmallCount = fact.kind == FactKind::number && number < 12 &&
-                              number == std::floor(number);
-    const std::vector<double> guesses =
-        isSmallCount ? std::vector{number + 1, number - 1, number + 2}
-                     : std::vector{number * 2, number / 2, number / 4};
-    const bool isWhole =
-        fact.kind == FactKind::number && value.find('.') == std::string::npos;
-    Words values;
-    for (const double guess : guesses) {
-        if (guess >= 0 && (fact.kind != FactKind::share || guess <= 1))
-            values.push_back(text::decimal(guess, isWhole ? 0 : 3));
-    }
-    return values;
-}
-
-}  // namespace
-
 std::optional<double> numberIn(const std::string& value) {
     if (!script::isNumber(value)) return std::nullopt;
     std::istringstream stream(value);
@@ -75,26 +98,6 @@ std::string factName(const Contrast& change) {
         if (isPlaceholder(part) && name != change.of.end())
             part = quotedPart(*name++);
     return text::join(parts, ".");
-}
-
-std::string factLabel(const Contrast& change, const Setup& setup) {
-    std::string label(change.fact.meaning.label);
-    if (label.size() > 1 && !std::isupper(static_cast<unsigned char>(label[1])))
-        label[0] = static_cast<char>(std::tolower(label[0]));
-    // "Calls that succeeded" is the label of a count.
-    const std::string first = label.substr(0, label.find(' '));
-    if (change.fact.kind == FactKind::number && first.ends_with('s') &&
-        !first.ends_with("'s"))
-        label.insert(0, "the number of ");
-    auto name = change.of.begin();
-    const Glob form(change.fact.name);
-    for (const std::string& part : form.written()) {
-        if (!isPlaceholder(part) || name == change.of.end()) continue;
-        const std::string shown = setup.label(*name++);
-        const std::size_t at = label.find(part);
-        if (at != std::string::npos) label.replace(at, part.size(), shown);
-    }
-    return label;
 }
 
 std::string valueLabel(const FactSpec& fact, const std::string& value,
@@ -136,7 +139,7 @@ Words alternativesTo(const Contrast& change, const Timeline& after) {
     for (const auto& sibling : script::readFacts(after, siblings))
         values.push_back(sibling.second);
     if (fact.kind == FactKind::word) {
-        add(wordsIn(fact.words));
+        add(statesSeen(fact, siblings, after));
     } else if (namesServers(fact)) {
         Words members = wordsIn(change.right);
         Words everyone;

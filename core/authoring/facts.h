@@ -12,10 +12,14 @@
 
 namespace lockstep::authoring {
 
+std::vector<std::string> wordsIn(const std::string& line);
+// Whether a part of a fact's name, such as SERVER, stands for any name.
+bool isPlaceholder(const std::string& part);
+bool isQuantity(const FactSpec& fact);
+bool namesServers(const FactSpec& fact);
+
 // "S1.role"
 std::string factName(const lesson::Contrast& change);
-// "the role of S1"
-std::string factLabel(const lesson::Contrast& change, const Setup& setup);
 // "Leader", "S1 and S2" or "12 ms"
 std::string valueLabel(const FactSpec& fact, const std::string& value,
                        const Setup& setup);

@@ -9,6 +9,7 @@
 
 #include "authoring/facts.h"
 #include "authoring/markup.h"
+#include "authoring/wording.h"
 #include "authoring/yaml_editor.h"
 #include "base/message.h"
 #include "base/text.h"
@@ -30,7 +31,10 @@ constexpr Step maxLookahead = 400;
 constexpr std::size_t maxMilestones = 3;
 constexpr std::size_t maxFactsPerOutcome = 3;
 constexpr std::size_t maxTriedFacts = 12;
-constexpr std::size_t maxProposals = 9;
+constexpr std::size_t maxProposals = 6;
+// Weak proposals only fill the list up to this length.
+constexpr std::size_t minProposals = 4;
+constexpr std::size_t maxProposalsPerCause = 2;
 constexpr std::size_t maxWrongChoices = 3;
 constexpr std::size_t maxNamedActions = 3;
 
@@ -57,6 +61,7 @@ public:
             if (strong == maxFactsPerOutcome || kinds.size() == maxTriedFacts)
                 break;
             if (kinds.contains(change.fact.name) ||
+                kindsAsked_.contains(change.fact.name) ||
                 areAlike(change.fact, change.left, change.right))
                 continue;
             if (!asked_.insert(factName(change) + '=' + change.right).second)
@@ -93,13 +98,17 @@ public:
                                         choice.right ? when : "",
                                         choice.feedback, choice.right});
         }
-        proposal.explanation = narrate(after_.step());
+        proposal.explanation = inFull(tellingOf(after_.step()));
         proposal.outcome = pathOf(after_);
         proposals_.push_back(std::move(proposal));
     }
 
     std::vector<Proposal> take() {
-        proposals_.insert(proposals_.end(), weak_.begin(), weak_.end());
+        for (auto& [kind, proposal] : weak_) {
+            if (proposals_.size() < minProposals &&
+                kindsAsked_.insert(kind).second)
+                proposals_.push_back(std::move(proposal));
+        }
         if (proposals_.size() > maxProposals) proposals_.resize(maxProposals);
         return std::move(proposals_);
     }
@@ -131,24 +140,59 @@ private:
         const Step steps = outcome_.steps() - moment_.steps();
         const bool isTimed = elapsed >= std::chrono::milliseconds(1);
         if (!isTimed && steps == actions.size() && steps > 0) {
-            return text::message("Suppose we run {actions}.",
+            return text::message("After we run {actions}",
                                  {{"actions", text::list(actions)}});
         }
-        const std::string length = isTimed && !hasDeliveries
-                                       ? toShortText(elapsed)
-                                       : text::count(steps, "step");
-        return text::message(
-            actions.empty() ? "The simulation continues for {length}."
-                            : "The simulation continues for {length}, during "
-                              "which we run {actions}.",
-            {{"length", length}, {"actions", text::list(actions)}});
+        const bool usesTime = isTimed && !hasDeliveries;
+        if (!usesTime && steps == 1) return "After the next step";
+        return text::message(actions.empty()
+                                 ? "After another {length}"
+                                 : "Suppose we run {actions} during the next "
+                                   "{length}. At the end",
+                             {{"length", usesTime ? toShortText(elapsed)
+                                                  : text::count(steps, "step")},
+                              {"actions", text::list(actions)}});
     }
 
-    std::string narrate(Step step) const {
-        const Event* event = mainEvent(after_.eventsAt(step));
-        if (!event) return {};
-        const Telling words = told(*event, after_.setup(), Citations::omit);
+    // Prefers an event that names one of the subjects.
+    Telling tellingOf(Step step, const Words& subjects = {}) const {
+        const Setup& setup = after_.setup();
+        const Events& all = after_.eventsAt(step);
+        Events relevant = all;
+        std::erase_if(relevant, [&](const Event& event) {
+            for (const auto& field : fieldsOf(event, setup)) {
+                for (const std::string& subject : subjects)
+                    if (field.second == setup.label(subject)) return false;
+            }
+            return true;
+        });
+        const Event* event = mainEvent(relevant.empty() ? all : relevant);
+        return event ? told(*event, setup, Citations::omit) : Telling();
+    }
+
+    static std::string inFull(const Telling& words) {
         return words.why.empty() ? words.what : words.what + ' ' + words.why;
+    }
+
+    // Why the fact ends up with its value. A quantity may change many times, so
+    // the narration of one step does not explain it alone.
+    Telling reasonFor(const Contrast& change, Step cause) const {
+        Telling reason = tellingOf(cause, change.of);
+        if (!reason.what.empty() && !isQuantity(change.fact)) return reason;
+        const auto label = [&](const std::string& value) {
+            return valueLabel(change.fact, value, after_.setup());
+        };
+        const std::string summary = text::message(
+            change.left == "none" ? "The value becomes {new}."
+                                  : "The value goes from {old} to {new}.",
+            {{"old", label(change.left)}, {"new", label(change.right)}});
+        reason.what =
+            reason.what.empty()
+                ? summary
+                : text::message(
+                      "{summary} It last changes at this step: {step}",
+                      {{"summary", summary}, {"step", reason.what}});
+        return reason;
     }
 
     // The step that last changed the fact.
@@ -173,13 +217,14 @@ private:
         return cause;
     }
 
-    std::vector<Proposal::Choice> choicesFor(const Contrast& change) const {
+    std::vector<Proposal::Choice> choicesFor(const Contrast& change,
+                                             const Telling& reason) const {
         const auto label = [&](const std::string& value) {
             return valueLabel(change.fact, value, after_.setup());
         };
         const std::string correct = label(change.right);
         std::vector<Proposal::Choice> choices{
-            {correct, change.right, "", "The simulation confirms it.", true}};
+            {correct, change.right, "", reason.what, true}};
         for (const std::string& value : alternativesTo(change, after_)) {
             const std::string shown = label(value);
             const auto isSame = [&](const Proposal::Choice& other) {
@@ -191,12 +236,11 @@ private:
                 continue;
             choices.push_back(
                 {shown, value, "",
-                 text::message(value == change.left
-                                   ? "That is the current value. It changes "
-                                     "to {correct}."
-                                   : "In the simulation, the result is "
-                                     "{correct}.",
-                               {{"correct", correct}}),
+                 value == change.left
+                     ? text::message(
+                           "That is true now, but it changes. {reason}",
+                           {{"reason", reason.what}})
+                     : inFull(reason),
                  false});
         }
         // A natural order does not hint at the correct choice.
@@ -216,26 +260,29 @@ private:
         const auto fact =
             lesson::readQuestion({proposal.answer, {}}, after_, faults);
         if (!fact || fact->value(after_) != change.right) return false;
-        proposal.choices = choicesFor(change);
-        if (proposal.choices.size() < 2) return false;
-        proposal.text =
-            text::message("{premise} Predict {fact}.",
-                          {{"premise", premise},
-                           {"fact", factLabel(change, after_.setup())}});
         const Step cause = causeOf(proposal.answer);
-        proposal.explanation = narrate(cause);
+        if (causes_.count(cause) == maxProposalsPerCause) return false;
+        const Telling reason = reasonFor(change, cause);
+        proposal.choices = choicesFor(change, reason);
+        if (proposal.choices.size() < 2) return false;
+        proposal.text = text::message(
+            "{premise}, {question}?",
+            {{"premise", premise},
+             {"question", questionAbout(change, after_.setup())}});
+        proposal.explanation = inFull(reason);
         proposal.outcome = outcome_;
         // "Crash S1. Is S1 down?" gives its answer away.
         const bool isStrong =
             !isUserAction(outcome_, cause) &&
-            (proposal.choices.size() > 2 ||
-             change.fact.kind == FactKind::word) &&
-            kindsAsked_
-                .insert(change.fact.name +
-                        (rankOf(change) == 0 ? change.right : ""))
-                .second;
-        (isStrong ? proposals_ : weak_).push_back(std::move(proposal));
-        return isStrong;
+            (proposal.choices.size() > 2 || change.fact.kind == FactKind::word);
+        if (!isStrong) {
+            weak_.emplace_back(change.fact.name, std::move(proposal));
+            return false;
+        }
+        kindsAsked_.insert(change.fact.name);
+        causes_.insert(cause);
+        proposals_.push_back(std::move(proposal));
+        return true;
     }
 
     const RunPath& moment_;
@@ -244,8 +291,10 @@ private:
     RunPath outcome_;
     std::set<std::string> asked_;
     std::set<std::string> kindsAsked_;
+    std::multiset<Step> causes_;
     std::vector<Proposal> proposals_;
-    std::vector<Proposal> weak_;  // they come last
+    // They come last. Each has the name of its fact.
+    std::vector<std::pair<std::string, Proposal>> weak_;
 };
 
 }  // namespace

@@ -2,7 +2,9 @@
 // Capturing and rearranging stops, and the questions that are proposed for them.
 #include <algorithm>
 #include <map>
+#include <set>
 
+#include "authoring/wording.h"
 #include "fixture.h"
 #include "lesson/sandbox.h"
 
@@ -169,6 +171,9 @@ TEST_F(Authoring, EveryTopicsScenariosCanBeCapturedAndAskedAbout) {
             document.select(0);
             const std::string plain = document.bytes();
             const auto proposals = document.proposals(authoring::pathToTip(*timeline));
+            std::set<std::string> texts;
+            for (const auto& proposal : proposals)
+                EXPECT_TRUE(texts.insert(proposal.text).second) << proposal.text;
             // One scenario per topic tries all of its proposals.
             const std::size_t tried = proposed == 0 ? proposals.size() : 1;
             for (std::size_t i = 0; i < std::min(tried, proposals.size()); ++i, ++proposed) {
@@ -201,15 +206,71 @@ TEST_F(Authoring, AProposalNamesTheAuthorsActionsAndUsesLabels) {
                                    [](const auto& one) { return one.answer == "S1.role"; });
     ASSERT_NE(role, proposals.end());
     EXPECT_THAT(role->text, ::testing::HasSubstr("`timeout S1`"));
-    EXPECT_THAT(role->text, ::testing::HasSubstr("the role of Oslo"));
+    EXPECT_THAT(role->text, ::testing::HasSubstr("what will the role of Oslo be?"));
     EXPECT_EQ(role->correctChoice().text, "Leader");
-    EXPECT_EQ(role->choices.size(), 4U);
+    std::vector<std::string> values;
+    for (const auto& choice : role->choices) {
+        values.push_back(choice.value);
+        EXPECT_THAT(choice.feedback, ::testing::HasSubstr("Oslo becomes the leader"));
+    }
+    EXPECT_THAT(values, ElementsAre("candidate", "follower", "leader")) << "pre-vote is off";
     EXPECT_EQ(document.addQuestion(*role), "");
     EXPECT_EQ(countOf(document.bytes(), "```lockstep"), 1U);
 
     // The answer follows the simulation, not the wording.
     document.reload(replaced(document.bytes(), "timeout S1\n", "timeout S2\n"));
     EXPECT_EQ(document.stop(0).questions[0].answer, "follower");
+}
+
+TEST_F(Authoring, FactLabelsBecomeQuestions) {
+    const auto timeline = run("topic raft\n");
+    const auto ask = [&](const char* name, FactKind kind, const char* label,
+                         const std::string& value = "S2") {
+        return authoring::questionAbout({{name, kind, "SERVER", label}, {"S1"}, "none", value},
+                                        timeline->setup());
+    };
+    const char* leaders = "The running servers that consider themselves the leader.";
+    EXPECT_EQ(ask("leaders", FactKind::list, leaders), "which server will be the leader");
+    EXPECT_EQ(ask("leaders", FactKind::list, leaders, "S1 S2"),
+              "which running servers will consider themselves the leader");
+    EXPECT_EQ(ask("SERVER.voted", FactKind::server, "The candidate that SERVER voted for."),
+              "which candidate will S1 have voted for");
+    EXPECT_EQ(ask("holder", FactKind::server, "The client that holds the lease."),
+              "which client will hold the lease");
+    EXPECT_EQ(ask("goodput", FactKind::number, "Calls that succeeded."),
+              "how many calls will have succeeded");
+    EXPECT_EQ(ask("keys.SERVER", FactKind::number, "Number of keys on SERVER."),
+              "how many keys will be on S1");
+    EXPECT_EQ(ask("retries", FactKind::number, "Retries, including those that are scheduled."),
+              "what will be the number of retries, including those that are scheduled");
+}
+
+TEST_F(Authoring, TheAuthorWritesAQuestionAndMarksItsAnswer) {
+    const auto timeline = run("topic raft\nstep 3\n");
+    Document document = newLecture();
+    capture(document, *timeline);
+    const std::string plain = document.bytes();
+    const auto correct = [&] {
+        std::vector<bool> flags;
+        const authoring::Stop stop = document.stop(0);
+        for (const auto& choice : stop.questions.at(0).choices)
+            flags.push_back(choice.isCorrect);
+        return flags;
+    };
+    ASSERT_EQ(document.addOwnQuestion(), "");
+    EXPECT_NE(document.addOwnQuestion(), "");
+    EXPECT_THAT(correct(), ElementsAre(true, false, false));
+    ASSERT_EQ(document.setCorrectChoice(0, 2), "");
+    ASSERT_EQ(document.removeChoice(0, 0), "");
+    EXPECT_THAT(correct(), ElementsAre(false, true));
+    ASSERT_EQ(document.setLecture(false), "");
+    EXPECT_EQ(errorsIn(document), "");
+    ASSERT_EQ(document.removeQuestion(0), "");
+    ASSERT_EQ(document.addOwnQuestion(), "");
+    EXPECT_EQ(errorsIn(document), "");
+    ASSERT_EQ(document.removeQuestion(0), "");
+    ASSERT_EQ(document.setLecture(true), "");
+    EXPECT_EQ(document.bytes(), plain);
 }
 
 TEST_F(Authoring, NothingIsProposedWhenNothingHappens) {

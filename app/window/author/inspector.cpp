@@ -2,6 +2,7 @@
 #include "window/author/inspector.h"
 
 #include <QApplication>
+#include <QRadioButton>
 #include <QScrollBar>
 #include <algorithm>
 #include <utility>
@@ -260,7 +261,7 @@ void Inspector::addTexts(const authoring::Stop& stop) {
         column_->addWidget(makeButton(u"addQuestion"_s, tr("Add question"), "quiet", [this] {
             proposals_ = editor_.proposals();
             rebuild();
-            focusOn(proposals_->empty() ? u"cancel"_s : u"proposal0"_s);
+            focusOn(proposals_->empty() ? u"ownQuestion"_s : u"proposal0"_s);
         }));
     }
 }
@@ -311,12 +312,15 @@ void Inspector::addQuestion(const Question& question, std::size_t index) {
             }));
     column_->addWidget(makeQuestionField(tr("Question"), question.text, {Kind::text, index, 0}));
     const bool isOrder = question.kind == lesson::AskKind::order;
-    if (!isOrder) addAnswerCard(question, index);
+    const bool hasCard = !isOrder && !question.canChooseAnswer();
+    if (hasCard) addAnswerCard(question, index);
+    const QString caption = hasCard   ? tr("Wrong answers and feedback")
+                            : isOrder ? tr("Items to sort")
+                                      : tr("Answers (select the correct one)");
     bool hasCaption = false;
     for (std::size_t choice = 0; choice < question.choices.size(); ++choice) {
-        if (question.choices[choice].isCorrect && !isOrder) continue;
-        if (!std::exchange(hasCaption, true))
-            addCaption(isOrder ? tr("Items to sort") : tr("Wrong answers and feedback"));
+        if (question.choices[choice].isCorrect && hasCard) continue;
+        if (!std::exchange(hasCaption, true)) addCaption(caption);
         column_->addWidget(makeChoice(question, index, choice));
     }
     constexpr std::size_t maxChoices = 6;
@@ -327,9 +331,9 @@ void Inspector::addQuestion(const Question& question, std::size_t index) {
             editor_.apply([index](Document& document) { return document.addWrongChoice(index); });
             focusOn(u"choice%1.%2"_s.arg(index).arg(count));
         };
-        column_->addWidget(
-            makeButton(u"addChoice%1"_s.arg(index), tr("+ Add a wrong answer"), "link", add), 0,
-            Qt::AlignLeft);
+        const QString label = hasCard ? tr("+ Add a wrong answer") : tr("+ Add an answer");
+        column_->addWidget(makeButton(u"addChoice%1"_s.arg(index), label, "link", add), 0,
+                           Qt::AlignLeft);
     }
     addCaption(tr("Explanation"));
     column_->addWidget(
@@ -361,30 +365,37 @@ void Inspector::addAnswerCard(const Question& question, std::size_t index) {
     column_->addWidget(card);
 }
 
-// Short choices stand beside their feedback, and long ones above it.
 QWidget* Inspector::makeChoice(const Question& question, std::size_t index, std::size_t choice) {
     using Kind = QuestionField::Kind;
-    constexpr std::size_t shortChoiceBytes = 12;
     const authoring::Stop::Choice& shown = question.choices[choice];
-    const bool isShort = std::all_of(
-        question.choices.begin(), question.choices.end(),
-        [&](const authoring::Stop::Choice& one) { return one.text.size() <= shortChoiceBytes; });
     const bool isOrder = question.kind == lesson::AskKind::order;
     auto* box = new QWidget(content_);
-    auto* row = rowIn(box, {0, 0, 0, isShort ? 0 : 4}, 2);
-    auto* fields = new QBoxLayout(isShort ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    auto* row = rowIn(box, {0, 0, 0, 6}, 2);
+    if (question.canChooseAnswer()) {
+        auto* correct = new QRadioButton(box);
+        correct->setObjectName(u"correct%1.%2"_s.arg(index).arg(choice));
+        correct->setAccessibleName(tr("Choice %1 is correct").arg(choice + 1));
+        correct->setToolTip(tr("Mark as the correct answer"));
+        correct->setChecked(shown.isCorrect);
+        connect(correct, &QRadioButton::clicked, this, [this, index, choice] {
+            editor_.apply(
+                [=](Document& document) { return document.setCorrectChoice(index, choice); });
+        });
+        row->addWidget(correct, 0, Qt::AlignTop);
+    }
+    auto* fields = new QVBoxLayout;
     fields->setSpacing(4);
     row->addLayout(fields, 1);
     const QString label = tr("Choice %1").arg(choice + 1);
     TextField* text = makeQuestionField(label, shown.text, {Kind::choice, index, choice});
     text->setReadOnly(!question.showsChoices());
     text->setStyleSheet(u"font-weight: 600;"_s);
-    fields->addWidget(text, 2, Qt::AlignTop);
+    fields->addWidget(text);
     if (isOrder) return box;
     TextField* feedback = makeQuestionField(tr("Feedback for choice %1").arg(choice + 1),
                                             shown.feedback, {Kind::feedback, index, choice});
     feedback->setPlaceholderText(tr("Feedback"));
-    fields->addWidget(feedback, 3, Qt::AlignTop);
+    fields->addWidget(feedback);
     if (shown.isCorrect || question.choices.size() <= 2) return box;
     row->addWidget(
         makeRemoveButton(
@@ -403,11 +414,15 @@ void Inspector::addProposals(const std::vector<authoring::Proposal>& proposals) 
         focusOn(u"addQuestion"_s);
     }));
     column_->addLayout(row);
+    column_->addWidget(makeButton(u"ownQuestion"_s, tr("Write my own question"), "quiet", [this] {
+        editor_.applyAndShow(&Document::addOwnQuestion);
+        focusOn(u"question0.0"_s);
+    }));
     column_->addWidget(makeLabel(
         proposals.empty()
-            ? tr("Nothing that students could predict happens after this stop. Take an action in "
-                 "the diagram and step forward, and then click “Add question” again.")
-            : tr("The simulation computes each answer. You can change the wording afterward."),
+            ? tr("Nothing that students could predict happens after this stop. For suggestions, "
+                 "take an action in the diagram, step forward, and click “Add question” again.")
+            : tr("Or use a suggestion, which you can reword. The simulation computes its answer."),
         "muted", content_));
     for (std::size_t index = 0; index < proposals.size(); ++index) {
         const authoring::Proposal& proposal = proposals[index];
