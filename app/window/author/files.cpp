@@ -15,10 +15,12 @@
 #include "io/atomic_write.h"
 #include "io/read_file.h"
 #include "lesson/checker.h"
+#include "lesson/files.h"
 #include "lesson/images.h"
 #include "lesson/limits.h"
 #include "slides/diagram_check.h"
 #include "window/author/editor.h"
+#include "window/author/lesson_buttons.h"
 #include "window/session.h"
 #include "window/settings.h"
 #include "window/widgets/banner.h"
@@ -51,6 +53,31 @@ std::string fromBase64(const QJsonValue& value) {
 io::ReadResult readLessonBytes(const QString& path) {
     if (QFileInfo::exists(path) && !QFileInfo(path).isFile()) return {{}, "it is not a file"};
     return io::readFile(path.toStdString(), lesson::maxLessonBytes + 1);
+}
+
+// Never replaces a file. Returns the first error, or an empty string.
+QString copyImages(const Document& document, const QString& from, const QString& to) {
+    const lesson::LessonFile original{{}, {}, false, from.toStdString()};
+    QStringList errors;
+    for (const std::string& image : document.images()) {
+        std::string ignored;  // a missing image is already among the problems
+        const auto bytes = lesson::readImage(original, image, ignored);
+        if (!bytes) continue;
+        const QFileInfo copy(to + u'/' + QString::fromStdString(image));
+        const std::string path = copy.filePath().toStdString();
+        if (!copy.exists() && !copy.isSymLink()) {
+            QDir().mkpath(copy.path());
+            if (const auto error = io::writeFile(path, *bytes))
+                errors << QString::fromStdString(error->message());
+        } else if (!copy.isFile() || io::readFile(path, bytes->size() + 1).bytes != *bytes) {
+            errors << Files::tr(
+                          "%1 already exists and is a different file. Rename it and copy the "
+                          "image from %2.")
+                          .arg(QDir::toNativeSeparators(copy.filePath()),
+                               QDir::toNativeSeparators(from));
+        }
+    }
+    return errors.value(0);
 }
 
 }  // namespace
@@ -164,6 +191,7 @@ bool Files::write(const QString& path) {
     editor_.document().endTyping();
     track(path, bytes);
     editor_.parts().settings.addRecentFile(path_);
+    rememberAuthoredFile(path_);
     editor_.parts().session.tell(tr("Saved as %1.").arg(QFileInfo(path).fileName()));
     return true;
 }
@@ -203,7 +231,14 @@ bool Files::saveAs(const QString& path) {
     // A copy gets its id from its own file name.
     if (!path_.isEmpty() && QFileInfo(path).fileName() != QFileInfo(path_).fileName())
         editor_.document().removeId();
-    return write(path);
+    const QString oldPath = path_;
+    if (!write(path)) return false;
+    if (oldPath.isEmpty()) return true;
+    const QString error =
+        copyImages(editor_.document(), QFileInfo(oldPath).path(), QFileInfo(path_).path());
+    if (!error.isEmpty())
+        editor_.parts().banner.complain(tr("Saved, but an image was not copied. %1").arg(error));
+    return true;
 }
 
 void Files::confirmDiscard(const Continuation& then) {
