@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/author/author.h"
 
+#include <QDir>
 #include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
@@ -145,8 +146,9 @@ void Author::exportSlides() {
     const ExportDialog* dialog =
         openExportDialog({parts_.session.catalog(), std::nullopt, lesson->lesson}, parts_.figures,
                          parts_.look, parts_.settings, &parts_.window);
-    connect(dialog, &ExportDialog::saved, this,
-            [this](const QString& path) { parts_.banner.inform(tr("Saved as %1.").arg(path)); });
+    connect(dialog, &ExportDialog::saved, this, [this](const QString& path) {
+        parts_.session.tell(tr("Exported to %1.").arg(QDir::toNativeSeparators(path)));
+    });
 }
 
 void Author::preview() {
