@@ -23,6 +23,7 @@ namespace {
 constexpr double smallestSpan = 24;
 constexpr std::size_t mostLanes = 3;
 constexpr int flagSize = 19;
+constexpr int flagGap = 6;
 
 }  // namespace
 
@@ -55,7 +56,9 @@ QSize TimelineStrip::sizeHint() const {
 }
 
 void TimelineStrip::setStopFlags(std::optional<std::vector<StopFlag>> flags) {
+    const bool hadFlags = flags_.has_value();
     flags_ = std::move(flags);
+    if (flags_ && !hadFlags) readHistory();
     if (flags_) {
         std::stable_sort(flags_->begin(), flags_->end(),
                          [](const StopFlag& a, const StopFlag& b) { return a.step < b.step; });
@@ -70,15 +73,19 @@ std::vector<QRectF> TimelineStrip::flagRects() const {
     std::vector<QRectF> rects;
     if (!flags_) return rects;
     const double size = look_.pixels(flagSize);
+    // The gap shrinks when there are too many flags, so that all of them stay in view.
+    const auto count = static_cast<double>(flags_->size());
+    const double gap = std::min<double>(look_.pixels(flagGap),
+                                        (width() - 2 - count * size) / std::max(1.0, count - 1));
     double edge = 1;
     for (const StopFlag& flag : *flags_) {
         rects.emplace_back(std::max(edge, placeOf(flag.step) - size / 2), 1, size, size - 2);
-        edge = rects.back().right() + 2;
+        edge = rects.back().right() + gap;
     }
     edge = width() - 1;
     for (auto rect = rects.rbegin(); rect != rects.rend(); ++rect) {
         rect->moveRight(std::min(edge, rect->right()));
-        edge = rect->left() - 2;
+        edge = rect->left() - gap;
     }
     return rects;
 }
@@ -111,8 +118,9 @@ void TimelineStrip::readHistory() {
     double longest = timeline.stepCount();
     for (const Lane& lane : lanes_)
         longest = std::max(longest, static_cast<double>(lane.to));
-    if (longest > span_ * 0.96 || longest < span_ * 0.3) {
-        span_ = std::max(smallestSpan, longest * 1.5);
+    // Stop flags need the width more than the run needs room to grow.
+    if (longest > span_ * 0.96 || longest < span_ * (flags_ ? 0.7 : 0.3)) {
+        span_ = std::max(smallestSpan, longest * (flags_ ? 1.2 : 1.5));
     }
     follow();
 }
