@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/presenting/wall.h"
 
+#include <QAction>
 #include <QCloseEvent>
 #include <QPainter>
 #include <QScreen>
 #include <QWindow>
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "drawing/slide_page.h"
 #include "publish/save.h"
@@ -66,6 +68,20 @@ Wall::Wall(Session& session, const Look& windowLook, const figures::FigureCatalo
     toldTimer_.setInterval(toldMilliseconds);
     connect(&toldTimer_, &QTimer::timeout, told_, &QWidget::hide);
     refresh();
+    if (!player_->hasStops()) return;
+    // Other presentation programs change slides with the arrow keys, so explain ours at the start
+    // and the first time that they leave a slide.
+    say(
+        tr("Page Down: next slide. Page Up: previous slide. Arrow keys: step the simulation. "
+           "Press ? for all keys."));
+    const auto explainStep = [this, isExplained = std::make_shared<bool>(false)] {
+        if (!player_->isAstray() || cover_->isFrozen() || std::exchange(*isExplained, true)) return;
+        say(
+            tr("The arrow keys step the simulation. Press Page Up to return to your slide, or Page "
+               "Down for the next one."));
+    };
+    for (const QString& id : {u"step"_s, u"stepBack"_s})
+        connect(commands_->find(id), &QAction::triggered, this, explainStep);
 }
 
 Wall::~Wall() = default;
@@ -134,6 +150,7 @@ void Wall::changeZoom(double by) {
 void Wall::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     applySize();
+    if (!told_->isHidden() && cover_->isHidden()) say(told_->text());
 }
 
 // --- What is seen -------------------------------------------------------------------------------
