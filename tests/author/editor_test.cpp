@@ -3,6 +3,8 @@
 #include <QAccessible>
 #include <QDir>
 #include <QFile>
+#include <QImage>
+#include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMessageBox>
@@ -253,6 +255,85 @@ TEST_F(LessonEditor, EditsACopyOfABuiltInLessonAndPreviewsIt) {
     EXPECT_EQ(workspace().face(), window::Workspace::Face::lesson);
     author().resume();
     EXPECT_EQ(find<QTextEdit>(u"title"_s)->toPlainText(), u"My heading"_s);
+}
+
+TEST_F(LessonEditor, TheAuthorWritesAQuestionAndSelectsItsAnswer) {
+    startLecture();
+    click(find(u"addQuestion"_s));
+    click(find(u"ownQuestion"_s));
+    typeInto(u"question0.0"_s, u"Why are timeouts random?"_s);
+    typeInto(u"choice0.1"_s, u"To avoid split votes"_s);
+    find<QAbstractButton>(u"correct0.1"_s)->click();
+    EXPECT_FALSE(find<QAbstractButton>(u"correct0.0"_s)->isChecked());
+    const authoring::Stop::Question question = document().stop(2).questions.at(0);
+    EXPECT_EQ(question.text, "Why are timeouts random?");
+    EXPECT_EQ(question.choices.at(1).text, "To avoid split votes");
+    EXPECT_TRUE(question.choices.at(1).isCorrect);
+    author().files().findProblems();
+    EXPECT_TRUE(author().files().problems().empty());
+}
+
+TEST_F(LessonEditor, OnlyTheAuthorsOwnLessonReopensWithAnEditButton) {
+    startLecture();
+    ASSERT_EQ(document().setLecture(false), "");
+    ASSERT_TRUE(author().files().saveAs(path()));
+    const QString homework = home.filePath(u"homework.md"_s);
+    ASSERT_TRUE(QFile::copy(path(), homework));
+    window.reset();
+    open();
+    const QWidget* edit = window->findChild<QWidget*>(u"editOpenLesson"_s);
+    ASSERT_TRUE(window->files().open(homework));
+    EXPECT_FALSE(edit->isVisible());
+    ASSERT_TRUE(window->files().open(path()));
+    EXPECT_TRUE(edit->isVisible());
+    window->goHome();
+    EXPECT_FALSE(edit->isVisible());
+    window->enterWorkspace();
+    click(find(u"editOpenLesson"_s));
+    EXPECT_TRUE(author().isEditing());
+    EXPECT_EQ(author().files().path(), path());
+    EXPECT_FALSE(edit->isVisible());
+}
+
+TEST_F(LessonEditor, SaveAsCopiesImagesWithoutReplacingFiles) {
+    const QDir folder(home.path());
+    ASSERT_TRUE(folder.mkdir(u"art"_s) && folder.mkdir(u"copy"_s));
+    const auto draw = [&](const QString& name, int size) {
+        QImage image(size, size, QImage::Format_RGB32);
+        image.fill(Qt::red);
+        return image.save(folder.filePath(name));
+    };
+    ASSERT_TRUE(draw(u"art/rack.png"_s, 4) && draw(u"logo.png"_s, 4) &&
+                draw(u"copy/logo.png"_s, 9));
+    startLecture();
+    ASSERT_EQ(document().setText(document().stop(2).texts[0].slot,
+                                 "![A rack](art/rack.png) ![A logo](logo.png)"),
+              "");
+    ASSERT_TRUE(author().files().saveAs(path()));
+    ASSERT_TRUE(author().files().saveAs(folder.filePath(u"copy/week4.md"_s)));
+    EXPECT_EQ(QImage(folder.filePath(u"copy/art/rack.png"_s)).width(), 4);
+    EXPECT_EQ(QImage(folder.filePath(u"copy/logo.png"_s)).width(), 9);
+    EXPECT_THAT(window->banner().text().toStdString(), HasSubstr("logo.png already exists"));
+}
+
+TEST_F(LessonEditor, APresentationExplainsItsKeys) {
+    startLecture();
+    click(find(u"presentLesson"_s));
+    window::Wall& wall = *window->presenting().wall();
+    const auto shows = [&](const QString& words) {
+        const auto labels = wall.findChildren<QLabel*>();
+        return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) {
+            return label->isVisible() && label->text().contains(words);
+        });
+    };
+    EXPECT_TRUE(shows(u"Page Down: next slide"_s));
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&wall));
+    QTest::keyClick(&wall, Qt::Key_Right);
+    EXPECT_TRUE(shows(u"Page Up to return"_s));
+    QTest::keyClick(&wall, Qt::Key_PageDown);
+    QTest::keyClick(&wall, Qt::Key_Right);
+    QTest::keyClick(&wall, Qt::Key_Right);
+    EXPECT_FALSE(shows(u"Page Up"_s));
 }
 
 TEST_F(LessonEditor, RefusesFilesThatAreNotLessons) {
