@@ -141,7 +141,7 @@ public:
     std::vector<Proposal> proposals(const RunPath& explored) const;
     // Requires a stop without a question or goal.
     Error addQuestion(const Proposal& proposal);
-    // The same, with placeholder texts and no outcome. The author decides which
+    // The same, with sample wording and no outcome. The author decides which
     // choice is correct.
     Error addOwnQuestion();
     // Requires a question that canChooseAnswer().
