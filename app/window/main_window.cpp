@@ -235,7 +235,7 @@ void MainWindow::connectLearning() {
 }
 
 void MainWindow::connectCourses() {
-    new author::LessonButtons(*this);
+    new author::LessonButtons(*header_, *workspace_, *lessonPanel_, *courses_, *presenting_);
     connect(startPage_, &StartPage::teachAsked, courses_.get(), &CourseActions::showTeaching);
     connect(courses_.get(), &CourseActions::newLectureRequested, this, &MainWindow::newLecture);
     connect(courses_.get(), &CourseActions::practiceRequested, this, &MainWindow::practiceCourse);

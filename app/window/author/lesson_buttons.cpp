@@ -8,7 +8,6 @@
 
 #include "window/course_actions.h"
 #include "window/lesson/panel.h"
-#include "window/main_window.h"
 #include "window/panels/header_bar.h"
 #include "window/presenting/presenting.h"
 #include "window/settings.h"
@@ -39,12 +38,12 @@ void rememberAuthoredFile(const QString& path) {
     editorSettings().setValue(authoredKey, QStringList(files.mid(0, maxFiles)));
 }
 
-LessonButtons::LessonButtons(MainWindow& window)
-    : QObject(&window.header()),
-      window_(window),
-      edit_(new QPushButton(tr("Edit"), &window.header())),
-      present_(new QPushButton(tr("Present"), &window.header())) {
-    HeaderBar& header = window_.header();
+LessonButtons::LessonButtons(HeaderBar& header, Workspace& workspace, const LessonPanel& lessons,
+                             CourseActions& courses, Presenting& presenting)
+    : QObject(&header),
+      workspace_(workspace),
+      edit_(new QPushButton(tr("Edit"), &header)),
+      present_(new QPushButton(tr("Present"), &header)) {
     edit_->setObjectName(u"editOpenLesson"_s);
     edit_->setToolTip(tr("Open this page in the editor"));
     present_->setObjectName(u"presentOpenLesson"_s);
@@ -58,23 +57,21 @@ LessonButtons::LessonButtons(MainWindow& window)
         previous = button;
         button->hide();
     }
-    connect(edit_, &QPushButton::clicked, &window_.courses(), &CourseActions::editLessonOnScreen);
-    connect(present_, &QPushButton::clicked, &window_.presenting(), &Presenting::start);
-    const LessonPanel* lessons = &window_.lessonPanel();
-    connect(lessons, &LessonPanel::lessonOpened, this, [this, lessons] {
-        isAuthored_ = !lessons->path().isEmpty() && (lessons->lesson()->lesson.meta.isLecture ||
-                                                     authoredFiles().contains(lessons->path()));
+    connect(edit_, &QPushButton::clicked, &courses, &CourseActions::editLessonOnScreen);
+    connect(present_, &QPushButton::clicked, &presenting, &Presenting::start);
+    connect(&lessons, &LessonPanel::lessonOpened, this, [this, &lessons] {
+        isAuthored_ = !lessons.path().isEmpty() && (lessons.lesson()->lesson.meta.isLecture ||
+                                                    authoredFiles().contains(lessons.path()));
         refresh();
     });
-    connect(&window_.workspace(), &Workspace::faceChanged, this, &LessonButtons::refresh);
-    window_.workspace().installEventFilter(this);
+    connect(&workspace, &Workspace::faceChanged, this, &LessonButtons::refresh);
+    workspace.installEventFilter(this);
 }
 
 void LessonButtons::refresh() {
-    const Workspace& workspace = window_.workspace();
     for (QPushButton* button : {edit_, present_}) {
-        button->setVisible(isAuthored_ && !workspace.isHidden() &&
-                           workspace.face() == Workspace::Face::lesson);
+        button->setVisible(isAuthored_ && !workspace_.isHidden() &&
+                           workspace_.face() == Workspace::Face::lesson);
     }
 }
 

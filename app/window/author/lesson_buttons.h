@@ -7,8 +7,12 @@
 #include <QString>
 
 namespace lockstep::window {
-class MainWindow;
-}
+class CourseActions;
+class HeaderBar;
+class LessonPanel;
+class Presenting;
+class Workspace;
+}  // namespace lockstep::window
 
 namespace lockstep::window::author {
 
@@ -21,7 +25,9 @@ class LessonButtons final : public QObject {
     Q_OBJECT
 
 public:
-    explicit LessonButtons(MainWindow& window);
+    // The header owns this object.
+    LessonButtons(HeaderBar& header, Workspace& workspace, const LessonPanel& lessons,
+                  CourseActions& courses, Presenting& presenting);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -29,7 +35,7 @@ protected:
 private:
     void refresh();
 
-    MainWindow& window_;
+    const Workspace& workspace_;
     QPushButton* edit_;
     QPushButton* present_;
     bool isAuthored_ = false;
