@@ -22,6 +22,7 @@ constexpr Example newExamples[] = {
     {"lockstep new lesson week1.md --topic {topic}", "start a lesson with one question"},
     {"lockstep new lecture talk.md --from {topic}/lecture", "adapt a built-in lecture"},
     {"lockstep new course cs451", "start a course pack"},
+    {"lockstep new nodes my-nodes", "copy the starter nodes for the programming exercises"},
 };
 
 constexpr OptionSpec publishOptions[] = {
@@ -97,15 +98,17 @@ constexpr Example gradeExamples[] = {
 constexpr CommandSpec courseCommandTable[] = {
     {.name = "new",
      .run = createFromTemplate,
-     .summary = "create a lesson, a lecture or a course pack to edit",
+     .summary = "create a lesson, a lecture, a course pack or starter nodes",
      .description =
          "Writes a working example that you can check, open and edit. A lesson or a lecture is one "
-         "Markdown file, and a course pack is a folder. Existing files are never overwritten.",
-     .rest = {"lesson|lecture|course PATH",
+         "Markdown file, and a course pack is a folder. The starter nodes are a folder of Python "
+         "and JavaScript exercises to run with lockstep nodes. Existing files are never "
+         "overwritten.",
+     .rest = {"lesson|lecture|course|nodes PATH",
               2,
               2,
-              "what to create (lesson, lecture or course) and its path",
-              {Source::words, "lesson lecture course"}},
+              "what to create (lesson, lecture, course or nodes) and its path",
+              {Source::words, "lesson lecture course nodes"}},
      .options = newOptions,
      .examples = newExamples,
      .alsoCalled = "init create template copy"},

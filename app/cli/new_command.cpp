@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // lockstep new lesson|lecture|course PATH [--topic TOPIC] [--from ID]
+// lockstep new nodes FOLDER
 #include <algorithm>
 #include <string>
 #include <vector>
@@ -8,24 +9,46 @@
 #include "cli/arguments.h"
 #include "cli/console.h"
 #include "cli/specs.h"
+#include "nodes/starters.h"
 #include "packs/templates.h"
 #include "script/text.h"
 
 namespace lockstep::cli {
+namespace {
+
+int createStarterNodes(const Arguments& arguments) {
+    if (arguments.value("--topic") || arguments.value("--from")) {
+        complainOf("new", "--topic and --from do not apply to starter nodes; leave them out");
+        return unreadable;
+    }
+    const std::string& folder = arguments.rest().back();
+    if (const auto error = nodes::writeStarters(folder)) {
+        complainOf("new", *error);
+        return unreadable;
+    }
+    Output output;
+    output.write(text::message("Created the starter nodes in {folder}; begin with its README.md\n",
+                               {{"folder", folder}}));
+    return output.finish(succeeded);
+}
+
+}  // namespace
 
 int createFromTemplate(const Words& words) {
     const auto arguments = Arguments::read(words, "new");
     if (!arguments) return unreadable;
-    const std::vector<std::string> kinds{"lesson", "lecture", "course"};  // as in TemplateKind
+    // The first three are in the order of TemplateKind.
+    const std::vector<std::string> kinds{"lesson", "lecture", "course", "nodes"};
     const std::string& word = arguments->rest().front();
+    if (word == "nodes") return createStarterNodes(*arguments);
     const auto kind = std::find(kinds.begin(), kinds.end(), word);
     if (kind == kinds.end()) {
-        complainOf(
-            "new",
-            text::message(
-                "cannot create {kind}{hint}",
-                {{"kind", script::shown(word)},
-                 {"hint", script::didYouMean(word, kinds, "expected lesson, lecture or course")}}));
+        complainOf("new",
+                   text::message(
+                       "cannot create {kind}{hint}",
+                       {{"kind", script::shown(word)},
+                        {"hint", script::didYouMean(
+                                     word, kinds, "expected lesson, lecture, course or nodes")}}));
         return unreadable;
     }
     std::string error;
