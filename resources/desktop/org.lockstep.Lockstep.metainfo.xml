@@ -10,7 +10,7 @@
     <p>
       Lockstep teaches distributed systems with interactive simulations. In each lesson, you
       predict what a system will do and then step through an animated diagram to find out.
-      Its 15 courses cover six areas:
+      Its 16 courses cover seven areas:
     </p>
     <ul>
       <li>Fundamentals: time and ordering, CAP and consistency, failure detection, scalability, and message queues</li>
@@ -19,6 +19,7 @@
       <li>Fault tolerance: retries and circuit breakers</li>
       <li>Data storage: consistent hashing, sharding, and eventual consistency</li>
       <li>Operations: observability and running a complete system</li>
+      <li>Programming: writing and testing your own nodes</li>
     </ul>
     <p>
       In the sandbox, you can drop messages, crash servers, and partition the network, then step

@@ -234,7 +234,7 @@ TEST(TopicGroups, FollowTheOrderOfTheCourses) {
     for (const Course& course : courses)
         expected.push_back(course.topic);
     EXPECT_THAT(names, ElementsAre("Fundamentals", "Consensus", "Load balancing", "Fault tolerance",
-                                   "Data storage", "Operations"));
+                                   "Data storage", "Operations", "Programming"));
     EXPECT_EQ(topics, expected);
 }
 
