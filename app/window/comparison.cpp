@@ -9,9 +9,11 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "nodes/program.h"
 #include "session/sandbox_settings.h"
 #include "theme/style_sheet.h"
 #include "window/panels/header_bar.h"
+#include "window/program/recorded_copy.h"
 #include "window/runs/run_files.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
@@ -31,6 +33,8 @@ struct Variation {
 // All that one switch or one choice makes of the scenario.
 std::vector<Variation> variationsOf(const Session& session) {
     std::vector<Variation> all;
+    // A comparison never starts the user's program, so a variation would have no steps.
+    if (nodes::usesOwnProgram(session.timeline())) return all;
     const Scenario& now = session.timeline().setup().scenario;
     const TopicInfo& topic = session.topic();
     for (const FlawSpec& flaw : topic.flaws) {
@@ -85,6 +89,12 @@ QWidget* Comparison::makeChoice() {
     auto* lead = makeLabel(tr("Choose one thing to change. Lockstep replays this run with that "
                               "change and repeats your actions at the same times."),
                            "muted", page);
+    const bool usesProgram = nodes::usesOwnProgram(session_.timeline());
+    if (usesProgram) {
+        lead->setText(
+            tr("Choose a saved run to compare with this one, such as the same schedule "
+               "before you changed your program."));
+    }
     const auto add = [&](const QString& title, auto work) {
         auto* button = new QPushButton(withoutKey(title), list);
         button->setStyleSheet(u"QPushButton { text-align: left; }"_s);
@@ -114,7 +124,7 @@ QWidget* Comparison::makeChoice() {
     area->setWidgetResizable(true);
     area->setFrameShape(QFrame::NoFrame);
     area->setWidget(list);
-    area->setMinimumHeight(look_.pixels(340));
+    area->setMinimumHeight(look_.pixels(usesProgram ? 48 : 340));
     auto* column = columnIn(page, {}, -1);
     column->addWidget(lead);
     column->addWidget(area, 1);
@@ -140,8 +150,13 @@ void Comparison::compareWith(std::shared_ptr<Timeline> other, const QString& tit
     std::vector<std::string> skipped;
     std::vector<Fault> faults;
     // A copy of its own, so that stepping there moves nothing here.
-    std::shared_ptr<Timeline> mine = script::replayIn(
-        session_.timeline(), session_.timeline().setup().scenario, skipped, faults);
+    const Timeline& run = session_.timeline();
+    std::shared_ptr<Timeline> mine =
+        nodes::usesOwnProgram(run) ? recordedCopyOf(run)
+                                   : script::replayIn(run, run.setup().scenario, skipped, faults);
+    // Recordings that open at their first step would otherwise seem to have no difference.
+    for (Timeline* side : {mine.get(), other.get()})
+        if (nodes::usesOwnProgram(*side)) side->seek(side->stepCount());
     if (window_) window_->close();
     auto look = std::make_unique<Look>();
     look->setChoice(look_.choice());

@@ -27,6 +27,7 @@
 #include "window/panels/narration_bar.h"
 #include "window/panels/status_line.h"
 #include "window/presenting/presenting.h"
+#include "window/program/program_actions.h"
 #include "window/quit_on_signal.h"
 #include "window/review/beliefs.h"
 #include "window/review/book.h"
@@ -135,6 +136,8 @@ void MainWindow::build() {
     auto* catchingUp = new CatchingUpNote(look_, pages_);
     catchingUp->follow(files_->opening());
     catchingUp->follow(lastRuns_->keeper().opening());
+    connect(new ProgramActions(session_, look_, *workspace_, *this),
+            &ProgramActions::workspaceRequested, this, &MainWindow::enterWorkspace);
     commands_ = std::make_unique<WindowCommands>(*this);
     lastRuns_->setShortcut(commands_->keysOf(u"bringBack"_s));
 }

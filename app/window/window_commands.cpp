@@ -23,6 +23,7 @@
 #include "window/panels/status_line.h"
 #include "window/panels/transport_bar.h"
 #include "window/presenting/presenting.h"
+#include "window/program/program_actions.h"
 #include "window/runs/last_runs.h"
 #include "window/runs/row_files.h"
 #include "window/runs/run_files.h"
@@ -34,6 +35,14 @@
 namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+ProgramActions& programActionsOf(const MainWindow& window) {
+    return *window.findChild<ProgramActions*>(QString(), Qt::FindDirectChildrenOnly);
+}
+
+}  // namespace
 
 WindowCommands::WindowCommands(MainWindow& window)
     : Commands(&window),
@@ -273,6 +282,9 @@ void WindowCommands::addFileCommands() {
     addSubmenu(tr("Recent files"), [&files](QMenu& menu) { files.fillRecent(menu); });
     add(u"bringBack"_s, tr("Restore previous run"), {u"U"_s}, [&runs] { runs.bringBackLast(); });
     addSubmenu(tr("Recent runs"), [&runs](QMenu& menu) { runs.fillMenu(menu); });
+    ProgramActions& program = programActionsOf(window_);
+    add(u"runProgram"_s, tr("Run my program…"), {},
+        [&program] { program.openDialog(ProgramAction::run); });
     beginGroup(tr("File"), true);
     add(u"save"_s, tr("Save"), {u"Ctrl+S"_s},
         [this, &files] { author_.isEditing() ? author_.save() : files.save(); });
@@ -329,8 +341,10 @@ void WindowCommands::addRefusals() {
            [&s] { return s.topic().network; });
     unless(tr("this topic has no charts"), {u"charts"_s},
            [&s] { return !s.topic().gauges.empty(); });
-    unless(tr("not available for this topic"), {u"search"_s},
-           [&s] { return ExplorePage::refusal(s).isEmpty(); });
+    unless(tr("not available for this topic"), {u"search"_s}, [this] {
+        return ExplorePage::refusal(session_).isEmpty() ||
+               programActionsOf(window_).isInNodesTopic();
+    });
     unless(tr("this topic stores no rows"), {u"loadRows"_s, u"saveRows"_s},
            [this] { return window_.rows().canHaveRows(); });
     refuse({u"heal"_s}, [this] { return window_.menus().healRefusal(); });
@@ -372,6 +386,9 @@ void WindowCommands::toggleProtocol() {
 }
 
 void WindowCommands::openSearch(bool atOnce) {
+    // The explorer cannot copy a process, so the user's programs have a search of their own.
+    if (ProgramActions& program = programActionsOf(window_); program.isInNodesTopic())
+        return program.openDialog(ProgramAction::search);
     const QString refusal = ExplorePage::refusal(session_);
     if (!refusal.isEmpty()) {
         session_.tell(refusal);

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "nodes/program.h"
+#include "window/program/recorded_copy.h"
 #include "window/runs/run_files.h"
 
 namespace lockstep::window {
@@ -23,6 +25,7 @@ std::vector<slides::Slide> ExportSource::findSlides(Extent extent) {
     }
     if (!current_) return {};
     if (extent == Extent::moment) return {*current_};
+    if (!copy_ && nodes::usesOwnProgram(*current_->run)) copy_ = recordedCopyOf(*current_->run);
     if (!copy_) copy_ = openRun(sessionOf(*current_->run), {}, catalog_).timeline;
     if (!copy_) return {};
     const lesson::RunPosition end{

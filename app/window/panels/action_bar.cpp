@@ -4,6 +4,7 @@
 #include <QEvent>
 #include <QHBoxLayout>
 
+#include "nodes/program.h"
 #include "window/action_menus.h"
 #include "window/panels/explore_page.h"
 #include "window/widgets/menu_button.h"
@@ -15,6 +16,11 @@ namespace lockstep::window {
 namespace {
 
 QPoint pointBelow(const QWidget& widget) { return widget.mapToGlobal(QPoint(0, widget.height())); }
+
+// Flaws change only the built-in code, not the user's program.
+bool offersFlaws(const Session& session) {
+    return !session.topic().flaws.empty() && !nodes::usesOwnProgram(session.timeline());
+}
 
 }  // namespace
 
@@ -54,7 +60,7 @@ void ActionBar::fit() {
         room -= button->sizeHint().width() + layout()->spacing();
         button->setVisible(room >= 0);
     };
-    if (builtFor_ && !builtFor_->flaws.empty()) {
+    if (builtFor_ && offersFlaws(session_)) {
         showIfRoom(flaws_);
     } else {
         flaws_->hide();
@@ -64,7 +70,7 @@ void ActionBar::fit() {
 }
 
 void ActionBar::rebuild() {
-    if (builtFor_ == &session_.topic()) return;
+    if (builtFor_ == &session_.topic()) return fit();
     builtFor_ = &session_.topic();
     for (QPushButton* button : buttons_) {
         button->hide();
@@ -153,7 +159,7 @@ void ActionBar::fillMore() {
             menus_.addOffers(menu, offers, pointBelow(*more_));
         }
     }
-    if (flaws_->isHidden() && !session_.topic().flaws.empty()) {
+    if (flaws_->isHidden() && offersFlaws(session_)) {
         QMenu* flaws = menu.addMenu(tr("Break a rule"));
         flaws->setToolTipsVisible(true);
         fillFlaws(*flaws);

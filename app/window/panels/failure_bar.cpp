@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "nodes/program.h"
 #include "session/mend.h"
 #include "window/widgets/roles.h"
 
@@ -63,7 +64,11 @@ void FailureBar::refresh() {
     if (first == breaks.end()) return hide();
     // Looked up once a failure: a long run has many steps.
     const Place place{&session_.timeline(), session_.timeline().branch(), first->step};
-    if (place != place_) mend_->setVisible(session::hasFlaws(session_.timeline(), first->step));
+    if (nodes::usesOwnProgram(session_.timeline())) {
+        mend_->hide();  // flaws do not affect the user's program
+    } else if (place != place_) {
+        mend_->setVisible(session::hasFlaws(session_.timeline(), first->step));
+    }
     place_ = place;
     step_ = first->step;
     const InvariantSpec& promise =

@@ -11,6 +11,7 @@
 #include <algorithm>
 
 #include "exporting/exporting.h"
+#include "script/text.h"
 #include "session/autosave.h"
 #include "window/folder_lock.h"
 
@@ -233,6 +234,12 @@ void KeptRuns::write(const QString& path, KeptRun run, RecordingWriter recording
     writer_.start(
         [this, path, run = std::move(run), recording = std::move(recording), earlier]() mutable {
             run.recording = QByteArray::fromStdString(recording ? recording() : std::string());
+            if (run.recording.size() > qsizetype{script::longestText}) {
+                Q_EMIT failed(
+                    tr("The run was not autosaved, because it is larger than the 16 MB "
+                       "limit."));
+                return;
+            }
             QDir().mkpath(QFileInfo(path).path());
             const QString why = exporting::writeFile(path, writeKept(run)).error;
             if (!why.isEmpty()) {

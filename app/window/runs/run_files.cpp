@@ -21,6 +21,7 @@
 #include "script/text.h"
 #include "session/progress_archive.h"
 #include "window/lesson/panel.h"
+#include "window/program/recorded_copy.h"
 #include "window/runs/run_opening.h"
 #include "window/widgets/banner.h"
 #include "window/widgets/plain_text.h"
@@ -183,11 +184,15 @@ OpenedRun openRunFile(const QString& path, const Catalog& catalog, OpeningProgre
 }
 
 QByteArray recordingOf(const Timeline& timeline) {
+    if (hasProgramAttached(timeline)) return recordingOf(*recordedCopyOf(timeline));
     return QByteArray::fromStdString(script::writeRecording(timeline));
 }
 
 QByteArray sessionOf(const Timeline& timeline) {
-    return QByteArray::fromStdString(script::writeSession(timeline));
+    // A snapshot replays the run from its recorded outputs, without executing the program.
+    return QByteArray::fromStdString(hasProgramAttached(timeline)
+                                         ? script::snapshotSession(timeline)()
+                                         : script::writeSession(timeline));
 }
 
 session::RunFile fileOfRun(const QString& path, const Timeline& timeline) {
@@ -201,6 +206,11 @@ session::RunFile fileOfRun(const QString& path, const Timeline& timeline) {
 
 QString saveRunFile(const QString& path, const Timeline& timeline, session::RunFile& saved) {
     const QByteArray text = sessionOf(timeline);
+    if (text.size() > qsizetype{script::longestText}) {
+        return say("%1 was not saved, because the run is larger than the 16 MB limit and could not "
+                   "be opened again. Try a shorter run, fewer nodes or fewer requests.")
+            .arg(QFileInfo(path).fileName());
+    }
     QString why = exporting::writeFile(path, text).error;
     if (why.isEmpty())
         saved = {QFileInfo(path).absoluteFilePath().toStdString(), fingerprintOf(text)};

@@ -1,0 +1,282 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/program/program_actions.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "base/text.h"
+#include "nodes/report.h"
+#include "window/panels/action_bar.h"
+#include "window/panels/failure_bar.h"
+#include "window/program/program_dialog.h"
+#include "window/program/recorded_copy.h"
+#include "window/widgets/announce.h"
+#include "window/widgets/roles.h"
+#include "window/workspace.h"
+
+namespace lockstep::window {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int visibleCommands = 7;
+
+void insertBefore(QWidget& sibling, QWidget* widget) {
+    auto* layout = static_cast<QBoxLayout*>(sibling.parentWidget()->layout());
+    layout->insertWidget(layout->indexOf(&sibling), widget);
+}
+
+}  // namespace
+
+ProgramActions::ProgramActions(Session& session, const Look& look, Workspace& workspace,
+                               QWidget& window)
+    : QObject(&window), session_(session), look_(look), workspace_(workspace), window_(window) {
+    buildBar();
+    buildScheduleList();
+    applyLook();
+    session_.run().replacing.subscribe([this](const Timeline*, session::LeftRun::Why why) {
+        keepsProgram_ = why == session::LeftRun::Why::restarted && !attached_.expired();
+    });
+    session_.run().acted.subscribe([this] {
+        for (Report& report : reports_) {
+            if (report.timeline.lock() == session_.run().sharedTimeline()) report.timeline.reset();
+        }
+        scheduleBox_->hide();
+    });
+    connect(&session_, &Session::runChanged, this, &ProgramActions::runChanged);
+    connect(&session_, &Session::moved, this, &ProgramActions::refreshBar);
+    connect(&look_, &Look::changed, this, &ProgramActions::applyLook);
+    window_.installEventFilter(this);
+}
+
+void ProgramActions::buildBar() {
+    runButton_ = new QPushButton(tr("Run my program…"));
+    runButton_->setObjectName(u"runProgramButton"_s);
+    runButton_->setToolTip(tr("Use your own code for the nodes"));
+    setRole(runButton_, "primary");
+    insertBefore(workspace_.actionBar(), runButton_);
+    QWidget::setTabOrder(tabStopBefore(workspace_.actionBar().flawsButton()), runButton_);
+    runButton_->hide();
+    connect(runButton_, &QPushButton::clicked, this, [this] { openDialog(ProgramAction::run); });
+
+    barHolder_ = new QWidget;
+    insertBefore(workspace_.failure(), barHolder_);
+    barHolder_->hide();
+    bar_ = new QFrame(barHolder_);
+    columnIn(barHolder_)->addWidget(bar_);
+    bar_->setAccessibleName(tr("Your program"));
+    status_ = makeLabel({}, "body", bar_);
+    status_->setObjectName(u"programStatus"_s);
+    status_->setTextFormat(Qt::PlainText);
+    status_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    status_->setMinimumWidth(1);  // a long path must not widen the window
+    auto* row = rowIn(bar_, {}, 4);
+    row->addWidget(status_, 1);
+    QWidget* previous = workspace_.addStopButton();
+    const auto addButton = [&](const QString& title, const QString& tip, auto work) {
+        auto* button = new QPushButton(title, bar_);
+        button->setToolTip(tip);
+        setRole(button, "link");
+        row->addWidget(button);
+        QWidget::setTabOrder(std::exchange(previous, button), button);
+        connect(button, &QPushButton::clicked, this, work);
+        return button;
+    };
+    attachButton_ = addButton(tr("Attach…"), tr("Continue this run with your program"),
+                              [this] { openDialog(ProgramAction::attach); });
+    addButton(tr("Run this schedule again"),
+              tr("Repeat this run's requests and faults after you have changed your program"),
+              [this] { repeatSchedule(); });
+    addButton(tr("Find my bug…"), tr("Search for a short run that violates an invariant"),
+              [this] { openDialog(ProgramAction::search); });
+}
+
+void ProgramActions::buildScheduleList() {
+    scheduleBox_ = new QWidget;
+    setRole(scheduleBox_, "bar");
+    insertBefore(*workspace_.tabs(), scheduleBox_);
+    scheduleBox_->hide();
+    scheduleList_ = new QListWidget(scheduleBox_);
+    scheduleList_->setObjectName(u"programSchedule"_s);
+    scheduleList_->setAccessibleName(tr("Schedule"));
+    scheduleList_->setUniformItemSizes(true);
+    scheduleList_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    auto* column = columnIn(scheduleBox_, {}, 4);
+    column->addWidget(makeLabel(tr("Schedule"), "heading", scheduleBox_));
+    column->addWidget(scheduleList_);
+    QWidget::setTabOrder(tabStopBefore(workspace_.tabs()), scheduleList_);
+    const auto goToItem = [this](QListWidgetItem* item) { goToCommand(scheduleList_->row(item)); };
+    connect(scheduleList_, &QListWidget::itemClicked, this, goToItem);
+    connect(scheduleList_, &QListWidget::itemActivated, this, goToItem);
+}
+
+void ProgramActions::applyLook() {
+    barHolder_->layout()->setContentsMargins(look_.pixels(8), look_.air(4), look_.pixels(8), 0);
+    bar_->layout()->setContentsMargins(look_.pixels(8), look_.air(2), look_.pixels(2),
+                                       look_.air(2));
+    scheduleBox_->layout()->setContentsMargins(look_.pixels(14), look_.air(8), look_.pixels(12),
+                                               look_.air(6) + 1);
+    scheduleList_->setStyleSheet(
+        u"QListWidget { font-family: \"JetBrains Mono\"; font-size: %1px; } "
+        u"QListWidget::item { padding: 0; }"_s.arg(look_.pixels(12)));
+    refreshScheduleList();
+}
+
+bool ProgramActions::isInNodesTopic() const {
+    return session_.hasRun() && session_.topic().id == nodes::topicId;
+}
+
+QString ProgramActions::refusal(ProgramAction action) const {
+    if (!session_.catalog().find(nodes::topicId)) return tr("not included in this build");
+    if (action == ProgramAction::run || action == ProgramAction::search) return {};
+    if (!isInNodesTopic()) return tr("not available for this topic");
+    if (action == ProgramAction::repeat) return {};
+    if (!nodes::usesOwnProgram(session_.timeline())) return tr("this run uses the example nodes");
+    return nodes::isAttached(session_.timeline()) ? tr("already attached") : QString();
+}
+
+void ProgramActions::openDialog(ProgramAction action) {
+    if (!refusal(action).isEmpty() || (dialog_ && dialog_->isVisible())) return;
+    session_.playback().pause();
+    ProgramDialog::CurrentRun current;
+    if (isInNodesTopic()) {
+        const Timeline& timeline = session_.timeline();
+        const ProgramResult* result = currentResult();
+        current.schedule = result ? result->schedule : nodes::scheduleOf(timeline);
+        current.hasFailed = (result && result->status != ProgramResult::Status::passed) ||
+                            (nodes::usesOwnProgram(timeline) && !timeline.breaks().empty());
+        current.canAttach = refusal(ProgramAction::attach).isEmpty();
+    }
+    dialog_ = new ProgramDialog(look_, *session_.catalog().find(nodes::topicId), std::move(current),
+                                action, &window_);
+    connect(dialog_, &ProgramDialog::completed, this, &ProgramActions::showResult);
+    dialog_->open();
+}
+
+void ProgramActions::repeatSchedule() {
+    if (dialog_ && dialog_->isVisible()) return;
+    openDialog(ProgramAction::repeat);
+    if (attached_.expired()) return;
+    const nodes::Program offered = dialog_->program();
+    if (offered.command == program_.command && offered.directory == program_.directory)
+        dialog_->start();
+}
+
+void ProgramActions::showResult(const nodes::Program& program, const ProgramResult& result) {
+    if (result.timeline) {
+        std::erase_if(reports_, [](const Report& report) { return report.timeline.expired(); });
+        reports_.push_back({result.timeline, result});
+        reports_.back().result.timeline.reset();
+        session_.run().adopt(result.timeline, {});
+        program_ = program;
+        attached_ = result.timeline;
+        refreshBar();
+    } else if (refusal(ProgramAction::attach).isEmpty()) {
+        session_.run().change([&](Timeline&) { attach(program); });
+    }
+    Q_EMIT workspaceRequested();
+    if (result.listsSchedule && !workspace_.isRightShown()) workspace_.setRightShown(true);
+    refreshScheduleList();
+    announce(*bar_, status_->text());
+}
+
+void ProgramActions::runChanged() {
+    detach();
+    if (std::exchange(keepsProgram_, false) && nodes::usesOwnProgram(session_.timeline()))
+        attach(program_);
+    refreshScheduleList();
+}
+
+void ProgramActions::attach(const nodes::Program& program) {
+    program_ = program;
+    attached_ = session_.run().sharedTimeline();
+    nodes::attach(*session_.run().sharedTimeline(), program_);
+}
+
+// Autosave and lessons keep replaced runs in memory, so their processes would otherwise stay.
+void ProgramActions::detach() {
+    if (const auto timeline = std::exchange(attached_, {}).lock()) nodes::detach(*timeline);
+}
+
+bool ProgramActions::eventFilter(QObject*, QEvent* event) {
+    if (event->type() != QEvent::Close) return false;
+    if (dialog_) {
+        dialog_->abandon();
+        dialog_->close();
+    }
+    detach();
+    return false;
+}
+
+const ProgramResult* ProgramActions::currentResult() const {
+    for (const Report& report : reports_) {
+        if (session_.hasRun() && report.timeline.lock() == session_.run().sharedTimeline())
+            return &report.result;
+    }
+    return nullptr;
+}
+
+void ProgramActions::refreshBar() {
+    const Timeline& timeline = session_.timeline();
+    runButton_->setVisible(isInNodesTopic());
+    barHolder_->setVisible(nodes::usesOwnProgram(timeline));
+    if (barHolder_->isHidden()) return;
+    const ProgramResult* result = currentResult();
+    const bool isAttached = hasProgramAttached(timeline);
+    QString message = result ? result->message : QString();
+    bool isError = result && result->status == ProgramResult::Status::error;
+    if (!isError && nodes::hasStopped(timeline)) {
+        const nodes::Verdict verdict = nodes::verdictOf(timeline);
+        isError = true;
+        // After a violation, the verdict is the violation, and the step itself names the error.
+        message = verdict.kind == nodes::Verdict::Kind::programError
+                      ? QString::fromStdString(describeVerdict(timeline, verdict))
+                      : tr("An error in your program stopped the run at this step.");
+    }
+    if (message.isEmpty() && isAttached) {
+        message =
+            tr("Attached to %1").arg(QString::fromStdString(text::join(program_.command, " ")));
+    } else if (message.isEmpty()) {
+        message = tr("No program is attached, so you can play only the recorded steps.");
+    }
+    attachButton_->setVisible(!isAttached);
+    if (message == status_->text()) return;
+    status_->setText(message);
+    setState(bar_, isError ? "warning" : "");
+    const bool hasPassed = !isError && result && result->status == ProgramResult::Status::passed;
+    setState(status_, hasPassed ? "yes" : "");
+}
+
+void ProgramActions::refreshScheduleList() {
+    const ProgramResult* result = currentResult();
+    scheduleList_->clear();
+    scheduleBox_->setVisible(result && result->listsSchedule);
+    if (!result || !result->listsSchedule || !result->schedule) return;
+    for (const std::string& line : nodes::describeSchedule(*result->schedule)) {
+        auto* item = new QListWidgetItem(QString::fromStdString(line));
+        item->setToolTip(item->text().simplified());
+        scheduleList_->addItem(item);
+    }
+    scheduleList_->ensurePolished();
+    const int rows = std::min(scheduleList_->count(), visibleCommands);
+    scheduleList_->setFixedHeight(rows * scheduleList_->sizeHintForRow(0) +
+                                  2 * scheduleList_->frameWidth());
+}
+
+// Goes to the first step at the time of that command.
+void ProgramActions::goToCommand(int row) {
+    const ProgramResult* result = currentResult();
+    if (!result || !result->schedule) return;
+    const Time time = result->schedule->commands[static_cast<std::size_t>(row)].time;
+    const Timeline& timeline = session_.timeline();
+    Step step = 0;
+    while (step < timeline.stepCount() && timeline.timeAt(step + 1) < time)
+        ++step;
+    session_.run().goTo(step + 1);
+}
+
+}  // namespace lockstep::window
