@@ -21,17 +21,14 @@ public:
         : start_(start), topic_(topic), random_(mixed(seed)) {}
 
     // One fault at a time, with calm periods in between. Some outlast an election timeout.
-    void addTo(SchedulePlan& plan, const std::vector<FaultType>& faults) {
-        std::vector<FaultType> weighted;
-        for (const FaultType fault : faults) {
-            const bool needsPeers = fault != FaultType::crash;
-            if (needsPeers && start_.serverCount() < 2) continue;
-            weighted.insert(weighted.end(), fault == FaultType::partition ? 3 : 1, fault);
-        }
-        if (weighted.empty()) return;
+    void addTo(SchedulePlan& plan, std::vector<FaultType> faults) {
+        // A single node has no links, so it can only crash.
+        if (start_.serverCount() < 2)
+            std::erase_if(faults, [](FaultType fault) { return fault != FaultType::crash; });
+        if (faults.empty()) return;
         for (end_ = {}; (begin_ = end_ + upTo(plan.finish / 4)) < plan.finish;) {
             end_ = begin_ + milliseconds(100) + upTo(plan.finish / 2);
-            plan.items.push_back(fault(weighted[random_.below(weighted.size())]));
+            plan.items.push_back(fault(faults[random_.below(faults.size())]));
         }
     }
 

@@ -19,7 +19,7 @@ using Kind = Verdict::Kind;
 constexpr std::size_t maxThreads = 8;
 constexpr std::size_t shrinkTrialsForViolation = 200;
 // Reproducing an error can take a whole step limit of real time.
-constexpr std::size_t shrinkTrialsForError = 20;
+constexpr std::size_t shrinkTrialsForError = 40;
 
 bool isFailure(const Verdict& verdict) {
     return verdict.kind == Kind::violated || verdict.kind == Kind::programError;
@@ -41,9 +41,7 @@ public:
         const auto planOf = [&](std::size_t index) {
             Scenario seeded = scenario;
             seeded.seed += index;
-            return randomPlan(seeded, *start, topic_.info(),
-                              index == 0 ? std::vector<FaultType>() : options_.faults,
-                              options_.length);
+            return randomPlan(seeded, *start, topic_.info(), faultsOfRun(index), options_.length);
         };
         // The first run also checks that the program works at all, and that it repeats itself.
         best_ = planOf(0);
@@ -59,6 +57,10 @@ public:
             findFirst(static_cast<std::size_t>(options_.runs - 1),
                       [&](std::size_t index) { return planOf(index + 1); });
         }
+        if (!isFailure(failure_) && firstError_) {
+            keep(firstError_->plan, firstError_->verdict);
+            progress_.runs = firstError_->run;
+        }
         result.runs = progress_.runs;
         if (!isFailure(failure_)) {
             if (isCanceled()) result.run.verdict.kind = Kind::interrupted;
@@ -73,9 +75,24 @@ public:
     }
 
 private:
+    struct Error {
+        SchedulePlan plan;
+        Verdict verdict;
+        int run = 0;
+    };
     using Planner = std::function<SchedulePlan(std::size_t)>;
 
     bool isCanceled() const { return options_.cancel && *options_.cancel; }
+
+    // Most runs have one type of fault, which makes a failure easy to understand. The first type
+    // gets every other run.
+    std::vector<FaultType> faultsOfRun(std::size_t index) const {
+        const std::vector<FaultType>& all = options_.faults;
+        if (index == 0 || all.empty()) return {};
+        if (index % 2 == 1) return {all.front()};
+        const std::size_t turn = index / 2 % all.size();
+        return turn == 0 ? all : std::vector{all[turn]};
+    }
 
     // Tries the plans in order, several at a time, and keeps the first that fails. While shrinking,
     // only the same kind of failure counts.
@@ -101,8 +118,10 @@ private:
                 } else {
                     ++progress_.runs;
                 }
+                if (!isShrinking && verdict.kind == Kind::programError && !firstError_)
+                    firstError_ = {batch[at].first, verdict, progress_.runs};
                 const bool fails =
-                    isShrinking ? isSameFailure(verdict, failure_) : isFailure(verdict);
+                    isShrinking ? isSameFailure(verdict, failure_) : verdict.kind == Kind::violated;
                 if (fails) keep(std::move(batch[at].first), verdict);
                 if (options_.progress) options_.progress(progress_);
                 if (fails) return first + at;
@@ -212,6 +231,7 @@ private:
     const SearchOptions& options_;
     SchedulePlan best_;
     Verdict failure_;
+    std::optional<Error> firstError_;
     SearchProgress progress_;
     std::size_t trialsLeft_ = 0;
 };

@@ -37,6 +37,8 @@ struct SearchResult {
     std::size_t commandsBeforeShrinking = 0;
 };
 
+// A program error under faults is reported only if no run violates an invariant.
+//
 // The first run has no faults, and run N uses the scenario's seed plus N - 1. Runs are played in
 // parallel, but the result does not depend on the number of threads. If the search is canceled
 // while shrinking, it returns the smallest failing schedule so far.

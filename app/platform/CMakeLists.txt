@@ -13,6 +13,7 @@ endif()
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64"
    AND NOT LOCKSTEP_PORTABLE)
   add_executable(lockstep-supervisor
+    supervisor/fast_clock.cpp
     supervisor/launch.cpp
     supervisor/main.cpp
     supervisor/scheduler.cpp

@@ -112,6 +112,8 @@ void Program::launch(const char* directory, char** command) {
     for (const int end : {input.reader, output.writer, log.writer, error.writer, go.reader})
         ::close(end);
     inputPipe_ = input.writer;
+    struct stat file {};
+    if (::fstat(inputPipe_, &file) == 0) inputInode_ = file.st_ino;
     outputPipe_ = output.reader;
     logPipe_ = log.reader;
     errorPipe_ = error.reader;
@@ -139,11 +141,15 @@ Ended Program::explainExit(int status) const {
 
 void Program::addInput(std::string_view line) { input_.append(line) += '\n'; }
 
-bool Program::transfer() {
+bool Program::writeInput() {
     const ssize_t count = input_.empty() ? 0 : ::write(inputPipe_, input_.data(), input_.size());
     if (count > 0) input_.erase(0, static_cast<std::size_t>(count));
+    return count > 0;
+}
+
+bool Program::hasNewOutput() {
     drainOutput();
-    return std::exchange(hasMoved_, false) || count > 0;
+    return std::exchange(hasNewOutput_, false);
 }
 
 bool Program::drainOutput() {
@@ -158,7 +164,7 @@ bool Program::drainOutput() {
             if (recentBytes_ > platform::maxOutputBytes) throw Ended{ProcessStatus::flooded};
         }
     }
-    hasMoved_ = hasMoved_ || moved;
+    hasNewOutput_ = hasNewOutput_ || moved;
     hasPrintedMessage_ = hasPrintedMessage_ || !output_.empty();
     return moved;
 }

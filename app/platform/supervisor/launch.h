@@ -2,6 +2,7 @@
 // Starts the program under ptrace and seccomp, and carries its standard streams.
 #pragma once
 
+#include <sys/stat.h>
 #include <sys/types.h>
 
 #include <cstddef>
@@ -27,12 +28,17 @@ public:
     Ended explainExit(int status) const;
 
     void addInput(std::string_view line);
+    // Writes as much as the pipe takes, and returns whether that was anything.
+    bool writeInput();
+    bool isInput(const struct stat& file) const {
+        return S_ISFIFO(file.st_mode) && file.st_ino == inputInode_;
+    }
+
     // Reads what is in the output pipes, and returns whether there was anything. Throws Ended if
     // the program has printed too much since the last resetFloodLimit().
     bool drainOutput();
-    // Also writes pending input. Returns whether any bytes have moved since the last call, which
-    // does not depend on when drainOutput() was called in between.
-    bool transfer();
+    // Whether anything was printed since the last call, however often it was drained in between.
+    bool hasNewOutput();
     void resetFloodLimit() { recentBytes_ = output_.size() + log_.size(); }
 
     bool hasLines() const;
@@ -44,6 +50,7 @@ public:
 private:
     pid_t pid_ = -1;
     int inputPipe_ = -1;
+    ino_t inputInode_ = 0;
     int outputPipe_ = -1;
     int logPipe_ = -1;
     int errorPipe_ = -1;  // the child reports a failed exec here
@@ -51,7 +58,7 @@ private:
     std::string output_;
     std::string log_;
     std::size_t recentBytes_ = 0;
-    bool hasMoved_ = false;
+    bool hasNewOutput_ = false;
     bool hasPrintedMessage_ = false;
 };
 

@@ -8,9 +8,12 @@
 
 #include <algorithm>
 #include <csignal>
+#include <ctime>
 #include <fstream>
 #include <string>
 #include <utility>
+
+#include "platform/supervisor/fast_clock.h"
 
 namespace lockstep::supervisor {
 namespace {
@@ -129,9 +132,14 @@ void Scheduler::runUntilIdle(Nanoseconds time) {
         floodWindow_ = now_ + 1000 * millisecond;
         program_.resetFloodLimit();
     }
+    publishClock();
     for (bool anyRan = true; anyRan;) {
         anyRan = false;
-        if (program_.transfer()) noteActivity();
+        if (program_.writeInput()) {
+            retryInputReaders();
+            noteActivity();
+        }
+        if (program_.hasNewOutput()) noteActivity();
         for (Thread& thread : threads_) {
             if (!canRun(thread)) continue;
             takeTurn(thread);
@@ -146,6 +154,23 @@ void Scheduler::noteActivity() {
     lastActivity_ = now_;
     for (Thread& thread : threads_)
         thread.emptyPolls = 0;
+}
+
+void Scheduler::retryInputReaders() {
+    for (Thread& thread : threads_) {
+        if (thread.state == State::onInput) thread.state = State::runnable;
+    }
+}
+
+void Scheduler::publishClock() {
+    now_ += readingsPerStop - now_ % readingsPerStop;
+    pid_t previous = 0;
+    for (const Thread& thread : threads_) {
+        if (thread.state == State::gone || thread.pid == previous) continue;
+        thread.write(thread.clockCounter, now_);
+        previous = thread.pid;
+    }
+    now_ += readingsPerStop - 1;
 }
 
 bool Scheduler::canRun(const Thread& thread) const {
@@ -236,6 +261,7 @@ void Scheduler::addChild(Thread& parent, int event) {
     if (!WIFSTOPPED(waitFor(tid))) return;
     Thread& child = threads_.emplace_back();
     child.tid = tid;
+    child.clockCounter = parent.clockCounter;
     child.pid = statusField(tid, "Tgid:") == std::to_string(tid) ? tid : parent.pid;
     if (event != PTRACE_EVENT_VFORK) return;
     parent.state = State::vforking;
@@ -260,12 +286,26 @@ void Scheduler::handleExec(Thread& thread) {
     at += (thread.read<Address>(at) + 2) * word;
     while (thread.read<Address>(at) != 0)
         at += word;
+    Address vdsoEntry = 0;
+    thread.clockCounter = 0;
     for (at += word; thread.read<Address>(at) != AT_NULL; at += 2 * word) {
         const auto entry = thread.read<Elf64_auxv_t>(at);
-        // Without the vDSO, reading the clock is a real system call.
-        if (entry.a_type == AT_SYSINFO_EHDR) thread.write<Address>(at, AT_IGNORE);
+        if (entry.a_type == AT_SYSINFO_EHDR) vdsoEntry = at;
         if (entry.a_type == AT_RANDOM) fillRandom(thread, entry.a_un.a_val, 16);
+        // Nothing uses this entry, so its value can hold the clock.
+        if (entry.a_type == AT_FLAGS) {
+            thread.write<Address>(at, AT_IGNORE);
+            thread.clockCounter = at + word;
+        }
     }
+    if (vdsoEntry == 0) return;
+    const FastClock clock{thread.clockCounter, clockOffset(CLOCK_MONOTONIC),
+                          clockOffset(CLOCK_REALTIME)};
+    // Without any vDSO, every reading is a system call, which is only slower.
+    if (clock.counter == 0 ||
+        !installFastClock(thread, thread.read<Address>(vdsoEntry + word), clock))
+        thread.write<Address>(vdsoEntry, AT_IGNORE);
+    publishClock();
 }
 
 void Scheduler::handleDeath(Thread& thread, int status) {
@@ -288,6 +328,7 @@ void Scheduler::handleDeath(Thread& thread, int status) {
     // A process reports its death after all of its other threads have.
     if (thread.tid != thread.pid) status = waitFor(thread.pid);
     releaseVforkParent(thread.pid);
+    retryInputReaders();  // one of them may handle SIGCHLD
     if (thread.pid != program_.pid()) return;
     program_.drainOutput();
     throw program_.explainExit(status);

@@ -53,6 +53,9 @@ private:
     void releaseVforkParent(pid_t child);
     void throttle(Thread& thread);
     void noteActivity();
+    void retryInputReaders();
+    // Tells every process the time, and reserves the readings that it may take without a stop.
+    void publishClock();
 
     // --- system_calls.cpp
     void handleSystemCall(Thread& thread);

@@ -22,13 +22,12 @@ using State = Thread::State;
 constexpr Nanoseconds second = 1'000'000'000;
 constexpr Nanoseconds calendarStart = 1'735'689'600 * second;  // January 1, 2025
 constexpr Nanoseconds uptimeStart = 1000 * second;
-constexpr Nanoseconds clockReadCost = 100;
 constexpr Nanoseconds timerSlack = 50'000;  // as in Linux
 
 // A thread that spins is throttled after this many calls, and then after every few.
 constexpr int freePolls = 16;
 constexpr int pollsPerRest = 2;
-constexpr int clockReadsPerRest = 1000;
+constexpr int clockReadsPerRest = 64;
 constexpr int endlessClockReads = 300 * clockReadsPerRest;
 
 // Above every real process id, so the two kinds cannot be confused.
@@ -165,16 +164,18 @@ void Scheduler::yield(Thread& thread) {
 
 void Scheduler::handleRead(Thread& thread) {
     const auto descriptor = static_cast<int>(thread.argument(0));
+    const std::string path =
+        "/proc/" + std::to_string(thread.tid) + "/fd/" + std::to_string(descriptor);
     struct stat file {};
-    if (descriptor != STDIN_FILENO) {
-        const std::string path =
-            "/proc/" + std::to_string(thread.tid) + "/fd/" + std::to_string(descriptor);
-        if (::stat(path.c_str(), &file) == 0 && S_ISREG(file.st_mode)) return;
-    }
+    if (::stat(path.c_str(), &file) != 0 || S_ISREG(file.st_mode)) return;
     if (isRandomDevice(file) && thread.registers.orig_rax == SYS_read)
         return thread.answer(fillRandom(thread, thread.argument(1), thread.argument(2)));
-    if (wouldBlock(thread)) return block(thread, never);
-    if (thread.state == State::runnable && thread.result() == -EAGAIN) yield(thread);
+    if (wouldBlock(thread)) {
+        block(thread, never);
+        if (program_.isInput(file)) thread.state = State::onInput;
+    } else if (thread.state == State::runnable && thread.result() == -EAGAIN) {
+        yield(thread);
+    }
 }
 
 void Scheduler::handlePoll(Thread& thread, const Timeout& timeout) {
@@ -261,6 +262,7 @@ void Scheduler::handleSignalCall(Thread& thread) {
     wouldBlock(thread);
     thread.registers.rdi = original;
     thread.storeRegisters();
+    retryInputReaders();
     for (Thread& other : threads_) {
         if (other.tid == target && other.state == State::onFutex) other.wakeFromFutex();
     }
@@ -273,17 +275,17 @@ pid_t Scheduler::virtualPid(pid_t pid) {
 }
 
 Nanoseconds Scheduler::clockOffset(int clock) const {
-    const bool isCalendar =
-        clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
+    const bool isCalendar = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE;
     return skew_ + (isCalendar ? calendarStart : uptimeStart);
 }
 
 // Each reading takes a little time, so a loop that watches the clock does end.
 Nanoseconds Scheduler::readClock(Thread& thread, int clock) {
-    now_ += clockReadCost;
+    const Nanoseconds time = ++now_;
+    publishClock();
     if (++thread.clockReads >= endlessClockReads) throw Ended{platform::ProcessStatus::busy};
     if (thread.clockReads % clockReadsPerRest == 0) throttle(thread);
-    return now_ + clockOffset(clock);
+    return time + clockOffset(clock);
 }
 
 void Scheduler::handleClock(Thread& thread) {

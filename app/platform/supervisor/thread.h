@@ -30,6 +30,7 @@ struct Thread {
         sleeping,
         onFutex,
         blocked,    // its system call is tried again whenever something else has happened
+        onInput,    // blocked on an empty standard input, so only new input or a signal can help
         throttled,  // it was spinning, and rests until the deadline or the next input
         vforking,   // until its child execs or exits
         gone,
@@ -43,6 +44,7 @@ struct Thread {
     int pendingSignal = 0;
     bool isExiting = false;  // alone, without the rest of its process
     pid_t vforkChild = 0;
+    Address clockCounter = 0;  // of its process; see fast_clock.h
 
     Address futex = 0;
     std::uint32_t futexValue = 0;
