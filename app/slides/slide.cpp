@@ -138,7 +138,13 @@ std::vector<Slide> slidesOf(const std::shared_ptr<Timeline>& run, const std::vec
     std::vector<Slide> slides;
     for (const Step step : steps) {
         const bool isLast = step == to.step;
-        lesson::moveTo(*run, isLast ? to : lesson::RunPosition{to.branch, step, run->timeAt(step)});
+        // Seeking replays from a checkpoint, which is slow when the slides are close together.
+        constexpr Step nearbySteps = 200;
+        if (isLast || slides.empty() || step <= run->step() || step > run->step() + nearbySteps)
+            lesson::moveTo(*run,
+                           isLast ? to : lesson::RunPosition{to.branch, step, run->timeAt(step)});
+        while (run->step() < step && run->forward()) {
+        }
         slides.push_back(slideOf(run));
     }
     return slides;
