@@ -20,9 +20,9 @@ constexpr std::size_t optionColumn = 25;
 
 constexpr ExitCode codes[] = {
     {"0", "success"},
-    {"1", "an expect failed, a script command was refused, or a lesson has errors"},
+    {"1", "an expect failed, a command was refused, or a lesson or node program has errors"},
     {"2", "invalid arguments or an unreadable file"},
-    {"3", "explore found an invariant violation"},
+    {"3", "explore or nodes found an invariant violation"},
 };
 
 std::string withValue(const OptionSpec& option) {

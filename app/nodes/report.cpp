@@ -81,10 +81,10 @@ void writeHistory(script::JsonWriter& json, const maelstrom::World& world) {
         value("key", request.key);
         value("from", request.expected);
         value("value", request.value);
-        json.key("sent").literal(toMilliseconds(request.deadline.started));
+        json.key("sent_ms").literal(toMilliseconds(request.deadline.started));
         json.key("outcome").text(outcomes[static_cast<std::size_t>(request.outcome)]);
         if (request.outcome != maelstrom::Outcome::pending)
-            json.key("completed").literal(toMilliseconds(request.completed));
+            json.key("completed_ms").literal(toMilliseconds(request.completed));
         if (request.outcome != maelstrom::Outcome::malformed)
             value(request.outcome == maelstrom::Outcome::ok ? "result" : "code", request.result);
         json.endObject();
@@ -99,7 +99,7 @@ void writeSearch(script::JsonWriter& json, const SearchResult& search) {
             .number(static_cast<std::int64_t>(search.commandsBeforeShrinking));
         json.key("schedule").beginArray();
         for (const TimedCommand& command : search.schedule.commands) {
-            json.beginObject().key("time").literal(toMilliseconds(command.time));
+            json.beginObject().key("time_ms").literal(toMilliseconds(command.time));
             json.key("action").text(command.line).endObject();
         }
         json.endArray();
@@ -167,14 +167,14 @@ std::string toJson(const Report& report) {
     json.key("workload").text(workloadOf(world));
     json.key("nodes").number(static_cast<std::int64_t>(world.nodes.size()));
     json.key("seed").literal(std::to_string(timeline.setup().scenario.seed));
-    json.key("step").number(verdict.step).key("time").literal(toMilliseconds(verdict.time));
+    json.key("step").number(verdict.step).key("time_ms").literal(toMilliseconds(verdict.time));
     if (verdict.kind == VerdictKind::violated)
         json.key("invariant").text(timeline.topic().info().invariants[verdict.invariant].id);
     if (!verdict.node.empty()) json.key("node").text(verdict.node);
     if (!verdict.message.empty()) json.key("message").text(verdict.message);
     if (verdict.isUndecided) json.key("undecided").boolean(true);
     json.key("node_messages").number(world.peerMessages);
-    json.key("printed").beginArray();
+    json.key("print").beginArray();
     for (const auto& [name, value] : report.printed)
         json.beginObject().key("fact").text(name).key("value").text(value).endObject();
     json.endArray().key("skipped").beginArray();

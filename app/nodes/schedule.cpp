@@ -21,18 +21,17 @@ const maelstrom::World& worldOf(const Timeline& timeline) {
     return timeline.world().as<maelstrom::World>();
 }
 
-// Message numbers change with the program, so a message between nodes is named by its type and
-// link if that identifies it.
+// Message numbers change with the program, so a message is named by its type and link if that
+// identifies it.
 std::string portableLine(const Action& action, const AnyWorld& world, const TopicInfo& topic) {
     std::string line = toText(action, topic, world.setup());
     if (action.verb > Verb::delay) return line;
-    const auto& nodes = world.as<maelstrom::World>();
-    const auto& packet = *nodes.cluster.find(action.n);
     const std::string number = std::to_string(action.n);
     std::string named = line;
-    named.replace(named.find(number), number.size(),
-                  quotedWord(nodes.text(packet.body.type)) + ' ' + world.setup().name(packet.from) +
-                      "->" + world.setup().name(packet.to));
+    world.visitMessages([&](const MessageView& message) {
+        if (message.id == action.n)
+            named.replace(named.find(number), number.size(), toText(message, world.setup()));
+    });
     Fault fault;
     std::string why;
     const auto written = parseAction(named, topic, world.setup(), fault);
@@ -67,6 +66,9 @@ public:
         }
         for (int count = 0; count < command.stepsBefore && step(command.time); ++count) {
         }
+        // A node that is slow to start delays the command, as it delays random requests.
+        while (isAnyNodeStarting() && step(Time::max())) {
+        }
         if (!canContinue()) return {};
         timeline_.wait(command.time);
         Fault fault;
@@ -81,6 +83,12 @@ public:
     }
 
 private:
+    bool isAnyNodeStarting() const {
+        const auto& nodes = worldOf(timeline_).nodes;
+        return std::any_of(nodes.begin(), nodes.end(),
+                           [](const maelstrom::Node& node) { return node.initDeadline.running; });
+    }
+
     Timeline& timeline_;
     PlayOptions options_;
     bool isViolated_;

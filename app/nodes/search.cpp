@@ -193,15 +193,18 @@ private:
 
     // Tries to shorten each long pause, from the last to the first.
     void closeGaps() {
-        constexpr Duration shortPause = milliseconds(100);
+        constexpr Duration pauses[] = {milliseconds(100), milliseconds(1000), milliseconds(4000)};
         std::set<Time, std::greater<>> times{Time()};
         for (const TimedCommand& command : best_.schedule().commands)
             times.insert(command.time);
         for (auto later = times.begin(); std::next(later) != times.end(); ++later) {
-            const Duration saved = *later - *std::next(later) - shortPause;
-            if (saved < 2 * shortPause) continue;
-            findFirst(1, [&](std::size_t) {
-                SchedulePlan plan = best_;
+            const Duration gap = *later - *std::next(later);
+            const auto count = std::count_if(std::begin(pauses), std::end(pauses),
+                                             [&](Duration pause) { return pause * 3 < gap * 2; });
+            const SchedulePlan base = best_;
+            findFirst(static_cast<std::size_t>(count), [&](std::size_t index) {
+                const Duration saved = gap - pauses[index];
+                SchedulePlan plan = base;
                 if (plan.finish >= *later) plan.finish -= saved;
                 for (SchedulePlan::Item& item : plan.items) {
                     for (TimedCommand& command : item) {

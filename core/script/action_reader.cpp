@@ -307,7 +307,14 @@ bool ActionReader::readMessage() {
     }
     const std::string kind = withPlainDashes(words_[next_].text);
     const auto& kinds = topic_.messageKinds;
-    // A topic that declares no types lets the user's program invent them.
+    // A topic that declares no types has programs that invent their own, and
+    // parties that are not servers. Only a world can check those names.
+    if (kinds.empty() && next_ + 1 < words_.size() &&
+        withPlainDashes(words_[next_ + 1].text).find("->") != kind.npos) {
+        written_.kind = kind + ' ' + withPlainDashes(words_[next_ + 1].text);
+        next_ += 2;
+        return true;
+    }
     if (!kinds.empty() &&
         std::find(kinds.begin(), kinds.end(), kind) == kinds.end()) {
         std::string list;

@@ -115,14 +115,23 @@ std::optional<Action> resolve(const WrittenAction& written,
                               const AnyWorld& world, std::string& why) {
     Action action = written.action;
     if (!written.kind.empty()) {
+        const Setup& setup = world.setup();
+        const bool includesLink = written.kind.find("->") != std::string::npos;
         MessageId oldest = 0;
         world.visitMessages([&](const MessageView& message) {
-            if (oldest == 0 && message.kind == written.kind &&
-                message.from == action.a && message.to == action.b) {
-                oldest = message.id;
-            }
+            if (oldest != 0) return;
+            const bool matches = includesLink
+                                     ? toText(message, setup) == written.kind
+                                     : message.kind == written.kind &&
+                                           message.from == action.a &&
+                                           message.to == action.b;
+            if (matches) oldest = message.id;
         });
-        const Setup& setup = world.setup();
+        if (oldest == 0 && includesLink) {
+            why = text::message("there is no {message} in flight",
+                                {{"message", written.kind}});
+            return std::nullopt;
+        }
         if (oldest == 0) {
             why = text::message(
                 "there is no {kind} from {sender} to {receiver} in flight",

@@ -125,8 +125,11 @@ NamedValues bodyOf(std::string_view line) {
 
 std::string describeRequest(const World& world, const Request& request) {
     std::string text = nameOf(request.type);
-    if (request.key != Symbol::none)
-        text += ' ' + plainJson(world, request.key);
+    if (request.key != Symbol::none) {
+        // "read 1" would look like a result, so a number is marked as a key.
+        const bool isNumber = !world.text(request.key).starts_with('"');
+        text += (isNumber ? " key " : " ") + plainJson(world, request.key);
+    }
     if (request.value == Symbol::none) return text;
     if (request.type == RequestType::cas)
         text += " from " + plainJson(world, request.expected) + " to";

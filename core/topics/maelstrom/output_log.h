@@ -10,10 +10,10 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <vector>
 
 #include "kernel/setup.h"
@@ -88,8 +88,8 @@ private:
     void loadLine(const Given& given, std::vector<Fault>& faults);
 
     std::shared_ptr<Setup> setup_;
-    std::unordered_map<Position, Entry> entries_;
-    std::unordered_map<Position, Origin> origins_;
+    std::map<Position, Entry> entries_;
+    std::map<Position, Origin> origins_;
     std::size_t bytes_ = 0;
     Launcher launcher_;
     std::vector<Running> running_;

@@ -66,10 +66,6 @@ struct Rules : DeclaredTopic<Rules, World> {
         scheduleRequests(world);
     }
 
-    static void restart(World& world, ServerId id, const Playing& playing) {
-        startNode(world, id, playing);
-    }
-
     static void relinked(World& world, const Action& action, const Playing&) {
         if (action.verb == Verb::cut || action.verb == Verb::cutBoth ||
             action.verb == Verb::partition) {
@@ -113,9 +109,20 @@ struct Rules : DeclaredTopic<Rules, World> {
     }
 };
 
-// Adds what only a program or a recording can tell. See the specializations of
-// next() and refusal() below.
+// Differs from the kernel's defaults through the specializations below.
 struct Topic : Rules {};
+
+bool isOutbound(const Message& message) {
+    return message.route == Route::toClient ||
+           message.route == Route::toService;
+}
+
+// The kernel narrates a lost packet with the servers at its ends. For a client
+// or a service, one end is replaced by its name.
+void nameParty(const Message& message, const Playing& playing) {
+    if (!playing.events || message.route == Route::peer) return;
+    playing.events->back().fields[isOutbound(message) ? 2 : 1] = message.party;
+}
 
 void describeTopic(TopicInfo& about) {
     about.usualServers = usualNodes;
@@ -199,6 +206,40 @@ bool isAtEndOfRecording(const World& world) {
 
 namespace lockstep::simulate {
 
+// A message to a client or a service arrives even if its sender has crashed.
+template <>
+void deliver<maelstrom::Topic>(maelstrom::World& world, MessageId id,
+                               Playing playing) {
+    const Packet<maelstrom::Message> packet = *world.cluster.find(id);
+    if (maelstrom::isOutbound(packet.body)) {
+        playing.cause = id;
+        return maelstrom::Rules::receive(world, world.cluster.take(id),
+                                         playing);
+    }
+    deliver<maelstrom::Rules>(world, id, playing);
+    if (!world.cluster.up(packet.to))
+        maelstrom::nameParty(packet.body, playing);
+}
+
+template <>
+void play<maelstrom::Topic>(maelstrom::World& world, const Action& action,
+                            const Playing& playing) {
+    if (action.verb == Verb::restart) {
+        world.cluster.machine(action.a).up = true;
+        say(playing, network::restarted,
+            "{server} restarts. Its program begins again with empty memory.",
+            action.a);
+        maelstrom::startNode(world, action.a, playing);
+    } else if (action.verb == Verb::drop) {
+        const maelstrom::Message message = world.cluster.find(action.n)->body;
+        play<maelstrom::Rules>(world, action, playing);
+        maelstrom::nameParty(message, playing);
+    } else {
+        play<maelstrom::Rules>(world, action, playing);
+    }
+}
+
+// Only a program or its recording can tell what happens next.
 template <>
 std::optional<Due> next<maelstrom::Topic>(const maelstrom::World& world) {
     return maelstrom::nextStep(world, next<maelstrom::Rules>(world));
