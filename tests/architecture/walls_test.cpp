@@ -231,7 +231,7 @@ TEST(Walls, OnlyThePlatformModuleIncludesPosixOrDBusHeaders) {
     Complaints wrong;
     for (const SourceFile& file : sourceTree()) {
         if (!file.isCpp() || !(file.isUnder("core") || file.isUnder("app"))) continue;
-        if (file.path == "core/platform/posix.cpp" ||
+        if (file.path == "core/platform/posix.cpp" || file.isUnder("app/platform/supervisor") ||
             file.path.starts_with("app/platform/desktop_dbus."))
             continue;
         for (const Include& include : includesOf(file.text)) {

@@ -18,6 +18,14 @@ if(LOCKSTEP_BENCH)
   target_link_libraries(bench_growth PRIVATE
     lockstep_script lockstep_catalog lockstep_kernel lockstep_options)
 
+  if(TARGET lockstep-supervisor)
+    add_executable(bench_nodes nodes_main.cpp table.cpp)
+    target_link_libraries(bench_nodes PRIVATE lockstep_nodes lockstep_catalog lockstep_script)
+    target_compile_definitions(bench_nodes PRIVATE
+      "LOCKSTEP_SUPERVISOR=\"$<TARGET_FILE:lockstep-supervisor>\""
+      "LOCKSTEP_NODES=\"${PROJECT_SOURCE_DIR}/resources/nodes\"")
+  endif()
+
   if(TARGET lockstep_window)
     add_executable(bench_window slides_measures.cpp window_main.cpp table.cpp)
     target_link_libraries(bench_window PRIVATE

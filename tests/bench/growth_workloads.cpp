@@ -19,6 +19,7 @@ std::vector<Workload> growthWorkloads() {
         {"detector", "SWIM", "protocol swim\nloss 5 %", "pause S2 2 s\nrun 10 s"},
         {"eventual", "counter", gossip, "increment S1\nincrement S2\nrun 300 ms"},
         {"eventual", "register", gossip + "type register", "write S1 a$\nwrite S2 b$\nrun 300 ms"},
+        {"maelstrom", "example counter", "workload pn-counter\nservers 3\nloss 5 %"},
         {"observe", "burn-rate alert", "arrivals 5\nerrors pay 5 %\nalert burn-rate"},
         {"observe", "passes-on-unchanged", "arrivals 5\nflaw passes-on-unchanged"},
         {"paxos", "dueling proposers", "", duel},

@@ -132,6 +132,10 @@ TEST(CliHelp, ItsExamplesWork) {
     folder.write("load-test.csv", "load,throughput\n1,10\n2,18\n4,30\n");
     folder.write("server.log", "sent\nann {\"ann\":1}\n");
     folder.write("election.md", contentOf((sourceFolder() / "lessons/raft/election.md").string()));
+    for (const char* file : {"resources/nodes/python", "resources/nodes/solutions/python"}) {
+        std::filesystem::copy(sourceFolder() / file, folder.path(""),
+                              std::filesystem::copy_options::overwrite_existing);
+    }
     writeFakePlayer(folder);
     writeSubmissions(folder);
     int examples = 0;

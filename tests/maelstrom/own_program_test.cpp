@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gmock/gmock.h>
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "maelstrom/json.h"
+#include "maelstrom/output_log.h"
+#include "maelstrom/world.h"
+#include "script/recording.h"
+#include "support/lab.h"
+
+namespace lockstep::maelstrom {
+namespace {
+
+using std::chrono::milliseconds;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+using testing::Lab;
+
+// Given a request's body, changes the default response: the request's type plus "_ok".
+using Handler = std::function<void(const Json& request, Json& response, Reaction& reaction)>;
+
+// Wakes every 10 ms, and logs on every tenth wakeup.
+class FakeNode final : public NodeProcess {
+public:
+    FakeNode(Handler handler, Time start) : handler_(std::move(handler)), timer_(start + period) {}
+
+    Reaction deliver(Time time, std::string_view line) override {
+        Reaction reaction;
+        while (timer_ <= time)
+            reaction.log += runUntilOutput(timer_).log;
+        const Json message = parseJson(line);
+        const Json& request = message["body"];
+        const std::string type = request["type"];
+        Json response = {{"type", type + "_ok"}, {"in_reply_to", member(request, "msg_id")}};
+        if (type != "init" && type != "topology") handler_(request, response, reaction);
+        if (!response.is_null()) {
+            reaction.output +=
+                messageLine(stringMember(message, "dest"), stringMember(message, "src"), response) +
+                '\n';
+        }
+        reaction.nextTimer = timer_;
+        return reaction;
+    }
+
+    Reaction runUntilOutput(Time limit) override {
+        Reaction reaction;
+        for (; timer_ <= limit && reaction.isSilent(); timer_ += period) {
+            if (++ticks_ % 10 == 0)
+                reaction.log = "INFO state {\"ticks\": " + std::to_string(ticks_) + "}\n";
+        }
+        reaction.nextTimer = timer_;
+        return reaction;
+    }
+
+private:
+    static constexpr Duration period = milliseconds(10);
+    Handler handler_;
+    Time timer_;
+    int ticks_ = 0;
+};
+
+class OwnProgram : public Lab {
+public:
+    OwnProgram(const std::string& workload, const Handler& handler)
+        : Lab("topic maelstrom\nservers 2\nprogram own\nrate 0\nworkload " + workload) {
+        world<World>().outputs->setLauncher([this, handler](const NodeLaunch& launch) {
+            ++launches;
+            return std::make_unique<FakeNode>(handler, launch.time);
+        });
+    }
+    int launches = 0;
+};
+
+void echo(const Json& request, Json& response, Reaction&) { response["echo"] = request["echo"]; }
+
+Handler returning(const char* field, const Json& value) {
+    return [=](const Json&, Json& response, Reaction&) { response[field] = value; };
+}
+
+Handler printing(const std::string& output) {
+    return [=](const Json&, Json&, Reaction& reaction) { reaction.output = output + '\n'; };
+}
+
+TEST(MaelstromOwnProgram, ASilentTimerIsNotAStep) {
+    OwnProgram lab("echo", echo);
+    lab.plays("step 3");
+    EXPECT_EQ(lab.timeline().time(), milliseconds(100));
+    EXPECT_EQ(lab.fact("n0.state.ticks"), "10");
+    EXPECT_EQ(lab.fact("n1.state.ticks"), "none");
+    EXPECT_EQ(lab.launches, 2);
+}
+
+TEST(MaelstromOwnProgram, OnlyActingInThePastStartsANewProcess) {
+    OwnProgram lab("echo", echo);
+    lab.plays("step 6\ngo 0\nstep 6\nback 3");
+    EXPECT_EQ(lab.launches, 2);
+    lab.plays("echo n0 hi\nsettle");
+    EXPECT_EQ(lab.fact("n0.response"), "hi");
+    EXPECT_EQ(lab.launches, 3);
+}
+
+TEST(MaelstromOwnProgram, AProgramThatDoesNotRepeatItselfIsReported) {
+    int calls = 0;
+    OwnProgram lab("unique-ids",
+                   [&](const Json&, Json& response, Reaction&) { response["id"] = ++calls; });
+    lab.plays("generate n0\nrun 300 ms\nback 3\ngenerate n0\nrun 10 ms");
+    EXPECT_THAT(lab.fact("error"), HasSubstr("n0 did not repeat itself"));
+    EXPECT_THAT(lab.refusal("crash n1"), HasSubstr("the run has stopped"));
+}
+
+TEST(MaelstromOwnProgram, ASavedRunOpensWithoutTheProgram) {
+    const std::string odd = "\x1b[31m\"quoted\" \\ \t\xff\x01 # \u201c\n";
+    OwnProgram lab("echo", [&](const Json& request, Json& response, Reaction& reaction) {
+        echo(request, response, reaction);
+        response["padding"] = std::string(200'000, '"');
+        reaction.log = odd + std::string(30'000, 'x') + '\n';
+    });
+    lab.plays("echo n0 a\nrun 250 ms\ncrash n1\nrun 50 ms\nrestart n1\necho n1 b\nrun 200 ms");
+    lab.plays("go 5\necho n1 c\nsettle");
+    const std::string saved = script::snapshotSession(lab.timeline())();
+    Lab opened(saved);  // which also checks the digest
+    EXPECT_EQ(opened.fact("n1.response"), "c");
+    EXPECT_EQ(opened.timeline().branches().size(), 2U);
+    EXPECT_EQ(script::writeSession(opened.timeline()), saved);
+    opened.plays("echo n0 new");
+    EXPECT_THAT(opened.tries("settle"), HasSubstr("this saved run does not contain"));
+    EXPECT_TRUE(isAtEndOfRecording(opened.world<World>()));
+}
+
+TEST(MaelstromOwnProgram, ADamagedRecordingIsRejected) {
+    for (const char* line : {"id=x timer=none", "id=1 out=a", "id=1 timer=-4", "run=sh"}) {
+        const Lab lab(std::string("topic maelstrom\nprogram own\ngiven n0 ") + line);
+        EXPECT_THAT(lab.fault(), HasSubstr("recorded output is damaged")) << line;
+    }
+}
+
+TEST(MaelstromOwnProgram, ProtocolErrorsStopTheRun) {
+    const std::pair<std::string, const char*> cases[] = {
+        {"Starting up", "not a valid JSON object"},
+        {"[1]", "not a valid JSON object"},
+        {std::string(100'000, '[') + std::string(100'000, ']'), "not a valid JSON object"},
+        {R"({"src":"n0","body":{}})", "which is not a message"},
+        {R"({"src":"n0","dest":"n2","body":{}})", "dest is the unknown node 'n2'"},
+        {R"({"src":"n0","dest":"c9","body":{}})", "dest is the unknown node 'c9'"},
+        {R"({"src":"","dest":"n1","body":{}})", "src is the unknown node"}};
+    for (const auto& [line, problem] : cases) {
+        OwnProgram lab("echo", printing(line));
+        lab.plays("echo n0 a\nrun 1 s");
+        EXPECT_THAT(lab.fact("error"), HasSubstr(problem));
+        EXPECT_EQ(lab.fact("n0.status"), "failed");
+    }
+}
+
+TEST(MaelstromOwnProgram, WrongResponsesViolateInvariants) {
+    struct Case {
+        const char* workload;
+        const char* requests;
+        Handler handler;
+        const char* invariant;
+    };
+    const Handler silent = [](const Json&, Json& response, Reaction&) { response = nullptr; };
+    const Case cases[] = {
+        {"echo", "echo n0 a", returning("echo", "b"), "echo-matches"},
+        {"echo", "echo n0 a", returning("type", "echo"), "valid-responses"},
+        {"echo", "echo n0 a", silent, "responsive"},
+        {"broadcast", "broadcast n0 1", silent, "responsive"},
+        {"broadcast", "read n0", returning("messages", 3), "valid-responses"},
+        {"broadcast", "read n0", returning("messages", Json::array({9})), "no-unknown-values"},
+        {"broadcast", "broadcast n0 1", returning("messages", nullptr), "no-lost-values"},
+        {"unique-ids", "generate n0", returning("id", Json::array({1})), "unique-ids"},
+        {"g-counter", "add n0 2", returning("value", 3), "counter-total"},
+        {"lin-kv", "write n0 0=1", returning("value", 2), "linearizable"},
+        {"lin-kv", "cas n0 0=5 6", returning("value", 6), "linearizable"}};
+    for (const Case& one : cases) {
+        OwnProgram lab(one.workload, one.handler);
+        lab.plays(std::string(one.requests) + "\nrun 10 ms\nfinish\nrun until phase = done");
+        ASSERT_FALSE(lab.broken().empty()) << one.invariant;
+        EXPECT_EQ(lab.broken().front(), one.invariant) << one.requests;
+    }
+}
+
+TEST(MaelstromOwnProgram, LongIntegerIdsAreComparedExactly) {
+    int count = 0;
+    OwnProgram lab("unique-ids", [&](const Json& request, Json& response, Reaction& reaction) {
+        response = nullptr;
+        reaction.output = R"({"src":"n0","dest":"c1","body":{"type":"generate_ok","in_reply_to":)" +
+                          toJson(request["msg_id"]) + R"(,"id":1000000000000000000000000)" +
+                          std::to_string(++count) + "}}\n";
+    });
+    lab.plays("generate n0\nsettle\ngenerate n0\nsettle");
+    EXPECT_EQ(lab.fact("succeeded"), "2");
+    EXPECT_THAT(lab.broken(), IsEmpty());
+}
+
+TEST(MaelstromOwnProgram, TheServicesAreSeparateRegisters) {
+    std::vector<std::string> responses;
+    OwnProgram lab("echo", [&](const Json& request, Json& response, Reaction& reaction) {
+        response = nullptr;
+        if (request.contains("in_reply_to")) {
+            return responses.push_back(
+                toJson(request.value("value", request.value("code", request["type"]))));
+        }
+        const std::pair<const char*, const char*> calls[] = {
+            {"lin-kv", R"({"type":"cas","from":0,"to":1})"},
+            {"lin-kv", R"({"type":"cas","from":0,"to":[1],"create_if_not_exists":true})"},
+            {"lin-kv", R"({"type":"cas","from":0,"to":2})"},
+            {"lin-kv", R"({"type":"read"})"},
+            {"seq-kv", R"({"type":"read"})"},
+            {"seq-kv", R"({"type":"append"})"}};
+        for (const auto& [service, text] : calls) {
+            Json body = parseJson(text);
+            body["key"] = "k";
+            body["msg_id"] = 1;
+            reaction.output += messageLine("n0", service, body) + '\n';
+        }
+    });
+    lab.plays("loss 100%\npartition n0 | n1\necho n0 go\nsettle");
+    EXPECT_THAT(responses, ElementsAre("20", "\"cas_ok\"", "22", "[1]", "20", "10"));
+}
+
+}  // namespace
+}  // namespace lockstep::maelstrom
