@@ -18,12 +18,12 @@ set(CPACK_DEBIAN_PACKAGE_MAINTAINER "${LOCKSTEP_MAINTAINER}")
 set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_DESCRIPTION
-"Lockstep teaches distributed systems with interactive simulations. Its 15
+"Lockstep teaches distributed systems with interactive simulations. Its
 courses cover clocks, consistency, consensus, load balancing, fault tolerance,
 data storage and operations. In the sandbox, you can drop messages, crash
 servers and partition the network, then see whether the invariants still hold.
-You can also present lectures, export slides and videos, and import logs,
-traces and histories from real systems.")
+You can also step through your own Maelstrom nodes, present lectures, export
+slides and videos, and import logs, traces and histories from real systems.")
 
 # What Debian wants beside a program, and nobody else does.
 set(CPACK_PRE_BUILD_SCRIPTS "${CMAKE_CURRENT_LIST_DIR}/debian_files.cmake")
