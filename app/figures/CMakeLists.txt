@@ -7,7 +7,8 @@ lockstep_folders_with(LOCKSTEP_FIGURE_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}" CMake
 
 add_library(lockstep_figures_catalog STATIC cells.cpp caption.cpp catalog.cpp chart.cpp legend.cpp
   emphasis.cpp graph.cpp light.cpp panel_layout.cpp view.cpp
-  marks.cpp names.cpp packets.cpp plain.cpp server_ring.cpp space_time.cpp space_time_history.cpp)
+  marks.cpp names.cpp packets.cpp plain.cpp server_ring.cpp space_time.cpp space_time_history.cpp
+  space_time_lanes.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
   PRIVATE lockstep_table)
 

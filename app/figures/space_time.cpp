@@ -7,6 +7,7 @@
 #include "figures/light.h"
 #include "figures/marks.h"
 #include "figures/space_time_history.h"
+#include "figures/space_time_lanes.h"
 
 namespace lockstep::figures {
 namespace {
@@ -78,7 +79,7 @@ public:
     }
 
     StepCut cutAlong(const std::vector<Point>& path) const {
-        StepCut cut(moment_.after->serverCount(), last_);
+        StepCut cut(lineCount(), last_);
         for (const ServerId server : servers_) {
             const double rows = (heightAt(path, *columnOf(server)) - head) / rowHeight;
             const auto most = static_cast<double>(history_.rows.size());
@@ -90,7 +91,7 @@ public:
 
     StepCut cutAfter(Step step) const {
         StepCut cut = options_.cut;
-        cut.resize(moment_.after->serverCount(), last_);
+        cut.resize(lineCount(), last_);
         if (step < first_ || step > last_) return cut;
         if (const auto where = history_.rows[step - first_].where) cut[where->index] = step;
         return cut;
@@ -102,6 +103,7 @@ private:
         const auto rows = static_cast<Step>(spaceTimeRows(options_.size));
         first_ = std::max(last_ > rows ? last_ - rows + 1 : 1, std::min(options_.first, last_));
         if (last_ >= 1) history_ = spaceTimeHistory(moment_, first_, last_);
+        lanes_ = addLanes(moment_, history_);
         if (options_.focus && *options_.focus >= first_ && *options_.focus <= last_) {
             cones_.any = true;
             cones_.past = causesOf(history_, *options_.focus - first_);
@@ -110,8 +112,8 @@ private:
     }
 
     void placeColumns() {
-        for (std::uint16_t i = 0; i < moment_.after->serverCount(); ++i) {
-            if (!options_.hiddenServers.contains(setup_.name({i}))) servers_.push_back({i});
+        for (std::uint16_t i = 0; i < lineCount(); ++i) {
+            if (!options_.hiddenServers.contains(nameOf({i}))) servers_.push_back({i});
         }
         const double count = static_cast<double>(std::max<std::size_t>(1, servers_.size()));
         const double room = options_.size.width - clockWidth - 12;
@@ -122,6 +124,11 @@ private:
         wordsAt_ = clockWidth + column_ * count + 10;
     }
 
+    std::size_t lineCount() const { return moment_.after->serverCount() + lanes_.size(); }
+    bool isLane(ServerId id) const { return id.index >= moment_.after->serverCount(); }
+    const std::string& nameOf(ServerId id) const {
+        return isLane(id) ? lanes_[id.index - moment_.after->serverCount()] : setup_.name(id);
+    }
     std::optional<double> columnOf(ServerId server) const {
         const auto found = std::find(servers_.begin(), servers_.end(), server);
         if (found == servers_.end()) return std::nullopt;
@@ -138,7 +145,7 @@ private:
     // The name on top, and the line of its life: dotted while it is down.
     void addServer(Figure& figure, std::size_t index) const {
         const ServerId server = servers_[index];
-        const std::string name = setup_.name(server);
+        const std::string name = nameOf(server);
         Mark mark = markAt({"line", name}, Role::decoration, Layer::links);
         const double x = *columnOf(server);
         double from = head - 8;
@@ -164,6 +171,11 @@ private:
             mark.add("life", segment({x, from}, {x, bottom()}), stroked(Ink::muted, 1.6));
         figure.marks.push_back(std::move(mark));
 
+        if (isLane(server)) {
+            addMark(figure, {"lane", name}, Role::note, Layer::nodes, {x, head - 25}, name)
+                .label("name", name, {}, size::small, Weight::semibold, Ink::muted);
+            return;
+        }
         Mark& top =
             addMark(figure, {"server", name}, Role::node, Layer::nodes, {x, head - 25}, name);
         const double wide =
@@ -194,7 +206,7 @@ private:
                 if (cones_.future[i] && !future) future = row.step;
             }
             const double x = *columnOf(server);
-            const std::string& name = setup_.name(server);
+            const std::string& name = nameOf(server);
             if (past) addBand(figure, name, Light::past, {x, head - 8}, {x, rowAt(*past)});
             if (future) addBand(figure, name, Light::future, {x, rowAt(*future)}, {x, bottom()});
         }
@@ -386,7 +398,8 @@ private:
     const Setup& setup_;
     SpaceTimeHistory history_;
     Cones cones_;
-    std::vector<ServerId> servers_;
+    std::vector<std::string> lanes_;
+    std::vector<ServerId> servers_;  // and lanes
     std::vector<Arrow> arrows_;
     Step first_ = 1;
     Step last_ = 0;

@@ -15,9 +15,11 @@ std::vector<MessageView> messagesOf(const AnyWorld& world) {
     return all;
 }
 
+// Messages are in order of id, and thousands can be in flight.
 bool holds(const std::vector<MessageView>& messages, MessageId id) {
-    return std::any_of(messages.begin(), messages.end(),
-                       [&](const MessageView& message) { return message.id == id; });
+    const auto found = std::partition_point(messages.begin(), messages.end(),
+                                            [&](const MessageView& one) { return one.id < id; });
+    return found != messages.end() && found->id == id;
 }
 
 // Gathers rows and lines while the steps are replayed.

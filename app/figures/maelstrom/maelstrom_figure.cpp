@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The diagram of Maelstrom nodes: the cluster, the current step and the clients' history.
+#include <algorithm>
+#include <functional>
+
+#include "base/message.h"
+#include "figures/graph.h"
+#include "figures/legend.h"
+#include "figures/maelstrom/scene.h"
+
+namespace lockstep::figures::maelstrom {
+namespace {
+
+Phrase describeCluster(const Scene& scene) {
+    const protocol::World& world = scene.after;
+    Phrase description =
+        text::message("A cluster of {nodes}. The clients have sent {requests}.",
+                      {{"nodes", text::count(world.nodes.size(), "node")},
+                       {"requests", text::count(world.clients.requests.size(), "request")}});
+    for (const ServerId id : world.cluster.servers()) {
+        if (const std::string status = statusOf(world, id); !status.empty())
+            description += revealing(statusFact, ' ' + scene.label(id) + " is " + status + '.');
+    }
+    if (world.hasFailed())
+        description += revealing("error", ' ' + std::string(world.text(world.failure)) + '.');
+    return description;
+}
+
+Diagram maelstromDiagram(const Moment& moment, const ViewState& view) {
+    const Scene scene(moment);
+    const auto reserved = static_cast<std::size_t>(view.reserved.empty() ? 0 : view.reserved[0]);
+    return {"The nodes have not started yet.",
+            describeCluster(scene),
+            {clusterPanel(scene, std::max(reserved, servicesUsed(scene.after))), stepPanel(scene),
+             historyPanel(scene)}};
+}
+
+std::vector<double> measureServices(const AnyWorld& world) {
+    return {static_cast<double>(servicesUsed(world.as<protocol::World>()))};
+}
+
+std::function<void(Mark&)> pillIcon(const char* text, Ink ink) {
+    return [=](Mark& mark) { addPill(mark, "pill", text, {}, ink); };
+}
+
+std::function<void(Mark&)> messageIcon(PacketLook look) {
+    return packetIcon(look, inkOfPacket(look), largePacket);
+}
+
+void addChangeIcon(Mark& mark) {
+    mark.add("changed", Box{around({}, {56, 16}), 4}, filled(Ink::lit));
+    mark.label("value", "value 7", {}, size::small, Weight::semibold, Ink::text);
+}
+
+void addNeighborIcon(Mark& mark) {
+    mark.add("line", segment({-36, 0}, {36, 0}), stroked(Ink::line, 3.5));
+}
+
+void addOverlapIcon(Mark& mark) {
+    mark.add("first", Box{{-26, -12, 32, 10}, 1}, filled(Ink::request));
+    mark.add("second", Box{{-6, 2, 32, 10}, 1}, outlined(Ink::request.soft(), Ink::request, 1));
+}
+
+Figure maelstromLegend(Size room) {
+    return legendOf(
+        "Maelstrom nodes",
+        {{"CLUSTER",
+          {{"Node", "with its last state line below it",
+            [](Mark& mark) { addServerShape(mark, true, 19, "n0"); }},
+           {"Down", "crashed, and its memory is lost",
+            [](Mark& mark) { addServerShape(mark, false, 19, "n1"); }},
+           {"Changed", "a value that this step changed", addChangeIcon},
+           {"Client", "its latest request and the response", pillIcon("client c1", Ink::muted)},
+           {"Service", "a key-value store that nodes can call", pillIcon("lin-kv", Ink::accent)},
+           {"Neighbors", "suggested by the broadcast topology", addNeighborIcon},
+           {"Overlap", "the order of requests and responses", addOverlapIcon}}},
+         {"MESSAGES",
+          {{"Message", "in flight, labeled with its type", messageIcon(PacketLook::request)},
+           {"Success", "a type that ends in _ok", messageIcon(PacketLook::yes)},
+           {"Error", "the type error", messageIcon(PacketLook::no)},
+           {"Lost", "dropped by the network", addLostIcon},
+           {"Cut link", "drops messages in this direction", addCutIcon},
+           {"Partition", "no messages cross between groups", addSideIcon}}}},
+        room, {.mostColumns = 2});
+}
+
+// A terminal prompt between two nodes.
+void maelstromEmblem(Mark& mark) {
+    for (const double side : {-1.0, 1.0}) {
+        const std::string key = std::to_string(mark.parts.size());
+        mark.add("link" + key, segment({}, {48 * side, 24}), stroked(Ink::line, 2));
+        mark.add("node" + key, Circle{{48 * side, 24}, 10},
+                 outlined(Ink::follower.soft(), Ink::follower, 2.4));
+    }
+    mark.add("terminal", Box{{-28, -32, 56, 42}, 7}, filled(Ink::accent));
+    mark.add("prompt",
+             Path{}
+                 .moveTo({-16, -20})
+                 .lineTo({-6, -11})
+                 .lineTo({-16, -2})
+                 .moveTo({0, -2})
+                 .lineTo({15, -2}),
+             stroked(Ink::accent.on(), 3));
+}
+
+}  // namespace
+
+void addTo(FigureCatalog& catalog) {
+    catalog.add({.topic = "maelstrom",
+                 .diagram = maelstromDiagram,
+                 .legend = maelstromLegend,
+                 .measure = measureServices,
+                 .emblem = maelstromEmblem,
+                 .pace = 0.05,
+                 .stateFacts = {std::string(stateFact), std::string(statusFact), "stdin", "stdout",
+                                "stderr", "error"}});
+}
+
+}  // namespace lockstep::figures::maelstrom
