@@ -73,7 +73,7 @@ std::string describeFailure(const Program& program, const ProcessReport& report)
         case ProcessStatus::busy:
             return text::message(
                 "kept computing past the step limit of {limit} without waiting for input or a "
-                "timer; look for an infinite loop, or raise the limit with --step-limit",
+                "timer; look for an infinite loop, or raise the step limit",
                 {{"limit", toText(Duration(program.stepLimit))}});
         case ProcessStatus::flooded:
             return "floods its output: it printed more than 4 MB at once; look for a loop that "
