@@ -155,6 +155,13 @@ TEST(MaelstromFigure, ClientPacketsTravelBetweenTheClientAndItsNode) {
     EXPECT_EQ(textOf(figureOf(lab), "client/n1"), "client c2\necho hello\n\"hello\"\n");
 }
 
+TEST(MaelstromFigure, AResponseTravelsToTheClientThatAskedForIt) {
+    Lab lab(header("lin-kv", 3) + staleRun + "read n2 x\nrun 500 ms\nwrite n2 x=9\nrun 5 ms");
+    EXPECT_THAT(textOf(figureOf(lab), "client/n2"), HasSubstr("client c4\nwrite x=9"));
+    lab.plays("run 496 ms");  // n2 gives up on the primary and answers the read
+    EXPECT_THAT(textOf(figureOf(lab), "client/n2"), HasSubstr("client c3\nread x"));
+}
+
 TEST(MaelstromFigure, TheStepPanelShowsOnlyTheCurrentStep) {
     Lab lab(header("g-counter", 2) + "run 1 ms\nadd n0 37\nstep");
     Figure figure = figureOf(lab);

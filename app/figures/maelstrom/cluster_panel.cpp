@@ -2,6 +2,7 @@
 // The nodes with their state, their clients, the services, and the links between them.
 #include <algorithm>
 #include <cmath>
+#include <cstdint>
 #include <numbers>
 #include <utility>
 
@@ -329,7 +330,8 @@ void addClient(Figure& figure, const Scene& scene, const ClusterLayout& layout, 
     addOutcome(mark, scene.after, request, {x, textLine}, width);
 }
 
-// A node can have several clients. The one shown has the latest request or response.
+// A node can have several clients. The one shown is getting a response, or else sent the latest
+// request.
 void addClients(Figure& figure, const Scene& scene, const ClusterLayout& layout) {
     const auto& requests = scene.after.clients.requests;
     ServerSet drawn;
@@ -339,6 +341,15 @@ void addClients(Figure& figure, const Scene& scene, const ClusterLayout& layout)
         addClient(figure, scene, layout, index);
     };
     if (const auto completed = completedRequest(scene)) add(*completed);
+    ServerSet responding;
+    for (const auto& packet : scene.after.cluster.packets) {
+        if (packet.body.route != Route::toClient || responding.contains(packet.from)) continue;
+        responding.insert(packet.from);
+        for (const std::uint32_t index : scene.after.clients.pending) {
+            if (scene.after.text(packet.body.party) == 'c' + std::to_string(requests[index].client))
+                add(index);
+        }
+    }
     for (std::size_t index = requests.size();
          index-- > 0 && drawn != scene.after.cluster.servers();)
         add(index);
