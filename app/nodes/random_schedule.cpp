@@ -133,7 +133,7 @@ SchedulePlan randomPlan(const Scenario& scenario, const AnyWorld& start, const T
         const ServerId node{
             static_cast<std::uint16_t>(generator.random.below(start.serverCount()))};
         plan.items.push_back(
-            {{time, toCommand(generator.next(settings.workload), start.setup().name(node))}});
+            {{time, toCommand(generator.next(settings.workload, rate), start.setup().name(node))}});
     }
     FaultPlanner(start, topic, scenario.seed).addTo(plan, faults);
     std::stable_sort(plan.items.begin(), plan.items.end(),

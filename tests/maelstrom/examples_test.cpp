@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "maelstrom/checks.h"
 #include "maelstrom/workload.h"
 #include "support/lab.h"
 #include "support/random_walk.h"
@@ -38,6 +39,13 @@ TEST(MaelstromExamples, EachFlawViolatesItsInvariant) {
         lab.plays("run 1 s\npartition n0 | n1 n2\nrun 6 s\n" + finish);
         EXPECT_EQ(lab.fact("broken"), invariant);
     }
+}
+
+TEST(MaelstromExamples, ABusyStoreCanStillBeChecked) {
+    Lab lab("topic maelstrom\nservers 9\nworkload lin-kv\nrate 1000\nloss 10%\nrun 400 ms");
+    lab.plays(finish);
+    EXPECT_THAT(lab.broken(), IsEmpty());
+    EXPECT_TRUE(isLinearizabilityDecided(lab.world<World>()));
 }
 
 TEST(MaelstromExamples, AStaleReadIsExplained) {

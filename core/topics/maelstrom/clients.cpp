@@ -202,7 +202,7 @@ void addRequest(World& world, ServerId node, const Call& call, bool isFinal) {
 Call finalCall(World& world) {
     const Workload workload = world.settings.workload;
     if (!isPartOf(RequestType::read, workload))
-        return world.clients.generator.next(workload);
+        return world.clients.generator.next(workload, 0);
     if (workload != Workload::linKv) return {RequestType::read};
     const auto& requests = world.clients.requests;
     for (std::size_t at = requests.size(); at-- > 0;) {
@@ -258,7 +258,9 @@ void sendRandomRequest(World& world, const Playing& playing) {
     RequestGenerator& generator = world.clients.generator;
     const ServerId node{
         static_cast<std::uint16_t>(generator.random.below(world.nodes.size()))};
-    sendRequest(world, node, generator.next(world.settings.workload), playing);
+    sendRequest(world, node,
+                generator.next(world.settings.workload, world.settings.rate),
+                playing);
     world.clients.timer.stop();
     scheduleRequests(world);
 }

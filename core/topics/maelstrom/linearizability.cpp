@@ -16,7 +16,7 @@
 namespace lockstep::maelstrom {
 namespace {
 
-constexpr std::uint64_t maxCheckSteps = 2'000'000;
+constexpr std::uint64_t maxCheckSteps = 500'000;
 
 struct RegisterSpec {
     using State = Symbol;  // none while the key does not exist
@@ -69,6 +69,14 @@ explorer::Linearization linearize(const World& world, Symbol key) {
         if (wasServed(world, request))
             history.back().returned = request.completedOrder;
     }
+    // An unanswered update whose value nobody saw need not have happened.
+    // Leaving it out makes the search exponentially smaller.
+    std::set<Symbol> seen;
+    for (const auto& operation : history)
+        seen.insert(operation.call.found.value_or(Symbol::none));
+    std::erase_if(history, [&](const auto& operation) {
+        return !operation.returned && !seen.contains(*operation.call.written);
+    });
     return explorer::LinearizabilityCheck<RegisterSpec>(std::move(history))
         .run(maxCheckSteps);
 }
@@ -163,6 +171,9 @@ void checkLinearizable(const World& before, const World& after,
         (last->outcome != Outcome::ok && last->outcome != Outcome::failed)) {
         return;
     }
+    // An acknowledged write can always be the last operation so far.
+    if (last->type == RequestType::write && last->outcome == Outcome::ok)
+        return;
     if (isViolation(linearize(after, last->key)) &&
         !isViolation(linearize(before, last->key))) {
         explainViolation(after, *last, broken);

@@ -124,7 +124,8 @@ std::vector<DeclaredVerb<World>> requestVerbs() {
          "A client sends the node the workload's next random request.",
          [](World& world, const Action& action, const Playing& playing) {
              sendRequest(world, action.a,
-                         world.clients.generator.next(world.settings.workload),
+                         world.clients.generator.next(world.settings.workload,
+                                                      world.settings.rate),
                          playing);
          },
          whyNoRequest},

@@ -6,8 +6,10 @@
 namespace lockstep::maelstrom {
 namespace {
 
-// Moving on to a new key keeps each linearizability check small.
+// Checking linearizability takes exponential time in the number of overlapping
+// requests, so each key gets only a few.
 constexpr std::uint32_t requestsPerKey = 50;
+constexpr std::uint32_t ratePerKey = 20;
 
 bool areNeighbors(std::size_t low, std::size_t high, std::size_t nodeCount,
                   Topology topology) {
@@ -58,8 +60,12 @@ std::string toCommand(const Call& call, std::string_view node) {
     return command + (call.type == RequestType::write ? '=' : ' ') + call.value;
 }
 
-Call RequestGenerator::next(Workload workload) {
-    const std::string key = std::to_string(count / requestsPerKey);
+Call RequestGenerator::next(Workload workload,
+                            std::uint32_t requestsPerSecond) {
+    const std::uint32_t keys = requestsPerSecond / (ratePerKey + 1) + 1;
+    const std::uint32_t slot = count % keys;
+    const std::string key =
+        std::to_string(count / (requestsPerKey * keys) * keys + slot);
     const std::string value = std::to_string(++count);
     if (workload == Workload::echo)
         return {RequestType::echo, {}, "hello-" + value};
@@ -76,9 +82,10 @@ Call RequestGenerator::next(Workload workload) {
         const std::string amount = std::to_string(1 + random.below(9));
         return {RequestType::add, {}, subtracts ? '-' + amount : amount};
     }
-    const std::string expected = std::to_string(lastWritten);
-    const bool compares = lastWritten > 0 && random.below(3) == 0;
-    lastWritten = count;
+    lastWritten.resize(keys);
+    const std::string expected = std::to_string(lastWritten[slot]);
+    const bool compares = lastWritten[slot] > 0 && random.below(3) == 0;
+    lastWritten[slot] = count;
     if (compares) return {RequestType::cas, key, value, expected};
     return {RequestType::write, key, value};
 }

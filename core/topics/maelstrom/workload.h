@@ -61,10 +61,10 @@ std::string toCommand(const Call& call, std::string_view node);
 struct RequestGenerator {
     Random random;
     std::uint32_t count = 0;
-    std::uint32_t lastWritten = 0;
+    std::vector<std::uint32_t> lastWritten = {};  // for each key in use
 
     // Every value is new, so a read identifies the update that it saw.
-    Call next(Workload workload);
+    Call next(Workload workload, std::uint32_t requestsPerSecond);
     // The pause before the next request. Some pauses are very short, because
     // many bugs need overlapping requests.
     Duration pause(std::uint32_t requestsPerSecond);
