@@ -51,7 +51,8 @@ constexpr OptionSpec nodesOptions[] = {
 
 constexpr Example nodesExamples[] = {
     {"lockstep nodes --workload echo -- python3 echo.py", "test a node"},
-    {"lockstep nodes --workload broadcast --search 5 -o bug.lockstep -- python3 broadcast.py",
+    {"lockstep nodes --workload broadcast --nodes 3 --search 5 -o bug.lockstep -- python3 "
+     "broadcast.py",
      "look for a bug, and save the failing run"},
     {"lockstep nodes --script bug.lockstep -- python3 broadcast.py",
      "repeat that schedule after a fix"},

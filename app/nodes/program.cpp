@@ -37,8 +37,8 @@ std::string causeIn(const std::string& log) {
         return !line.starts_with(' ') &&
                (has("Error") || has("error") || has("Exception") || has("panic"));
     });
-    return " after logging '" +
-           maelstrom::shortened(cause == lines.rend() ? lines.back() : *cause, 160) + '\'';
+    return " after logging \"" +
+           maelstrom::shortened(cause == lines.rend() ? lines.back() : *cause, 160) + '"';
 }
 
 std::string whyNotStarted(const Program& program, int error) {
@@ -65,8 +65,11 @@ std::string describeFailure(const Program& program, const ProcessReport& report)
         case ProcessStatus::waiting: return {};
         case ProcessStatus::exited:
             return text::message(
-                "exited with status {status}{cause}; a node must keep reading standard input",
-                {{"status", report.code}, {"cause", causeIn(report.log)}});
+                "exited with status {status}{cause}; {advice}",
+                {{"status", report.code},
+                 {"cause", causeIn(report.log)},
+                 {"advice", report.code == 0 ? "a node must keep reading standard input"
+                                             : "see its log for details"}});
         case ProcessStatus::killed:
             return text::message("crashed with signal {signal}{cause}; fix the crash and run again",
                                  {{"signal", report.code}, {"cause", causeIn(report.log)}});

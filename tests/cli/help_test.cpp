@@ -132,10 +132,9 @@ TEST(CliHelp, ItsExamplesWork) {
     folder.write("load-test.csv", "load,throughput\n1,10\n2,18\n4,30\n");
     folder.write("server.log", "sent\nann {\"ann\":1}\n");
     folder.write("election.md", contentOf((sourceFolder() / "lessons/raft/election.md").string()));
-    for (const char* file : {"resources/nodes/python", "resources/nodes/solutions/python"}) {
-        std::filesystem::copy(sourceFolder() / file, folder.path(""),
-                              std::filesystem::copy_options::overwrite_existing);
-    }
+    for (const std::string name : {"node.py", "echo.py", "broadcast.py"})
+        folder.write(
+            name, contentOf((sourceFolder() / "resources/nodes/solutions/python" / name).string()));
     writeFakePlayer(folder);
     writeSubmissions(folder);
     int examples = 0;

@@ -38,6 +38,7 @@ const Asked runs[] = {
     {"topic queue\narrivals 3\nservice 200 ms", "run 1 s\ncrash W1"},
     {"topic scale\narrivals 30\nqueue 1", "run 1 s"},
     {"topic clocks", "send A B\nsend B C\nrun 100 ms\nbroadcast A"},
+    {"topic maelstrom\nservers 3\nworkload lin-kv", "run 1 s\ncrash n0"},
     {"topic shard", "put a 1\nput b 2\nrun 1 s\nscan a z"},
     {"topic system\narrivals 20\nservice 10 ms", "run 1 s\ncrash S1\ncrash S2\ncrash S3"},
 };

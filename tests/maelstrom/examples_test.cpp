@@ -53,8 +53,8 @@ TEST(MaelstromExamples, AStaleReadIsExplained) {
     lab.plays("write n0 x=1\nrun 100 ms\ncut n0-n2\nwrite n0 x=2\nrun 100 ms\nread n2 x\nrun 2 s");
     ASSERT_EQ(lab.timeline().breaks().size(), 1U);
     EXPECT_EQ(lab.timeline().breaks()[0].explanation,
-              "Stale read: read x on n2 returned 1. The newer write x=2 on n0 was acknowledged at "
-              "102 ms, before this read began.");
+              "Stale read: read x on n2 returned 1. Before this read began, n0 had acknowledged a "
+              "newer update (write x=2) at 102 ms.");
 }
 
 TEST(MaelstromExamples, AnAddThatTimedOutMayOrMayNotCount) {

@@ -126,6 +126,7 @@ TEST(MaelstromOwnProgram, ASavedRunOpensWithoutTheProgram) {
     const std::string saved = script::snapshotSession(lab.timeline())();
     Lab opened(saved);  // which also checks the digest
     EXPECT_EQ(opened.fact("n1.response"), "c");
+    EXPECT_TRUE(opened.happened("maelstrom.logged"));
     EXPECT_EQ(opened.timeline().branches().size(), 2U);
     EXPECT_EQ(script::writeSession(opened.timeline()), saved);
     opened.plays("echo n0 new");

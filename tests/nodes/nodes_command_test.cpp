@@ -127,7 +127,7 @@ TEST_P(MisbehavingNode, GetsOneMessageAndKeepsTheRun) {
 }
 
 const Misbehavior misbehaviors[] = {
-    {"raise", "exited with status 1 after logging 'KeyError: 'missing''"},
+    {"raise", "exited with status 1 after logging \"KeyError: 'missing'\""},
     {"segfault", "crashed with signal 11"},
     {"garbage", "printed 'debug output', which is not a valid JSON object"},
     {"stranger", "unknown node 'n9'"},

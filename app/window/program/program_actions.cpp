@@ -178,7 +178,7 @@ void ProgramActions::showResult(const nodes::Program& program, const ProgramResu
     } else if (refusal(ProgramAction::attach).isEmpty()) {
         session_.run().change([&](Timeline&) { attach(program); });
     }
-    Q_EMIT workspaceRequested();
+    Q_EMIT workspaceRequested();  // NOLINT(readability-misleading-indentation): an empty macro
     if (result.listsSchedule && !workspace_.isRightShown()) workspace_.setRightShown(true);
     refreshScheduleList();
     announce(*bar_, status_->text());

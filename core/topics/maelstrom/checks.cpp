@@ -10,6 +10,7 @@
 #include "maelstrom/clients.h"
 #include "maelstrom/json.h"
 #include "maelstrom/output_text.h"
+#include "maelstrom/services.h"
 
 namespace lockstep::maelstrom {
 namespace {
@@ -83,6 +84,13 @@ void checkResponsive(const World& before, const World& after,
     if (clients.phase != Phase::done || before.clients.phase == Phase::done ||
         after.isDisturbed) {
         return;
+    }
+    if (clients.succeeded == 0 && request->outcome == Outcome::failed &&
+        after.text(request->result) == std::to_string(notSupportedError)) {
+        broken(
+            "{server} says that it does not support {type} requests. Check "
+            "that the workload matches your program.",
+            request->node, nameOf(request->type));
     }
     if (!after.sawFault) checkEachTypeSucceeds(after, broken);
     // A linearizable store may be unavailable, but not for the whole run.
@@ -250,27 +258,27 @@ bool mayHaveHappened(const Request& request) {
 std::vector<DeclaredClaim<World>> invariants() {
     constexpr const char* source = "Maelstrom's workloads";
     return {
-        {"valid-responses", "Valid responses",
+        {"valid-responses", "Response format",
          "Every response has the type and fields that the workload requires.",
          source, checkResponse},
-        {"responsive", "Nodes respond",
+        {"responsive", "Responsiveness",
          "Requests succeed when there are no faults.", source, checkResponsive},
-        {"echo-matches", "Echo matches",
+        {"echo-matches", "Echo correctness",
          "A node returns the value that the client sent.", source, checkEcho,
          onlyFor<Workload::echo>},
-        {"unique-ids", "Unique ids", "No id is generated twice.", source,
+        {"unique-ids", "Id uniqueness", "No id is generated twice.", source,
          checkUniqueIds, onlyFor<Workload::uniqueIds>},
-        {"no-lost-values", "No lost values",
+        {"no-lost-values", "Eventual delivery",
          "Every acknowledged value appears in every node's final read.", source,
          checkNoLostValues, onlyIf<isSet, true>},
-        {"no-unknown-values", "No unknown values",
+        {"no-unknown-values", "Read validity",
          "A read contains only values that a client sent.", source,
          checkNoUnknownValues, onlyIf<isSet, false>},
-        {"counter-total", "Correct total",
+        {"counter-total", "Counter correctness",
          "Every final read is the sum of the acknowledged adds, plus any of "
          "the adds whose outcome is unknown.",
          source, checkCounter, onlyIf<isCounter, true>},
-        {"linearizable", "Linearizable",
+        {"linearizable", "Linearizability",
          "Each key's operations appear to take effect one at a time, in an "
          "order consistent with real time.",
          "Herlihy and Wing, 1990", checkLinearizable, onlyFor<Workload::linKv>},

@@ -30,6 +30,7 @@ struct EventKinds {
     EventKind received{"maelstrom.received"};
     EventKind woke{"maelstrom.woke"};
     EventKind sent{"maelstrom.sent"};
+    EventKind logged{"maelstrom.logged", Weight::small};
     EventKind quiet{"maelstrom.quiet", Weight::small};
     EventKind served{"maelstrom.served"};
     EventKind requested{"maelstrom.requested"};

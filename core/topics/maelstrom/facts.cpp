@@ -128,7 +128,11 @@ std::string describeRequest(const World& world, const Request& request) {
     if (request.key != Symbol::none) {
         // "read 1" would look like a result, so a number is marked as a key.
         const bool isNumber = !world.text(request.key).starts_with('"');
-        text += (isNumber ? " key " : " ") + plainJson(world, request.key);
+        const std::string key =
+            (isNumber ? " key " : " ") + plainJson(world, request.key);
+        if (isNumber && request.type == RequestType::write)
+            return "write " + plainJson(world, request.value) + " to" + key;
+        text += key;
     }
     if (request.value == Symbol::none) return text;
     if (request.type == RequestType::cas)

@@ -141,10 +141,10 @@ void explainViolation(const World& world, const Request& last,
                 request, last.node, update, newer->node, time);
         }
         return broken(
-            "Stale read: {request} on {server} returned {value}. The newer "
-            "{update} on {writer} was acknowledged at {time}, before this read "
-            "began.",
-            request, last.node, outcome, update, newer->node, time);
+            "Stale read: {request} on {server} returned {value}. Before this "
+            "read began, {writer} had acknowledged a newer update ({update}) "
+            "at {time}.",
+            request, last.node, outcome, newer->node, update, time);
     }
     if (seen != Symbol::none &&
         (!before.source || !mayHaveHappened(*before.source))) {

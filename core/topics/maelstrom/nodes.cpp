@@ -113,6 +113,7 @@ public:
                            world_.symbol(input_), world_.symbol(output_),
                            world_.symbol(log_)};
         world_.lastActive = world_.cluster.now;
+        narrateLog();
         narrateSends();
         if (!problem_.empty()) failNode(world_, id_, problem_, playing_);
         if (!wasReady) scheduleRequests(world_);
@@ -190,6 +191,17 @@ private:
         node_.initDeadline.stop();
     }
 
+    // This puts the node's log in the event log, where it can be searched.
+    void narrateLog() const {
+        if (!playing_.events) return;
+        Outbox<Message> out(world_.cluster, id_, playing_);
+        for (const std::string_view line : nonblankLines(log_)) {
+            if (stateIn(line)) continue;
+            out.say(events.logged, "{server} logs: {line}", id_,
+                    world_.symbol(shortened(line, 500)));
+        }
+    }
+
     void narrateSends() const {
         if (!playing_.events) return;
         Outbox<Message> out(world_.cluster, id_, playing_);
@@ -257,8 +269,8 @@ void startNode(World& world, ServerId id, const Playing& playing) {
     node.initDeadline = world.cluster.after(initTimeout);
     Outbox<Message>(world.cluster, id, playing)
         .say(events.started,
-             "{server} starts and receives init. The message tells it its own "
-             "name and the names of the other nodes.",
+             "{server} starts and receives init. This message gives the node "
+             "its name, and lists all the nodes.",
              id);
     NodeStep(world, id, playing).run(world.symbol(initLine(world, id)));
 }
