@@ -194,7 +194,7 @@ TEST_F(Learning, EveryListHasTheSameGroupsNamesAndOrder) {
         return texts;
     };
     const QStringList groups = labelsIn(page().overview().courses(), u"heading"_s);
-    EXPECT_EQ(groups.size(), 6);
+    EXPECT_EQ(groups.size(), 7);
     QStringList names;
     for (const LearnCard* card : courses())
         names << card->words().title;

@@ -20,7 +20,7 @@ constexpr int tileInset = 5;
 constexpr int chipPaddingX = 7;
 constexpr int chipPaddingY = 2;
 constexpr int minWidthForPicture = 400;
-constexpr GroupedGrid::Metrics tileMetrics{.minCardWidth = 200, .maxColumns = 5, .gap = 10};
+constexpr GroupedGrid::Metrics tileMetrics{.minCardWidth = 200, .maxColumns = 6, .gap = 10};
 constexpr GroupedGrid::Metrics rowMetrics{.minCardWidth = 460, .maxColumns = 3, .gap = 12};
 
 // Lines break between words only.
@@ -51,7 +51,7 @@ LearnCard::LearnCard(CardWords words, Shape shape, std::shared_ptr<const ShelfLe
 QRect LearnCard::pictureFor(int width) const {
     if (shape_ == Shape::tile) {
         const int inset = look_.pixels(tileInset);
-        return {inset, inset, width - 2 * inset, std::max(look_.pixels(56), width * 2 / 9)};
+        return {inset, inset, width - 2 * inset, std::max(look_.pixels(52), width * 2 / 9)};
     }
     if (width < look_.pixels(minWidthForPicture)) return {};
     const int padding = look_.pixels(cardPadding);
