@@ -4,14 +4,30 @@
 set(root "${PROJECT_SOURCE_DIR}")
 
 # What the code panel shows: the topics' own sources.
-set(sources "")
+set(paths "")
 foreach(topic IN LISTS LOCKSTEP_TOPICS)
-  file(GLOB found CONFIGURE_DEPENDS
+  file(GLOB found CONFIGURE_DEPENDS RELATIVE "${root}"
        "${root}/core/topics/${topic}/*.h" "${root}/core/topics/${topic}/*.cpp")
-  list(APPEND sources ${found})
+  list(APPEND paths ${found})
 endforeach()
+set(sourceRoot "${root}")
+list(TRANSFORM paths PREPEND "${root}/" OUTPUT_VARIABLE sources)
+if(EMSCRIPTEN)
+  # The browser shows only the marked rules. Emscripten's emulator is Node.js.
+  set(extractor "${root}/app/web/extract_rules.js")
+  set(sourceRoot "${CMAKE_CURRENT_BINARY_DIR}/rules")
+  list(TRANSFORM paths PREPEND "${sourceRoot}/" OUTPUT_VARIABLE excerpts)
+  add_custom_command(
+    OUTPUT ${excerpts}
+    COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} "${extractor}" "${root}"
+            "${sourceRoot}" ${paths}
+    DEPENDS "${extractor}" ${sources}
+    COMMENT "Extracting the topics' rules"
+    VERBATIM)
+  set(sources ${excerpts})
+endif()
 lockstep_embed_files("${CMAKE_CURRENT_BINARY_DIR}/embedded_sources.cpp"
-  FUNCTION embeddedSources ROOT "${root}" FILES ${sources})
+  FUNCTION embeddedSources ROOT "${sourceRoot}" FILES ${sources})
 
 # The lessons, with the images beside them.
 file(GLOB_RECURSE lessons CONFIGURE_DEPENDS
