@@ -33,14 +33,17 @@ Replay replayScript(const std::string& source, const Catalog& catalog,
     std::shared_ptr<Timeline> timeline = script::open(*script);
     TimedListener listener(limit);
     script::Player player(*timeline, listener);
+    int failedExpectLine = 0;
     for (const script::Command& command : script->commands) {
         const script::Outcome outcome = player.play(command);
         if (outcome == script::Outcome::refused)
             return {Replay::Status::refused, nullptr, listener.refusal};
         if (outcome == script::Outcome::stopped || !listener.listens())
             return {Replay::Status::tooLong, nullptr, {}};
+        if (outcome == script::Outcome::failed && failedExpectLine == 0)
+            failedExpectLine = command.place.line;
     }
-    return {Replay::Status::finished, std::move(timeline), {}};
+    return {Replay::Status::finished, std::move(timeline), {}, failedExpectLine, script->remarks};
 }
 
 std::string replayCommands(const std::string& source, Timeline& timeline,

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "catalog/catalog.h"
 #include "script/player.h"
@@ -17,6 +18,9 @@ struct Replay {
     Status status = Status::finished;
     std::shared_ptr<Timeline> timeline;  // null unless the replay finished
     Fault error;                         // for an unreadable script or a refused command
+    // These are set only if the replay finished.
+    int failedExpectLine = 0;               // of the first `expect` that did not hold, or 0
+    std::vector<std::string> remarks = {};  // rules corrected since the run was recorded
 };
 
 Replay replayScript(const std::string& source, const Catalog& catalog,

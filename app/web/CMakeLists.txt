@@ -26,7 +26,8 @@ add_library(lockstep_web STATIC EXCLUDE_FROM_ALL
     engine/task_cards.cpp)
 target_link_libraries(lockstep_web PUBLIC
     lockstep_grading lockstep_practice lockstep_slides lockstep_suspend_data lockstep_svg
-    nlohmann_json::nlohmann_json)
+    nlohmann_json::nlohmann_json
+    PRIVATE lockstep_io)
 set_target_properties(lockstep_web PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
 
 add_executable(engine EXCLUDE_FROM_ALL engine/main.cpp)

@@ -17,6 +17,15 @@ TEST_F(TimedReplay, PlaysAScriptToItsEnd) {
         session::replayScript("topic raft\ncrash S1\ncrash S2\n", catalog, plentyOfTime);
     ASSERT_EQ(replay.status, Status::finished);
     EXPECT_EQ(replay.timeline->step(), 2U);
+    EXPECT_EQ(replay.failedExpectLine, 0);
+}
+
+TEST_F(TimedReplay, ContinuesAfterAFailedExpectAndNamesItsLine) {
+    const session::Replay replay = session::replayScript(
+        "topic raft\nexpect step = 5\ncrash S1\nexpect step = 5\n", catalog, plentyOfTime);
+    ASSERT_EQ(replay.status, Status::finished);
+    EXPECT_EQ(replay.timeline->step(), 1U);
+    EXPECT_EQ(replay.failedExpectLine, 2);
 }
 
 TEST_F(TimedReplay, NamesTheLineOfAnError) {

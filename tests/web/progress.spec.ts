@@ -132,7 +132,7 @@ test.describe('on a phone', () => {
     test.use(phone);
     test('courses, search and the glossary are usable', async ({ page }) => {
         await page.goto('#/');
-        await expect(page.locator('.cards a')).toHaveCount(15);
+        await expect(page.locator('.cards a')).toHaveCount(16);
         await expectAccessible(page);
         await page.getByRole('link', { name: 'Search' }).tap();
         await page.getByRole('searchbox').fill('2PC');

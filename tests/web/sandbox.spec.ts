@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+import { readFileSync } from 'node:fs';
 import { deflateSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
+import { root } from './support/programs';
 
 const linkTo = (script: string) => `#/run/${deflateSync(script).toString('base64url')}`;
 const diagram = (page: Page) => page.locator('.canvas > svg');
@@ -13,14 +15,22 @@ test.use(reducedMotion);
 
 test('every topic steps forward and back, and has all its tabs', async ({ page }) => {
     await page.goto('#/sandbox');
-    await expect(page.locator('.cards a')).toHaveCount(15);
+    await expect(page.locator('.cards a')).toHaveCount(16);
     const links = await page
         .locator('.cards a')
         .evaluateAll((cards) => cards.map((card) => card.getAttribute('href') ?? ''));
     for (const link of links) {
         await page.goto(link);
         await expect(position(page)).toContainText('Step 0');
-        await expect(page.locator('.rules section').first()).toBeVisible();
+        const sandbox = readFileSync(
+            `${root}/lessons/${link.split('/')[2] ?? ''}/sandbox.yaml`,
+            'utf8',
+        );
+        const hasRules = /^rules:/m.test(sandbox);
+        await expect(tab(page, 'Rules')).toHaveCount(hasRules ? 1 : 0);
+        await expect(
+            page.locator(hasRules ? '.rules section' : '.invariant').first(),
+        ).toBeVisible();
         await expect(diagram(page).locator('[data-i]').first()).toBeAttached();
         const start = await diagram(page).innerHTML();
         await page.keyboard.press('ArrowRight');
@@ -32,6 +42,21 @@ test('every topic steps forward and back, and has all its tabs', async ({ page }
             await tab(page, name).click();
             await expect(page.getByRole('tabpanel', { name })).not.toContainText('NaN');
         }
+    }
+});
+
+test('a rule shows its C++ code from the first line to the last', async ({ page }) => {
+    await page.goto('#/sandbox/raft');
+    const openers = page.getByRole('button', { name: /^C\+\+ code for/ });
+    await expect(openers.first()).toBeVisible();
+    for (const opener of await openers.all()) {
+        await opener.click();
+        const path = await page.locator('dialog .muted').innerText();
+        const lines = (await page.locator('dialog pre').innerText()).trimEnd().split('\n');
+        const source = readFileSync(`${root}/${path}`, 'utf8');
+        expect(source).toContain(`]\n${lines[0] ?? '?'}\n`);
+        expect(source).toContain(`\n${lines.at(-1) ?? '?'}\n// [`);
+        await page.keyboard.press('Escape');
     }
 });
 

@@ -6,6 +6,7 @@ import type createModule from 'lockstep-engine';
 import type { Reply } from '../../app/web/src/protocol';
 import { expect, test } from './support/fixtures';
 import { program, root } from './support/programs';
+import { recordFailingRun } from './support/saved_run';
 import { serve } from './support/server';
 
 declare const Module: typeof createModule;
@@ -41,6 +42,8 @@ test('every topic’s scripts have the native transcripts', async ({ page }) => 
     for (const topic of readdirSync(`${root}/core/topics`)) {
         const scripts = scriptsOf(topic);
         expect(scripts.length, topic).toBeGreaterThan(2);
+        // A saved run finds each recorded output by a hash, which must be the same on both sides.
+        if (topic === 'maelstrom') scripts.push(readFileSync(recordFailingRun(), 'utf8'));
         for (const script of scripts) {
             const reply = await engine.evaluate(
                 (module, json) =>

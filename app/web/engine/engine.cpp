@@ -38,6 +38,7 @@ Engine::Engine() {
     addCourseworkQueries(queries_, context_);
     addSetupQueries();
     addOpenCommands();
+    addRunFileRequests();
     queries_["exportProgress"] = [this](const Json&) -> Json {
         return {{"name", session::archiveFileName},
                 {"text", session::exportProgress(context_.shelf)}};
@@ -111,6 +112,22 @@ void Engine::addOpenCommands() {
                      ? sandbox->openScript(request.at("script"))
                      : sandbox->openTopic(request.at("topic"), request.at("scenario"));
         if (error_.empty()) screen_ = std::move(sandbox);
+    };
+}
+
+// Loading and showing are separate, so that a bad file leaves the current screen as it is.
+void Engine::addRunFileRequests() {
+    queries_["loadRunFile"] = [this](const Json& request) -> Json {
+        std::string error;
+        if (auto run = playRunFile(request.at("path"), request.at("name"), context_.catalog, error))
+            runFile_ = std::move(run);
+        return error;
+    };
+    commands_["openRunFile"] = [this](const Json&) {
+        if (!runFile_) return;
+        auto sandbox = std::make_unique<SandboxScreen>(context_);
+        sandbox->openRun(runFile_);
+        screen_ = std::move(sandbox);
     };
 }
 

@@ -6,6 +6,7 @@
 
 #include "web/engine/library.h"
 #include "web/engine/scorm_session.h"
+#include "web/engine/scripts.h"
 
 namespace lockstep::web {
 
@@ -21,6 +22,7 @@ public:
 private:
     void addSetupQueries();
     void addOpenCommands();
+    void addRunFileRequests();
     // Returns true if the view has changed.
     bool dispatch(const Json& request, Json& reply);
     void addDiagrams(Json& reply);
@@ -31,6 +33,7 @@ private:
     Library library_{context_};
     ScormSession scorm_{context_};
     std::unique_ptr<Screen> screen_;
+    std::shared_ptr<OpenedRun> runFile_;  // kept so that the browser's Back button returns to it
     Commands commands_;
     Queries queries_;
     Reporter reporter_;

@@ -2,6 +2,7 @@
 #include "web/engine/sandbox_screen.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/message.h"
 #include "kernel/characters.h"
@@ -21,16 +22,21 @@ SandboxScreen::SandboxScreen(Context& context)
     menu_.addCommands(commands);
     addSettingCommands(*this, context, stage_);
     addRunCommands();
-    addSearchQueries();
     stage_.run.replaced.subscribe([this] {
         actions_ = session::listActions(stage_.sandbox.content(), stage_.topic());
         settings_ = session::listSettings(stage_.sandbox.content(), stage_.timeline());
+        opened_.reset();
+        if (tab_ == "rules" && stage_.sandbox.content().rules.empty()) tab_ = "invariants";
+    });
+    stage_.run.acted.subscribe([this] {
+        if (opened_) opened_->isChanged = true;
     });
     commands["tab"] = [this](const Json& request) { tab_ = request.at("name"); };
     commands["clickItem"] = [this](const Json& request) { menu_.openItem(request.at("id")); };
     commands["action"] = [this](const Json& request) {
         menu_.openAction(actions_.at(request.at("index")));
     };
+    queries["searchOptions"] = [this](const Json&) { return searchOptions(); };
     queries["script"] = [this](const Json&) -> Json {
         return script::writeSession(stage_.timeline());
     };
@@ -57,30 +63,30 @@ void SandboxScreen::addRunCommands() {
     };
 }
 
-void SandboxScreen::addSearchQueries() {
-    queries["searchOptions"] = [this](const Json&) -> Json {
-        const TopicInfo& topic = stage_.topic();
-        const explorer::Explorable& explorable = *context_.catalog.findExplorable(topic.id);
-        const explorer::Trial* trial =
-            session::trialFor(explorable, topic, stage_.timeline().world().flaws());
-        Json limits = Json::array();
-        for (const session::SearchLimit& limit : session::searchLimits(explorable, topic, trial)) {
-            limits.push_back({{"kind", limit.kind},
-                              {"label", session::labelFromName(limit.kind)},
-                              {"count", limit.count}});
-        }
-        std::string error;
-        const auto start = session::startSearch(
-            stage_.run,
-            {stage_.timeline().world().flaws(), session::searchServers(explorable, topic).usual},
-            error);
-        return {{"limits", limits},
-                {"largestLimit", session::largestSearchLimit},
-                {"note", !error.empty() ? error
-                         : trial        ? trial->begins
-                                        : ""},
-                {"script", start ? script::writeRecording(*start) : ""}};
-    };
+Json SandboxScreen::searchOptions() {
+    const TopicInfo& topic = stage_.topic();
+    const explorer::Explorable* found = context_.catalog.findExplorable(topic.id);
+    if (!found) return nullptr;
+    const explorer::Explorable& explorable = *found;
+    const explorer::Trial* trial =
+        session::trialFor(explorable, topic, stage_.timeline().world().flaws());
+    Json limits = Json::array();
+    for (const session::SearchLimit& limit : session::searchLimits(explorable, topic, trial)) {
+        limits.push_back({{"kind", limit.kind},
+                          {"label", session::labelFromName(limit.kind)},
+                          {"count", limit.count}});
+    }
+    std::string error;
+    const auto start = session::startSearch(
+        stage_.run,
+        {stage_.timeline().world().flaws(), session::searchServers(explorable, topic).usual},
+        error);
+    return {{"limits", limits},
+            {"largestLimit", session::largestSearchLimit},
+            {"note", !error.empty() ? error
+                     : trial        ? trial->begins
+                                    : ""},
+            {"script", start ? script::writeRecording(*start) : ""}};
 }
 
 std::string SandboxScreen::openTopic(const std::string& id, std::size_t scenario) {
@@ -100,8 +106,15 @@ std::string SandboxScreen::openTopic(const std::string& id, std::size_t scenario
 std::string SandboxScreen::openScript(const std::string& source) {
     std::string error;
     if (auto timeline = playUntrusted(source, context_.catalog, error))
-        stage_.run.adopt(std::move(timeline), {});
+        openRun(std::make_shared<OpenedRun>(OpenedRun{std::move(timeline)}));
     return error;
+}
+
+void SandboxScreen::openRun(std::shared_ptr<OpenedRun> opened) {
+    stage_.run.adopt(opened->timeline, {});
+    opened_ = std::move(opened);
+    context_.tell(opened_->warning);
+    if (stage_.timeline().brokenSoFar() > 0) tab_ = "invariants";
 }
 
 Json SandboxScreen::actionsView() const {
@@ -158,12 +171,15 @@ Json SandboxScreen::view() {
         {"title", stage_.topic().title},
         {"scenarios", scenarios},
         {"isUnchanged", stage_.sandbox.isUnchangedScenario(timeline)},
+        {"isAsOpened", opened_ && !opened_->isChanged},
+        {"fileName", opened_ ? opened_->fileName : std::string()},
         {"stage", stage_.view()},
         {"actions", actionsView()},
         {"flaws", flawsView()},
         {"status", statusView()},
         {"branches", branches},
         {"branch", timeline.branch()},
+        {"hasRules", !stage_.sandbox.content().rules.empty()},
         {"hasCharts", !figures::chartsOf(stage_.topic(), stage_.topicFigures().charts).empty()},
         {"tab", tab_}};
     if (const auto scenario = stage_.sandbox.scenario()) view["scenario"] = *scenario;

@@ -3,6 +3,7 @@
 
 #include "session/sandbox_settings.h"
 #include "web/engine/action_menu.h"
+#include "web/engine/scripts.h"
 
 namespace lockstep::web {
 
@@ -13,6 +14,8 @@ public:
     // These return an error message, which is empty on success. One must succeed before any use.
     std::string openTopic(const std::string& id, std::size_t scenario);
     std::string openScript(const std::string& source);
+    // This can take the place of either.
+    void openRun(std::shared_ptr<OpenedRun> opened);
 
     Json view() override;
     std::vector<Stage*> stages() override { return {&stage_}; }
@@ -21,7 +24,7 @@ public:
 
 private:
     void addRunCommands();
-    void addSearchQueries();
+    Json searchOptions();
     Json actionsView() const;
     Json flawsView() const;
     Json statusView() const;
@@ -31,6 +34,7 @@ private:
     ActionMenu menu_;
     std::vector<session::SandboxAction> actions_;
     session::SettingList settings_;
+    std::shared_ptr<OpenedRun> opened_;  // null once another run has replaced it
     std::string tab_ = "rules";
 };
 

@@ -4,9 +4,11 @@
 #include <chrono>
 
 #include "base/message.h"
+#include "io/read_file.h"
 #include "script/lines.h"
 #include "script/reader.h"
 #include "script/recording.h"
+#include "script/text.h"
 #include "session/timed_replay.h"
 #include "session/violation_search.h"
 
@@ -15,11 +17,37 @@ namespace lockstep::web {
 namespace {
 
 constexpr std::chrono::seconds longestReplay{5};
+constexpr std::chrono::seconds longestFileReplay{20};
 constexpr std::uint64_t searchMemory = std::uint64_t{512} << 20;
 
 std::string withLine(const Fault& fault) {
     return text::message("line {line}: {error}",
                          {{"line", fault.place.line}, {"error", fault.message}});
+}
+
+std::string describeFileError(const session::Replay& replay) {
+    using Status = session::Replay::Status;
+    if (replay.status == Status::tooLong) {
+        return text::message(
+            "This run takes more than {seconds} s to replay. Open it in the desktop app.",
+            {{"seconds", longestFileReplay.count()}});
+    }
+    return text::message(replay.status == Status::unreadable ? "The file has an error in {detail}."
+                                                             : "The run stops at {detail}.",
+                         {{"detail", withLine(replay.error)}});
+}
+
+std::string describeFileWarnings(const session::Replay& replay) {
+    std::string warnings;
+    if (replay.failedExpectLine > 0) {
+        warnings = text::message(
+            "The expect command in line {line} does not hold, so this run may differ from the one "
+            "that was saved.",
+            {{"line", replay.failedExpectLine}});
+    }
+    for (const std::string& remark : replay.remarks)
+        warnings += (warnings.empty() ? "" : "\n") + remark;
+    return warnings;
 }
 
 }  // namespace
@@ -38,6 +66,20 @@ std::shared_ptr<Timeline> playUntrusted(const std::string& source, const Catalog
                               {{"detail", withLine(replay.error)}});
     }
     return replay.timeline;
+}
+
+std::shared_ptr<OpenedRun> playRunFile(const std::string& path, const std::string& name,
+                                       const Catalog& catalog, std::string& error) {
+    const io::ReadResult file = io::readFile(path, script::longestText + 1);
+    error = file.error;
+    if (!error.empty()) return nullptr;
+    const session::Replay replay = session::replayScript(file.bytes, catalog, longestFileReplay);
+    if (!replay.timeline) {
+        error = describeFileError(replay);
+        return nullptr;
+    }
+    return std::make_shared<OpenedRun>(
+        OpenedRun{replay.timeline, name, describeFileWarnings(replay)});
 }
 
 std::string playCommands(const std::string& source, Timeline& timeline) {
@@ -66,7 +108,9 @@ Json searchForViolation(const Json& request, const Catalog& catalog,
     std::string error;
     const auto start = playUntrusted(request.at("script"), catalog, error);
     if (!start) return {{"message", error}};
-    const explorer::Explorable& explorable = *catalog.findExplorable(start->topic().info().id);
+    const explorer::Explorable* found = catalog.findExplorable(start->topic().info().id);
+    if (!found) return {{"message", "This topic does not support searching."}};
+    const explorer::Explorable& explorable = *found;
     explorer::Bounds bounds;
     for (const Json& limit : request.at("limits"))
         bounds.budgets.push_back({limit.at("kind"), limit.at("count")});

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Scripts that come from links, and from the worker that searches for violations.
+// Scripts that come from links and files, and from the worker that searches for violations.
 #pragma once
 
 #include <memory>
@@ -12,6 +12,18 @@ namespace lockstep::web {
 // and sets `error` if that fails.
 std::shared_ptr<Timeline> playUntrusted(const std::string& source, const Catalog& catalog,
                                         std::string& error);
+
+// A run that the user has opened from a link or a file.
+struct OpenedRun {
+    std::shared_ptr<Timeline> timeline;
+    std::string fileName = {};  // empty for a link
+    std::string warning = {};
+    bool isChanged = false;  // the user has acted in it
+};
+
+// Plays a file from the module's file system. Returns null and sets `error` if that fails.
+std::shared_ptr<OpenedRun> playRunFile(const std::string& path, const std::string& name,
+                                       const Catalog& catalog, std::string& error);
 
 // Plays commands on a run. Returns the reason if one is refused, or an empty string.
 std::string playCommands(const std::string& source, Timeline& timeline);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { useEffect, useLayoutEffect, useReducer, useState } from 'preact/hooks';
 import { ActionMenu } from './components/action_menu';
-import { Problem, Title } from './components/shell';
+import { caseClass } from './components/letter_case';
+import { Header, Problem, Title } from './components/shell';
 import { LessonScreen } from './lesson/lesson';
 import { PracticeScreen, ReviewScreen } from './lesson/review';
 import { CoursePage, SummaryPage } from './library/course';
@@ -9,6 +10,7 @@ import { LearnPage, TopicsPage } from './library/learn';
 import { GlossaryPage, MisconceptionsPage } from './library/reference';
 import { SearchPage } from './library/search';
 import { type Route, routeOf } from './routes';
+import { OpenRunButton, RunFileOpener } from './sandbox/run_file';
 import { SandboxScreen } from './sandbox/sandbox';
 import { type Store, StoreContext, useStore } from './store';
 
@@ -32,8 +34,26 @@ function Notice() {
     }, [store, notice]);
     return (
         <div class="notice" role="status">
-            {notice && <p>{notice.text}</p>}
+            {notice && <p class={caseClass(notice.text)}>{notice.text}</p>}
         </div>
+    );
+}
+
+function NoRunFile() {
+    return (
+        <>
+            <Header title="Open a run" />
+            <main class="page narrow stack">
+                <Title>Open a run</Title>
+                <p>
+                    Choose a .lockstep file, or drop one on this page. Nothing is uploaded. If you
+                    have reloaded the page, you need to open the file again.
+                </p>
+                <div class="row">
+                    <OpenRunButton />
+                </div>
+            </main>
+        </>
     );
 }
 
@@ -89,7 +109,11 @@ function Content({ route }: { route: Route }) {
         case 'sandbox':
             return <SandboxScreen view={view} isEmbedded={route.isEmbedded} />;
         case 'none':
-            return <Problem message={view.error} />;
+            return route.open.call === 'openRunFile' ? (
+                <NoRunFile />
+            ) : (
+                <Problem message={view.error} />
+            );
     }
 }
 
@@ -113,10 +137,12 @@ export function App({ store }: { store: Store }) {
         addEventListener('hashchange', () => void open());
         void open();
     }, [store]);
+    const isEmbedded = current?.route.page === 'screen' && current.route.isEmbedded;
     return (
         <StoreContext.Provider value={store}>
             {current && <Content key={current.visit} route={current.route} />}
             {store.menu && <ActionMenu menu={store.menu} />}
+            {!isEmbedded && <RunFileOpener />}
             <Notice />
         </StoreContext.Provider>
     );

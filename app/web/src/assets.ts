@@ -53,9 +53,9 @@ export function startWorker(): Worker {
     return new Worker(workerUrl);
 }
 
-export function saveFile(name: string, text: string): void {
+export function saveFile(name: string, text: string, type = 'text/plain'): void {
     const link = document.createElement('a');
-    link.href = URL.createObjectURL(new Blob([text], { type: 'text/plain' }));
+    link.href = URL.createObjectURL(new Blob([text], { type }));
     link.download = name;
     link.click();
     setTimeout(() => {

@@ -275,7 +275,12 @@ export interface SandboxView {
     title: string;
     scenarios: { name: string; description: string }[];
     scenario?: number;
+    /** The run is a scenario in which the user has not acted. */
     isUnchanged: boolean;
+    /** The run is from a link or a file, and the user has not acted in it. */
+    isAsOpened: boolean;
+    /** Empty unless the run is from a file. */
+    fileName: string;
     stage: Stage;
     actions: { index: number; label: string; help: string; refusal: string; isMain: boolean }[];
     flaws: {
@@ -286,6 +291,7 @@ export interface SandboxView {
     status: { text: string; isViolated: boolean; canRestore?: boolean };
     branches: string[];
     branch: number;
+    hasRules: boolean;
     hasCharts: boolean;
     tab: Tab;
     rules?: Rule[];
@@ -293,6 +299,8 @@ export interface SandboxView {
     invariants?: Invariant[];
     charts?: Chart[];
 }
+
+export type SearchOptions = ViolationSearch & { largestLimit: number; note: string };
 
 export interface SearchLimit {
     kind: string;
@@ -394,7 +402,7 @@ export type Command =
     | { call: 'close' | 'play' | 'step' | 'stepBack' | 'faster' | 'slower' | 'restoreRules' }
     | { call: 'primary' | 'secondary' | 'skip' | 'back' | 'return' | 'replay' | 'rewind' }
     | { call: 'hint' | 'reveal' | 'tryAgain' | 'showReport' | 'lastPage' | 'practice' }
-    | { call: 'playComparison' | 'closeComparison' }
+    | { call: 'playComparison' | 'closeComparison' | 'openRunFile' }
     | { call: 'pick' | 'tool' | 'choose' | 'action' | 'flaw' | 'branch'; index: number }
     | { call: 'type' | 'note' | 'submitPrompt' | 'seed'; text: string }
     | { call: 'openLesson'; id: string; page?: number; atEnd?: boolean }
@@ -455,8 +463,11 @@ export interface Queries {
     importProgress: [{ text: string }, { succeeded: boolean; message: string }];
     sliderText: [SliderMove, string];
     script: [Nothing, string];
+    /** The result is an error message, which is empty on success. */
+    loadRunFile: [{ path: string; name: string }, string];
     transcript: [{ script: string }, string];
-    searchOptions: [Nothing, ViolationSearch & { largestLimit: number; note: string }];
+    /** The result is null for a topic that cannot be searched. */
+    searchOptions: [Nothing, SearchOptions | null];
     findViolation: [ViolationSearch, ViolationResult];
 }
 

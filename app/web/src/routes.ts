@@ -26,6 +26,7 @@ export const links = {
     misconceptions: '#/misconceptions',
     review: '#/review',
     practice: '#/practice',
+    runFile: '#/file',
     coursePractice: (course: string) => path('practice', course),
     course: (topic: string) => path('course', topic),
     summary: (topic: string) => path('summary', topic),
@@ -101,6 +102,8 @@ async function parse(fragment: string): Promise<Route> {
             return name
                 ? screen({ call: 'openSandbox', topic: name, scenario: toIndex(rest[0] ?? '1') })
                 : { page: 'topics' };
+        case 'file':
+            return screen({ call: 'openRunFile' });
         case 'run':
             return screen({ call: 'openSandbox', script: await unpackScript(name) });
         default:

@@ -83,6 +83,15 @@ export class Store {
         return this.call({ call: name, ...request }).result as Queries[Name][1];
     }
 
+    /** Returns an error message, which is empty on success. The engine decodes the bytes. */
+    loadRunFile(name: string, bytes: Uint8Array): string {
+        const path = '/run-file';
+        this.engine.files.writeFile(path, bytes);
+        const error = this.query('loadRunFile', { path, name });
+        this.engine.files.unlink(path);
+        return error;
+    }
+
     tell(text: string): void {
         this.notice = text ? { text } : null;
         this.onChange();

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { IconButton } from './icon';
+import { caseClass } from './letter_case';
 
 // A popup opens where the user last clicked, or else at the focused control.
 let lastClick: { x: number; y: number } | null = null;
@@ -81,7 +82,7 @@ export function MenuEntry({ label, detail, isDisabled, onClick }: MenuEntryProps
     return (
         <button type="button" class="entry" disabled={isDisabled} onClick={onClick}>
             {label}
-            {detail && <small>{detail}</small>}
+            {detail && <small class={caseClass(detail)}>{detail}</small>}
         </button>
     );
 }

@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { loadLicenses, saveFile } from '../assets';
 import { links } from '../routes';
+import { chooseRunFile } from '../sandbox/run_file';
 import { useStore } from '../store';
 import { Dialog, MenuEntry } from './dialog';
 import { Icon, IconButton } from './icon';
@@ -85,6 +86,13 @@ function MainMenu({ onClose }: { onClose: () => void }) {
                 </a>
             </nav>
             <hr />
+            <MenuEntry
+                label="Open a run…"
+                onClick={() => {
+                    onClose();
+                    chooseRunFile();
+                }}
+            />
             {/* Imported answers would change the score that a platform has recorded. */}
             {store.platform ? (
                 <MenuEntry

@@ -7,6 +7,7 @@ import { Header, Title } from '../components/shell';
 import { HandInButton, PlatformScore } from '../lesson/hand_in';
 import type { LessonCard, NextLesson, PublishedSection, TopicCard, TopicGroup } from '../protocol';
 import { links } from '../routes';
+import { OpenRunButton } from '../sandbox/run_file';
 import { useStore } from '../store';
 
 export function LessonList({ lessons }: { lessons: LessonCard[] }) {
@@ -168,6 +169,12 @@ export function TopicsPage() {
                     <p class="lead">
                         Crash servers, drop messages, and break the rules to see what happens.
                     </p>
+                </div>
+                <div class="row">
+                    <OpenRunButton />
+                    <span class="muted small">
+                        Step through a saved .lockstep file, such as a run of your own code.
+                    </span>
                 </div>
                 <Groups groups={groups} linkTo={links.sandbox} />
             </main>

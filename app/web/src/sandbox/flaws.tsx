@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // "Break a rule" and "Find the failure".
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { startWorker } from '../assets';
 import { Dialog } from '../components/dialog';
-import type { SandboxView, ViolationResult } from '../protocol';
+import type { SandboxView, SearchOptions, ViolationResult } from '../protocol';
 import { navigate, runLink } from '../routes';
 import { useStore } from '../store';
 import type { WorkerReply, WorkerRequest } from '../worker';
 
-function FailureSearch() {
+function FailureSearch({ defaults }: { defaults: SearchOptions }) {
     const store = useStore();
-    const [options, setOptions] = useState(() => store.query('searchOptions', {}));
+    const [options, setOptions] = useState(defaults);
     const [progress, setProgress] = useState<string | null>(null);
     const [message, setMessage] = useState('');
     const worker = useRef<Worker | null>(null);
@@ -100,7 +100,10 @@ export function FlawsDialog({
     flaws: SandboxView['flaws'];
     onClose: () => void;
 }) {
-    const { send } = useStore();
+    const store = useStore();
+    // Each set of flaws has its own starting point and limits.
+    const flawSet = flaws.list.map((flaw) => flaw.isOn).join();
+    const search = useMemo(() => store.query('searchOptions', {}), [store, flawSet]);
     return (
         <Dialog title="Break a rule" onClose={onClose}>
             <fieldset class="choices">
@@ -113,7 +116,7 @@ export function FlawsDialog({
                             type="checkbox"
                             checked={isOn}
                             onChange={() => {
-                                send({ call: 'flaw', index });
+                                store.send({ call: 'flaw', index });
                             }}
                         />
                         <span>
@@ -123,8 +126,7 @@ export function FlawsDialog({
                     </label>
                 ))}
             </fieldset>
-            {/* Each set of flaws has its own starting point and limits. */}
-            {flaws.canSearch && <FailureSearch key={flaws.list.map((flaw) => flaw.isOn).join()} />}
+            {search && <FailureSearch key={flawSet} defaults={search} />}
         </Dialog>
     );
 }

@@ -3,11 +3,22 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { Cached } from '../components/cached';
 import { Icon, IconButton } from '../components/icon';
+import { caseClass } from '../components/letter_case';
 import { CodeDialog } from '../components/rich_text';
 import { SettingEditor, TextSetting } from '../components/setting';
 import type { Invariant, Rule, SandboxView, Settings, Tab } from '../protocol';
 import { useStore } from '../store';
 import { ChartView } from './chart';
+
+/** Only the panel scrolls. Scrolling the page would move the diagram out of view. */
+function scrollPanelTo(item: Element | null | undefined) {
+    const panel = item?.closest('[role=tabpanel]');
+    if (!panel || !(item instanceof HTMLElement)) return;
+    panel.scrollTop = Math.min(
+        item.offsetTop,
+        Math.max(panel.scrollTop, item.offsetTop + item.offsetHeight - panel.clientHeight),
+    );
+}
 
 function RuleSection({ rule, onShowCode }: { rule: Rule; onShowCode: (link: string) => void }) {
     const { title, code, lines } = rule;
@@ -45,14 +56,7 @@ function Rules({ rules }: { rules: Rule[] }) {
     const list = useRef<HTMLDivElement>(null);
     const active = rules.findIndex((rule) => rule.lines.some((line) => line.active));
     useEffect(() => {
-        // Only the panel scrolls. Scrolling the page would move the diagram out of view.
-        const panel = list.current?.parentElement;
-        const rule = list.current?.children[active];
-        if (!panel || !(rule instanceof HTMLElement)) return;
-        panel.scrollTop = Math.min(
-            rule.offsetTop,
-            Math.max(panel.scrollTop, rule.offsetTop + rule.offsetHeight - panel.clientHeight),
-        );
+        scrollPanelTo(list.current?.children[active]);
     }, [active]);
     return (
         <div ref={list} class="rules">
@@ -124,10 +128,21 @@ function SettingsPanel({ settings: { main, advanced, seed, servers } }: { settin
     );
 }
 
-function Invariants({ invariants, canRestore }: { invariants: Invariant[]; canRestore: boolean }) {
+interface InvariantsProps {
+    invariants: Invariant[];
+    canRestore: boolean;
+    isOpen: boolean;
+}
+
+function Invariants({ invariants, canRestore, isOpen }: InvariantsProps) {
     const { send } = useStore();
+    const list = useRef<HTMLDivElement>(null);
+    const violated = invariants.findIndex((invariant) => invariant.violation);
+    useEffect(() => {
+        scrollPanelTo(list.current?.querySelector('.invariant.wrong'));
+    }, [violated, isOpen]);
     return (
-        <div class="stack padded">
+        <div ref={list} class="stack padded">
             <p class="muted small">
                 {invariants.length > 0
                     ? 'Lockstep checks these invariants after every step.'
@@ -163,7 +178,7 @@ function Invariants({ invariants, canRestore }: { invariants: Invariant[]; canRe
                         </p>
                         {exemption && <p class="muted">It does not apply, because {exemption}.</p>}
                         {violation && (
-                            <p class="bad">
+                            <p class={`bad ${caseClass(violation.explanation)}`}>
                                 {violation.explanation}{' '}
                                 <button
                                     type="button"
@@ -199,7 +214,9 @@ interface SidePanelProps {
 
 export function SidePanel({ view, isOpen, onOpenChange }: SidePanelProps) {
     const { send } = useStore();
-    const tabs = allTabs.filter(([name]) => name !== 'charts' || view.hasCharts);
+    const tabs = allTabs.filter(
+        ([name]) => (name !== 'rules' || view.hasRules) && (name !== 'charts' || view.hasCharts),
+    );
     const onKeyDown = (event: KeyboardEvent) => {
         const move = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
         const next = tabs.at((tabs.findIndex(([name]) => name === view.tab) + move) % tabs.length);
@@ -242,6 +259,7 @@ export function SidePanel({ view, isOpen, onOpenChange }: SidePanelProps) {
                     <Invariants
                         invariants={view.invariants}
                         canRestore={view.status.canRestore ?? false}
+                        isOpen={isOpen}
                     />
                 )}
                 {view.charts && (

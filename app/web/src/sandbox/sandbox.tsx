@@ -12,6 +12,7 @@ import { absolute, links, navigate, runLink, showInAddressBar } from '../routes'
 import { type Store, useStore } from '../store';
 import { FlawsDialog } from './flaws';
 import { SidePanel } from './panels';
+import { downloadRun } from './run_file';
 
 // Writing a link replays the whole run, so it waits for a pause, and long runs wait for Share.
 const MAX_STEPS_IN_ADDRESS_BAR = 20_000;
@@ -24,43 +25,80 @@ async function linkTo(view: SandboxView, store: Store): Promise<string | null> {
         : runLink(store.query('script', {}));
 }
 
-/** Keeps the user's own run in the address bar, so that it survives a reload. */
-function useRunInAddressBar(view: SandboxView, isEmbedded: boolean) {
+/**
+ * Keeps the user's own run in the address bar, so that it survives a reload. Returns false if the
+ * run is too large for that.
+ */
+function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): boolean {
     const store = useStore();
+    // Once a run has been too large for a link, it is not written again until it is shorter.
+    const [maxSteps, setMaxSteps] = useState(MAX_STEPS_IN_ADDRESS_BAR);
+    const { isPlaying, steps } = view.stage;
     useEffect(() => {
-        const { isPlaying, steps } = view.stage;
-        if (view.isUnchanged || isPlaying || steps > MAX_STEPS_IN_ADDRESS_BAR) return;
+        if (view.isUnchanged || isPlaying || steps > maxSteps) return;
         let isCurrent = true;
         const update = async () => {
-            const link = store.view === view ? await linkTo(view, store) : null;
-            if (link && isCurrent) showInAddressBar(isEmbedded ? links.embedded(link) : link);
+            if (store.view !== view) return;
+            const link = await linkTo(view, store);
+            if (!link) setMaxSteps(steps - 1);
+            else if (isCurrent) showInAddressBar(isEmbedded ? links.embedded(link) : link);
         };
         const timer = setTimeout(() => void update(), LINK_DELAY_MS);
         return () => {
             isCurrent = false;
             clearTimeout(timer);
         };
-    }, [store, view, isEmbedded]);
+    }, [store, view, isEmbedded, isPlaying, steps, maxSteps]);
+    return steps <= maxSteps;
 }
 
-function ShareDialog({ link, onClose }: { link: string | null; onClose: () => void }) {
+function DownloadButton({ view, kind = '' }: { view: SandboxView; kind?: string }) {
+    const store = useStore();
+    return (
+        <button
+            type="button"
+            class={kind}
+            onClick={() => {
+                downloadRun(view, store);
+            }}
+        >
+            Download the run
+        </button>
+    );
+}
+
+interface ShareDialogProps {
+    view: SandboxView;
+    link: string | null;
+    onClose: () => void;
+}
+
+function ShareDialog({ view, link, onClose }: ShareDialogProps) {
     const frame =
         link &&
         `<iframe src="${absolute(links.embedded(link))}" title="Lockstep simulation" width="100%" height="640"></iframe>`;
     return (
         <Dialog title="Share this run" onClose={onClose}>
-            {link && frame ? (
-                <div class="stack">
+            <div class="stack">
+                {link && frame ? (
+                    <>
+                        <p>
+                            The link contains the whole run, and opens at the current step. Nothing
+                            is uploaded.
+                        </p>
+                        <CopyField label="Link" text={absolute(link)} />
+                        <CopyField label="HTML to embed it in a page" text={frame} />
+                    </>
+                ) : (
                     <p>
-                        The link contains the whole run, and opens at the current step. Nothing is
-                        uploaded.
+                        This run is too large for a link. Download it and share the file, which
+                        opens in the browser or in the desktop app.
                     </p>
-                    <CopyField label="Link" text={absolute(link)} />
-                    <CopyField label="HTML to embed it in a page" text={frame} />
+                )}
+                <div class="row">
+                    <DownloadButton view={view} kind={link ? '' : 'primary'} />
                 </div>
-            ) : (
-                <p>This run is too long for a link. Start again, and share a shorter one.</p>
-            )}
+            </div>
         </Dialog>
     );
 }
@@ -183,7 +221,8 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
     const store = useStore();
     const [shared, setShared] = useState<{ link: string | null } | null>(null);
     const [isPanelOpen, setPanelOpen] = useState(false);
-    useRunInAddressBar(view, isEmbedded);
+    const fitsInAddressBar = useRunInAddressBar(view, isEmbedded);
+    const isUnsaved = !fitsInAddressBar && !view.isUnchanged && !view.isAsOpened;
     useLayoutEffect(() => {
         if (isEmbedded) document.title = `${view.title} · Lockstep`;
     }, [isEmbedded, view.title]);
@@ -223,10 +262,19 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
                     </a>
                 </header>
             ) : (
-                <Header parent={{ link: links.topics, label: 'Sandbox' }} title={view.title}>
+                <Header
+                    parent={{ link: links.topics, label: 'Sandbox' }}
+                    title={view.fileName || view.title}
+                >
                     {status}
                     <IconButton icon="share" label="Share" onClick={() => void share()} />
                 </Header>
+            )}
+            {isUnsaved && (
+                <p class="banner" role="alert">
+                    This run is too large to autosave, so reloading the page loses your changes.{' '}
+                    <DownloadButton view={view} kind="link" />
+                </p>
             )}
             <main class="sandbox">
                 <h1 class="unseen">{view.title} sandbox</h1>
@@ -245,6 +293,7 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
             </main>
             {shared && (
                 <ShareDialog
+                    view={view}
                     link={shared.link}
                     onClose={() => {
                         setShared(null);
