@@ -5,7 +5,7 @@ namespace lockstep::platform {
 
 SupervisedProcess::SupervisedProcess(const ProcessOptions&) {}
 
-SupervisedProcess::~SupervisedProcess() = default;
+SupervisedProcess::~SupervisedProcess() {}  // there is no process to end
 
 ProcessReport SupervisedProcess::run(std::chrono::microseconds, std::string_view) {
     return {ProcessStatus::unsupported};

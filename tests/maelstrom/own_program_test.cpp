@@ -135,7 +135,8 @@ TEST(MaelstromOwnProgram, ASavedRunOpensWithoutTheProgram) {
 }
 
 TEST(MaelstromOwnProgram, ADamagedRecordingIsRejected) {
-    for (const char* line : {"id=x timer=none", "id=1 out=a", "id=1 timer=-4", "run=sh"}) {
+    for (const char* line :
+         {"id=x timer=none", "id=0 timer=1", "id=1 out=a", "id=1 timer=-4", "run=sh"}) {
         const Lab lab(std::string("topic maelstrom\nprogram own\ngiven n0 ") + line);
         EXPECT_THAT(lab.fault(), HasSubstr("recorded output is damaged")) << line;
     }

@@ -90,7 +90,7 @@ void OutputLog::loadLine(const Given& given, std::vector<Fault>& faults) {
     const std::vector<Setting>& settings = given.settings;
     Position position = 0;
     bool isValid = settings.size() >= 2 && settings[0].name == "id" &&
-                   readNumber(settings[0].value, position);
+                   readNumber(settings[0].value, position) && position != 0;
     const auto [found, isFirst] = entries_.try_emplace(
         position, Entry{{}, setup_->scenario.givens.size()});
     Reaction& reaction = found->second.reaction;
