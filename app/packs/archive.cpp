@@ -32,7 +32,6 @@ bool isSafeEntryName(std::string_view name) {
     });
     const bool hasDrive = name.size() > 1 && name[1] == ':';
     return !name.empty() && !hasControl && !hasDrive && !name.starts_with('/') &&
-           name.find('\\') == std::string_view::npos &&
            ('/' + std::string(name) + '/').find("/../") == std::string::npos;
 }
 
@@ -120,11 +119,13 @@ private:
         zip_stat_t about;
         if (zip_stat_index(archive_.get(), index, 0, &about) != 0 || about.name == nullptr)
             return refuse("the zip file is damaged; download or create it again");
-        const std::string name = about.name;
+        // Some Windows tools separate folders with backslashes.
+        std::string name = about.name;
+        std::replace(name.begin(), name.end(), '\\', '/');
         if (!isSafeEntryName(name)) {
             return refuseEntry(
                 "unsafe path {name}; create the zip file again with relative paths "
-                "that contain no '..' or backslash",
+                "that contain no '..'",
                 name);
         }
         if (isLinkOrDevice(index))

@@ -177,13 +177,24 @@ TEST_F(Packs, AZipFromFinderIsInstalledWithItsImages) {
     EXPECT_FALSE(fs::exists(pack->file.folder / "grades.xlsx"));
 }
 
+TEST_F(Packs, AZipWithBackslashesIsInstalled) {
+    const auto pack = install({{R"(cs451\img\)", ""},
+                               {R"(cs451\course.md)", course},
+                               {R"(cs451\week1.md)", lessonText("", "![A](img/a.png)")},
+                               {R"(cs451\img\a.png)", "image"}});
+    ASSERT_TRUE(pack) << error_;
+    EXPECT_EQ(lesson::readImage(pack->lessons.at(0), "img/a.png", error_), "image");
+}
+
 TEST_F(Packs, UnsafeAndOversizedZipsAreRefused) {
     const std::vector<std::pair<ZipItem, std::string>> cases{
         {{"../a.md"}, "unsafe path"},
         {{"x/../../a.txt"}, "unsafe path"},
         {{path("a.md")}, "unsafe path"},
         {{"C:/a.md"}, "unsafe path"},
-        {{"x\\a.md"}, "unsafe path"},
+        {{R"(x\..\..\a.md)"}, "unsafe path"},
+        {{R"(\a.md)"}, "unsafe path"},
+        {{R"(C:\a.md)"}, "unsafe path"},
         {{"a.md", "course.md", 0120777}, "is a link"},
         {{"course.md", course}, "twice"},
         {{"./Course.md", course}, "twice"},
