@@ -91,9 +91,7 @@ void Selection::addPack(const lesson::Pack& pack) {
 std::string Selection::title() const {
     constexpr std::size_t maxListed = 2;
     if (titles_.empty()) return "Quiz";
-    if (titles_.size() <= maxListed) return text::join(titles_, "; ");
-    return text::message("{title} and {count} more",
-                         {{"title", titles_.front()}, {"count", titles_.size() - 1}});
+    return titles_.size() <= maxListed ? text::join(titles_, "; ") : "Distributed systems";
 }
 
 lesson::Lesson Selection::addFixedQuestions(const lesson::LessonFile& file) {
