@@ -120,6 +120,15 @@ TEST_F(LessonEditor, BuildsALectureThatPassesTheCheckAndPresents) {
     EXPECT_NE(window->presenting().wall(), nullptr);
 }
 
+TEST_F(LessonEditor, ClickingASuggestionAnywhereAddsIt) {
+    startLecture();
+    author().editor().select(1);
+    click(find(u"addQuestion"_s));
+    click(find(u"proposal0"_s)->parentWidget());
+    settle();
+    EXPECT_EQ(document().stop(1).questions.size(), 1U);
+}
+
 TEST_F(LessonEditor, StopsAreSelectedAndRearrangedByKeyboardAndOnTheTimeline) {
     startLecture();
     const auto flags = workspace().strip().flagRects();

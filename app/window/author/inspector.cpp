@@ -2,6 +2,7 @@
 #include "window/author/inspector.h"
 
 #include <QApplication>
+#include <QMouseEvent>
 #include <QRadioButton>
 #include <QScrollBar>
 #include <algorithm>
@@ -35,6 +36,24 @@ QString itemLabel(std::string item) {
     const QString label = QString::fromStdString(item);
     return item.find(' ') == item.npos ? label : label.left(1).toUpper() + label.mid(1);
 }
+
+// A click anywhere on this card presses the button in it.
+class ClickableCard final : public QFrame {
+public:
+    explicit ClickableCard(QWidget* parent) : QFrame(parent) {
+        setRole(this, "card");
+        setCursor(Qt::PointingHandCursor);
+    }
+
+protected:
+    // The second half of a double click on "Add question" must not choose a card.
+    void mouseDoubleClickEvent(QMouseEvent*) override {}
+    // The click is queued because the button's action removes the card.
+    void mousePressEvent(QMouseEvent* event) override {
+        if (event->button() == Qt::LeftButton)
+            QMetaObject::invokeMethod(findChild<QPushButton*>(), "click", Qt::QueuedConnection);
+    }
+};
 
 }  // namespace
 
@@ -427,8 +446,7 @@ void Inspector::addProposals(const std::vector<authoring::Proposal>& proposals) 
     for (std::size_t index = 0; index < proposals.size(); ++index) {
         const authoring::Proposal& proposal = proposals[index];
         const QString text = QString::fromStdString(proposal.text).remove(u'`');
-        auto* card = new QFrame(content_);
-        setRole(card, "card");
+        auto* card = new ClickableCard(content_);
         auto* inside = columnIn(card, {10, 8, 6, 4}, 2);
         inside->addWidget(makeLabel(text, "body", card));
         QLabel* answer =

@@ -250,7 +250,8 @@ void TimelineStrip::paintEras(QPainter& painter, const QRectF& bar) {
             painter.drawRect(QRectF(band.left(), band.top(), half, band.height()));
         }
         const QString label = eraLabel(eras_[i].era, words);
-        if (label.isEmpty()) continue;
+        // The lines from the stop flags would cross the label.
+        if (label.isEmpty() || (flags_ && !flags_->empty())) continue;
         const double room = painter.fontMetrics().horizontalAdvance(label);
         const double left = std::min(from, bar.right() - room);
         if (left < labelsEnd) continue;  // no room: the next one that has some is written
