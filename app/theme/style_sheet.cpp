@@ -101,8 +101,8 @@ QCheckBox::indicator, QRadioButton::indicator { width: {14}; height: {14}; backg
     border: 1px solid $muted; }
 QCheckBox::indicator { border-radius: {4}; }
 QRadioButton::indicator { border-radius: {8}; }
-QCheckBox::indicator:checked { background: $accent; border: {3} solid $panel;
-    width: {10}; height: {10}; outline: none; }
+QCheckBox::indicator:checked { background: $accent; border-color: $accent; image: $checkMark; }
+QCheckBox::indicator:checked:disabled { background: $faint; }
 QRadioButton::indicator:checked { background: qradialgradient(cx:0.5, cy:0.5, radius:0.5, fx:0.5,
     fy:0.5, stop:0 $accent, stop:0.5 $accent, stop:0.6 $panel, stop:1 $panel);
     border-color: $accent; }
@@ -181,7 +181,7 @@ QMenu::item:disabled { color: $faint; background: transparent; }
 QMenu::separator { height: 1px; background: $line; margin: {4} {8}; }
 QMenu::indicator { width: {12}; height: {12}; left: {8}; border: 1px solid $muted;
     border-radius: {3}; }
-QMenu::indicator:checked { background: $accent; border-color: $accent; }
+QMenu::indicator:checked { background: $accent; border-color: $accent; image: $checkMark; }
 QMenu::indicator:checked:disabled { background: $line; border-color: $line; }
 QMenu::icon { left: {8}; }
 )"_s;
@@ -275,7 +275,10 @@ QPalette palette(const Theme& theme) {
 }
 
 QString styleSheet(const Theme& theme, double scale) {
-    return withColors(withLengths(surfaces + buttons + inputs + lists, scale), theme);
+    const bool isLight = theme.color(Ink::accent.on()).lightnessF() > 0.5F;
+    return withColors(withLengths(surfaces + buttons + inputs + lists, scale), theme)
+        .replace(u"$checkMark"_s,
+                 isLight ? u"url(:/icons/check-light.svg)"_s : u"url(:/icons/check-dark.svg)"_s);
 }
 
 }  // namespace lockstep::theme
