@@ -43,6 +43,11 @@ void fill(std::string& line, std::string_view mark, const std::string& name) {
     if (at != std::string::npos) line.replace(at, mark.size(), name);
 }
 
+// Nothing after "--" is read as an option.
+bool optionsComeFirst(const CommandSpec& command) {
+    return command.rest.synopsis.starts_with("-- ");
+}
+
 // The list of importable formats comes from the importers themselves.
 std::string descriptionOf(const CommandSpec& command) {
     constexpr std::string_view mark = "{formats}";
@@ -81,10 +86,13 @@ std::string lineOf(const Example& example) {
 
 std::vector<std::string> usageOf(const CommandSpec& command) {
     std::vector<std::string> pieces{"lockstep", std::string(command.name)};
-    if (!command.rest.synopsis.empty()) pieces.emplace_back(command.rest.synopsis);
     for (const OptionSpec& option : command.options) {
         const std::string text = withValue(option);
         pieces.push_back(option.needed ? text : '[' + text + ']' + (option.repeats ? "..." : ""));
+    }
+    if (!command.rest.synopsis.empty()) {
+        pieces.emplace(optionsComeFirst(command) ? pieces.end() : pieces.begin() + 2,
+                       command.rest.synopsis);
     }
     return pieces;
 }
@@ -188,6 +196,8 @@ std::string entry(const std::string& term, std::string_view text) {
 
 std::string synopsisOf(const CommandSpec& command) {
     std::string line = bold("lockstep " + std::string(command.name));
+    if (optionsComeFirst(command))
+        return line + " [OPTION]... " + escaped(command.rest.synopsis) + '\n';
     if (!command.rest.synopsis.empty()) line += ' ' + escaped(command.rest.synopsis);
     return line + (command.options.empty() ? "\n" : " [OPTION]...\n");
 }
