@@ -69,6 +69,8 @@ private:
     void handleSleep(Thread& thread, Nanoseconds deadline);
     void handleSignalCall(Thread& thread);
     void handleClock(Thread& thread);
+    // When a wait that should end at `deadline` does end.
+    Nanoseconds wakeTime(Nanoseconds deadline) const;
     void yield(Thread& thread);
     bool emulateTimestampCounter(Thread& thread);
     long fillRandom(const Thread& thread, Address address, std::size_t size);

@@ -23,6 +23,7 @@ constexpr Nanoseconds second = 1'000'000'000;
 constexpr Nanoseconds calendarStart = 1'735'689'600 * second;  // January 1, 2025
 constexpr Nanoseconds uptimeStart = 1000 * second;
 constexpr Nanoseconds timerSlack = 50'000;  // as in Linux
+constexpr Nanoseconds shortestIdleWait = 1'000'000;
 
 // A thread that spins is throttled after this many calls, and then after every few.
 constexpr int freePolls = 16;
@@ -154,6 +155,13 @@ void Scheduler::block(Thread& thread, Nanoseconds deadline) {
     thread.waitUntil(State::blocked, deadline);
 }
 
+// A loop that polls every few microseconds would take minutes to simulate. Short waits stay exact
+// just after input or output, when runtimes use them to pass a message between threads.
+Nanoseconds Scheduler::wakeTime(Nanoseconds deadline) const {
+    const bool isIdle = now_ - lastActivity_ > shortestIdleWait;
+    return std::max(sum(deadline, timerSlack), isIdle ? now_ + shortestIdleWait : now_);
+}
+
 void Scheduler::yield(Thread& thread) {
     isTurnOver_ = true;
     if (++thread.emptyPolls < freePolls) return;
@@ -187,7 +195,7 @@ void Scheduler::handlePoll(Thread& thread, const Timeout& timeout) {
                                                   : milliseconds * (second / 1000);
     const bool isRetry = thread.callDeadline.has_value();
     const Nanoseconds deadline =
-        thread.callDeadline.value_or(length == 0 ? now_ : sum(length, now_ + timerSlack));
+        thread.callDeadline.value_or(length == 0 ? now_ : wakeTime(sum(length, now_)));
     const bool isEmpty = wouldBlock(thread);
     if (thread.state == State::gone) return;
     // These calls report how much real time was left.
@@ -213,7 +221,7 @@ void Scheduler::handlePoll(Thread& thread, const Timeout& timeout) {
 void Scheduler::handleSleep(Thread& thread, Nanoseconds deadline) {
     thread.answer(0);
     if (deadline <= now_) return yield(thread);
-    thread.waitUntil(State::sleeping, sum(deadline, timerSlack));
+    thread.waitUntil(State::sleeping, wakeTime(deadline));
 }
 
 void Scheduler::handleFutex(Thread& thread) {
@@ -233,7 +241,7 @@ void Scheduler::handleFutex(Thread& thread) {
         thread.futex = address;
         thread.futexValue = value;
         thread.futexMask = mask;
-        return thread.waitUntil(State::onFutex, sum(deadline, timerSlack));
+        return thread.waitUntil(State::onFutex, wakeTime(deadline));
     }
     // Waiters must tolerate a spurious wakeup, so the rarer operations simply wake all of them.
     const bool isWake = operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET;
