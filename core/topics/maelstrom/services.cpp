@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <string>
 
+#include "maelstrom/clients.h"
 #include "maelstrom/events.h"
 
 namespace lockstep::maelstrom {
@@ -69,12 +70,17 @@ void deliverToService(World& world, const Packet<Message>& packet,
         world.store.pushBack({service, key, world.symbol(value)});
     }
     if (request.contains("msg_id")) body["in_reply_to"] = request["msg_id"];
-    const Message response{
+    // A node may forward a request unchanged, so `src` can be someone else.
+    const std::string source = stringMember(message, "src");
+    Message response{
         Route::fromService, world.symbol(stringMember(body, "type")),
-        world.symbol(messageLine(world.text(service),
-                                 world.setup->name(packet.from), body)),
-        service};
-    world.cluster.schedule(packet.from, packet.from, response);
+        world.symbol(messageLine(world.text(service), source, body)), service};
+    if (const auto node = world.setup->find(source)) {
+        world.cluster.schedule(*node, *node, response);
+    } else if (isClient(world, source)) {
+        response.party = world.symbol(source);
+        sendToClient(world, packet.from, response, body);
+    }
     say(playing, events.served,
         "The {service} service answers {server}'s {type} with {response}.",
         service, packet.from, packet.body.type, response.type);
