@@ -159,6 +159,32 @@ TEST(MaelstromOwnProgram, ProtocolErrorsStopTheRun) {
     }
 }
 
+// Answers an echo with this many pings to n1, and each ping with another. Like a busy node, n1
+// answers every tenth ping a step late.
+Handler pingingForever(int count) {
+    return [count, seen = 0](const Json& request, Json& response, Reaction& reaction) mutable {
+        const bool isN1 = member(request, "to") == "n1";
+        const char* const to = isN1 ? "n0" : "n1";
+        int pings = request["type"] == "ping" ? 1 : count;
+        if (isN1 && ++seen % 10 >= 8) pings = seen % 10 == 8 ? 0 : 2;
+        for (; pings > 0; --pings) {
+            reaction.output +=
+                messageLine(isN1 ? "n1" : "n0", to, {{"type", "ping"}, {"to", to}}) + '\n';
+        }
+        response = nullptr;
+    };
+}
+
+TEST(MaelstromOwnProgram, ManyLoopingMessagesStopTheRunButAFewDoNot) {
+    const char* const script = "latency 1 ms\necho n0 a\nrun 1 s";
+    OwnProgram many("echo", pingingForever(50));
+    many.plays(script);
+    EXPECT_THAT(many.fact("error"), HasSubstr("each 'ping' message causes another"));
+    OwnProgram few("echo", pingingForever(4));
+    few.plays(script);
+    EXPECT_FALSE(few.world<World>().hasFailed());
+}
+
 TEST(MaelstromOwnProgram, WrongResponsesViolateInvariants) {
     struct Case {
         const char* workload;

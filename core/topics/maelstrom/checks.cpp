@@ -229,7 +229,7 @@ void checkCounter(const World& before, const World& after,
         after.symbol(text::count(uncertain.size(), "add")));
 }
 
-constexpr const char* otherWorkload = "it belongs to another workload";
+constexpr const char* otherWorkload = "this run uses another workload";
 constexpr const char* faultInRecovery = "a fault interrupted the recovery";
 
 template <Workload workload>

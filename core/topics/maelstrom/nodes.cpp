@@ -119,6 +119,10 @@ public:
         if (!wasReady) scheduleRequests(world_);
     }
 
+    bool hasSent(Symbol type) const {
+        return sends_.contains(std::string(world_.text(type)));
+    }
+
 private:
     void react(Symbol line) {
         const std::string_view input = world_.text(line);
@@ -236,6 +240,36 @@ private:
     std::map<std::string, std::uint32_t> sentTo_;
 };
 
+// Looping messages can pile up so slowly that the other limits would take
+// minutes to reach. A few on each link can be deliberate, such as pings.
+void checkForLoop(World& world, const Packet<Message>& packet,
+                  bool causedAnother, const Playing& playing) {
+    MessageLoop& loop = world.loop;
+    if (loop.length > 0 && loop.type != packet.body.type) return;
+    // A busy node may react a step late, so one miss does not end a loop.
+    constexpr std::uint32_t missPenalty = 3;
+    loop.type = packet.body.type;
+    loop.length = causedAnother
+                      ? loop.length + 1
+                      : loop.length - std::min(loop.length, missPenalty);
+    const std::size_t nodes = world.nodes.size();
+    const std::size_t limit = std::min(300 * nodes * nodes, maxInFlight);
+    // Every node may also forward every request once.
+    if (loop.length <= limit + world.clients.requests.size() * nodes) return;
+    std::size_t inFlight = 0;
+    for (const auto& other : world.cluster.packets) {
+        if (other.body.type == loop.type) ++inFlight;
+    }
+    if (inFlight <= 2 * nodes * nodes) return;
+    failNode(world, packet.to,
+             text::message(
+                 "floods the network: each '{type}' message causes another, so "
+                 "they never stop; do not reply to a reply, or forward what "
+                 "the node has already seen",
+                 {{"type", world.text(loop.type)}}),
+             playing);
+}
+
 bool canStart(const World& world, ServerId id, Time time) {
     const auto position =
         world.outputs->begin(id, world.nodes[id.index].starts, time);
@@ -289,7 +323,10 @@ void deliverToNode(World& world, const Packet<Message>& packet,
         .say(events.received, "{server} receives {type} from {sender}.",
              packet.to, message.type, sender);
     if (message.route == Route::fromClient) noteDelivery(world, message);
-    NodeStep(world, packet.to, playing).run(message.line);
+    NodeStep step(world, packet.to, playing);
+    step.run(message.line);
+    if (message.route == Route::peer && !world.hasFailed())
+        checkForLoop(world, packet, step.hasSent(message.type), playing);
 }
 // [deliver]
 

@@ -137,6 +137,14 @@ struct Activity {
     bool operator==(const Activity&) const = default;
 };
 
+// Grows while most messages of one type make their recipient send another.
+struct MessageLoop {
+    Symbol type = Symbol::none;
+    std::uint32_t length = 0;
+
+    bool operator==(const MessageLoop&) const = default;
+};
+
 struct Settings {
     Workload workload = Workload::broadcast;
     Program program = Program::example;
@@ -170,6 +178,7 @@ struct World {
     Activity activity;
     Time lastActive{};
     std::uint32_t peerMessages = 0;
+    MessageLoop loop;
     bool sawFault = false;
     bool isDisturbed = false;  // a fault occurred after the recovery began
     // Why the run cannot continue, as a sentence that starts with the node.
