@@ -12,6 +12,7 @@
 #include "cli/complaints.h"
 #include "cli/console.h"
 #include "nodes/report.h"
+#include "nodes/saved_run.h"
 #include "platform/platform.h"
 #include "script/command_reader.h"
 #include "script/head.h"
@@ -179,27 +180,39 @@ private:
         return result.run.timeline ? conclude({result.run, &result}) : reject(result.run.faults);
     }
 
-    bool save(const Timeline& timeline) const {
-        const std::string text = nodes::savedRun(timeline);
-        if (!text.empty()) return writeFile(*arguments_.output, text);
-        return complainOf(
-            "nodes",
-            "the run exceeds the limit of 16 MB for a saved run; use a shorter --time, "
-            "a lower rate or fewer nodes");
+    // Appends the outcome to a text report. With --json, a warning goes to standard error.
+    bool save(const Timeline& timeline, std::string& report) const {
+        const nodes::SavedRun saved = nodes::savedRun(timeline);
+        if (!writeFile(*arguments_.output, saved.text)) return false;
+        std::string what = "the run";
+        if (saved.truncatedAt) {
+            what = text::message("the run up to step {step}, because a file is limited to 16 MB",
+                                 {{"step", *saved.truncatedAt}});
+            if (arguments_.json) complainOf("nodes", "saved " + what);
+        }
+        if (!arguments_.json) {
+            report += text::message("Saved {what}. To step through it: lockstep {file}\n",
+                                    {{"what", what}, {"file", *arguments_.output}});
+        }
+        return true;
+    }
+
+    // A search that finds nothing says nothing about faults that it did not try.
+    bool searchedWithoutCrashes() const {
+        return arguments_.search &&
+               std::ranges::count(arguments_.search->faults, nodes::FaultType::crash) == 0;
     }
 
     int conclude(const nodes::Report& report) const {
         using Kind = nodes::Verdict::Kind;
         const nodes::Verdict& verdict = report.run.verdict;
         nodes::detach(*report.run.timeline);
-        const bool isSaved = arguments_.output && save(*report.run.timeline);
         std::string text = arguments_.json ? toJson(report) : toText(report);
-        if (!arguments_.json && isSaved) {
-            text += text::message("Saved the run. To step through it: lockstep {file}\n",
-                                  {{"file", *arguments_.output}});
-        } else if (!arguments_.json && !arguments_.output && verdict.kind == Kind::violated) {
+        if (!arguments_.json && verdict.kind == Kind::passed && searchedWithoutCrashes())
+            text += "To also test crashes and restarts, run again with --faults crash.\n";
+        const bool isSaved = arguments_.output && save(*report.run.timeline, text);
+        if (!arguments_.json && !arguments_.output && verdict.kind == Kind::violated)
             text += "To save this run and step through it, add -o bug.lockstep.\n";
-        }
         Output output;
         output.write(text);
         if (verdict.kind == Kind::programError) complainOf("nodes", nodes::describeError(verdict));

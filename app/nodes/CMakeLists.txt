@@ -19,6 +19,7 @@ add_library(lockstep_nodes STATIC
     program.cpp
     random_schedule.cpp
     report.cpp
+    saved_run.cpp
     schedule.cpp
     search.cpp
     starters.cpp)

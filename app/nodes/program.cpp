@@ -146,6 +146,11 @@ bool usesOwnProgram(const Timeline& timeline) {
            timeline.world().as<maelstrom::World>().settings.program == maelstrom::Program::own;
 }
 
+std::string workloadOf(const Timeline& timeline) {
+    const maelstrom::Workload workload = timeline.world().as<maelstrom::World>().settings.workload;
+    return workloads()[static_cast<std::size_t>(workload)];
+}
+
 bool isAttached(const Timeline& timeline) { return outputsOf(timeline).hasProgram(); }
 
 bool hasStopped(const Timeline& timeline) {

@@ -28,6 +28,7 @@ Scenario scenarioFor(const std::string& workload, int nodeCount, std::uint64_t s
 
 // Whether the run's nodes are a program or its recording. The functions below require that.
 bool usesOwnProgram(const Timeline& timeline);
+std::string workloadOf(const Timeline& timeline);
 bool isAttached(const Timeline& timeline);
 // Whether an error in the program has ended the run at its current step.
 bool hasStopped(const Timeline& timeline);

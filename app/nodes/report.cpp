@@ -21,16 +21,12 @@ bool hasFailed(const Verdict& verdict) {
     return verdict.kind == VerdictKind::violated || verdict.kind == VerdictKind::programError;
 }
 
-std::string workloadOf(const maelstrom::World& world) {
-    return workloads()[static_cast<std::size_t>(world.settings.workload)];
-}
-
 std::string describeRun(const Timeline& timeline) {
     const auto& world = timeline.world().as<maelstrom::World>();
     return text::message(
         "{workload} on {nodes}, seed {seed}: {requests} ({succeeded} succeeded) and {messages} "
         "between nodes in {time}.\n",
-        {{"workload", workloadOf(world)},
+        {{"workload", workloadOf(timeline)},
          {"nodes", text::count(world.nodes.size(), "node")},
          {"seed", timeline.setup().scenario.seed},
          {"requests", text::count(world.clients.requests.size(), "request")},
@@ -164,7 +160,7 @@ std::string toJson(const Report& report) {
     const Verdict& verdict = report.run.verdict;
     script::JsonWriter json;
     json.beginObject().key("result").text(results[static_cast<std::size_t>(verdict.kind)]);
-    json.key("workload").text(workloadOf(world));
+    json.key("workload").text(workloadOf(timeline));
     json.key("nodes").number(static_cast<std::int64_t>(world.nodes.size()));
     json.key("seed").literal(std::to_string(timeline.setup().scenario.seed));
     json.key("step").number(verdict.step).key("time_ms").literal(toMilliseconds(verdict.time));

@@ -9,8 +9,6 @@
 #include "maelstrom/output_log.h"
 #include "maelstrom/world.h"
 #include "script/action_text.h"
-#include "script/recording.h"
-#include "script/text.h"
 
 namespace lockstep::nodes {
 namespace {
@@ -94,14 +92,24 @@ private:
     bool isViolated_;
 };
 
-// Replaying one node catches most programs that are not deterministic, at little cost.
-void checkRepeatability(const Timeline& timeline, Verdict& verdict) {
-    const maelstrom::World& world = worldOf(timeline);
+// Replaying every node doubles the cost of a run. The busiest one, such as a leader, is the most
+// likely to show that a program is not deterministic.
+std::vector<ServerId> nodesToReplay(const maelstrom::World& world, bool all) {
+    std::vector<ServerId> ready;
     for (const ServerId id : world.cluster.servers()) {
-        const maelstrom::Node& node = world.nodes[id.index];
-        if (!node.isReady) continue;
-        const std::string problem = world.outputs->verify(node.position);
-        if (problem.empty()) return;
+        if (world.nodes[id.index].isReady) ready.push_back(id);
+    }
+    if (all || ready.empty()) return ready;
+    return {std::ranges::max(ready, {}, [&](ServerId id) {
+        return world.outputs->outputBytesUpTo(world.nodes[id.index].position);
+    })};
+}
+
+void checkRepeatability(const Timeline& timeline, bool allNodes, Verdict& verdict) {
+    const maelstrom::World& world = worldOf(timeline);
+    for (const ServerId id : nodesToReplay(world, allNodes)) {
+        const std::string problem = world.outputs->verify(world.nodes[id.index].position);
+        if (problem.empty()) continue;
         const std::string& name = world.setup->name(id);
         verdict = {Verdict::Kind::programError, timeline.step(), timeline.time(), -1, name,
                    name + ' ' + problem};
@@ -198,14 +206,8 @@ Verdict complete(Timeline& timeline, Time finish, const PlayOptions& options) {
     const bool hasResult =
         verdict.kind == Verdict::Kind::passed || verdict.kind == Verdict::Kind::violated;
     if (hasResult && !options.isTrial && !driver.isCanceled() && !worldOf(timeline).hasFailed())
-        checkRepeatability(timeline, verdict);
+        checkRepeatability(timeline, options.replaysAllNodes, verdict);
     return verdict;
-}
-
-std::string savedRun(const Timeline& timeline) {
-    // The snapshot replays the run from its recorded outputs alone.
-    std::string text = script::snapshotSession(timeline)();
-    return text.size() <= script::longestText ? text : std::string();
 }
 
 }  // namespace lockstep::nodes

@@ -56,6 +56,8 @@ struct PlayOptions {
     const std::atomic<bool>* cancel = nullptr;
     // A search needs only the verdict, and skips the narration and the repeatability check.
     bool isTrial = false;
+    // Whether that check covers every node, or only the busiest.
+    bool replaysAllNodes = false;
 };
 
 // Plays until the workload is complete, or to the first violation or error.
@@ -64,8 +66,5 @@ PlayedRun play(const TopicInterface& topic, const Schedule& schedule, const Prog
 
 // The same for a run that has already begun. If it has not reached `finish`, it continues to then.
 Verdict complete(Timeline& timeline, Time finish, const PlayOptions& options = {});
-
-// The run as a file that opens at its current step, or an empty string if it is too large to open.
-std::string savedRun(const Timeline& timeline);
 
 }  // namespace lockstep::nodes

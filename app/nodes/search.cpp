@@ -45,7 +45,8 @@ public:
         };
         // The first run also checks that the program works at all, and that it repeats itself.
         best_ = planOf(0);
-        result.run = play(topic_, best_.schedule(), program_, {options_.cancel});
+        result.run = play(topic_, best_.schedule(), program_,
+                          {.cancel = options_.cancel, .replaysAllNodes = true});
         failure_ = result.run.verdict;
         result.runs = progress_.runs = 1;
         result.schedule = best_.schedule();

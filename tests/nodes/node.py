@@ -66,6 +66,20 @@ def count_in_file(request):
     send(request, id=os.path.getsize("counter"))
 
 
+def count(request, **fields):
+    send(request, id=[request["dest"], next(COUNTER)], **fields)
+
+
+def count_short_sleeps(request):
+    end = time.monotonic() + 0.1
+    sleeps = 0
+    while time.monotonic() < end:
+        time.sleep(1e-6)
+        sleeps += 1
+    print("state", json.dumps({"sleeps": sleeps}), file=sys.stderr, flush=True)
+    count(request)
+
+
 def loop(step):
     while True:
         step()
@@ -74,7 +88,11 @@ def loop(step):
 HANDLERS = {
     "threads": reply_from_threads,
     "waits": report_waits,
-    "counter": lambda request: send(request, id=[request["dest"], next(COUNTER)]),
+    "counter": count,
+    "short-sleeps": count_short_sleeps,
+    "large": lambda request: count(request, padding="x" * 1_000_000),
+    "proxy": lambda request: print(json.dumps({**request, "dest": "lin-kv"}), flush=True),
+    "file-on-n1": lambda request: (count_in_file if request["dest"] == "n1" else count)(request),
     "file": count_in_file,
     "raise": lambda request: request["missing"],
     "segfault": lambda request: os.kill(os.getpid(), 11),

@@ -105,7 +105,50 @@ TEST_F(NodesCommand, ASearchShrinksAFailureThatCanBeRepeated) {
     const std::string repeat = "lockstep nodes --script bug.lockstep -- ";
     EXPECT_EQ(run(repeat + node("counter")).status, 3);
     EXPECT_EQ(run(repeat + node("threads")).status, 0);
-    EXPECT_EQ(nodes("--search 3", node("counter")).status, 0);
+    const Ended withoutCrashes = nodes("--search 3", node("counter"));
+    EXPECT_EQ(withoutCrashes.status, 0);
+    EXPECT_THAT(withoutCrashes.output, HasSubstr("--faults crash"));
+}
+
+TEST_F(NodesCommand, AnIdleNodeWakesAboutOncePerMillisecond) {
+    folder.write("script.txt",
+                 "rate 0\ngenerate n0\nrun 1 s\nexpect n0.state.sleeps > 90\n"
+                 "expect n0.state.sleeps < 130\n");
+    const Ended ended = nodes("--script script.txt", node("short-sleeps"));
+    EXPECT_EQ(ended.status, 0) << ended.errors;
+}
+
+TEST_F(NodesCommand, AServiceAnswersTheClientOfAForwardedRequest) {
+    folder.write("script.txt",
+                 "rate 0\nwrite n0 x=7\nrun 1 s\nread n1 x\nrun 1 s\nexpect n1.response = 7\n");
+    const Ended ended =
+        run("lockstep nodes --workload lin-kv --nodes 2 --script script.txt -- " + node("proxy"));
+    EXPECT_EQ(ended.status, 0) << ended.output << ended.errors;
+}
+
+TEST_F(NodesCommand, ARunReplaysTheBusiestNodeAndASearchReplaysAll) {
+    folder.write("script.txt", "rate 0\ngenerate n1\ngenerate n1\n");
+    for (const char* options : {"--script script.txt", "--search 1 --set rate=0"}) {
+        EXPECT_THAT(nodes(options, node("file-on-n1")).errors,
+                    HasSubstr("n1 did not repeat itself"));
+    }
+}
+
+TEST_F(NodesCommand, TheBeginningOfAnOversizedRunIsSaved) {
+    std::string script = "rate 0\n";
+    for (int count = 0; count < 17; ++count)
+        script += "generate n0\nrun 10 ms\n";
+    folder.write("script.txt", script);
+    const Ended ended = nodes("--script script.txt -o run.lockstep", node("large"));
+    EXPECT_EQ(ended.status, 0) << ended.errors;
+    EXPECT_THAT(ended.output, HasSubstr("Saved the run up to step"));
+    const Ended opened = run("lockstep run run.lockstep");
+    EXPECT_EQ(opened.status, 0) << opened.errors;
+    EXPECT_THAT(opened.output, HasSubstr(R"(["n0",10])"));
+}
+
+TEST_F(NodesCommand, TheUsageShowsTheOptionsBeforeTheProgram) {
+    EXPECT_THAT(run("lockstep help nodes").output, HasSubstr("-- PROGRAM [ARGUMENT...]\n\n"));
 }
 
 struct Misbehavior {

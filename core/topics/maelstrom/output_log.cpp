@@ -200,6 +200,16 @@ bool OutputLog::hasWake(Position position) const {
     return entries_.contains(afterWake(position));
 }
 
+std::size_t OutputLog::outputBytesUpTo(Position position) const {
+    std::size_t bytes = 0;
+    for (; position != 0; position = origins_.at(position).parent) {
+        const auto found = entries_.find(position);
+        if (found != entries_.end())
+            bytes += found->second.reaction.output.size();
+    }
+    return bytes;
+}
+
 // --- Running the program
 
 void OutputLog::setLauncher(Launcher launcher) {

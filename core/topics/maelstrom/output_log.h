@@ -58,6 +58,8 @@ public:
     // quietUntil() forward. Returns false if the program cannot be run.
     bool lookAhead(Position position);
 
+    // The size of the messages printed between the launch and `position`.
+    std::size_t outputBytesUpTo(Position position) const;
     // Gives a new process the steps that led to `position`. Returns how it
     // differed, like Reaction::failure, or an empty string.
     std::string verify(Position position);
