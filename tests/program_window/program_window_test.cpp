@@ -247,6 +247,18 @@ TEST_F(ProgramWindow, InvalidFieldsStartNothing) {
     EXPECT_EQ(startsSoFar(), 0);
 }
 
+TEST_F(ProgramWindow, TheDialogStartsWithTheWorkloadOfAnOpenedRun) {
+    const QString path = home.filePath(u"saved.lockstep"_s);
+    writeText(path, u"topic maelstrom\nservers 4\nprogram own\nworkload lin-kv\n"_s);
+    ASSERT_TRUE(window->files().open(path));
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return button(u"Find my bug…"_s) != nullptr; }, waitMilliseconds));
+    click(button(u"Find my bug…"_s));
+    ASSERT_NE(dialog(), nullptr);
+    EXPECT_EQ(field<QComboBox>("Workload").currentText(), u"lin-kv"_s);
+    EXPECT_EQ(field<QSpinBox>("Nodes").value(), 4);
+}
+
 TEST_F(ProgramWindow, OpeningASavedRunOrAnAutosaveStartsNothing) {
     perform(ProgramAction::run);
     const Step steps = session().timeline().stepCount();

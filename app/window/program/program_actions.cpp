@@ -150,6 +150,10 @@ void ProgramActions::openDialog(ProgramAction action) {
         current.hasFailed = (result && result->status != ProgramResult::Status::passed) ||
                             (nodes::usesOwnProgram(timeline) && !timeline.breaks().empty());
         current.canAttach = refusal(ProgramAction::attach).isEmpty();
+        if (nodes::usesOwnProgram(timeline)) {
+            current.workload = nodes::workloadOf(timeline);
+            current.nodeCount = static_cast<int>(timeline.world().serverCount());
+        }
     }
     dialog_ = new ProgramDialog(look_, *session_.catalog().find(nodes::topicId), std::move(current),
                                 action, &window_);

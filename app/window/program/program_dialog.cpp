@@ -223,6 +223,10 @@ void ProgramDialog::loadValues() {
     workload_->setCurrentIndex(
         std::max(0, workload_->findData(settings.value("program/workload").toString())));
     nodeCount_->setValue(settings.value("program/nodes", topic_.info().usualServers).toInt());
+    if (!current_.workload.empty()) {
+        workload_->setCurrentText(QString::fromStdString(current_.workload));
+        nodeCount_->setValue(current_.nodeCount);
+    }
     seed_->setText(settings.value("program/seed", u"1"_s).toString());
     scheduleCount_->setValue(
         settings.value("program/schedules", nodes::SearchOptions().runs).toInt());

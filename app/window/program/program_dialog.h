@@ -32,6 +32,9 @@ public:
         std::optional<nodes::Schedule> schedule;  // if it belongs to the nodes' topic
         bool hasFailed = false;
         bool canAttach = false;
+        // Set for a run of the user's program. The dialog starts with these values.
+        std::string workload;
+        int nodeCount = 0;
     };
 
     ProgramDialog(const Look& look, const TopicInterface& topic, CurrentRun current,
