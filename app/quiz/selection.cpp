@@ -6,7 +6,6 @@
 #include <system_error>
 #include <utility>
 
-#include "base/message.h"
 #include "base/text.h"
 #include "kernel/hash.h"
 #include "lesson/images.h"
