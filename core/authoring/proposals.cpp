@@ -45,6 +45,11 @@ bool isUserAction(const RunPath& path, Step step) {
                        });
 }
 
+// Students never see a value such as the log entry "1:1=x:1" in a diagram.
+bool isScriptNotation(const std::string& value) {
+    return value.find(':') != value.npos && value.find('=') != value.npos;
+}
+
 class Proposer {
 public:
     Proposer(const RunPath& moment, const Timeline& before, Timeline& after)
@@ -254,6 +259,8 @@ private:
 
     // Returns true if the question is a strong one.
     bool askAbout(const Contrast& change, const std::string& premise) {
+        if (isScriptNotation(change.left) || isScriptNotation(change.right))
+            return false;
         Proposal proposal;
         proposal.answer = factName(change);
         std::vector<Fault> faults;

@@ -273,6 +273,19 @@ TEST_F(Authoring, TheAuthorWritesAQuestionAndMarksItsAnswer) {
     EXPECT_EQ(document.bytes(), plain);
 }
 
+TEST_F(Authoring, NoProposedAnswerIsInScriptNotation) {
+    const auto timeline = run("topic raft\nservers 3\ntimeout S1\nsettle\n");
+    Document document = newLecture();
+    capture(document, *timeline);
+    lesson::play({"request S1 x=1\n", {}}, *timeline);
+    capture(document, *timeline);
+    document.select(0);
+    const auto proposals = document.proposals(authoring::pathToTip(*timeline));
+    EXPECT_FALSE(proposals.empty());
+    for (const auto& proposal : proposals)
+        EXPECT_THAT(proposal.correctChoice().text, ::testing::Not(::testing::HasSubstr("=x:1")));
+}
+
 TEST_F(Authoring, NothingIsProposedWhenNothingHappens) {
     const auto timeline = run("topic raft\nservers 1\ncrash S1\n");
     Document document = newLecture();
