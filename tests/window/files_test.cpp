@@ -83,6 +83,9 @@ QByteArray difficultHistory() {
 TEST_F(Files, ADifficultHistoryShowsProgressAndCanBeCanceled) {
     enter();
     const std::uint64_t before = digest();
+    // A fast machine would finish the import within the default limits.
+    window->files().opening().setPatience(-1);
+    window->files().opening().setShortRunTime(0);
     ASSERT_TRUE(window->files().open(write(u"history.txt"_s, difficultHistory())));
     auto* note = window->findChild<window::CatchingUpNote*>();
     ASSERT_NE(note, nullptr);

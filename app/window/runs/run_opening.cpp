@@ -16,10 +16,8 @@ using session::LeftRun;
 
 namespace {
 
-// A run is short if it takes fewer steps and less processor time than this. A single step can take
-// seconds when it checks a difficult history.
+// A run is short if it takes fewer steps than this, and little processor time.
 constexpr Step stepsWaitedFor = 2000;
-constexpr std::clock_t processorTimeWaitedFor = CLOCKS_PER_SEC / 2;
 
 }  // namespace
 
@@ -67,8 +65,7 @@ bool RunOpening::begin(std::function<OpenedRun(OpeningProgress&)> open, const QB
     clock.start();
     const std::clock_t began = std::clock();
     const auto isShort = [&] {
-        return work->progress.steps < stepsWaitedFor &&
-               std::clock() - began < processorTimeWaitedFor;
+        return work->progress.steps < stepsWaitedFor && std::clock() - began < shortRunTime_;
     };
     constexpr int moment = 10;
     bool isDone = work->isDone.tryAcquire(1, moment);

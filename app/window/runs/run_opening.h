@@ -10,6 +10,7 @@
 #include <QPushButton>
 #include <QThreadPool>
 #include <QTimer>
+#include <ctime>
 #include <functional>
 #include <memory>
 
@@ -46,6 +47,8 @@ public:
 
     // For tests: a run that takes longer than this is played behind the picture.
     void setPatience(int milliseconds) { patience_ = milliseconds; }
+    // For tests: a run that needs more processor time than this is not short.
+    void setShortRunTime(std::clock_t ticks) { shortRunTime_ = ticks; }
 
 Q_SIGNALS:
     // A run is on screen, or its beginning.
@@ -63,6 +66,8 @@ private:
 
     Session& session_;
     int patience_ = 300;
+    // A single step can take seconds when it checks a difficult history.
+    std::clock_t shortRunTime_ = CLOCKS_PER_SEC / 2;
     std::shared_ptr<Work> work_;           // that goes on behind the picture
     std::shared_ptr<Timeline> beginning_;  // that is shown meanwhile
     std::shared_ptr<Timeline> shown_;      // as it was asked for
