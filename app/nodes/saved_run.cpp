@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "kernel/timeline_copy.h"
 #include "script/recording.h"
 #include "script/text.h"
 
@@ -24,14 +25,7 @@ std::unique_ptr<Timeline> beginningOf(const Timeline& run, std::size_t lines, St
     std::vector<Fault> faults;  // stays empty, because this scenario has started before
     auto copy = Timeline::start(run.topic(), std::move(scenario), faults,
                                 {.narrate = false, .check = false});
-    // Actions refer to their arguments by symbol number.
-    const Symbols& symbols = run.setup().symbols;
-    for (std::size_t index = 0; index < symbols.size(); ++index)
-        copy->setup().symbols.intern(symbols.text(static_cast<Symbol>(index)));
-    for (Step step = 1; step <= steps; ++step) {
-        copy->wait(run.timeAt(step));
-        if (!copy->act(run.actionAt(step)).empty()) break;
-    }
+    copySteps(run, steps, *copy);
     return copy;
 }
 

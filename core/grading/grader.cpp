@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "grading/score.h"
 #include "kernel/glob.h"
+#include "kernel/timeline_copy.h"
 #include "lesson/goal_script.h"
 #include "lesson/reader.h"
 #include "lesson/run.h"
@@ -73,21 +74,7 @@ std::shared_ptr<Timeline> withoutNarration(std::shared_ptr<Timeline> run,
     std::shared_ptr<Timeline> copy =
         Timeline::start(run->topic(), run->setup().scenario, ignored,
                         {.narrate = false, .check = readsViolations(goal)});
-    if (!copy) return run;
-    // Recorded actions refer to symbols by number.
-    const Symbols& symbols = run->setup().symbols;
-    for (std::size_t at = 0; at < symbols.size(); ++at)
-        copy->setup().symbols.intern(symbols.text(static_cast<Symbol>(at)));
-    for (Step step = 1; step <= run->step(); ++step) {
-        const TimedAction timed = run->recordedOn(run->branch(), step);
-        const auto due = copy->world().next();
-        if (due && due->action == timed.action && due->time == timed.time) {
-            copy->stepClock();
-            continue;
-        }
-        copy->wait(timed.time);
-        if (!copy->act(timed.action).empty()) return run;
-    }
+    if (!copy || !copySteps(*run, run->step(), *copy)) return run;
     copy->wait(run->time());
     return copy;
 }

@@ -20,6 +20,7 @@ add_library(lockstep_kernel STATIC
   symbols.cpp
   time.cpp
   timeline.cpp
+  timeline_copy.cpp
   timeline_facts.cpp
   words.cpp)
 target_link_libraries(lockstep_kernel PUBLIC lockstep_base)
