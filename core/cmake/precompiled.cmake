@@ -61,8 +61,8 @@ function(lockstep_share_headers target)
     list(TRANSFORM headers REPLACE ".+" "<\\0>")
     target_precompile_headers(${name} PRIVATE ${headers})
     target_link_libraries(${name} PRIVATE ${libraries})
-    target_compile_options(${name} PRIVATE ${exceptions}
-      "$<$<CONFIG:Release>:-O${level}>")
+    lockstep_level_options(levelOptions ${level})
+    target_compile_options(${name} PRIVATE ${exceptions} ${levelOptions})
   endif()
   target_precompile_headers(${target} REUSE_FROM ${name})
   # Where they do not fit, the compiler reads them as text.

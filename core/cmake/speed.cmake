@@ -10,11 +10,27 @@ endif()
 set(CMAKE_UNITY_BUILD ${LOCKSTEP_JUMBO})
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 
+# The options of an optimization level. Level 1 also omits GCC's slowest passes.
+function(lockstep_level_options result level)
+  set(options "")
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT level STREQUAL "g")
+    set(options inline-functions-called-once tree-dominator-opts thread-jumps tree-pta)
+    if(level EQUAL 1)
+      list(TRANSFORM options PREPEND no-)
+    endif()
+    list(TRANSFORM options PREPEND -f)
+  endif()
+  list(APPEND options -O${level})
+  list(TRANSFORM options REPLACE ".+" "$<$<CONFIG:Release>:\\0>")
+  set(${result} "${options}" PARENT_SCOPE)
+endfunction()
+
 # Sets the optimization level of release builds, in this folder and below it.
 # Level 1 compiles in two thirds of the time of level 2, so level 2 is only for
 # code that a benchmark shows to need it.
 function(lockstep_optimise level)
-  add_compile_options("$<$<CONFIG:Release>:-O${level}>")
+  lockstep_level_options(options ${level})
+  add_compile_options(${options})
 endfunction()
 
 # Cleanup code for exceptions is a seventh of the optimizer's work, and few

@@ -54,8 +54,8 @@ struct GaugeSpec {
 // where it is of none), and its value.
 using GaugeSink = FunctionRef<void(std::size_t, ServerId, double)>;
 
-// A world of any topic: a value behind one interface, for timeline, window
-// and scripts. The explorer works on the topic's own types instead.
+// A world of any topic: a value behind one interface, for the timeline, the
+// window and scripts. The explorer's inner loop uses explorer/player.h.
 class AnyWorld {
 public:
     virtual ~AnyWorld() = default;

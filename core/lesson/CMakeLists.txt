@@ -68,4 +68,4 @@ endif()
 target_link_libraries(lockstep_lesson
   PUBLIC lockstep_script lockstep_catalog lockstep_kernel lockstep_options
   PRIVATE lockstep_io ${yaml} "${LOCKSTEP_CMARK_LIBRARY}")
-lockstep_enable_exceptions(lockstep_lesson)
+lockstep_enable_exceptions(lockstep_lesson yaml.cpp)
