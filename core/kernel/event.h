@@ -3,8 +3,10 @@
 
 #include <concepts>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <vector>
 
 #include "kernel/action.h"
@@ -47,11 +49,23 @@ struct Sentence {
     const char* text;
     const char* file;
     int line;
+    // The flaw that changed the decision, as an index into the topic's table.
+    std::optional<std::uint8_t> flaw;
 
     constexpr Sentence(const char* sentence,
                        const char* inFile = __builtin_FILE(),
                        int atLine = __builtin_LINE())
         : text(sentence), file(inFile), line(atLine) {}
+    // Says what happened because of a flaw, and what the correct rule does.
+    template <class Flaw>
+    requires std::is_enum_v<Flaw>
+    constexpr Sentence(Flaw cause, const char* sentence,
+                       const char* inFile = __builtin_FILE(),
+                       int atLine = __builtin_LINE())
+        : text(sentence),
+          file(inFile),
+          line(atLine),
+          flaw(static_cast<std::uint8_t>(cause)) {}
 };
 
 // What fills a named place.

@@ -131,10 +131,12 @@ void Timeline::noteEvents(Branch& branch) {
     for (const Event& event : events_) {
         // One step may say the same thing at several servers: each counts.
         branch.index[event.kind].push_back(step_);
-        if (event.kind->weight == Weight::milestone) {
-            branch.marks.push_back({step_, world_->now(), event.kind,
-                                    event.where, event.atServer});
-        }
+        const bool isMilestone = event.kind->weight == Weight::milestone;
+        if (!isMilestone && !event.sentence.flaw) continue;
+        const Mark mark{step_, world_->now(), event.kind, event.where,
+                        event.atServer};
+        if (isMilestone) branch.marks.push_back(mark);
+        if (event.sentence.flaw) branch.flawMarks.push_back(mark);
     }
     const std::uint32_t era = world_->era();
     if (era != before_->era()) branch.eras.push_back({step_, era});
@@ -335,6 +337,12 @@ std::vector<Mark> Timeline::marks() const {
     return all;
 }
 
+std::vector<Mark> Timeline::flawMarks() const {
+    std::vector<Mark> all;
+    visitPath([&](auto& b, Step last) { addUpTo(last, b.flawMarks, all); });
+    return all;
+}
+
 std::vector<EraChange> Timeline::eras() const {
     std::vector<EraChange> all;
     visitPath([&](auto& b, Step last) { addUpTo(last, b.eras, all); });
@@ -409,6 +417,7 @@ std::size_t Timeline::memory() const {
     for (const Branch& branch : branches_) {
         bytes += branch.actions.memory();
         bytes += branch.marks.capacity() * sizeof(Mark);
+        bytes += branch.flawMarks.capacity() * sizeof(Mark);
         bytes += branch.checkpoints.size() * 4096;
         for (const auto& [gauge, points] : branch.series) {
             bytes += points.capacity() * sizeof(GaugePoint);

@@ -134,6 +134,8 @@ public:
     const AnyWorld& start() const { return *branches_[0].checkpoints[0].world; }
     std::vector<BranchInfo> branches() const;
     std::vector<Mark> marks() const;  // milestones, in order
+    // The steps in which a flaw changed a decision, in order.
+    std::vector<Mark> flawMarks() const;
     std::vector<EraChange> eras() const;
     std::vector<Break> breaks() const;
     // The violations of the current step only. Unlike breaks(), this does not
@@ -176,6 +178,7 @@ private:
         ActionList actions;  // of steps fork+1, fork+2, …
         std::vector<Checkpoint> checkpoints;
         std::vector<Mark> marks;
+        std::vector<Mark> flawMarks;
         std::vector<EraChange> eras;
         std::vector<Break> breaks;
         std::map<int, Step> firstBreaks;  // by invariant
