@@ -10,15 +10,15 @@ endif()
 set(CMAKE_UNITY_BUILD ${LOCKSTEP_JUMBO})
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 
-# The options of an optimization level. Level 1 also omits GCC's slowest passes.
+# The options of an optimization level. At level 1, GCC also skips inlining large
+# functions into their only caller, which is slow to compile.
 function(lockstep_level_options result level)
   set(options "")
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT level STREQUAL "g")
-    set(options inline-functions-called-once tree-dominator-opts thread-jumps tree-pta)
+        set(options -finline-functions-called-once)
     if(level EQUAL 1)
-      list(TRANSFORM options PREPEND no-)
+      set(options -fno-inline-functions-called-once)
     endif()
-    list(TRANSFORM options PREPEND -f)
   endif()
   list(APPEND options -O${level})
   list(TRANSFORM options REPLACE ".+" "$<$<CONFIG:Release>:\\0>")
