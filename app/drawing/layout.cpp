@@ -110,11 +110,14 @@ std::vector<Point> ringPlaces(std::size_t count, const Rect& area) {
     // Two stand side by side, which leaves their link the longest way.
     const double first = count == 2 ? 270 : 0;
     // Even steps along the ellipse, not even angles, which would crowd its narrow ends.
-    constexpr int pieces = 720;
+    constexpr int pieces = 120;
     std::vector<double> walked{0};
-    for (int i = 1; i <= pieces; ++i)
-        walked.push_back(walked.back() + distance(at(first + 360.0 * (i - 1) / pieces),
-                                                  at(first + 360.0 * i / pieces)));
+    Point previous = at(first);
+    for (int i = 1; i <= pieces; ++i) {
+        const Point next = at(first + 360.0 * i / pieces);
+        walked.push_back(walked.back() + distance(previous, next));
+        previous = next;
+    }
     std::vector<Point> places;
     for (std::size_t i = 0; i < count; ++i) {
         const double wanted = walked.back() * static_cast<double>(i) / static_cast<double>(count);

@@ -9,6 +9,7 @@ add_library(lockstep_figures_catalog STATIC cells.cpp caption.cpp catalog.cpp ch
   emphasis.cpp graph.cpp light.cpp panel_layout.cpp view.cpp
   marks.cpp names.cpp packets.cpp plain.cpp server_ring.cpp space_time.cpp space_time_history.cpp
   space_time_lanes.cpp)
+target_sources(lockstep_figures_catalog PRIVATE graph_layout.cpp graph_traffic.cpp node_graph.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
   PRIVATE lockstep_table)
 

@@ -63,7 +63,7 @@ void placeFurtherOff(std::vector<Label>& labels, std::vector<LabelWish> wishes,
     std::vector<std::size_t> order(labels.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
     Spots tried = spots;
-    const auto isMissing = [&](std::size_t i) { return !tried[i]; };
+    const auto isMissing = [&](std::size_t i) { return !tried[i] && labels[i].flies; };
     for (int round = 0; std::any_of(order.begin(), order.end(), isMissing); ++round) {
         if (round == rounds) return;
         for (const std::size_t i : order) {
@@ -202,14 +202,15 @@ void addLabels(Figure& figure, std::vector<Label> labels, const KeepClear& clear
     std::stable_sort(labels.begin(), labels.end(),
                      [](const Label& a, const Label& b) { return a.rank < b.rank; });
     std::vector<LabelWish> wishes;
+    std::size_t wanted = 0;
     for (const Label& label : labels) {
         wishes.push_back(label.wish);
         // What flies still has to be kept free.
-        if (wishes.size() > rules.most) wishes.back().spots.clear();
+        if (!label.wish.spots.empty() && ++wanted > rules.most) wishes.back().spots.clear();
     }
     auto spots = placeLabels(wishes, clear);
     const auto nearSpots = spots;
-    if (rules.tether > 0 && labels.size() <= std::min(mostTethered, rules.most))
+    if (rules.tether > 0 && wanted <= std::min(mostTethered, rules.most))
         placeFurtherOff(labels, std::move(wishes), clear, spots);
     const auto lowest = static_cast<std::ptrdiff_t>(figure.marks.size());
     for (std::size_t i = 0; i < labels.size(); ++i) {

@@ -381,31 +381,4 @@ void addLabels(Figure& figure, const ServerRing& ring, std::vector<Label> labels
     addLabels(figure, std::move(labels), keepClear(ring), {until, mostLabels, headRadius});
 }
 
-void addServerShape(Mark& mark, bool up, double radius, const std::string& name,
-                    const Names& names) {
-    mark.add("body", Circle{{}, radius},
-             up ? outlined(Ink::follower.soft(), Ink::follower, 2.5)
-                : outlined(Ink::down.soft(), Ink::down, 1.6, Dash::dashed));
-    mark.label("name", names.shortened(name, 2 * radius - 8, size::heading, Weight::bold), {},
-               size::heading, Weight::bold, up ? Ink::text : Ink::down);
-}
-
-void addCutIcon(Mark& mark) {
-    mark.add("whole", segment({-36, 0}, {0, 0}), stroked(Ink::line, 1.4));
-    mark.add("broken", segment({0, 0}, {36, 0}), stroked(Ink::no, 1.4, Dash::dashed));
-    mark.add("disc", Circle{{14, 0}, 8}, outlined(Ink::no.soft(), Ink::no, 1.5));
-    mark.add("cross", crossGlyph({14, 0}, 8), stroked(Ink::no, 1.8));
-}
-
-void addLostIcon(Mark& mark) {
-    mark.add("way", segment({-36, 0}, {8, 0}), stroked(Ink::no, 1.6, Dash::dashed));
-    mark.add("disc", Circle{{8, 0}, 9}, outlined(Ink::ground, Ink::no, 1.8));
-    mark.add("cross", crossGlyph({8, 0}, 10), stroked(Ink::no, 2.2));
-}
-
-void addSideIcon(Mark& mark) {
-    mark.add("hull", softHull({{-18, 0}, {18, 0}}, 17),
-             outlined(Ink::accent.soft(), Ink::accent, 1.2, Dash::dashed));
-}
-
 }  // namespace lockstep::figures

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "figures/names.h"
-#include "figures/packets.h"
+#include "figures/node_graph.h"
 
 namespace lockstep::figures {
 
@@ -67,12 +67,5 @@ void addLostMessages(Figure& figure, const ServerRing& ring, const Events& event
 // The labels where they cover neither servers nor crosses.
 void addLabels(Figure& figure, const ServerRing& ring, std::vector<Label> labels,
                drawing::Time until);
-
-// A server of no particular role, and for legends what happens to the network.
-void addServerShape(Mark& mark, bool up, double radius, const std::string& name,
-                    const Names& names = Names({}));
-void addCutIcon(Mark& mark);
-void addLostIcon(Mark& mark);
-void addSideIcon(Mark& mark);
 
 }  // namespace lockstep::figures

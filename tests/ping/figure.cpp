@@ -2,7 +2,7 @@
 // Servers around a ring; a question mark at one points to whom it suspects.
 #include "drawing/layout.h"
 #include "figures/legend.h"
-#include "figures/server_ring.h"
+#include "figures/node_graph.h"
 #include "ping/topic.h"
 
 namespace lockstep::figures::ping {
@@ -16,52 +16,28 @@ void addDoubt(Mark& mark, const std::string& key, Point at) {
     mark.label(key + "-sign", "?", at, size::body, Weight::bold, Ink::no);
 }
 
-ServerRing ringOf(const World& world, const Rect& area) {
-    const Rect inner =
-        around(area.center(), {area.width - 120, area.height - 120});
-    ServerRing ring{{}, area, 56, world.cluster.partitioned};
-    for (const Point& place : ringPlaces(world.cluster.size(), inner)) {
-        const ServerId id = serverAt(ring.size());
-        const Machine& machine = world.cluster.machine(id);
-        ring.servers.push_back({world.setup->name(id),
-                                place,
-                                {},
-                                machine.up,
-                                machine.cutTo,
-                                machine.group});
-    }
-    return ring;
-}
-
-void addServer(Figure& figure, const Step& step, const ServerRing& ring,
+void addServer(Figure& figure, const Step& step, const NodeGraph& graph,
                ServerId id) {
-    const auto& server = ring.servers[id.index];
-    Mark& mark = addMark(figure, {"server", server.name}, Role::node,
-                         Layer::nodes, server.place,
-                         server.name + (server.up ? " is up." : " is down."));
-    addServerShape(mark, server.up, 26, server.name);
+    const NodeGraph::Node& server = graph.nodes[id.index];
+    const bool isUp = server.machine.up;
+    Mark& mark =
+        addMark(figure, {"server", server.name}, Role::node, Layer::nodes,
+                server.center, server.name + (isUp ? " is up." : " is down."));
+    addServerShape(mark, isUp, 26, server.name);
     const ServerSet suspects = step.after.at(id).suspects;
-    mark.lit = step.before.cluster.up(id) != server.up ||
+    mark.lit = step.before.cluster.up(id) != isUp ||
                step.before.at(id).suspects != suspects;
     for (const ServerId other : suspects) {
-        const auto& suspect = ring.servers[other.index];
+        const auto& suspect = graph.nodes[other.index];
         addDoubt(mark, "doubt-" + suspect.name,
-                 unit(suspect.place - server.place) * 42);
+                 unit(suspect.center - server.center) * 42);
         mark.description += " It suspects " + suspect.name + '.';
     }
 }
 
-void addBeats(Figure& figure, const Moment& moment, const ServerRing& ring) {
-    std::vector<FlyingMessage> beats;
-    for (const auto& packet : Step(moment).after.cluster.packets) {
-        beats.push_back({packet.id, packet.from, packet.to, packet.sent,
-                         packet.due, PacketLook::beat});
-        beats.back().description = "A heartbeat.";
-    }
-    const auto next = moment.after->next();
-    std::vector<Label> labels;
-    addMessages(figure, ring, beats, next ? next->time.count() : figure.time,
-                labels);
+void styleBeat(const AnyWorld&, const MessageView&, GraphMessage& message) {
+    message.look = PacketLook::beat;
+    message.label = {};
 }
 
 // One panel, with its minimum and preferred sizes. It is drawn after this
@@ -69,12 +45,12 @@ void addBeats(Figure& figure, const Moment& moment, const ServerRing& ring) {
 Diagram pingDiagram(const Moment& moment, const ViewState&) {
     const auto draw = [moment](Figure& figure, const Rect& area) {
         const Step step(moment);
-        const ServerRing ring = ringOf(step.after, area);
-        addSides(figure, ring);
-        addLinks(figure, ring);
-        for (const ServerId id : step.after.cluster.servers())
-            addServer(figure, step, ring, id);
-        addBeats(figure, moment, ring);
+        NodeGraph graph = graphOf(step.after, area, 52);
+        layOut(graph);
+        drawGraph(figure, graph, trafficOf(moment, styleBeat), [&] {
+            for (const ServerId id : step.after.cluster.servers())
+                addServer(figure, step, graph, id);
+        });
     };
     const Panel cluster{
         "cluster", {{Dock::center, {400, 340}, {720, 500}}}, draw};

@@ -2,6 +2,7 @@
 // The servers with their stored values, each server's clients below it with what they last read or
 // wrote, and the messages between them.
 #include <cmath>
+#include <map>
 #include <numbers>
 
 #include "cap/stand_in.h"
@@ -14,7 +15,6 @@ namespace {
 constexpr double noteHeight = 14;
 constexpr double storeGap = 10;  // between a server and its values
 constexpr double resultPillSpace = 24;
-constexpr double linkRim = 16;  // links end beneath the nodes
 constexpr std::size_t maxStoredRows = 3;
 
 // The first of the texts that fits; empty if none does.
@@ -22,6 +22,25 @@ Phrase firstFitting(const std::vector<Phrase>& texts, double width) {
     for (const Phrase& text : texts)
         if (textWidth(text.text, size::small, Weight::medium) <= width) return text;
     return {};
+}
+
+// A partition group is as wide as its servers or its clients, and has a margin.
+double columnWidth(const core::World& world, const Rect& area) {
+    constexpr double minWidth = 64;
+    constexpr double groupMargin = 10;
+    if (!world.cluster.partitioned) return area.width / static_cast<double>(world.servers.size());
+    std::map<int, std::pair<double, double>> groups;
+    for (const ServerId id : world.cluster.servers()) {
+        auto& counts = groups[world.cluster.machine(id).group];
+        (world.isServer(id) ? counts.first : counts.second) += 1;
+    }
+    double columns = 0;
+    double width = area.width + partitionGap;
+    for (const auto& group : groups) {
+        columns += std::max(group.second.first, group.second.second);
+        width -= partitionGap + groupMargin;
+    }
+    return std::max(minWidth, width / columns);
 }
 
 class Network {
@@ -32,7 +51,7 @@ public:
           step_(moment),
           world_(step_.after),
           area_(area),
-          column_(area.width / static_cast<double>(world_.servers.size())),
+          column_(columnWidth(world_, area)),
           radius_(std::min(std::clamp(area.height / 9, 26.0, 46.0), column_ / 2 - 5)),
           valueSize_(area.height >= 270 && column_ >= 150 ? size::heading : size::label),
           clientHeight_(area.height >= 270 ? 50 : 38) {
@@ -43,40 +62,40 @@ public:
             showsClocks_ = showsClocks_ || clockError(id).count() != 0;
             showsHints_ = showsHints_ || core::hintCount(world_.at(id)) != 0;
         }
-        ring_.area = area;
-        ring_.isLinked = [this](std::size_t a, std::size_t b) {
-            return isLinked(serverAt(std::min(a, b)), serverAt(std::max(a, b)));
+        graph_ = graphOf(world_, area, radius_);
+        graph_.shape = GraphShape::rows;
+        graph_.spacing = 8;
+        graph_.linkKind = [this](std::size_t a, std::size_t b) {
+            return isLinked(serverAt(a), serverAt(b)) ? LinkKind::plain : LinkKind::none;
         };
-        ring_.rim = std::min(linkRim, radius_);
-        ring_.partitioned = world_.cluster.partitioned;
-        for (const ServerId id : world_.cluster.servers()) {
-            const Machine& machine = world_.cluster.machine(id);
-            const Point place = placeOf(id);
-            ring_.servers.push_back({step_.name(id), place, moved(extentOf(id), place), machine.up,
-                                     machine.cutTo, machine.group});
+        for (NodeGraph::Node& node : graph_.nodes) {
+            node.center = placeOf(node.server);
+            node.plate = extentOf(node.server);
+            node.extent = united(node.plate, around({}, {column_ - 4, 1}));
+            if (world_.isServer(node.server)) continue;
+            node.radius = clientHeight_ / 2;
+            node.tier = 1;
+            node.isCounted = false;
         }
+        separateGroups(graph_);
     }
 
     void draw() {
-        addPartition();
-        const std::size_t firstLink = figure_.marks.size();
-        addLinks(figure_, ring_);
-        // Links show who can reach whom, so they are darker than usual unless there are many.
-        constexpr std::size_t maxDarkLinks = 24;
-        const bool areFew = figure_.marks.size() - firstLink <= maxDarkLinks;
-        for (std::size_t i = firstLink; areFew && i < figure_.marks.size(); ++i) {
-            Style& style = figure_.marks[i].parts.front().style;
-            if (style.stroke != Paint(Ink::line)) continue;
-            style.stroke = Ink::muted;
-            style.opacity *= 0.45;
-        }
-        for (const ServerId id : world_.allServers())
-            addServer(id);
-        for (const core::Client& client : world_.clients) {
-            addClient(client);
-            addLastExchange(client);
-        }
-        addTraffic();
+        const bool showsKeys = area_.width > 500 && world_.cluster.packets.size() <= 4;
+        const auto style = [&](const AnyWorld& any, const MessageView& view,
+                               GraphMessage& message) {
+            const core::Message& body = any.as<core::World>().cluster.find(view.id)->body;
+            message.look = lookOf(body);
+            message.label = labelOf(world_, body, showsKeys);
+        };
+        drawGraph(figure_, graph_, trafficOf(moment_, style), [&] {
+            for (const ServerId id : world_.allServers())
+                addServer(id);
+            for (const core::Client& client : world_.clients) {
+                addClient(client);
+                addLastExchange(client);
+            }
+        });
     }
 
 private:
@@ -88,10 +107,7 @@ private:
     // Servers are numbered before clients. Clients do not talk to each other, and in local mode
     // each talks only to its local server, unless that server is behind its session token.
     bool isLinked(ServerId lower, ServerId higher) const {
-        if (world_.isServer(higher)) {
-            return serversTalk() || ring_.isCut(lower.index, higher.index) ||
-                   ring_.isCut(higher.index, lower.index);
-        }
+        if (world_.isServer(higher)) return serversTalk();
         const core::Client& client = world_.client(higher);
         if (world_.settings.mode == core::Mode::local && !client.askedOthers)
             return client.home == lower;
@@ -111,6 +127,7 @@ private:
 
     // The horizontal space of each client of a server.
     double clientSpace(ServerId home) const {
+        if (world_.cluster.partitioned) return column_;
         const auto count = std::count_if(world_.clients.begin(), world_.clients.end(),
                                          [&](const core::Client& one) { return one.home == home; });
         return column_ / std::max(1.0, static_cast<double>(count));
@@ -157,57 +174,6 @@ private:
                 area_.bottom() - resultPillSpace - 2 - clientHeight_ / 2};
     }
 
-    // Neighboring servers on the same side share a box, with their clients. A client on another
-    // side than its server gets a box of its own.
-    void addPartition() {
-        if (!ring_.partitioned) return;
-        std::vector<std::pair<int, Rect>> boxes;
-        for (const ServerId id : world_.allServers()) {
-            const int side = ring_.servers[id.index].side;
-            const Rect rect{columnOf(id) - column_ / 2 + 3, area_.y, column_ - 6, area_.height};
-            if (!boxes.empty() && boxes.back().first == side) {
-                boxes.back().second = united(boxes.back().second, rect);
-            } else {
-                boxes.emplace_back(side, rect);
-            }
-        }
-        const std::size_t columns = boxes.size();
-        for (std::size_t i = 1; i < columns; ++i) {
-            const double x = boxes[i].second.x - 3;
-            addMark(figure_, {"partition", i}, Role::decoration, Layer::links)
-                .add("line", segment({x, area_.y}, {x, area_.bottom()}),
-                     stroked(Ink::no, 3, Dash::dashed));
-            if (i == 1) addPartitionLabel(x);
-        }
-        for (const core::Client& client : world_.clients) {
-            const auto& node = ring_.servers[client.self.index];
-            if (node.side != ring_.servers[client.home.index].side)
-                boxes.emplace_back(node.side, grown(node.plate, 3));
-        }
-        for (std::size_t i = 0; i < boxes.size(); ++i) {
-            const std::string letter(1, static_cast<char>('A' + i));
-            Mark& mark = addMark(figure_, {"side", letter}, Role::decoration, Layer::backdrop, {},
-                                 "One side of the network partition.");
-            mark.add("ground", Box{boxes[i].second, 12}, filled(Ink::accent.soft())).style.opacity =
-                0.45;
-            if (i >= columns)
-                mark.add("edge", Box{boxes[i].second, 12}, stroked(Ink::accent, 1, Dash::dashed));
-        }
-    }
-
-    void addPartitionLabel(double x) {
-        const Phrase text =
-            firstFitting({"network partition", "partition"}, column_ - radius_ - 20);
-        if (text.empty()) return;
-        const Point at{x, placeOf(serverAt(0)).y + radius_ + 2};
-        addPill(addMark(figure_, "partition", Role::note, Layer::labels, at,
-                        "A network partition separates the servers."),
-                "name", text, {}, Ink::no);
-        // Labels of messages keep clear of a server's plate, and so of this.
-        Rect& plate = ring_.servers.front().plate;
-        plate = united(plate, around(at, pillSize(text.text)));
-    }
-
     std::vector<std::string> storedLines(ServerId id, double width) const {
         std::vector<std::string> lines;
         const core::Rows rows = shownRows(world_, id);
@@ -224,22 +190,23 @@ private:
     }
 
     void addServer(ServerId id) {
-        const auto& server = ring_.servers[id.index];
+        const auto& server = graph_.nodes[id.index];
         const core::Rows& rows = world_.at(id).copy.rows;
         const std::string role = isStandIn(world_, id) ? "stand-in" : step_.label("server");
-        GraphNode node{server.place, radius_, step_.label(id)};
-        node.isDown = !server.up;
-        node.state = firstFitting({server.up ? role : "down"}, radius_ < 22 ? 0 : 2 * radius_ - 13);
+        GraphNode node{server.center, radius_, step_.label(id)};
+        node.isDown = !server.machine.up;
+        node.state =
+            firstFitting({server.machine.up ? role : "down"}, radius_ < 22 ? 0 : 2 * radius_ - 13);
         // The values are above the node, so a long name goes below it.
         const bool isLong = textWidth(node.name, size::small, Weight::bold) > 2 * radius_ - 7;
         if (isLong) node.name.clear();
         Mark& mark =
             addNode(figure_, {"server", server.name}, node,
-                    step_.label(id) + (server.up ? " has " : " is down. It has ") +
+                    step_.label(id) + (server.machine.up ? " has " : " is down. It has ") +
                         revealing("SERVER.kv.KEY", rows.empty() ? "no data" : textOf(world_, rows),
                                   "data") +
                         '.');
-        mark.lit = step_.before.cluster.up(id) != server.up;
+        mark.lit = step_.before.cluster.up(id) != server.machine.up;
         if (isLong) {
             mark.label(
                 "long-name",
@@ -254,7 +221,7 @@ private:
         const double width = rect.width - 8;
         const core::Rows rows = shownRows(world_, id);
         Mark& mark = addMark(figure_, {"store", step_.name(id)}, Role::note, Layer::nodes,
-                             ring_.servers[id.index].place, "The data at " + step_.label(id) + '.');
+                             graph_.nodes[id.index].center, "The data at " + step_.label(id) + '.');
         mark.of = {"server", step_.name(id)};
         const core::Server& before = step_.before.at(id);
         mark.lit = before.copy != world_.at(id).copy || shownRows(step_.before, id) != rows ||
@@ -311,7 +278,7 @@ private:
     }
 
     void addClient(const core::Client& client) {
-        const auto& node = ring_.servers[client.self.index];
+        const auto& node = graph_.nodes[client.self.index];
         const std::string name = step_.label(client.self);
         const std::uint32_t last = world_.history.lastOf(client.name);
         const std::vector<Phrase> results =
@@ -319,24 +286,31 @@ private:
         const bool waits = client.asked != 0;
         const Size box = clientSize(client);
         Mark& mark = addMark(
-            figure_, {"server", node.name}, Role::node, Layer::nodes, node.place,
+            figure_, {"server", node.name}, Role::node, Layer::nodes, node.center,
             name + ", a client" + (results.empty() ? Phrase() : ": " + results.front()) + '.');
         mark.lit = step_.before.client(client.self).asked != client.asked;
-        std::vector<Phrase> states{node.up ? step_.label("client") : "down"};
-        if (node.up && world_.usesSessionTokens() && !client.token.empty())
+        std::vector<Phrase> states{node.machine.up ? step_.label("client") : "down"};
+        if (node.machine.up && world_.usesSessionTokens() && !client.token.empty())
             states = tokenOf(world_, client);
         if (waits) states = progressOf(world_, client);
         addClientShape(mark, box, name, firstFitting(states, box.width - 6),
-                       !node.up ? Ink::down
-                       : waits  ? Ink::candidate
-                                : Ink::request);
+                       !node.machine.up ? Ink::down
+                       : waits          ? Ink::candidate
+                                        : Ink::request);
 
+        if (waits && client.timeout.running) {
+            const Point corner{box.width / 2 - 4, 2 - box.height / 2};
+            mark.add("timeout-face", Circle{corner, 7}, filled(Ink::panel));
+            addTimerRing(mark, "timeout", corner, 7,
+                         {client.timeout.started.count(), client.timeout.due.count()},
+                         Ink::candidate);
+        }
         const Phrase result = firstFitting(results, clientSpace(client.home) - 20);
         if (result.empty()) return;
         const core::Operation& one = world_.history.at(last);
         Mark& pill =
             addMark(figure_, {"result", node.name}, Role::note, Layer::nodes,
-                    node.place + Point{0, box.height / 2 + 13}, name + ": " + result + '.');
+                    node.center + Point{0, box.height / 2 + 13}, name + ": " + result + '.');
         pill.of = {"server", node.name};
         pill.reveals = "CLIENT.answer";
         const bool hasFailed = !one.isWaiting() && one.outcome != core::Outcome::ok;
@@ -352,10 +326,11 @@ private:
         if (world_.settings.mode != core::Mode::local || last == 0 || hasMoved) return;
         const core::Operation& one = world_.history.at(last);
         if (one.outcome != core::Outcome::ok || !world_.cluster.packets.empty()) return;
+        if (graph_.isSeparated(client.self.index, client.home.index)) return;
         // With a session token, another replica may have answered the read.
         if (world_.usesSessionTokens() && !one.changes()) return;
-        const Point server = ring_.servers[client.home.index].place;
-        const Point place = ring_.servers[client.self.index].place;
+        const Point server = graph_.nodes[client.home.index].center;
+        const Point place = graph_.nodes[client.self.index].center;
         const Point along = unit(server - place);
         const double inClient =
             std::min(clientHeight_ / 2 / std::max(0.01, std::abs(along.y)),
@@ -379,39 +354,6 @@ private:
         addPill(label, "value", text, {}, Ink::request);
     }
 
-    FlyingMessage flying(const Packet<core::Message>& packet) const {
-        MessageView view{packet.id, packet.from, packet.to, packet.sent, packet.due, "", {}};
-        describeMessage(world_, packet.body, view);
-        const MessageWords words = wordsOf(view, *world_.setup);
-        FlyingMessage message{packet.id, packet.from, packet.to, packet.sent, packet.due};
-        message.look = lookOf(packet.body);
-        message.label =
-            labelOf(world_, packet.body, area_.width > 500 && world_.cluster.packets.size() <= 4);
-        message.description = words.sentence();
-        message.tip = words.tip(packet.sent, packet.due, packet.id);
-        message.isNew = !step_.before.cluster.find(packet.id);
-        return message;
-    }
-
-    void addTraffic() {
-        std::vector<FlyingMessage> messages;
-        for (const auto& packet : world_.cluster.packets)
-            messages.push_back(flying(packet));
-        const auto next = moment_.after->next();
-        const drawing::Time until = next ? next->time.count() : figure_.time;
-        std::vector<Label> labels;
-        addMessages(figure_, ring_, messages, until, labels);
-        addLostMessages(
-            figure_, ring_, step_.events,
-            [&](MessageId id) -> std::optional<FlyingMessage> {
-                const auto* packet = step_.before.cluster.find(id);
-                if (!packet) return std::nullopt;
-                return flying(*packet);
-            },
-            labels);
-        addLabels(figure_, ring_, std::move(labels), until);
-    }
-
     Figure& figure_;
     const Moment& moment_;
     Step step_;
@@ -424,7 +366,7 @@ private:
     std::size_t rows_ = 1;  // of values above each server
     bool showsClocks_ = false;
     bool showsHints_ = false;
-    ServerRing ring_;
+    NodeGraph graph_;
 };
 
 }  // namespace

@@ -5,8 +5,8 @@
 #include "cap/models.h"
 #include "cap/world.h"
 #include "figures/marks.h"
+#include "figures/node_graph.h"
 #include "figures/packets.h"
-#include "figures/server_ring.h"
 
 namespace lockstep::figures::cap {
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "figures/graph.h"
+#include "figures/node_graph.h"
 #include "figures/paxos/scene.h"
 
 namespace lockstep::figures::paxos {
@@ -13,6 +14,7 @@ namespace lockstep::figures::paxos {
 inline constexpr double spaceAboveNode = 30;
 inline constexpr double spaceBelowNode = 32;
 inline constexpr double roleHeadingHeight = 14;
+inline constexpr double groupInset = 8;  // inside the box of a partition group
 inline constexpr double cardPadding = 8;
 inline constexpr double timerGap = 4;  // between a proposer and the ring around it
 
@@ -31,6 +33,7 @@ struct ClusterLayout {
     std::vector<Point> proposers;
     std::vector<Point> acceptors;
     std::vector<Point> learners;
+    std::vector<Rect> bands;  // one for each server, if roles share servers
 
     Rect cardOf(std::size_t acceptor) const;
     // From the proposer to the acceptor, and from the acceptor's card to the learner.
@@ -39,7 +42,7 @@ struct ClusterLayout {
 };
 
 Placement clusterPlacement(const protocol::World& world, const Extent& extent);
-ClusterLayout layOutCluster(const protocol::World& world, const Extent& extent, const Rect& area);
+ClusterLayout layOutCluster(const protocol::World& world, const Extent& extent, Rect area);
 
 // The caption of a card's second row.
 const char* acceptedCaption(const protocol::World& world, bool isWide);
@@ -49,8 +52,7 @@ struct ClusterScene : StepOf<protocol::World> {
     ClusterLayout layout;
 };
 
-// Returns the space that message labels must leave free.
-KeepClear addClusterNodes(Figure& figure, const ClusterScene& scene);
-void addClusterNetwork(Figure& figure, const ClusterScene& scene, KeepClear clear);
+void addClusterNodes(Figure& figure, const ClusterScene& scene);
+void drawCluster(Figure& figure, const Moment& moment, ClusterScene scene);
 
 }  // namespace lockstep::figures::paxos

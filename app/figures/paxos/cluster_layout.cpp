@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <algorithm>
+#include <map>
 
 #include "figures/paxos/cluster.h"
 #include "paxos/text.h"
@@ -58,7 +59,28 @@ public:
         return nameHeight() + (isStacked() ? spaceAboveNode + spaceBelowNode : 2 * timerGap + 2);
     }
 
+    // The groups of a partition are stacked, and each is as high as its tallest column.
+    double partitionedHeight() const {
+        constexpr double groupMargin = 10;
+        std::map<int, double> groups;
+        const auto include = [&](const auto& roles, double margin) {
+            std::map<int, double> columns;
+            for (const auto& role : roles) {
+                const int group = world_.cluster.machine(role.server).group;
+                columns[group] += 2 * minNodeRadius + margin + 2;
+                groups[group] = std::max(groups[group], columns[group]);
+            }
+        };
+        include(world_.proposers, sideMargin());
+        include(world_.acceptors, world_.dials.together ? sideMargin() : acceptorMargin());
+        include(world_.learners, sideMargin());
+        double height = -partitionGap;
+        for (const auto& group : groups)
+            height += group.second + groupMargin + partitionGap;
+        return height;
+    }
     double minHeight() const {
+        if (world_.cluster.partitioned) return roleHeadingHeight + partitionedHeight();
         const auto acceptors = static_cast<double>(rows(world_.acceptors.size()));
         return roleHeadingHeight +
                std::max(acceptors * (2 * minNodeRadius + acceptorMargin()),
@@ -102,6 +124,7 @@ void chooseClusterSizes(ClusterLayout& layout, const protocol::World& world,
                         const ClusterMetrics& metrics) {
     const auto acceptorRows = static_cast<double>(metrics.rows(world.acceptors.size()));
     const auto radiusFor = [&](double height) {
+        if (world.cluster.partitioned) return minNodeRadius;
         const double side = height / static_cast<double>(metrics.sideRows()) - metrics.sideMargin();
         const double acceptor = height / acceptorRows - metrics.acceptorMargin() - 6;
         return std::clamp(
@@ -120,6 +143,11 @@ void chooseClusterSizes(ClusterLayout& layout, const protocol::World& world,
         height / static_cast<double>(metrics.sideRows()) - metrics.sideMargin() - 2 * layout.radius;
     layout.countGap = std::clamp(minCountGap + spare, minCountGap, maxCountGap);
     layout.rowPitch = height / acceptorRows;
+    if (world.cluster.partitioned) {
+        layout.countGap = minCountGap;
+        layout.rowPitch = 2 * layout.radius +
+                          (world.dials.together ? metrics.sideMargin() : metrics.acceptorMargin());
+    }
     const bool isCramped =
         layout.area.width < metrics.fixedWidth(false, false, layout.radius) + wideLanesWidth;
     layout.hasTallCards = !layout.isWide && isCramped && layout.rowPitch >= tallCardHeight + 4;
@@ -158,14 +186,17 @@ Placement clusterPlacement(const protocol::World& world, const Extent& extent) {
     // A narrow panel has tall cards only if it also has the height for them.
     const double width =
         std::max({slideWidth, metrics.fixedWidth(false, true, minNodeRadius) + minLanesWidth,
-                  metrics.fixedWidth(false, false, minNodeRadius) + cardPadding});
+                  metrics.fixedWidth(false, false, minNodeRadius) + cardPadding +
+                      (world.cluster.partitioned ? minLanesWidth : 0)});
     return {Dock::center,
             {width, height},
             {std::max(preferred.width, width + 60), std::max(preferred.height, height + 50)}};
 }
 
-ClusterLayout layOutCluster(const protocol::World& world, const Extent& extent, const Rect& area) {
+ClusterLayout layOutCluster(const protocol::World& world, const Extent& extent, Rect area) {
     const ClusterMetrics metrics(world, extent);
+    if (world.cluster.partitioned)
+        area = around(area.center(), {area.width - 2 * groupInset, area.height});
     ClusterLayout layout;
     layout.area = area;
     chooseClusterSizes(layout, world, metrics);
@@ -190,6 +221,14 @@ ClusterLayout layOutCluster(const protocol::World& world, const Extent& extent, 
     place(layout.proposers, world.proposers.size(), left + inset);
     place(layout.acceptors, world.acceptors.size(), left + column + lane + radius);
     place(layout.learners, world.learners.size(), area.right() - inset);
+    if (!world.dials.together) return layout;
+    std::vector<Point> rows;
+    place(rows, world.cluster.size(), area.center().x);
+    for (const Point& row : rows) {
+        const double shift = (layout.nameHeight + layout.countGap - minCountGap) / 2;
+        layout.bands.push_back(
+            around(row - Point{0, shift}, {area.width + 6, layout.rowPitch - 2}));
+    }
     return layout;
 }
 

@@ -1,140 +1,126 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The edges of the cluster panel, the messages that travel along them, and their labels.
+// The cluster panel as a node graph. Its nodes are the proposers, acceptors and learners, in order.
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "drawing/motion.h"
 #include "figures/paxos/cluster.h"
 #include "paxos/text.h"
 
 namespace lockstep::figures::paxos {
 namespace {
 
-// Messages start part of the way along their edge, where the edges have fanned out.
-constexpr double requestStart = 0.36;
-constexpr double maxRequestStart = 80;  // before the edges of two proposers cross
-constexpr double replyStart = 0.2;
-constexpr double queueShare = 0.4;  // of the edge, for messages that were sent together
-constexpr double queuePitch = 20;
-constexpr double laneOffset = 5;  // to the right, so that requests and replies pass each other
-constexpr double lostShare = 0.8;
-// Messages converge at their destination, so their labels stay this far behind at the end.
-constexpr double labelLag = 44;
-constexpr int staleRank = 3;
-constexpr double crossSize = 8;
-constexpr std::size_t maxMessageLabels = 8;  // more would hide the graph
-constexpr std::size_t maxLabelsWithStale = 6;
-
-// Positions around an item, nearest first.
-std::vector<Point> labelSpots(Size label, double radius) {
-    std::vector<Point> spots;
-    for (const double gap : {radius + 3, radius + 14}) {
-        const double dx = gap + label.width / 2;
-        const double dy = gap + label.height / 2;
-        spots.insert(spots.end(), {{0, -dy}, {0, dy}, {dx, 0}, {-dx, 0}});
-        for (const double share : {0.45, -0.45, 0.85, -0.85})
-            spots.insert(spots.end(), {{share * dx, -dy}, {share * dx, dy}});
-    }
-    return spots;
-}
-
-class ClusterNetwork {
+class ClusterGraph {
 public:
-    ClusterNetwork(Figure& figure, const ClusterScene& scene, KeepClear clear)
-        : figure_(figure),
-          scene_(scene),
-          world_(scene.after),
-          layout_(scene.layout),
-          clear_(std::move(clear)) {}
+    explicit ClusterGraph(ClusterScene& scene)
+        : scene_(scene), world_(scene.after), layout_(scene.layout) {
+        graph_.area = layout_.area;
+        graph_.shape = GraphShape::columns;
+        graph_.spacing = 0;
+        graph_.countedNoun = "acceptor";
+        addColumn(world_.proposers, layout_.proposers, 0);
+        addColumn(world_.acceptors, layout_.acceptors, 1);
+        addColumn(world_.learners, layout_.learners, 2);
+        if (world_.cluster.partitioned) separate();
+        graph_.linkKind = [this](std::size_t a, std::size_t b) {
+            return graph_.nodes[a].tier + 1 == graph_.nodes[b].tier ? LinkKind::plain
+                                                                    : LinkKind::none;
+        };
+        graph_.linkEnds = [this](std::size_t a, std::size_t b) {
+            return a < firstAcceptor()
+                       ? layout_.proposerEdge(a, b - firstAcceptor())
+                       : layout_.learnerEdge(a - firstAcceptor(), b - firstLearner());
+        };
+    }
 
-    void add() {
-        for (const protocol::Acceptor& acceptor : world_.acceptors) {
-            for (const protocol::Proposer& proposer : world_.proposers)
-                addLink(proposer, acceptor, layout_.proposerEdge(proposer.number, acceptor.number));
-            for (const protocol::Learner& learner : world_.learners)
-                addLink(acceptor, learner, layout_.learnerEdge(acceptor.number, learner.number));
-        }
-        addMachineTags();
+    void draw(Figure& figure, const Moment& moment) {
+        traffic_ = trafficOf(
+            moment, [&](const AnyWorld& world, const MessageView& view, GraphMessage& message) {
+                style(*world.as<protocol::World>().cluster.find(view.id), message);
+            });
+        std::erase_if(traffic_.messages, [](const GraphMessage& message) {
+            return message.state == GraphMessage::State::lost;
+        });
         addLosses();
-        const drawing::Time until = nextDue();
-        for (const FlyingPacket& packet : world_.cluster.packets) {
-            if (!isStale(packet)) tintEdge(packet);
-            addMessage(packet, until);
+        ServerSet tagged;
+        for (const NodeGraph::Node& node : graph_.nodes) {
+            if (node.machine.slow <= 1 || tagged.contains(node.server)) continue;
+            tagged.insert(node.server);
+            traffic_.labels.push_back(
+                labelBeside(node, fmt::format("{}: slow ×{}", node.name, node.machine.slow)));
         }
-        std::stable_sort(labels_.begin(), labels_.end(),
-                         [](const Label& a, const Label& b) { return a.rank < b.rank; });
-        while (!labels_.empty() && labels_.back().flies &&
-               labels_.size() >
-                   (labels_.back().rank == staleRank ? maxLabelsWithStale : maxMessageLabels)) {
-            keepHeadClear(labels_.back().wish.anchors.front());
-            labels_.pop_back();
-        }
-        const std::size_t count = labels_.size();
-        clear_.anchorRadius = packetSize.radius + 2;
-        addLabels(figure_, std::move(labels_), clear_, {until, count, packetSize.radius});
+        drawGraph(figure, graph_, std::move(traffic_), [&] { addClusterNodes(figure, scene_); });
     }
 
 private:
-    void keepHeadClear(Point head) { clear_.discs.push_back({head, packetSize.radius}); }
-
-    template <class From, class To>
-    void addLink(const From& from, const To& to, const Flight& route) {
-        const Machine& one = world_.cluster.machine(from.server);
-        const Machine& other = world_.cluster.machine(to.server);
-        const bool isSplit = one.group != other.group;
-        const bool isCutThere = isSplit || (one.cutTo >> to.server.index & 1U) != 0;
-        const bool isCutBack = isSplit || (other.cutTo >> from.server.index & 1U) != 0;
-        const bool isCut = isCutThere || isCutBack;
-        const Style style =
-            isCut ? stroked(Ink::no, 1.2, Dash::dashed)
-                  : stroked(Ink::line, 1.5, one.up && other.up ? Dash::solid : Dash::dotted);
-        const ItemId edge{"edge", protocol::textOf(world_, from), protocol::textOf(world_, to)};
-        const ItemId link = ItemId::link(scene_.name(from.server), scene_.name(to.server));
-        // With shared roles, several edges can stand for one link, and some stay on one server.
-        const bool isLocal = from.server == to.server;
-        const bool isRepeated = world_.dials.together && findMark(figure_, link.key()) != nullptr;
-        Mark& mark = addEdge(figure_, isLocal || isRepeated ? edge : link, route, style);
-        if (isLocal) return;
-        mark.role = Role::link;
-        if (isRepeated) mark.of = link;
-        mark.description = fmt::format("The link between {} and {}{}.", roleLabel(world_, from),
-                                       roleLabel(world_, to),
-                                       isCutThere && isCutBack ? " is cut"
-                                       : isCut                 ? " is cut in one direction"
-                                                               : "");
-        if (!isCut) return;
-        // A one-way cut has its cross near the node that does not get the messages.
-        const double share = isCutThere == isCutBack ? 0.58 : isCutThere ? 0.8 : 0.2;
-        const Point at = between(route.from, route.to, share);
-        mark.add("disc", Circle{at, crossSize - 2}, outlined(Ink::no.soft(), Ink::no, 1.3));
-        mark.add("cross", crossGlyph(at, crossSize - 2), stroked(Ink::no, 1.6));
-        clear_.discs.push_back({at, crossSize});
+    std::size_t firstAcceptor() const { return world_.proposers.size(); }
+    std::size_t firstLearner() const { return firstAcceptor() + world_.acceptors.size(); }
+    static std::size_t nodeOf(const protocol::Proposer& role) { return role.number; }
+    std::size_t nodeOf(const protocol::Acceptor& role) const {
+        return firstAcceptor() + role.number;
     }
+    std::size_t nodeOf(const protocol::Learner& role) const { return firstLearner() + role.number; }
 
-    Label& addLabelFor(const ItemId& item, const std::string& text, Ink ink, double radius) {
-        Label& label = labels_.emplace_back(labelFor(item, text));
-        label.mark.parts.back().style.fill = ink;
-        label.wish.spots = labelSpots(label.wish.size, radius);
-        return label;
-    }
-
-    // "A3: side B, slow ×3"
-    void addMachineTags() {
-        for (std::size_t i = 0; i < world_.cluster.machines.size(); ++i) {
-            const ServerId server = serverAt(i);
-            std::vector<std::string> tags;
-            if (world_.cluster.partitioned)
-                tags.push_back(std::string("side ") + sideOf(world_.cluster, server));
-            if (const int slow = world_.cluster.machine(server).slow; slow > 1)
-                tags.push_back("slow ×" + std::to_string(slow));
-            if (tags.empty()) continue;
-            const ItemId id{"server", scene_.name(server)};
-            const Point center = findMark(figure_, id.key())->place;
-            addLabelFor(id, scene_.name(server) + ": " + text::join(tags, ", "), Ink::muted,
-                        layout_.radius + timerGap)
-                .wish.anchors = {center};
+    Rect extentOf(int tier) const {
+        const double radius = layout_.radius;
+        const double top = radius + layout_.nameHeight;
+        if (tier == 1)
+            return {-radius, -top - 2, 2 * radius + layout_.card.width, top + radius + 4};
+        if (layout_.isStacked) {
+            return {-layout_.sideWidth / 2, -top - spaceAboveNode, layout_.sideWidth,
+                    top + radius + spaceAboveNode + spaceBelowNode};
         }
+        const double rim = radius + timerGap;
+        const double width = layout_.sideWidth + 2 * rim + 4;
+        return {tier == 0 ? rim - width : -rim, -top - timerGap, width, top + timerGap + rim};
+    }
+
+    template <class Roles>
+    void addColumn(const Roles& roles, const std::vector<Point>& centers, int tier) {
+        for (const auto& role : roles) {
+            graph_.nodes.push_back({.name = scene_.name(role.server),
+                                    .label = roleLabel(world_, role),
+                                    .server = role.server,
+                                    .machine = world_.cluster.machine(role.server),
+                                    .radius = layout_.radius + 2,
+                                    .extent = extentOf(tier),
+                                    .tier = tier,
+                                    .isCounted = tier == 1,
+                                    .center = centers[role.number]});
+        }
+    }
+
+    void separate() {
+        const Rect& area = layout_.area;
+        graph_.area = {area.x - groupInset, area.y + roleHeadingHeight, area.width + 2 * groupInset,
+                       area.height - roleHeadingHeight};
+        world_.dials.together ? separateBands() : separateGroups(graph_);
+        auto node = graph_.nodes.begin();
+        for (auto* column : {&layout_.proposers, &layout_.acceptors, &layout_.learners}) {
+            for (Point& center : *column)
+                center = (node++)->center;
+        }
+    }
+
+    // Roles that share a server move with its band.
+    void separateBands() {
+        std::vector<NodeGraph::Node> roles = std::move(graph_.nodes);
+        graph_.nodes = graphOf(world_, {}, 0).nodes;
+        for (NodeGraph::Node& server : graph_.nodes)
+            server.extent = layout_.bands[server.server.index];
+        layOut(graph_);
+        for (const NodeGraph::Node& server : graph_.nodes)
+            layout_.bands[server.server.index] = moved(server.extent, server.center);
+        for (NodeGraph::Node& role : roles)
+            role.center = role.center + graph_.nodes[role.server.index].center;
+        for (NodeGraph::Group& group : graph_.groups) {
+            const int side = graph_.nodes[group.members.front()].machine.group;
+            group.members.clear();
+            for (std::size_t i = 0; i < roles.size(); ++i)
+                if (roles[i].machine.group == side) group.members.push_back(i);
+        }
+        std::erase_if(graph_.groups, [](const auto& group) { return group.members.empty(); });
+        graph_.nodes = std::move(roles);
     }
 
     // A loss stays visible while it is the last thing that the proposer's latest ballot did on that
@@ -157,94 +143,31 @@ private:
         for (const Rung rung : {Rung::accepted, Rung::accept, Rung::promise, Rung::prepare}) {
             const Leg& leg = attempt.of(rung)[acceptor.number];
             if (leg.delivery == Delivery::lost && (leg.lit || isLast)) {
-                const Flight edge = layout_.proposerEdge(proposer.number, acceptor.number);
-                const bool isReply = rung == Rung::promise || rung == Rung::accepted;
-                addLoss(proposer, acceptor, isReply ? Flight{edge.to, edge.from} : edge,
-                        leg.refused ? "Reject" : messageName(rung));
+                addLoss(proposer, acceptor, leg.refused ? "Reject" : messageName(rung),
+                        rung == Rung::promise || rung == Rung::accepted);
             }
             isLast = isLast && leg.delivery == Delivery::absent;
         }
         for (const protocol::Learner& learner : world_.learners) {
             const Leg& leg = attempt.learns[acceptor.number][learner.number];
-            if (leg.delivery == Delivery::lost &&
-                (leg.lit || &attempt == &scene_.attempts.back())) {
-                addLoss(acceptor, learner, layout_.learnerEdge(acceptor.number, learner.number),
-                        messageName(Rung::accepted));
-            }
+            if (leg.delivery == Delivery::lost && (leg.lit || &attempt == &scene_.attempts.back()))
+                addLoss(acceptor, learner, messageName(Rung::accepted), false);
         }
     }
 
-    template <class From, class To>
-    void addLoss(const From& from, const To& to, const Flight& route, const std::string& message) {
-        const ItemId id{"lost", protocol::textOf(world_, from), protocol::textOf(world_, to)};
-        if (findMark(figure_, id.key())) return;
-        const Point at = between(route.from, route.to, To::letter == 'L' ? 0.4 : lostShare);
-        addEdge(figure_, id.child("route"), {route.from, at}, stroked(Ink::no, 1.4, Dash::dashed));
-        Mark& mark = addMark(figure_, id, Role::note, Layer::packets, at,
-                             fmt::format("The {} message between {} and {} was lost.", message,
-                                         roleLabel(world_, from), roleLabel(world_, to)));
-        mark.add("disc", Circle{{}, crossSize}, outlined(Ink::ground, Ink::no, 1.5, Dash::dashed));
-        mark.add("cross", crossGlyph({}, crossSize), stroked(Ink::no, 1.9));
-        addLabelFor(id, message + " lost", Ink::no, crossSize).wish.anchors = {at};
-    }
-
-    // Labels keep their positions until something is due.
-    drawing::Time nextDue() const {
-        std::vector<lockstep::Time> moments;
-        for (const FlyingPacket& packet : world_.cluster.packets)
-            moments.push_back(packet.due);
-        for (const protocol::Proposer& proposer : world_.proposers)
-            if (proposer.retry.running) moments.push_back(proposer.retry.due);
-        return nextOf(moments, figure_.time);
-    }
-
-    const protocol::Learner* learnerOf(const FlyingPacket& packet) const {
-        return std::holds_alternative<protocol::Learn>(packet.body) ? world_.learnerOn(packet.to)
-                                                                    : nullptr;
-    }
-
-    Flight edgeOf(const FlyingPacket& packet) const {
-        if (protocol::isRequest(packet.body)) {
-            return layout_.proposerEdge(world_.proposerOn(packet.from)->number,
-                                        world_.acceptorOn(packet.to)->number);
-        }
-        const std::size_t acceptor = world_.acceptorOn(packet.from)->number;
-        if (const protocol::Learner* learner = learnerOf(packet))
-            return layout_.learnerEdge(acceptor, learner->number);
-        const Flight edge = layout_.proposerEdge(world_.proposerOn(packet.to)->number, acceptor);
-        return {edge.to, edge.from};
-    }
-
-    Flight flightOf(const FlyingPacket& packet) const {
-        const Flight edge = edgeOf(packet);
-        const bool isRequest = protocol::isRequest(packet.body);
-        double queued = 0;
-        double behind = 0;
-        for (const FlyingPacket& other : world_.cluster.packets) {
-            if (other.from != packet.from || other.to != packet.to || other.sent != packet.sent ||
-                protocol::isRequest(other.body) != isRequest ||
-                learnerOf(other) != learnerOf(packet))
-                continue;
-            ++queued;
-            if (other.id > packet.id) ++behind;
-        }
-        const double whole = distance(edge.from, edge.to);
-        const double pitch = std::min(queuePitch, queueShare * whole / std::max(1.0, queued - 1));
-        const double start =
-            (isRequest ? std::min(whole * requestStart, maxRequestStart) : whole * replyStart) +
-            behind * pitch;
-        const Point along = unit(edge.to - edge.from);
-        const Point shift = Point{-along.y, along.x} * (learnerOf(packet) ? 0 : laneOffset);
-        return {edge.from + along * start + shift, edge.to - along * packetSize.radius + shift,
-                packet.sent.count(), packet.due.count()};
-    }
-
-    // Messages of one kind that were sent together along one edge, such as the Accept requests for
-    // several slots, share the label of the first.
-    static bool isSameBatch(const FlyingPacket& a, const FlyingPacket& b) {
-        return a.from == b.from && a.to == b.to && a.sent == b.sent &&
-               a.body.index() == b.body.index() &&
-               protocol::ballotOf(a.body) == protocol::ballotOf(b.body);
+    template <class Left, class Right>
+    void addLoss(const Left& left, const Right& right, const std::string& kind, bool isReply) {
+        GraphMessage loss{{"lost", protocol::textOf(world_, left), protocol::textOf(world_, right)},
+                          nodeOf(left),
+                          nodeOf(right)};
+        const auto isSame = [&](const GraphMessage& other) { return other.id == loss.id; };
+        if (std::any_of(traffic_.messages.begin(), traffic_.messages.end(), isSame)) return;
+        if (isReply) std::swap(loss.from, loss.to);
+        loss.state = GraphMessage::State::lost;
+        loss.label = kind;
+        loss.description = fmt::format("The {} message between {} and {} was lost.", kind,
+                                       roleLabel(world_, left), roleLabel(world_, right));
+        traffic_.messages.push_back(std::move(loss));
     }
 
     // A label names the ballot only if there is room and there are ballots to tell apart.
@@ -264,56 +187,38 @@ private:
                (isPhaseOne && !world_.proposerOf(ballot).isIn(protocol::Phase::preparing, ballot));
     }
 
-    // Shows where a message is going while it is still close to the other edges of its sender.
-    void tintEdge(const FlyingPacket& packet) {
-        Style style = stroked(messageInk(world_, packet.body), 1.5);
-        style.opacity = 0.3;
-        addEdge(figure_, {"route", packet.id}, edgeOf(packet), style);
-    }
-
-    void addMessage(const FlyingPacket& packet, drawing::Time until) {
-        constexpr int samples = 6;
-        const bool isNew = packet.id >= scene_.before.cluster.nextMessage;
-        const Mark& mark =
-            figure_.marks.emplace_back(messageMark(world_, packet, flightOf(packet), isNew));
-        int batch = 0;
-        for (const FlyingPacket& other : world_.cluster.packets) {
-            if (!isSameBatch(packet, other)) continue;
-            if (other.id < packet.id) return keepHeadClear(placeAt(mark, figure_.time));
-            ++batch;
+    void style(const FlyingPacket& packet, GraphMessage& message) const {
+        if (protocol::isRequest(packet.body)) {
+            message.from = nodeOf(*world_.proposerOn(packet.from));
+            message.to = nodeOf(*world_.acceptorOn(packet.to));
+        } else {
+            const protocol::Learner* learner = world_.learnerOn(packet.to);
+            const bool isForLearner =
+                learner && std::holds_alternative<protocol::Learn>(packet.body);
+            message.from = nodeOf(*world_.acceptorOn(packet.from));
+            message.to = isForLearner ? nodeOf(*learner) : nodeOf(*world_.proposerOn(packet.to));
+            message.look = std::holds_alternative<protocol::Nack>(packet.body) ? PacketLook::no
+                                                                               : PacketLook::yes;
         }
-        const Phrase text = batch > 1
-                                ? Phrase(fmt::format("{} ×{}", messageName(packet.body), batch))
-                                : messageLabel(world_, packet.body, hasBriefLabels());
-        Label& label =
-            addLabelFor(mark.id, text.text, messageInk(world_, packet.body), packetSize.radius);
-        label.mark.parts.back().spoilers = text.spoilers;
-        label.rank = isStale(packet) ? staleRank : isNew ? 1 : 2;
-        label.flies = true;
-        const Point first = placeAt(mark, figure_.time);
-        const double travel = distance(first, placeAt(mark, until));
-        const double reach = std::clamp(distance(first, mark.flight->to) - labelLag, 0.0, travel);
-        const Point last = first + unit(mark.flight->to - first) * reach;
-        label.wish.anchors.reserve(samples + 1);
-        for (int i = 0; i <= samples; ++i)
-            label.wish.anchors.push_back(between(first, last, static_cast<double>(i) / samples));
-        label.wish.close = label.wish.spots.size();
-        label.wish.ownRadius = packetSize.radius;
-        label.wish.leastGap = packetSize.radius;
+        const MessageWords words = wordsOf(world_, packet);
+        message.description = words.sentence();
+        message.tip = words.tip(packet.sent, packet.due, packet.id);
+        message.ink = messageInk(world_, packet.body);
+        message.label = messageLabel(world_, packet.body, hasBriefLabels());
+        message.rank = isStale(packet) ? 2 : 1;
     }
 
-    Figure& figure_;
     const ClusterScene& scene_;
     const protocol::World& world_;
-    const ClusterLayout& layout_;
-    KeepClear clear_;
-    std::vector<Label> labels_;
+    ClusterLayout& layout_;
+    NodeGraph graph_;
+    GraphTraffic traffic_;
 };
 
 }  // namespace
 
-void addClusterNetwork(Figure& figure, const ClusterScene& scene, KeepClear clear) {
-    ClusterNetwork(figure, scene, std::move(clear)).add();
+void drawCluster(Figure& figure, const Moment& moment, ClusterScene scene) {
+    ClusterGraph(scene).draw(figure, moment);
 }
 
 }  // namespace lockstep::figures::paxos

@@ -26,8 +26,7 @@ public:
     ClusterNodes(Figure& figure, const ClusterScene& scene)
         : figure_(figure), scene_(scene), world_(scene.after), layout_(scene.layout) {}
 
-    KeepClear add() {
-        clear_.bounds = grown(layout_.area, 4);
+    void add() {
         if (world_.dials.together) addServerBands();
         if (layout_.hasHeadings) addHeadings();
         for (const protocol::Acceptor& acceptor : world_.acceptors)
@@ -36,19 +35,15 @@ public:
             addProposerNode(proposer);
         for (const protocol::Learner& learner : world_.learners)
             addLearnerNode(learner);
-        return std::move(clear_);
     }
 
 private:
     void addServerBands() {
         const std::size_t count = world_.cluster.machines.size();
         for (std::size_t i = 0; i < count; ++i) {
-            const double top =
-                layout_.area.y + roleHeadingHeight + layout_.rowPitch * static_cast<double>(i);
-            const Rect band{layout_.area.x - 3, top, layout_.area.width + 6, layout_.rowPitch - 2};
             addMark(figure_, {"machine", scene_.name(serverAt(i))}, Role::decoration,
                     Layer::backdrop)
-                .add("band", Box{band, 10},
+                .add("band", Box{layout_.bands[i], 10},
                      outlined(Ink::panel, Ink::line, 1,
                               world_.up(serverAt(i)) ? Dash::solid : Dash::dashed));
         }
@@ -59,9 +54,8 @@ private:
         const auto write = [&](const char* role, const std::vector<Point>& nodes, double shift) {
             if (nodes.empty()) return;
             const Point at{nodes.front().x + shift, layout_.area.y + 9};
-            const Part& part = mark.add(heading(
-                role, text::noun(nodes.size(), role, std::string(role) + 'S'), at, Anchor::middle));
-            clear_.rects.push_back(boundsOf(part));
+            mark.add(heading(role, text::noun(nodes.size(), role, std::string(role) + 'S'), at,
+                             Anchor::middle));
         };
         write("PROPOSER", layout_.proposers, 0);
         write("ACCEPTOR", layout_.acceptors, layout_.card.width / 2);
@@ -88,10 +82,6 @@ private:
                     node, sentenceOf(world_, role));
         if (!isFirst) mark.of = server;
         mark.lit = isLit;
-        clear_.discs.push_back({center, layout_.radius + timerGap + 1});
-        for (const Part& part : mark.parts)
-            if (layout_.nameHeight > 0 && std::holds_alternative<Text>(part.shape))
-                clear_.rects.push_back(moved(boundsOf(part), center));
         return mark;
     }
 
@@ -148,7 +138,6 @@ private:
                        acceptor.promised);
             addCardRow(card, CardRow::accepted, caption, accepted, vote.ballot);
         }
-        clear_.rects.push_back(grown(rect, 2));
         addRoleNode(acceptor, "acceptor", layout_.acceptors[acceptor.number], Ink::follower, isLit);
     }
 
@@ -317,7 +306,6 @@ private:
         const bool isResult = One::letter == 'L' && world_.dials.multi && world_.up(role.server);
         addPill(mark, "pill", status.pill, {}, status.ink, isResult ? executedFact : "");
         if (!status.note.empty()) addPlatedText(mark, "note", status.note, {0, 17}, Ink::text);
-        clear_.rects.push_back(grown(boundsOf(mark), 1));
     }
 
     // One dot for each reply that a quorum needs, filled once this node has received it.
@@ -350,20 +338,18 @@ private:
                      outlined(isFilled ? ink : Ink::ground, isFilled ? ink : Ink::muted, 1.3))
                 .reveals = isFilled ? "" : quorumFact(reply);
         }
-        clear_.rects.push_back(grown(boundsOf(mark), 1));
     }
 
     Figure& figure_;
     const ClusterScene& scene_;
     const protocol::World& world_;
     const ClusterLayout& layout_;
-    KeepClear clear_;
 };
 
 }  // namespace
 
-KeepClear addClusterNodes(Figure& figure, const ClusterScene& scene) {
-    return ClusterNodes(figure, scene).add();
+void addClusterNodes(Figure& figure, const ClusterScene& scene) {
+    ClusterNodes(figure, scene).add();
 }
 
 }  // namespace lockstep::figures::paxos

@@ -96,8 +96,7 @@ Extent extentOf(const AnyWorld& world, const std::vector<double>& reserved) {
 Panel clusterPanel(const Moment& moment, const Extent& extent, const SharedAttempts& attempts) {
     const auto& world = moment.after->as<protocol::World>();
     const auto draw = [&world, moment, extent, attempts](Figure& figure, const Rect& area) {
-        const ClusterScene scene{moment, *attempts, layOutCluster(world, extent, area)};
-        addClusterNetwork(figure, scene, addClusterNodes(figure, scene));
+        drawCluster(figure, moment, {moment, *attempts, layOutCluster(world, extent, area)});
     };
     return {"cluster", {clusterPlacement(world, extent)}, draw};
 }

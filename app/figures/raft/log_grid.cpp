@@ -128,11 +128,10 @@ std::vector<double> measure(const AnyWorld& any) {
         name =
             std::max(name, textWidth(world.setup->label(server.id), size::label, Weight::semibold));
     std::vector<double> numbers{static_cast<double>(world.servers.size()),
-                                world.cluster.partitioned ? 1.0 : 0.0,
+
                                 static_cast<double>(last),
                                 cellWidthFor(world, last > looked ? last - looked : 1, last),
-                                appliedWidthFor(world),
-                                name};
+                                appliedWidthFor(world), name};
     for (Index index = 1; index <= std::min(last, looked); ++index)
         numbers.push_back(kindOfColumn(world, index));
     return numbers;
@@ -144,12 +143,11 @@ Room roomFor(const AnyWorld& now, const std::vector<double>& page) {
     for (std::size_t i = 0; i < page.size(); ++i)
         sizes[i] = std::max(sizes[i], page[i]);
     return {.servers = static_cast<std::size_t>(sizes[0]),
-            .parted = sizes[1] > 0,
-            .last = static_cast<Index>(sizes[2]),
-            .cell = sizes[3],
-            .applied = sizes[4],
-            .name = sizes[5],
-            .columns = std::vector<double>(sizes.begin() + 6, sizes.end())};
+            .last = static_cast<Index>(sizes[1]),
+            .cell = sizes[2],
+            .applied = sizes[3],
+            .name = sizes[4],
+            .columns = std::vector<double>(sizes.begin() + 5, sizes.end())};
 }
 
 // In a cell the servers alone say that it is a configuration.

@@ -12,27 +12,51 @@ constexpr double minRadius = 20;
 constexpr double roleRadius = 31;  // enough for the role below the name
 constexpr double maxRadius = 44;
 
-// Makes the servers as large as the panel allows, with their timers and terms around them.
-void placeServers(Scene& scene) {
-    const Rect& ring = scene.ring;
-    const auto servers = static_cast<double>(scene.room.servers);
-    const double largest = std::min(ring.height / 6, std::max(roleRadius, ring.width / 10 - 10));
-    for (auto radius = static_cast<int>(std::clamp(largest, minRadius, maxRadius));
-         radius >= minRadius; --radius) {
+// Makes the servers as large as the panel allows, with their timers and chips around them.
+void placeServers(Scene& scene, const Rect& area, bool reservesChips) {
+    NodeGraph& graph = scene.graph;
+    graph = graphOf(scene.after, area, 0);
+    // Servers that join later in a lesson have their places already.
+    if (!scene.after.cluster.partitioned) graph.nodes.resize(scene.room.servers);
+    const auto fits = [&](double radius) {
         scene.radius = radius;
-        const double hull = scene.room.parted ? 12 : 0;
-        const double outside = scene.timerRadius() + 6 + hull;
-        const double votes = scene.voteMargin();
-        Rect area{ring.x + outside + votes, ring.y + outside, ring.width - 2 * (outside + votes),
-                  ring.height - 2 * outside - 12};
-        // The ring stays roughly round, unless a low panel would then crowd the servers.
-        const double widest = std::max(area.height * (servers > 5 ? 2.6 : 1.75), 90 * servers);
-        area = around(area.center(), {std::min(area.width, widest), area.height});
-        scene.places = ringPlaces(scene.room.servers, area);
-        // Neighbors leave room for a packet between them, and large servers also for its label.
-        const double gap = radius > 32 ? 92 : 44;
-        if (largestRadius(scene.places, gap) >= scene.timerRadius()) return;
+        const double rim = scene.timerRadius();
+        for (NodeGraph::Node& node : graph.nodes) {
+            const double width =
+                std::max(2 * rim + 6, reservesChips ? scene.chip(node.server).width : 0);
+            node.radius = rim;
+            node.extent = {-width / 2, -rim - 3, width, 2 * rim + 16};
+        }
+        // Neighbors leave room for a message between them, and large servers also for its label.
+        graph.spacing = radius > 32 ? 3 * radius : 44;
+        return tryLayOut(graph);
+    };
+    const double largest = std::min(area.height / 6, std::max(roleRadius, area.width / 10 - 10));
+    auto radius = static_cast<int>(std::clamp(largest, minRadius, maxRadius));
+    while (radius >= minRadius && !fits(radius))
+        --radius;
+    if (radius < minRadius) layOut(graph);
+    graph.nodes.resize(scene.size());
+    for (NodeGraph::Node& node : graph.nodes)
+        node.plate = moved(scene.chip(node.server), node.center * -1);
+}
+
+bool doChipsFit(const NodeGraph& graph) {
+    for (const NodeGraph::Node& node : graph.nodes) {
+        const Rect chip = moved(node.plate, node.center);
+        if (chip.width > graph.boxOf(node.server.index).width) return false;
+        for (const NodeGraph::Node& other : graph.nodes) {
+            if (&other != &node && (overlap(chip, moved(other.plate, other.center)) ||
+                                    distanceToRect(other.center, chip) < other.radius - 4))
+                return false;
+        }
     }
+    return true;
+}
+
+bool isBeforeFirstElection(const protocol::World& world) {
+    return std::all_of(world.servers.begin(), world.servers.end(),
+                       [](const protocol::Server& server) { return server.currentTerm == 0; });
 }
 
 // The ring is either wide, to go above the logs, or tall, to go beside them. Up to seven servers
@@ -48,39 +72,25 @@ std::vector<Placement> clusterPlacements(const Room& room) {
 }
 
 std::string quietWords(const protocol::World& world) {
-    const bool isFresh =
-        std::all_of(world.servers.begin(), world.servers.end(),
-                    [](const protocol::Server& server) { return server.currentTerm == 0; });
-    return isFresh ? "Every server starts as a follower and waits to hear from a leader."
-                   : "Nothing has happened yet.";
+    return isBeforeFirstElection(world)
+               ? "Every server starts as a follower and waits to hear from a leader."
+               : "Nothing has happened yet.";
 }
 
-ServerRing ringOf(const Scene& scene) {
-    ServerRing ring{{}, scene.ring, scene.timerRadius(), scene.after.cluster.partitioned};
-    for (const protocol::Server& server : scene.after.servers) {
-        const Machine& machine = scene.after.cluster.machine(server.id);
-        ring.servers.push_back({scene.name(server.id), scene.place(server.id),
-                                scene.chip(server.id), scene.after.up(server.id), machine.cutTo,
-                                machine.group});
-    }
-    return ring;
-}
-
-void drawCluster(Figure& figure, Scene scene, const Rect& area) {
-    scene.ring = area;
-    placeServers(scene);
-    const ServerRing ring = ringOf(scene);
-    addSides(figure, ring);
-    addLinks(figure, ring);
-    addServers(figure, scene);
-    addTraffic(figure, scene, ring);
+void drawCluster(Figure& figure, const Moment& moment, Scene scene, const Rect& area) {
+    // Chips change from step to step, so they move the servers only if they have to.
+    placeServers(scene, area, false);
+    if (!doChipsFit(scene.graph)) placeServers(scene, area, true);
+    drawGraph(figure, scene.graph, clusterTraffic(moment, scene),
+              [&] { addServers(figure, scene); });
 }
 
 Diagram raftDiagram(const Moment& moment, const ViewState& view) {
     const Scene scene{moment, view.firstColumn, roomFor(*moment.after, view.reserved)};
-    const Panel cluster{
-        "cluster", clusterPlacements(scene.room),
-        [scene](Figure& figure, const Rect& area) { drawCluster(figure, scene, area); }};
+    const Panel cluster{"cluster", clusterPlacements(scene.room),
+                        [moment, scene](Figure& figure, const Rect& area) {
+                            drawCluster(figure, moment, scene, area);
+                        }};
     return {quietWords(scene.after), describe(scene.after), {cluster, logsPanel(scene)}};
 }
 
@@ -111,8 +121,7 @@ bool Scene::fitsLabel(ServerId id) const {
 // In a large cluster the vote dots may not fit, so the count is shown here too.
 Phrase Scene::chipWords(ServerId id) const {
     const protocol::Server& server = after.server(id);
-    Phrase words = fitsLabel(id) ? "" : label(id) + " · ";
-    words += "term " + revealing(termFact, std::to_string(server.currentTerm), "?");
+    Phrase words;
     if (crowded() && after.up(id) && server.role == protocol::Role::candidate)
         words += revealing(votesFact, " · " + voteWords(after, id));
     const auto slow = after.cluster.machine(id).slow;
@@ -120,13 +129,17 @@ Phrase Scene::chipWords(ServerId id) const {
     if (std::string standing = standingWords(after, id); !standing.empty())
         words += revealing(configFact, std::move(standing));
     words += questionWords(after, id);
-    return words;
+    // Term 0 only means that no election has started, and the chip would cover part of the timer.
+    if (words.empty() && fitsLabel(id) && isBeforeFirstElection(after)) return {};
+    return (fitsLabel(id) ? "term " : label(id) + " · term ") +
+           revealing(termFact, std::to_string(server.currentTerm), "?") + words;
 }
 
 Rect Scene::chip(ServerId id) const {
     const double width = textWidth(chipWords(id).text, size::small, Weight::semibold) + 18;
     Rect rect = around(place(id) + Point{0, timerRadius() + 4}, {width, 18});
-    rect.x = std::max(ring.x, std::min(rect.x, ring.right() - width));
+    const Rect& box = graph.boxOf(id.index);
+    rect.x = std::max(box.x, std::min(rect.x, box.right() - width));
     return rect;
 }
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "figures/catalog.h"
-#include "figures/server_ring.h"
+#include "figures/node_graph.h"
 #include "raft/world.h"
 
 namespace lockstep::figures::raft {
@@ -17,7 +17,6 @@ namespace protocol = lockstep::raft;
 // that there will be.
 struct Room {
     std::size_t servers = 0;
-    bool parted = false;               // sides of a partition have outlines
     protocol::Index last = 0;          // of the longest log
     double cell = 0;                   // the width of the widest entry
     double applied = 0;                // the same of what is applied
@@ -33,12 +32,11 @@ struct Scene : StepOf<protocol::World> {
     Room room = {};
 
     // The cluster panel sets these when it is drawn.
-    Rect ring = {};                  // the panel's area
-    std::vector<Point> places = {};  // of the servers' centres, in head order
-    double radius = 32;              // of a server's circle; the timer runs around it
+    NodeGraph graph = {};
+    double radius = 32;  // of a server's circle; the timer runs around it
 
     std::size_t size() const { return after.servers.size(); }
-    Point place(ServerId id) const { return places[id.index]; }
+    Point place(ServerId id) const { return graph.nodes[id.index].center; }
     // The server before this step; a fresh one if it joined in it.
     const protocol::Server& was(ServerId id) const;
     bool joined(ServerId id) const { return id.index >= before.servers.size(); }
@@ -47,9 +45,9 @@ struct Scene : StepOf<protocol::World> {
 
     double timerRadius() const { return radius + std::clamp(radius / 4, 7.0, 10.0); }
     // The space on each side of the ring that is kept for vote tallies.
-    double voteMargin() const { return std::clamp(ring.width / 2 - 220, 0.0, 70.0); }
-    Rect chip(ServerId id) const;  // the term below it
-    Phrase chipWords(ServerId id) const;
+    double voteMargin() const { return std::clamp(graph.area.width / 2 - 220, 0.0, 70.0); }
+    Rect chip(ServerId id) const;         // the term below it
+    Phrase chipWords(ServerId id) const;  // empty if there is nothing to say
     // A lesson's name for a server goes in the chip if it is too long for the circle.
     bool fitsLabel(ServerId id) const;
     // So many servers that the dots of votes may find no room.
@@ -59,7 +57,7 @@ struct Scene : StepOf<protocol::World> {
 // The parts of the picture.
 void addServers(Figure& figure, const Scene& scene);
 // Votes, packets and their labels: what must find room between the servers.
-void addTraffic(Figure& figure, const Scene& scene, const ServerRing& ring);
+GraphTraffic clusterTraffic(const Moment& moment, const Scene& scene);
 Panel logsPanel(const Scene& scene);
 
 Figure legend(Size room);

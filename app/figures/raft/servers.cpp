@@ -123,12 +123,7 @@ void addTimer(Mark& mark, const Scene& scene, ServerId id) {
 
 void addChip(Mark& mark, const Scene& scene, ServerId id) {
     const protocol::Server& server = scene.after.server(id);
-    // Term 0 only means that no election has started, and the chip would cover part of the timer.
-    const auto& servers = scene.after.servers;
-    const bool isBeforeFirstElection =
-        std::all_of(servers.begin(), servers.end(),
-                    [](const protocol::Server& one) { return one.currentTerm == 0; });
-    if (isBeforeFirstElection && scene.chipWords(id).text == "term 0") return;
+    if (scene.chipWords(id).empty()) return;
     const Rect chip = moved(scene.chip(id), scene.place(id) * -1);
     const bool isNew = scene.was(id).currentTerm != server.currentTerm;
     mark.add("chip", Box{chip, 9}, outlined(isNew ? Ink::lit : Ink::panel, Ink::line, 1));

@@ -25,40 +25,13 @@ int rankOf(const protocol::Message& message) {
     return 1;
 }
 
-// A vote request also names its term if that fits between two neighboring servers.
+// A vote request also names its term unless the graph is cramped.
 Phrase labelFitting(const Scene& scene, const protocol::Message& message) {
     const auto* request = std::get_if<protocol::RequestVote>(&message);
     if (!request) return labelOf(scene.after, message);
     const Phrase term = "term " + revealing(termFact, std::to_string(request->term), "?");
     const Phrase full = request->preVote ? "could I win " + term + '?' : "vote for me? " + term;
-    const double gap = 2 * (largestRadius(scene.places, 0) - scene.timerRadius());
-    const bool fits = labelFor({}, full.text).wish.size.width <= gap;
-    return fits ? full : labelOf(scene.after, message);
-}
-
-FlyingMessage drawn(const Scene& scene, const FlyingPacket& packet) {
-    const MessageWords words = wordsOf(scene.after, packet);
-    return {packet.id,
-            packet.from,
-            packet.to,
-            packet.sent,
-            packet.due,
-            lookOf(packet.body),
-            labelFitting(scene, packet.body).text,
-            words.sentence(),
-            words.tip(packet.sent, packet.due, packet.id),
-            rankOf(packet.body)};
-}
-
-// The next time that something is due: until then the labels keep their spots.
-drawing::Time nextDue(const protocol::World& world, drawing::Time now) {
-    std::vector<lockstep::Time> moments;
-    for (const FlyingPacket& packet : world.cluster.packets)
-        moments.push_back(packet.due);
-    for (const protocol::Server& server : world.servers)
-        for (const Timer* timer : {&server.electionTimer, &server.heartbeatTimer})
-            if (timer->running) moments.push_back(timer->due);
-    return nextOf(moments, now);
+    return scene.voteMargin() > 0 && !scene.crowded() ? full : labelOf(scene.after, message);
 }
 
 Vote voteOf(const Scene& scene, ServerId voter, ServerId candidate) {
@@ -81,11 +54,10 @@ double heightOf(const VoteCount& count) {
 
 // Where a tally may go, relative to its server; the best first.
 std::vector<Point> spotsForVotes(const Scene& scene, ServerId id, Size size) {
-    // Beyond the outline of a side, which no word may touch.
-    const double hull = scene.after.cluster.partitioned ? 13 : 0;
-    const double dx = scene.timerRadius() + 8 + hull + size.width / 2;
-    const double dy = scene.timerRadius() + 18 + hull + size.height / 2;
-    const double outwards = scene.place(id).x >= scene.ring.center().x - 1 ? 1 : -1;
+    const double dx = scene.timerRadius() + 8 + size.width / 2;
+    const double dy = scene.timerRadius() + 18 + size.height / 2;
+    const double outwards =
+        scene.place(id).x >= scene.graph.boxOf(id.index).center().x - 1 ? 1 : -1;
     return {{outwards * dx, 0},
             {-outwards * dx, 0},
             {outwards * dx, 22},
@@ -129,7 +101,7 @@ void wishForVotes(const Scene& scene, ServerId id, std::vector<Label>& labels) {
     label.wish.size = size;
     label.wish.anchors = {scene.place(id)};
     // In a crowd the count stands below the server, and dots below messages would say nothing.
-    if (scene.crowded()) label.wish.leastGap = labelGap;
+    if (scene.crowded()) label.wish.leastGap = 2 * voteRadius;
     label.wish.spots = spotsForVotes(scene, id, size);
     const std::string& name = scene.name(id);
     const Phrase tally = revealing(votesFact, ": " + voteWords(scene.after, id));
@@ -180,27 +152,20 @@ void addVote(Mark& mark, const std::string& key, Vote vote, Point at) {
     }
 }
 
-void addTraffic(Figure& figure, const Scene& scene, const ServerRing& ring) {
-    std::vector<Label> labels;
-    for (std::size_t i = 0; i < scene.size(); ++i)
-        wishForVotes(scene, serverAt(i), labels);
-    const auto find = [&](MessageId id) -> std::optional<FlyingMessage> {
-        const FlyingPacket* packet = scene.before.cluster.find(id);
-        if (!packet) return std::nullopt;
-        return drawn(scene, *packet);
+GraphTraffic clusterTraffic(const Moment& moment, const Scene& scene) {
+    const auto style = [&](const AnyWorld& world, const MessageView& view, GraphMessage& message) {
+        const FlyingPacket& packet = *world.as<protocol::World>().cluster.find(view.id);
+        const MessageWords words = wordsOf(scene.after, packet);
+        message.look = lookOf(packet.body);
+        message.label = labelFitting(scene, packet.body);
+        message.rank = rankOf(packet.body);
+        message.description = words.sentence();
+        message.tip = words.tip(packet.sent, packet.due, packet.id);
     };
-    addLostMessages(figure, ring, scene.events, find, labels);
-    std::vector<FlyingMessage> messages;
-    for (const FlyingPacket& packet : scene.after.cluster.packets) {
-        messages.push_back(drawn(scene, packet));
-        messages.back().isNew = !scene.before.cluster.find(packet.id);
-    }
-    const drawing::Time until = nextDue(scene.after, figure.time);
-    std::size_t label = labels.size();
-    addMessages(figure, ring, messages, until, labels);
-    for (const FlyingPacket& packet : scene.after.cluster.packets)
-        labels[label++].mark.parts.back().spoilers = labelFitting(scene, packet.body).spoilers;
-    addLabels(figure, ring, std::move(labels), until);
+    GraphTraffic traffic = trafficOf(moment, style);
+    for (std::size_t i = 0; i < scene.size(); ++i)
+        wishForVotes(scene, serverAt(i), traffic.labels);
+    return traffic;
 }
 
 }  // namespace lockstep::figures::raft
