@@ -175,9 +175,8 @@ private:
         const Rect extent = extentOf(members.front());
         const double share = static_cast<double>(count) / static_cast<double>(graph_.nodes.size());
         const double height = std::max(minLinkLength, inner.height - extent.height);
-        const double widest =
-            std::max(maxRingAspect * height,
-                     extent.width * static_cast<double>(count) / 2 + 2 * options_.spacing);
+        // In a flatter ring, the link between a node's neighbors would run through it.
+        const double widest = height * (count > 5 ? 2 * maxRingAspect : 1);
         const double width = std::clamp(inner.width * share - extent.width, minLinkLength, widest);
         return plan(ringPattern(count, {width, height}));
     }

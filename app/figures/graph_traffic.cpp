@@ -202,7 +202,9 @@ private:
             addLabel(message, mark, message.label, along);
         } else {
             std::erase_if(mark.parts, [](const Part& one) { return one.key == "trail"; });
-            clear_.discs.push_back({mark.place, messageRadius});
+            // It slides under its receiver, so a still picture does not show it as in flight.
+            mark.place = graph_.nodes[message.to].center;
+            mark.layer = Layer::links;
         }
         figure_.marks.push_back(std::move(mark));
     }

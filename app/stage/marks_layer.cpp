@@ -21,6 +21,7 @@ using namespace drawing;
 constexpr double shortMilliseconds = 220;
 // Where something jumps from one place to another, one is to see where it goes.
 constexpr double longMilliseconds = 900;
+constexpr double longDistance = 100;
 // Sprites are few kinds of heads and labels; past this many, old ones are surely unused.
 constexpr std::size_t mostSprites = 1500;
 
@@ -91,7 +92,10 @@ void MarksLayer::show(std::shared_ptr<const Figure> figure, bool tween) {
     if (changing > mostTweened) endTween();
     tweening_ = tweening_ && changing > 0;
     isLong_ = std::any_of(shown_.begin(), shown_.end(), [](const Shown& shown) {
-        return shown.mark && !shown.before && jumps(*shown.mark);
+        if (!shown.mark) return false;
+        if (!shown.before) return jumps(*shown.mark);
+        return !shown.mark->flight &&
+               distance(shown.before->place, shown.mark->place) > longDistance;
     });
     separateStill();
     tweenClock_.start();

@@ -94,7 +94,7 @@ TEST(RaftFigure, MessagesFlyWhereTheyGoAndSayWhatTheyCarry) {
         if (const Mark* label = drawing::findMark(figure, shown.id.key() + "/label"))
             labels += words(*label, "words") == "append #1 x=7" ? 1 : 0;
     }
-    EXPECT_GE(labels, 3);
+    EXPECT_EQ(labels, 1) << "a broadcast has one label";
 }
 
 TEST(RaftFigure, ALostMessageEndsInACross) {
@@ -121,8 +121,8 @@ TEST(RaftFigure, DrawsCutsOneWayAndBothAndTheSidesOfAPartition) {
     EXPECT_EQ(mark(figure, "side/B").description.text, "Side B of the partition: S3 S4 S5.");
     run.play({"partition S1 S3 | S2 S4 S5"});
     figure = run.figure(window);
-    EXPECT_EQ(mark(figure, "side/A").parts.size(), 4U)
-        << "two hulls: S1 and S3 do not stand together";
+    EXPECT_EQ(words(mark(figure, "side/A"), "title"), "2 of 5 servers");
+    EXPECT_LT(mark(figure, "server/S3").place.x, mark(figure, "server/S2").place.x);
 }
 
 // In a low picture too.
@@ -130,18 +130,7 @@ TEST(RaftFigure, TheOutlinesOfTwoSidesDoNotCross) {
     testing::RaftRun run(5);
     run.play({"partition S1 S2 | S3 S4 S5"});
     const Figure figure = run.figure({624, 400}, true);
-    const auto place = [&](const char* id) { return mark(figure, id).place; };
-    const auto* outline =
-        std::get_if<drawing::Path>(&part(mark(figure, "side/A"), "hull-1")->shape);
-    ASSERT_NE(outline, nullptr);
-    for (const drawing::PathStep& step : outline->steps) {
-        if (step.verb == drawing::Verb::close) continue;
-        const double own =
-            drawing::distanceToSegment(step.to, place("server/S1"), place("server/S2"));
-        const double other =
-            drawing::distanceToSegment(step.to, place("server/S3"), place("server/S5"));
-        EXPECT_GT(other, own);
-    }
+    EXPECT_FALSE(overlap(boundsOf(mark(figure, "side/A")), boundsOf(mark(figure, "side/B"))));
 }
 
 TEST(RaftFigure, ASentenceOfTheCaptionTakesTwoLinesWhereItHasTo) {

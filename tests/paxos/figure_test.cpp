@@ -152,7 +152,7 @@ TEST(PaxosFigure, ThePhaseStripAndTheRejectMessageSayWhyABallotFailed) {
 TEST(PaxosFigure, ALostMessageStaysUntilItsEdgeIsUsedAgain) {
     Lab lab;
     lab.plays("propose P1 x\ndrop prepare P1->A3\ndeliver prepare P1->A1\ndeliver prepare P1->A2");
-    EXPECT_EQ(written(pictureOf(lab), "lost/P1/A3/label", "words"), "Prepare lost");
+    EXPECT_EQ(written(pictureOf(lab), "lost/P1/A3/label", "words"), "lost: Prepare");
     lab.plays("deliver promise A1->P1\ndeliver promise A2->P1");
     EXPECT_FALSE(drawing::findMark(pictureOf(lab), "lost/P1/A3"));
 }

@@ -157,10 +157,15 @@ private:
 
     // If servers are linked, the middle ones stand higher, so that no link runs through a server.
     Point placeOf(ServerId id) const {
-        const auto count = static_cast<double>(world_.servers.size());
         if (world_.isServer(id)) {
+            double count = 0;  // in its partition group
+            double position = 0;
+            for (const ServerId other : world_.allServers()) {
+                if (other == id) position = count;
+                if (!graph_.isSeparated(id.index, other.index)) count += 1;
+            }
             const double arc = count > 2 && serversTalk() ? radius_ + 8 : 0;
-            const double turn = id.index / std::max(1.0, count - 1);
+            const double turn = position / std::max(1.0, count - 1);
             return {columnOf(id),
                     area_.y + 4 - storeRect().y + arc * (1 - std::sin(turn * std::numbers::pi))};
         }
@@ -218,7 +223,7 @@ private:
 
     void addStore(ServerId id) {
         const Rect rect = storeRect();
-        const double width = rect.width - 8;
+        const double width = rect.width - (column_ > 100 ? 8 : 3);
         const core::Rows rows = shownRows(world_, id);
         Mark& mark = addMark(figure_, {"store", step_.name(id)}, Role::note, Layer::nodes,
                              graph_.nodes[id.index].center, "The data at " + step_.label(id) + '.');
