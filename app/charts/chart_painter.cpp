@@ -154,7 +154,7 @@ private:
         addBands();
         for (const figures::ChartLine& line : value_.lines)
             addLine(line);
-        addFuture();
+        if (!bare_) addFuture();
         chart_->legend()->setVisible(value_.lines.size() > 1 || !value_.bands.empty());
     }
 
@@ -326,7 +326,7 @@ private:
     void addFuture() {
         if (value_.present < value_.until) {
             QColor veil = theme_.color(Ink::ground);
-            veil.setAlphaF(0.62F);
+            veil.setAlphaF(futureVeilOpacity);
             hideFromLegend(addArea(value_.present, value_.until, veil));
         }
         addHere(value_.present / unit_);

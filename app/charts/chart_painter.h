@@ -14,8 +14,11 @@
 
 namespace lockstep::charts {
 
-// `scale` is the size of words; 1 is the usual. Bare: whoever shows it writes title, unit and
-// legend around it, where there is little room. Axes have as many numbers as `room` allows.
+// The part of a chart after the current time is paler.
+inline constexpr float futureVeilOpacity = 0.62F;
+
+// `scale` is the text size, where 1 is the default. For a bare chart, the caller draws the title,
+// unit, legend and current time. Axes have as many numbers as `room` allows.
 std::unique_ptr<QChart> makeChart(const figures::Chart& chart, const theme::Theme& theme,
                                   double scale, bool bare = false, QSizeF room = {960, 540});
 

@@ -7,6 +7,7 @@
 #include <QVBoxLayout>
 #include <QtCharts/QChartView>
 #include <algorithm>
+#include <tuple>
 
 #include "charts/chart_painter.h"
 
@@ -24,6 +25,22 @@ constexpr int leastPlot = 110;
 constexpr int signWidth = 22;
 constexpr int gap = 6;
 constexpr int between = 14;
+
+bool isOverTime(const figures::Chart& chart) { return !chart.bars && chart.across.empty(); }
+
+// Whether two charts differ at most in their current time.
+bool haveSameCurves(const figures::Chart& a, const figures::Chart& b) {
+    const auto isSameLine = [](const figures::ChartLine& one, const figures::ChartLine& other) {
+        return one.ink == other.ink && one.number == other.number && one.points == other.points;
+    };
+    const auto isSameBand = [](const figures::ChartBand& one, const figures::ChartBand& other) {
+        return one.from == other.from && one.until == other.until && one.name == other.name;
+    };
+    return isOverTime(a) && isOverTime(b) &&
+           std::tie(a.id, a.until, a.least, a.most) == std::tie(b.id, b.until, b.least, b.most) &&
+           std::equal(a.lines.begin(), a.lines.end(), b.lines.begin(), b.lines.end(), isSameLine) &&
+           std::equal(a.bands.begin(), a.bands.end(), b.bands.begin(), b.bands.end(), isSameBand);
+}
 
 }  // namespace
 
@@ -95,10 +112,56 @@ void ChartLegend::paintEvent(QPaintEvent*) {
     }
 }
 
+// Draws the current time over the chart, so that stepping does not rebuild a long run's curves.
+class ChartPlot final : public QChartView {
+public:
+    explicit ChartPlot(QWidget* parent) : QChartView(parent) {}
+
+    void display(const figures::Chart& value, const theme::Theme& theme, double scale, QSizeF room,
+                 bool hasSameCurves) {
+        const QPen pen(theme.color(drawing::Ink::muted), scale);
+        const QColor ground = theme.color(drawing::Ink::ground);
+        if (!hasSameCurves || pen != pen_ || ground != ground_ || room != room_) {
+            const std::unique_ptr<QChart> previous(chart());
+            setChart(makeChart(value, theme, scale, true, room).release());
+            std::tie(pen_, ground_, room_) = std::tie(pen, ground, room);
+        }
+        QRectF changed = future();
+        showsTime_ = isOverTime(value);
+        elapsed_ = value.until > 0 ? value.present / value.until : 0;
+        hasFuture_ = value.present < value.until;
+        changed.setRight(future().left());
+        scene()->update(changed.normalized().adjusted(-scale, -scale, scale, scale));
+    }
+
+protected:
+    void drawForeground(QPainter* painter, const QRectF&) override {
+        if (!showsTime_) return;
+        QColor veil = ground_;
+        veil.setAlphaF(futureVeilOpacity);
+        if (hasFuture_) painter->fillRect(future(), veil);
+        painter->setPen(pen_);
+        painter->drawLine(future().topLeft(), future().bottomLeft());
+    }
+
+private:
+    QRectF future() const {
+        const QRectF plot = chart()->plotArea();
+        return plot.adjusted(plot.width() * elapsed_, 0, 0, 0);
+    }
+
+    QPen pen_;
+    QColor ground_;
+    QSizeF room_;
+    bool showsTime_ = false;
+    bool hasFuture_ = false;
+    double elapsed_ = 0;  // from 0 to 1
+};
+
 ChartView::ChartView(QWidget* parent)
     : QWidget(parent),
       title_(new QLabel(this)),
-      view_(new QChartView(this)),
+      view_(new ChartPlot(this)),
       legend_(new ChartLegend(this)) {
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 4, 0, 6);
@@ -122,10 +185,10 @@ std::size_t ChartView::columns() const {
 }
 
 void ChartView::show(figures::Chart chart, const theme::Theme& theme, double scale) {
+    const bool hasSameCurves = haveSameCurves(chart_, chart);
     chart_ = std::move(chart);
-    const std::unique_ptr<QChart> before(view_->chart());
     const QSizeF room(width(), std::max(view_->height(), static_cast<int>(leastPlot * scale)));
-    view_->setChart(makeChart(chart_, theme, scale, true, room).release());
+    view_->display(chart_, theme, scale, room, hasSameCurves);
     const QColor words = theme.color(drawing::Ink::text);
     const QString unit = QString::fromStdString(chart_.unit);
     const QString title = QString::fromStdString(chart_.title);
@@ -148,7 +211,7 @@ void ChartView::show(figures::Chart chart, const theme::Theme& theme, double sca
 
 bool ChartView::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize) legend_->setFixedHeight(legend_->heightFor(width()));
-    if (event->type() == QEvent::MouseButtonPress && !chart_.bars && chart_.across.empty()) {
+    if (event->type() == QEvent::MouseButtonPress && isOverTime(chart_)) {
         const auto* mouse = static_cast<QMouseEvent*>(event);
         const QRectF plot = view_->chart()->plotArea();
         const double share = (mouse->position().x() - plot.left()) / std::max(1.0, plot.width());

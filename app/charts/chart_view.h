@@ -8,12 +8,12 @@
 #include "figures/chart.h"
 #include "theme/theme.h"
 
-class QChartView;
 class QLabel;
 
 namespace lockstep::charts {
 
 class ChartLegend;
+class ChartPlot;
 
 class ChartView final : public QWidget {
     Q_OBJECT
@@ -37,7 +37,7 @@ protected:
 private:
     figures::Chart chart_;
     QLabel* title_;
-    QChartView* view_;
+    ChartPlot* view_;
     ChartLegend* legend_;
 };
 

@@ -126,5 +126,28 @@ TEST(ChartOnScreen, AClickAsksForThatTime) {
     EXPECT_EQ(view.accessibleName(), u"Requests waiting, a 2, b 1"_s);
 }
 
+TEST(ChartStepping, MovesTheCurrentTimeAndRebuildsOnlyChangedCurves) {
+    const auto light = theme::makeTheme(theme::Kind::light);
+    ChartView view;
+    view.resize(600, 300);
+    view.show();
+    auto value = twoLines();
+    const auto draw = [&] {
+        view.show(value, light, 1);
+        QCoreApplication::processEvents();
+        return view.grab().toImage();
+    };
+    draw();  // the title and legend take their space
+    const QImage before = draw();
+    const auto* plot = view.findChild<QChartView*>();
+    const QChart* curves = plot->chart();
+    value.present /= 2;
+    EXPECT_NE(draw(), before);
+    EXPECT_EQ(plot->chart(), curves);
+    value.lines.front().points.back().value += 1;
+    draw();
+    EXPECT_NE(plot->chart(), curves);
+}
+
 }  // namespace
 }  // namespace lockstep::charts
