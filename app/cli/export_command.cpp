@@ -92,7 +92,8 @@ int exportSpaceTime(const slides::Slide* first, const slides::Slide& last,
     const publish::Look look = publish::lookFor(order);
     const double scale = look.layout.isSlide ? slides::slideDiagramScale : 1;
     figures::SpaceTimeOptions options{
-        {look.layout.size.width / scale, look.layout.size.height / scale}};
+        {look.layout.size.width / scale, look.layout.size.height / scale},
+        figures::SpaceTimeOptions::Overflow::shrink};
     if (first) {
         const std::size_t rows = last.at.step - first->at.step + 1;
         if (rows > slides::maxSlides) {
@@ -102,7 +103,7 @@ int exportSpaceTime(const slides::Slide* first, const slides::Slide& last,
             return unreadable;
         }
         options.first = first->at.step;
-        options.size.height = std::max(options.size.height, figures::spaceTimeHeight(rows) + 1);
+        options.overflow = figures::SpaceTimeOptions::Overflow::widen;
     }
     lesson::moveTo(*last.run, last.at);
     return tell(

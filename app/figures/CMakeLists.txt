@@ -6,9 +6,9 @@ endif()
 lockstep_folders_with(LOCKSTEP_FIGURE_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}" CMakeLists.txt)
 
 add_library(lockstep_figures_catalog STATIC cells.cpp caption.cpp catalog.cpp chart.cpp legend.cpp
-  emphasis.cpp graph.cpp light.cpp panel_layout.cpp view.cpp
-  marks.cpp names.cpp packets.cpp plain.cpp server_ring.cpp space_time.cpp space_time_history.cpp
-  space_time_lanes.cpp)
+  emphasis.cpp graph.cpp panel_layout.cpp view.cpp
+  marks.cpp names.cpp packets.cpp plain.cpp server_ring.cpp
+  sequence.cpp sequence_layout.cpp sequence_marks.cpp sequence_reader.cpp)
 target_sources(lockstep_figures_catalog PRIVATE graph_layout.cpp graph_traffic.cpp node_graph.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
   PRIVATE lockstep_table)
@@ -20,7 +20,7 @@ list(JOIN plainTopics " " plainTopics)
 set_source_files_properties(catalog.cpp PROPERTIES
   COMPILE_DEFINITIONS "LOCKSTEP_PLAIN_TOPICS=\"${plainTopics}\"")
 # These two speak of the kernel's times and verbs, the others of drawing's.
-set_source_files_properties(chart.cpp space_time_history.cpp view.cpp PROPERTIES
+set_source_files_properties(chart.cpp view.cpp PROPERTIES
   SKIP_UNITY_BUILD_INCLUSION ON)
 
 foreach(topic IN LISTS LOCKSTEP_FIGURE_TOPICS)
@@ -32,5 +32,6 @@ lockstep_write_calls("${CMAKE_CURRENT_BINARY_DIR}/all_figures.cpp"
   FUNCTION allFigures TOPICS ${LOCKSTEP_FIGURE_TOPICS})
 list(TRANSFORM LOCKSTEP_FIGURE_TOPICS PREPEND lockstep_figures_
      OUTPUT_VARIABLE figureLibraries)
-add_library(lockstep_figures STATIC "${CMAKE_CURRENT_BINARY_DIR}/all_figures.cpp")
+add_library(lockstep_figures STATIC "${CMAKE_CURRENT_BINARY_DIR}/all_figures.cpp"
+  space_time.cpp space_time_styles.cpp)
 target_link_libraries(lockstep_figures PUBLIC lockstep_figures_catalog PRIVATE ${figureLibraries})

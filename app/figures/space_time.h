@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The space-time diagram of any topic with messages: a line for each server, time running down,
-// an arrow for each message from the step that sent it to the step that took it. What happened
-// before an event, and what it led to, can be lit (Lamport 1978, "happened before"), and a cut can
-// be laid through the run (Chandy and Lamport 1985).
+// The space-time diagram: a sequence diagram of any topic's steps and messages, which can show an
+// event's causal past and future, and a cut.
 #pragma once
 
 #include <optional>
@@ -15,34 +13,33 @@
 
 namespace lockstep::figures {
 
-// A cut through the run: of each server, the last step that lies inside.
+// For each lane, the last step inside the cut.
 using StepCut = std::vector<Step>;
 
 struct SpaceTimeOptions {
-    drawing::Size size{480, 640};
-    // The last step that is drawn; nothing: the current step.
-    std::optional<Step> last = {};
-    // The event whose causes and effects are lit.
-    std::optional<Step> focus = {};
+    // What happens if the steps do not fit. Any that are left out are counted.
+    enum class Overflow : std::uint8_t { scroll, shrink, widen };
+
+    drawing::Size size{640, 480};
+    Overflow overflow = Overflow::scroll;
+    Step first = 0;                  // with 0, the diagram ends at the current step
+    std::optional<Step> focus = {};  // the event whose causes and effects are highlighted
     std::set<std::string> hiddenServers = {};
     std::set<std::string> hiddenKinds = {};  // of message: "append"
     StepCut cut = {};                        // may be empty
-    Step first = 1;                          // earlier steps are left out even if they would fit
 };
 
-// How many steps have room in a diagram of this height.
-std::size_t spaceTimeRows(drawing::Size size);
-double spaceTimeHeight(std::size_t rows);
-
-// Marks are "event/41" for a step, "packet/12" for a message in flight and "message/12" for one
-// that has come to its end. Requires a moment with a history.
+// Marks are "event/41" for a step, "message/12" for an arrow, and "packet/12" for its head while
+// the message is in flight.
 drawing::Figure spaceTime(const Moment& moment, const SpaceTimeOptions& options);
 
-// The cut that a line drawn across the diagram makes: what lies above it is inside.
+// The value of `first` after scrolling back by some steps, or forward if they are negative.
+Step scrolledBack(const Moment& moment, SpaceTimeOptions options, int steps);
+
+// The cut that contains the events to the left of a line drawn across the diagram.
 StepCut cutAlong(const Moment& moment, const SpaceTimeOptions& options,
-                 const std::vector<drawing::Point>& path);
-// The cut of the options, or one below all that is shown, moved so that a step is the last one of
-// its server inside.
+                 std::vector<drawing::Point> path);
+// The cut of the options, or one after all steps, moved so that `step` is its lane's last inside.
 StepCut cutAfter(const Moment& moment, const SpaceTimeOptions& options, Step step);
 
 }  // namespace lockstep::figures

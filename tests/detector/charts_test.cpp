@@ -123,7 +123,7 @@ TEST(DetectorPicture, TheLastSendersCardIsTheSameWhetherOrNotItsMessageArrives) 
     EXPECT_EQ(textsIn(won, "knowledge/B"), textsIn(split, "knowledge/B"));
     EXPECT_THAT(textsIn(split, "knowledge/B"), Contains("Did A get message 2?"));
     EXPECT_THAT(textsIn(won, "knowledge/A"), Contains("B got message 1"));
-    EXPECT_THAT(textsIn(split, "message/2"), Contains(HasSubstr("did not arrive")));
+    EXPECT_THAT(textsIn(split, "message/2/label"), Contains(HasSubstr("did not arrive")));
     EXPECT_THAT(textsIn(split, "decision/B"), Contains("B attacks alone and loses"));
 }
 

@@ -68,7 +68,7 @@ TEST(TightRoom, HiddenLogColumnsAreNamedBeforeTheKeysAre) {
         EXPECT_EQ(countWith(endOf("raft", script, room), "log/keys", "hidden"), 1) << room.width;
 }
 
-TEST(TightRoom, RungsGetLowerBeforeABallotIsFolded) {
+TEST(TightRoom, TheKeyNamesBothBallots) {
     const lockstep::testing::ScriptedPicture picture(
         "topic paxos\npropose P1 x\nsettle\npropose P2 y\nsettle",
         {.size = {780, 520}, .caption = false, .panels = {"ballots", "observer"}});

@@ -334,17 +334,17 @@ TEST(MaelstromFigure, AFloodOfLongMessagesIsCutShort) {
 TEST(MaelstromFigure, ClientsHaveALaneInTheSpaceTimeDiagram) {
     const Lab lab(header("echo", 2) + "run 1 ms\necho n0 hello\nstep 2");
     const Figure figure = spaceTime(lab.timeline().moment(), {});
-    const double clients = markIn(figure, "lane/clients").place.x;
-    const double node = markIn(figure, "server/n0").place.x;
-    const auto endsOf = [&](const char* key) {
-        const auto& steps = std::get<Path>(markIn(figure, key).parts.front().shape).steps;
-        return std::pair(steps.front().to.x, steps.back().to.x);
+    const double clients = markIn(figure, "lane/clients").place.y;
+    const double node = markIn(figure, "server/n0").place.y;
+    const auto expectArrow = [&](const char* key, double from, double to) {
+        const Mark& arrow = markIn(figure, key);
+        const auto& steps = std::get<Path>(arrow.parts.front().shape).steps;
+        EXPECT_NEAR(arrow.place.y + steps.front().to.y, from, 4) << key;
+        EXPECT_NEAR(arrow.place.y + steps.back().to.y, to, 10) << key;
     };
-    EXPECT_EQ(endsOf("message/1"), std::pair(clients, node));
-    EXPECT_EQ(endsOf("message/2"), std::pair(node, clients));
-    const auto dotOf = [&](const char* key) {
-        return std::get<Circle>(markIn(figure, key).parts.front().shape).center.x;
-    };
+    expectArrow("message/1", clients, node);
+    expectArrow("message/2", node, clients);
+    const auto dotOf = [&](const char* key) { return markIn(figure, key).place.y; };
     EXPECT_THAT((std::vector{dotOf("event/3"), dotOf("event/4"), dotOf("event/5")}),
                 ElementsAre(clients, node, clients));
     EXPECT_THAT(cutAfter(lab.timeline().moment(), {}, 3), ElementsAre(5, 5, 3));

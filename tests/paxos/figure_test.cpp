@@ -82,11 +82,10 @@ drawing::Rect boundsOf(const drawing::Figure& figure, const std::string& beginni
 // The parts stand one below the other, the table beside or below them; and
 // nothing leaves the picture.
 void expectApart(const drawing::Figure& figure) {
-    const double ladder = boundsOf(figure, "attempt/").bottom();
     const drawing::Rect registers = boundsOf(figure, "registers/");
     const drawing::Rect observer = boundsOf(figure, "observer");
     const drawing::Rect slots = boundsOf(figure, "slots/");
-    EXPECT_LE(ladder, registers.y + 1);
+    EXPECT_FALSE(overlap(boundsOf(figure, "event/"), registers));
     EXPECT_LE(registers.bottom(), observer.y + 1);
     EXPECT_FALSE(overlap(slots, observer));
     EXPECT_FALSE(overlap(slots, registers));
@@ -187,7 +186,7 @@ TEST(PaxosFigure, EverySizeOfClusterIsLegible) {
     }
 }
 
-TEST(PaxosFigure, ABallotIsABlockOfTheLadder) {
+TEST(PaxosFigure, TheSequenceDiagramShowsEachBallotsPhases) {
     Lab lab = adopting();
     const auto figure = pictureOf(lab, {900, 600}, sequencePanels);
     EXPECT_THAT(described(figure, "attempt/1.P1"), HasSubstr("P1 has 0 of 2 acceptances"));
@@ -196,7 +195,7 @@ TEST(PaxosFigure, ABallotIsABlockOfTheLadder) {
     EXPECT_FALSE(drawing::findMark(figure, "attempt/1.P2/2a"));
 }
 
-TEST(PaxosFigure, WhereRoomIsShortOlderBallotsShrink) {
+TEST(PaxosFigure, WhereRoomIsShortEarlierEventsAreCounted) {
     Lab lab;
     lab.plays("propose P1 x");
     for (int i = 0; i < 60; ++i)
@@ -205,7 +204,7 @@ TEST(PaxosFigure, WhereRoomIsShortOlderBallotsShrink) {
     EXPECT_TRUE(drawing::findMark(figure, "attempt/61.P1/1a"));
     EXPECT_TRUE(drawing::findMark(figure, "attempt/60.P1"));
     EXPECT_FALSE(drawing::findMark(figure, "attempt/2.P1"));
-    EXPECT_THAT(described(figure, "ladder/hidden"), HasSubstr("older ballots are not shown"));
+    EXPECT_FALSE(boundsOf(figure, "earlier/").isEmpty());
 }
 
 TEST(PaxosFigure, RolesOfOneServerLeadToIt) {
@@ -264,7 +263,7 @@ TEST(PaxosFigure, WordsAreWholeInHalfASmallWindow) {
 }
 
 // In every size that windows and slides have, each part has a place of its own:
-// heads, ladder, registers, observer and the table of slots.
+// events, registers, observer and the table of slots.
 TEST(PaxosFigure, NothingStandsInTheWayOfAnything) {
     for (const char* multi : {"off", "on"}) {
         for (const char* together : {"off", "on"}) {

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 add_library(lockstep_figures_clocks STATIC
-  clocks_figure.cpp cut_marks.cpp diagram.cpp event_labels.cpp gestures.cpp icons.cpp keys.cpp
+  clocks_figure.cpp diagram.cpp event_labels.cpp gestures.cpp icons.cpp keys.cpp
   log_overview.cpp process_labels.cpp)
 target_link_libraries(lockstep_figures_clocks PUBLIC lockstep_figures_catalog PRIVATE lockstep_clocks)

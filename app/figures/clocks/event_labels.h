@@ -3,6 +3,7 @@
 #pragma once
 
 #include "figures/clocks/keys.h"
+#include "figures/sequence.h"
 
 namespace lockstep::figures::clocks {
 
@@ -13,19 +14,11 @@ Phrase describeEvent(const lockstep::clocks::World& world, lockstep::clocks::Eve
 // A line for each clock, each beginning with a line break.
 Phrase timestampsTip(const lockstep::clocks::World& world, const lockstep::clocks::Stamps& stamps);
 
-// The space above an event, and the same below it.
-struct LabelSpace {
-    double width = 0;
-    double nearest = 0;  // from the event's center
-    double farthest = 0;
-    bool prefersAbove = false;
-};
-// Labels go on the preferred side while it has room. One that fits on neither side is left out.
-void addEventLabels(Mark& mark, const lockstep::clocks::World& world, lockstep::clocks::EventId id,
-                    const ShownClocks& clocks, const LabelSpace& space);
-
-// Says what each message in transit carries, if there is room beside its arrowhead.
-void addTransitLabels(Figure& figure, const lockstep::clocks::World& world,
-                      const ShownClocks& clocks, const Rect& area);
+// The timestamps and the name that go beside an event.
+SequenceLines eventLabels(const lockstep::clocks::World& world, lockstep::clocks::EventId id,
+                          const ShownClocks& clocks, double textSize);
+// What a message in transit carries.
+Phrase transitText(const lockstep::clocks::World& world, const lockstep::clocks::Stamps& stamps,
+                   const ShownClocks& clocks);
 
 }  // namespace lockstep::figures::clocks

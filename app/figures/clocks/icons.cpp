@@ -2,7 +2,7 @@
 #include "figures/clocks/icons.h"
 
 #include "figures/legend.h"
-#include "figures/light.h"
+#include "figures/sequence.h"
 
 namespace lockstep::figures::clocks {
 namespace {
@@ -14,13 +14,8 @@ std::function<void(Mark&)> dot(Ink ink) {
     };
 }
 
-std::function<void(Mark&)> light(Light which) {
-    return [=](Mark& mark) {
-        const Ink ink = inkIn(which, Ink::none);
-        mark.add("ground", segment({-34, 0}, {34, 0}), stroked(ink.soft(), 9));
-        mark.add("light", segment({-34, 0}, {34, 0}),
-                 stroked(ink, 3, which == Light::past ? Dash::solid : Dash::dashed));
-    };
+std::function<void(Mark&)> band(Causality causality) {
+    return [=](Mark& mark) { addCausalBand(mark, causality, {-34, 0}, {34, 0}); };
 }
 
 }  // namespace
@@ -41,8 +36,8 @@ Figure clocksLegend(Size room) {
                        {"Hybrid clock", "a time in ms and a counter", number("10.6")},
                        {"Cut", "solid if consistent, dashed if not", cut}}},
                      {"POINT AT AN EVENT",
-                      {{"Causal past", "events that happened before it", light(Light::past)},
-                       {"Causal future", "events that it happened before", light(Light::future)},
+                      {{"Causal past", "events that happened before it", band(Causality::past)},
+                       {"Causal future", "events that it happened before", band(Causality::future)},
                        {"Concurrent", "neither before nor after it", dot(Ink::request)}}}},
                     room);
 }

@@ -2,14 +2,14 @@
 // The two generals: a sequence diagram of their messages, and a card with what each one knows.
 #include "detector/generals.h"
 #include "figures/detector/scene.h"
+#include "figures/sequence.h"
 
 namespace lockstep::figures::detector {
 namespace {
 
 constexpr double generalRadius = 28;
-constexpr double headHeight = 2 * generalRadius + 4;
-constexpr double minRungPitch = 31;
-constexpr double maxRungPitch = 58;
+constexpr double minSequenceHeight = 196;
+constexpr double maxExtraHeight = 90;
 constexpr double knowledgePitch = 18;
 constexpr double cardGap = 10;
 constexpr double outcomeHeight = 30;
@@ -24,46 +24,59 @@ class GeneralsLadder {
 public:
     GeneralsLadder(Figure& figure, const Moment& moment, const Rect& area)
         : figure_(figure),
-          moment_(moment),
           step_(moment),
           world_(step_.after),
           campaign_(world_.campaign),
           count_(core::plannedMessages(world_)) {
-        const double fixed = generalsHeight(world_) - count_ * minRungPitch;
-        pitch_ = std::min(maxRungPitch, (area.height - fixed) / count_);
-        area_ = around(area.center(), {std::min(area.width, 600.0), fixed + count_ * pitch_});
+        area_ =
+            around(area.center(), {std::min(area.width, 600.0),
+                                   std::min(area.height, generalsHeight(world_) + maxExtraHeight)});
         cardWidth_ = (area_.width - cardGap) / 2;
         cardTop_ = area_.bottom() - outcomeHeight - knowledgeHeight(world_);
     }
 
     void draw() {
-        ServerRing ring{{}, area_, generalRadius + 4, world_.cluster.partitioned};
+        Sequence sequence;
         for (const ServerId id : ServerSet::firstOf(core::generalCount)) {
-            const Point place{xOf(id), area_.y + generalRadius + 4};
-            addServer(figure_, step_, id, place, generalRadius, "general");
-            addEdge(figure_, {"lifeline", step_.name(id)},
-                    {place + Point{0, generalRadius}, {place.x, cardTop_}, 0, 0});
+            SequenceLane lane{{"server", step_.name(id)}, step_.label(id)};
+            lane.isDown = !world_.cluster.up(id);
+            lane.drawHead = [this, id](Figure& figure, Point center, double radius) {
+                addServer(figure, step_, id, center, radius, "general");
+            };
+            sequence.addLane(std::move(lane));
             addKnowledge(id);
-            const Machine& machine = world_.cluster.machine(id);
-            ring.servers.push_back(
-                {step_.name(id), place, {}, machine.up, machine.cutTo, machine.group});
         }
-        addLinks(figure_, ring);
+        addEvent(sequence, core::commander, campaign_.at(core::commander).sent > 0,
+                 "proposes the attack");
         for (std::uint32_t number = 1; number <= count_; ++number)
-            addRung(number);
-        addMessengers();
+            addMessage(sequence, number);
+        sequence.columns = sequence.eventCount;
+        sequence.minScale = 0;
+        sequence.headRadius = generalRadius;
+        drawSequence(figure_, sequence, {area_.x, area_.y, area_.width, cardTop_ - area_.y});
+        addLink(sequence.lanes[0].id, sequence.lanes[1].id);
         addOutcome();
     }
 
 private:
-    double xOf(ServerId id) const {
-        const double inset = 0.35 * cardWidth_;
-        return id == core::commander ? area_.x + inset : area_.right() - inset;
-    }
-
-    Flight routeOf(std::uint32_t number) const {
-        const double y = area_.y + headHeight + (number - 0.1) * pitch_;
-        return {{xOf(core::senderOf(number)), y}, {xOf(core::recipientOf(number)), y}, 0, 0};
+    void addLink(const ItemId& upper, const ItemId& lower) {
+        const Point from = findMark(figure_, upper.key())->place;
+        const Point to = findMark(figure_, lower.key())->place;
+        const bool isCutDown = world_.cluster.blocked(serverAt(0), serverAt(1));
+        const bool isCutUp = world_.cluster.blocked(serverAt(1), serverAt(0));
+        const std::string state =
+            world_.cluster.machines[0].group != world_.cluster.machines[1].group ? "partitioned"
+            : isCutDown != isCutUp                                               ? "cut one way"
+            : isCutDown                                                          ? "cut"
+                                                                                 : "working";
+        Mark& mark = addMark(figure_, ItemId::link(upper.name(), lower.name()), Role::link,
+                             Layer::links, {}, "The link between the generals is " + state + '.');
+        mark.add("line", segment(from, to), stroked(Ink::line, 1.6));
+        if (isCutDown || isCutUp)
+            addPill(mark, "state", state,
+                    {area_.x + std::max(from.x - area_.x, pillSize(state).width / 2),
+                     (from.y + to.y) / 2},
+                    Ink::no);
     }
 
     // Its number, if the packet belongs to the current attempt.
@@ -81,8 +94,17 @@ private:
         return false;
     }
 
-    void addRung(std::uint32_t number) {
-        const Flight route = routeOf(number);
+    void addEvent(Sequence& sequence, ServerId general, bool hasHappened,
+                  const std::string& action) const {
+        const EventNumber number = ++sequence.eventCount;
+        SequenceEvent event{{"event", number}, number, general.index};
+        if (!hasHappened) event.kind = SequenceEvent::Kind::planned;
+        event.description = step_.label(general) + ' ' + action + '.';
+        sequence.events.push_back(std::move(event));
+    }
+
+    void addMessage(Sequence& sequence, std::uint32_t number) const {
+        using Status = SequenceMessage::Status;
         const bool isSent = campaign_.at(core::senderOf(number)).sent >= number;
         const bool hasArrived = campaign_.at(core::recipientOf(number)).received >= number;
         const bool isMissing = isSent && !hasArrived && !isOnItsWay(number);
@@ -91,44 +113,37 @@ private:
                             : !isSent               ? "not sent"
                             : campaign_.isDecided() ? "too late"
                                                     : "in transit";
-        const std::string title = number == 1
-                                      ? "1. Attack at dawn"
-                                      : fmt::format("{}. Ack of message {}", number, number - 1);
-        const Ink ink = hasArrived  ? Ink::yes
-                        : isMissing ? Ink::no
-                        : isSent    ? Ink::request
-                                    : Ink::muted;
-        Mark& mark = addMark(figure_, {"message", std::to_string(number)}, Role::note, Layer::links,
-                             {}, fmt::format("Message {}: {}.", number, state));
-        const Point middle = between(route.from, route.to, 0.5);
-        const Point along = unit(route.to - route.from);
-        mark.label("title", title + " (" + state + ')', middle + Point{0, -16}, size::label,
-                   Weight::medium, ink);
-        mark.add(
-            "line", segment(route.from, isMissing ? middle : route.to),
-            hasArrived ? stroked(ink, 2) : stroked(isSent ? ink : Ink::line, 1.4, Dash::dashed));
-        if (isMissing) {
-            mark.add("disc", Circle{middle, 7}, outlined(Ink::no.soft(), Ink::no, 1.5));
-            mark.add("cross", crossGlyph(middle, 7), stroked(Ink::no, 1.8));
-        } else {
-            mark.add("arrow", arrowHead(route.to - along * 6, along, 11, 10),
-                     filled(isSent ? ink : Ink::line));
-        }
-    }
-
-    void addMessengers() {
-        for (const FlyingMessage& message : Traffic(moment_).current) {
-            const auto number = numberOf(*world_.cluster.find(message.id));
-            if (!number) continue;
-            const Flight route = routeOf(*number);
-            const Flight way{between(route.from, route.to, 0.08),
-                             between(route.from, route.to, 0.92), message.sent.count(),
-                             message.due.count()};
-            Mark mark = packetMark(message.id, way, message.isNew);
-            mark.description = message.description;
-            mark.tip = message.tip;
-            addPacketShape(mark, PacketLook::request, Ink::request, way.to - way.from);
-            figure_.marks.push_back(std::move(mark));
+        SequenceMessage message{{"message", number},
+                                core::senderOf(number).index,
+                                core::recipientOf(number).index,
+                                number,
+                                number + 1};
+        message.status = hasArrived  ? Status::delivered
+                         : isMissing ? Status::lost
+                         : isSent    ? Status::inFlight
+                                     : Status::planned;
+        message.ink = hasArrived  ? Ink::yes
+                      : isMissing ? Ink::no
+                      : isSent    ? Ink::request
+                                  : Ink::muted;
+        message.name = number == 1 ? "1. Attack at dawn"
+                                   : fmt::format("{}. Ack of {}{}", number,
+                                                 count_ <= 3 ? "message " : "", number - 1);
+        message.contents = state;
+        message.description = fmt::format("Message {}: {}.", number, state);
+        addEvent(sequence, core::recipientOf(number), hasArrived,
+                 fmt::format("receives message {}", number));
+        // The first packet travels along the arrow, and each duplicate along a copy of it.
+        sequence.messages.push_back(message);
+        for (const auto& packet : world_.cluster.packets) {
+            if (numberOf(packet) != number) continue;
+            if (hasArrived || sequence.messages.back().packet > 0)
+                sequence.messages.emplace_back(message).id = {"duplicate", packet.id};
+            SequenceMessage& flying = sequence.messages.back();
+            flying.status = Status::inFlight;
+            flying.packet = packet.id;
+            flying.sent = packet.sent.count();
+            flying.due = packet.due.count();
         }
     }
 
@@ -200,13 +215,11 @@ private:
     }
 
     Figure& figure_;
-    const Moment& moment_;
     Step step_;
     const World& world_;
     const core::Campaign& campaign_;
     std::uint32_t count_;
     Rect area_;
-    double pitch_ = 0;
     double cardWidth_ = 0;
     double cardTop_ = 0;
 };
@@ -214,8 +227,7 @@ private:
 }  // namespace
 
 double generalsHeight(const World& world) {
-    return headHeight + core::plannedMessages(world) * minRungPitch + cardGap +
-           knowledgeHeight(world) + outcomeHeight;
+    return minSequenceHeight + knowledgeHeight(world) + outcomeHeight;
 }
 
 void addGeneralsLadder(Figure& figure, const Moment& moment, const Rect& area) {

@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 add_library(lockstep_figures_paxos STATIC
     attempts.cpp
+    ballots.cpp
     cluster_layout.cpp
     cluster_network.cpp
     cluster_nodes.cpp
-    heads.cpp
-    ladder.cpp
     paxos_figure.cpp
     phases.cpp
+    shapes.cpp
     slot_table.cpp
     words.cpp)
 target_link_libraries(lockstep_figures_paxos PUBLIC lockstep_figures_catalog)

@@ -12,7 +12,7 @@ namespace {
 
 using namespace protocol;
 
-// Further back the ladder does not look.
+// Older steps are not read.
 constexpr Step mostSteps = 600;
 constexpr std::size_t mostAttempts = 40;
 
@@ -25,14 +25,6 @@ Slot slotOf(const Message& message, const World& world) {
             return Slot{0};
         },
         message);
-}
-
-std::string reportOf(const World& world, const Promise& promise) {
-    if (promise.accepted.empty()) return "";
-    if (promise.accepted.size() > 1) return std::to_string(promise.accepted.size()) + " slots";
-    const Proposal& one = promise.accepted.front();
-    const std::string slot = world.dials.multi ? std::to_string(one.slot) + ':' : "";
-    return slot + voteWords(world, one.vote());
 }
 
 // Follows the messages through the steps.
@@ -64,8 +56,6 @@ public:
         if (Leg* leg = legOf(attempt, packet)) {
             if (leg->delivery != Delivery::arrived) leg->delivery = Delivery::flying;
             leg->refused = std::holds_alternative<Nack>(packet.body);
-            if (const auto* promise = std::get_if<Promise>(&packet.body))
-                leg->report = reportOf(now_, *promise);
         }
         if (const auto* accept = std::get_if<Accept>(&packet.body))
             attempt.value = accept->proposal.value;
@@ -176,16 +166,6 @@ std::vector<Attempt> attemptsOf(const Moment& moment) {
             reader.send(0, packet);
     }
     return reader.take();
-}
-
-const Attempt* attemptOf(const std::vector<Attempt>& attempts, const World& world,
-                         const Message& message) {
-    const Ballot ballot = ballotOf(message);
-    const Slot slot = slotOf(message, world);
-    for (const Attempt& attempt : attempts) {
-        if (attempt.ballot == ballot && attempt.slot == slot) return &attempt;
-    }
-    return nullptr;
 }
 
 }  // namespace lockstep::figures::paxos

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the ladder draws, read off the steps so far: each ballot with the messages of its phases.
+// Each recent ballot, with the messages of its phases.
 #pragma once
 
 #include <array>
@@ -20,7 +20,6 @@ struct Leg {
     Delivery delivery = Delivery::absent;
     bool refused = false;  // a nack, in place of a promise or an accepted
     bool lit = false;      // it arrived, or was lost, in this step
-    std::string report;    // what a promise tells of: "x (1.P1)"
 };
 
 // The phases of a ballot. A leg for each acceptor; of the learners' a leg for each of both.
@@ -46,10 +45,6 @@ struct Attempt {
 
 // The last attempts, in the order in which they began.
 std::vector<Attempt> attemptsOf(const Moment& moment);
-
-// The one a message belongs to, or nothing.
-const Attempt* attemptOf(const std::vector<Attempt>& attempts, const protocol::World& world,
-                         const protocol::Message& message);
 
 // Which rung a message stands on; `learn` stands beside `accepted`.
 Rung rungOf(const protocol::Message& message, const Attempt& attempt, const protocol::World& world,

@@ -9,83 +9,6 @@
 namespace lockstep::figures::paxos {
 namespace {
 
-constexpr double minHeadsHeight = 76;
-constexpr double noteHeight = 14;  // one more line below a head
-constexpr double minFeetHeight = 36;
-constexpr double minLabelsWidth = 92;
-constexpr double maxLabelsWidth = 180;
-constexpr double minSide = 54;        // fits "accepting"
-constexpr double registerPitch = 84;  // fits "blue (1.P2)"
-
-// Fits "x (1.P1)", or with several slots "1:x (1.P1)".
-double minPitch(const protocol::World& world) { return world.dials.multi ? 62 : 52; }
-
-// The proposers' and learners' columns, counted from the first proposer's line.
-double sideColumns(const protocol::World& world) {
-    return static_cast<double>(world.proposers.size() + world.learners.size()) - 0.5;
-}
-
-double columnsWidth(const protocol::World& world, double pitch) {
-    return minSide * sideColumns(world) + pitch * static_cast<double>(world.acceptors.size());
-}
-
-// The minimum holds one open ballot and a line above it. With several slots, a block of the ladder
-// has only one of the two phases.
-Placement ballotsPlacement(const protocol::World& world) {
-    const double rungs = (world.dials.multi ? 2 : 4) * rungHeightFor(world.acceptors.size());
-    const double height = minHeadsHeight + (world.dials.together ? noteHeight : 0) + ladderPadding +
-                          closedHeight + titleHeight + lowestRung * rungs + minFeetHeight + 4;
-    const double width = minLabelsWidth + columnsWidth(world, minPitch(world));
-    // With a single slot there is no table beside the ladder, so its labels can have more space.
-    return {Dock::center,
-            {world.dials.multi ? width : std::max(420.0, width), height},
-            {maxLabelsWidth + columnsWidth(world, registerPitch), std::max(470.0, height + 190)}};
-}
-
-// Divides the panel's height among the heads, the ladder and the registers.
-void placeRows(Scene& scene, const Rect& area) {
-    const auto& cluster = scene.after.cluster;
-    const bool isSlow =
-        std::any_of(scene.after.proposers.begin(), scene.after.proposers.end(),
-                    [&](const auto& one) { return cluster.machine(one.server).slow > 1; });
-    const double spare = area.height - ballotsPlacement(scene.after).minimum.height;
-    const double padding = std::clamp(spare / 12, 0.0, 12.0);
-    double heads = minHeadsHeight + padding;
-    for (const bool hasNote : {scene.after.dials.together, cluster.partitioned, isSlow})
-        heads += hasNote ? noteHeight : 0;
-    const double feet = minFeetHeight + padding;
-    scene.heads = {area.x, area.y, area.width, heads};
-    scene.feet = {area.x, area.bottom() - feet, area.width, feet};
-    scene.ladder = {area.x, area.y + heads, area.width, area.height - heads - feet - 4};
-}
-
-// Proposers, acceptors and learners from left to right. Spare width goes first to the labels and
-// the acceptors, whose text is the longest, and then to every column and the gaps between roles.
-void placeColumns(Scene& scene) {
-    const protocol::World& world = scene.after;
-    const auto acceptors = static_cast<double>(world.acceptors.size());
-    const double spare = scene.ladder.width - minLabelsWidth - columnsWidth(world, minPitch(world));
-    scene.labels = std::min(maxLabelsWidth, minLabelsWidth + spare * 0.45);
-    const double width = scene.ladder.width - scene.labels;
-    scene.pitch = std::min(registerPitch, (width - columnsWidth(world, 0)) / acceptors);
-    const double rest = width - columnsWidth(world, scene.pitch);
-    const double shares = sideColumns(world) + acceptors + 1;
-    const double extra = std::min(80.0, rest / shares);
-    scene.side = minSide + extra;
-    scene.pitch += extra;
-    double x = scene.ladder.x + scene.labels + (rest - extra * shares - scene.side) / 2;
-    const auto place = [&](std::vector<double>& into, std::size_t count, double pitch) {
-        for (std::size_t i = 0; i < count; ++i) {
-            into.push_back(x + pitch / 2);
-            x += pitch;
-        }
-        x += extra / 2;
-    };
-    place(scene.proposers, world.proposers.size(), scene.side);
-    place(scene.acceptors, world.acceptors.size(), scene.pitch);
-    place(scene.learners, world.learners.size(), scene.side);
-}
-
 Extent extentOf(const AnyWorld& world, const std::vector<double>& reserved) {
     std::vector<double> sizes = measure(world);
     for (std::size_t i = 0; i < std::min(sizes.size(), reserved.size()); ++i)
@@ -99,26 +22,6 @@ Panel clusterPanel(const Moment& moment, const Extent& extent, const SharedAttem
         drawCluster(figure, moment, {moment, *attempts, layOutCluster(world, extent, area)});
     };
     return {"cluster", {clusterPlacement(world, extent)}, draw};
-}
-
-Panel ballotsPanel(const Moment& moment, const SharedAttempts& attempts) {
-    // It goes beside the cluster only in a window that is wide enough for both to be readable.
-    constexpr double minWidthBeside = 640;
-    const auto draw = [moment, attempts](Figure& figure, const Rect& area) {
-        Scene scene{moment, *attempts};
-        placeRows(scene, area);
-        placeColumns(scene);
-        placeBlocks(scene);
-        addLadder(figure, scene);
-        addHeads(figure, scene);
-        addRegisters(figure, scene);
-        addPackets(figure, scene);
-    };
-    const Placement center = ballotsPlacement(moment.after->as<protocol::World>());
-    Placement beside = center;
-    beside.dock = Dock::right;
-    beside.minimum.width = std::max(beside.minimum.width, minWidthBeside);
-    return {"ballots", {center, beside}, draw, PanelKind::optional};
 }
 
 Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
@@ -222,7 +125,7 @@ void addRequestArrow(Mark& mark) { addArrow(mark, Dash::solid, 1); }
 void addAnswerArrow(Mark& mark) { addArrow(mark, Dash::dashed, -1); }
 
 void addRefusal(Mark& mark) {
-    mark.add("way", segment({34, -6}, {-22, 5}), stroked(Ink::no, 1.8, Dash::dashed));
+    mark.add("way", segment({34, -6}, {-22, 5}), stroked(Ink::series(0), 1.8, Dash::dashed));
     mark.add("disc", Circle{{-27, 6}, 6}, filled(Ink::no));
     mark.add("cross", crossGlyph({-27, 6}, 6), stroked(Ink::no.on(), 1.6));
 }
@@ -245,8 +148,9 @@ void addBallots(Mark& mark) {
 }
 
 void addFoot(Mark& mark) {
-    addRegister(mark, around({}, {70, 42}), "2.P1", Ink::series(2), "x (1.P1)", Ink::series(0),
-                false, 1);
+    mark.add("card", Box{around({}, {70, 42}), 6}, outlined(Ink::panel, Ink::line, 1.2));
+    mark.label("promised", "2.P1", {0, -9}, size::label, Weight::semibold, Ink::series(3));
+    mark.label("accepted", "x (1.P1)", {0, 9}, size::label, Weight::semibold, Ink::series(0));
 }
 
 void addQuorumIcon(Mark& mark) {

@@ -29,79 +29,21 @@ double cellWidthFor(const protocol::World& world);
 
 using SharedAttempts = std::shared_ptr<const std::vector<Attempt>>;
 
-// An attempt on the ladder: open, with its rungs, or one line of words where room is short.
-struct Block {
-    const Attempt* attempt = nullptr;
-    bool open = true;
-    double top = 0;
-    double height = 0;
-    std::vector<Rung> rungs;  // those shown, from top to bottom
-};
-
-struct Scene : StepOf<protocol::World> {
-    const std::vector<Attempt>& attempts;
-
-    Rect heads = {};
-    Rect ladder = {};                    // between heads and feet
-    Rect feet = {};                      // the registers
-    double labels = 0;                   // the width of the labels, up to the first proposer's line
-    std::vector<double> proposers = {};  // the columns' middles
-    std::vector<double> acceptors = {};
-    std::vector<double> learners = {};
-    double pitch = 0;  // from acceptor to acceptor
-    double side = 0;   // from proposer to proposer, from learner to learner
-    std::vector<Block> blocks = {};
-    double rungHeight = 0;
-    int hidden = 0;  // older attempts without a place
-
-    // Where a message goes on the ladder; false if its attempt has no place.
-    bool way(const Packet<protocol::Message>& packet, Point& from, Point& to) const;
-};
-
-// How high a rung is: with many acceptors its arrows fan out more.
-double rungHeightFor(std::size_t acceptors);
-// What is left of that height where lower rungs let a ballot stay open.
-inline constexpr double lowestRung = 0.68;
-
 inline constexpr double headRadius = 20;
-inline constexpr double titleHeight = 20;
-inline constexpr double closedHeight = 20;
-inline constexpr double blockGap = 12;
-inline constexpr double ladderPadding = 4;  // above the first block
 
 // Ballots differ in ink, and are always written as well.
 Ink inkOf(const protocol::World& world, const protocol::Ballot& ballot);
 
-// The blocks that the room has, the latest open.
-void placeBlocks(Scene& scene);
-
-// From where to where a leg goes on its rung.
-struct Way {
-    Point from;
-    Point to;
-};
-Way legWay(const Scene& scene, const Block& block, Rung rung, std::size_t acceptor);
-Way learnWay(const Scene& scene, const Block& block, std::size_t acceptor, std::size_t learner);
-
 // The parts of the picture.
-void addHeads(Figure& figure, const Scene& scene);
-void addLadder(Figure& figure, const Scene& scene);
-void addRegisters(Figure& figure, const Scene& scene);
-void addPackets(Figure& figure, const Scene& scene);
 void addObserver(Figure& figure, const StepOf<protocol::World>& step, const Rect& area);
 Panel slotsPanel(const Moment& moment, const Extent& reserved);
 Panel phasesPanel(const Moment& moment, const Extent& extent, const SharedAttempts& attempts);
-
-// Adds a mark of the sequence diagram. If the cluster panel already shows the same item, this mark
-// gets an id of its own and refers to that one.
-void addLadderMark(Figure& figure, Mark mark);
+Panel ballotsPanel(const Moment& moment, const SharedAttempts& attempts);
 
 // The looks that picture and legend share.
 enum class Look { proposer, acceptor, learner };
 void addHeadShape(Mark& mark, Look look, Ink ink, bool up, const std::string& name);
 inline constexpr PacketSize packetSize{48, {15, 12}, 7, 1.8};
-void addRegister(Mark& mark, const Rect& rect, const std::string& promised, Ink promisedInk,
-                 const std::string& accepted, Ink acceptedInk, bool lit, double opacity);
 
 Figure legend(Size room);
 

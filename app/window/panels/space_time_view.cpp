@@ -14,8 +14,8 @@ namespace lockstep::window {
 
 namespace {
 
-// A wheel's notch moves by three rows, as in a list.
-constexpr double rowsOfNotch = 3;
+// As in a list.
+constexpr double stepsPerNotch = 3;
 
 Step stepOf(const drawing::ItemId& item) {
     return item.kind() == "event" ? static_cast<Step>(item.number().value_or(0)) : 0;
@@ -51,9 +51,12 @@ SpaceTimeView::SpaceTimeView(Session& session, const Look& look, ActionMenus& me
     stage_->setDiagram(true);
     stage_->viewport()->installEventFilter(this);
     connect(&session_, &Session::moved, this, [this] {
-        behind_ = 0;
+        options_.first = 0;
         options_.focus.reset();
-        rebuild();
+        rebuild(true);
+    });
+    connect(&session_, &Session::timeShown, this, [this](Time time) {
+        if (isVisible()) stage_->setTime(time.count());
     });
     connect(&session_, &Session::runChanged, this, [this] {
         options_ = {};
@@ -61,7 +64,7 @@ SpaceTimeView::SpaceTimeView(Session& session, const Look& look, ActionMenus& me
         stage_->setFocusedMark({});
         rebuild();
     });
-    connect(&look_, &Look::changed, this, &SpaceTimeView::rebuild);
+    connect(&look_, &Look::changed, this, [this] { rebuild(); });
     connect(stage_, &stage::Stage::hovered, this, &SpaceTimeView::lightUp);
     connect(stage_, &stage::Stage::focusedMarkChanged, this, &SpaceTimeView::lightUp);
     connect(stage_, &stage::Stage::activated, this,
@@ -84,25 +87,21 @@ SpaceTimeView::SpaceTimeView(Session& session, const Look& look, ActionMenus& me
     });
 }
 
-void SpaceTimeView::rebuild() {
+void SpaceTimeView::rebuild(bool animate) {
     if (!isVisible() || !session_.hasRun() || stage_->viewport()->height() < 80) return;
     stage_->setTheme(look_.theme());
     stage_->setReducedMotion(look_.reducedMotion());
     const double scale = look_.textSize() * look_.theme().textScale();
     options_.size = {stage_->viewport()->width() / scale, stage_->viewport()->height() / scale};
     const Timeline& timeline = session_.timeline();
-    options_.last = timeline.step() - std::min(behind_, timeline.step());
     stage_->show(
         std::make_shared<const drawing::Figure>(figures::spaceTime(timeline.moment(), options_)),
-        false);
+        animate);
 }
 
 void SpaceTimeView::scroll(int steps) {
     if (!session_.hasRun()) return;
-    const auto rows = static_cast<int>(figures::spaceTimeRows(options_.size));
-    const auto here = static_cast<int>(session_.timeline().step());
-    const int most = std::max(0, here - rows);
-    behind_ = static_cast<Step>(std::clamp(static_cast<int>(behind_) + steps, 0, most));
+    options_.first = figures::scrolledBack(session_.timeline().moment(), options_, steps);
     rebuild();
 }
 
@@ -110,10 +109,10 @@ bool SpaceTimeView::eventFilter(QObject* watched, QEvent* event) {
     if (watched == stage_->viewport() && event->type() == QEvent::Wheel) {
         const auto* wheel = static_cast<QWheelEvent*>(event);
         if ((wheel->modifiers() & Qt::ControlModifier) == 0) {
-            wheel_ += wheel->angleDelta().y() / 120.0 * rowsOfNotch;
-            const int rows = static_cast<int>(wheel_);
-            wheel_ -= rows;
-            if (rows != 0) scroll(rows);
+            wheel_ += (wheel->angleDelta().x() + wheel->angleDelta().y()) / 120.0 * stepsPerNotch;
+            const int steps = static_cast<int>(wheel_);
+            wheel_ -= steps;
+            if (steps != 0) scroll(steps);
             return true;
         }
     }

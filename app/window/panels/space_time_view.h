@@ -36,7 +36,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void rebuild();
+    void rebuild(bool animate = false);
     void fillFilter(QMenu* menu);
     void lightUp(const QString& markId);
     void activate(const QString& markId);
@@ -49,7 +49,6 @@ private:
     stage::Stage* stage_;
     QToolButton* filter_;
     figures::SpaceTimeOptions options_;
-    Step behind_ = 0;  // how far the last step shown lies behind the present one
     double wheel_ = 0;
 };
 

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The ballots panel: a sequence diagram of the run, and the progress of the latest ballots.
+#include "figures/paxos/ballots.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "figures/paxos/scene.h"
+
+namespace lockstep::figures::paxos {
+namespace {
+
+ItemId attemptId(const protocol::Ballot& ballot, protocol::Slot slot) {
+    const std::string name = protocol::ballotText(ballot);
+    return slot == 0 ? ItemId("attempt", name) : ItemId("attempt", name, slot);
+}
+
+void styleMessage(SequenceMessage& message, const MessageView& view, const AnyWorld& any) {
+    const auto& world = any.as<protocol::World>();
+    const protocol::Message& body = world.cluster.find(view.id)->body;
+    const protocol::Ballot& ballot = protocol::ballotOf(body);
+    message.name = messageName(body);
+    message.contents = protocol::ballotText(ballot);
+    message.ink = inkOf(world, ballot);
+    message.isReply = !protocol::isRequest(body);
+    const auto setPhase = [&](Rung phase, protocol::Slot slot) {
+        message.labelId = attemptId(ballot, slot).child(phaseName(phase));
+    };
+    const auto promise = [&](const protocol::Promise& one) {
+        const std::string report = one.accepted.empty() ? "none"
+                                   : world.dials.multi  ? text::count(one.accepted.size(), "slot")
+                                                        : voteWords(world, one.accepted[0].vote());
+        message.contents += revealing(acceptedFact, ", " + report);
+        setPhase(Rung::promise, 0);
+    };
+    const auto proposal = [&](const auto& one) {
+        const protocol::Slot slot = world.dials.multi ? one.proposal.slot : 0;
+        if (slot > 0) message.contents += fmt::format(", slot {}", slot);
+        message.contents += revealing(message.isReply ? acceptedFact : valueFact,
+                                      ", " + valueWords(world, one.proposal.value));
+        setPhase(message.isReply ? Rung::accepted : Rung::accept, slot);
+    };
+    std::visit(
+        Overloaded{[&](const protocol::Prepare&) { setPhase(Rung::prepare, 0); },
+                   [&](const protocol::Nack&) { message.isRejection = true; }, promise, proposal},
+        body);
+}
+
+SequenceLines learnerState(const protocol::World& world, const protocol::Learner& learner) {
+    if (world.dials.multi)
+        return {{"executed"}, {revealing(executedFact, executedWords(learner.executed), "?")}};
+    return {{"learned"}, {revealing(learnedFact, valueWords(world, learner.learned(1)), "?")}};
+}
+
+void styleEvent(SequenceEvent& event, const AnyWorld& earlier, const AnyWorld& later) {
+    const auto& before = earlier.as<protocol::World>();
+    const auto& world = later.as<protocol::World>();
+    const ServerId server = serverAt(event.lane);
+    if (const auto* learner = world.learnerOn(server)) {
+        const protocol::Learner& old = before.learners[learner->number];
+        if (world.dials.multi ? old.executed != learner->executed
+                              : old.learned(1) != learner->learned(1)) {
+            event.state = learnerState(world, *learner);
+            event.ink = Ink::leader;
+        }
+    }
+    const auto* acceptor = world.acceptorOn(server);
+    if (!acceptor || event.received == 0) return;
+    const protocol::Message& request = before.cluster.find(event.received)->body;
+    if (!protocol::isRequest(request)) return;
+    event.changesState = *acceptor != before.acceptors[acceptor->number];
+    const auto* accept = std::get_if<protocol::Accept>(&request);
+    if (accept && event.changesState) {
+        const std::string vote = voteWords(world, acceptor->accepted[accept->proposal.slot]);
+        event.state = {{"accepted"}, {revealing(acceptedFact, vote, "?"), event.ink}};
+        return;
+    }
+    event.state = {
+        event.changesState ? SequenceText{"promised"} : SequenceText{"keeps", Ink::muted},
+        {revealing(promisedFact, protocol::ballotText(acceptor->promised), "?"),
+         inkOf(world, acceptor->promised)}};
+}
+
+void styleLanes(Sequence& sequence, const AnyWorld& any) {
+    const auto& world = any.as<protocol::World>();
+    for (const ServerId server : world.cluster.servers()) {
+        SequenceLane& lane = sequence.lanes[server.index];
+        std::vector<std::string> roles;
+        const auto addRole = [&](const auto* role) {
+            if (!role) return;
+            lane.description =
+                (roles.empty() ? "" : lane.description + ' ') + sentenceOf(world, *role);
+            roles.push_back(roleLabel(world, *role));
+        };
+        addRole(world.proposerOn(server));
+        addRole(world.acceptorOn(server));
+        addRole(world.learnerOn(server));
+        if (world.cluster.partitioned)
+            lane.notes.push_back(
+                {fmt::format("side {}", sideOf(world.cluster, server)), Ink::muted});
+        if (world.dials.together) lane.notes.push_back({text::join(roles, " "), Ink::muted});
+        if (const int slow = world.cluster.machine(server).slow; slow > 1)
+            lane.notes.push_back({fmt::format("slow ×{}", slow), Ink::muted});
+    }
+    if (world.dials.together) return;
+    for (const protocol::Proposer& proposer : world.proposers) {
+        SequenceLane& lane = sequence.lanes[proposer.server.index];
+        lane.isHexagon = true;
+        if (!proposer.ballot.none()) lane.ink = inkOf(world, proposer.ballot);
+        if (proposer.wish != Symbol::none)
+            lane.notes.push_back(
+                {revealing(valueFact, "wants " + valueWords(world, proposer.wish)), lane.ink});
+    }
+    // Competing proposers face each other across the acceptors.
+    std::stable_partition(sequence.rows.begin(), sequence.rows.end(), [&](std::size_t lane) {
+        const auto* proposer = world.proposerOn(serverAt(lane));
+        return !proposer || proposer->number % 2 == 0;
+    });
+}
+
+void addStateCards(Sequence& sequence, const protocol::World& world, bool isWide) {
+    for (const protocol::Learner& learner : world.learners) {
+        SequenceLane& lane = sequence.lanes[learner.server.index];
+        lane.cardId = {"learned", protocol::textOf(world, learner)};
+        lane.card = learnerState(world, learner);
+    }
+    for (const protocol::Acceptor& acceptor : world.acceptors) {
+        const protocol::Slot last = acceptor.accepted.last();
+        const std::string accepted = world.dials.multi && last > 0
+                                         ? fmt::format("slot {}", last)
+                                         : voteWords(world, acceptor.accepted[1]);
+        SequenceLane& lane = sequence.lanes[acceptor.server.index];
+        lane.cardId = {"registers", protocol::textOf(world, acceptor)};
+        lane.card = {{(isWide ? "promised " : "") +
+                      revealing(promisedFact, protocol::ballotText(acceptor.promised), "?")},
+                     {(isWide ? "accepted " : "") + revealing(acceptedFact, accepted, "?")}};
+    }
+}
+
+// The key to the colors, with the latest ballot on the right.
+void addBallotKey(Figure& figure, const protocol::World& world,
+                  const std::vector<Attempt>& attempts, const Rect& area) {
+    double x = area.right();
+    for (auto attempt = attempts.rbegin(); attempt != attempts.rend(); ++attempt) {
+        const std::string title = "Ballot " + protocol::ballotText(attempt->ballot);
+        const Phrase text = title + " · " + shortLineOf(world, *attempt);
+        x -= textWidth(text.text, size::small, Weight::medium);
+        if (x < area.x) return;
+        addMark(figure, attemptId(attempt->ballot, attempt->slot), Role::note,
+                {x, area.bottom() - 7}, title + progressOf(world, *attempt) + '.')
+            .label("title", text, {}, size::small, Weight::medium, inkOf(world, attempt->ballot),
+                   Anchor::start);
+        x -= 20;
+    }
+}
+
+}  // namespace
+
+SequenceStyle sequenceStyle() { return {styleMessage, styleEvent, styleLanes}; }
+
+Panel ballotsPanel(const Moment& moment, const SharedAttempts& attempts) {
+    constexpr double keyHeight = 16;
+    // It goes beside the cluster only in a window that is wide enough for both to be readable.
+    constexpr double minWidthBeside = 640;
+    const auto& world = moment.after->as<protocol::World>();
+    const auto draw = [&world, moment, attempts](Figure& figure, const Rect& area) {
+        SequenceStyle style = sequenceStyle();
+        style.isDetailed = false;
+        const Step count = std::min(moment.step, eventsToList(area.width));
+        Sequence sequence = readSequence(moment, moment.step - count + 1, moment.step, style);
+        if (moment.step <= textbookEvents) sequence.minScale = 0;
+        // The cluster panel has the same cards.
+        if (!findMark(figure, sequence.lanes.front().id.key()))
+            addStateCards(sequence, world, area.width >= minWidthBeside);
+        drawSequence(figure, sequence, {area.x, area.y, area.width, area.height - keyHeight});
+        addBallotKey(figure, world, *attempts, area);
+    };
+    const auto lanes = static_cast<double>(world.cluster.size());
+    const double height = std::max(std::min(94 + 38 * lanes, 322.0), 80 + 22 * lanes);
+    const Size preferred{700, std::max(420.0, 100 + 44 * lanes)};
+    return {"ballots",
+            {{Dock::center, {420, height}, preferred},
+             {Dock::right, {minWidthBeside, height}, preferred}},
+            draw,
+            PanelKind::optional};
+}
+
+}  // namespace lockstep::figures::paxos

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the Paxos panels and the legend share: colors, messages, servers and the observer's bar.
+#include <algorithm>
+
+#include "figures/paxos/scene.h"
+#include "figures/sequence.h"
+
+namespace lockstep::figures::paxos {
+
+Ink inkOf(const protocol::World& world, const protocol::Ballot& ballot) {
+    if (ballot.none()) return Ink::muted;
+    return sequenceInk((ballot.round - 1) * world.proposers.size() + ballot.proposer);
+}
+
+Ink messageInk(const protocol::World& world, const protocol::Message& message) {
+    return std::holds_alternative<protocol::Nack>(message)
+               ? Ink::no
+               : inkOf(world, protocol::ballotOf(message));
+}
+
+Mark messageMark(const protocol::World& world, const FlyingPacket& packet, const Flight& flight,
+                 bool isNew) {
+    Mark mark = packetMark(packet.id, flight, isNew);
+    const MessageWords words = wordsOf(world, packet);
+    mark.description = words.sentence();
+    mark.tip = words.tip(packet.sent, packet.due, packet.id);
+    const PacketLook look = std::holds_alternative<protocol::Nack>(packet.body) ? PacketLook::no
+                            : protocol::isRequest(packet.body) ? PacketLook::request
+                                                               : PacketLook::yes;
+    addPacketShape(mark, look, messageInk(world, packet.body), flight.to - flight.from, packetSize);
+    return mark;
+}
+
+void addHeadShape(Mark& mark, Look look, Ink ink, bool up, const std::string& name) {
+    const Style style = outlined(ink.soft(), ink, up ? 2.2 : 1.6, up ? Dash::solid : Dash::dashed);
+    if (look == Look::proposer)
+        mark.add("body", hexagon({}, headRadius + 2), style);
+    else
+        mark.add("body", Circle{{}, headRadius}, style);
+    const bool fits = textWidth(name, size::body, Weight::bold) < 2 * headRadius - 4;
+    mark.label("name", name, {0, 0}, fits ? size::body : size::small, Weight::bold,
+               up ? Ink::text : Ink::down);
+}
+
+namespace {
+
+// An eye: what no server has.
+void addEye(Mark& mark, Point at, Ink ink) {
+    Path lids;
+    lids.moveTo({at.x - 9, at.y})
+        .curveTo({at.x - 5, at.y - 7}, {at.x + 5, at.y - 7}, {at.x + 9, at.y})
+        .curveTo({at.x + 5, at.y + 7}, {at.x - 5, at.y + 7}, {at.x - 9, at.y})
+        .close();
+    mark.add("eye", lids, stroked(ink, 1.6));
+    mark.add("pupil", Circle{at, 2.8}, filled(ink));
+}
+
+}  // namespace
+
+void addObserver(Figure& figure, const StepOf<protocol::World>& step, const Rect& area) {
+    const ObserverWords now = observerWords(step.after);
+    const ObserverWords was = observerWords(step.before);
+    const Phrase verdict = revealing(chosenFact, now.text, "?");
+    const Phrase full = verdict + now.detail;
+    const Ink ink = now.broken ? Ink::no : now.chosen ? Ink::leader : Ink::down;
+    const Rect rect{0, 0, area.width, std::min(area.height, 36.0)};
+    Mark& mark = addMark(figure, "observer", Role::note,
+                         {area.x, area.center().y - rect.height / 2}, full + '.');
+    // With a single slot, the bar also reports each acceptance.
+    mark.lit = now.chosen != was.chosen || now.broken != was.broken ||
+               (!step.after.dials.multi &&
+                !(step.after.ghosts.observer.tallies == step.before.ghosts.observer.tallies));
+    mark.tip =
+        full + ".\nThe observer sees every acceptance as it happens.\nNo server has this view.";
+    mark.add("blank", Box{rect, 7}, outlined(Ink::panel, Ink::down, 1.4, Dash::dashed))
+        .standsInFor = chosenFact;
+    mark.add("bar", Box{rect, 7},
+             outlined(now.chosen ? ink.soft() : Ink::panel, ink, 1.4,
+                      now.chosen ? Dash::solid : Dash::dashed))
+        .reveals = chosenFact;
+    addEye(mark, {22, rect.height / 2}, Ink::muted);
+    double x = 40;
+    const std::string who = "Observer";
+    mark.label("who", who, {x, rect.height / 2}, size::small, Weight::semibold, Ink::muted,
+               Anchor::start);
+    x += textWidth(who, size::small, Weight::semibold) + 12;
+    const double width = rect.width - x - 12;
+    const bool fits = textWidth(full.text, size::body, Weight::semibold) <= width;
+    const Phrase brief =
+        revealing(chosenFact, elided(now.text, width, size::body, Weight::semibold), "?");
+    mark.label("text", fits ? full : brief, {x, rect.height / 2}, size::body, Weight::semibold,
+               now.chosen ? ink : Ink::muted, Anchor::start);
+}
+
+}  // namespace lockstep::figures::paxos

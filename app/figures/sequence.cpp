@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/sequence.h"
+
+#include <algorithm>
+#include <map>
+
+namespace lockstep::figures {
+
+void Sequence::addLane(SequenceLane lane) {
+    rows.push_back(lanes.size());
+    lanes.push_back(std::move(lane));
+}
+
+void Sequence::focusOn(EventNumber number) {
+    const auto found = std::find_if(events.begin(), events.end(),
+                                    [&](const auto& event) { return event.number == number; });
+    if (found == events.end()) return;
+    focus = number;
+    // Walks away from the focus. Once it reaches a lane, all further events there are related.
+    const auto spread = [&](auto event, auto end, Causality causality) {
+        const bool isPast = causality == Causality::past;
+        std::vector<bool> isLaneReached(lanes.size());
+        std::map<EventNumber, bool> isReached{{number, true}};
+        for (; event != end; ++event) {
+            if (event->kind != SequenceEvent::Kind::normal) continue;
+            if (!isLaneReached[event->lane] && !isReached[event->number]) continue;
+            isLaneReached[event->lane] = true;
+            event->causality = causality;
+            for (SequenceMessage& message : messages) {
+                if ((isPast ? message.endedAt : message.sentAt) != event->number) continue;
+                const bool isDelivered = message.status == SequenceMessage::Status::delivered;
+                if (isDelivered || !isPast) message.causality = causality;
+                if (isDelivered) isReached[isPast ? message.sentAt : message.endedAt] = true;
+            }
+        }
+    };
+    spread(found, events.end(), Causality::future);
+    spread(std::make_reverse_iterator(found + 1), events.rend(), Causality::past);
+}
+
+bool Sequence::violatesCut(const SequenceMessage& message) const {
+    return !cut.empty() && message.status == SequenceMessage::Status::delivered &&
+           message.sentAt > cut[message.from] && message.endedAt <= cut[message.to];
+}
+
+EventNumber eventsToList(double width) {
+    return static_cast<EventNumber>(std::clamp(width / 8, 64.0, 240.0));
+}
+
+Ink sequenceInk(std::size_t index) {
+    static constexpr unsigned colors[] = {0, 1, 3, 5, 2};
+    return Ink::series(colors[index % std::size(colors)]);
+}
+
+}  // namespace lockstep::figures

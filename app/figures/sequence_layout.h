@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Where the parts of a sequence diagram go. Each event is placed as far left as its causes allow,
+// and then moved right until it and its labels cover nothing.
+#pragma once
+
+#include "figures/sequence.h"
+
+namespace lockstep::figures {
+
+struct SequenceLayout {
+    static constexpr double headerHeight = 18;
+    static constexpr double lineGap = 2;
+    static constexpr double badgeWidth = 14;  // of a rejection
+
+    struct Label {
+        SequenceLines lines;
+        const SequenceMessage* message = nullptr;  // the first of those that share it
+        bool isAtSender = false;
+        Rect rect = {};  // relative to its node
+    };
+    // An event, or the end of a message that has no event there.
+    struct Node {
+        const SequenceEvent* event = nullptr;
+        std::size_t lane = 0;
+        bool isLoss = false;
+        bool isBox = false;
+        Point center = {};
+        Size size = {};
+        std::vector<Label> labels = {};
+        std::vector<std::size_t> incoming = {};  // arrows
+        std::vector<std::size_t> outgoing = {};
+    };
+    // An end without a node lies beyond the edge of the diagram.
+    struct Arrow {
+        const SequenceMessage* message = nullptr;
+        std::optional<std::size_t> from;
+        std::optional<std::size_t> to;
+    };
+
+    double scale = 1;  // applies to all lengths below
+    Size size;
+    std::vector<double> laneY;
+    double pitch = 0;        // from lane to lane
+    bool isCompact = false;  // the lanes are too close for two lines of text
+    double headRadius = 0;   // 0 if the lanes are only named
+    double left = 0;         // the ends of the lines
+    double right = 0;
+    double overflow = 0;  // how much wider the diagram would have to be
+    std::vector<Node> nodes;
+    std::vector<Arrow> arrows;
+    EventNumber first = 1;
+    EventNumber last = 0;
+    std::size_t omittedMessages = 0;  // sent before the first event, and in flight after the last
+
+    // The same text, on one line if the layout is compact.
+    SequenceLines fitted(SequenceLines lines) const;
+};
+
+// Includes padding.
+Size sizeOfLines(const SequenceLines& lines);
+
+// The result points into the sequence.
+SequenceLayout layOutSequence(const Sequence& sequence, Size size);
+// The width at which all listed events fit without shrinking.
+double sequenceWidth(const Sequence& sequence, Size size);
+
+}  // namespace lockstep::figures

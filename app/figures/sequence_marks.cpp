@@ -1,0 +1,443 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Turns the layout of a sequence diagram into marks.
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+#include "drawing/transform.h"
+#include "figures/graph.h"
+#include "figures/packets.h"
+#include "figures/sequence_layout.h"
+
+namespace lockstep::figures {
+namespace {
+
+Ink causalInk(Causality causality, Ink otherwise) {
+    if (causality == Causality::none) return otherwise;
+    return causality == Causality::past ? Ink::candidate : Ink::leader;
+}
+
+// An arrow's path, which may bulge to one side.
+struct ArrowCurve {
+    Point from;
+    Point to;
+    Point bulge = {};
+
+    Point at(double t) const { return between(from, to, t) + bulge * (3 * t * (1 - t)); }
+    Point direction() const { return unit(to - at(0.95)); }
+    Path path(double shortenedBy) const {
+        const Point end = to - direction() * shortenedBy;
+        if (bulge == Point{}) return segment(from, end);
+        return Path().moveTo(from).curveTo(between(from, to, 1.0 / 3) + bulge,
+                                           between(from, to, 2.0 / 3) + bulge, end);
+    }
+    std::optional<Point> crossing(double y) const {
+        if ((y - from.y) * (y - to.y) >= 0) return std::nullopt;
+        return at((y - from.y) / (to.y - from.y));
+    }
+};
+
+class SequencePainter {
+public:
+    SequencePainter(const Sequence& sequence, const SequenceLayout& layout)
+        : sequence_(sequence), layout_(layout) {}
+
+    Figure draw() && {
+        std::vector<std::string> labels;
+        for (const SequenceLane& lane : sequence_.lanes)
+            labels.push_back(lane.label);
+        const Names names(std::move(labels));
+        for (const std::size_t lane : sequence_.rows) {
+            addLine(lane);
+            addHead(sequence_.lanes[lane], layout_.laneY[lane], names);
+            if (sequence_.focus > 0) addBands(lane);
+        }
+        for (const SequenceLayout::Arrow& arrow : layout_.arrows)
+            addArrow(arrow);
+        if (!crossings_.parts.empty()) figure_.marks.push_back(std::move(crossings_));
+        for (const Node& node : layout_.nodes) {
+            if (node.event) addEvent(node, *node.event);
+            for (const SequenceLayout::Label& label : node.labels)
+                addLabel(node, label);
+        }
+        addHeader();
+        return std::move(figure_);
+    }
+
+private:
+    using Node = SequenceLayout::Node;
+    using Kind = SequenceEvent::Kind;
+    using Status = SequenceMessage::Status;
+
+    static bool isOn(const Node& node, std::size_t lane) {
+        return node.event && node.lane == lane && node.event->kind == Kind::normal;
+    }
+
+    static void addLines(Mark& mark, const SequenceLines& lines, Point center) {
+        double y = center.y - (sizeOfLines(lines).height - SequenceLayout::lineGap) / 2;
+        for (const SequenceText& line : lines) {
+            const double height = line.size + SequenceLayout::lineGap;
+            mark.label("text" + std::to_string(&line - lines.data()), line.text,
+                       {center.x, y + height / 2}, line.size,
+                       &line == lines.data() ? Weight::semibold : Weight::medium, line.ink);
+            y += height;
+        }
+    }
+
+    // Dotted while the lane is down.
+    void addLine(std::size_t index) {
+        const SequenceLane& lane = sequence_.lanes[index];
+        Mark& mark = addMark(figure_, {"line", lane.id.name()},
+                             lane.action.empty() ? Role::decoration : Role::node, Layer::backdrop,
+                             {0, layout_.laneY[index]}, lane.action);
+        double x = layout_.headRadius > 0 ? layout_.left / 2 + layout_.headRadius : layout_.left;
+        if (!lane.action.empty()) {
+            const double width = std::min(26.0, layout_.pitch * 0.6);
+            mark.add("reach", segment({x + width / 2, 0}, {layout_.right - width / 2, 0}),
+                     stroked(Ink::ground, width))
+                .style.opacity = 0;
+        }
+        const auto extend = [&](double end, bool isDown) {
+            mark.add((isDown ? "down" : "up") + std::to_string(mark.parts.size()),
+                     segment({x, 0}, {end, 0}),
+                     isDown ? stroked(Ink::down, 1.5, Dash::dotted) : stroked(lane.ink, 1.5))
+                .style.opacity = isDown ? 1 : 0.55;
+            x = end;
+        };
+        const Node* previous = nullptr;
+        const auto continueAs = [&](bool isDown) {
+            if (previous && previous->event->wasDown != isDown) extend(previous->center.x, !isDown);
+        };
+        for (const Node& node : layout_.nodes) {
+            if (!isOn(node, index)) continue;
+            continueAs(node.event->wasDown);
+            previous = &node;
+        }
+        const auto& events = sequence_.events;
+        const auto next = std::find_if(events.begin(), events.end(), [&](const auto& event) {
+            return event.number > layout_.last && event.lane == index && event.kind == Kind::normal;
+        });
+        const bool endsDown = next == events.end() ? lane.isDown : next->wasDown;
+        continueAs(endsDown);
+        extend(layout_.right, endsDown);
+    }
+
+    void addHead(const SequenceLane& lane, double y, const Names& names) {
+        const Point center{layout_.left / 2, y};
+        const double radius = layout_.headRadius;
+        if (lane.drawHead) return lane.drawHead(figure_, center, radius);
+        if (radius > 0) {
+            Mark& node =
+                addNode(figure_, lane.id, {center, radius, lane.label, {}, lane.ink, lane.isDown},
+                        lane.description);
+            for (Part& part : node.parts)
+                if (lane.isHexagon && part.key == "body") part.shape = hexagon({}, radius + 1);
+        } else {
+            addMark(figure_, lane.id, Role::node, Layer::nodes, center, lane.description)
+                .label("name",
+                       names.shortened(lane.label, layout_.left - 10, size::body, Weight::bold),
+                       {layout_.left / 2 - 8, 0}, size::body, Weight::bold,
+                       lane.isDown ? Ink::down : Ink::text, Anchor::end);
+        }
+        Mark& head = figure_.marks.back();
+        head.tip = lane.tip;
+        const double top = std::max(radius, 7.0);
+        const double room = std::min(layout_.pitch - top, layout_.size.height - y) - top + 2;
+        SequenceLines notes = lane.notes;
+        for (; !notes.empty() && sizeOfLines(notes).height > room; notes.pop_back())
+            head.description += " (" + notes.back().text + ')';
+        addLines(head, notes, {0, top + sizeOfLines(notes).height / 2});
+
+        if (lane.card.empty()) return;
+        const SequenceLines lines = layout_.fitted(lane.card);
+        const Size size{layout_.size.width - layout_.right - 1, sizeOfLines(lines).height + 2};
+        Mark& card = addMark(figure_, lane.cardId, Role::note, Layer::nodes,
+                             {layout_.right + size.width / 2, y}, lane.description);
+        card.of = lane.id;
+        addCard(card, around({}, size));
+        addLines(card, lines, {});
+    }
+
+    // The past is the beginning of each line and the future is its end.
+    void addBands(std::size_t lane) {
+        std::optional<Point> past;
+        std::optional<Point> future;
+        for (const Node& node : layout_.nodes) {
+            if (!isOn(node, lane)) continue;
+            const Causality causality = node.event->causality;
+            if (causality == Causality::past) past = node.center;
+            if (!future &&
+                (causality == Causality::future || node.event->number == sequence_.focus))
+                future = node.center;
+        }
+        const auto band = [&](const char* kind) -> Mark& {
+            return addMark(figure_, {kind, sequence_.lanes[lane].id.name()}, Role::decoration,
+                           Layer::links);
+        };
+        if (past) addCausalBand(band("past"), Causality::past, {layout_.left, past->y}, *past);
+        if (future)
+            addCausalBand(band("future"), Causality::future, *future,
+                          {layout_.right - 4, future->y});
+    }
+
+    // Arrows meet a box at its corners, so that they pass the other boxes in its column.
+    static Point edgeOf(const Node& node, Point toward) {
+        const Point delta = toward - node.center;
+        if (!node.isBox) return node.center + unit(delta) * (node.size.width / 2);
+        return node.center + Point{std::copysign(node.size.width / 2 - 1, delta.x),
+                                   std::copysign(node.size.height / 2 - 1, delta.y)};
+    }
+
+    ArrowCurve curveOf(const SequenceLayout::Arrow& arrow) const {
+        const SequenceMessage& message = *arrow.message;
+        const Node* sender = arrow.from ? &layout_.nodes[*arrow.from] : nullptr;
+        const Node* receiver = arrow.to ? &layout_.nodes[*arrow.to] : nullptr;
+        Point from{sender ? sender->center.x : layout_.left, layout_.laneY[message.from]};
+        Point to =
+            receiver ? receiver->center : Point{layout_.right - 4, layout_.laneY[message.to]};
+        // An end beyond the edge stays off its lane, where it would look like an event.
+        const double offLane = std::copysign(layout_.pitch * 0.3, to.y - from.y);
+        if (!sender) from.y += offLane;
+        if (!receiver) to.y -= offLane;
+        ArrowCurve curve{sender && sender->lane == message.from ? edgeOf(*sender, to) : from,
+                         receiver ? edgeOf(*receiver, from) : to};
+        if (message.status != Status::delivered) return curve;
+        if (message.from == message.to) return {curve.from, curve.to, {0, 16}};
+        // An arrow through an event would look like two messages.
+        for (const double bulge : {0, -20, 20, -40, 40, -70, 70}) {
+            const ArrowCurve bent{curve.from, curve.to, {bulge, 0}};
+            if (std::abs(bulge) > std::max(40.0, (to.x - from.x) / 3)) break;
+            const auto isHit = [&](const Node& node) {
+                if (!node.event || node.lane == message.from || node.lane == message.to)
+                    return false;
+                const auto point = bent.crossing(node.center.y);
+                if (!point) return false;
+                const double slope = node.isBox ? 1 : std::abs(unit(to - from).y);
+                return std::abs(point->x - node.center.x) * slope < node.size.width / 2 + 2;
+            };
+            if (std::none_of(layout_.nodes.begin(), layout_.nodes.end(), isHit)) return bent;
+        }
+        return curve;
+    }
+
+    void addArrow(const SequenceLayout::Arrow& arrow) {
+        const SequenceMessage& message = *arrow.message;
+        const Node* end = arrow.to ? &layout_.nodes[*arrow.to] : nullptr;
+        const bool isLost = end && message.status == Status::lost;
+        const bool isFlying = end && message.status == Status::inFlight && message.packet > 0;
+        const bool isMoving = isFlying && message.due > message.sent;
+        const bool isViolation = sequence_.violatesCut(message);
+        ArrowCurve curve = curveOf(arrow);
+        if (isLost && !end->isLoss) curve.to = curve.at(0.55);
+        const double nearEnd =
+            std::max(0.7, 1 - 18 / std::max(1.0, std::abs(curve.to.y - curve.from.y)));
+        if (isFlying && !isMoving) curve.to = curve.at(nearEnd);
+
+        const Ink ink = isViolation ? Ink::no : causalInk(message.causality, message.ink);
+        const bool isPlanned = message.status == Status::planned;
+        const bool isDashed =
+            message.isReply || isPlanned || (end && message.status == Status::inFlight);
+        Style style =
+            stroked(ink, message.isReply ? 1.2 : 1.8, isDashed ? Dash::dashed : Dash::solid);
+        if (isViolation || message.causality != Causality::none)
+            style.width += isViolation ? 1.6 : 0.8;
+        if (isMoving || isPlanned || (sequence_.focus > 0 && message.causality == Causality::none))
+            style.opacity = 0.4;
+        Mark& mark =
+            addMark(figure_, message.id, Role::note, Layer::links, {}, message.description);
+        if (isFlying) mark.of = {"packet", message.packet};
+        mark.add("way", curve.path(isLost ? 0 : 6), style);
+        const Point direction = curve.direction();
+        if (isLost) {
+            mark.add("cross", crossGlyph(end->isLoss ? end->center : curve.to, 10),
+                     stroked(Ink::no, 2));
+        } else if (!isFlying) {
+            const double head = 5 + 2.5 * style.width;
+            mark.add("tip",
+                     arrowHead(curve.to - direction * (head / 2), direction, head, 0.8 * head),
+                     filled(ink))
+                .style.opacity = style.opacity;
+        } else {
+            // The heads of a broadcast start where the arrows have fanned out.
+            const Flight flight{curve.at(isMoving ? 0.45 : 1), curve.to - direction * 6,
+                                message.sent, message.due};
+            Mark& packet = figure_.marks.emplace_back(
+                packetMark(message.packet, flight, message.sentAt == sequence_.eventCount));
+            if (!isMoving) packet.flight.reset();
+            packet.description = message.description;
+            packet.add("head", arrowHead({}, direction, 13, 11), filled(ink));
+        }
+        if (!isMoving) breakLines(message, curve);
+    }
+
+    void breakLines(const SequenceMessage& message, const ArrowCurve& curve) {
+        for (const std::size_t lane : sequence_.rows) {
+            if (const auto point = curve.crossing(layout_.laneY[lane])) {
+                crossings_.add(message.id.key() + '/' + std::to_string(lane),
+                               Box{around(*point, {9, 3}), 0}, filled(Ink::ground));
+            }
+        }
+    }
+
+    void addEvent(const Node& node, const SequenceEvent& event) {
+        if (event.kind == Kind::planned) return;
+        Mark& mark =
+            addMark(figure_, event.id, Role::event, Layer::nodes, node.center, event.description);
+        mark.tip = event.tip;
+        mark.lit = event.isNew;
+        const bool hasFocus = event.number == sequence_.focus;
+        const Ink ink = hasFocus ? Ink::accent : causalInk(event.causality, event.ink);
+        const Rect rect = around({}, node.size);
+        const Circle circle{{}, rect.width / 2};
+        if (event.kind == Kind::global) {
+            mark.add("across",
+                     segment({}, {0, layout_.laneY[sequence_.rows.back()] - node.center.y + 12}),
+                     stroked(ink, 1.4, Dash::dashed));
+            return;
+        }
+        if (event.isNew && sequence_.eventRadius == 0)
+            mark.add("halo", Box{grown(rect, 2), node.isBox ? 7 : circle.radius + 2},
+                     stroked(Ink::lit, 4));
+        if (node.isLoss) {
+            mark.add("ring", circle, stroked(Ink::no, 1.2));
+        } else if (node.isBox) {
+            mark.add("box", Box{rect, 5},
+                     event.changesState
+                         ? outlined(ink.soft(), ink, hasFocus ? 2.4 : 1.2)
+                         : outlined(Ink::panel, causalInk(event.causality, Ink::line), 1.2));
+        } else {
+            mark.add("dot", circle,
+                     sequence_.eventRadius > 0 ? outlined(ink.soft(), ink, hasFocus ? 3.2 : 2)
+                                               : filled(ink));
+        }
+        addLines(mark, layout_.fitted(event.state), {});
+    }
+
+    void addLabel(const Node& node, const SequenceLayout::Label& label) {
+        const SequenceMessage* message = label.message;
+        ItemId id =
+            message ? message->id.child("label") : ItemId("labels", node.event->id.shortKey());
+        if (message && !message->labelId.empty() && labelIds_.insert(message->labelId.key()).second)
+            id = message->labelId;
+        Mark& mark =
+            addMark(figure_, id, message ? Role::note : Role::decoration, Layer::table,
+                    node.center + label.rect.center(), message ? message->description : "");
+        const Rect rect = around({}, {label.rect.width, label.rect.height});
+        if (message && label.isAtSender) {
+            mark.add("plate", Box{rect, 5}, filled(message->ink));
+        } else {
+            mark.add("plate", Box{grown(rect, -1), 5}, filled(Ink::ground)).style.opacity = 0.85;
+        }
+        const bool hasBadge = message && message->isRejection;
+        addLines(mark, label.lines, {hasBadge ? SequenceLayout::badgeWidth / 2 : 0, 0});
+        if (!hasBadge) return;
+        const Point badge = rect.corner() + Point{9, 7.5};
+        mark.add("badge", Circle{badge, 6}, filled(Ink::no));
+        mark.add("cross", crossGlyph(badge, 6), stroked(Ink::no.on(), 1.5));
+    }
+
+    // Counts what is left out on either side. The ids end in those counts.
+    void addHeader() {
+        constexpr double y = SequenceLayout::headerHeight / 2 - 1;
+        double left = 2;
+        double right = layout_.size.width - 2;
+        const auto add = [&](const ItemId& id, const std::string& text, Anchor anchor) {
+            const bool isLeft = anchor == Anchor::start;
+            addMark(figure_, id, Role::note, {isLeft ? left : right, y}, text)
+                .label("text", text, {}, size::small, Weight::medium, Ink::muted, anchor);
+            const double width = textWidth(text, size::small, Weight::medium) + 6;
+            (isLeft ? left : right) += isLeft ? width : -width;
+        };
+        if (const EventNumber count = layout_.first - 1; count > 0)
+            add({"earlier", count}, "← " + text::count(count, "earlier event"), Anchor::start);
+        if (const std::size_t count = layout_.omittedMessages; count > 0)
+            add({"omitted", count}, "and " + text::count(count, "message"), Anchor::start);
+        if (const EventNumber count = sequence_.eventCount - layout_.last; count > 0) {
+            add({"later", count}, text::count(count, "later event") + " →", Anchor::end);
+        } else {
+            add("time", "Time →", Anchor::end);
+        }
+        if (!sequence_.cut.empty() && !sequence_.rows.empty()) addCut(left, right);
+    }
+
+    // Crosses each line between the last event inside the cut and the next one.
+    std::vector<Point> cutPoints() const {
+        const double reach = std::min(22.0, layout_.pitch * 0.35);
+        std::vector<Point> points;
+        for (const std::size_t lane : sequence_.rows) {
+            double from = layout_.left;
+            double to = layout_.right;
+            for (const Node& node : layout_.nodes) {
+                if (!isOn(node, lane)) continue;
+                const Rect rect = around(node.center, node.size);
+                if (node.event->number <= sequence_.cut[lane]) from = rect.right();
+                if (node.event->number > sequence_.cut[lane]) to = std::min(to, rect.x);
+            }
+            for (const double y : {layout_.laneY[lane] - reach, layout_.laneY[lane] + reach})
+                points.push_back({std::min(from + 18, (from + to) / 2), y});
+        }
+        points.front().y = SequenceLayout::headerHeight;
+        return points;
+    }
+
+    // The verdict goes in the header, between `left` and `right`.
+    void addCut(double left, double right) {
+        const std::size_t violations = sequence_.cutViolations;
+        const bool holds = violations == 0;
+        const Ink ink = holds ? Ink::yes : Ink::no;
+        std::vector<Point> points = cutPoints();
+        Path line = polygon(points);
+        line.steps.pop_back();
+        addMark(figure_, "cut", Role::note, Layer::links, {},
+                holds
+                    ? "The cut is consistent: every message received before the cut was also sent "
+                      "before it."
+                    : "The cut is inconsistent: " +
+                          text::count(violations, "message is", "messages are") +
+                          " received before the cut but sent after it.")
+            .add("line", line, stroked(ink, 2.6, holds ? Dash::solid : Dash::dashed));
+        points.push_back({layout_.left, points.back().y});
+        points.push_back({layout_.left, points.front().y});
+        addMark(figure_, {"cut", "inside"}, Role::decoration, Layer::backdrop)
+            .add("ground", polygon(points), filled(Ink::accent))
+            .style.opacity = 0.08;
+
+        const std::string verdict = holds ? "consistent cut" : "inconsistent cut";
+        const double half = pillSize(verdict).width / 2;
+        Mark& mark = addMark(figure_, {"cut", "verdict"}, Role::note, Layer::labels,
+                             {std::min(std::max(points.front().x, left + half), right - half), 9},
+                             holds ? "The cut is consistent." : "The cut is inconsistent.");
+        mark.reveals = sequence_.cutFact;
+        addPill(mark, "verdict", verdict, {}, ink);
+    }
+
+    const Sequence& sequence_;
+    const SequenceLayout& layout_;
+    Figure figure_;
+    Mark crossings_ = markAt("crossings", Role::decoration, Layer::backdrop);
+    std::set<std::string> labelIds_;
+};
+
+}  // namespace
+
+SequenceExtent drawSequence(Figure& figure, const Sequence& sequence, const Rect& area) {
+    const SequenceLayout layout = layOutSequence(sequence, {area.width, area.height});
+    Figure drawn = scaled(SequencePainter(sequence, layout).draw(), layout.scale);
+    for (Mark& mark : drawn.marks) {
+        if (!findMark(figure, mark.id.key())) continue;
+        if (mark.of.empty()) mark.of = mark.id;
+        mark.id = mark.id.child("sequence");
+    }
+    for (const Mark& mark : drawn.marks)
+        figure.marks.push_back(moved(mark, area.corner()));
+    return {layout.first, layout.last, area.x + layout.left * layout.scale};
+}
+
+void addCausalBand(Mark& mark, Causality causality, Point from, Point to) {
+    const Ink ink = causalInk(causality, Ink::none);
+    mark.add("ground", segment(from, to), stroked(ink.soft(), 9));
+    mark.add("light", segment(from, to),
+             stroked(ink, 3, causality == Causality::past ? Dash::solid : Dash::dashed));
+}
+
+}  // namespace lockstep::figures

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/space_time_styles.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <map>
+
+#include "figures/paxos/ballots.h"
+
+namespace lockstep::figures {
+namespace {
+
+using Keywords = std::vector<std::string_view>;
+
+// All names are those of the script language.
+struct TopicStyle {
+    Keywords replies = {};             // kinds of message
+    Keywords fields = {};              // shown on the arrows; empty for any
+    Keywords facts = {};               // of a server, shown on its line when they change
+    std::string_view colorField = {};  // a number from 1
+};
+
+TopicStyle topicStyle(std::string_view topic) {
+    if (topic == "raft") {
+        return {{"vote", "append-reply", "snapshot-reply"},
+                {"term", "entries", "preVote"},
+                {"role", "term", "voted", "commit", "log"},
+                "term"};
+    }
+    if (topic == "cap") return {{"written", "value"}, {}, {"kv.*", "hints"}};
+    if (topic == "clocks") return {{}, {"vector"}, {"lamport", "vector"}};
+    if (topic == "eventual") return {{}, {"value"}, {"value"}};
+    if (topic == "maelstrom") return {{"error"}, {}, {"state.*"}};
+    if (topic == "detector") {
+        return {{"ack", "grant", "denial", "result"},
+                {"number", "about", "token"},
+                {"process", "decision", "token", "sees.*"}};
+    }
+    if (topic == "shard") {
+        return {{"reply", "moved", "ask", "try-again", "here", "ready", "stored", "taken", "rows",
+                 "vote", "done", "copied"},
+                {"key", "value", "row", "rows", "owner", "target", "epoch", "place", "number"}};
+    }
+    return {};
+}
+
+bool isAmong(std::string_view word, const Keywords& words) {
+    return std::find(words.begin(), words.end(), word) != words.end();
+}
+
+// Longer values are only in the tooltip.
+bool fitsOnArrow(const std::string& text) { return textWidth(text, size::small) <= 120; }
+
+void styleMessage(const TopicStyle& style, SequenceMessage& message, const MessageView& view) {
+    message.isReply = isAmong(message.kind, style.replies) || message.kind.ends_with("_ok");
+    std::string contents;
+    for (const auto& [name, value] : view.fields) {
+        if (name == style.colorField)
+            message.ink =
+                Ink::series(static_cast<unsigned>(std::strtoul(value.c_str(), nullptr, 10)) - 1);
+        if (value == "no" && isAmong(name, {"granted", "success", "vote", "accepted"}))
+            message.isRejection = true;
+        const bool isShown = style.fields.empty()
+                                 ? !isAmong(name, {"type", "msg_id", "in_reply_to"})
+                                 : isAmong(name, style.fields);
+        const bool needsName = !isAmong(name, {"key", "value", "row", "entries"});
+        const std::string longer =
+            contents + (contents.empty() ? "" : ", ") + (needsName ? name + ' ' : "") + value;
+        if (isShown && (value != "none" || name == "value") && fitsOnArrow(longer))
+            contents = longer;
+    }
+    message.contents = contents;
+}
+
+void addStateChanges(const TopicStyle& style, SequenceEvent& event, const AnyWorld& before,
+                     const AnyWorld& after) {
+    constexpr std::size_t maxLines = 2;
+    const std::string server = quotedPart(after.setup().name(serverAt(event.lane))) + '.';
+    for (const std::string_view fact : style.facts) {
+        const Glob glob(server + std::string(fact));
+        std::map<std::string, Value> old;
+        before.visitFacts(
+            glob, [&](std::string_view name, const Value& value) { old.emplace(name, value); });
+        after.visitFacts(glob, [&](std::string_view fullName, const Value& value) {
+            if (event.state.size() == maxLines || old[std::string(fullName)] == value) return;
+            const bool isKey = fact.ends_with('*');
+            const std::string name(isKey ? fullName.substr(server.size() + fact.size() - 1) : fact);
+            const bool needsName = !isAmong(fact, {"role", "process", "decision"});
+            const std::string text = (needsName ? name + (isKey ? ": " : " ") : "") + value.text();
+            event.state.push_back({fitsOnArrow(text) ? text : name + " changes"});
+        });
+    }
+}
+
+}  // namespace
+
+SequenceStyle spaceTimeStyle(std::string_view topic) {
+    if (topic == "paxos") return paxos::sequenceStyle();
+    const TopicStyle style = topicStyle(topic);
+    return {[style](SequenceMessage& message, const MessageView& view, const AnyWorld&) {
+                styleMessage(style, message, view);
+            },
+            [style](SequenceEvent& event, const AnyWorld& before, const AnyWorld& after) {
+                addStateChanges(style, event, before, after);
+            }};
+}
+
+}  // namespace lockstep::figures

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Compares the sequence diagrams of random runs with the runs. LOCKSTEP_LONG=1 tries more seeds.
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+
+#include <cstdlib>
+#include <map>
+#include <utility>
+
+#include "clocks/world.h"
+#include "diagrams/sandbox_walk.h"
+#include "drawing/legibility.h"
+#include "figures/marks.h"
+#include "figures/space_time.h"
+#include "figures/view.h"
+
+namespace lockstep::figures {
+namespace {
+
+constexpr Size screens[] = {{320, 400}, {900, 560}, slideDiagramSize};
+
+// The events of a run, and the pairs of them in which the first directly precedes the second.
+struct CausalOrder {
+    std::vector<ItemId> events;
+    std::vector<std::pair<ItemId, ItemId>> pairs;
+};
+
+CausalOrder orderOfSteps(const Timeline& run) {
+    CausalOrder order;
+    std::vector<Step> sentAt(run.start().messagesSent() + 1);
+    run.visitSteps(
+        1, run.step(), [&](Step step, const AnyWorld&, const AnyWorld& after, const Events&) {
+            const Action action = run.actionAt(step);
+            order.events.emplace_back("event", step);
+            const Step origin = action.verb == lockstep::Verb::duplicate ? sentAt[action.n] : step;
+            sentAt.resize(after.messagesSent() + 1, origin);
+            if (action.verb == lockstep::Verb::deliver || action.verb == lockstep::Verb::drop)
+                order.pairs.emplace_back(ItemId("event", sentAt[action.n]), order.events.back());
+        });
+    return order;
+}
+
+CausalOrder orderOfClockEvents(const lockstep::clocks::World& world) {
+    CausalOrder order{std::vector<ItemId>(world.eventCount), {}};
+    for (const ServerId process : world.cluster.servers()) {
+        for (lockstep::clocks::EventId id{process, 1}; world.has(id); ++id.number) {
+            const ItemId item("event", nameOf(world, id));
+            order.events[world.event(id).place - 1] = item;
+            for (const auto& arrival : world.event(id).heard)
+                order.pairs.emplace_back(ItemId("event", nameOf(world, arrival.sent)), item);
+        }
+    }
+    return order;
+}
+
+std::int64_t countedAs(const Figure& figure, std::string_view kind) {
+    for (const Mark& mark : figure.marks)
+        if (mark.id.kind() == kind) return mark.id.number().value_or(0);
+    return 0;
+}
+
+void expectTruePicture(const Figure& figure, const CausalOrder& order) {
+    EXPECT_THAT(legibilityProblems(figure, 0), ::testing::IsEmpty());
+    std::map<std::string, Point> places;
+    for (const Mark& mark : figure.marks)
+        EXPECT_TRUE(places.emplace(mark.id.key(), mark.place).second) << mark.id.key();
+    const std::int64_t first = countedAs(figure, "earlier");
+    const std::int64_t end = std::ssize(order.events) - countedAs(figure, "later");
+    std::map<double, double> lastOnLane;
+    std::int64_t index = 0;
+    for (const ItemId& event : order.events) {
+        const auto found = places.find(event.key());
+        ASSERT_EQ(found != places.end(), index >= first && index < end) << event.key();
+        ++index;
+        if (found == places.end()) continue;
+        const Point place = found->second;
+        EXPECT_LT(std::exchange(lastOnLane[place.y], place.x), place.x) << event.key();
+        EXPECT_LT(place.x, figure.size.width) << event.key();
+    }
+    for (const auto& [cause, effect] : order.pairs) {
+        if (!places.contains(cause.key()) || !places.contains(effect.key())) continue;
+        EXPECT_LT(places[cause.key()].x, places[effect.key()].x) << effect.key();
+    }
+}
+
+void expectAllMessages(const Figure& figure, const AnyWorld& world) {
+    std::int64_t missing = 0;
+    world.visitMessages([&](const MessageView& message) {
+        if (!findMark(figure, ItemId("packet", message.id).key())) ++missing;
+    });
+    EXPECT_EQ(missing, countedAs(figure, "omitted"));
+}
+
+Figure panelsOf(const Timeline& run, Size size, std::vector<std::string> panels) {
+    static const FigureCatalog all = allFigures();
+    return buildFigure(*all.find(run.topic().info().id), run.moment(),
+                       {.size = size, .caption = false, .panels = std::move(panels)});
+}
+
+void checkDiagrams(const Timeline& run, Size size) {
+    const auto check = [&](const char* name, const Figure& figure, const CausalOrder& order) {
+        SCOPED_TRACE(name);
+        expectTruePicture(figure, order);
+        expectAllMessages(figure, run.world());
+        EXPECT_TRUE(order.events.size() > 20 || countedAs(figure, "earlier") == 0);
+    };
+    const CausalOrder steps = orderOfSteps(run);
+    using Overflow = SpaceTimeOptions::Overflow;
+    check("exported", spaceTime(run.moment(), {size, Overflow::shrink}), steps);
+    expectTruePicture(spaceTime(run.moment(), {size, Overflow::scroll, run.step() / 2}), steps);
+    const std::string& topic = run.topic().info().id;
+    if (topic == "paxos") check("ballots", panelsOf(run, size, {"ballots"}), steps);
+    if (topic == "clocks")
+        check("events", panelsOf(run, size, {}),
+              orderOfClockEvents(run.world().as<lockstep::clocks::World>()));
+}
+
+class RandomSequences : public ::testing::TestWithParam<const char*> {};
+
+TEST_P(RandomSequences, AreCausalCompleteAndLegible) {
+    const std::uint64_t seeds = std::getenv("LOCKSTEP_LONG") ? 100 : 12;
+    for (std::uint64_t seed = 0; seed < seeds; ++seed) {
+        testing::SandboxWalk walk(GetParam(), seed);
+        for (std::size_t round = 0; round < 9 && !HasFailure(); ++round) {
+            const Size size = screens[(seed + round) % std::size(screens)];
+            SCOPED_TRACE(
+                fmt::format("seed {}, {}x{}:\n{}", seed, size.width, size.height, walk.script()));
+            checkDiagrams(walk.timeline(), size);
+            for (std::size_t i = 0; i <= round; ++i)
+                walk.advance();
+        }
+    }
+}
+
+INSTANTIATE_TEST_SUITE_P(Topics, RandomSequences,
+                         ::testing::Values("cap", "clocks", "detector", "eventual", "paxos", "raft",
+                                           "shard"),
+                         [](const auto& test) { return std::string(test.param); });
+
+TEST(TextbookSequence, KeepsEveryTimestampAtEverySize) {
+    for (const int processes : {2, 3, 6}) {
+        testing::Lab lab(fmt::format("topic clocks\nservers {}", processes));
+        const lockstep::Setup& setup = lab.timeline().setup();
+        for (int i = 0; i < 10; ++i)
+            lab.plays(fmt::format("send {} {}\nsettle", setup.name(serverAt(i % processes)),
+                                  setup.name(serverAt((i + 1) % processes))));
+        for (const Size size : screens) {
+            const Figure figure = panelsOf(lab.timeline(), size, {"events", "lamport", "vector"});
+            std::map<std::string_view, int> timestamps;
+            for (const Mark& mark : figure.marks)
+                for (const Part& part : mark.parts)
+                    for (const Spoiler& spoiler : part.spoilers)
+                        ++timestamps[spoiler.fact];
+            EXPECT_EQ(timestamps["lamport.EVENT"], 20);
+            EXPECT_EQ(timestamps["vector.EVENT"], 20);
+            EXPECT_THAT(legibilityProblems(figure, 0), ::testing::IsEmpty());
+        }
+    }
+}
+
+TEST(TextbookSequence, TheGeneralsShowEveryPlannedMessage) {
+    for (int count = 1; count <= 6; ++count) {
+        testing::Lab lab(
+            fmt::format("topic detector\nservers A B\nprotocol generals\nmessengers {}", count));
+        for (const char* action :
+             {"propose", "duplicate 1", "deliver 1", "partition A | B", "settle"}) {
+            lab.plays(action);
+            for (const Size size : screens) {
+                const Figure figure = panelsOf(lab.timeline(), size, {});
+                EXPECT_THAT(legibilityProblems(figure, 0), ::testing::IsEmpty()) << action;
+                EXPECT_TRUE(findMark(figure, fmt::format("message/{}/label", count)));
+                expectAllMessages(figure, lab.timeline().world());
+            }
+        }
+    }
+}
+
+}  // namespace
+}  // namespace lockstep::figures

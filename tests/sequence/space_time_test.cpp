@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/space_time.h"
+
+#include <gmock/gmock.h>
+
+#include "figures/raft_run.h"
+#include "figures/sequence_reader.h"
+#include "support/lab.h"
+
+namespace lockstep::figures {
+namespace {
+
+using testing::RaftRun;
+using Status = SequenceMessage::Status;
+using Kind = SequenceEvent::Kind;
+
+Sequence historyOf(const RaftRun& run) {
+    return readSequence(run.timeline().moment(), 1, run.timeline().step(), {});
+}
+
+const SequenceMessage* lineOf(const Sequence& history, MessageId id) {
+    for (const SequenceMessage& line : history.messages) {
+        if (line.id.number() == id) return &line;
+    }
+    return nullptr;
+}
+
+std::vector<bool> relatedTo(Sequence sequence, std::size_t index, Causality causality) {
+    sequence.focusOn(sequence.events[index].number);
+    std::vector<bool> related;
+    for (const SequenceEvent& event : sequence.events)
+        related.push_back(event.causality == causality);
+    return related;
+}
+
+TEST(SpaceTime, AMessageRunsFromItsSendingToItsEnd) {
+    RaftRun run(3);
+    run.play({"timeout S1", "deliver 1", "drop 2", "crash S1"});
+    const auto history = historyOf(run);
+    ASSERT_EQ(history.events.size(), 4u);
+    const SequenceMessage* arrived = lineOf(history, 1);
+    ASSERT_TRUE(arrived);
+    EXPECT_THAT(arrived->description.text, ::testing::StartsWith("request-vote from S1 to S2"));
+    EXPECT_EQ(arrived->sentAt, 1u);
+    EXPECT_EQ(arrived->endedAt, 2u);
+    EXPECT_EQ(arrived->status, Status::delivered);
+    const SequenceMessage* dropped = lineOf(history, 2);
+    ASSERT_TRUE(dropped);
+    EXPECT_EQ(dropped->endedAt, 3u);
+    EXPECT_EQ(dropped->status, Status::lost);
+    const SequenceMessage* answer = lineOf(history, 3);
+    ASSERT_TRUE(answer);
+    EXPECT_EQ(answer->sentAt, 2u);
+    EXPECT_EQ(answer->status, Status::inFlight);
+}
+
+TEST(SpaceTime, ALogHasTheMessagesThatItsVectorsTellOf) {
+    testing::Lab lab("topic clocks\nlogged A 1,0,0\nlogged A 2,0,0\nlogged B 1,1,0");
+    const auto history = readSequence(lab.timeline().moment(), 1, 3, {});
+    ASSERT_EQ(history.messages.size(), 1u);
+    EXPECT_EQ(history.messages[0].to, 1u);
+    EXPECT_EQ(relatedTo(history, 2, Causality::past), (std::vector{true, false, true}));
+}
+
+TEST(SpaceTime, AStepStandsOnTheLineOfItsServer) {
+    RaftRun run(3);
+    run.play({"timeout S1", "deliver 1", "partition S1 | S2 S3", "crash S3"});
+    const auto rows = historyOf(run).events;
+    EXPECT_EQ(rows[0].lane, 0u);
+    EXPECT_EQ(rows[1].lane, 1u);
+    EXPECT_EQ(rows[2].kind, Kind::global);
+    EXPECT_EQ(rows[3].lane, 2u);
+    EXPECT_FALSE(rows[3].wasDown);
+    EXPECT_TRUE(historyOf(run).lanes[2].isDown);
+}
+
+TEST(SpaceTime, AMessageToOneThatIsDownIsLostOnItsArrival) {
+    RaftRun run(3);
+    run.play({"timeout S1", "crash S2", "deliver 1"});
+    const auto history = historyOf(run);
+    const SequenceMessage* line = lineOf(history, 1);
+    ASSERT_TRUE(line);
+    EXPECT_EQ(line->status, Status::lost);
+    EXPECT_EQ(line->endedAt, 3u);
+    EXPECT_EQ(history.events[2].kind, Kind::loss);
+}
+
+TEST(SpaceTime, WhatTheNetworkLosesAtOnceHasALineToo) {
+    RaftRun run(3);
+    run.play({"loss 100 %", "timeout S1"});
+    const auto history = historyOf(run);
+    ASSERT_EQ(history.messages.size(), 2u);
+    EXPECT_EQ(history.messages[0].status, Status::lost);
+    EXPECT_EQ(history.messages[0].to, 1u);
+    EXPECT_EQ(history.messages[1].to, 2u);
+}
+
+// The definition, told once more: a before b on one line, or a sends what b takes, or there is
+// something between.
+bool happenedBefore(const Sequence& history, std::size_t a, std::size_t b) {
+    if (a >= b) return false;
+    const auto& rows = history.events;
+    if (rows[a].lane == rows[b].lane) return true;
+    for (const SequenceMessage& line : history.messages) {
+        if (rows[b].received == line.id.number() && line.sentAt == rows[a].number) return true;
+    }
+    for (std::size_t between = a + 1; between < b; ++between) {
+        if (happenedBefore(history, a, between) && happenedBefore(history, between, b)) return true;
+    }
+    return false;
+}
+
+TEST(SpaceTime, CausesAndEffectsAreWhatHappenedBeforeAndAfter) {
+    RaftRun run(3);
+    run.play({"timeout S1", "deliver 1", "timeout S3", "deliver 3", "deliver 2", "run 5"});
+    const auto history = historyOf(run);
+    for (std::size_t row = 0; row < history.events.size(); ++row) {
+        const auto causes = relatedTo(history, row, Causality::past);
+        const auto effects = relatedTo(history, row, Causality::future);
+        for (std::size_t other = 0; other < history.events.size(); ++other) {
+            if (other == row) continue;
+            EXPECT_EQ(causes[other], happenedBefore(history, other, row)) << other << ' ' << row;
+            EXPECT_EQ(effects[other], happenedBefore(history, row, other)) << other << ' ' << row;
+        }
+    }
+}
+
+TEST(SpaceTime, TheDiagramEndsWhereOneStandsAndHidesWhatIsAskedFor) {
+    RaftRun run(3);
+    run.play({"timeout S1", "deliver 1", "deliver 2", "run 40"});
+    SpaceTimeOptions options;
+    const Moment moment = run.timeline().moment();
+    const auto whole = spaceTime(moment, options);
+    EXPECT_TRUE(drawing::findMark(whole, "event/43"));
+    EXPECT_TRUE(drawing::findMark(whole, "event/34"));
+    EXPECT_FALSE(drawing::findMark(whole, "event/1"));
+    EXPECT_TRUE(drawing::findMark(whole, "server/S2"));
+    options.hiddenServers = {"S2"};
+    const auto without = spaceTime(moment, options);
+    EXPECT_FALSE(drawing::findMark(without, "server/S2"));
+    options.first = scrolledBack(moment, options, 1000);
+    const auto earlier = spaceTime(moment, options);
+    EXPECT_FALSE(drawing::findMark(earlier, "event/43"));
+    EXPECT_TRUE(drawing::findMark(earlier, "event/1"));
+    EXPECT_EQ(scrolledBack(moment, options, -1000), 0u);
+}
+
+// What S2 had heard when it voted is lit, and what S3 did meanwhile is not.
+TEST(SpaceTime, PointingAtAnEventLightsItsPastAndItsFuture) {
+    RaftRun run(3);
+    run.play({"timeout S1", "timeout S3", "deliver 1", "deliver 5"});
+    SpaceTimeOptions options;
+    options.focus = 3;  // S2 votes for S1
+    const auto figure = spaceTime(run.timeline().moment(), options);
+    EXPECT_TRUE(drawing::findMark(figure, "past/S1"));
+    EXPECT_TRUE(drawing::findMark(figure, "past/S2"));
+    EXPECT_TRUE(drawing::findMark(figure, "future/S1")) << "it counts the vote";
+    EXPECT_FALSE(drawing::findMark(figure, "past/S3"));
+    EXPECT_FALSE(drawing::findMark(figure, "future/S3"));
+}
+
+TEST(SpaceTime, ACutIsSpoiledByWhatIsReceivedInsideAndSentOutside) {
+    RaftRun run(3);
+    run.play({"timeout S1", "deliver 1", "deliver 2"});
+    const Moment moment = run.timeline().moment();
+    SpaceTimeOptions options;
+    const auto placeOf = [&](const std::string& id) {
+        const auto figure = spaceTime(moment, options);
+        return drawing::findMark(figure, id)->place;
+    };
+    const double x = placeOf("event/1").x + 12;
+    options.cut = cutAlong(moment, options, {{x, 0}, {x, 480}});
+    EXPECT_EQ(options.cut, (StepCut{3, 1, 2}));
+    EXPECT_TRUE(drawing::findMark(spaceTime(moment, options), "cut")
+                    ->description.text.starts_with("The cut is "
+                                                   "consistent"));
+    options.cut = {0, 2, 2};
+    const auto spoiled = spaceTime(moment, options);
+    EXPECT_TRUE(
+        drawing::findMark(spoiled, "cut")->description.text.starts_with("The cut is inconsistent"));
+    EXPECT_EQ(drawing::findMark(spoiled, "message/1")->parts.front().style.stroke,
+              drawing::Paint(drawing::Ink::no));
+    options.cut = cutAfter(moment, {}, 2);
+    EXPECT_EQ(options.cut, (StepCut{3, 2, 3}))
+        << "S2 took step 2, and the others are cut below all";
+}
+
+std::vector<std::string> textsOf(const Figure& figure, std::string_view kind) {
+    std::vector<std::string> texts;
+    for (const Mark& mark : figure.marks) {
+        for (const Part& part : mark.parts) {
+            const auto* text = std::get_if<Text>(&part.shape);
+            if (text && mark.id.kind() == kind) texts.push_back(text->words);
+        }
+    }
+    return texts;
+}
+
+TEST(SpaceTime, ABroadcastFansOutUnderOneLabelAndSoDoItsReplies) {
+    const testing::Lab lab("topic paxos\npropose P1 x\ndeliver 1\ndeliver 2\ndeliver 3");
+    const Figure figure = spaceTime(lab.timeline().moment(), {});
+    EXPECT_THAT(textsOf(figure, "attempt"),
+                ::testing::ElementsAre("Prepare", "1.P1", "3 × Promise", "1.P1, none"));
+    EXPECT_EQ(findMark(figure, "event/2")->place.x, findMark(figure, "event/4")->place.x);
+}
+
+TEST(SpaceTime, ShowsStateChangesAndColorsMessagesByTerm) {
+    RaftRun run(3);
+    run.play({"timeout S1", "deliver 1", "timeout S2"});
+    const Figure figure = spaceTime(run.timeline().moment(), {});
+    EXPECT_THAT(
+        textsOf(figure, "event"),
+        ::testing::ElementsAre("candidate", "term 1", "term 1", "voted S1", "candidate", "term 2"));
+    const auto inkOf = [&](const char* id) { return findMark(figure, id)->parts[0].style.stroke; };
+    EXPECT_EQ(inkOf("message/1"), inkOf("message/3"));
+    EXPECT_NE(inkOf("message/1"), inkOf("message/4"));
+}
+
+TEST(SpaceTime, ALineIsDottedFromACrashToTheRestart) {
+    RaftRun run(3);
+    run.play({"crash S2", "timeout S1", "restart S2"});
+    const Figure figure = spaceTime(run.timeline().moment(), {});
+    const Mark& line = *findMark(figure, "line/S2");
+    ASSERT_EQ(line.parts.size(), 3u);
+    EXPECT_EQ(line.parts[1].style.dash, Dash::dotted);
+    const auto& ends = std::get<Path>(line.parts[1].shape).steps;
+    EXPECT_DOUBLE_EQ(line.place.x + ends[0].to.x, findMark(figure, "event/1")->place.x);
+    EXPECT_DOUBLE_EQ(line.place.x + ends[1].to.x, findMark(figure, "event/3")->place.x);
+}
+
+TEST(SpaceTime, AStartWithoutStepsHasItsServers) {
+    RaftRun run(3);
+    const auto figure = spaceTime(run.timeline().moment(), {});
+    EXPECT_TRUE(drawing::findMark(figure, "server/S3"));
+}
+
+}  // namespace
+}  // namespace lockstep::figures
