@@ -155,10 +155,11 @@ private:
     }
 
     Label labelOf(const SequenceMessage& message, std::size_t count, bool isAtSender) const {
-        const Ink ink = isAtSender ? message.ink.on() : message.ink;
+        const bool isFilled = isAtSender && message.status != SequenceMessage::Status::planned;
+        const Ink ink = isFilled ? message.ink.on() : message.ink;
         SequenceLines lines{{(count > 1 ? std::to_string(count) + " × " : "") + message.name, ink}};
         if (!message.contents.empty()) lines.push_back({message.contents, ink});
-        return {layout_.fitted(std::move(lines)), &message, isAtSender};
+        return {layout_.fitted(std::move(lines)), &message, isAtSender, {}, isFilled};
     }
 
     // A broadcast has one label at its sender. Other messages are labeled where they end, and
@@ -206,6 +207,8 @@ private:
         Node& anchor = **std::find_if(group.begin(), group.end() - 1,
                                       [](const Node* node) { return !node->outgoing.empty(); });
         anchor.labels.push_back(labelOf(messageOf(group[0]->incoming[0]), group.size(), false));
+        for (const Node* node : group)
+            anchor.labels.back().arrivals.push_back(node->incoming[0]);
         group.clear();
     }
 
@@ -226,7 +229,10 @@ private:
         }
         // Nothing in the diagram causes a timeout or a crash, so it follows all earlier events.
         double x = node.incoming.empty() ? latest_ : barrier_;
-        if (!node.event && !node.isLoss) x = latest_ + spacing_;
+        if (!node.event && !node.isLoss) x = std::max(latest_, layout_.present) + spacing_;
+        // Arrows need room to pass between two boxes.
+        const double gap = node.isBox && !node.incoming.empty() ? spacing_ : spacing_ / 8;
+        x = std::max(x, laneEnds_[node.lane] + gap + node.size.width / 2);
         for (const std::size_t arrow : node.incoming) {
             const auto from = layout_.arrows[arrow].from;
             const Node* sender = from ? &layout_.nodes[*from] : nullptr;
@@ -261,7 +267,8 @@ private:
         node.center.x =
             std::max({earliestX(node), occupied_.shiftFor(footprint), labels_.shiftFor(arrows)});
         for (Label& label : node.labels)
-            placeLabel(node, label, incoming, outgoing);
+            placeLabel(node, label,
+                       label.arrivals.empty() ? incoming : sidesOf(node, label.arrivals), outgoing);
 
         occupied_.add(moved(footprint, {node.center.x, 0}));
         arrowEnds_.add(moved(arrows, {node.center.x, 0}));
@@ -269,6 +276,8 @@ private:
             occupied_.add(moved(label.rect, node.center));
             labels_.add(moved(label.rect, node.center));
         }
+        laneEnds_[node.lane] = node.center.x + node.size.width / 2;
+        if (node.event) layout_.present = std::max(layout_.present, laneEnds_[node.lane]);
         if (node.event) latest_ = std::max(latest_, node.center.x);
         if (node.incoming.empty()) barrier_ = node.center.x;
     }
@@ -281,21 +290,25 @@ private:
         Size size = sizeOfLines(label.lines);
         if (label.message && label.message->isRejection) size.width += SequenceLayout::badgeWidth;
         const double w = size.width;
-        const double preferred = !label.message ? -w / 2 : label.isAtSender ? -10 : 6 - w;
+        // An event's label stays over its circle, so that it cannot seem to belong to a neighbor.
+        const double overhang = label.message ? 0 : std::min(w / 2, sequence_.eventRadius + 2);
+        const bool isCentered = !label.message || !node.event;
+        const double preferred = isCentered ? -w / 2 : label.isAtSender ? -10 : 6 - w;
         const std::size_t outward = node.center.y > layout_.size.height / 2 + 10 ? 1 : 0;
         const double gap = node.size.height / 2 + 3;
         const double start = node.center.x;
         double lowest = std::numeric_limits<double>::max();
         for (const std::size_t side : {outward, 1 - outward}) {
-            for (const double left : {preferred, -4 - w, -14 - w, -10.0, 9.0}) {
+            for (double left : {preferred, -4 - w, -14 - w, -10.0, 9.0}) {
+                if (!label.message) left = std::clamp(left, overhang - w, -overhang);
                 const Rect rect{left, side == 0 ? -gap - size.height : gap, w, size.height};
                 const Rect onLane = moved(rect, {0, node.center.y});
                 const double x =
                     std::max({start, occupied_.shiftFor(onLane), arrowEnds_.shiftFor(onLane)});
                 double cost = x + 1.1 * std::abs(left - preferred);
                 if (side != outward) cost += facesInward;
-                if (incoming[side] && left < 0) cost += coversArrow;
-                if (outgoing[side] && rect.right() > 0) cost += coversArrow;
+                if (incoming[side] && left < 0) cost += coversArrow - 2 * left;
+                if (outgoing[side] && rect.right() > 0) cost += coversArrow + 2 * rect.right();
                 if (onLane.y < SequenceLayout::headerHeight - 2 ||
                     onLane.bottom() > layout_.size.height + 1)
                     cost += forbidden;
@@ -313,6 +326,7 @@ private:
     SequenceLayout layout_;
     double spacing_;
     Skyline occupied_{layout_.size.height, layout_.left};  // by events and labels
+    std::vector<double> laneEnds_ = std::vector<double>(sequence_.lanes.size());
     Skyline labels_ = occupied_;
     Skyline arrowEnds_ = occupied_;
     double latest_ = layout_.left + 14;  // the rightmost event

@@ -16,6 +16,8 @@ struct SequenceLayout {
         SequenceLines lines;
         const SequenceMessage* message = nullptr;  // the first of those that share it
         bool isAtSender = false;
+        std::vector<std::size_t> arrivals = {};  // the arrows that it counts
+        bool isFilled = false;
         Rect rect = {};  // relative to its node
     };
     // An event, or the end of a message that has no event there.
@@ -45,6 +47,7 @@ struct SequenceLayout {
     double headRadius = 0;   // 0 if the lanes are only named
     double left = 0;         // the ends of the lines
     double right = 0;
+    double present = 0;   // the right edge of the last event
     double overflow = 0;  // how much wider the diagram would have to be
     std::vector<Node> nodes;
     std::vector<Arrow> arrows;

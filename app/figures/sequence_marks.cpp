@@ -213,7 +213,8 @@ private:
                 const auto point = bent.crossing(node.center.y);
                 if (!point) return false;
                 const double slope = node.isBox ? 1 : std::abs(unit(to - from).y);
-                return std::abs(point->x - node.center.x) * slope < node.size.width / 2 + 2;
+                return std::abs(point->x - node.center.x) * slope <
+                       node.size.width / 2 + (node.isBox ? -2 : 2);
             };
             if (std::none_of(layout_.nodes.begin(), layout_.nodes.end(), isHit)) return bent;
         }
@@ -258,8 +259,11 @@ private:
                      filled(ink))
                 .style.opacity = style.opacity;
         } else {
-            // The heads of a broadcast start where the arrows have fanned out.
-            const Flight flight{curve.at(isMoving ? 0.45 : 1), curve.to - direction * 6,
+            // The heads of a broadcast start where the arrows have fanned out, past all events.
+            const double passed =
+                (layout_.present + 6 - curve.from.x) / (curve.to.x - curve.from.x);
+            const double start = end->event ? 0.15 : std::clamp(passed, 0.45, 0.97);
+            const Flight flight{curve.at(isMoving ? start : 1), curve.to - direction * 6,
                                 message.sent, message.due};
             Mark& packet = figure_.marks.emplace_back(
                 packetMark(message.packet, flight, message.sentAt == sequence_.eventCount));
@@ -267,7 +271,7 @@ private:
             packet.description = message.description;
             packet.add("head", arrowHead({}, direction, 13, 11), filled(ink));
         }
-        if (!isMoving) breakLines(message, curve);
+        if (!isMoving && layout_.pitch > 24) breakLines(message, curve);
     }
 
     void breakLines(const SequenceMessage& message, const ArrowCurve& curve) {
@@ -323,7 +327,7 @@ private:
             addMark(figure_, id, message ? Role::note : Role::decoration, Layer::table,
                     node.center + label.rect.center(), message ? message->description : "");
         const Rect rect = around({}, {label.rect.width, label.rect.height});
-        if (message && label.isAtSender) {
+        if (message && label.isFilled) {
             mark.add("plate", Box{rect, 5}, filled(message->ink));
         } else {
             mark.add("plate", Box{grown(rect, -1), 5}, filled(Ink::ground)).style.opacity = 0.85;

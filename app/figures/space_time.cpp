@@ -62,8 +62,9 @@ Sequence sequenceOf(const Moment& moment, const SpaceTimeOptions& options) {
 void addNarration(Figure& figure, Step step, const Rect& diagram) {
     const Mark* event = findMark(figure, ItemId("event", step).key());
     if (!event) return;
-    const auto lines = wrapped(event->description.text, diagram.width, size::small, Weight::regular,
-                               narrationLines);
+    auto lines = wrapped(event->description.text, diagram.width, size::small, Weight::regular,
+                         narrationLines + 1);
+    if (lines.size() > narrationLines) lines = {"Point at an event to read what happened."};
     Mark& mark = addMark(figure, "narration", Role::decoration, {diagram.x, diagram.bottom()});
     for (std::size_t i = 0; i < lines.size(); ++i) {
         mark.write(std::to_string(i), lines[i],

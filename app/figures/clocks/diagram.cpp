@@ -65,7 +65,7 @@ private:
         const double largest = clocks_.lamport ? std::clamp(column * 0.3, 11.0, 16.0) : 10;
         const bool isShort = world_.eventCount <= textbookEvents;
         sequence.eventRadius = std::clamp(pitch * 0.3, isShort ? 10.0 : 4.0, largest);
-        sequence.headRadius = std::clamp(area.width * 0.05, 25.0, 38.0);
+        sequence.headRadius = std::clamp(area.width * 0.045, 25.0, 32.0);
         // A short run shrinks to keep its timestamps. A long one has them in its tooltips.
         if (isShort) sequence.minScale = 0;
         if (isShort && world_.processes.size() <= 9) sequence.minPitch = 54;
@@ -155,8 +155,10 @@ private:
             for (const time::Held& held : world_.at(id).held) {
                 SequenceMessage& message =
                     addMessage(held.message, held.letter.sent, id, Status::held);
-                message.name = "held back:";
-                message.contents = step_.label(nameOf(world_, held.letter.sent));
+                message.name = "held back";
+                // Many held messages share one label, which counts them.
+                if (world_.at(id).held.size() <= 2)
+                    message.contents = step_.label(nameOf(world_, held.letter.sent));
                 message.ink = Ink::candidate;
                 message.labelId = {"held", held.message};
                 message.description = step_.label(id) + " holds back " +
