@@ -67,6 +67,7 @@ public:
     }
 
     bool isPartitioned() const { return groups_.size() > 1; }
+    const std::vector<NodeGraph::Group>& groups() const { return groups_; }
 
     // Gives up spacing, titles, the ring shape and finally size, in that order.
     void run() {
@@ -154,6 +155,8 @@ private:
             pattern.push_back({shareOf(std::count_if(members.begin(), member, isPeer),
                                        std::count_if(members.begin(), members.end(), isPeer)),
                                depthOf(*member)});
+            if (!isPartitioned())
+                pattern.back().x = graph_.nodes[*member].position.value_or(pattern.back().x);
         }
         return pattern;
     }
@@ -252,6 +255,28 @@ bool tryLayOut(NodeGraph& graph) { return GraphLayout(graph, false).place({graph
 void separateGroups(NodeGraph& graph) {
     GraphLayout layout(graph, true);
     if (layout.isPartitioned()) layout.run();
+}
+
+std::vector<NodeGraph::Group> divideArea(NodeGraph& graph,
+                                         FunctionRef<double(const NodeGraph::Group&)> minWidth) {
+    std::vector<NodeGraph::Group> groups = GraphLayout(graph, true).groups();
+    const double gaps = partitionGap * static_cast<double>(groups.size() - 1);
+    double needed = 0;
+    for (NodeGraph::Group& group : groups) {
+        group.box.width = minWidth(group);
+        needed += group.box.width;
+    }
+    graph.scale = std::min(1.0, graph.area.width / (needed + gaps));
+    graph.area.width /= graph.scale;
+    graph.area.height /= graph.scale;
+    Rect box = graph.area;
+    for (NodeGraph::Group& group : groups) {
+        box.width = (graph.area.width - gaps) * group.box.width / needed;
+        group.box = box;
+        box.x = box.right() + partitionGap;
+    }
+    if (groups.size() > 1) graph.groups = groups;
+    return groups;
 }
 
 }  // namespace lockstep::figures

@@ -15,7 +15,6 @@ namespace {
 using MessageState = GraphMessage::State;
 
 constexpr double messageRadius = 9;
-constexpr std::size_t maxDrawnMessages = 400;
 constexpr std::size_t maxMessageLabels = 16;  // more would hide the graph
 constexpr std::size_t closeSpots = 12;
 
@@ -82,7 +81,6 @@ Flight openPartOfLink(const NodeGraph& graph, const GraphMessage& message) {
 // sender's links have fanned out.
 Flight routeOf(const NodeGraph& graph, const GraphMessage& message) {
     constexpr double laneOffset = 5;
-    constexpr double maxHeadStart = 60;
     const Flight link = openPartOfLink(graph, message);
     const Point along = unit(link.to - link.from);
     const auto shortOf = [&](Point end, double gap) {
@@ -98,9 +96,21 @@ Flight routeOf(const NodeGraph& graph, const GraphMessage& message) {
         end = offPlate(graph.nodes[message.to], shortOf(link.to, messageRadius) + lane,
                        link.from + lane);
     }
-    const double headStart = std::min(maxHeadStart, 0.28 * distance(link.from + lane, end));
+    const double headStart = std::min(graph.maxHeadStart, 0.28 * distance(link.from + lane, end));
     return {offPlate(graph.nodes[message.from], link.from + lane + along * headStart, end), end,
             message.sent, message.due};
+}
+
+void customizeShape(Mark& mark, const GraphMessage& message) {
+    if (!message.hasTrail)
+        std::erase_if(mark.parts, [](const Part& one) { return one.key == "trail"; });
+    for (Part& one : mark.parts) {
+        one.reveals = message.reveals;
+        if (message.head && one.key == "head") one.shape = *message.head;
+    }
+    if (message.reveals.empty()) return;
+    mark.add("blank", Circle{{}, messageRadius - 2}, filled(Ink::muted)).standsInFor =
+        message.reveals;
 }
 
 class TrafficPainter {
@@ -153,16 +163,16 @@ private:
 
     void omitExcess() {
         std::size_t drawn = 0;
-        std::size_t omitted = 0;
+        std::size_t omitted = traffic_.omitted;
         std::erase_if(traffic_.messages, [&](const GraphMessage& message) {
             const bool isKnown = std::max(message.from, message.to) < graph_.nodes.size();
-            if (isKnown && ++drawn <= maxDrawnMessages) return false;
+            if (isKnown && ++drawn <= traffic_.maxDrawn) return false;
             if (message.state == MessageState::inFlight) ++omitted;
             return true;
         });
         if (omitted == 0) return;
         const std::string count = text::count(omitted, "more message");
-        Label& label = traffic_.labels.emplace_back(labelFor({}, count));
+        Label label = labelFor({}, count);
         label.mark.id = {"omitted", "messages", omitted};
         label.mark.description = count + " in flight.";
         label.wish.anchors = {graph_.area.corner()};
@@ -172,6 +182,12 @@ private:
                 label.wish.spots.push_back(
                     {graph_.area.width * column / steps, graph_.area.height * row / steps});
         }
+        // Unlike other labels, the count is shown even if it has to cover something.
+        const Point corner{label.wish.size.width / 2, label.wish.size.height / 2};
+        const auto spot = placeLabels({label.wish}, clear_).front();
+        label.mark.place = graph_.area.corner() + (spot ? spot->first : corner);
+        clear_.rects.push_back(around(label.mark.place, label.wish.size));
+        figure_.marks.push_back(std::move(label.mark));
     }
 
     void addMessage(const GraphMessage& message) {
@@ -191,6 +207,7 @@ private:
         PacketSize size = largePacket;
         size.trail = std::min(size.trail, distance(origin, route.from));
         addPacketShape(mark, message.look, ink, along, size);
+        customizeShape(mark, message);
         if (message.state == MessageState::inFlight) {
             mark.role = Role::packet;
             mark.place = route.from;
@@ -216,7 +233,8 @@ private:
         Style style = stroked(ink, 1.5);
         style.opacity = 0.3;
         addEdge(figure_, {"route", message.from, message.to}, openPartOfLink(graph_, message),
-                style);
+                style)
+            .reveals = message.reveals;
     }
 
     void addLoss(const GraphMessage& message) {
@@ -244,6 +262,7 @@ private:
         const int samples = traffic_.messages.size() > 3 * maxMessageLabels ? 3 : 9;
         label.wish.anchors = placesBetween(mark, figure_.time, traffic_.until, samples);
         if (!hasText) return;
+        label.mark.reveals = message.reveals;
         label.mark.parts.back().spoilers = text.spoilers;
         if (message.ink) label.mark.parts.back().style.fill = message.ink;
         label.flies = mark.flight.has_value();
@@ -281,13 +300,7 @@ GraphMessage styledMessage(const AnyWorld& world, const MessageView& view,
 void addEndedMessages(GraphTraffic& traffic, const Moment& moment, const MessageStyle& style) {
     std::map<MessageId, GraphMessage> lost;
     for (const Event& event : *moment.events) {
-        // A message that is lost as it is sent exists only in its event.
-        const auto id = lostIn(event);
-        if (!id) continue;
-        GraphMessage& message = lost[*id];
-        if (event.fields.size() < 3) continue;
-        message.from = static_cast<std::size_t>(event.fields[1].value);
-        message.to = static_cast<std::size_t>(event.fields[2].value);
+        if (const auto id = lostIn(event)) lost[*id] = messageIn(event);
     }
     const Action action =
         moment.history && moment.step > 0 ? moment.history->actionAt(moment.step) : Action();
@@ -303,16 +316,26 @@ void addEndedMessages(GraphTraffic& traffic, const Moment& moment, const Message
             traffic.messages.back().state = MessageState::delivered;
         }
     });
-    for (auto& [id, message] : lost) {
-        message.id = {"lost", id};
-        message.state = MessageState::lost;
-        message.isNew = true;
-        message.description = "Message " + std::to_string(id) + " was lost.";
-        traffic.messages.push_back(std::move(message));
-    }
+    for (auto& [id, message] : lost)
+        traffic.messages.push_back(asLost(id, std::move(message)));
 }
 
 }  // namespace
+
+GraphMessage messageIn(const Event& loss) {
+    if (loss.fields.size() < 3) return {};
+    return {{},
+            static_cast<std::size_t>(loss.fields[1].value),
+            static_cast<std::size_t>(loss.fields[2].value)};
+}
+
+GraphMessage asLost(MessageId id, GraphMessage message) {
+    message.id = {"lost", id};
+    message.state = MessageState::lost;
+    message.isNew = true;
+    message.description = "Message " + std::to_string(id) + " was lost.";
+    return message;
+}
 
 GraphTraffic trafficOf(const Moment& moment, const MessageStyle& style) {
     GraphTraffic traffic;

@@ -16,6 +16,7 @@ namespace lockstep::figures {
 namespace {
 
 constexpr double cutRadius = 8;
+constexpr std::size_t maxLinkedNodes = 64;  // no link beyond these can be cut
 
 void addCutCross(Mark& mark, Point at) {
     mark.add("cross-disc", Circle{at, cutRadius}, outlined(Ink::no.soft(), Ink::no, 1.5));
@@ -57,7 +58,7 @@ public:
             addGroupBox(i);
         for (std::size_t a = 0; a < graph_.nodes.size(); ++a) {
             clear_.discs.push_back({graph_.nodes[a].center, graph_.nodes[a].radius + 3});
-            for (std::size_t b = a + 1; b < graph_.nodes.size(); ++b)
+            for (std::size_t b = a + 1; b < std::min(graph_.nodes.size(), maxLinkedNodes); ++b)
                 if (!graph_.isSeparated(a, b)) addLink(a, b);
         }
         const std::size_t firstNode = figure_.marks.size();
@@ -74,6 +75,8 @@ public:
 private:
     void keepClearOf(const Mark& mark) {
         if (mark.layer <= Layer::links) return;
+        if (mark.role == Role::node && graph_.hasCornerBadges)
+            clear_.rects.push_back(boundsOf(mark));
         for (const Part& one : mark.parts) {
             const Rect rect = moved(boundsOf(one), mark.place);
             const bool isText = std::holds_alternative<Text>(one.shape);
@@ -154,7 +157,6 @@ private:
         const LinkKind kind = graph_.linkKind ? graph_.linkKind(a, b) : LinkKind::plain;
         const bool isCut = graph_.isCut(a, b) || graph_.isCut(b, a);
         if (kind == LinkKind::none && (!isCut || graph_.linkEnds)) return;
-        const Flight ends = graph_.link(a, b);
         const ItemId id = ItemId::link(one.name, other.name);
         // Where nodes share a server, several lines can stand for one link.
         const bool isLocal = one.name == other.name;
@@ -163,9 +165,16 @@ private:
                              isLocal ? Role::decoration : Role::link, Layer::links, {},
                              describeLink(graph_, a, b));
         if (!isFirst && !isLocal) mark.of = id;
+        addLinkLine(mark, a, b, kind);
+        if (graph_.decorateLink) graph_.decorateLink(a, b, mark);
+    }
+
+    void addLinkLine(Mark& mark, std::size_t a, std::size_t b, LinkKind kind) {
+        const Flight ends = graph_.link(a, b);
         Style style = stroked(Ink::line, kind == LinkKind::strong ? 3.5 : 1.4);
-        if (!isCut) {
-            if (!one.machine.up || !other.machine.up) style.dash = Dash::dotted;
+        if (!graph_.isCut(a, b) && !graph_.isCut(b, a)) {
+            if (!graph_.nodes[a].machine.up || !graph_.nodes[b].machine.up)
+                style.dash = Dash::dotted;
             mark.add("line", segment(ends.from, ends.to), style);
             return;
         }
@@ -191,7 +200,8 @@ bool NodeGraph::isCut(std::size_t from, std::size_t to) const {
 }
 
 bool NodeGraph::isSeparated(std::size_t a, std::size_t b) const {
-    return nodes[a].machine.group != nodes[b].machine.group;
+    return nodes[a].machine.group != nodes[b].machine.group && !nodes[a].isShared &&
+           !nodes[b].isShared;
 }
 
 const Rect& NodeGraph::boxOf(std::size_t node) const {

@@ -29,6 +29,9 @@ struct NodeGraph {
         int tier = 0;           // its row or column
         bool isCounted = true;  // in its group's title, "2 of 5"
         Point center = {};
+        // Along its tier while there is no partition, from 0 to 1. By default, evenly spaced.
+        std::optional<double> position = {};
+        bool isShared = false;  // reachable from every partition group; add it after the layout
     };
     struct Group {
         std::vector<std::size_t> members;
@@ -44,6 +47,10 @@ struct NodeGraph {
     std::function<LinkKind(std::size_t, std::size_t)> linkKind = {};
     // The ends of a link, lower index first. By default, it runs from rim to rim.
     std::function<Flight(std::size_t, std::size_t)> linkEnds = {};
+    // Changes a link's mark, for example to add an arrow.
+    std::function<void(std::size_t, std::size_t, Mark&)> decorateLink = {};
+    double maxHeadStart = 60;      // how far along its link a message may first appear
+    bool hasCornerBadges = false;  // labels avoid the bounding box of each node
 
     // Set by the layout. If the nodes do not fit, it enlarges `area`, and drawGraph() scales the
     // result back down.
@@ -59,6 +66,9 @@ struct NodeGraph {
     // Where a cut link has its cross.
     Point cutPoint(std::size_t a, std::size_t b) const;
 };
+
+// The server of a node that is not part of the simulated network, so that no link to it is cut.
+inline constexpr ServerId outsideNetwork{0xffff};
 
 // Between the boxes of two partition groups.
 inline constexpr double partitionGap = 20;
@@ -82,6 +92,10 @@ bool tryLayOut(NodeGraph& graph);
 // For nodes that the topic has placed: moves them only if there is a partition. Nodes in rows keep
 // their height, and nodes in columns their horizontal position.
 void separateGroups(NodeGraph& graph);
+// For a topic that arranges each group itself: returns boxes side by side, in proportion to their
+// minimum widths. Without a partition, one group has the whole area.
+std::vector<NodeGraph::Group> divideArea(NodeGraph& graph,
+                                         FunctionRef<double(const NodeGraph::Group&)> minWidth);
 
 struct GraphMessage {
     enum class State : std::uint8_t {
@@ -103,12 +117,21 @@ struct GraphMessage {
     int rank = 1;  // lower ranks get their labels first
     Phrase description = {};
     Phrase tip = {};
+    std::string_view reveals = {};  // while this fact is hidden, it is a dot without a label
+    std::optional<drawing::Shape> head = {};  // replaces the shape of its look
+    bool hasTrail = true;
 };
+
+// The sender and receiver of a message that was lost as it was sent, which only its event records.
+GraphMessage messageIn(const Event& loss);
+GraphMessage asLost(MessageId id, GraphMessage message);
 
 struct GraphTraffic {
     std::vector<GraphMessage> messages = {};
     drawing::Time until = 0;         // the time of the next step
     std::vector<Label> labels = {};  // other text to place beside nodes
+    std::size_t maxDrawn = 400;
+    std::size_t omitted = 0;  // in flight, but not among the messages
 };
 
 // The messages in flight, and those that this step lost or delivered early. `style` is given the
