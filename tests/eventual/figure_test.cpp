@@ -55,7 +55,7 @@ TEST(EventualFigure, HidesTheMessageCount) {
 
 TEST(EventualFigure, NamesAPartitionBetweenTwoReplicas) {
     Lab lab("topic eventual\nservers 2\npartition S1 | S2");
-    EXPECT_EQ(wordsIn(pictureOf(lab), "partition"), "network partition\nno messages get through\n");
+    EXPECT_EQ(wordsIn(pictureOf(lab), "partition"), "partition\n");
     lab.plays("heal");
     EXPECT_EQ(findMark(pictureOf(lab), "partition"), nullptr);
 }
@@ -79,6 +79,13 @@ TEST(EventualFigure, TheWavesCountEveryServerOfALargeCluster) {
     ASSERT_NE(findMark(figure, "wave/1"), nullptr);
     EXPECT_EQ(findMark(figure, "wave/1")->description.text,
               "The update reached 99 replicas in hop 1.");
+}
+
+TEST(EventualFigure, AFieldCountsTheMessagesThatItDoesNotDraw) {
+    const Lab lab(
+        "topic eventual\nservers 40\nspread flood\nlatency 10 ms\nincrement S1\nrun 10 ms");
+    // 39 replicas forward the update to 38 others each, and 1,000 of those messages are drawn.
+    EXPECT_EQ(wordsIn(pictureOf(lab), "omitted/messages/482"), "482 more messages\n");
 }
 
 // One mark, one name: or a tween takes one for the other.

@@ -1,20 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A few servers, below each what its copy says, and what they tell each other.
 #include <algorithm>
-#include <cmath>
+#include <bit>
 
-#include "drawing/layout.h"
 #include "eventual/links.h"
 #include "eventual/text.h"
 #include "figures/eventual/scene.h"
 #include "figures/graph.h"
-#include "figures/server_ring.h"
+#include "figures/node_graph.h"
 
 namespace lockstep::figures::eventual {
 namespace {
 
 constexpr double radius = 26;
-constexpr double rim = 34;
+constexpr double plateOffset = radius + 6;
 constexpr double chipHeight = 19;
 constexpr double chipGap = 4;
 constexpr double plateTitleHeight = 16;
@@ -68,136 +67,110 @@ std::vector<Chip> chipsOf(const Step& step, ServerId id) {
 class Copies {
 public:
     Copies(Figure& figure, const Moment& moment, const Rect& area)
-        : figure_(figure), moment_(moment), step_(moment), world_(step_.after) {
-        const std::size_t count = world_.cluster.size();
-        const double rows = count == 3 || count == 4 ? 2 : 3;
-        const double high =
-            hasItems(world_) ? 10 + rows * (chipHeight + chipGap) + titleHeight() : 48;
-        plate_ = {count <= 4 ? 184.0 : count <= 6 ? 150.0 : 118.0, high};
-        plate_.width = std::min(plate_.width, area.width * (count > 2 ? 0.36 : 0.44));
-        if (!hasPlates(world_)) plate_ = {2 * rim + 16, 0};
-        ring_.area = area;
-        ring_.rim = rim;
-        ring_.partitioned = world_.cluster.partitioned;
-        const Rect inner = innerOf(area);
-        const std::vector<Point> places = placesIn(inner);
-        for (std::size_t i = 0; i < count; ++i) {
-            const ServerId id = serverAt(i);
-            const Machine& machine = world_.cluster.machine(id);
-            // On the side that the others are not on.
-            const bool isAbove = rowCount() == 0 && places[i].y < inner.center().y - 1;
-            const double down = isAbove ? -plate_.height - rim + 2 : rim - 2;
-            ring_.servers.push_back(
-                {step_.name(id),
-                 places[i],
-                 {places[i].x - plate_.width / 2, places[i].y + down, plate_.width, plate_.height},
-                 machine.up,
-                 machine.cutTo,
-                 machine.group});
-        }
-        ring_.isLinked = [this](std::size_t a, std::size_t b) {
-            const core::Neighbours neighbours(world_, serverAt(a));
-            for (std::size_t i = 0; i < neighbours.size(); ++i)
-                if (neighbours[i] == serverAt(b)) return true;
-            return false;
+        : figure_(figure),
+          moment_(moment),
+          step_(moment),
+          world_(step_.after),
+          graph_(graphOf(world_, area, radius + 2)) {
+        graph_.countedNoun = "replica";
+        graph_.linkKind = [this](std::size_t a, std::size_t b) {
+            const core::Neighbours neighbors(world_, serverAt(a));
+            for (std::size_t i = 0; i < neighbors.size(); ++i)
+                if (neighbors[i] == serverAt(b)) return LinkKind::plain;
+            return LinkKind::none;
         };
+        followTopology();
+        for (NodeGraph::Node& node : graph_.nodes) {
+            if (hasPlates(world_)) node.plate = plateOf(node.server.index);
+            // A long value goes in a pill below the node.
+            node.extent = hasPlates(world_) ? node.plate : Rect{-36, 0, 72, radius + 20};
+        }
+        layOut(graph_);
     }
 
     void draw() {
-        ring_.size() == 2 ? addPartitionWall() : addSides(figure_, ring_);
-        addLinks(figure_, ring_);
-        for (std::size_t i = 0; i < ring_.size(); ++i)
-            addCopy(serverAt(i));
-        addTraffic();
+        const auto style = [&](const AnyWorld&, const MessageView& view, GraphMessage& message) {
+            const bool isState = std::string_view(view.kind) == core::News::kinds[0];
+            const std::string kind = isState ? "state" : "update";
+            if (isState) message.look = PacketLook::row;
+            message.label = kind + ": " + step_.label(view.fields.front().second);
+            if (textWidth(message.label.text, size::small, Weight::medium) > maxLabelWidth)
+                message.label = isState ? "full state" : kind;
+        };
+        drawGraph(figure_, graph_, trafficOf(moment_, style), [&] {
+            for (const NodeGraph::Node& node : graph_.nodes)
+                addCopy(node.server);
+        });
     }
 
 private:
     // Only two replicas have the room for a title above their items.
     double titleHeight() const { return world_.cluster.size() == 2 ? plateTitleHeight : 0; }
 
-    bool hasPartitionWall() const {
-        return ring_.size() == 2 && ring_.servers[0].side != ring_.servers[1].side;
-    }
-
-    void addPartitionWall() {
-        if (!hasPartitionWall()) return;
-        const auto& servers = ring_.servers;
-        const Point middle = between(servers[0].place, servers[1].place, 0.5);
-        Mark& mark = addMark(figure_, "partition", Role::note, Layer::links, middle,
-                             "A network partition separates the two replicas.");
-        const double top = -radius + 4;
-        mark.add("wall", segment({0, top}, {0, servers[0].plate.bottom() - middle.y}),
-                 stroked(Ink::no, 2, Dash::dashed));
-        addPill(mark, "name", "network partition", {0, top}, Ink::no);
-        mark.label("meaning", "no messages get through", {0, top - 18}, size::small, Weight::medium,
-                   Ink::no);
-    }
-
-    // A grid and a tree stand in rows; 0: the servers stand in a ring.
-    std::size_t rowCount() const {
-        const std::size_t count = world_.cluster.size();
-        const std::size_t wide = core::gridWidth(count);
-        if (world_.settings.links == core::Links::grid && count > 3)
-            return (count + wide - 1) / wide;
-        if (world_.settings.links != core::Links::tree || count < 3) return 0;
-        return levelOf(count - 1) + 1;
-    }
-
-    // Of a server in the tree, from 0.
-    static std::size_t levelOf(std::size_t at) {
-        std::size_t level = 0;
-        while ((std::size_t{2} << level) - 1 <= at)
-            ++level;
-        return level;
-    }
-
-    // Where the middles of the servers lie. In rows each has its plates below it, and these are as
-    // high as there is room.
-    Rect innerOf(const Rect& area) {
-        const auto rows = static_cast<double>(rowCount());
-        if (rows > 0 && hasPlates(world_))
-            plate_.height = std::min(plate_.height, (area.height - 4) / rows - radius - rim - 6);
-        const double below = rim + std::max(plate_.height, 8.0) + 4;
-        const double above = rows > 0 || world_.cluster.size() <= 2 ? radius + 6 : below;
-        const double side = plate_.width / 2 + std::clamp((area.width - 420) / 8, 0.0, 14.0);
-        return {area.x + side, area.y + above, area.width - 2 * side, area.height - above - below};
-    }
-
-    // As the links say, so that neighbours stand beside each other.
-    std::vector<Point> placesIn(const Rect& inner) const {
-        const std::size_t count = world_.cluster.size();
-        if (rowCount() == 0) return ringPlaces(count, inner);
+    // A grid or a tree is drawn in rows, so that neighbors are next to each other.
+    void followTopology() {
+        const std::size_t count = graph_.nodes.size();
         const bool isGrid = world_.settings.links == core::Links::grid;
-        const std::size_t wide = core::gridWidth(count);
-        const double pitch = inner.height / std::max(1.0, static_cast<double>(rowCount()) - 1);
-        std::vector<Point> places;
-        for (std::size_t at = 0; at < count; ++at) {
-            const std::size_t row = isGrid ? at / wide : levelOf(at);
-            const double many = static_cast<double>(isGrid ? wide - 1 : std::size_t{1} << row);
-            const double place =
-                isGrid ? static_cast<double>(at % wide) : static_cast<double>(at) - many + 1.5;
-            places.push_back(
-                {inner.x + inner.width * place / many, inner.y + pitch * static_cast<double>(row)});
+        if (count <= 3 || (!isGrid && world_.settings.links != core::Links::tree)) return;
+        graph_.shape = GraphShape::rows;
+        const std::size_t columns = core::gridWidth(count);
+        constexpr double treeSixths[mostCopies] = {3, 1, 5, 0, 2, 4, 6, 0, 2};
+        for (std::size_t i = 0; i < count; ++i) {
+            NodeGraph::Node& node = graph_.nodes[i];
+            node.tier =
+                isGrid ? static_cast<int>(i / columns) : std::countr_zero(std::bit_floor(i + 1));
+            node.position =
+                isGrid ? static_cast<double>(i % columns) / static_cast<double>(columns - 1)
+                       : treeSixths[i] / 6;
         }
-        return places;
+    }
+
+    // A plate is on the side of its node that faces away from the rest of its group.
+    bool isPlateAbove(std::size_t index) const {
+        if (graph_.shape == GraphShape::rows)
+            return graph_.nodes[index].tier <= (world_.settings.links == core::Links::tree ? 1 : 0);
+        std::size_t earlier = 0;
+        std::size_t members = 0;
+        for (std::size_t i = 0; i < graph_.nodes.size(); ++i) {
+            if (graph_.isSeparated(i, index)) continue;
+            ++members;
+            if (i < index) ++earlier;
+        }
+        if (members <= 4 && members < graph_.nodes.size()) return earlier < members / 2;
+        return members > 2 && 4 * std::min(earlier, members - earlier) < members;
+    }
+
+    Rect plateOf(std::size_t index) const {
+        const std::size_t count = graph_.nodes.size();
+        const double rows = count <= 2 || graph_.area.height >= 520 ? 3 : 2;
+        const double height =
+            hasItems(world_) ? 10 + rows * (chipHeight + chipGap) + titleHeight() : 48;
+        const double width = std::min(count <= 4   ? 184.0
+                                      : count <= 6 ? 150.0
+                                                   : 118.0,
+                                      graph_.area.width * (count <= 2   ? 0.44
+                                                           : count == 3 ? 0.36
+                                                                        : 0.32));
+        return {-width / 2, isPlateAbove(index) ? -plateOffset - height : plateOffset, width,
+                height};
     }
 
     void addCopy(ServerId id) {
-        const auto& server = ring_.servers[id.index];
+        const auto& server = graph_.nodes[id.index];
         const std::string label = step_.label(id);
         const std::string value = valueText(world_, id);
-        GraphNode node{server.place, radius,
+        GraphNode node{server.center, radius,
                        step_.names.shortened(label, 2 * radius - 8, size::small, Weight::bold)};
-        node.isDown = !server.up;
+        node.isDown = !server.machine.up;
         if (hasPlates(world_)) {
-            node.state = server.up ? "replica" : "down";
+            node.state = server.machine.up ? "replica" : "down";
         } else {
             node.state = revealing("SERVER.value", "value " + value);
             if (isReached(world_, id)) node.ink = Ink::request;
         }
         Mark& mark = addNode(
             figure_, {"server", server.name}, node,
-            label + (server.up ? "" : " is down. It") + " has " +
+            label + (server.machine.up ? "" : " is down. It") + " has " +
                 revealing("SERVER.value", value.empty() ? "no data" : value, "a hidden value") +
                 '.');
         mark.tip = label +
@@ -205,11 +178,11 @@ private:
                    revealing("SERVER.seen",
                              "\nhas seen " + text::count(world_.stateOf(id).seen.size(), "update"));
         const bool isLit = step_.before.stateOf(id) != world_.stateOf(id) ||
-                           step_.before.cluster.up(id) != server.up;
+                           step_.before.cluster.up(id) != server.machine.up;
         mark.lit = isLit;
         if (!hasPlates(world_)) return;
 
-        const Rect plate = moved(server.plate, server.place * -1);
+        const Rect plate = server.plate;
         mark.add("plate", Box{plate, 7},
                  outlined(Ink::panel, isLit ? Ink::accent : Ink::line, isLit ? 2.2 : 1.2));
         Rect contents = plate;
@@ -305,51 +278,11 @@ private:
                  stroked(Ink::series(writer.index), 2, dashes[writer.index % 3]));
     }
 
-    FlyingMessage flying(const MessageView& view) const {
-        const MessageWords words = wordsOf(view, *world_.setup);
-        const bool isState = std::string_view(view.kind) == core::News::kinds[0];
-        FlyingMessage message{view.id,  view.from,
-                              view.to,  view.sent,
-                              view.due, isState ? PacketLook::row : PacketLook::request};
-        const std::string kind = isState ? "state" : "update";
-        message.label = kind + ": " + step_.label(view.fields.front().second);
-        if (textWidth(message.label, size::small, Weight::medium) > maxLabelWidth)
-            message.label = isState ? "full state" : kind;
-        message.description = words.sentence();
-        message.tip = words.tip(view.sent, view.due, view.id);
-        message.isNew = !step_.before.cluster.find(view.id);
-        return message;
-    }
-
-    void addTraffic() {
-        std::vector<FlyingMessage> messages;
-        moment_.after->visitMessages(
-            [&](const MessageView& view) { messages.push_back(flying(view)); });
-        std::vector<FlyingMessage> earlier;
-        if (moment_.before)
-            moment_.before->visitMessages(
-                [&](const MessageView& view) { earlier.push_back(flying(view)); });
-        const auto next = moment_.after->next();
-        const auto until = next ? next->time.count() : figure_.time;
-        std::vector<Label> labels;
-        addMessages(figure_, ring_, messages, until, labels);
-        const auto find = [&](MessageId id) -> std::optional<FlyingMessage> {
-            for (const FlyingMessage& message : earlier)
-                if (message.id == id) return message;
-            return std::nullopt;
-        };
-        // The partition's own label explains the loss, and leaves no room for another.
-        std::vector<Label> omitted;
-        addLostMessages(figure_, ring_, step_.events, find, hasPartitionWall() ? omitted : labels);
-        addLabels(figure_, ring_, std::move(labels), until);
-    }
-
     Figure& figure_;
     const Moment& moment_;
     Step step_;
     const core::World& world_;
-    Size plate_;
-    ServerRing ring_;
+    NodeGraph graph_;
 };
 
 }  // namespace

@@ -2,7 +2,7 @@
 #include "eventual/spread.h"
 #include "figures/eventual/scene.h"
 #include "figures/legend.h"
-#include "figures/server_ring.h"
+#include "figures/node_graph.h"
 
 namespace lockstep::figures::eventual {
 namespace {
@@ -122,7 +122,8 @@ Figure eventualLegend(Size room) {
           {{"State", "a replica's full state", packet(PacketLook::row)},
            {"Update", "a single change, forwarded", packet(PacketLook::request)},
            {"Lost", "dropped by the network", addLostIcon},
-           {"Cut", "drops messages in this direction", addCutIcon}}},
+           {"Cut", "drops messages in this direction", addCutIcon},
+           {"Partition", "no messages cross between groups", addSideIcon}}},
          {"LARGE CLUSTERS",
           {{"Reached", "received the latest update in round 3", cell(true)},
            {"Not reached", "has not received the latest update", cell(false)}}}},

@@ -10,11 +10,13 @@
 #include "base/text.h"
 #include "eventual/links.h"
 #include "figures/eventual/scene.h"
+#include "figures/packet_traffic.h"
 
 namespace lockstep::figures::eventual {
 namespace {
 
 constexpr double headHeight = 40;
+constexpr double minGroupWidth = 30;
 constexpr double leastForNumber = 17;
 constexpr double mostCell = 76;
 constexpr double leastForName = 46;  // from here on, a cell is drawn as a round node
@@ -30,52 +32,90 @@ std::map<std::uint32_t, std::size_t> serversByWave(const core::World& world) {
 
 class Field {
 public:
-    Field(Figure& figure, const Step& step, const Rect& area)
-        : figure_(figure), step_(step), world_(step.after), area_(area) {
-        const std::size_t count = world_.cluster.size();
-        const Rect room{area.x, area.y + headHeight, area.width, area.height - headHeight};
-        across_ = world_.settings.links == core::Links::grid ? core::gridWidth(count)
-                                                             : acrossFor(count, room);
-        const auto rows = static_cast<double>((count + across_ - 1) / across_);
-        cell_ = std::min({room.width / static_cast<double>(across_), room.height / rows, mostCell});
-        const double wide = cell_ * static_cast<double>(across_);
-        left_ = room.x + (room.width - wide) / 2;
-        top_ = room.y + (room.height - cell_ * rows) / 2;
+    Field(Figure& figure, const Moment& moment, const Rect& area)
+        : figure_(figure),
+          moment_(moment),
+          step_(moment),
+          world_(step_.after),
+          area_(area),
+          graph_(graphOf(world_,
+                         {area.x, area.y + headHeight, area.width, area.height - headHeight}, 0)) {
+        graph_.countedNoun = "replica";
+        graph_.linkKind = [](std::size_t, std::size_t) { return LinkKind::none; };
+        // The cells would hide a cut link.
+        graph_.decorateLink = [](std::size_t, std::size_t, Mark& link) {
+            link.layer = Layer::table;
+        };
+        const auto groups = divideArea(graph_, [&](const NodeGraph::Group& group) {
+            return minGroupWidth + area.width / 2 * static_cast<double>(group.members.size()) /
+                                       static_cast<double>(graph_.nodes.size());
+        });
+        for (const NodeGraph::Group& group : groups)
+            cell_ = std::min(cell_, cellSize(group, columnsFor(group)));
+        for (const NodeGraph::Group& group : groups)
+            placeCells(group);
     }
 
     void draw() {
         addHeading();
-        for (std::size_t i = 0; i < world_.cluster.size(); ++i)
-            addServer(serverAt(i));
-        addFlying();
+        const auto style = [&](const auto& packet, GraphMessage& message) {
+            message.ink = Ink::text;
+            message.head = Circle{{}, std::clamp(cell_ / 10, 1.4, 4.0)};
+            message.hasTrail = false;
+            message.description = "A message from " + step_.label(packet.from) + " to " +
+                                  step_.label(packet.to) + '.';
+        };
+        drawGraph(figure_, graph_, packetTraffic<core::World>(moment_, mostFlying, style), [&] {
+            for (const NodeGraph::Node& node : graph_.nodes)
+                addServer(node.server);
+        });
     }
 
 private:
-    // So that the cells are as large as can be.
-    static std::size_t acrossFor(std::size_t count, const Rect& room) {
+    // A partition group has a margin and a title.
+    Rect cellArea(const NodeGraph::Group& group) const {
+        const Rect& box = group.box;
+        return graph_.groups.empty() ? box
+                                     : Rect{box.x + 5, box.y + 24, box.width - 10, box.height - 30};
+    }
+
+    static double rowCount(const NodeGraph::Group& group, std::size_t columns) {
+        return static_cast<double>((group.members.size() + columns - 1) / columns);
+    }
+
+    double cellSize(const NodeGraph::Group& group, std::size_t columns) const {
+        const Rect area = cellArea(group);
+        return std::min(area.width / static_cast<double>(columns),
+                        area.height / rowCount(group, columns));
+    }
+
+    // The columns of the grid topology, or else the number that gives the largest cells.
+    std::size_t columnsFor(const NodeGraph::Group& group) const {
+        if (world_.settings.links == core::Links::grid && graph_.groups.empty())
+            return core::gridWidth(group.members.size());
         std::size_t best = 1;
-        double largest = 0;
-        for (std::size_t across = 1; across <= count; ++across) {
-            const auto rows = static_cast<double>((count + across - 1) / across);
-            const double cell =
-                std::min(room.width / static_cast<double>(across), room.height / rows);
-            if (cell <= largest) continue;
-            largest = cell;
-            best = across;
-        }
+        for (std::size_t columns = 2; columns <= group.members.size(); ++columns)
+            if (cellSize(group, columns) > cellSize(group, best)) best = columns;
         return best;
     }
 
-    Point middleOf(ServerId id) const {
-        const auto column = static_cast<double>(id.index % across_);
-        const auto row = static_cast<double>(id.index / across_);
-        return {left_ + cell_ * (column + 0.5), top_ + cell_ * (row + 0.5)};
+    void placeCells(const NodeGraph::Group& group) {
+        const std::size_t columns = columnsFor(group);
+        const Point middle{static_cast<double>(columns - 1) / 2,
+                           (rowCount(group, columns) - 1) / 2};
+        for (std::size_t i = 0; i < group.members.size(); ++i) {
+            const Point cell{static_cast<double>(i % columns), static_cast<double>(i / columns)};
+            NodeGraph::Node& node = graph_.nodes[group.members[i]];
+            node.center = cellArea(group).center() + (cell - middle) * cell_;
+        }
     }
 
     void addHeading() {
         const Phrase title = reachedText(world_);
+        const double top =
+            graph_.groups.empty() ? graph_.nodes[0].center.y - cell_ / 2 : graph_.area.y;
         Mark& mark = addMark(figure_, "field", Role::note, Layer::labels,
-                             {area_.center().x, top_ - headHeight}, title + '.');
+                             {area_.center().x, top - headHeight}, title + '.');
         mark.label("title", title, {0, 9}, size::body, Weight::semibold, Ink::text);
         const std::string key =
             cell_ >= leastForNumber
@@ -103,8 +143,8 @@ private:
                                         : "{replica} has the latest update.";
         const std::string said = fmt::format(fmt::runtime(status), fmt::arg("replica", label),
                                              fmt::arg("arrival", arrival));
-        Mark& mark = addMark(figure_, {"server", name}, Role::node, Layer::nodes, middleOf(id),
-                             up ? said : said + " It is down.");
+        Mark& mark = addMark(figure_, {"server", name}, Role::node, Layer::nodes,
+                             graph_.nodes[id.index].center, up ? said : said + " It is down.");
         mark.lit = has && !(isReached(step_.before, id) && step_.before.newest == world_.newest);
         const bool isNamed = cell_ >= leastForName;
         const double side = isNamed ? 0.84 * cell_ : cell_ - 1.5;
@@ -115,7 +155,9 @@ private:
         const Paint fill = !has      ? Paint(Ink::panel)
                            : numbers ? Paint(Ink::request.soft())
                                      : shadeOf(wave);
-        mark.add("cell", shape, outlined(fill, has ? Ink::request : Ink::line, isNamed ? 1.6 : 1));
+        mark.add("cell", shape,
+                 outlined(fill, has ? Ink::request : Ink::line, isNamed ? 1.6 : 1,
+                          up ? Dash::solid : Dash::dashed));
         if (!up) {
             mark.add("down", crossGlyph({}, cell_ * 0.32), stroked(Ink::down, 1.6));
         } else if (isNamed) {
@@ -131,33 +173,13 @@ private:
         if (mark.lit) mark.add("lit", shape, stroked(Ink::accent, 2.4));
     }
 
-    void addFlying() {
-        const auto& packets = world_.cluster.packets;
-        const std::size_t first = packets.size() > mostFlying ? packets.size() - mostFlying : 0;
-        const double size = std::clamp(cell_ / 8, 1.6, 4.0);
-        const Point aside{cell_ * 0.42, -cell_ * 0.42};  // clear of the cell's number
-        for (std::size_t i = first; i < packets.size(); ++i) {
-            const auto& packet = packets[i];
-            Mark mark =
-                markAt({"packet", packet.id}, Role::packet, Layer::packets, middleOf(packet.from),
-                       "A message from " + step_.label(packet.from) + " to " +
-                           step_.label(packet.to) + '.');
-            mark.lit = !step_.before.cluster.find(packet.id);
-            mark.flight = Flight{middleOf(packet.from), middleOf(packet.to), packet.sent.count(),
-                                 packet.due.count()};
-            mark.add("head", Circle{aside, size}, outlined(Ink::text, Ink::ground, 0.8));
-            figure_.marks.push_back(std::move(mark));
-        }
-    }
-
     Figure& figure_;
-    const Step& step_;
+    const Moment& moment_;
+    Step step_;
     const core::World& world_;
     Rect area_;
-    std::size_t across_ = 1;
-    double cell_ = 1;
-    double left_ = 0;
-    double top_ = 0;
+    NodeGraph graph_;
+    double cell_ = mostCell;
     std::uint32_t lastWave_ = serversByWave(world_).rbegin()->first;
 };
 
@@ -183,6 +205,11 @@ void addWaves(Figure& figure, const core::World& world, const Rect& area) {
     const double wide = std::clamp(area.width / (last + 1.0), 16.0, 54.0);
     const auto shown = static_cast<std::uint32_t>(area.width / wide + 0.01);
     const std::uint32_t first = last + 1 > shown ? last + 1 - shown : 0;
+    if (first > 0) {
+        head.write("earlier", text::grouped(first) + " earlier " + unit + (first == 1 ? "" : "s"),
+                   {area.width, 14}, size::small, Weight::regular, Ink::muted, Anchor::end)
+            .reveals = "reached";
+    }
     std::size_t most = 1;
     for (const auto& [wave, count] : reached)
         most = std::max(most, count);
@@ -203,8 +230,8 @@ void addWaves(Figure& figure, const core::World& world, const Rect& area) {
     }
 }
 
-void addField(Figure& figure, const Step& step, const Rect& area) {
-    Field(figure, step, area).draw();
+void addField(Figure& figure, const Moment& moment, const Rect& area) {
+    Field(figure, moment, area).draw();
 }
 
 }  // namespace lockstep::figures::eventual

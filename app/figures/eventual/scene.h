@@ -35,7 +35,7 @@ inline bool isReached(const core::World& world, ServerId id) {
 }
 
 void addCopies(Figure& figure, const Moment& moment, const Rect& area);
-void addField(Figure& figure, const Step& step, const Rect& area);
+void addField(Figure& figure, const Moment& moment, const Rect& area);
 // A bar chart of how many servers each wave of the newest update reached.
 void addWaves(Figure& figure, const core::World& world, const Rect& area);
 
