@@ -17,6 +17,11 @@ TEST(DetectorFigure, OnePhiCurveGetsATallLane) {
     EXPECT_GT(boundsOf(picture.mark("phi/S2")).height, 350);
 }
 
+TEST(DetectorFigure, CountsTheServersThatALeaseDoesNotUse) {
+    EXPECT_TRUE(
+        ScriptedPicture("topic detector\nservers 7\nprotocol lease").says("3 unused servers"));
+}
+
 TEST(DetectorFigure, TheScoreNamesTheTimeoutInForce) {
     EXPECT_TRUE(ScriptedPicture("topic detector\nflaw hasty-timeout").says("Timeout of 1 s"));
 }

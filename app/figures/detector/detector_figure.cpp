@@ -54,7 +54,9 @@ Diagram detectorDiagram(const Moment& moment, const ViewState&) {
         addScore(figure, world, area);
     };
     if (world.isSwim()) {
-        const Size minimum = world.cluster.size() <= 6 ? Size{400, 300} : Size{680, 400};
+        const Size minimum = world.cluster.size() <= 4   ? Size{400, 300}
+                             : world.cluster.size() <= 6 ? Size{400, 330}
+                                                         : Size{680, 400};
         return {"The members are about to start pinging each other.",
                 descriptionOf(world),
                 {{"cluster", {{Dock::center, minimum, {560, 350}}}, graph},

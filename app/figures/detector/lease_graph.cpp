@@ -10,13 +10,8 @@ constexpr double serviceCardHeight = 84;
 constexpr double clientCardHeight = 66;
 constexpr double columnGap = 10;
 constexpr double nodeMargin = 8;
-
-Rect leaseCardOf(ServerId id, const Rect& area) {
-    const double width = (area.width - columnGap) / 2;
-    const double x = id.index % 2 == 0 ? area.x : area.right() - width;
-    if (!core::isClient(id)) return {x, area.y, width, serviceCardHeight};
-    return {x, area.bottom() - clientCardHeight, width, clientCardHeight};
-}
+constexpr double minCardWidth = 186;
+constexpr double unusedNoteHeight = 18;
 
 void addLockCard(Figure& figure, const Step& step, const Rect& card, Point node) {
     const core::LockService& lock = step.after.lock;
@@ -108,58 +103,63 @@ std::vector<CardLine> clientLines(const World& world, ServerId id) {
     return {lease, lineOf(client.status)};
 }
 
-void addLeaseMessages(Figure& figure, const Moment& moment, const ServerRing& ring) {
-    Traffic traffic(moment);
-    // Messages of an earlier protocol may involve servers that are not drawn.
-    const auto isOutside = [&](const FlyingMessage& message) {
-        return std::max(message.from, message.to).index >= ring.size();
-    };
-    std::erase_if(traffic.current, isOutside);
-    std::erase_if(traffic.earlier, isOutside);
-    std::vector<Label> labels;
-    addMessages(figure, ring, traffic.current, traffic.until, labels);
-    addLostMessages(
-        figure, ring, Step(moment).events, [&](MessageId id) { return traffic.findEarlier(id); },
-        labels);
-    addLabels(figure, ring, std::move(labels), traffic.until);
+// Clients are below the services. Any two nodes alone in a partition group share a column.
+bool isInLowerRow(const NodeGraph& graph, ServerId id) {
+    std::vector<std::size_t> group;
+    for (std::size_t i = 0; i < graph.nodes.size(); ++i)
+        if (!graph.isSeparated(i, id.index)) group.push_back(i);
+    return group.size() == 2 ? id.index == group.back() : core::isClient(id);
+}
+
+void addLeaseNode(Figure& figure, const Step& step, const NodeGraph::Node& node) {
+    const ServerId id = node.server;
+    const Rect card = moved(node.plate, node.center);
+    addServer(figure, step, id, node.center, leaseNodeRadius,
+              core::isClient(id) ? "client" : nullptr);
+    if (id == core::lockServer) return addLockCard(figure, step, card, node.center);
+    if (id == core::storageServer) return addStorageCard(figure, step, card);
+    Mark& mark = addTextCard(figure, {"client", node.name}, card,
+                             fmt::format("What {} believes", shortLabel(step, id)),
+                             clientLines(step.after, id));
+    mark.of = {"server", node.name};
 }
 
 }  // namespace
 
 void addLeaseGraph(Figure& figure, const Moment& moment, const Rect& room) {
     const Step step(moment);
-    const auto& cluster = step.after.cluster;
-    const Rect area =
-        around(room.center(), {std::min(room.width, 560.0), std::min(room.height, 460.0)});
-    const Rect middle{area.x, area.y + serviceCardHeight, area.width,
-                      area.height - serviceCardHeight - clientCardHeight};
-    ServerRing ring{{}, middle, leaseNodeRadius + 4, cluster.partitioned};
-    ring.isLinked = [](std::size_t a, std::size_t b) {
-        return core::isClient(serverAt(a)) != core::isClient(serverAt(b));
-    };
-    for (const ServerId id : ServerSet::firstOf(std::min(cluster.size(), core::maxLeaseServers))) {
-        const Rect card = leaseCardOf(id, area);
-        const double offset = leaseNodeRadius + nodeMargin;
-        const Point place{card.center().x,
-                          core::isClient(id) ? card.y - offset : card.bottom() + offset};
-        addServer(figure, step, id, place, leaseNodeRadius,
-                  core::isClient(id) ? "client" : nullptr);
-        if (id == core::lockServer) {
-            addLockCard(figure, step, card, place);
-        } else if (id == core::storageServer) {
-            addStorageCard(figure, step, card);
-        } else {
-            Mark& mark = addTextCard(figure, {"client", step.name(id)}, card,
-                                     fmt::format("What {} believes", shortLabel(step, id)),
-                                     clientLines(step.after, id));
-            mark.of = {"server", step.name(id)};
-        }
-        const Machine& machine = cluster.machine(id);
-        ring.servers.push_back(
-            {step.name(id), place, {}, machine.up, machine.cutTo, machine.group});
+    const bool isPartitioned = step.after.cluster.partitioned;
+    const Rect area = around(room.center(), {std::min(room.width, isPartitioned ? 840.0 : 560.0),
+                                             std::min(room.height, 460.0)});
+    NodeGraph graph = graphOf(step.after, area, leaseNodeRadius + 4);
+    if (graph.nodes.size() > core::maxLeaseServers) {
+        const std::string note =
+            "Not shown: " +
+            text::count(graph.nodes.size() - core::maxLeaseServers, "unused server");
+        addMark(figure, "unused", Role::note, {area.center().x, area.bottom() - 7}, note + '.')
+            .label("note", note, {}, size::small, Weight::regular, Ink::muted);
+        graph.nodes.resize(core::maxLeaseServers);
+        graph.area.height -= unusedNoteHeight;
     }
-    addLinks(figure, ring);
-    addLeaseMessages(figure, moment, ring);
+    graph.shape = GraphShape::rows;
+    graph.linkKind = [](std::size_t a, std::size_t b) {
+        return core::isClient(serverAt(a)) == core::isClient(serverAt(b)) ? LinkKind::none
+                                                                          : LinkKind::plain;
+    };
+    const double width = isPartitioned ? minCardWidth : (area.width - columnGap) / 2;
+    const double offset = leaseNodeRadius + nodeMargin;
+    for (NodeGraph::Node& node : graph.nodes) {
+        const double height = core::isClient(node.server) ? clientCardHeight : serviceCardHeight;
+        node.tier = isInLowerRow(graph, node.server) ? 1 : 0;
+        node.isCounted = false;
+        node.plate = {-width / 2, node.tier == 1 ? offset : -offset - height, width, height};
+        node.extent = node.plate;
+    }
+    layOut(graph);
+    drawGraph(figure, graph, trafficOf(moment, styleMessage), [&] {
+        for (const NodeGraph::Node& node : graph.nodes)
+            addLeaseNode(figure, step, node);
+    });
 }
 
 }  // namespace lockstep::figures::detector

@@ -11,7 +11,7 @@
 #include "detector/topic.h"
 #include "figures/chart.h"
 #include "figures/graph.h"
-#include "figures/server_ring.h"
+#include "figures/node_graph.h"
 
 namespace lockstep::figures::detector {
 
@@ -66,15 +66,8 @@ Mark& addTextCard(Figure& figure, ItemId id, const Rect& rect, const Phrase& tit
 // A server's label, shortened to fit in a line of such a card.
 std::string shortLabel(const Step& step, ServerId id);
 
-// The messages that are in flight after a step, and those that were before it.
-struct Traffic {
-    explicit Traffic(const Moment& moment);
-    std::optional<FlyingMessage> findEarlier(MessageId id) const;
-
-    std::vector<FlyingMessage> current;
-    std::vector<FlyingMessage> earlier;
-    drawing::Time until;  // the time of the next step
-};
+// The MessageStyle of all protocols.
+void styleMessage(const AnyWorld& any, const MessageView& view, GraphMessage& message);
 
 // Phi of a server through a part of the run: it climbs with the silence, and a heartbeat brings it
 // down.

@@ -8,6 +8,7 @@ namespace lockstep::figures::detector {
 namespace {
 
 constexpr double minRadiusForState = 27;
+constexpr double heartRadius = 10;
 
 // The first piggybacked update: " + S2 suspected".
 std::string newsLabel(const World& world, const core::NewsList& news) {
@@ -44,26 +45,11 @@ std::string messageLabel(const World& world, const core::Message& message) {
 }
 
 PacketLook lookOf(const core::Message& message) {
-    if (std::holds_alternative<core::Heartbeat>(message)) return PacketLook::beat;
     if (const auto* response = std::get_if<core::WriteResponse>(&message))
         return response->accepted ? PacketLook::yes : PacketLook::no;
     if (std::holds_alternative<core::LeaseDenial>(message)) return PacketLook::no;
     if (std::holds_alternative<core::LeaseGrant>(message)) return PacketLook::yes;
     return std::holds_alternative<core::Ack>(message) ? PacketLook::yes : PacketLook::request;
-}
-
-std::vector<FlyingMessage> messagesOf(const AnyWorld& any) {
-    const World& world = any.as<World>();
-    std::vector<FlyingMessage> messages;
-    any.visitMessages([&](const MessageView& view) {
-        const auto* packet = world.cluster.find(view.id);
-        if (!packet) return;
-        const MessageWords words = wordsOf(view, *world.setup);
-        messages.push_back({view.id, view.from, view.to, view.sent, view.due, lookOf(packet->body),
-                            messageLabel(world, packet->body), words.sentence(),
-                            words.tip(view.sent, view.due, view.id)});
-    });
-    return messages;
 }
 
 }  // namespace
@@ -134,18 +120,12 @@ std::string shortLabel(const Step& step, ServerId id) {
     return step.names.shortened(step.label(id), 56, size::label, Weight::semibold);
 }
 
-Traffic::Traffic(const Moment& moment)
-    : current(messagesOf(*moment.after)), until(moment.time.count()) {
-    if (moment.before) earlier = messagesOf(*moment.before);
-    for (FlyingMessage& message : current)
-        message.isNew = !findEarlier(message.id);
-    if (const auto next = moment.after->next()) until = next->time.count();
-}
-
-std::optional<FlyingMessage> Traffic::findEarlier(MessageId id) const {
-    for (const FlyingMessage& message : earlier)
-        if (message.id == id) return message;
-    return std::nullopt;
+void styleMessage(const AnyWorld& any, const MessageView& view, GraphMessage& message) {
+    const World& world = any.as<World>();
+    const core::Message& body = world.cluster.find(view.id)->body;
+    message.look = lookOf(body);
+    message.label = messageLabel(world, body);
+    if (std::holds_alternative<core::Heartbeat>(body)) message.head = heartShape({}, heartRadius);
 }
 
 }  // namespace lockstep::figures::detector
