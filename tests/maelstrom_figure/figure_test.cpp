@@ -147,7 +147,8 @@ TEST(MaelstromFigure, ClientPacketsTravelBetweenTheClientAndItsNode) {
         const Flight flight = packet.flight.value_or(Flight());
         EXPECT_EQ(packet.role, Role::packet);
         EXPECT_EQ(distance(flight.to, node) < distance(flight.from, node), isRequest);
-        EXPECT_LT(distanceToSegment(flight.from, node, markIn(figure, "client/n1").place), 1);
+        // A message keeps to the right of its link.
+        EXPECT_NEAR(distanceToSegment(flight.from, node, markIn(figure, "client/n1").place), 5, 1);
         EXPECT_EQ(textOf(figure, firstPacket(lab) + "/label"), isRequest ? "echo\n" : "echo_ok\n");
         EXPECT_EQ(findMark(figure, "client/n0"), nullptr);
         lab.plays("step");
@@ -226,6 +227,19 @@ TEST(MaelstromFigure, DrawsAServiceOnceItIsUsed) {
     EXPECT_EQ(textOf(figureOf(lab), "service/seq-kv"), "seq-kv\n1 key\n");
     EXPECT_THAT(textOf(figureOf(lab), "step/sent"), HasSubstr("write_ok"));
     EXPECT_NE(findMark(spaceTime(lab.timeline().moment(), {}), "lane/seq-kv"), nullptr);
+}
+
+TEST(MaelstromFigure, APartitionKeepsClientsWithTheirNodesAndServicesReachable) {
+    Lab lab(header("echo", 3) + "program own");
+    runProgram(lab, {messageTo("seq-kv", R"({"type": "read", "key": "k"})"), "", ""});
+    lab.plays("partition n1 n2 | n0\necho n2 hello");
+    const Figure figure = figureOf(lab);
+    const auto box = [&](const char* key) { return boundsOf(markIn(figure, key)); };
+    EXPECT_TRUE(contains(box("side/A"), box("client/n0")));
+    EXPECT_TRUE(contains(box("side/B"), box("client/n2")));
+    EXPECT_FALSE(overlap(box("side/A"), box("service/seq-kv")));
+    const Flight flight = markIn(figure, firstPacket(lab)).flight.value_or(Flight());
+    EXPECT_LT(distanceToRect(flight.to, box("service/seq-kv")), 15);
 }
 
 TEST(MaelstromFigure, TheHistoryKeepsTheWritesThatMakeAReadStale) {
@@ -326,7 +340,7 @@ TEST(MaelstromFigure, AFloodOfLongMessagesIsCutShort) {
     runProgram(lab, flood);
     const Figure figure = figureOf(lab);
     EXPECT_LT(figure.marks.size(), 200U);
-    EXPECT_EQ(textOf(figure, "more-packets"), "880 more messages\n");
+    EXPECT_EQ(textOf(figure, "omitted/messages/880"), "880 more messages\n");
     EXPECT_THAT(textOf(figure, "server/n0"), AllOf(HasSubstr("+2"), HasSubstr("…")));
     EXPECT_THAT(layoutProblems(figure), IsEmpty());
 }
@@ -356,6 +370,18 @@ TEST(MaelstromFigure, ReadsJsonMembersExactlyAsPrinted) {
     EXPECT_EQ(jsonMember(line, "src"), R"("a\",}:")");
     EXPECT_EQ(jsonMember(line, "id"), "");
     EXPECT_EQ(jsonMember("}} not \"JSON\\", "body"), "");
+}
+
+TEST(MaelstromFigure, CountsWhatDoesNotFit) {
+    EXPECT_EQ(fittedList("100 200", ' ', 80), "100 200");
+    EXPECT_EQ(fittedList("100 200 300 400 500 600", ' ', 80), "100 (+4) 600");
+    EXPECT_EQ(fittedList("[100,200,300]", ',', 30), "(+3)");
+    EXPECT_TRUE(isFlatList("[1, 2]"));
+    EXPECT_FALSE(isFlatList(R"(["a b", "c"])"));
+    const double width = textWidth(std::string(20, 'a'), size::small, Weight::regular, Face::code);
+    EXPECT_THAT(
+        brokenIntoLines("1234567," + std::string(40, 'a'), width, size::small, Face::code, 1),
+        ElementsAre("1234567, +40 bytes"));
 }
 
 TEST(MaelstromFigure, ShortensAListBetweenItsElements) {

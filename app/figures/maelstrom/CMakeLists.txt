@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 add_library(lockstep_figures_maelstrom STATIC
+  cluster_layout.cpp
   cluster_panel.cpp
   history_panel.cpp
   maelstrom_figure.cpp

@@ -219,8 +219,9 @@ private:
                  std::to_string(1000 + milliseconds % 1000).substr(1),
              0, nodeX + 2, Ink::muted);
         cell("node", scene_.label(request.node), nodeX, requestX_, Ink::text);
-        cell("request", describeRequest(scene_.after, request), requestX_,
-             outcomeX_ - (isRead ? note : 0), Ink::text);
+        const double requestEnd = outcomeX_ - (isRead ? note : 0);
+        cell("request", fittedRequest(scene_.after, request, requestEnd - requestX_ - 5), requestX_,
+             requestEnd, Ink::text);
         addOutcome(mark, scene_.after, index, {outcomeX_, 0},
                    barX_ - outcomeX_ - 5 - (isRead ? 0 : note));
         addBar(mark, request);

@@ -31,7 +31,7 @@ Diagram maelstromDiagram(const Moment& moment, const ViewState& view) {
     const auto reserved = static_cast<std::size_t>(view.reserved.empty() ? 0 : view.reserved[0]);
     return {"The nodes have not started yet.",
             describeCluster(scene),
-            {clusterPanel(scene, std::max(reserved, servicesUsed(scene.after).size())),
+            {clusterPanel(moment, std::max(reserved, servicesUsed(scene.after).size())),
              stepPanel(scene), historyPanel(scene)}};
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/maelstrom/scene.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "base/message.h"
@@ -75,7 +77,10 @@ bool foundNoValue(const protocol::World& world, const Request& request) {
 void addOutcome(Mark& mark, const protocol::World& world, std::size_t index, Point at,
                 double width) {
     const Request& request = world.clients.requests[index];
-    const std::string shown = fitted(outcomeText(world, request), width, Weight::semibold);
+    const std::string full = outcomeText(world, request);
+    const bool isList = request.outcome == Outcome::ok && isFlatList(world.text(request.result));
+    const std::string shown =
+        isList ? fittedList(full, ',', width) : fitted(full, width, Weight::semibold);
     Part& outcome = mark.label("outcome", shown, at, size::small, Weight::semibold,
                                outcomeInk(world, request), Anchor::start);
     outcome.reveals = responseFact;
@@ -117,15 +122,60 @@ std::string fitted(std::string_view text, double width, Weight weight) {
     return head.append(ellipsis).append(tail);
 }
 
+bool isFlatList(std::string_view json) {
+    if (!json.starts_with('[')) return false;
+    const std::vector<std::string_view> items = jsonItems(json);
+    return items.size() > 1 && std::all_of(items.begin(), items.end(), [](std::string_view item) {
+               return item.find_first_of(" ,") == item.npos;
+           });
+}
+
+std::string fittedList(std::string_view list, char separator, double width) {
+    const auto fits = [&](std::string_view shown) {
+        return shown.size() < maxLineLength &&
+               textWidth(shown, size::small, Weight::semibold) <= width;
+    };
+    if (fits(list)) return std::string(list);
+    auto omitted = std::count(list.begin(), list.end(), separator);
+    std::string best = fmt::format("(+{})", omitted + 1);
+    for (std::size_t head = 0; omitted > 0; head = list.find(separator, head) + 1, --omitted) {
+        std::string longer = fmt::format("{}(+{}){}", list.substr(0, head), omitted,
+                                         list.substr(list.rfind(separator)));
+        if (!fits(longer)) break;
+        best = std::move(longer);
+    }
+    return best;
+}
+
+std::string fittedRequest(const protocol::World& world, const Request& request, double width) {
+    const auto plain = [&](Symbol json) {
+        std::string value = protocol::shortened(world.text(json), maxLineLength);
+        return value.starts_with('"') ? value.substr(1, value.size() - 2) : value;
+    };
+    std::string shown = protocol::shortened(describeRequest(world, request), maxLineLength);
+    if (textWidth(shown, size::small) <= width) return shown;
+    if (request.type == protocol::RequestType::cas) {
+        shown = fmt::format("cas {}: {}→{}", plain(request.key), plain(request.expected),
+                            plain(request.value));
+    } else if (request.type == protocol::RequestType::write) {
+        shown = fmt::format("write {}={}", plain(request.key), plain(request.value));
+    }
+    return textWidth(shown, size::small) <= width ? shown : nameOf(request.type);
+}
+
 std::vector<std::string> brokenIntoLines(std::string_view text, double width, double size,
                                          Face face, std::size_t maxLines) {
     const std::string clean = protocol::shortened(text, maxLines * maxLineLength);
     std::vector<std::string> lines;
     for (std::string_view rest = clean; !rest.empty();) {
-        if (lines.size() + 1 >= maxLines) {
-            lines.push_back(elided(rest, width, size, Weight::regular, face));
-            break;
-        }
+        const auto remainder = [&] {
+            return " +" +
+                   text::count(rest.size() + text.size() - std::min(text.size(), clean.size()),
+                               "byte");
+        };
+        const bool isLast = lines.size() + 1 >= maxLines;
+        if (isLast && textWidth(rest, size, Weight::regular, face) > width)
+            width -= textWidth(remainder(), size, Weight::regular, face);
         std::size_t end = 0;
         std::size_t lastGap = 0;
         for (double used = 0; end < rest.size();) {
@@ -138,6 +188,10 @@ std::vector<std::string> brokenIntoLines(std::string_view text, double width, do
         if (end < rest.size() && lastGap > end / 2) end = lastGap;
         lines.emplace_back(rest.substr(0, end));
         rest.remove_prefix(end);
+        if (isLast && !rest.empty()) {
+            lines.back() += remainder();
+            break;
+        }
     }
     return lines;
 }

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "figures/marks.h"
+#include "figures/node_graph.h"
 #include "figures/panel.h"
-#include "figures/server_ring.h"
 #include "maelstrom/world.h"
 
 namespace lockstep::figures::maelstrom {
@@ -30,19 +30,27 @@ inline constexpr double textLine = 14;
 
 // Where everything in the cluster panel goes.
 struct ClusterLayout {
-    ServerRing ring;  // each plate is the space reserved for the node's state
+    // The nodes, then each node's client, and then the services. A client is represented by the
+    // point where its link meets its box.
+    NodeGraph graph;
     bool isGrid = false;
     double radius = 0;
     std::size_t stateLines = 0;
     std::vector<Rect> clients;  // by node
     bool hasClientCards = false;
-    std::vector<Rect> services;  // in the order of servicesUsed(), and then any reserved places
+
+    std::size_t clientIndex(std::size_t node) const { return clients.size() + node; }
+    // Services are numbered as in servicesUsed().
+    std::size_t serviceIndex(std::size_t service) const { return 2 * clients.size() + service; }
 };
 
-ClusterLayout layOutCluster(const Scene& scene, const Rect& area, std::size_t services);
-void addTraffic(Figure& figure, const Scene& scene, const ClusterLayout& layout);
+inline double plateHeight(std::size_t lines) { return textLine * static_cast<double>(lines) + 4; }
 
-Panel clusterPanel(const Scene& scene, std::size_t services);
+// Each node's plate is the space reserved for its state.
+ClusterLayout layOutCluster(const Scene& scene, const Rect& area, std::size_t services);
+GraphTraffic clusterTraffic(const Moment& moment, const ClusterLayout& layout);
+
+Panel clusterPanel(const Moment& moment, std::size_t services);
 Panel stepPanel(const Scene& scene);
 Panel historyPanel(const Scene& scene);
 
@@ -61,7 +69,14 @@ void addOutcome(Mark& mark, const protocol::World& world, std::size_t index, Poi
 
 // Shortens small text in the middle, because a list usually changes at its end.
 std::string fitted(std::string_view text, double width, Weight weight = Weight::regular);
-// Unlike wrapped(), this also breaks JSON and paths, which have no spaces.
+// Whether the JSON is an array whose elements contain no spaces or commas.
+bool isFlatList(std::string_view json);
+// Replaces the middle of such a list with a count if it does not fit: "1 2 (+6) 9".
+std::string fittedList(std::string_view list, char separator, double width);
+// The request in full, in short notation, or only its type.
+std::string fittedRequest(const protocol::World& world, const Request& request, double width);
+// Unlike wrapped(), this also breaks JSON and paths, which have no spaces. The last line counts
+// what does not fit.
 std::vector<std::string> brokenIntoLines(std::string_view text, double width, double size,
                                          Face face, std::size_t maxLines);
 
