@@ -113,6 +113,18 @@ TEST(ShardFigure, SaysWhoIsCutOffFromTheRouter) {
     EXPECT_EQ(findMark(figureOf(lab), "cut-off/S3"), nullptr);
 }
 
+TEST(ShardFigure, APartitionSplitsTheTableOfAShardsReplicas) {
+    Lab lab("directory slots\nreplicas 2");
+    lab.plays("put foo 1\nsettle\npartition S3b");
+    const Figure figure = figureOf(lab);
+    expectWhole(figure, "split");
+    const auto isInside = [&](const char* outer, const char* inner) {
+        return contains(boundsOf(*findMark(figure, outer)), boundsOf(*findMark(figure, inner)));
+    };
+    EXPECT_TRUE(isInside("side/A", "range/S3") && isInside("side/A", "row/foo"));
+    EXPECT_TRUE(isInside("side/B", "range/S3@S3b") && isInside("side/B", "row/foo@S3b"));
+}
+
 TEST(ShardFigure, ShowsAMoveWithItsRedirects) {
     Lab lab;
     lab.plays("put foo 1\nput {foo}2 2\nsettle\nmove 12182 S3 S1\ndeliver import S3->S1");

@@ -11,7 +11,6 @@
 namespace lockstep::figures::shard {
 namespace {
 
-constexpr double decisionPadding = 10;
 constexpr std::string_view routeFact = "cached.CLIENT.KEY";
 
 struct DecisionLine {
@@ -97,7 +96,7 @@ Decision routingDecision(const core::World& world, const core::Client& client) {
 }
 
 std::string shardList(const std::vector<std::string>& names) {
-    constexpr std::size_t maxListed = 4;
+    constexpr std::size_t maxListed = 3;
     if (names.empty()) return "none";
     return names.size() > maxListed ? text::count(names.size(), "shard") : text::join(names, ", ");
 }
@@ -122,9 +121,9 @@ Decision scanDecision(const core::World& world, const std::string& name) {
     return {
         {name + " scans from " + symbolText(world, scan.from) + " to " + symbolText(world, scan.to),
          name + " runs a scan"},
-        {{"", isOrdered ? "Keys are sorted, so it queries" : "Keys are hashed, so it queries",
+        {{"", isOrdered ? "Sorted keys: query" : "Hashed keys: query",
           text::count(scan.parts.size(), "shard"), Ink::muted, "scan.waits"},
-         {"", "Replies received from", shardList(replied), replied.empty() ? Ink::muted : Ink::yes,
+         {"", "Replies from", shardList(replied), replied.empty() ? Ink::muted : Ink::yes,
           "scan.waits"},
          {"", "Still waiting for", shardList(missing), Ink::candidate, "scan.waits"}}};
 }
@@ -279,10 +278,10 @@ void addDecision(Figure& figure, const Scene& scene) {
         outlined(mark.lit ? Ink::lit : Ink::panel, mark.lit ? Ink::candidate : Ink::follower, 1.4);
     mark.add("card", Box{card, 8}, style);
 
-    // The card points at the node that decides, unless another client is in between.
+    // The card points at the node that decides, unless another client or a partition is in between.
     const Point node = scene.nodeOf(scene.focus.decider).center;
     const bool isRouter = scene.focus.operation != Focus::Operation::request;
-    if (isRouter || scene.focus.decider == scene.after.clients.back().server) {
+    if (distanceToRect(node, card) < scene.widthOf(scene.focus.decider) / 2 + decisionGap + 1) {
         const double outward = isRouter ? 1 : -1;
         const double x = (isRouter ? card.right() : card.x) - outward;
         Path pointer;
@@ -290,14 +289,15 @@ void addDecision(Figure& figure, const Scene& scene) {
         mark.add("pointer", pointer, style);
     }
 
-    const double width = card.width - 2 * decisionPadding;
+    const double padding = card.width < 240 ? 5 : 10;
+    const double width = card.width - 2 * padding;
     const std::string title = firstThatFits(decision.titles, width, Weight::bold);
     const bool isRoomy = textWidth(title, size::label, Weight::bold) <= width;
-    mark.label("title", title, {card.x + decisionPadding, card.y + 13},
-               isRoomy ? size::label : size::small, Weight::bold, Ink::text, Anchor::start);
-    addDecisionLines(mark, decision.lines,
-                     {card.x + decisionPadding, card.y + cardTitleHeight, width,
-                      card.height - cardTitleHeight - 4});
+    mark.label("title", title, {card.x + padding, card.y + 13}, isRoomy ? size::label : size::small,
+               Weight::bold, Ink::text, Anchor::start);
+    addDecisionLines(
+        mark, decision.lines,
+        {card.x + padding, card.y + cardTitleHeight, width, card.height - cardTitleHeight - 4});
 }
 
 }  // namespace lockstep::figures::shard

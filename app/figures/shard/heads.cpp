@@ -1,29 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The clients and the router, and their links to the shards that their directories name.
+// The clients and the router, with notes on their status.
 #include "figures/shard/scene.h"
 
 namespace lockstep::figures::shard {
 namespace {
 
-// With more links than this, only the node that decides shows its own.
-constexpr std::size_t maxIdleLinks = 12;
 constexpr double notePitch = 20;
-
-void addHeadLinks(Figure& figure, const Scene& scene, ServerId head,
-                  const core::Directory& directory) {
-    const core::World& world = scene.after;
-    const bool isDecider = head == scene.focus.decider;
-    if (!isDecider && scene.heads.size() * scene.tables.size() > maxIdleLinks) return;
-    for (const core::Shard* shard : core::primariesOf(world)) {
-        const ServerId to = directory.primaryOf(shard->id);
-        if (shard->gone || !scene.isShard(to)) continue;
-        const bool isCut = world.cluster.blocked(head, to) || world.cluster.blocked(to, head);
-        Style style = isCut ? stroked(Ink::no, 1.2, Dash::dashed) : stroked(Ink::line, 1.6);
-        style.opacity = isDecider ? 1 : 0.45;
-        addEdge(figure, {"edge", scene.name(head), scene.name(shard->id)},
-                {scene.portOf(head), scene.portOf(to)}, style);
-    }
-}
 
 void addHeadNote(Figure& figure, const Scene& scene, ItemId id, ServerId head, const Status& status,
                  int line) {
@@ -34,7 +16,7 @@ void addHeadNote(Figure& figure, const Scene& scene, ItemId id, ServerId head, c
                          scene.label(head) + ": " + status.texts.front() + '.');
     mark.of = {"server", scene.name(head)};
     mark.reveals = status.fact;
-    addPill(mark, "note", firstThatFits(status.texts, scene.headWidth - 12), {}, status.ink);
+    addPill(mark, "note", firstThatFits(status.texts, scene.widthOf(head) - 12), {}, status.ink);
 }
 
 void addHead(Figure& figure, const Scene& scene, ServerId id, const std::string& role,
@@ -52,12 +34,12 @@ void addHead(Figure& figure, const Scene& scene, ServerId id, const std::string&
         mark.description +
         revealing("owner.KEY", stale ? "\nIts routing table is out of date for " + *stale + '.'
                                      : "\nIts routing table is up to date.");
-    addHeadLinks(figure, scene, id, directory);
-
-    const auto& cluster = scene.after.cluster;
-    if (cluster.machine(id).group != cluster.machine(scene.after.router.server).group) {
-        addCutOff(figure, scene, id, node.center - Point{0, node.radius + 11 + notePitch});
-    } else if (stale) {
+    if (scene.isCutOff(id)) {
+        // This takes the place of the role, where no message covers it.
+        std::erase_if(mark.parts, [](const Part& one) { return one.key == "state-text"; });
+        addCutOff(figure, scene, id, node.center + Point{0, 9});
+    }
+    if (stale) {
         addHeadNote(figure, scene, {"stale", scene.name(id)}, id,
                     {{"stale routing table", "stale table", "stale"}, Ink::candidate, "owner.KEY"},
                     1);
@@ -70,7 +52,7 @@ void addCutOff(Figure& figure, const Scene& scene, ServerId id, Point center) {
     Mark& mark = addMark(figure, {"cut-off", scene.name(id)}, Role::note, center,
                          scene.label(id) + " is cut off from the router.");
     mark.of = {"server", scene.name(id)};
-    addPill(mark, "note", "cut off", {}, Ink::no);
+    mark.label("note-text", "cut off", {}, size::small, Weight::semibold, Ink::no);
 }
 
 void addHeads(Figure& figure, const Scene& scene) {
@@ -89,7 +71,7 @@ void addHeads(Figure& figure, const Scene& scene) {
     const bool isCoordinator =
         scene.focus.operation == Focus::Operation::transaction && !world.has(core::Flaw::halfWrite);
     const Status job{{isCoordinator ? "coordinator" : "routing table"}};
-    if (pillSize(job.texts.back()).width <= scene.headWidth + 2)
+    if (pillSize(job.texts.back()).width <= scene.widthOf(world.router.server) + 2)
         addHeadNote(figure, scene, {"status", scene.name(world.router.server)}, world.router.server,
                     job, 0);
 }

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "figures/graph.h"
-#include "figures/packets.h"
+#include "figures/node_graph.h"
 #include "shard/world.h"
 
 namespace lockstep::figures::shard {
@@ -25,28 +25,39 @@ struct Focus {
 };
 Focus focusOf(const Moment& moment);
 
+// The replicas of one shard within one partition group.
+struct ShardTable {
+    Rect rect;
+    std::vector<const core::Shard*> replicas;
+};
+
 struct Scene : StepOf<core::World> {
-    Rect area;
+    NodeGraph graph;  // the clients, the router and then the shards
     Focus focus;
     Rect decision = {};
-    std::vector<Point> heads = {};  // the clients in their order, and then the router
-    double headRadius = 0;
-    double headWidth = 0;            // for the notes above a head
-    std::vector<Rect> tables = {};   // one for each shard
-    std::vector<Rect> columns = {};  // each server's part of its table, in World::shards order
-    double shardY = 0;
-    double shardRadius = 0;
+    std::vector<ShardTable> tables = {};
 
+    // In the graph; past its end for a server that is not part of the cluster yet.
+    std::size_t indexOf(ServerId id) const;
+    // The space for a node's notes.
+    double widthOf(ServerId id) const { return graph.nodes[indexOf(id)].extent.width; }
     bool isShard(ServerId id) const { return after.shardOn(id) != nullptr; }
+    bool isCutOff(ServerId id) const {
+        return graph.isSeparated(indexOf(id), after.clients.size());
+    }
     bool hasReplicas() const { return after.dials.replicas > 1; }
     // The place and size of any node, without its name.
     GraphNode nodeOf(ServerId id) const;
     // Where messages to and from the other row of nodes touch a node.
     Point portOf(ServerId id) const;
-    // The height at which messages travel within a node's own row.
-    double laneOf(ServerId id) const;
+    // Where messages within the node's own row start and end.
+    Point laneOf(ServerId id) const;
 };
 
+Size minimumSize(const core::World& world);
+void layOutScene(Scene& scene);
+
+inline constexpr double decisionGap = 10;
 inline constexpr double tableGap = 8;
 // The height of the line below a replica that names its role.
 inline constexpr double roleHeight = 20;
@@ -64,7 +75,8 @@ std::string firstThatFits(const std::vector<std::string>& texts, double width,
 void addDecision(Figure& figure, const Scene& scene);
 void addHeads(Figure& figure, const Scene& scene);
 void addShards(Figure& figure, const Scene& scene);
-void addPackets(Figure& figure, const Scene& scene);
+// All of the above, with the links and messages.
+void addCluster(Figure& figure, const Moment& moment, const Rect& area);
 // A panel of its own: the requests that each shard has received, in the tables' columns.
 void addLoad(Figure& figure, const core::World& world, const Rect& area);
 

@@ -1,80 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The sharding diagram: its layout, panels and legend.
-#include <algorithm>
-
+// The sharding diagram: its panels and legend.
 #include "figures/legend.h"
 #include "figures/shard/scene.h"
 
 namespace lockstep::figures::shard {
 namespace {
 
-constexpr double minHeadWidth = 60;
-constexpr double minDecisionWidth = 218;
-constexpr double maxDecisionWidth = 440;
-constexpr double decisionGap = 10;
-constexpr double headNotesHeight = 40;
-constexpr double maxTableHeight = 240;
-constexpr double stemHeight = 9;
-constexpr double laneOffset = 20;
-
-void layOutHeads(Scene& scene) {
-    const Rect& area = scene.area;
-    const auto clients = static_cast<double>(scene.after.clients.size());
-    const double spare = area.width - 2 * decisionGap;
-    // The card gets its full width before the nodes get more than they need.
-    const double cardWidth = std::clamp(spare - (clients + 1) * (spare > 560 ? 110 : minHeadWidth),
-                                        minDecisionWidth, maxDecisionWidth);
-    scene.headWidth = (spare - cardWidth) / (clients + 1);
-    scene.headRadius = std::clamp(std::min(area.height / 14, 0.4 * scene.headWidth), 24.0, 32.0);
-    scene.decision = {area.x + clients * scene.headWidth + decisionGap, area.y, cardWidth,
-                      headNotesHeight + 2 * scene.headRadius};
-
-    const double y = area.y + headNotesHeight + scene.headRadius;
-    for (std::size_t i = 0; i < scene.after.clients.size(); ++i)
-        scene.heads.push_back({area.x + scene.headWidth * (static_cast<double>(i) + 0.5), y});
-    scene.heads.push_back({area.right() - scene.headWidth / 2, y});
-}
-
-void layOutShards(Scene& scene) {
-    const Rect& area = scene.area;
-    const std::size_t servers = scene.after.shards.size();
-    const std::size_t replicas = scene.after.dials.replicas;
-    const double pitch = area.width / static_cast<double>(servers);
-    scene.shardRadius = std::clamp(std::min(area.height / 14, pitch / 2 - 4), 18.0, 32.0);
-    if (replicas == 1) scene.shardRadius = std::max(scene.shardRadius, 24.0);
-
-    // What is left after the nodes is shared by the messages and the tables.
-    const double nodeHeight = 2 * scene.shardRadius + (replicas == 1 ? stemHeight : roleHeight + 1);
-    const double spare = area.bottom() - scene.decision.bottom() - nodeHeight;
-    const double tableHeight = std::min(std::max(0.55 * spare, 116.0), maxTableHeight);
-    const double tableTop = area.bottom() - tableHeight;
-    scene.shardY = tableTop - nodeHeight + scene.shardRadius;
-    scene.tables =
-        columnsOf({area.x, tableTop, area.width, tableHeight}, servers / replicas, tableGap);
-    for (const Rect& table : scene.tables)
-        for (const Rect& column : columnsOf(table, replicas, 0))
-            scene.columns.push_back(column);
-}
-
-Size minimumSize(const core::World& world) {
-    const auto servers = static_cast<double>(world.shards.size());
-    const double heads = minDecisionWidth + 2 * decisionGap +
-                         minHeadWidth * static_cast<double>(world.clients.size() + 1);
-    const bool hasReplicas = world.dials.replicas > 1;
-    const double shards = std::min((hasReplicas ? 46 : 100) * servers, 712.0);
-    return {std::max({418.0, heads, shards}), hasReplicas ? 340.0 : 322.0};
-}
-
 Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     const core::World& world = moment.after->as<core::World>();
     const auto cluster = [&moment](Figure& figure, const Rect& area) {
-        Scene scene{StepOf<core::World>(moment), area, focusOf(moment)};
-        layOutHeads(scene);
-        layOutShards(scene);
-        addShards(figure, scene);
-        addHeads(figure, scene);
-        addDecision(figure, scene);
-        addPackets(figure, scene);
+        addCluster(figure, moment, area);
     };
     const auto load = [&world](Figure& figure, const Rect& area) { addLoad(figure, world, area); };
     return {"No requests yet. Each shard owns part of the key space.",
@@ -140,23 +75,6 @@ Figure legend(Size room) {
 }
 
 }  // namespace
-
-GraphNode Scene::nodeOf(ServerId id) const {
-    for (std::size_t i = 0; i < after.shards.size(); ++i)
-        if (after.shards[i].server == id) return {{columns[i].center().x, shardY}, shardRadius, {}};
-    for (std::size_t i = 0; i < after.clients.size(); ++i)
-        if (after.clients[i].server == id) return {heads[i], headRadius, {}};
-    return {heads.back(), headRadius, {}};
-}
-
-Point Scene::portOf(ServerId id) const {
-    const GraphNode node = nodeOf(id);
-    return node.center + Point{0, isShard(id) ? -node.radius : node.radius};
-}
-
-double Scene::laneOf(ServerId id) const {
-    return portOf(id).y + (isShard(id) ? -laneOffset : laneOffset);
-}
 
 std::vector<Rect> columnsOf(const Rect& area, std::size_t count, double gap) {
     const double pitch = (area.width + gap) / static_cast<double>(count);

@@ -53,35 +53,50 @@ void addShardNode(Figure& figure, const Scene& scene, const core::Shard& shard, 
                 .reveals = "role.SERVER";
         }
     }
-    if (world.cluster.machine(shard.server).group !=
-        world.cluster.machine(world.router.server).group)
-        addCutOff(figure, scene, shard.server, node.center - Point{0, node.radius + 13});
 }
 
 // --- Tables -----------------------------------------------------------------
 
-std::vector<std::string> headerOf(const Scene& scene, const core::Shard& primary, double width) {
-    const std::vector<std::string> owned = ownedWords(scene.after, primary);
-    const double room = width - 8;
-    if (scene.hasReplicas()) {
-        return {firstThatFits({"Shard " + scene.label(primary.id)}, room, Weight::semibold),
-                firstThatFits(owned, room, Weight::semibold)};
-    }
-    const bool fitsTwoLines = textWidth(owned.front(), size::small, Weight::semibold) < 1.6 * room;
-    return wrapped(fitsTwoLines ? owned.front() : owned.back(), room, size::small, Weight::semibold,
-                   2);
+// The replica whose key range the table shows: the primary, if it is in this partition group.
+const core::Shard& firstReplica(const Scene& scene, const ShardTable& table) {
+    const core::Shard* primary = core::primaryOf(scene.after, table.replicas.front()->id);
+    const bool isHere = std::count(table.replicas.begin(), table.replicas.end(), primary) > 0;
+    return isHere ? *primary : *table.replicas.front();
 }
 
-void addTable(Figure& figure, const Scene& scene, const core::Shard& primary, const Rect& table,
+std::vector<std::string> headerOf(const Scene& scene, const ShardTable& table) {
+    const core::Shard& replica = firstReplica(scene, table);
+    const std::vector<std::string> owned = ownedWords(scene.after, replica);
+    const double room = table.rect.width - 8;
+    if (scene.hasReplicas()) {
+        const std::string label = scene.label(replica.id);
+        if (textWidth(owned.back(), size::small, Weight::semibold) > room)
+            return {"Shard", firstThatFits({label}, room, Weight::semibold)};
+        return {firstThatFits({"Shard " + label, label}, room, Weight::semibold),
+                firstThatFits(owned, room, Weight::semibold)};
+    }
+    const auto lines = wrapped(owned.front(), room, size::small, Weight::semibold, 4);
+    const bool fits =
+        lines.size() <= 2 && std::all_of(lines.begin(), lines.end(), [&](const std::string& line) {
+            return textWidth(line, size::small, Weight::semibold) <= room;
+        });
+    return fits ? lines : wrapped(owned.back(), room, size::small, Weight::semibold, 2);
+}
+
+void addTable(Figure& figure, const Scene& scene, const ShardTable& shared,
               const std::vector<std::string>& header, double headerHeight) {
+    const core::Shard& primary = firstReplica(scene, shared);
+    const Rect& table = shared.rect;
     const Ink ink = primary.gone ? Ink::muted : inkOf(scene.after, primary.id);
-    const std::string& name = scene.name(primary.id);
+    std::string name = scene.name(primary.id);
+    if (&primary != core::primaryOf(scene.after, primary.id))
+        name += '@' + scene.name(primary.server);
     const Rect frame{0, 0, table.width, table.height};
-    Mark& back =
-        addMark(figure, {"table", name}, Role::decoration, Layer::backdrop, table.corner());
+    Mark& back = addMark(figure, {"table", name}, Role::decoration, Layer::nodes, table.corner());
     back.add("frame", Box{frame, 7}, outlined(Ink::panel, Ink::line, 1));
-    for (std::uint32_t i = 1; i < scene.after.dials.replicas; ++i) {
-        const double x = table.width * i / scene.after.dials.replicas;
+    for (std::size_t i = 1; i < shared.replicas.size(); ++i) {
+        const double x =
+            table.width * static_cast<double>(i) / static_cast<double>(shared.replicas.size());
         back.add("divider-" + std::to_string(i), segment({x, headerHeight}, {x, table.height}),
                  stroked(Ink::line, 1));
     }
@@ -165,6 +180,7 @@ struct TableRow {
     Phrase text;
     RowLook look = RowLook::plain;
     bool isLit = false;
+    bool isDeleted = false;
 };
 
 // Rows that do not exist yet: those that a transaction has locked, and the write in flight.
@@ -207,7 +223,8 @@ void addRows(Figure& figure, const Scene& scene, const core::Shard& shard, const
         const core::Row* old = was ? was->store.find(row.key, world.setup->symbols) : nullptr;
         rows.push_back({rowIdOf(scene, shard, row), row.key,
                         revealing("value.KEY", rowWords(world, row), symbolText(world, row.key)),
-                        rowLookOf(world, shard, row), !old || old->value != row.value});
+                        rowLookOf(world, shard, row), !old || old->value != row.value,
+                        !row.live()});
     }
     for (TableRow& row : futureRowsOf(scene, shard))
         if (++total <= capacity) rows.push_back(std::move(row));
@@ -229,8 +246,17 @@ void addRows(Figure& figure, const Scene& scene, const core::Shard& shard, const
         Phrase slot;
         if (world.dials.scheme == core::Scheme::slots && !scene.hasReplicas())
             slot = revealing("slot.KEY", "slot " + std::to_string(world.placeOf(row.key).number));
+        // Without room for the word "deleted", the key is struck out.
+        const bool isStruck =
+            row.isDeleted &&
+            textWidth(row.text.text, size::small, Weight::regular, Face::code) > area.width - 2;
         addRowShape(mark, row.look, inkOf(world, shard.server), {0, 0, area.width, height},
-                    row.text, slot);
+                    isStruck ? symbolText(world, row.key) : row.text, slot);
+        if (isStruck) {
+            mark.add("struck", segment({3, height / 2}, {area.width - 3, height / 2}),
+                     stroked(Ink::text, 1.2))
+                .reveals = "value.KEY";
+        }
         corner.y += pitch;
     }
     if (total == rows.size()) return;
@@ -249,7 +275,7 @@ void addMove(Figure& figure, const Scene& scene, const core::Shard& shard,
     const ServerId target = core::primaryOf(scene.after, move.target)->server;
     const Point from = scene.portOf(shard.server);
     const Point to = scene.portOf(target) - from;
-    const double lane = scene.laneOf(target) - from.y;
+    const double lane = scene.laneOf(target).y - from.y;
     const Ink ink = inkOf(scene.after, move.target);
     Mark& mark =
         addMark(figure, {"move", scene.name(shard.server) + '-' + scene.name(move.target)},
@@ -302,27 +328,31 @@ void addRowShape(Mark& mark, RowLook look, Ink ink, const Rect& rect, const Phra
 }
 
 void addShards(Figure& figure, const Scene& scene) {
-    const auto primaries = core::primariesOf(scene.after);
     std::vector<std::vector<std::string>> headers(scene.tables.size());
     double headerHeight = 24;
     for (std::size_t i = 0; i < headers.size(); ++i) {
-        headers[i] = headerOf(scene, *primaries[i], scene.tables[i].width);
+        headers[i] = headerOf(scene, scene.tables[i]);
         if (headers[i].size() > 1) headerHeight = 32;
     }
     for (std::size_t i = 0; i < headers.size(); ++i)
-        addTable(figure, scene, *primaries[i], scene.tables[i], headers[i], headerHeight);
+        addTable(figure, scene, scene.tables[i], headers[i], headerHeight);
 
-    for (std::size_t i = 0; i < scene.columns.size(); ++i) {
-        const core::Shard& shard = scene.after.shards[i];
-        const Rect& column = scene.columns[i];
-        addShardNode(figure, scene, shard, scene.tables.front(), column.width);
+    const Rect& table = scene.tables.front().rect;
+    for (const core::Shard& shard : scene.after.shards) {
+        Rect column = around({scene.portOf(shard.server).x, table.center().y},
+                             {scene.widthOf(shard.server), table.height});
+        addShardNode(figure, scene, shard, table, column.width);
+        if (scene.isCutOff(shard.server)) {
+            column.height -= linePitch + 1;
+            addCutOff(figure, scene, shard.server, {column.center().x, column.bottom() + 4});
+        }
         const double footer = addFooter(figure, scene, shard, column);
         const double margin = column.width > 150 ? 5 : 2;
         addRows(figure, scene, shard,
                 {column.x + margin, column.y + headerHeight + 4, column.width - 2 * margin,
                  column.height - headerHeight - footer - 4});
     }
-    for (const core::Shard* shard : primaries)
+    for (const core::Shard* shard : core::primariesOf(scene.after))
         for (const core::Outgoing& move : shard->outgoing)
             addMove(figure, scene, *shard, move);
 }
@@ -353,7 +383,11 @@ void addLoad(Figure& figure, const core::World& world, const Rect& area) {
                      Box{{tick * block, 0, blockWidth, barHeight}, 2}, filled(inkOf(world, id)))
                 .reveals = "requests.SERVER";
         }
-        const std::string shown = firstThatFits({full, count, std::to_string(counts[i])}, width);
+        // A partition can move the tables, so the text names its shard.
+        const std::string name = world.setup->label(id) + ": ";
+        const std::string shown = firstThatFits(
+            {full, name + count, name + std::to_string(counts[i]), std::to_string(counts[i])},
+            width);
         mark.label("count", revealing("requests.SERVER", shown, "? requests"),
                    {width / 2, barHeight + 11}, size::small, Weight::medium, Ink::text);
     }
