@@ -2,8 +2,10 @@
 // The user and the five services as a call graph, with the messages between them and the critical
 // path of one request.
 #include <array>
+#include <set>
 #include <utility>
 
+#include "figures/node_graph.h"
 #include "figures/observe/scene.h"
 #include "observe/shop.h"
 #include "observe/trace.h"
@@ -12,14 +14,75 @@ namespace lockstep::figures::observe {
 namespace {
 
 constexpr std::size_t serviceCount = shop::shopServices.size();
+constexpr std::size_t userIndex = serviceCount;
 constexpr double pillSpace = 22;   // above the top row and below the others
 constexpr double sideMargin = 50;  // half of the widest pill
 constexpr double maxRowOffset = 120;
-constexpr double minLabeledPitch = 170;  // between columns, for labels on messages
+constexpr double minColumnPitch = 88;
 constexpr double criticalWidth = 5;
 
-// Each service's column, after the user's, and its row: -1, 0 or 1.
-constexpr std::array<Point, serviceCount> gridPlaces{{{1, 0}, {2, -1}, {3, -1}, {2, 1}, {3, 1}}};
+// The column and row of each service, and then of the user.
+constexpr std::array<Point, serviceCount + 1> gridPlaces{
+    {{1, 0}, {2, -1}, {3, -1}, {2, 1}, {3, 1}, {0, 0}}};
+
+// A service on front's side whose caller is not goes behind the user, clear of front's requests.
+double columnOf(const NodeGraph& graph, std::size_t index) {
+    const bool isStranded = gridPlaces[index].x == 3 && graph.isSeparated(index, index - 1) &&
+                            !graph.isSeparated(index, 0);
+    return isStranded ? -1 : gridPlaces[index].x;
+}
+
+std::set<double> columnsIn(const NodeGraph& graph, const NodeGraph::Group& group) {
+    std::set<double> columns;
+    for (const std::size_t member : group.members)
+        columns.insert(columnOf(graph, member));
+    return columns;
+}
+
+// Each partition group keeps the rows of the call graph, and leaves out its empty columns.
+void placeServices(NodeGraph& graph) {
+    const auto groups = divideArea(graph, [&](const NodeGraph::Group& group) {
+        return 2 * sideMargin +
+               minColumnPitch * static_cast<double>(columnsIn(graph, group).size() - 1);
+    });
+    const double rowOffset =
+        std::min(maxRowOffset, graph.area.height / 2 - pillSpace - graph.nodes[0].radius);
+    for (const NodeGraph::Group& group : groups) {
+        const std::set<double> columns = columnsIn(graph, group);
+        const auto last = static_cast<double>(columns.size() - 1);
+        // Messages need some distance to travel to a partition.
+        const double margins =
+            std::max(2 * sideMargin, groups.size() > 1 ? group.box.width / (last + 1) : 0);
+        const double pitch = (group.box.width - margins) / std::max(1.0, last);
+        for (const std::size_t member : group.members) {
+            const Point place{columnOf(graph, member), gridPlaces[member].y};
+            const auto column =
+                static_cast<double>(std::distance(columns.begin(), columns.find(place.x)));
+            graph.nodes[member].center =
+                group.box.center() + Point{pitch * (column - last / 2), rowOffset * place.y};
+        }
+    }
+}
+
+// A caller has a lower index than the services that it calls.
+std::optional<shop::Task::What> callBetween(std::size_t caller, std::size_t callee) {
+    for (const shop::Task& task : shop::tasksOf(serverAt(caller)))
+        if (task.what != shop::Task::What::work && task.whom.index == callee) return task.what;
+    return std::nullopt;
+}
+
+void styleCall(const AnyWorld& world, const MessageView& view, GraphMessage& message) {
+    const shop::Message& body = world.as<shop::World>().cluster.find(view.id)->body;
+    if (const auto* answer = std::get_if<shop::Answer>(&body)) {
+        message.look = answer->failed ? PacketLook::no : PacketLook::yes;
+        message.label = answer->failed ? "error" : "response";
+    } else if (std::get<shop::Call>(body).context.trace == 0) {
+        message.ink = Ink::candidate;
+        message.label = "no header";
+    } else {
+        message.label = "request";
+    }
+}
 
 struct ServiceStatus {
     int working = 0;  // requests
@@ -39,29 +102,42 @@ public:
           showsTiming_(showsTiming) {
         const double radius = std::clamp(
             std::min(area.width / 14, (area.height - 2 * pillSpace - 16) / 4), 27.5, 48.0);
-        const double pitch = (area.width - 2 * sideMargin) / 3;
-        const double rowOffset = std::min(maxRowOffset, area.height / 2 - pillSpace - radius);
-        user_ = {{area.x + sideMargin, area.center().y}, radius * 0.9, step.label("User")};
-        for (const ServerId id : world_.cluster.servers()) {
-            const Point place = gridPlaces[id.index];
-            nodes_[id.index] = {user_.center + Point{pitch * place.x, rowOffset * place.y}, radius,
-                                step.label(id)};
-        }
-        hasEdgeLabels_ = pitch >= minLabeledPitch;
+        graph_ = graphOf(world_, area, radius);
+        // The user can always reach the front service.
+        graph_.nodes.push_back({"users",
+                                step.label("User"),
+                                outsideNetwork,
+                                {.group = graph_.nodes[0].machine.group},
+                                radius * 0.9});
+        for (NodeGraph::Node& node : graph_.nodes)
+            node.isCounted = false;
+        graph_.linkKind = [](std::size_t a, std::size_t b) {
+            return callBetween(a, b) ? LinkKind::plain : LinkKind::none;
+        };
+        graph_.decorateLink = [this](std::size_t a, std::size_t b, Mark& link) {
+            decorateCall(a, b, link);
+        };
+        placeServices(graph_);
         readStatus();
     }
 
     void draw(const Moment& moment) {
-        addUser();
-        for (const ServerId id : world_.cluster.servers()) {
-            addService(id);
-            for (const shop::Task& task : shop::tasksOf(id))
-                if (task.what != shop::Task::What::work) addCall(id, task);
-        }
-        moment.after->visitMessages([&](const MessageView& view) { addMessage(view); });
+        drawGraph(figure_, graph_, trafficOf(moment, styleCall), [&] {
+            addUser();
+            for (const ServerId id : world_.cluster.servers()) {
+                addService(id);
+                for (const shop::Task& task : shop::tasksOf(id))
+                    if (task.what != shop::Task::What::work) addCallNotes(id, task);
+            }
+        });
     }
 
 private:
+    GraphNode shapeOf(std::size_t index) const {
+        const NodeGraph::Node& node = graph_.nodes[index];
+        return {node.center, node.radius, node.label};
+    }
+
     void readStatus() {
         for (std::size_t i = 0; i < world_.visits.size(); ++i) {
             const shop::Visit& visit = world_.visits[i];
@@ -78,19 +154,20 @@ private:
             status_[world_.span(stretch.span).service.index].isCritical = true;
     }
 
-    void addCriticalEdge(const ItemId& id, const Flight& route) {
+    void addCriticalEdge(const ItemId& id, const Flight& route, Layer layer = Layer::links) {
         const Point direction = unit(route.to - route.from);
         Mark& mark = addEdge(figure_, id.child("critical"), {route.from, route.to - direction * 10},
                              stroked(Ink::accent, criticalWidth));
         mark.add("arrow", arrowHead(route.to - direction * 7, direction, 15, 16),
                  filled(Ink::accent));
+        mark.layer = layer;
         mark.reveals = criticalFact;
     }
 
     void addUser() {
         const shop::Request* request = request_ == 0 ? nullptr : &world_.request(request_);
         Mark& mark =
-            addNode(figure_, "users", user_,
+            addNode(figure_, "users", shapeOf(userIndex),
                     "Users have sent " + text::count(world_.requests.size(), "request") + '.');
         mark.role = Role::note;
         mark.lit = world_.requests.size() != step_.before.requests.size();
@@ -100,10 +177,10 @@ private:
                                  : request->failed
                                      ? "got an error"
                                      : revealing("took.REQUEST", "waited " + time, "served");
-            addPill(mark, "result", label, {0, nodes_[0].radius + 11},
+            addPill(mark, "result", label, {0, graph_.nodes[0].radius + 11},
                     request->failed ? Ink::no : Ink::muted);
         }
-        const Flight route = routeBetween(user_, nodes_[0], figure_.time, figure_.time);
+        const Flight route = graph_.link(userIndex, 0);
         const ItemId edge{"way", "users"};
         addEdge(figure_, edge, route, stroked(Ink::line, 2));
         addUserMessage(route);
@@ -114,7 +191,7 @@ private:
                               "The thick edges are the critical path: the calls that the user "
                               "had to wait for.");
         label.reveals = criticalFact;
-        const Point above{0, -user_.radius - 14};
+        const Point above{0, -graph_.nodes[userIndex].radius - 14};
         label.add("leader", segment({}, above), stroked(Ink::accent, 1.2));
         addPill(label, "name", "critical path", above, Ink::accent);
     }
@@ -131,34 +208,40 @@ private:
         const ItemId id = isRequest ? ItemId{"user-request", world_.requests.size()}
                                     : ItemId{"user-response", ended.all};
         Mark& mark = addMark(figure_, id, Role::decoration, Layer::packets, route.to);
-        mark.flight = route;
+        mark.flight = Flight{route.from, route.to, figure_.time, figure_.time};
         const PacketLook look = isRequest                     ? PacketLook::request
                                 : ended.bad > endedBefore.bad ? PacketLook::no
                                                               : PacketLook::yes;
         addPacketShape(mark, look, inkOfPacket(look), direction, largePacket);
     }
 
-    void addCall(ServerId from, const shop::Task& task) {
-        const ServerId to = task.whom;
-        const bool isAsync = task.what == shop::Task::What::tell;
-        const bool isCut = world_.cluster.blocked(from, to);
-        const Flight route = routeBetween(nodes_[from.index], nodes_[to.index]);
-        const ItemId id = ItemId::link(step_.name(from), step_.name(to));
-        const Dash dash = isCut ? Dash::dotted : isAsync ? Dash::dashed : Dash::solid;
-        Mark& mark = addEdge(figure_, id, route, stroked(isCut ? Ink::no : Ink::line, 2, dash));
-        mark.role = Role::link;
-        mark.description =
-            step_.label(from) + " calls " + step_.label(to) + (isAsync ? " asynchronously." : ".");
+    void decorateCall(std::size_t from, std::size_t to, Mark& link) const {
+        const auto call = callBetween(from, to);
+        // A cut between services that never talk would look like a cut of the calls beside it.
+        if (!call) return link.parts.clear();
+        const bool isAsync = call == shop::Task::What::tell;
+        if (isAsync) link.parts.front().style.dash = Dash::dashed;
+        link.description += ' ' + graph_.nodes[from].label + " calls " + graph_.nodes[to].label +
+                            (isAsync ? " asynchronously." : ".");
+        const Flight route = graph_.link(from, to);
         const Point direction = unit(route.to - route.from);
-        mark.add("arrow", arrowHead(route.to - direction * 6, direction, 10, 10),
+        link.add("arrow", arrowHead(route.to - direction * 6, direction, 10, 10),
                  filled(Ink::muted));
-        const Point below = between(route.from, route.to, 0.5) + Point{0, 14};
-        if (isCut) {
-            mark.label("kind", "blocked", below, size::small, Weight::regular, Ink::no);
-        } else if (isAsync) {
-            mark.label("kind", "async", below, size::small, Weight::regular, Ink::text);
+    }
+
+    void addCallNotes(ServerId from, const shop::Task& task) {
+        const ServerId to = task.whom;
+        if (graph_.isSeparated(from.index, to.index)) return;
+        const Flight route = graph_.link(from.index, to.index);
+        const ItemId id = ItemId::link(step_.name(from), step_.name(to));
+        if (task.what == shop::Task::What::tell) {
+            addMark(figure_, id.child("kind"), Role::decoration, between(route.from, route.to, 0.5))
+                .label("kind", "async", {0, 16}, size::small, Weight::regular, Ink::text);
         }
-        if (status_[to.index].isCritical) addCriticalEdge(id, route);
+        // The thick edge would cover the cross on a cut link.
+        const bool isCut = graph_.isCut(from.index, to.index) || graph_.isCut(to.index, from.index);
+        if (status_[to.index].isCritical)
+            addCriticalEdge(id, route, isCut ? Layer::backdrop : Layer::links);
     }
 
     void addService(ServerId id) {
@@ -166,7 +249,7 @@ private:
         const bool isBusy = status.working + status.waiting > 0;
         const bool hasEnded = !isBusy && status.span && !status.span->open;
         const bool hasFailed = hasEnded && status.span->failed;
-        GraphNode node = nodes_[id.index];
+        GraphNode node = shapeOf(id.index);
         node.isDown = !world_.cluster.up(id);
         node.state = node.isDown          ? "down"
                      : status.working > 0 ? "working"
@@ -191,7 +274,11 @@ private:
         const shop::Service& service = world_.at(id);
         const ServiceStatus& status = status_[id.index];
         const int requests = status.working + status.waiting;
-        if (service.offset != Duration{}) {
+        if (service.offset != Duration{} && !service.propagates) {
+            addPill(mark, "note", "2 faults", at, Ink::candidate);
+            mark.description +=
+                " It drops the header, and its clock is off by " + signedTime(service.offset) + '.';
+        } else if (service.offset != Duration{}) {
             addPill(mark, "note", "clock " + signedTime(service.offset), at, Ink::candidate);
         } else if (!service.propagates) {
             addPill(mark, "note", "drops header", at, Ink::candidate);
@@ -203,49 +290,13 @@ private:
         }
     }
 
-    void addMessage(const MessageView& view) {
-        const Flight route = routeBetween(nodes_[view.from.index], nodes_[view.to.index],
-                                          view.sent.count(), view.due.count());
-        Mark mark = packetMark(view.id, route, step_.before.cluster.find(view.id) == nullptr);
-        const MessageWords message = wordsOf(view, *world_.setup);
-        mark.description = message.sentence();
-        mark.tip = message.tip(view.sent, view.due, view.id);
-        const shop::Message& body = world_.cluster.find(view.id)->body;
-        const auto* answer = std::get_if<shop::Answer>(&body);
-        const PacketLook look = !answer          ? PacketLook::request
-                                : answer->failed ? PacketLook::no
-                                                 : PacketLook::yes;
-        addPacketShape(mark, look, inkOfPacket(look), route.to - route.from, largePacket);
-        figure_.marks.push_back(std::move(mark));
-
-        // Each edge labels only its oldest message. An edge is identified by its callee.
-        const ServerId callee = answer ? view.from : view.to;
-        if (!hasEdgeLabels_ || std::exchange(isLabeled_[callee.index], true)) return;
-        const bool hasHeader = answer || std::get<shop::Call>(body).context.trace != 0;
-        const char* label = !hasHeader       ? "no header"
-                            : !answer        ? "request"
-                            : answer->failed ? "error"
-                                             : "response";
-        const ItemId packet{"packet", view.id};
-        // The labels of front's two sloped edges go on their outer sides.
-        const double slope = std::abs(unit(route.to - route.from).y);
-        const bool isBelow = slope > 0 && gridPlaces[callee.index].y > 0;
-        const double lift = (isBelow ? -1 : 1) * (21 + 36 * slope);
-        Mark& pill = addMark(figure_, packet.child("label"), Role::decoration, Layer::labels,
-                             between(route.from, route.to, 0.5) - Point{0, lift});
-        addPill(pill, "kind", label, {}, hasHeader ? Ink::muted : Ink::candidate);
-    }
-
     Figure& figure_;
     const Step& step_;
     const shop::World& world_;
     shop::RequestNumber request_;
     bool showsTiming_;
-    GraphNode user_;
-    std::array<GraphNode, serviceCount> nodes_;
+    NodeGraph graph_;
     std::array<ServiceStatus, serviceCount> status_;
-    std::array<bool, serviceCount> isLabeled_{};
-    bool hasEdgeLabels_ = false;
 };
 
 }  // namespace
