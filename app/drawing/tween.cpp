@@ -5,6 +5,7 @@
 #include <map>
 
 #include "drawing/motion.h"
+#include "drawing/text_width.h"
 
 namespace lockstep::drawing {
 namespace {
@@ -104,12 +105,15 @@ const Part* findPart(const Mark& mark, const std::string& key) {
     return found == mark.parts.end() ? nullptr : &*found;
 }
 
-// Whether the part is a pill around text that has just changed. It takes its new size at once.
-bool framesNewText(const Part& frame, const Mark& before, const Mark& after) {
+// Whether the part is a pill around text that has just changed, or a box that was too narrow for
+// that text. Text appears at once, so its frame takes its new size at once too.
+bool framesNewText(const Part& frame, const Part& oldFrame, const Mark& before, const Mark& after) {
     const Box* box = std::get_if<Box>(&frame.shape);
     return box && std::any_of(after.parts.begin(), after.parts.end(), [&](const Part& part) {
                const Text* text = std::get_if<Text>(&part.shape);
-               if (!text || box->rect.height > 2.5 * text->size || !contains(box->rect, text->at))
+               if (!text || !contains(box->rect, text->at)) return false;
+               const bool isPill = box->rect.height <= 2.5 * text->size;
+               if (!isPill && textWidth(*text) <= std::get<Box>(oldFrame.shape).rect.width)
                    return false;
                const Part* old = findPart(before, part.key);
                return !old || !alike(old->shape, part.shape);
@@ -163,7 +167,7 @@ Mark tween(const Mark& before, const Mark& after, double share) {
             continue;
         }
         Part part = next;
-        if (old->shape != next.shape && !framesNewText(next, before, after))
+        if (old->shape != next.shape && !framesNewText(next, *old, before, after))
             part.shape = slide(old->shape, next.shape, share);
         part.style = slide(old->style, next.style, share);
         result.parts.push_back(std::move(part));
