@@ -13,6 +13,9 @@ target_sources(lockstep_figures_catalog PRIVATE graph_layout.cpp graph_traffic.c
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
   PRIVATE lockstep_table)
 
+add_library(lockstep_figures_tables STATIC axis.cpp card.cpp count.cpp table.cpp tokens.cpp)
+target_link_libraries(lockstep_figures_tables PUBLIC lockstep_figures_catalog)
+
 # A topic without a folder here has the plain picture.
 lockstep_folders_with(plainTopics "${PROJECT_SOURCE_DIR}/core/topics" topic.cpp)
 list(REMOVE_ITEM plainTopics ${LOCKSTEP_FIGURE_TOPICS})

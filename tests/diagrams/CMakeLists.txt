@@ -5,3 +5,6 @@ lockstep_test(test_diagrams
   random_states_test.cpp
   sandbox_walk.cpp
   LIBS lockstep_figures lockstep_catalog lockstep_lab lockstep_lesson)
+lockstep_test(test_tables
+  tables_test.cpp
+  LIBS lockstep_figures lockstep_figures_tables lockstep_catalog lockstep_lab)

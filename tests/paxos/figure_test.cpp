@@ -238,7 +238,7 @@ TEST(PaxosFigure, TheFootOfTheTableSaysWhichSlotsAreNotShown) {
     Lab whole({.dials = {{"multi", "on"}},
                .givens = {"A1 accepted.1..40=1.P1=a", "A2 accepted.1..40=1.P1=a"}});
     const auto last = pictureOf(whole, {620, 560});
-    EXPECT_THAT(footOf(last), HasSubstr("not shown: slots 1 to "));
+    EXPECT_THAT(footOf(last), HasSubstr("‹ 1 to "));
     EXPECT_TRUE(drawing::findMark(last, "cell/A1/40"));
     EXPECT_FALSE(drawing::findMark(last, "cell/A1/1"));
 
@@ -248,7 +248,7 @@ TEST(PaxosFigure, TheFootOfTheTableSaysWhichSlotsAreNotShown) {
     const auto first = pictureOf(gap, {620, 560});
     EXPECT_TRUE(drawing::findMark(first, "cell/observer/15"));
     EXPECT_FALSE(drawing::findMark(first, "cell/A1/14"));
-    EXPECT_THAT(footOf(first), HasSubstr("not shown: slots 1 to 14, from "));
+    EXPECT_THAT(footOf(first), HasSubstr("‹ 1 to 14 and "));
 }
 
 TEST(PaxosFigure, WordsAreWholeInHalfASmallWindow) {

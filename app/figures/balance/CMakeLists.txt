@@ -8,4 +8,4 @@ add_library(lockstep_figures_balance STATIC
   scene.cpp
   strips.cpp)
 target_link_libraries(lockstep_figures_balance
-  PUBLIC lockstep_figures_catalog PRIVATE lockstep_balance)
+  PUBLIC lockstep_figures_tables PRIVATE lockstep_balance)

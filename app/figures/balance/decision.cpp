@@ -9,6 +9,7 @@
 #include "balance/hashing.h"
 #include "balance/pool.h"
 #include "figures/balance/scene.h"
+#include "figures/table.h"
 
 namespace lockstep::figures::balance {
 namespace {
@@ -17,8 +18,6 @@ using core::Policy;
 
 constexpr double cardPadding = 10;
 constexpr double cardLine = 16;
-constexpr double minCardRow = 16;
-constexpr double maxCardRow = 40;
 constexpr std::size_t maxCardRows = 16;
 constexpr std::size_t sampledCardRows = 5;  // if there are more servers than that
 constexpr std::int64_t fullyWarm = 1000;
@@ -93,9 +92,9 @@ CardLayout layOutCard(const Scene& scene, Size available) {
     card.footer = cardPadding + 2 + (hasDetail ? 2 : 1) * cardLine;
     card.rows = scene.size() > maxCardRows ? sampledCardRows : scene.size();
     const auto space = [&] { return available.height - card.header() - card.footer; };
-    if (space() < minCardRow * static_cast<double>(card.rows)) card.rule.clear();
-    card.rows = std::min(card.rows, static_cast<std::size_t>(std::max(2.0, space() / minCardRow)));
-    card.rowHeight = std::clamp(space() / static_cast<double>(card.rows), minCardRow, maxCardRow);
+    if (space() < minTableRow * static_cast<double>(card.rows)) card.rule.clear();
+    card.rows = std::min(card.rows, static_cast<std::size_t>(std::max(2.0, space() / minTableRow)));
+    card.rowHeight = std::clamp(space() / static_cast<double>(card.rows), minTableRow, maxTableRow);
     return card;
 }
 
@@ -145,32 +144,16 @@ public:
     void draw() {
         addFrame();
         addTail();
-        const std::vector<ServerId> shown = shownServers();
-        const double maxNameWidth = rect_.width * 0.5;
-        hasLongNames_ = std::any_of(shown.begin(), shown.end(), [&](ServerId id) {
-            return textWidth(scene_.label(id), size::body, Weight::bold) > maxNameWidth * 0.7;
-        });
-        for (const ServerId id : shown)
-            nameWidth_ =
-                std::max(nameWidth_, textWidth(scene_.label(id), textSize(), Weight::bold));
-        nameWidth_ = std::min(nameWidth_, maxNameWidth);
-        double y = rect_.y + layout_.header() + layout_.rowHeight / 2;
-        for (const ServerId id : shown) {
-            addRow(id, y);
-            y += layout_.rowHeight;
-        }
-        if (shown.size() == scene_.size()) return;
-        addMark(figure_, {"decision", "more"}, Role::decoration, {rect_.x + cardPadding, y})
-            .label("text", "and " + text::count(scene_.size() - shown.size(), "other"), {},
-                   size::small, Weight::regular, Ink::muted, Anchor::start);
+        ValueTable table{.noun = "server", .verdict = policyText(policy_).reason};
+        for (const ServerId id : shownServers())
+            table.rows.push_back(rowOf(id));
+        table.omitted = scene_.size() - table.rows.size();
+        addTable(figure_, table,
+                 {rect_.x + 4, rect_.y + layout_.header(), rect_.width - 8,
+                  rect_.height - layout_.header() - layout_.footer});
     }
 
 private:
-    double textSize() const {
-        return layout_.rowHeight >= 22 && rect_.width > 200 && !hasLongNames_ ? size::body
-                                                                              : size::small;
-    }
-
     // If not all fit: the last pick, and the servers that it was compared with or that follow it.
     std::vector<ServerId> shownServers() const {
         const std::size_t count = layout_.rows - (layout_.rows < scene_.size() ? 1 : 0);
@@ -271,50 +254,24 @@ private:
 
     bool wins(ServerId id) const { return pick_ && pick_->server == id; }
 
-    void addRow(ServerId id, double y) {
+    ValueTable::Row rowOf(ServerId id) const {
         const Input input = inputOf(id);
-        const std::string name = scene_.label(id);
-        Mark& mark = addMark(figure_, {"score", scene_.name(id)}, Role::note, {rect_.x, y},
-                             name + ": " + input.text + (wins(id) ? ", picked." : "."));
-        mark.of = {"server", scene_.name(id)};
-        mark.lit = wins(id);
-        const double height = layout_.rowHeight - (layout_.rowHeight >= 22 ? 4 : 1);
-        mark.add("ground", Box{{4, -height / 2, rect_.width - 8, height}, 6},
-                 wins(id) ? outlined(Ink::lit, Ink::yes, 1.8) : filled(Ink::follower.soft()))
-            .style.opacity = wins(id) ? 1 : 0.5;
-        mark.label("name", scene_.names.shortened(name, nameWidth_ + 0.1, textSize(), Weight::bold),
-                   {cardPadding, 0}, textSize(), Weight::bold, Ink::text, Anchor::start);
-        const double left = cardPadding + nameWidth_ + 8;
-        double right = rect_.width - cardPadding;
-        const Weight weight = wins(id) ? Weight::bold : Weight::medium;
-        const bool fits = textWidth(input.text.text, textSize(), weight) <= right - left;
-        const double size = fits ? textSize() : size::small;
-        const double width = textWidth(input.text.text, size, weight);
-        if (width <= right - left) {
-            mark.label("input", input.text, {right, 0}, size, weight,
-                       wins(id) || scene_.usable(seen_, id) ? Ink::text : Ink::no, Anchor::end);
-            right -= width + 8;
-        }
-        const std::string reason = policyText(policy_).reason;
-        const double reasonWidth = textWidth(reason, size::small, Weight::bold);
-        if (wins(id) && !reason.empty() && reasonWidth <= right - left) {
-            mark.label("reason", reason, {right, 0}, size::small, Weight::bold, Ink::yes,
-                       Anchor::end);
-            right -= reasonWidth + 6;
-        }
-        const double pitch = std::min(height - 3, 16.0);
-        if (pitch * input.connections > right - left) return;
-        for (std::uint32_t i = 0; i < input.connections; ++i) {
-            mark.add("dot" + std::to_string(i), Circle{{left + pitch * (i + 0.5), 0}, pitch * 0.4},
-                     outlined(Ink::request.soft(), Ink::request, 1.4))
-                .reveals = "active.SERVER";
-        }
+        return {.id = {"score", scene_.name(id)},
+                .name = scene_.label(id),
+                .value = input.text,
+                .ink = wins(id) || scene_.usable(seen_, id) ? Ink::text : Ink::no,
+                .reveals = "active.SERVER",
+                .dots = input.connections,
+                .highlighted = wins(id),
+                .of = {"server", scene_.name(id)}};
     }
 
     // The rest of the calculation, or a warning about its inputs.
     Phrase detail() const {
         if (scene_.panics) return revealing("panic", "Panic: using all servers");
-        if (world_.has(core::Flaw::staleCounts)) return "Counts up to 1 s old";
+        const bool readsCounts =
+            countsConnections(policy_) || policy_ == Policy::ewma || policy_ == Policy::boundedHash;
+        if (readsCounts && world_.has(core::Flaw::staleCounts)) return "Counts up to 1 s old";
         if (!pick_) return {};
         if (countsConnections(policy_)) return "Counts before this pick";
         const std::string hash = "hash(" + world_.setup->label(pick_->client) + ')';
@@ -386,8 +343,6 @@ private:
     Rect rect_;
     std::optional<ServerId> lastPicked_;
     std::optional<ServerId> next_;
-    double nameWidth_ = 0;
-    bool hasLongNames_ = false;
 };
 
 }  // namespace

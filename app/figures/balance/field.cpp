@@ -9,7 +9,6 @@
 #include "drawing/bounds.h"
 #include "figures/balance/scene.h"
 #include "figures/balance/shade.h"
-#include "figures/cells.h"
 
 namespace lockstep::figures::balance {
 namespace {

@@ -77,7 +77,7 @@ private:
         return revealing("active.SERVER", std::to_string(server_.conns) + " open");
     }
 
-    // One line for each open request. More than fit become a band.
+    // One line for each open request. If there are more than fit, a band fills the gaps.
     void addConnections() {
         const Flight route = scene_.routeTo(id_);
         const Point to = center_ - scene_.balancer.center;
@@ -93,17 +93,15 @@ private:
                      isUsable ? stroked(Ink::muted, 1.2, Dash::dashed)
                               : stroked(Ink::no, 1.8, Dash::dotted))
                 .style.opacity = 0.6;
-        } else if (server_.conns > maxConnectionLines) {
-            link.add("band", segment({}, to),
-                     stroked(Ink::follower, spacing * maxConnectionLines * 0.7))
+        }
+        const std::uint32_t lines = std::min(server_.conns, maxConnectionLines);
+        if (server_.conns > lines)
+            link.add("band", segment({}, to), stroked(Ink::follower, spacing * lines))
                 .style.opacity = 0.45;
-        } else {
-            for (std::uint32_t i = 0; i < server_.conns; ++i) {
-                const Point offset =
-                    Point{-along.y, along.x} * (spacing * (i - (server_.conns - 1) / 2.0));
-                link.add("line" + std::to_string(i), segment(offset, to + offset),
-                         stroked(Ink::follower, std::min(1.8, spacing / 2)));
-            }
+        for (std::uint32_t i = 0; i < lines; ++i) {
+            const Point offset = Point{-along.y, along.x} * (spacing * (i - (lines - 1) / 2.0));
+            link.add("line" + std::to_string(i), segment(offset, to + offset),
+                     stroked(Ink::follower, std::min(1.8, spacing / 2)));
         }
         if (!hasPill_) return;
         const Phrase text = openText();

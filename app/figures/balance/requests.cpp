@@ -5,15 +5,16 @@
 #include <set>
 
 #include "figures/balance/scene.h"
+#include "figures/count.h"
 
 namespace lockstep::figures::balance {
 namespace {
 
-constexpr double smallTokenPitch = 11;
+constexpr Size minRequestCell{10, 10};
+constexpr Size maxRequestCell{32, 32};
 constexpr double maxNamedTokenWidth = 48;
 constexpr double responseRadius = 8;
 constexpr std::size_t maxOnLinks = 12;
-constexpr std::size_t maxServersWithLabels = 4;
 
 // For each server, the requests in service by number, and then its queue in order.
 std::vector<std::vector<core::Slot>> openRequestsOf(const core::World& world) {
@@ -33,117 +34,36 @@ std::vector<std::vector<core::Slot>> openRequestsOf(const core::World& world) {
     return open;
 }
 
-// A server's requests as a grid of tokens.
-class TokenGrid {
-public:
-    TokenGrid(Figure& figure, const Scene& scene, ServerId id, const Rect& area)
-        : figure_(figure), scene_(scene), world_(scene.after), id_(id), area_(area) {}
+// Policies that hash the client label a request with the client's name.
+std::string clientOf(const core::World& world, const core::Request& request) {
+    if (!core::asksWho(world.settings.policy)) return {};
+    return world.setup->label(world.setup->symbols.text(request.key));
+}
 
-    // Tokens are sized for the longest list of any server, so that the trays can be compared.
-    void draw(const std::vector<core::Slot>& open, std::size_t longest) {
-        choosePitch(open, longest);
-        std::size_t shown = open.size();
-        if (shown > capacity()) {
-            const std::string most = '+' + std::to_string(open.size());
-            area_.width -= textWidth(most, size::small, Weight::semibold) + 2;
-            shown = capacity();
-            addMore(open.size() - shown);
-        }
-        // Idle workers and free places in a limited queue are drawn if all of them fit.
-        const core::Settings& settings = world_.settings;
-        std::size_t places = std::size_t{settings.workers} + settings.queue.value_or(0);
-        if (places > capacity() || !(settings.service || settings.queue)) places = 0;
-        count_ = std::max(shown, places);
-        for (std::size_t i = 0; i < shown; ++i)
-            addToken(open[i], placeOf(i));
-        if (places <= shown) return;
-        Mark& mark = addMark(figure_, {"places", scene_.name(id_)}, Role::decoration, Point{});
-        for (std::size_t i = shown; i < places; ++i) {
-            mark.add("place" + std::to_string(i), Circle{placeOf(i), radius()},
-                     stroked(i < settings.workers ? Ink::follower : Ink::line, 1.2, Dash::dashed));
-        }
-    }
-
-private:
-    // Policies that hash the client label a request with the client's name.
-    std::string clientOf(const core::Request& request) const {
-        if (!core::asksWho(world_.settings.policy)) return {};
-        return world_.setup->label(world_.setup->symbols.text(request.key));
-    }
-
-    void choosePitch(const std::vector<core::Slot>& open, std::size_t longest) {
-        double nameWidth = 0;
-        for (std::size_t i = 0; i < std::min(open.size(), maxOnLinks); ++i) {
-            const std::string client = clientOf(world_.requests[open[i]]);
-            nameWidth = std::max(nameWidth, textWidth(client, size::small, Weight::semibold));
-        }
-        hasNames_ = nameWidth > 0 && nameWidth + 14 <= maxNamedTokenWidth;
-        pitch_ = {nameWidth + 14, 22};
-        if (hasNames_ && open.size() <= capacity()) return;
-        hasNames_ = false;
-        for (const double pitch : {32.0, 25.0, 16.0, smallTokenPitch}) {
-            pitch_ = {pitch, pitch};
-            if (longest <= capacity()) return;
-        }
-    }
-
-    std::size_t columns() const {
-        return static_cast<std::size_t>(std::max(0.0, area_.width / pitch_.width));
-    }
-    std::size_t capacity() const {
-        return columns() * static_cast<std::size_t>(std::max(0.0, area_.height / pitch_.height));
-    }
-    double radius() const { return pitch_.height * 0.39; }
-
-    Point placeOf(std::size_t index) const {
-        const std::size_t rows = (count_ + columns() - 1) / columns();
-        const std::size_t row = index / columns();
-        return {area_.x + pitch_.width * (static_cast<double>(index % columns()) + 0.5),
-                area_.center().y +
-                    pitch_.height * (static_cast<double>(row) - static_cast<double>(rows - 1) / 2)};
-    }
-
-    void addToken(core::Slot slot, Point at) {
-        const core::Request& request = world_.requests[slot];
-        const std::string number = std::to_string(request.number);
-        Mark& mark =
-            addMark(figure_, {"request", request.number}, Role::entry, Layer::packets, at,
-                    "Request " + number + (request.waits ? " is waiting at " : " is open at ") +
-                        scene_.label(id_) + '.');
-        mark.of = {"server", scene_.name(id_)};
-        mark.lit = world_.sentAt(slot).count() == scene_.time;
-        const double width = hasNames_ ? pitch_.width - 4 : 2 * radius();
-        const Style style = outlined(request.waits ? Ink::panel : Ink::request, Ink::request, 1.4);
-        mark.add("body", Box{around({}, {width, 2 * radius()}), radius()}, style);
-        const Phrase text = hasNames_ ? revealing("open", clientOf(request), number) : number;
-        if (radius() > 8 && textWidth(text.text, size::small, Weight::semibold) <= width - 3) {
-            mark.label("number", text, {}, size::small, Weight::semibold,
-                       request.waits ? Ink::request : Ink::request.on());
-        }
-        const Timer* end = world_.ends.find(slot);
-        if (hasNames_ || request.waits || !end || request.ends == core::Request::End::abandon)
-            return;
-        mark.add("work", Arc{{}, pitch_.height * 0.48}, stroked(Ink::request, pitch_.height / 16))
-            .countdown = Countdown{end->started.count(), end->due.count()};
-    }
-
-    void addMore(std::size_t count) {
-        addMark(figure_, {"more", scene_.name(id_)}, Role::note, Layer::packets,
-                {area_.right() + 2, area_.center().y},
-                text::count(count, "more request") + " at " + scene_.label(id_) + '.')
-            .label("more", '+' + std::to_string(count), {}, size::small, Weight::semibold,
-                   Ink::text, Anchor::start);
-    }
-
-    Figure& figure_;
-    const Scene& scene_;
-    const core::World& world_;
-    ServerId id_;
-    Rect area_;
-    Size pitch_;
-    std::size_t count_ = 0;
-    bool hasNames_ = false;
-};
+void addRequestToken(Figure& figure, const Scene& scene, core::Slot slot, Point at, Size cell,
+                     bool isNamed) {
+    const core::World& world = scene.after;
+    const core::Request& request = world.requests[slot];
+    const std::string number = std::to_string(request.number);
+    Mark& mark =
+        addMark(figure, {"request", request.number}, Role::entry, Layer::packets, at,
+                "Request " + number + (request.waits ? " is waiting at " : " is open at ") +
+                    scene.label(request.server) + '.');
+    mark.of = {"server", scene.name(request.server)};
+    mark.lit = world.sentAt(slot).count() == scene.time;
+    const double radius = cell.height * 0.39;
+    const double width = isNamed ? cell.width - 4 : 2 * radius;
+    mark.add("body", Box{around({}, {width, 2 * radius}), radius},
+             outlined(request.waits ? Ink::panel : Ink::request, Ink::request, 1.4));
+    const Phrase text = isNamed ? revealing("open", clientOf(world, request), number) : number;
+    if (radius > 8 && textWidth(text.text, size::small, Weight::semibold) <= width - 3)
+        mark.label("number", text, {}, size::small, Weight::semibold,
+                   request.waits ? Ink::request : Ink::request.on());
+    const Timer* end = world.ends.find(slot);
+    if (isNamed || request.waits || !end || request.ends == core::Request::End::abandon) return;
+    mark.add("work", Arc{{}, cell.height * 0.48}, stroked(Ink::request, cell.height / 16))
+        .countdown = Countdown{end->started.count(), end->due.count()};
+}
 
 // An arrow keeps its id from the clients' link to the server's, so that it moves on.
 Mark& addRequestArrow(Figure& figure, std::uint32_t request, const Flight& route, Point at) {
@@ -249,11 +169,38 @@ void addResponses(Figure& figure, const Scene& scene) {
 
 void addOpenRequests(Figure& figure, const Scene& scene, const std::vector<Rect>& trays) {
     const auto open = openRequestsOf(scene.after);
-    std::size_t longest = 1;
-    for (const auto& slots : open)
-        longest = std::max(longest, slots.size());
-    for (std::size_t i = 0; i < open.size(); ++i)
-        TokenGrid(figure, scene, serverAt(i), trays[i]).draw(open[i], longest);
+    const core::Settings& settings = scene.after.settings;
+    Count count{trays.front(), 0, minRequestCell, maxRequestCell};
+    if (settings.service || settings.queue)
+        count.capacity = std::size_t{settings.workers} + settings.queue.value_or(0);
+    // All trays use the same tokens and the same width, so that they can be compared.
+    double nameWidth = 0;
+    for (std::size_t server = 0; server < open.size(); ++server) {
+        count.largest = std::max(count.largest, open[server].size());
+        count.area.width = std::min(count.area.width, trays[server].width);
+        for (std::size_t i = 0; i < std::min(open[server].size(), maxOnLinks); ++i) {
+            const std::string client = clientOf(scene.after, scene.after.requests[open[server][i]]);
+            nameWidth = std::max(nameWidth, textWidth(client, size::small, Weight::semibold));
+        }
+    }
+    const Size named{std::max(28.0, nameWidth + 14), 22};
+    const bool isNamed = nameWidth > 0 && named.width <= maxNamedTokenWidth &&
+                         CountGrid({count.area, count.largest, named}).shown() == count.largest;
+    if (isNamed) count.minCell = count.maxCell = named;
+    for (std::size_t server = 0; server < open.size(); ++server) {
+        count.area.y = trays[server].y;
+        count.total = open[server].size();
+        const CountGrid grid(count);
+        const std::string& name = scene.name(serverAt(server));
+        for (std::size_t i = 0; i < grid.shown(); ++i)
+            addRequestToken(figure, scene, open[server][i], grid.center(i), grid.cell(), isNamed);
+        if (grid.shown() < count.total) grid.addRest(figure, {"more", name});
+        if (grid.places() <= count.total || !scene.works(serverAt(server))) continue;
+        Mark& mark = addMark(figure, {"places", name}, Role::decoration, Point{});
+        for (std::size_t i = count.total; i < grid.places(); ++i)
+            mark.add("place" + std::to_string(i), Circle{grid.center(i), 0.39 * grid.cell().height},
+                     stroked(i < settings.workers ? Ink::follower : Ink::line, 1.2, Dash::dashed));
+    }
 }
 
 void addTraffic(Figure& figure, const Scene& scene) {

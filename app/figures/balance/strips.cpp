@@ -8,7 +8,9 @@
 
 #include "balance/hashing.h"
 #include "figures/balance/scene.h"
+#include "figures/card.h"
 #include "figures/cells.h"
+#include "figures/table.h"
 
 namespace lockstep::figures::balance {
 namespace {
@@ -16,60 +18,23 @@ namespace {
 constexpr double leastWidth = 32;
 constexpr Size stripSize{340, 68};
 
-constexpr double totalGap = 18;
-
-struct Total {
-    std::string_view fact;
-    std::string title;
-    std::string value;
-    bool isLatency = false;
-
-    double titleWidth() const { return textWidth(title + ": ", size::label); }
-    double width() const { return titleWidth() + textWidth(value, size::label, Weight::bold); }
-    // Latencies rise and fall, which must not make other totals come and go.
-    double reservedWidth() const {
-        if (!isLatency) return width();
-        return std::max(width(), titleWidth() + textWidth("44.4 ms", size::label, Weight::bold));
-    }
-};
-
-// A narrow panel shortens the titles, and then leaves out the least important totals.
-std::vector<Total> totalsThatFit(const core::World& world, double maxWidth) {
-    std::vector<Total> totals{{"requests", "Total requests", std::to_string(world.asked)},
-                              {"failed", "Failed", std::to_string(world.failed)}};
-    if (world.rejected > 0)
-        totals.push_back({"rejected", "Rejected", std::to_string(world.rejected)});
-    for (const auto& [fact, percent] : {std::pair("p50", 50), {"p95", 95}, {"p99", 99}}) {
+// A narrow panel keeps the median and the tail.
+std::vector<Note> totalsOf(const core::World& world, bool isNarrow) {
+    std::vector<Note> totals{{std::to_string(world.failed) + " failed", Ink::muted, "failed"}};
+    const auto addLatency = [&](const char* fact, int percent) {
         const auto time = world.latencies.percentile(percent);
+        const std::string title = std::string(fact) + (isNarrow ? ": " : " latency: ");
         if (time && time->count() > 0)
-            totals.push_back({fact, std::string(fact) + " latency", shortDuration(*time), true});
-    }
-    const auto fits = [&] {
-        double width = -totalGap;
-        for (const Total& total : totals)
-            width += total.reservedWidth() + totalGap;
-        return width <= maxWidth;
+            totals.push_back({title + shortDuration(*time), Ink::muted, fact});
     };
-    if (fits()) return totals;
-    for (Total& total : totals)
-        if (total.isLatency) total.title = total.fact;
-    for (const std::string_view fact : {"p95", "requests", "p50", "p99"})
-        if (!fits()) std::erase_if(totals, [&](const Total& total) { return total.fact == fact; });
+    if (world.rejected > 0)
+        totals.push_back({std::to_string(world.rejected) + " rejected", Ink::no, "rejected"});
+    addLatency("p50", 50);
+    if (!isNarrow) addLatency("p95", 95);
+    addLatency("p99", 99);
+    totals.push_back({text::count(world.asked, "request"), Ink::muted, "requests"});
+    if (isNarrow) addLatency("p95", 95);
     return totals;
-}
-
-void addTotals(Figure& figure, const core::World& world, const Rect& area) {
-    double x = area.x;
-    for (const Total& total : totalsThatFit(world, area.width)) {
-        Mark& mark =
-            addMark(figure, {"total", total.fact}, Role::note, {x, area.center().y},
-                    total.title + ": " + revealing(total.fact, total.value, "hidden") + '.');
-        mark.label("title", total.title + ':', {}, size::label, Weight::regular, Ink::muted,
-                   Anchor::start);
-        mark.label("value", revealing(total.fact, total.value, "?"), {total.titleWidth(), 0},
-                   size::label, Weight::bold, Ink::text, Anchor::start);
-        x += total.width() + totalGap;
-    }
 }
 
 // Wide enough for the longest name and the last number.
@@ -106,7 +71,10 @@ std::vector<StripCell> picksOf(const Scene& scene, std::size_t room, double widt
 void addPicks(Figure& figure, const Scene& scene, const Rect& area) {
     const double width = pickWidth(scene);
     const auto room = static_cast<std::size_t>(area.width / width);
-    addStrip(figure, "RECENT PICKS", picksOf(scene, room, width), area, width);
+    const std::vector<StripCell> cells = picksOf(scene, room, width);
+    addStrip(figure, "RECENT PICKS", cells, area, width);
+    addOmitted(figure, scene.after.picked - cells.size(), "earlier pick",
+               {area.right(), area.y + 8});
 }
 
 using core::Policy;
@@ -194,7 +162,9 @@ Panel totalsPanel(const Scene& scene) {
     const core::World& world = scene.after;
     return {"totals",
             {{Dock::bottom, {stripSize.width, 18}}},
-            [&world](Figure& figure, const Rect& area) { addTotals(figure, world, area); },
+            [&world](Figure& figure, const Rect& area) {
+                addTotals(figure, totalsOf(world, area.width < 600), area);
+            },
             PanelKind::optional};
 }
 

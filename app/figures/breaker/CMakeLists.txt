@@ -3,4 +3,4 @@ add_library(lockstep_figures_breaker STATIC
   breaker_figure.cpp call_graph.cpp calls_strip.cpp hosts.cpp reason.cpp
   signs.cpp states.cpp throttle.cpp)
 target_link_libraries(lockstep_figures_breaker
-  PUBLIC lockstep_figures_catalog PRIVATE lockstep_breaker)
+  PUBLIC lockstep_figures_tables PRIVATE lockstep_breaker)

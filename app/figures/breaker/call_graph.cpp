@@ -4,11 +4,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
+#include <span>
 
 #include "figures/breaker/scene.h"
+#include "figures/count.h"
 #include "figures/graph.h"
-#include "figures/packets.h"
+#include "figures/node_graph.h"
 
 namespace lockstep::figures::breaker {
 namespace {
@@ -61,7 +62,9 @@ public:
         const double height = std::min(area.height - reasonHeight - reasonGap, maxHeight);
         nodes_ = {area.x, area.y + (area.height - height - reasonHeight - reasonGap) / 2,
                   area.width, height};
-        radius_ = std::clamp((height - notesHeight) / 2, minNodeRadius, maxRadius);
+        // With several hosts, the caller is centered and has text both above and below it.
+        radius_ =
+            std::clamp((height - (rows_ > 1 ? 2 : 1) * notesHeight) / 2, minNodeRadius, maxRadius);
         y_ = rows_ > 1 ? nodes_.center().y : nodes_.y + (height - notesHeight) / 2;
         const double inset = std::clamp((area.width - 440) / 8, 0.0, 40.0);
         callerX_ = area.x + inset + radius_;
@@ -73,7 +76,7 @@ public:
     }
 
     void draw() {
-        addLinks();
+        addLinksAndMessages();
         addCaller();
         addThreads();
         if (hasGatePerHost()) {
@@ -84,7 +87,7 @@ public:
         }
         for (std::size_t row = 0; row < rows_; ++row)
             addHost(row);
-        if (latest_) addLatestCall(*latest_);
+        if (latest_) addCallLabels(*latest_);
         const double width = std::min(area_.width, 340.0);
         const Rect card{std::clamp(gate_.center().x - width / 2, area_.x, area_.right() - width),
                         nodes_.bottom() + reasonGap, width, reasonHeight};
@@ -114,11 +117,47 @@ private:
                 {hostX_ - hostHalfWidth_, rowY(row)}};
     }
 
-    void addLinks() {
-        for (std::size_t row = 0; row < rows_; ++row) {
-            if (row == 0 || hasGatePerHost())
-                addEdge(figure_, {"inbound", row}, inboundLink(row), stroked(Ink::line, 2));
-            addEdge(figure_, {"outbound", row}, outboundLink(row), stroked(Ink::line, 2));
+    // The graph's nodes are the caller, then the breakers, and then the hosts.
+    void addLinksAndMessages() {
+        const std::size_t firstHost = 1 + (hasGatePerHost() ? rows_ : 1);
+        const auto gateOf = [&](std::size_t row) { return hasGatePerHost() ? 1 + row : 1; };
+        NodeGraph graph{area_};
+        graph.nodes.resize(firstHost + rows_);
+        graph.linkKind = [&](std::size_t a, std::size_t b) {
+            return a == (b < firstHost ? 0 : gateOf(b - firstHost)) ? LinkKind::plain
+                                                                    : LinkKind::none;
+        };
+        graph.linkEnds = [&](std::size_t, std::size_t b) {
+            return b < firstHost ? inboundLink(b - 1) : outboundLink(b - firstHost);
+        };
+        GraphTraffic traffic;
+        if (latest_ && latest_->sign != Sign::starved) {
+            // The simulation has no network delay, so messages move while the step is animated.
+            const auto send = [&](const char* kind, std::size_t from, std::size_t to,
+                                  PacketLook look) {
+                traffic.messages.push_back(
+                    {{kind, latest_->number}, from, to, figure_.time, figure_.time});
+                traffic.messages.back().look = look;
+            };
+            const std::size_t row = std::min<std::size_t>(latest_->host.index, rows_ - 1);
+            if (latest_->sign == Sign::refused) {
+                send("request", 0, gateOf(row), PacketLook::request);
+                send("response", gateOf(row), 0, PacketLook::no);
+            } else if (latest_->sign == Sign::waiting) {
+                send("request", gateOf(row), firstHost + row, PacketLook::request);
+            } else {
+                send("response", firstHost + row, gateOf(row),
+                     latest_->sign == Sign::bad ? PacketLook::no : PacketLook::yes);
+                traffic.messages.back().ink = inkOf(latest_->sign);
+            }
+        }
+        const std::size_t first = figure_.marks.size();
+        drawGraph(figure_, graph, std::move(traffic), [] {});
+        // There is no network either, so links cannot be cut and messages cannot be dropped.
+        for (Mark& mark : std::span(figure_.marks).subspan(first)) {
+            mark.role = Role::decoration;
+            mark.description = {};
+            if (mark.flight || mark.id.kind() == "route") mark.reveals = "last";
         }
     }
 
@@ -168,34 +207,28 @@ private:
             size::small, Weight::medium, Ink::text, Anchor::start);
         if (all == 0) return;
         const double room = std::min(gate_.x - area_.x - 8, 8 * threadPitch);
-        const double width = std::min(room, threadPitch * static_cast<double>(all));
-        const Rect row{centered(width), top, width, 20};
-        if (threadPitch * static_cast<double>(all) > room) {
-            mark.add("all", Box{row, 4}, outlined(Ink::ground, Ink::line, 1.4));
-            const double share = static_cast<double>(busy) / static_cast<double>(all);
-            mark.add("busy", Box{{row.x, top, width * share, row.height}, 4},
-                     outlined(Ink::request.soft(), Ink::request, 1.4));
-            return;
-        }
-        mark.add("row", Box{row, 4}, filled(Ink::ground));
+        const double width =
+            std::min(room, threadPitch * static_cast<double>(std::max<std::size_t>(all, 3)));
+        const Rect row{centered(width), top - 2, width, threadPitch};
+        const Size cell{threadPitch, threadPitch};
+        const CountGrid grid({row, busy, {11.5, 11.5}, cell, CountAlign::center, threadLimit()});
+        if (grid.places() < threadLimit())
+            return addMeter(mark, {static_cast<double>(busy) / static_cast<double>(all)},
+                            grown(row, -3));
         mark.layer = Layer::nodes;
-        for (std::size_t i = 0; i < all; ++i)
-            addThread(i, {row.x + threadPitch * (static_cast<double>(i) + 0.5), row.center().y});
-    }
-
-    void addThread(std::size_t index, Point center) {
-        const bool isBusy = index < world_.calls.size();
-        const std::string call = isBusy ? std::to_string(world_.calls[index].number) : "";
-        Mark& mark =
-            addMark(figure_, {"thread", index}, Role::entry, center,
-                    isBusy ? revealing("calls", "A thread is waiting for call " + call + '.')
-                           : Phrase("A thread is free."));
-        mark.add("slot", Box{around({}, {20, 20}), 4},
-                 isBusy ? outlined(Ink::request.soft(), Ink::request, 1.4)
-                        : outlined(Ink::ground, Ink::muted, 1.2, Dash::dashed));
-        if (isBusy && call.size() <= 2)
-            mark.label("call", call, {}, size::small, Weight::semibold, Ink::text).reveals =
-                "calls";
+        mark.add("row", Box{row, 4}, filled(Ink::none));
+        grid.addRest(mark);
+        for (std::size_t i = 0; i < grid.shown(); ++i) {
+            const std::string call = std::to_string(world_.calls[i].number);
+            Mark& thread =
+                addMark(figure_, {"thread", i}, Role::entry, grid.center(i),
+                        revealing("calls", "A thread is waiting for call " + call + '.'));
+            thread.add("slot", Box{grown(around({}, grid.cell()), -1.5), 3},
+                       outlined(Ink::request.soft(), Ink::request, 1.4));
+            if (call.size() <= 2 && grid.cell().width >= 19)
+                thread.label("call", call, {}, size::small, Weight::semibold, Ink::text).reveals =
+                    "calls";
+        }
     }
 
     // --- Breakers -----------------------------------------------------------
@@ -261,20 +294,16 @@ private:
         Mark& mark = addGateBox("gate", gate_.center(), {gate_.width, gate_.height}, Ink::follower,
                                 name + '.');
         mark.label("name", name, {0, 12 - radius_}, size::small, Weight::bold, Ink::text);
-        const std::size_t dots = std::min<std::size_t>(all, 200);
-        const auto columns =
-            static_cast<std::size_t>(std::ceil(std::sqrt(2.0 * static_cast<double>(dots))));
-        const std::size_t lines = (dots + columns - 1) / columns;
-        const double pitch = std::min((gate_.width - 12) / static_cast<double>(columns),
-                                      (gate_.height - 28) / static_cast<double>(lines));
-        for (std::size_t i = 0; i < dots; ++i) {
-            const std::size_t line = i / columns;
-            const Point center{
-                pitch * (static_cast<double>(i % columns) - static_cast<double>(columns - 1) / 2),
-                9 + pitch * (static_cast<double>(line) - static_cast<double>(lines - 1) / 2)};
+        const CountGrid grid({around({0, 9}, {gate_.width - 12, gate_.height - 28}),
+                              all,
+                              {2.5, 2.5},
+                              {28, 28},
+                              CountAlign::center});
+        grid.addRest(mark);
+        for (std::size_t i = 0; i < grid.shown(); ++i) {
             const State state = world_.guards[i].breaker.state;
             const Ink ink = inkOf(state);
-            mark.add("dot-" + std::to_string(i), Circle{center, 0.36 * pitch},
+            mark.add("dot-" + std::to_string(i), Circle{grid.center(i), 0.36 * grid.cell().width},
                      outlined(isOpenLike(state) ? Ink::panel : ink, ink, 1.4));
         }
         double y = radius_ + 17;
@@ -331,6 +360,7 @@ private:
                                 : addGateBox(id, node.center, {2 * node.radius, hostRowHeight - 4},
                                              node.ink, description);
         if (rows_ > 2) {
+            if (node.isDown) mark.parts.front().style.dash = Dash::dashed;
             mark.label("name", node.name, {8 - node.radius, 0}, size::small, Weight::bold,
                        Ink::text, Anchor::start);
             mark.label("state", node.state, {node.radius - 8, 0}, size::small, Weight::regular,
@@ -349,44 +379,18 @@ private:
 
     // --- The latest call ----------------------------------------------------
 
-    Mark& addMoving(ItemId id, Point from, Point to) {
-        Mark& mark = addMark(figure_, std::move(id), Role::decoration, Layer::packets, to);
-        // The simulation has no network delay, so the call moves while the step is animated.
-        mark.flight = {from, to, figure_.time, figure_.time};
-        mark.reveals = "last";
-        return mark;
-    }
-
-    void addLatestCall(const LatestCall& call) {
+    void addCallLabels(const LatestCall& call) {
         const std::size_t row = std::min<std::size_t>(call.host.index, rows_ - 1);
         const Flight in = inboundLink(row);
         const Flight out = outboundLink(row);
         const bool passed = call.sign != Sign::refused && call.sign != Sign::starved;
-        const bool isPending = call.sign == Sign::waiting;
-        // A request stops where it is now, and a result comes back from where the call ended.
-        // A call that has completed shows only its result.
-        const Flight& link = isPending ? out : in;
-        const Point direction = unit(link.to - link.from);
-        if (isPending || call.sign == Sign::refused) {
-            const Point start = rows_ > 1 ? link.from : in.from;
-            const Point end = passed ? between(link.from, link.to, 0.6) : link.to - direction * 12;
-            addPacketShape(addMoving({"request", call.number}, start, end), PacketLook::request,
-                           Ink::request, direction, largePacket);
-        }
-        if (!isPending) {
-            const Flight& back = passed ? out : in;
-            addSign(
-                addMoving({"response", call.number}, call.sign == Sign::starved ? in.from : back.to,
-                          between(back.from, back.to, passed ? 0.5 : 0.3)),
-                call.sign, {}, 11);
-        }
         // The labels stay clear of links that fan out.
         const Point nearCaller = between(in.from, in.to, 0.5);
         const Point nearHost = rows_ > 1 ? nearCaller : between(out.from, out.to, 0.5);
         Point nameAt = (passed ? nearHost : nearCaller) - Point{0, 24};
         Point outcomeAt = (passed ? nearHost : nearCaller) + Point{0, 24};
         if (hasGatePerHost()) {
-            nameAt = {callerX_, y_ - radius_ - 34};
+            nameAt = {callerX_, std::max(area_.y + 9, y_ - radius_ - 34)};
             outcomeAt = nameAt + Point{0, 20};
         }
         const std::string name = fmt::format("call {}", call.number);

@@ -8,6 +8,8 @@
 
 #include "breaker/events.h"
 #include "figures/breaker/scene.h"
+#include "figures/recent.h"
+#include "figures/table.h"
 
 namespace lockstep::figures::breaker {
 namespace {
@@ -33,7 +35,6 @@ using Calls = std::map<std::int64_t, Seen>;
 
 // The last field tells why the call was rejected: for an open breaker, it is the remaining wait.
 void refuse(Seen& seen, const Event& event) {
-    seen.sign = Sign::refused;
     const Field& last = event.fields[event.fields.size() - 1];
     if (event.fields.size() < 3) {
         seen.state = State::forcedOpen;
@@ -50,16 +51,10 @@ void refuse(Seen& seen, const Event& event) {
 }
 
 void pass(Seen& seen, const core::World& world) {
-    seen.word = "pending";
     seen.throttled = world.around.throttle.has_value();
     if (seen.throttled) return;
     const bool isDisabled = core::shownBreaker(world).state == State::disabled;
     seen.state = isDisabled ? State::disabled : State::closed;
-}
-
-void end(Seen& seen, Sign sign, const char* word) {
-    seen.sign = sign;
-    seen.word = word;
 }
 
 void note(Seen& seen, const Event& event, const core::World& world) {
@@ -71,16 +66,10 @@ void note(Seen& seen, const Event& event, const core::World& world) {
     }
     if (event.kind == &core::events.refused) refuse(seen, event);
     if (event.kind == &core::events.throttled) {
-        end(seen, Sign::refused, "at random");
+        seen.word = "at random";
         seen.throttled = true;
         seen.more = std::to_string(event.fields[3].value) + '%';
     }
-    if (event.kind == &core::events.noThread) end(seen, Sign::starved, "no thread");
-    if (event.kind == &core::events.succeeded) end(seen, Sign::good, "success");
-    if (event.kind == &core::events.wasSlow) end(seen, Sign::slow, "slow");
-    if (event.kind == &core::events.failed) end(seen, Sign::bad, "failed");
-    if (event.kind == &core::events.gaveUp) end(seen, Sign::bad, "timeout");
-    if (event.kind == &core::events.turnedAway) end(seen, Sign::bad, "overload");
 }
 
 // The last good answer stands in, whatever became of the call.
@@ -89,37 +78,24 @@ void answerFromStore(Seen& seen) {
     seen.more = "fallback";
 }
 
-bool isOfCall(const Event& event) {
-    const EventKind* kinds[] = {&core::events.callPassed, &core::events.probePassed,
-                                &core::events.refused,    &core::events.throttled,
-                                &core::events.noThread,   &core::events.succeeded,
-                                &core::events.wasSlow,    &core::events.failed,
-                                &core::events.gaveUp,     &core::events.turnedAway};
-    return std::find(std::begin(kinds), std::end(kinds), event.kind) != std::end(kinds);
-}
-
 Calls callsOf(const Scene& scene) {
     Calls calls;
-    const Moment& moment = scene.moment;
-    if (!moment.history || moment.step == 0) return calls;
-    const Step first = moment.step > mostSteps ? moment.step - mostSteps : 1;
-    moment.history->visitSteps(
-        first, moment.step,
-        [&](Step step, const AnyWorld&, const AnyWorld& after, const Events& events) {
-            const auto& world = after.as<core::World>();
-            Seen* last = nullptr;
-            for (const Event& event : events) {
-                if (event.kind == &core::events.fellBack && last) answerFromStore(*last);
-                if (!isOfCall(event)) continue;
-                last = &calls[event.fields[0].value];
-                note(*last, event, world);
-                const std::string sentence = toText(event, *world.setup);
-                last->sentence = event.kind == &core::events.probePassed
-                                     ? revealing("probes", sentence, "This call is a probe.")
-                                     : sentence;
-                last->step = step;
-            }
-        });
+    Seen* last = nullptr;
+    const auto read = [&](const Event& event, Step step, const auto&, const core::World& world) {
+        if (event.kind == &core::events.fellBack && last) answerFromStore(*last);
+        const CallStatus* status = callStatusIn(event);
+        if (!status) return;
+        last = &calls[event.fields[0].value];
+        last->sign = status->sign;
+        last->word = status->word;
+        note(*last, event, world);
+        const std::string sentence = toText(event, *world.setup);
+        last->sentence = event.kind == &core::events.probePassed
+                             ? revealing("probes", sentence, "This call is a probe.")
+                             : sentence;
+        last->step = step;
+    };
+    visitRecentEvents<core::World>(scene.moment, mostSteps, read);
     return calls;
 }
 
@@ -151,7 +127,7 @@ void addBand(Figure& figure, const std::vector<Calls::const_iterator>& shown, Po
         if (seen.state || seen.throttled) {
             const double width = cellWidth * static_cast<double>(end - i) - 3;
             const Ink ink = seen.state ? inkOf(*seen.state) : Ink::follower;
-            std::string name = seen.state ? core::stateText(*seen.state) : "throttled";
+            std::string name = seen.state ? core::stateText(*seen.state) : "throttle";
             if (seen.state == State::forcedOpen && end == i + 1) name = "forced";
             Mark& mark = addMark(figure, {"band", shown[i]->first}, Role::decoration,
                                  {at.x + cellWidth * static_cast<double>(i), at.y});
@@ -175,16 +151,20 @@ Phrase countsOf(const core::World& world) {
 void addCalls(Figure& figure, const Scene& scene, const Rect& area) {
     const Phrase counts = countsOf(scene.after);
     Mark& head = addMark(figure, {"calls", "header"}, Role::note, area.corner(), counts);
-    head.add(heading("title", "CALLS", {0, 10}));
-    if (52 + textWidth(counts.text, size::small, Weight::medium) <= area.width)
-        head.write("counts", counts, {52, 10}, size::small, Weight::medium, Ink::muted);
+    // The right end of the line is for the number of earlier calls. The title gives way first.
+    const double spare = area.width - 96 - textWidth(counts.text, size::small, Weight::medium);
+    const double titleWidth = spare >= 52 || spare < 0 ? 52 : 0;
+    if (titleWidth > 0) head.add(heading("title", "CALLS", {0, 10}));
+    if (spare >= 0)
+        head.write("counts", counts, {titleWidth, 10}, size::small, Weight::medium, Ink::muted);
     const Calls calls = callsOf(scene);
-    const auto room = static_cast<std::size_t>(std::max(1.0, area.width / cellWidth));
     std::vector<Calls::const_iterator> shown;
     for (auto one = calls.begin(); one != calls.end(); ++one)
         shown.push_back(one);
-    if (shown.size() > room)
-        shown.erase(shown.begin(), shown.end() - static_cast<std::ptrdiff_t>(room));
+    keepNewest(shown, area.width, cellWidth);
+    const std::size_t made = calls.empty() ? 0 : static_cast<std::size_t>(calls.rbegin()->first);
+    addOmitted(figure, made - shown.size(), "earlier call", {area.right(), area.y + 6}, Anchor::end,
+               "last");
     for (std::size_t i = 0; i < shown.size(); ++i)
         addCell(figure, scene, shown[i]->first, shown[i]->second,
                 {area.x + cellWidth * static_cast<double>(i), area.y + 16});

@@ -4,6 +4,7 @@
 
 #include "breaker/events.h"
 #include "figures/breaker/scene.h"
+#include "figures/recent.h"
 
 namespace lockstep::figures::breaker {
 namespace {
@@ -30,13 +31,6 @@ private:
     int ended_ = 0;
 };
 
-// Whether it tells that a call ended which had reached its host.
-bool isEnd(const Event& event) {
-    const EventKind* ends[] = {&core::events.succeeded, &core::events.wasSlow, &core::events.failed,
-                               &core::events.gaveUp, &core::events.turnedAway};
-    return std::find(std::begin(ends), std::end(ends), event.kind) != std::end(ends);
-}
-
 ServerId hostOf(const core::World& before, const core::World& after, const Action& action,
                 std::int64_t number) {
     for (const core::Call& call : before.calls)
@@ -58,9 +52,10 @@ std::vector<Health> healthOf(const Moment& moment, Step most) {
             for (std::uint16_t i = 0; i < hosts.size(); ++i)
                 if (core::isUp(before, {i}) != core::isUp(after, {i})) hosts[i].turn();
             for (const Event& event : events) {
-                if (!isEnd(event)) continue;
-                const bool failed =
-                    event.kind != &core::events.succeeded && event.kind != &core::events.wasSlow;
+                const CallStatus* status = callStatusIn(event);
+                if (!status) continue;
+                const bool failed = status->sign == Sign::bad;
+                if (!failed && status->sign != Sign::good && status->sign != Sign::slow) continue;
                 const ServerId host =
                     hostOf(before, after, moment.history->actionAt(step), event.fields[0].value);
                 hosts[host.index].end(failed);
@@ -71,47 +66,41 @@ std::vector<Health> healthOf(const Moment& moment, Step most) {
 
 }  // namespace
 
+const CallStatus* callStatusIn(const Event& event) {
+    static const CallStatus statuses[] = {{&core::events.callPassed, Sign::waiting, "pending"},
+                                          {&core::events.probePassed, Sign::waiting, "probe"},
+                                          {&core::events.refused, Sign::refused, "rejected"},
+                                          {&core::events.throttled, Sign::refused, "rejected"},
+                                          {&core::events.noThread, Sign::starved, "no thread"},
+                                          {&core::events.succeeded, Sign::good, "success"},
+                                          {&core::events.wasSlow, Sign::slow, "slow"},
+                                          {&core::events.failed, Sign::bad, "failed"},
+                                          {&core::events.gaveUp, Sign::bad, "timeout"},
+                                          {&core::events.turnedAway, Sign::bad, "overload"}};
+    for (const CallStatus& status : statuses)
+        if (status.kind == event.kind) return &status;
+    return nullptr;
+}
+
 std::optional<LatestCall> latestCall(const Moment& moment) {
-    struct Ending {
-        const EventKind* kind;
-        Sign sign;
-        const char* outcome;
-    };
-    const Ending endings[] = {{&core::events.callPassed, Sign::waiting, "pending"},
-                              {&core::events.probePassed, Sign::waiting, "probe"},
-                              {&core::events.refused, Sign::refused, "rejected"},
-                              {&core::events.throttled, Sign::refused, "rejected"},
-                              {&core::events.noThread, Sign::starved, "no thread"},
-                              {&core::events.succeeded, Sign::good, "success"},
-                              {&core::events.wasSlow, Sign::slow, "slow"},
-                              {&core::events.failed, Sign::bad, "failed"},
-                              {&core::events.gaveUp, Sign::bad, "timeout"},
-                              {&core::events.turnedAway, Sign::bad, "overload"}};
     constexpr Step lookBack = 3;
     constexpr Duration maxAge{1'000'000};  // of a call that has ended
     const lockstep::Time now = moment.after->as<core::World>().cluster.now;
     std::optional<LatestCall> latest;
-    if (!moment.history || moment.step == 0) return latest;
-    moment.history->visitSteps(
-        moment.step > lookBack ? moment.step - lookBack : 1, moment.step,
-        [&](Step step, const AnyWorld& from, const AnyWorld& to, const Events& events) {
-            const auto& after = to.as<core::World>();
-            for (const Event& event : events) {
-                // A call to a host that has since changed its state would be misleading.
-                if (event.kind == &core::events.wentDown || event.kind == &core::events.cameUp)
-                    latest.reset();
-                if (event.kind == &core::events.fellBack && latest) latest->outcome = "fallback";
-                for (const Ending& ending : endings) {
-                    if (event.kind != ending.kind) continue;
-                    const std::int64_t number = event.fields[0].value;
-                    const ServerId host = hostOf(from.as<core::World>(), after,
-                                                 moment.history->actionAt(step), number);
-                    latest = LatestCall{number, host, ending.sign, ending.outcome};
-                    if (ending.sign != Sign::waiting && now - moment.history->timeAt(step) > maxAge)
-                        latest.reset();
-                }
-            }
-        });
+    const auto read = [&](const Event& event, Step step, const auto& before, const auto& after) {
+        // A call to a host that has since changed its state would be misleading.
+        if (event.kind == &core::events.wentDown || event.kind == &core::events.cameUp)
+            latest.reset();
+        if (event.kind == &core::events.fellBack && latest) latest->outcome = "fallback";
+        const CallStatus* status = callStatusIn(event);
+        if (!status) return;
+        const std::int64_t number = event.fields[0].value;
+        const ServerId host = hostOf(before, after, moment.history->actionAt(step), number);
+        latest = LatestCall{number, host, status->sign, status->word};
+        if (status->sign != Sign::waiting && now - moment.history->timeAt(step) > maxAge)
+            latest.reset();
+    };
+    visitRecentEvents<core::World>(moment, lookBack, read);
     return latest;
 }
 

@@ -6,14 +6,13 @@
 #include <algorithm>
 
 #include "figures/breaker/scene.h"
+#include "figures/count.h"
 #include "figures/graph.h"
 
 namespace lockstep::figures::breaker {
 namespace {
 
 constexpr double cardPadding = 10;
-constexpr double minOutcomePitch = 15;
-constexpr double maxOutcomePitch = 24;
 
 struct Reason {
     Phrase title;
@@ -34,8 +33,7 @@ Phrase evidenceOf(const Scene& scene) {
         const std::uint32_t failures = breaker.failuresInARow;
         if (breaker.state == State::open && failures < rules.amount)
             return failures == 0 ? "The probes did not finish in time" : "A probe failed";
-        return counted("failures",
-                       text::count(failures, "failure") + (failures > 1 ? " in a row" : ""));
+        return counted("failures", text::count(failures, "failure") + " in a row");
     }
     const core::Tally tally = scene.tally();
     if (tally.calls == 0) return counted("failures", "No recent calls");
@@ -77,11 +75,10 @@ std::string waitRule(const Scene& scene) {
 Reason reasonOf(const Scene& scene) {
     const core::World& world = scene.after;
     if (scene.throttles()) {
-        const auto counts =
-            world.guards[world.shown].throttle.counts(world.cluster.now, world.around.lately);
-        const std::uint32_t chance = core::refusalChance(counts, *world.around.throttle);
+        const auto counts = scene.throttleCounts();
         return {
-            revealing("refusal", "Rejects " + percentText(chance) + " of calls at random",
+            revealing("refusal",
+                      "Rejects " + percentText(scene.refusalChance()) + " of calls at random",
                       "Rejects some calls at random"),
             fmt::format("Recent requests: {1}. Accepted: {0}.", counts.accepts, counts.requests)};
     }
@@ -115,12 +112,16 @@ void addOutcomes(Figure& figure, const Scene& scene, const Rect& row) {
     } else if (state == State::closed && rules.trip != core::Trip::timeWindow) {
         slots = std::max(slots, static_cast<std::size_t>(rules.amount));
     }
-    slots = std::min(slots, static_cast<std::size_t>(row.width / minOutcomePitch));
-    const std::size_t shown = std::min(slots, signs.size());
-    for (std::size_t i = 0; i < slots; ++i) {
-        const double pitch = std::min(maxOutcomePitch, row.width / static_cast<double>(slots));
-        const Point center{row.x + pitch * (static_cast<double>(i) + 0.5), row.center().y};
-        const double radius = 0.42 * pitch;
+    Count count{row, signs.size(), {14.5, 24}, {24, 24}, CountAlign::left, slots};
+    // If they do not all fit, the oldest ones are piled up on the left.
+    const std::size_t shown = CountGrid(count).shown();
+    const bool overflows = shown < signs.size();
+    if (overflows) count.align = CountAlign::right;
+    const CountGrid grid(count);
+    if (overflows) grid.addRest(figure, {"outcome", "earlier"}, "state");
+    for (std::size_t i = 0; i < grid.places(); ++i) {
+        const Point center = grid.center(overflows ? shown - 1 - i : i);
+        const double radius = 0.42 * grid.cell().width;
         if (i >= shown) {
             Mark& slot = addMark(figure, {"slot", i}, Role::decoration, center);
             slot.reveals = "state";
@@ -158,12 +159,8 @@ void addReason(Figure& figure, const Scene& scene, const Rect& area) {
                Weight::medium, Ink::muted, Anchor::start);
     Rect row{area.x + cardPadding, area.y + cardTitleHeight + 2, area.width - 2 * cardPadding, 24};
     if (scene.throttles()) {
-        const auto counts =
-            world.guards[world.shown].throttle.counts(world.cluster.now, world.around.lately);
-        const double share = core::refusalChance(counts, *world.around.throttle) / 1e6;
-        mark.add("track", Box{{row.x, row.y + 6, row.width, 12}, 4}, filled(Ink::line));
-        mark.add("share", Box{{row.x, row.y + 6, row.width * share, 12}, 4}, filled(Ink::candidate))
-            .reveals = "refusal";
+        addMeter(mark, {scene.refusalChance() / 1e6, Ink::candidate},
+                 {row.x, row.y + 6, row.width, 12}, "refusal");
         return;
     }
     if (breaker.state == State::open && breaker.openedAt != core::never) {

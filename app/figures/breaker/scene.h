@@ -7,7 +7,8 @@
 #include <vector>
 
 #include "breaker/topic.h"
-#include "figures/cells.h"
+#include "figures/catalog.h"
+#include "figures/marks.h"
 #include "figures/panel.h"
 #include "kernel/moment.h"
 
@@ -24,6 +25,13 @@ struct Scene {
 
     const core::Breaker& breaker() const { return core::shownBreaker(after); }
     bool throttles() const { return after.around.throttle.has_value(); }
+    auto throttleCounts() const {
+        return after.guards[after.shown].throttle.counts(after.cluster.now, after.around.lately);
+    }
+    // In parts per million.
+    std::uint32_t refusalChance() const {
+        return core::refusalChance(throttleCounts(), after.around.throttle.value_or(0));
+    }
     bool many() const { return after.guards.size() > 1; }
     // The state before this step of the breaker that is shown.
     State was() const { return before.guards[after.shown].breaker.state; }
@@ -64,6 +72,15 @@ enum class Sign : std::uint8_t { waiting, good, bad, slow, refused, starved };
 Ink inkOf(Sign sign);
 void addSign(Mark& mark, Sign sign, Point at, double radius, bool probe = false);
 Sign signOf(const core::Outcome& outcome);
+
+// What an event says about the call whose number is its first field.
+struct CallStatus {
+    const EventKind* kind;
+    Sign sign;
+    const char* word;
+};
+// Null if the event is not about a call.
+const CallStatus* callStatusIn(const Event& event);
 
 // The call that was made or that ended most recently.
 struct LatestCall {

@@ -315,7 +315,12 @@ private:
     void addState(State place) {
         const State state = scene_.breaker().state;
         const bool now = !scene_.many() && placeOf(state) == placeOf(place);
-        const State shown = now ? state : place;
+        // A place is named "disabled" or "forced open" if that is true of every breaker.
+        const auto& guards = scene_.after.guards;
+        const bool isUniform = std::all_of(guards.begin(), guards.end(), [&](const auto& guard) {
+            return guard.breaker.state == state;
+        });
+        const State shown = isUniform && placeOf(state) == placeOf(place) ? state : place;
         const std::string name = core::stateText(shown);
         const bool lit = scene_.many() ? countIn(place) > 0 : now;
         Mark& mark =

@@ -10,5 +10,5 @@ add_library(lockstep_figures_cap STATIC
   overview.cpp
   points.cpp)
 target_link_libraries(lockstep_figures_cap
-  PUBLIC lockstep_figures_catalog
+  PUBLIC lockstep_figures_tables
   PRIVATE lockstep_cap)

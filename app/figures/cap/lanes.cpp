@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <cmath>
 
+#include "figures/axis.h"
 #include "figures/cap/imported.h"
 #include "figures/cap/scene.h"
+#include "figures/table.h"
 
 namespace lockstep::figures::cap {
 namespace {
@@ -70,19 +72,29 @@ public:
         for (std::size_t i = 0; i < places_.size(); ++i)
             addBar(i);
         if (showsPoints) addPoints(figure_, history_, bars_, area_.x + nameWidth_, area_);
-        if (!showsPoints && !places_.empty()) addNow(height);
+        const double headingEnd = addOmittedCount();
+        if (showsPoints || places_.empty()) return;
+        const double x = std::min(xOf(begins_.back() + 0.94), area_.right() - 8);
+        Mark& now =
+            addNowLine(figure_, {"lanes", "now"}, {x, area_.y + headHeight - 3}, height + 3);
+        // The label gives way to the heading and its verdict.
+        if (x < headingEnd + 16 || history_.isViolated() || history_.isUndecided())
+            now.parts.pop_back();
     }
 
 private:
-    void addNow(double height) {
-        constexpr double titleWidth = 130;
-        const double x = xOf(begins_.back() + 0.94);
-        Mark& mark =
-            addMark(figure_, {"lanes", "now"}, Role::decoration, {x, area_.y + headHeight});
-        mark.add("line", segment({0, -3}, {0, height}), stroked(Ink::accent, 1.6));
-        // The heading has its title on the left and may have a verdict on the right.
-        if (x < area_.x + titleWidth || history_.isViolated() || history_.isUndecided()) return;
-        mark.label("name", "now", {2, -12}, size::small, Weight::bold, Ink::accent, Anchor::end);
+    // Follows the title with the number of operations that have no bar. Returns where it ends.
+    double addOmittedCount() {
+        constexpr double titleWidth = 120;
+        constexpr double countWidth = 120;
+        const auto drawn =
+            std::count_if(bars_.begin(), bars_.end(), [](const Bar& bar) { return bar.isDrawn; });
+        const std::size_t omitted = history_.size() - static_cast<std::size_t>(drawn);
+        if (omitted == 0 || !showsAll_ || history_.isUndecided()) return area_.x + titleWidth;
+        const bool isTight = history_.isViolated() && area_.width < 390;
+        addOmitted(figure_, omitted, isTight ? "other" : "other operation",
+                   {area_.x + titleWidth, area_.y + 5}, Anchor::start);
+        return area_.x + titleWidth + countWidth;
     }
 
     void addHeading() {

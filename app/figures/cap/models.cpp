@@ -6,6 +6,7 @@
 
 #include "cap/store.h"
 #include "figures/cap/scene.h"
+#include "figures/table.h"
 
 namespace lockstep::figures::cap {
 namespace {
@@ -114,17 +115,11 @@ void addModels(Figure& figure, const core::World& world, const Rect& area) {
 void addCosts(Figure& figure, const core::World& world, const Rect& area) {
     Mark& mark = addMark(figure, "price", Role::note, area.corner(), "Totals of all clients.");
     mark.add(heading("title", "ALL CLIENTS", {0, 9}));
-    const double pitch = std::min((area.height - titleHeight) / 4, 28.0);
-    double y = titleHeight + pitch / 2;
+    ValueTable table;
     const auto add = [&](const char* fact, const std::string& title, const std::string& value,
                          bool isBad) {
-        mark.label(std::string(fact) + "-title", title, {0, y}, size::label, Weight::regular,
-                   Ink::muted, Anchor::start);
-        mark.label(fact, value, {area.width, y}, size::body, Weight::bold,
-                   isBad ? Ink::no : Ink::text, Anchor::end)
-            .reveals = fact;
-        mark.description += revealing(fact, ' ' + title + ": " + value + '.');
-        y += pitch;
+        table.rows.push_back(
+            {{"price", fact}, title, revealing(fact, value), isBad ? Ink::no : Ink::text});
     };
     const auto addCount = [&](const char* fact, const std::string& title, std::uint32_t count) {
         add(fact, title, std::to_string(count), count != 0);
@@ -135,6 +130,10 @@ void addCosts(Figure& figure, const core::World& world, const Rect& area) {
     addCount("stale", "Stale reads", world.history.missed);
     // Not "lost", which would be mistaken for lost updates: there the store keeps every write.
     addCount("lost", "Discarded writes", core::lostWrites(world));
+    const Rect rows{0, titleHeight, area.width, std::min(area.height - titleHeight, 112.0)};
+    // A highlight surrounds the whole table.
+    mark.add("rows", Box{rows}, filled(Ink::none));
+    addTable(figure, table, moved(rows, area.corner()));
 }
 
 }  // namespace lockstep::figures::cap

@@ -10,7 +10,7 @@ add_library(lockstep_figures_paxos STATIC
     shapes.cpp
     slot_table.cpp
     words.cpp)
-target_link_libraries(lockstep_figures_paxos PUBLIC lockstep_figures_catalog)
+target_link_libraries(lockstep_figures_paxos PUBLIC lockstep_figures_tables)
 if(TARGET lockstep_paxos)
   target_link_libraries(lockstep_figures_paxos PUBLIC lockstep_paxos)
 endif()

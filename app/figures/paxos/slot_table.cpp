@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "figures/paxos/scene.h"
+#include "figures/table.h"
 #include "paxos/text.h"
 
 namespace lockstep::figures::paxos {
@@ -18,7 +19,7 @@ constexpr double roomyCellWidth = 60;
 constexpr double minRowPitch = 18;
 constexpr double maxRowPitch = 32;
 constexpr double nameWidth = 70;
-constexpr double columnGap = 4;
+constexpr double columnGap = LogGrid::gap;
 constexpr double footerHeight = 16;
 constexpr Slot fewestColumns = 4;
 
@@ -37,42 +38,42 @@ struct TableExtent {
 class Table {
 public:
     Table(Figure& figure, const Moment& moment, const TableExtent& extent, const Rect& area)
-        : figure_(figure),
-          step_(moment),
-          world_(step_.after),
-          cellWidth_(extent.cellWidth),
-          headerGap_(
-              std::clamp(area.height - extent.size(1, minRowPitch).height, 0.0, maxHeaderGap)),
-          rowPitch_(
-              std::clamp((area.height - headerHeight - headerGap_ - footerHeight) / extent.rows,
-                         minRowPitch, maxRowPitch)),
-          cellHeight_(std::max(15.0, rowPitch_ * 0.75)) {
-        const double fitting = std::floor((area.width - nameWidth + 0.5) / pitch());
-        columns_ = static_cast<Slot>(std::clamp(fitting, 1.0, extent.columns));
+        : figure_(figure), step_(moment), world_(step_.after) {
+        const double headerGap =
+            std::clamp(area.height - extent.size(1, minRowPitch).height, 0.0, maxHeaderGap);
+        grid_.firstTop = headerHeight + headerGap;
+        grid_.rowPitch = std::clamp((area.height - grid_.firstTop - footerHeight) / extent.rows,
+                                    minRowPitch, maxRowPitch);
+        grid_.cellHeight = std::max(15.0, grid_.rowPitch * 0.75);
+        const double room = area.width - nameWidth;
+        const double columns = std::clamp(std::floor((room + 0.5) / (extent.cellWidth + columnGap)),
+                                          1.0, extent.columns);
+        grid_.columns = static_cast<Slot>(columns);
         // Cells grow into any width that is left.
-        cellWidth_ = std::max(
-            cellWidth_, std::min(roomyCellWidth, (area.width - nameWidth) / columns_ - columnGap));
-        const Size whole =
-            TableExtent{extent.rows, extent.columns, cellWidth_}.size(columns_, rowPitch_);
-        bounds_ = around(area.center(), {whole.width, whole.height + headerGap_});
-        // Where not all have room: the last ones, but from the first gap on.
-        const Slot last = lastSlot(world_);
+        const double pitch = std::max(extent.cellWidth + columnGap,
+                                      std::min(roomyCellWidth + columnGap, room / columns));
+        for (Slot i = 0; i <= grid_.columns; ++i)
+            grid_.lefts.push_back(nameWidth + pitch * i);
+        bounds_ = around(area.center(),
+                         {grid_.lefts.back(), extent.size(1, grid_.rowPitch).height + headerGap});
+        // If not all slots fit, show the last ones, but never skip the first gap.
+        grid_.last = lastSlot(world_);
         const Slot gap = step_.before.ghosts.observer.executed + 1;
-        if (last > columns_) first_ = std::min(last + 1 - columns_, gap);
+        if (grid_.last > grid_.columns) grid_.first = std::min(grid_.last + 1 - grid_.columns, gap);
     }
 
     void add() {
-        addHeader();
+        place(grid_.header({"slots", "header"}, "SLOTS", 12));
         std::size_t row = 0;
         addName(row, "observer", "Chosen", std::nullopt);
-        for (Slot slot = first_; slot < first_ + columns_; ++slot)
+        for (Slot slot = grid_.first; slot <= grid_.end(); ++slot)
             addChosen(row, slot);
         for (const auto& acceptor : world_.acceptors) {
             ++row;
             const bool up = world_.up(acceptor.server);
             const std::string name = protocol::roleName('A', acceptor.number);
             addName(row, name, step_.label(name), acceptor.server);
-            for (Slot slot = first_; slot < first_ + columns_; ++slot)
+            for (Slot slot = grid_.first; slot <= grid_.end(); ++slot)
                 addAccepted(row, acceptor, slot, up);
         }
         for (const auto& learner : world_.learners) {
@@ -80,7 +81,7 @@ public:
             const bool up = world_.up(learner.server);
             const std::string name = protocol::roleName('L', learner.number);
             addName(row, name, step_.label(name), learner.server);
-            for (Slot slot = first_; slot < first_ + columns_; ++slot)
+            for (Slot slot = grid_.first; slot <= grid_.end(); ++slot)
                 addLearned(row, learner, slot, up);
             addExecuted(row, learner);
         }
@@ -88,27 +89,9 @@ public:
     }
 
 private:
-    double pitch() const { return cellWidth_ + columnGap; }
-    double left(Slot slot) const {
-        return nameWidth + pitch() * (static_cast<double>(slot) - static_cast<double>(first_));
-    }
-    double top(std::size_t row) const {
-        return headerHeight + headerGap_ + rowPitch_ * static_cast<double>(row);
-    }
-
     void place(Mark&& mark, Point at = {}) {
         mark.place = bounds_.corner() + at;
         figure_.marks.push_back(std::move(mark));
-    }
-
-    void addHeader() {
-        Mark mark = markAt({"slots", "header"}, Role::decoration, Layer::table);
-        mark.add(heading("title", "SLOTS", {0, 12}));
-        for (Slot slot = first_; slot < first_ + columns_; ++slot)
-            mark.write("slot-" + std::to_string(slot), std::to_string(slot),
-                       {left(slot) + cellWidth_ / 2, 12}, size::small, Weight::regular, Ink::muted,
-                       Anchor::middle);
-        place(std::move(mark));
     }
 
     void addName(std::size_t row, const std::string& key, const std::string& name,
@@ -119,9 +102,9 @@ private:
         if (server) mark.of = {"server", step_.name(*server)};
         const bool down = server && !world_.up(*server);
         const bool fits = textWidth(name, size::label, Weight::semibold) < nameWidth - columnGap;
-        mark.label("name", fits ? name : key, {0, cellHeight_ / 2}, size::label, Weight::semibold,
-                   down ? Ink::down : Ink::text, Anchor::start);
-        place(std::move(mark), {0, top(row)});
+        mark.label("name", fits ? name : key, {0, grid_.cellHeight / 2}, size::label,
+                   Weight::semibold, down ? Ink::down : Ink::text, Anchor::start);
+        place(std::move(mark), {0, grid_.top(row)});
     }
 
     struct Cell {
@@ -140,7 +123,7 @@ private:
             markAt({"cell", name, slot}, cell.filled || cell.gap ? Role::entry : Role::decoration,
                    {}, revealing(fact, cell.description));
         mark.lit = cell.lit;
-        const Rect rect{0, 0, cellWidth_, cellHeight_};
+        const Rect rect{0, 0, grid_.cell(slot, row).width, grid_.cellHeight};
         if (cell.lit) mark.add("lit", Box{grown(rect, 3.5), 8}, filled(Ink::lit));
         const Style gap = outlined(Ink::candidate.soft(), Ink::candidate, 1.6, Dash::dashed);
         Style style = cell.filled ? outlined(cell.ink.soft(), cell.ink, 1.6)
@@ -150,14 +133,14 @@ private:
         mark.add("blank", Box{rect, 5}, stroked(Ink::line, 1.2)).standsInFor = fact;
         mark.add("cell", Box{rect, 5}, style).reveals = fact;
         const std::string text =
-            elided(cell.text, cellWidth_ - 6, size::small, Weight::semibold, Face::code);
+            elided(cell.text, rect.width - 6, size::small, Weight::semibold, Face::code);
         if (!text.empty()) {
-            const Point middle{cellWidth_ / 2, baselineAt(cellHeight_ / 2, size::small)};
+            const Point middle{rect.width / 2, baselineAt(grid_.cellHeight / 2, size::small)};
             mark.add(code("value", revealing(fact, text), middle, size::small,
                           cell.gap ? Ink::candidate : Ink::text, Anchor::middle, Weight::semibold))
                 .style.opacity = cell.opacity;
         }
-        place(std::move(mark), {left(slot), top(row)});
+        place(std::move(mark), {grid_.left(slot), grid_.top(row)});
     }
 
     void addChosen(std::size_t row, Slot slot) {
@@ -235,8 +218,8 @@ private:
     }
 
     bool hasExecutedLine(const protocol::Learner& learner) const {
-        return learner.executed > 0 && learner.executed + 1 >= first_ &&
-               learner.executed < first_ + columns_;
+        return learner.executed > 0 && learner.executed + 1 >= grid_.first &&
+               learner.executed <= grid_.end();
     }
 
     // A thick line behind the last slot that is executed.
@@ -247,27 +230,15 @@ private:
                            revealing(executedFact, step_.label(name) + " has executed " +
                                                        executedWords(learner.executed) + '.'));
         mark.lit = step_.before.learners[learner.number].executed != learner.executed;
-        const double x = left(learner.executed + 1) - columnGap / 2;
-        mark.add("line", segment({x, -4}, {x, cellHeight_ + 4}), stroked(Ink::text, 2.4)).reveals =
-            executedFact;
-        place(std::move(mark), {0, top(row)});
-    }
-
-    // "Not shown: slots 1 to 134 and from 139 on"
-    std::string hiddenWords() const {
-        const Slot next = first_ + columns_;
-        const bool cut = next <= lastSlot(world_);
-        const std::string before = first_ == 1   ? ""
-                                   : first_ == 2 ? "slot 1"
-                                                 : "slots 1 to " + std::to_string(first_ - 1);
-        const std::string after = cut ? "from " + std::to_string(next) + " on" : "";
-        const char* both = !before.empty() && cut ? ", " : "";
-        return before.empty() && !cut ? "" : "not shown: " + before + both + after;
+        const double x = grid_.left(learner.executed + 1) - columnGap / 2;
+        mark.add("line", segment({x, -4}, {x, grid_.cellHeight + 4}), stroked(Ink::text, 2.4))
+            .reveals = executedFact;
+        place(std::move(mark), {0, grid_.top(row)});
     }
 
     void addFooter(std::size_t rows) {
         Mark mark = markAt({"slots", "footer"}, Role::note, Layer::table);
-        const std::string hidden = hiddenWords();
+        const std::string hidden = grid_.omittedText();
         std::string legend;
         for (const auto& learner : world_.learners)
             if (hasExecutedLine(learner)) legend = "thick line: last slot executed";
@@ -283,19 +254,14 @@ private:
                    elided(hidden, bounds_.width, size::small) +
                        revealing(executedFact, elided(legend, bounds_.width, size::small)),
                    {0, 14}, size::small, Weight::regular, Ink::muted);
-        place(std::move(mark), {0, top(rows) - 2});
+        place(std::move(mark), {0, grid_.top(rows) - 2});
     }
 
     Figure& figure_;
     StepOf<protocol::World> step_;
     const protocol::World& world_;
-    double cellWidth_;
-    double headerGap_;
-    double rowPitch_;
-    double cellHeight_;
+    LogGrid grid_;
     Rect bounds_;
-    Slot columns_ = 1;
-    Slot first_ = 1;
 };
 
 }  // namespace

@@ -4,7 +4,6 @@ add_library(lockstep_figures_queue STATIC
   dead_letters.cpp
   queue_figure.cpp
   queue_panel.cpp
-  results.cpp
-  tokens.cpp)
+  results.cpp)
 target_link_libraries(lockstep_figures_queue
-  PUBLIC lockstep_figures_catalog PRIVATE lockstep_queue)
+  PUBLIC lockstep_figures_tables PRIVATE lockstep_queue)

@@ -143,7 +143,7 @@ private:
         const Point middle = between(route.from, route.to, 0.5);
         const std::string calls = text::count(open, "call");
         const std::string label =
-            firstThatFits({calls + " open", calls}, distance(route.from, route.to));
+            firstThatFitsPill({calls + " open", calls}, distance(route.from, route.to));
         if (stage > 0 && open > 0 && !label.empty()) {
             addPill(addMark(figure_, {"open", stage}, Role::decoration, Layer::labels, middle),
                     "count", label, {0, -19});
@@ -164,9 +164,9 @@ private:
         const StageLoad& load = loads_[stage];
         const std::uint32_t threads = world_.settings.threads;
         const std::string busy =
-            firstThatFits({fmt::format("{} of {} threads busy", now.busy, threads),
-                           fmt::format("{}/{} threads", now.busy, threads)},
-                          stageWidth_ + 2);
+            firstThatFitsPill({fmt::format("{} of {} threads busy", now.busy, threads),
+                               fmt::format("{}/{} threads", now.busy, threads)},
+                              stageWidth_ + 2);
         std::vector<Note> notes{
             {busy, now.busy >= threads ? Ink::no : Ink::text, "SERVER.threads"}};
         if (now.waiting > 0) {

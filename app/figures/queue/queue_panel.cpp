@@ -235,7 +235,7 @@ private:
                    isRoomy ? largeToken : smallToken,
                    line.waiting,
                    capacity,
-                   true});
+                   CountAlign::topRight});
         for (std::size_t i = 0; i < shownConsumers(); ++i) {
             if (rows > 1 && !isAssigned(serverAt(i), partition)) continue;
             addArrow(figure_, {"assignment", partition, i},
@@ -371,7 +371,7 @@ private:
         const bool hasRoomAround = rowHeight_ >= 2 * offset + 19;
         const auto addStatus = [&](const char* kind, const std::vector<std::string>& texts,
                                    double y, Ink ink, std::string_view reveals = {}) {
-            const std::string text = firstThatFits(texts, distance(route.from, route.to));
+            const std::string text = firstThatFitsPill(texts, distance(route.from, route.to));
             if (text.empty() || (y != 0 && !hasRoomAround)) return;
             Mark& mark = addMark(figure_, {kind, name}, Role::note, Layer::labels,
                                  middle + Point{0, y}, step_.label(id) + ": " + text + '.');

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include "figures/queue/scene.h"
+#include "figures/recent.h"
+#include "figures/table.h"
 #include "queue/events.h"
 
 namespace lockstep::figures::queue {
@@ -43,12 +45,9 @@ void appendToLog(std::vector<LogEntry>& log, const Event& event, lockstep::Step 
 std::vector<LogEntry> recentLog(const Moment& moment) {
     constexpr lockstep::Step maxLookBack = 48;
     std::vector<LogEntry> log;
-    if (!moment.history || moment.step == 0) return log;
-    moment.history->visitSteps(
-        moment.step > maxLookBack ? moment.step - maxLookBack : 1, moment.step,
-        [&](lockstep::Step step, const AnyWorld&, const AnyWorld& after, const Events& events) {
-            for (const Event& event : events)
-                appendToLog(log, event, step, after.setup());
+    visitRecentEvents<core::World>(
+        moment, maxLookBack, [&](const Event& event, auto step, const auto&, const auto& after) {
+            appendToLog(log, event, step, *after.setup);
         });
     return log;
 }
@@ -57,22 +56,20 @@ void drawLog(Figure& figure, const Moment& moment, const Rect& area) {
     constexpr double titleWidth = 84;
     constexpr double entryWidth = 112;
     const auto& world = moment.after->as<core::World>();
-    const std::vector<LogEntry> log = recentLog(moment);
+    std::vector<LogEntry> log = recentLog(moment);
+    keepNewest(log, area.width - titleWidth, entryWidth);
     const double y = area.center().y;
-    Mark& card = addMark(figure, "log", Role::note, Layer::backdrop, {},
-                         "The latest messages to finish, oldest first.");
-    addCard(card, area);
-    card.label("title", "Results", {area.x + 10, y - 8}, size::label, Weight::bold, Ink::text,
-               Anchor::start);
-    card.label("order", "oldest first", {area.x + 10, y + 8}, size::small, Weight::regular,
-               Ink::muted, Anchor::start);
-    Part& placeholder = card.label("none", log.empty() ? "None yet" : "Hidden until you answer",
-                                   area.center(), size::small, Weight::regular, Ink::muted);
-    if (!log.empty()) placeholder.standsInFor = log.front().verdict.reveals;
-
-    const auto room = static_cast<std::size_t>((area.width - titleWidth) / entryWidth);
-    const std::size_t first = log.size() > room ? log.size() - room : 0;
-    for (std::size_t i = first; i < log.size(); ++i) {
+    Mark& card = addListCard(figure, "log", "Results", area, log.empty() && world.queue.done == 0,
+                             log.empty() ? "" : log.front().verdict.reveals);
+    // Counts the processed messages that have scrolled out of the list.
+    const auto shown = std::count_if(
+        log.begin(), log.end(), [](const LogEntry& entry) { return entry.id.kind() == "done"; });
+    const auto earlier = static_cast<std::int64_t>(world.queue.done) - shown;
+    card.label("order",
+               earlier > 0 ? revealing("done", fmt::format("{} earlier", earlier))
+                           : Phrase("oldest first"),
+               {area.x + 10, y + 8}, size::small, Weight::regular, Ink::muted, Anchor::start);
+    for (std::size_t i = 0; i < log.size(); ++i) {
         const LogEntry& entry = log[i];
         Token token =
             messageToken(world, entry.message, entry.id,
@@ -80,8 +77,7 @@ void drawLog(Figure& figure, const Moment& moment, const Rect& area) {
         token.isDashed = entry.consumer.empty();
         const double half = tokenWidth(token, largeToken) / 2;
         addToken(figure, token,
-                 {area.x + titleWidth + entryWidth * static_cast<double>(i - first) + half, y},
-                 largeToken);
+                 {area.x + titleWidth + entryWidth * static_cast<double>(i) + half, y}, largeToken);
         Mark& mark = figure.marks.back();
         mark.reveals = entry.verdict.reveals;
         mark.label("verdict", entry.verdict.text, {half + 5, -7}, size::small, Weight::bold,
@@ -120,30 +116,12 @@ std::vector<Note> messageTotals(const core::World& world) {
     return totals;
 }
 
-// A centered row of as many totals as fit. Each is a mark named after its fact.
 void drawTotals(Figure& figure, const core::World& world, const Rect& area) {
-    constexpr double gap = 6;
     std::vector<Note> totals = world.runsCalls() ? callTotals(world) : std::vector<Note>();
     if (world.runsQueue())
         for (Note& total : messageTotals(world))
             totals.push_back(std::move(total));
-    double width = -gap;
-    std::size_t count = 0;
-    for (; count < totals.size(); ++count) {
-        const double wider = width + gap + pillSize(totals[count].text).width;
-        if (wider > area.width) break;
-        width = wider;
-    }
-    double x = area.center().x - width / 2;
-    for (std::size_t i = 0; i < count; ++i) {
-        const Note& total = totals[i];
-        const double pill = pillSize(total.text).width;
-        Mark& mark = addMark(figure, {"total", total.reveals}, Role::note, Layer::labels,
-                             {x + pill / 2, area.center().y}, total.text + '.');
-        mark.reveals = total.reveals;
-        addPill(mark, "pill", total.text, {}, total.ink);
-        x += pill + gap;
-    }
+    addTotals(figure, totals, area);
 }
 
 }  // namespace

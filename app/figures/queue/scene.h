@@ -4,7 +4,7 @@
 #pragma once
 
 #include "figures/panel.h"
-#include "figures/queue/tokens.h"
+#include "figures/tokens.h"
 #include "queue/queue.h"
 
 namespace lockstep::figures::queue {

@@ -6,7 +6,7 @@ add_library(lockstep_figures_raft STATIC
     servers.cpp
     traffic.cpp
     words.cpp)
-target_link_libraries(lockstep_figures_raft PUBLIC lockstep_figures_catalog)
+target_link_libraries(lockstep_figures_raft PUBLIC lockstep_figures_tables)
 if(TARGET lockstep_raft)
   target_link_libraries(lockstep_figures_raft PUBLIC lockstep_raft)
 endif()

@@ -170,6 +170,7 @@ Size fullTableSize(const Scene& scene, double rowPitch) {
 Grid gridFor(const Scene& scene, Size most) {
     const protocol::World& world = scene.after;
     Grid grid;
+    grid.firstTop = headerHeight;
     grid.rows = world.servers.size();
     const double rowSpace = most.height - headerHeight - footerHeight;
     grid.rowPitch =

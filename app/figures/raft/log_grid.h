@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "figures/raft/scene.h"
+#include "figures/table.h"
 
 namespace lockstep::figures::raft {
 
@@ -15,35 +16,19 @@ inline constexpr double headerHeight = 24;
 inline constexpr double footerHeight = 36;  // the word "committed", and the key below it
 inline constexpr double minRowPitch = 22;
 inline constexpr double maxRowPitch = 34;
-inline constexpr double columnGap = 4;
+inline constexpr double columnGap = LogGrid::gap;
 inline constexpr double appliedGap = 16;
 
 // Where the table's parts are, relative to its corner.
-struct Grid {
-    protocol::Index first = 1;  // the leftmost index shown
-    protocol::Index columns = 0;
+struct Grid : LogGrid {
     double nameWidth = 0;
-    std::vector<double> lefts;  // of the columns, and where they end
-    double rowPitch = 0;
-    double cellHeight = 0;
     double appliedWidth = 0;  // 0: no room for what is applied
     std::size_t rows = 0;
-    protocol::Index last = 0;      // of the longest log
-    protocol::Index reserved = 0;  // the same, of the longest that there will be
+    protocol::Index reserved = 0;  // the highest index that the page will reach
 
-    bool shows(protocol::Index index) const { return index >= first && index < first + columns; }
-    double left(protocol::Index index) const { return lefts[index - first]; }
-    double middle(protocol::Index index) const {
-        return (left(index) + left(index + 1) - columnGap) / 2;
-    }
-    double top(std::size_t row) const { return headerHeight + rowPitch * static_cast<double>(row); }
-    Rect cell(protocol::Index index, std::size_t row) const {
-        return {left(index), top(row), left(index + 1) - columnGap - left(index), cellHeight};
-    }
     double cellsEnd() const { return lefts.back(); }
     double appliedLeft() const { return cellsEnd() + appliedGap - columnGap; }
     double width() const { return appliedWidth > 0 ? appliedLeft() + appliedWidth : cellsEnd(); }
-    protocol::Index end() const { return first + columns - 1; }
     double bottom() const { return headerHeight + rowPitch * static_cast<double>(rows); }
     // Between the last index up to which all is committed and the next.
     double commitX(protocol::Index commit) const {

@@ -17,21 +17,6 @@ using protocol::Server;
 constexpr double maxWidthBeside = 440;
 constexpr double minWidth = 240;
 
-// Which entries lie left and right of what is seen; empty if none do.
-std::string hiddenWords(const Grid& grid) {
-    const auto range = [](Index from, Index to) {
-        return from == to ? std::to_string(from)
-                          : std::to_string(from) + " to " + std::to_string(to);
-    };
-    const bool left = grid.first > 1;
-    const bool right = grid.last > grid.end();
-    if (!left && !right) return {};
-    std::string text = left ? "‹ " + range(1, grid.first - 1) : "";
-    if (left && right) text += " and ";
-    if (right) text += range(grid.end() + 1, grid.last) + " ›";
-    return text + " not shown";
-}
-
 // While a question hides the logs or their terms, every cell looks the same, even an empty one.
 void addCovers(Mark& cell, const Rect& rect) {
     const Box cover{grown(rect, 1), 5};
@@ -59,7 +44,7 @@ public:
           right_(area.right()) {}
 
     void add() {
-        addHeader();
+        place(grid_.header({"log", "header"}, "LOGS", 15));
         for (std::size_t row = 0; row < grid_.rows; ++row)
             addRow(row);
         addCommitLine();
@@ -72,22 +57,6 @@ private:
     void place(Mark&& mark, Point at = {}) {
         mark.place = corner_ + at;
         figure_.marks.push_back(std::move(mark));
-    }
-
-    void addHeader() {
-        Mark mark = markAt({"log", "header"}, Role::decoration, Layer::table);
-        mark.add(heading("title", "LOGS", {0, 15}));
-        for (Index index = grid_.first; index < grid_.first + grid_.columns; ++index)
-            mark.write("index-" + std::to_string(index), std::to_string(index),
-                       {grid_.middle(index), 15}, size::small, Weight::regular, Ink::muted,
-                       Anchor::middle);
-        // There are others beside those that are seen; which ones, the keys say if they have room.
-        const auto more = [&](const char* key, const char* sign, double x) {
-            mark.write(key, sign, {x, 15}, size::heading, Weight::bold, Ink::muted, Anchor::middle);
-        };
-        if (grid_.first > 1) more("earlier", "‹", grid_.nameWidth - 7);
-        if (grid_.last > grid_.end()) more("later", "›", grid_.lefts.back() + 3);
-        place(std::move(mark));
     }
 
     void addRow(std::size_t row) {
@@ -298,7 +267,7 @@ private:
             x += textWidth(text, size::small) + 14;
         };
         // What is not shown matters more than the keys, which the legend has too.
-        const std::string hidden = hiddenWords(grid_);
+        const std::string hidden = grid_.omittedText();
         const double hint = hidden.empty() ? 0 : textWidth(hidden, size::small) + 14;
         constexpr double shortKeys = 100;
         const Server* leader = leaderOf(world_);

@@ -2,4 +2,4 @@
 add_library(lockstep_figures_retry STATIC
   call_graph.cpp layer_tree.cpp load_chart.cpp retry_figure.cpp scene.cpp timeline.cpp)
 target_link_libraries(lockstep_figures_retry
-  PUBLIC lockstep_figures_catalog PRIVATE lockstep_retry)
+  PUBLIC lockstep_figures_tables PRIVATE lockstep_retry)

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "figures/count.h"
 #include "figures/packets.h"
 #include "figures/retry/scene.h"
 #include "retry/dependency.h"
@@ -19,7 +20,6 @@ constexpr double laneOffset = 10;
 constexpr double laneLabelOffset = laneOffset + 22;
 constexpr double hopLabelHeight = 20;
 constexpr double minHopLength = 30;
-constexpr std::size_t maxClientDots = 30;
 constexpr std::size_t maxPackets = 8;
 
 std::string arrivalRate(const core::Settings& settings) {
@@ -133,16 +133,16 @@ private:
         mark.add("body", Box{around({}, card), 12},
                  outlined(Ink::follower.soft(), Ink::follower, 2));
         mark.label("name", title, {0, 13 - radius_}, size::label, Weight::bold, Ink::text);
-        const std::size_t count = std::min<std::size_t>(settings_.clients, maxClientDots);
-        const std::size_t rows = count <= 4 ? 1 : count <= 12 ? 2 : 3;
-        const std::size_t columns = (count + rows - 1) / rows;
-        const double pitch = std::min({(card.width - 12) / static_cast<double>(columns),
-                                       (card.height - 27) / static_cast<double>(rows), 34.0});
+        const CountGrid grid({around({0, 9}, {card.width - 12, card.height - 27}),
+                              settings_.clients,
+                              {8, 8},
+                              {34, 34},
+                              CountAlign::center});
+        grid.addRest(mark);
+        const std::size_t count = grid.shown();
+        const double pitch = grid.cell().width;
         for (std::size_t i = 0; i < count; ++i) {
-            const std::size_t row = i / columns;
-            const Point center{
-                pitch * (static_cast<double>(i % columns) - static_cast<double>(columns - 1) / 2),
-                9 + pitch * (static_cast<double>(row) - static_cast<double>(rows - 1) / 2)};
+            const Point center = grid.center(i);
             const std::string key = "client-" + std::to_string(i);
             const auto call = scene_.calls.find(static_cast<std::int64_t>(world_.made + 1 + i) -
                                                 static_cast<std::int64_t>(count));
@@ -193,22 +193,23 @@ private:
 
     double queueWidth() const {
         const double gap = (right_ - left_) / settings_.layers - radius_ - clientHalfWidth_;
-        return settings_.service ? std::min(0.42 * gap, 150.0) : 0;
+        return settings_.service ? std::clamp(0.42 * gap, 36.0, 150.0) : 0;
     }
 
     // One card per queued attempt, the next one on the right. A dashed card's client has given up.
     void addQueue() {
-        constexpr double cardPitch = 9;
         const Rect box{-queueWidth(), -17, queueWidth(), 34};
         const std::string length = text::grouped(world_.waiting) + " queued";
         Mark& mark = addMark(figure_, "queue", Role::note, Layer::nodes,
                              {right_ - radius_ - 11, y_}, revealing("queue", length));
         mark.add("box", Box{box, 5}, outlined(Ink::panel, Ink::muted, 1.2));
-        const auto fitting = static_cast<int>((box.width - 4) / cardPitch);
+        const CountGrid grid({grown(box, -3), world_.waiting, {7, 28}, {9, 28}, CountAlign::right});
+        grid.addRest(mark, "queue");
         core::Slot slot = world_.firstWaiting;
-        for (int i = 1; i <= fitting && slot != core::noSlot; ++i) {
+        for (std::size_t i = 0; i < grid.shown(); ++i) {
             const core::Attempt& attempt = world_.attempts[slot];
-            mark.add("card-" + std::to_string(i), Box{{-2 - cardPitch * i, -12, 7, 24}, 2},
+            mark.add("card-" + std::to_string(i),
+                     Box{around(grid.center(i), {grid.cell().width - 2, 24}), 2},
                      attempt.abandoned ? outlined(Ink::no.soft(), Ink::no, 1, Dash::dashed)
                                        : outlined(Ink::request.soft(), Ink::request, 1))
                 .reveals = "queue";
@@ -264,11 +265,13 @@ private:
                          {"", text::count(sentBy(layer), "attempt"), "attempts", Ink::request});
             return;
         }
-        // In a narrow graph, the labels move past the queue's own.
+        // In a narrow graph, the request's label moves above the queue's own.
         const double offset = laneLabelOffset + (settings_.service && to - from < 130 ? 22 : 0);
         if (requests.count > 0) addLabel("request", {x, y_ - offset}, requestNote());
-        if (isAnswered || (settings_.arrivals && responses.count > 0))
-            addLabel("response", {x, y_ + offset}, responseNote());
+        if (!isAnswered && !(settings_.arrivals && responses.count > 0)) return;
+        const Note note = responseNote();
+        const double centerX = std::min(x, to - pillSize(note.text).width / 2);
+        addLabel("response", {settings_.service ? centerX : x, y_ + laneLabelOffset - 2}, note);
     }
 
     void addLane(ItemId id, const Flight& route, Ink ink) {

@@ -2,6 +2,7 @@
 // Layers that retry each other, as a tree: each attempt by one layer is a whole call for the next.
 #include <algorithm>
 
+#include "figures/count.h"
 #include "figures/retry/scene.h"
 
 namespace lockstep::figures::retry {
@@ -69,6 +70,9 @@ void addTree(Figure& figure, const Scene& scene, const Rect& area) {
         // Before the first call, the shape of the tree would answer how many attempts it makes.
         if (level.count <= maxTreeNodes && (made > 0 || depth == 0))
             addLevel(mark, edges, level, depth > 0 ? &levels[depth - 1] : nullptr, tree, made);
+        if (level.count > maxTreeNodes && made > 0)
+            addMeter(mark, {static_cast<double>(received) / static_cast<double>(level.count)},
+                     {tree.x, level.y - 4, tree.width, 8});
         mark.label("name", scene.layerLabel(depth), {area.x + 8, level.y - 7}, size::label,
                    Weight::bold, Ink::text, Anchor::start);
         mark.label("count", count, {area.x + 8, level.y + 7}, size::small, Weight::medium,

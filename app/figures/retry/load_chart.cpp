@@ -5,6 +5,7 @@
 #include <array>
 
 #include "figures/chart.h"
+#include "figures/recent.h"
 #include "figures/retry/scene.h"
 
 namespace lockstep::figures::retry {
@@ -14,31 +15,9 @@ constexpr Duration chartSpan{20'000'000};
 constexpr Duration sampleInterval{200'000};
 constexpr double seriesLabelWidth = 86;
 
-// A gauge's value at every sample from `first` to the present.
-std::vector<double> samplesOf(const Moment& moment, std::string_view id, lockstep::Time first) {
-    static const auto gauges = core::gauges();
-    const auto gauge = std::find_if(gauges.begin(), gauges.end(),
-                                    [&](const auto& one) { return one.spec.id == id; });
-    std::vector<double> values(static_cast<std::size_t>((moment.time - first) / sampleInterval) +
-                               1);
-    if (!moment.history) return values;
-    const auto sample = [&](std::span<const GaugePoint> points) {
-        lockstep::Time time = first;
-        for (double& value : values) {
-            const auto after =
-                std::partition_point(points.begin(), points.end(), [&](const GaugePoint& point) {
-                    return point.time <= time && point.step <= moment.step;
-                });
-            if (after != points.begin()) value = std::prev(after)->value;
-            time += sampleInterval;
-        }
-    };
-    moment.history->visitSeries(static_cast<std::size_t>(gauge - gauges.begin()), {}, sample);
-    return values;
-}
-
 void addOutages(Figure& figure, const Scene& scene, const TimeScale& scale, const Rect& plot) {
-    const std::vector<double> health = samplesOf(scene.moment, "health", scale.first);
+    const std::vector<double> health =
+        sampleGauge<core::Topic>(scene.moment, "health", scale.first, sampleInterval);
     const double width = scale.x(scale.first + sampleInterval) - scale.left;
     const auto isOut = [](double value) {
         const auto state = static_cast<core::Health>(static_cast<int>(value));
@@ -79,7 +58,7 @@ void addLoadChart(Figure& figure, const Scene& scene, const Rect& area) {
     const Rect plot{area.x + 40, area.y + 36, area.width - 40 - seriesLabelWidth,
                     area.height - 36 - timeAxisHeight};
     const TimeScale scale{first, first + chartSpan, plot.x, plot.width};
-    addTimeAxis(figure, scale, area, lockstep::Time::max());
+    addCard(addMark(figure, "axis", Role::decoration, Layer::backdrop), area, "Load (attempts/s)");
     addOutages(figure, scene, scale, plot);
 
     std::array<Series, 3> all{{{"load", "attempts", "load", Ink::request, Dash::solid},
@@ -89,22 +68,19 @@ void addLoadChart(Figure& figure, const Scene& scene, const Rect& area) {
     const double capacity = service ? 1e6 / static_cast<double>(service->count()) : 0;
     double top = 1;
     for (Series& series : all) {
-        series.values = samplesOf(scene.moment, series.gauge, first);
+        series.values = sampleGauge<core::Topic>(scene.moment, series.gauge, first, sampleInterval);
         top = std::max(top, *std::max_element(series.values.begin(), series.values.end()));
     }
     const bool showsCapacity = capacity > 0 && capacity < 10 * top;
     top = axisTop(std::max(top, showsCapacity ? 1.5 * capacity : 0) / 4) * 4;
-    const auto yOf = [&](double value) { return plot.bottom() - plot.height * value / top; };
-
+    const Axis x{0, 1, plot.x, scale.x(first + sampleInterval)};
+    const Axis y{0, top, plot.bottom(), plot.y};
     const double lineEnd = std::max(scale.x(now), plot.x + 56);
     Mark& frame = addMark(figure, {"load", "axis"}, Role::decoration, Layer::links);
-    frame.label("title", "Load (attempts/s)", {area.x + 8, area.y + 14}, size::label, Weight::bold,
-                Ink::text, Anchor::start);
-    for (const double value : {top / 2, top})
-        frame.label(value < top ? "half" : "top", text::decimal(value), {plot.x - 5, yOf(value)},
-                    size::small, Weight::regular, Ink::muted, Anchor::end);
+    addVerticalAxis(frame, y, plot.x, lineEnd);
+    addTimeAxis(frame, scale, area);
     if (showsCapacity) {
-        Mark& line = addMark(figure, "capacity", Role::link, Layer::links, {0, yOf(capacity)},
+        Mark& line = addMark(figure, "capacity", Role::link, Layer::links, {0, y.at(capacity)},
                              "The service's capacity.");
         line.add("line", segment({plot.x, 0}, {lineEnd + 4, 0}),
                  stroked(Ink::no, 1.2, Dash::dashed));
@@ -117,18 +93,11 @@ void addLoadChart(Figure& figure, const Scene& scene, const Rect& area) {
     });
     double labelY = plot.bottom() + 6;
     for (const Series& series : all) {
-        Path path;
-        path.moveTo({plot.x, yOf(series.values.front())});
-        lockstep::Time time = first;
-        for (const double value : series.values) {
-            path.lineTo({scale.x(time), yOf(value)});
-            time += sampleInterval;
-        }
-        labelY = std::min(labelY - 13, yOf(series.values.back()));
+        labelY = std::min(labelY - 13, y.at(series.values.back()));
         Mark& mark = addMark(figure, {"load", series.gauge}, Role::link, Layer::nodes, {},
                              std::string(series.name) + " per second");
         mark.reveals = series.fact;
-        mark.add("line", path, stroked(series.ink, 2, series.dash));
+        mark.add("line", seriesPath(series.values, x, y), stroked(series.ink, 2, series.dash));
         mark.label("name", series.name, {lineEnd + 8, labelY}, size::small, Weight::semibold,
                    series.ink, Anchor::start);
     }

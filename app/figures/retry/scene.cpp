@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/retry/scene.h"
 
-#include <cmath>
-
-#include "figures/chart.h"
 #include "retry/events.h"
 
 namespace lockstep::figures::retry {
@@ -156,36 +153,6 @@ void addResult(Mark& mark, const std::string& key, Result result, Point center, 
         symbol.lineTo(center + Point{0.45 * radius, 0.25 * radius});
     }
     mark.add(key + "-symbol", symbol, stroked(isSolid ? ink.on() : ink, 1.7));
-}
-
-void addTimeAxis(Figure& figure, const TimeScale& scale, const Rect& area, lockstep::Time now) {
-    constexpr double tickSpacing = 56;
-    const double y = area.bottom() - timeAxisHeight;
-    const auto span = static_cast<double>((scale.last - scale.first).count());
-    const std::int64_t step = std::max<std::int64_t>(
-        10, std::llround(axisTop(span * tickSpacing / std::max(scale.width, tickSpacing))));
-    const bool isSeconds = step >= 500'000 || scale.last.count() >= 10'000'000;
-    Mark& axis = addMark(figure, "axis", Role::decoration, Layer::backdrop);
-    addCard(axis, area);
-    axis.add("line", segment({scale.left, y}, {scale.left + scale.width, y}),
-             stroked(Ink::line, 1.2));
-    axis.label("title", isSeconds ? "Time (s)" : "Time (ms)", {area.x + 8, y + 12}, size::small,
-               Weight::regular, Ink::muted, Anchor::start);
-    for (std::int64_t tick = (scale.first.count() + step - 1) / step * step;
-         tick <= scale.last.count(); tick += step) {
-        const double x = scale.x(lockstep::Time(tick));
-        const std::string key = std::to_string(tick);
-        const std::string value =
-            text::decimal(static_cast<double>(tick) / (isSeconds ? 1e6 : 1e3), 3);
-        axis.add("tick-" + key, segment({x, y}, {x, y + 4}), stroked(Ink::muted, 1));
-        const double half = textWidth(value, size::small) / 2;
-        if (x - half > area.x + 62 && x + half < area.right())
-            axis.label("time-" + key, value, {x, y + 12}, size::small, Weight::regular, Ink::muted);
-    }
-    if (now > scale.last) return;
-    Mark& line = addMark(figure, "now", Role::decoration, Layer::links, {scale.x(now), area.y});
-    line.add("line", segment({0, 17}, {0, y - area.y - 24}), stroked(Ink::accent, 1, Dash::dotted));
-    line.label("text", "now", {0, 10}, size::small, Weight::semibold, Ink::accent);
 }
 
 }  // namespace lockstep::figures::retry

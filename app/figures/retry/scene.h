@@ -7,6 +7,7 @@
 #include <optional>
 #include <vector>
 
+#include "figures/axis.h"
 #include "figures/graph.h"
 #include "figures/panel.h"
 #include "retry/client.h"
@@ -69,22 +70,6 @@ Scene sceneOf(const Moment& moment);
 Ink inkOf(Result result);
 // A disc with a symbol, so that color is not the only difference.
 void addResult(Mark& mark, const std::string& key, Result result, Point center, double radius);
-
-// Maps simulated time to x.
-struct TimeScale {
-    lockstep::Time first{};
-    lockstep::Time last{};
-    double left = 0;
-    double width = 0;
-
-    double x(lockstep::Time time) const {
-        return left + width * static_cast<double>((time - first).count()) /
-                          static_cast<double>((last - first).count());
-    }
-};
-inline constexpr double timeAxisHeight = 24;
-// Adds a card around `area`, with the time axis along its bottom and a line at the current time.
-void addTimeAxis(Figure& figure, const TimeScale& scale, const Rect& area, lockstep::Time now);
 
 Panel graphPanel(const SharedScene& scene);
 Panel layerTreePanel(const SharedScene& scene);

@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "figures/retry/scene.h"
+#include "figures/table.h"
 
 namespace lockstep::figures::retry {
 namespace {
@@ -46,7 +47,16 @@ public:
     }
 
     void draw() {
-        addTimeAxis(figure_, scale_, area_, scene_.world.cluster.now);
+        Mark& axis = addMark(figure_, "axis", Role::decoration, Layer::backdrop);
+        addCard(axis, area_);
+        addTimeAxis(axis, scale_, area_);
+        const double nowX = scale_.x(scene_.moment.time);
+        if (scene_.moment.time <= scale_.last)
+            addNowLine(figure_, "now", {nowX, lanes_.y}, lanes_.height - 24);
+        const bool isLeft = nowX > area_.center().x;
+        addOmitted(figure_, scene_.world.made - calls_.size(), "earlier call",
+                   {isLeft ? area_.x + 8 : area_.right() - 8, area_.y + 10},
+                   isLeft ? Anchor::start : Anchor::end);
         if (isSequence_) {
             addSequence();
         } else {

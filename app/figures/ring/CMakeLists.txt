@@ -8,7 +8,7 @@ add_library(lockstep_figures_ring STATIC
     ring_figure.cpp
     shares.cpp
     words.cpp)
-target_link_libraries(lockstep_figures_ring PUBLIC lockstep_figures_catalog)
+target_link_libraries(lockstep_figures_ring PUBLIC lockstep_figures_tables)
 if(TARGET lockstep_ring)
   target_link_libraries(lockstep_figures_ring PUBLIC lockstep_ring)
 endif()

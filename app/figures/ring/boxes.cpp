@@ -19,8 +19,8 @@ constexpr std::size_t mostBoxes = 12;
 constexpr Size leastBox{88, 130};
 constexpr Size mostBox{230, 330};
 constexpr double boxHead = 48;
-constexpr double boxFoot = 12;  // for the count of keys that do not fit
 constexpr double titleHeight = 56;
+constexpr double titleWidth = 210;
 constexpr double boxSide = 9;
 constexpr double tileHeight = 26;
 constexpr double tileGap = 6;
@@ -30,7 +30,8 @@ std::string reckoning(const Scene& scene, bool isFound) {
     const auto& plan = scene.placement().plan;
     if (plan.scheme != Scheme::mod) return "";
     const auto hash = protocol::hashOfKey(scene.name(scene.after.lookedUp), keyHash(plan));
-    const bool isNumber = plan.points.hash == protocol::HashKind::number;
+    // A key that is not a number has a hash that is too long to read.
+    const bool isNumber = plan.points.hash == protocol::HashKind::number && hash < 1'000'000'000;
     return (isNumber ? std::to_string(hash) : "hash") + " mod " + std::to_string(scene.size()) +
            " = " + (isFound ? std::to_string(hash % scene.size()) : "?");
 }
@@ -58,13 +59,8 @@ public:
         addHead();
         for (std::size_t i = 0; i < scene_.size(); ++i)
             addBox(static_cast<ServerIndex>(i));
-        std::vector<std::size_t> taken(scene_.size());
-        const auto& placement = scene_.placement();
-        for (protocol::KeyIndex key = 0; key < placement.keys->size(); ++key) {
-            const ServerIndex owner = placement.owners[key];
-            if (owner != protocol::noServer) addTile(key, owner, taken[owner]++);
-        }
-        addMore(taken);
+        for (std::size_t i = 0; i < scene_.size(); ++i)
+            addKeysOf(static_cast<ServerIndex>(i));
         if (scene_.isLookup) addLookup();
     }
 
@@ -99,7 +95,7 @@ private:
         for (protocol::KeyIndex key = 0; key < keys.size(); ++key)
             tile_ = std::max(tile_, textWidth(scene_.label(keys.names.name(key)), size::label,
                                               Weight::semibold));
-        tile_ = std::min(tile_ + 16, box_.width - 2 * boxSide);
+        tile_ = std::min(std::max(tile_ + 16, 24.0), box_.width - 2 * boxSide);
     }
 
     // For the fullest box, or for twice an even share, so that it seldom changes.
@@ -113,7 +109,7 @@ private:
         }
         const std::size_t rows = (most + tilesAcross() - 1) / tilesAcross();
         return std::max(leastBox.height,
-                        boxHead + boxFoot + 8 + (tileHeight + tileGap) * static_cast<double>(rows));
+                        boxHead + 8 + (tileHeight + tileGap) * static_cast<double>(rows));
     }
 
     Rect boxOf(ServerIndex server) const {
@@ -127,12 +123,6 @@ private:
         const double room = box_.width - 2 * boxSide + tileGap;
         return static_cast<std::size_t>(std::max(1.0, room / (tile_ + tileGap)));
     }
-    std::size_t tilesInBox() const {
-        const double room = box_.height - boxHead - boxFoot - 4;
-        return tilesAcross() *
-               static_cast<std::size_t>(std::max(1.0, room / (tileHeight + tileGap)));
-    }
-
     void addHead() {
         const auto& plan = scene_.placement().plan;
         const bool isMod = plan.scheme == Scheme::mod;
@@ -142,7 +132,9 @@ private:
             title = (isNumber ? "key number mod " : "hash mod ") + std::to_string(scene_.size());
         Mark& mark = addMark(figure_, "scheme", Role::note, Layer::labels, scene_.circle.corner(),
                              describe(scene_.after));
-        mark.write("title", title, {2, 22}, size::title, Weight::bold, Ink::text);
+        // In a narrow panel, a lookup takes the title's place.
+        if (!scene_.isLookup || titleWidth + lookupWidth() <= scene_.circle.width)
+            mark.write("title", title, {2, 22}, size::title, Weight::bold, Ink::text);
         mark.write("rule", isMod ? "The remainder selects the server." : schemeRule(scene_.after),
                    {2, 42}, size::label, Weight::regular, Ink::muted)
             .reveals = "dial.scheme";
@@ -177,19 +169,28 @@ private:
             .add("body", Box{{0, 0, rect.width, rect.height}, 9}, filled(Ink::panel));
     }
 
-    void addTile(protocol::KeyIndex key, ServerIndex owner, std::size_t at) {
-        if (at >= tilesInBox()) return;
-        const Rect box = boxOf(owner);
-        const auto column = static_cast<double>(at % tilesAcross());
-        const auto row = static_cast<double>(at / tilesAcross());
+    void addKeysOf(ServerIndex server) {
+        const auto& owners = scene_.placement().owners;
+        const Rect box = boxOf(server);
+        const Rect inside{box.x + boxSide, box.y + boxHead, box.width - 2 * boxSide,
+                          std::max(tileHeight, box.height - boxHead - 6)};
+        const Size cell{tile_ + tileGap, tileHeight + tileGap};
+        const auto total =
+            static_cast<std::size_t>(std::count(owners.begin(), owners.end(), server));
+        const CountGrid grid({grown(inside, tileGap / 2), total, cell, cell, CountAlign::topLeft});
+        std::size_t drawn = 0;
+        for (protocol::KeyIndex key = 0; drawn < grid.shown(); ++key)
+            if (owners[key] == server) addTile(key, server, grid.center(drawn++));
+        grid.addRest(figure_, {"more", scene_.name(server)});
+    }
+
+    void addTile(protocol::KeyIndex key, ServerIndex owner, Point center) {
         const std::string name = scene_.placement().keys->names.name(key);
         const auto moved = movedFrom_.find(key);
         const bool hasMoved = moved != movedFrom_.end();
         Mark& mark =
             addMark(figure_, {"key", name}, Role::entry, hasMoved ? Layer::packets : Layer::table,
-                    {box.x + boxSide + column * (tile_ + tileGap),
-                     box.y + boxHead + row * (tileHeight + tileGap)},
-                    describeKey(scene_, name, owner));
+                    center - Point{tile_ / 2, tileHeight / 2}, describeKey(scene_, name, owner));
         mark.of = {"server", scene_.name(owner)};
         mark.lit = hasMoved;
         const Ink ink = scene_.ink(owner);
@@ -205,16 +206,10 @@ private:
                    Ink::text);
     }
 
-    void addMore(const std::vector<std::size_t>& taken) {
-        for (std::size_t i = 0; i < taken.size(); ++i) {
-            if (taken[i] <= tilesInBox()) continue;
-            const auto server = static_cast<ServerIndex>(i);
-            const Rect box = boxOf(server);
-            Mark& mark = addMark(figure_, {"more", scene_.name(server)}, Role::note, Layer::labels,
-                                 {box.right() - boxSide, box.bottom() - 6});
-            mark.write("more", "+" + std::to_string(taken[i] - tilesInBox()), {}, size::label,
-                       Weight::semibold, Ink::muted, Anchor::end);
-        }
+    double lookupWidth() const {
+        return textWidth(scene_.label(scene_.after.lookedUp) + reckoning(scene_, true),
+                         size::heading, Weight::bold) +
+               34;
     }
 
     // The key and its reckoning above the boxes, and the way to its owner.
@@ -223,11 +218,10 @@ private:
         const bool isFound = owner_ != protocol::noServer;
         const std::string sum = reckoning(scene_, isFound);
         const double keyWidth = textWidth(scene_.label(key), size::heading, Weight::bold) + 20;
-        const double width =
-            keyWidth + (sum.empty() ? 0 : textWidth(sum, size::heading, Weight::semibold) + 14);
+        const double width = lookupWidth();
         const Rect& area = scene_.circle;
         const double wanted = isFound ? boxOf(owner_).center().x - keyWidth / 2 : area.right();
-        const double least = area.x + std::min(250.0, std::max(0.0, area.width - width));
+        const double least = area.x + std::min(titleWidth, std::max(0.0, area.width - width));
         const Point at{std::clamp(wanted, least, std::max(least, area.right() - width)),
                        area.y + 4};
         Mark& mark =

@@ -299,8 +299,9 @@ void addRoute(Figure& figure, const Scene& scene, const Rect& area) {
     // The hash goes first, because the caption also says where the key lies.
     if (lines.size() > fitting && lines.front().holder == 0) lines.erase(lines.begin());
     if (lines.size() > fitting) {
+        const std::string rest = std::to_string(lines.size() + 1 - fitting) + " more";
         lines.resize(fitting - 1);
-        lines.push_back({0, "and so on"});
+        lines.push_back({0, rest});
     }
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const Line& line = lines[i];
@@ -326,8 +327,14 @@ void addMiddle(Figure& figure, const Scene& scene) {
     double y = 10;
     const auto addLine = [&](const char* key, const Phrase& text, Weight weight, Ink ink) {
         mark.write(key, text, {0, y}, size::label, weight, ink, Anchor::middle);
+        // The key that is being looked up matters more.
+        const Rect line = moved(textRect(std::get<Text>(mark.parts.back().shape)), scene.center);
+        if (scene.isLookup && overlap(line, lookupPlate(scene))) mark.parts.pop_back();
         y += 18;
     };
+    // This flaw sends keys to servers that do not own their arcs.
+    if (!scene.placement().ring.empty() && !scene.placement().ring.sorted())
+        addLine("unsorted", "unsorted", Weight::semibold, Ink::no);
     if (const std::string rule = schemeRule(scene.after); textWidth(rule, size::label) <= room)
         addLine("rule", revealing("points.SERVER", rule), Weight::regular, Ink::muted);
     if (const std::string count = counted(keys, "key"); textWidth(count, size::label) <= room)

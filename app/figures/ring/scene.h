@@ -5,7 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "figures/marks.h"
+#include "figures/card.h"
+#include "figures/count.h"
 #include "figures/panel.h"
 #include "ring/world.h"
 
@@ -61,10 +62,6 @@ void addBadge(Mark& mark, const std::string& key, Point at, unsigned number, Ink
 
 // The width of the longest server name in bold.
 double widestName(const Scene& scene, double fontSize);
-
-// The first of these texts that fits, or an empty string.
-std::string firstThatFits(const std::vector<std::string>& texts, double width, double fontSize,
-                          Weight weight = Weight::regular);
 
 // Names outside the ring begin this far from its middle line.
 inline constexpr double outsideGap = bandHalf + 10;

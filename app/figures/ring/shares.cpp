@@ -32,24 +32,6 @@ std::string imbalanceText(double ratio) {
     return text::decimal(std::ceil(ratio * 100 - 1e-6) / 100, 2);
 }
 
-// A bar for a share of `most`, with a tick at `fair` unless that is negative.
-struct Bar {
-    double share = 0;
-    double most = 1;
-    double fair = -1;
-    Ink ink;
-};
-
-void addBar(Mark& mark, const Bar& bar, double width) {
-    constexpr double y = 4;
-    mark.add("ground", Box{{0, y, width, barHeight}, 3}, filled(Ink::panel));
-    const double length = std::max(bar.share > 0 ? 2.0 : 0.0, width * bar.share / bar.most);
-    if (length > 0) mark.add("bar", Box{{0, y, length, barHeight}, 3}, filled(bar.ink));
-    if (bar.fair < 0) return;
-    const double at = width * std::min(1.0, bar.fair / bar.most);
-    mark.add("fair", segment({at, y - 1}, {at, y + barHeight + 1}), stroked(Ink::text, 1.5));
-}
-
 // A title with a value at its right end: the first of `values` that fits.
 void addHeading(Figure& figure, const ItemId& id, const std::string& title, std::string_view fact,
                 const std::vector<std::string>& values, const Rect& area) {
@@ -95,9 +77,12 @@ public:
         most_ = 0.01;
         for (const auto& member : scene.after.members)
             weights_ += member.weight;
-        for (std::size_t i = 0; i < scene.size(); ++i)
-            most_ = std::max({most_, placement.loads[i] / keys_, fairShare(i)});
         if (scene.isChange) countFlows();
+        for (std::size_t i = 0; i < scene.size(); ++i) {
+            // A loss is drawn beyond the end of the bar.
+            const auto loss = static_cast<double>(lossOf(static_cast<ServerIndex>(i)));
+            most_ = std::max({most_, (placement.loads[i] + loss) / keys_, fairShare(i)});
+        }
         chooseRows();
     }
 
@@ -231,7 +216,8 @@ private:
                    Weight::regular, Ink::text, Anchor::end)
             .reveals = "keys.SERVER";
         const double load = placement.loads[server];
-        addBar(mark, {load / keys_, most_, fairShare(server), ink}, width);
+        addMeter(mark, {load / keys_ / most_, ink, fairShare(server) / most_},
+                 {0, 4, width, barHeight});
         if (const auto loss = lossOf(server)) {
             const double from = widthOf(load);
             const double length = std::max(leastPiece, widthOf(static_cast<double>(loss)));
@@ -308,13 +294,13 @@ struct MovedRow {
     const char* id;
     const char* fact;
     std::string name;
-    Bar bar;
+    Meter bar;
 };
 
 void addMovedRow(Figure& figure, const Scene& scene, const MovedRow& row, Point at, double width) {
     const std::string share = text::percent(row.bar.share);
     const std::string full =
-        row.bar.fair < 0 ? share : share + ", expected " + text::percent(row.bar.fair);
+        !row.bar.tick ? share : share + ", expected " + text::percent(*row.bar.tick);
     Mark& mark = addMark(figure, {"moved", row.id}, Role::note, Layer::nodes, at,
                          row.name + revealing(row.fact, ": " + full + " of the keys") + '.');
     mark.lit = scene.isChange;
@@ -323,7 +309,7 @@ void addMovedRow(Figure& figure, const Scene& scene, const MovedRow& row, Point 
     mark.write("value", firstThatFits({full, share}, room, size::label, Weight::semibold),
                {width, 0}, size::label, Weight::semibold, Ink::text, Anchor::end)
         .reveals = row.fact;
-    addBar(mark, row.bar, width);
+    addMeter(mark, row.bar, {0, 4, width, barHeight});
 }
 
 void addLastChange(Figure& figure, const Scene& scene, const Rect& area) {
@@ -345,11 +331,12 @@ void addLastChange(Figure& figure, const Scene& scene, const Rect& area) {
                 {"scheme",
                  "moved.fraction",
                  scheme == protocol::Scheme::bounded ? "Bounded" : schemeTitle(scene.after),
-                 {shareOf(change.moved.size()), 1, hasTheory ? expected : -1, Ink::text}},
+                 {shareOf(change.moved.size()), Ink::text,
+                  hasTheory ? std::optional(expected) : std::nullopt}},
                 {area.x, area.y + 38}, area.width);
     if (!isResize || scheme == protocol::Scheme::mod) return;
     addMovedRow(figure, scene,
-                {"mod", "moved.mod", "mod N", {shareOf(change.movedByMod), 1, -1, Ink::muted}},
+                {"mod", "moved.mod", "mod N", {shareOf(change.movedByMod), Ink::muted}},
                 {area.x, area.y + 74}, area.width);
 }
 

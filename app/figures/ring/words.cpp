@@ -30,13 +30,6 @@ double widestName(const Scene& scene, double fontSize) {
     return widest;
 }
 
-std::string firstThatFits(const std::vector<std::string>& texts, double width, double fontSize,
-                          Weight weight) {
-    for (const std::string& text : texts)
-        if (textWidth(text, fontSize, weight) <= width) return text;
-    return {};
-}
-
 std::string counted(std::uint64_t count, const char* noun, const char* plural) {
     return text::grouped(count) + ' ' + text::noun(count, noun, plural);
 }

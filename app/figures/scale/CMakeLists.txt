@@ -3,4 +3,4 @@ add_library(lockstep_figures_scale STATIC charts.cpp curves.cpp job_timeline.cpp
   queue_graph.cpp scale_figure.cpp split_job.cpp split_overview.cpp split_summary.cpp tiles.cpp
   worker_node.cpp)
 target_link_libraries(lockstep_figures_scale
-  PUBLIC lockstep_figures_catalog PRIVATE lockstep_scale)
+  PUBLIC lockstep_figures_tables PRIVATE lockstep_scale)

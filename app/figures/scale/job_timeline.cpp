@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The most recent jobs, one per row and to scale: how long each waited, and for which earlier job.
+#include "figures/recent.h"
 #include "figures/scale/scene.h"
+#include "figures/table.h"
 #include "scale/events.h"
 
 namespace lockstep::figures::scale {
@@ -17,19 +19,13 @@ struct JobTimes {
 std::vector<JobTimes> recentlyFinished(const Moment& moment) {
     constexpr lockstep::Step lookBack = 32;
     std::vector<JobTimes> jobs;
-    if (!moment.history || moment.step == 0) return jobs;
-    moment.history->visitSteps(
-        moment.step > lookBack ? moment.step - lookBack : 1, moment.step,
-        [&](lockstep::Step, const AnyWorld& before, const AnyWorld& after, const Events& events) {
-            for (const Event& event : events) {
-                if (event.kind != &core::events.finished) continue;
-                const World& world = before.as<World>();
-                const auto worker = static_cast<std::size_t>(event.fields[0].value - 1);
-                const core::Job& job = world.jobs[world.workers[worker].job];
-                jobs.push_back(
-                    {job.number, job.arrived, job.began, after.as<World>().cluster.now, true});
-            }
-        });
+    const auto read = [&](const Event& event, auto, const World& before, const World& after) {
+        if (event.kind != &core::events.finished) return;
+        const auto worker = static_cast<std::size_t>(event.fields[0].value - 1);
+        const core::Job& job = before.jobs[before.workers[worker].job];
+        jobs.push_back({job.number, job.arrived, job.began, after.cluster.now, true});
+    };
+    visitRecentEvents<World>(moment, lookBack, read);
     return jobs;
 }
 
@@ -65,13 +61,8 @@ std::vector<JobTimes> recentJobs(const Moment& moment, std::size_t rows) {
 
 void addInterval(Mark& mark, const std::string& key, const Rect& box, const Style& style,
                  const std::string& activity, Duration time) {
-    if (time == Duration{}) return;
-    mark.add(key, Box{box, std::min(3.0, box.width / 3)}, style);
-    for (const std::string& label : {activity + ": " + shortTime(time), activity}) {
-        if (textWidth(label, size::small, Weight::medium) > box.width - 4) continue;
-        mark.label(key + "-label", label, box.center(), size::small, Weight::medium, Ink::text);
-        return;
-    }
+    if (time > Duration{})
+        addSpan(mark, key, box, style, {activity + ": " + shortTime(time), activity});
 }
 
 }  // namespace
@@ -79,30 +70,27 @@ void addInterval(Mark& mark, const std::string& key, const Rect& box, const Styl
 void addJobTimeline(Figure& figure, const Moment& moment, const Rect& area) {
     constexpr double nameWidth = 76;
     constexpr double waitWidth = 98;
-    constexpr double minPitch = 18;
+    constexpr double minPitch = 16;
     constexpr double maxPitch = 36;
     const Rect bars{area.x + nameWidth, area.y + cardTitleHeight + 2,
-                    area.width - nameWidth - waitWidth, area.height - cardTitleHeight - 8};
+                    area.width - nameWidth - waitWidth,
+                    area.height - cardTitleHeight - 4 - timeAxisHeight};
     const std::vector<JobTimes> jobs =
         recentJobs(moment, static_cast<std::size_t>(std::clamp(bars.height / minPitch, 2.0, 10.0)));
-    Mark& card = addMark(figure, "timeline", Role::decoration, Layer::backdrop);
-    addCard(card, area, "Recent jobs");
-    if (jobs.empty()) {
-        card.label("empty", "No jobs have arrived yet.", area.center(), size::label,
-                   Weight::regular, Ink::muted);
-        return;
-    }
+    Mark& card = addListCard(figure, "timeline", "Recent jobs", area, jobs.empty());
+    if (jobs.empty()) return;
     const lockstep::Time start = jobs.front().arrived;
-    Duration length{1};
+    Duration length{1000};
     for (const JobTimes& job : jobs)
         length = std::max(length, job.ended - start);
-    card.label("axis", "time →", {bars.right(), area.y + cardTitleHeight / 2 + 2}, size::small,
-               Weight::regular, Ink::muted, Anchor::end);
+    const TimeScale scale{start, start + length, bars.x, bars.width};
+    addTimeAxis(card, scale, area);
+    addOmitted(figure, moment.after->as<World>().arrived - jobs.size(), "other job",
+               {area.right() - 10, area.y + 14});
     const double pitch = std::min(maxPitch, bars.height / static_cast<double>(jobs.size()));
     const auto boxOf = [&](lockstep::Time from, lockstep::Time to) {
-        const double scale = bars.width / static_cast<double>(length.count());
-        return Rect{bars.x + scale * static_cast<double>((from - start).count()), -pitch * 0.42,
-                    std::max(2.0, scale * static_cast<double>((to - from).count())), pitch * 0.84};
+        return Rect{scale.x(from), -pitch * 0.42, std::max(2.0, scale.x(to) - scale.x(from)),
+                    pitch * 0.84};
     };
     double y = bars.y + pitch / 2;
     for (const JobTimes& job : jobs) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/scale/plot.h"
 
-#include "figures/chart.h"
-
 namespace lockstep::figures::scale {
 namespace {
 
@@ -12,50 +10,29 @@ constexpr double plotAbove = 22;
 
 }  // namespace
 
-Plot::Plot(Figure& figure, const Rect& area, Axis across, Axis up)
+Plot::Plot(Figure& figure, const Rect& area, const Range& across, const Range& up)
     : figure_(figure),
       plot_{area.x + plotLeft, area.y + plotAbove, area.width - plotLeft - 16,
             area.height - plotAbove - plotBelow},
-      across_(std::move(across)),
-      up_(std::move(up)) {
-    addAxes();
-}
-
-Point Plot::at(double x, double y) const {
-    return {plot_.x + plot_.width * x / across_.most, plot_.bottom() - plot_.height * y / up_.most};
-}
-
-void Plot::addAxes() {
+      across_{0, across.most, plot_.x, plot_.right(), across.unit, across.leastStep},
+      up_{0, up.most, plot_.bottom(), plot_.y, up.unit} {
     Mark& mark = addMark(figure_, "axes", Role::decoration, Layer::backdrop, {});
-    const double upStep = axisTop(up_.most / 4);
-    for (double y = 0; y <= up_.most * 1.001; y += upStep) {
-        const Point from = at(0, y);
-        const std::string key = "up-" + text::decimal(y, 3);
-        mark.add(key, segment(from, {plot_.right(), from.y}), stroked(Ink::line, 1));
-        mark.label(key + "-words", text::decimal(y, 3) + up_.unit, from - Point{8, 0}, size::small,
-                   Weight::regular, Ink::muted, Anchor::end);
-    }
-    const double acrossStep =
-        std::max(across_.leastStep, axisTop(across_.most / std::min(9.0, plot_.width / 44)));
-    for (double x = 0; x <= across_.most * 1.001; x += acrossStep) {
-        const Point from = at(x, 0);
-        const std::string key = "across-" + text::decimal(x, 3);
-        mark.add(key, segment(from, from + Point{0, 4}), stroked(Ink::muted, 1));
-        mark.label(key + "-words", text::decimal(x, 3) + across_.unit, from + Point{0, 13},
-                   size::small, Weight::regular, Ink::muted);
-    }
-    mark.add(words("title-up", up_.title, {plot_.x - plotLeft + 8, plot_.y - 10}, size::label,
+    addVerticalAxis(mark, up_, plot_.x, plot_.right());
+    addHorizontalAxis(mark, across_, plot_.bottom(), area.x, area.right());
+    mark.add(words("title-up", up.title, {plot_.x - plotLeft + 8, plot_.y - 10}, size::label,
                    Weight::semibold, Ink::text));
-    mark.add(words("title-across", across_.title, {plot_.right(), plot_.bottom() + 31}, size::label,
+    mark.add(words("title-across", across.title, {plot_.right(), plot_.bottom() + 31}, size::label,
                    Weight::semibold, Ink::text, Anchor::end));
 }
+
+Point Plot::at(double x, double y) const { return {across_.at(x), up_.at(y)}; }
 
 void Plot::curve(const ItemId& id, const std::vector<Point>& values, Ink ink, Dash dash,
                  const std::string& description, std::string_view reveals) {
     Path path;
     bool drawn = false;
     for (const Point& value : values) {
-        if (value.y > up_.most || value.x > across_.most) break;
+        if (value.y > up_.last || value.x > across_.last) break;
         const Point place = at(value.x, value.y);
         drawn ? path.lineTo(place) : path.moveTo(place);
         drawn = true;
@@ -76,7 +53,7 @@ void Plot::dots(const ItemId& id, const std::vector<Point>& values, Ink ink,
 
 void Plot::note(const ItemId& id, Point value, const std::string& words) {
     const Point place = at(value.x, value.y);
-    const double down = place.y + 50 > plot_.bottom() || value.y > 0.88 * up_.most ? -16 : 22;
+    const double down = place.y + 50 > plot_.bottom() || value.y > 0.88 * up_.last ? -16 : 22;
     addMark(figure_, id, Role::note, Layer::labels, place, words + '.')
         .label("words", words, {12, down}, size::body, Weight::bold, Ink::text, Anchor::end);
 }

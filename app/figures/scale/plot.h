@@ -5,13 +5,13 @@
 #include <string>
 #include <vector>
 
-#include "figures/marks.h"
+#include "figures/axis.h"
 
 namespace lockstep::figures::scale {
 
 class Plot {
 public:
-    struct Axis {
+    struct Range {
         std::string title;
         double most = 1;
         std::string unit = {};
@@ -19,7 +19,7 @@ public:
     };
 
     // Both axes begin at 0.
-    Plot(Figure& figure, const Rect& area, Axis across, Axis up);
+    Plot(Figure& figure, const Rect& area, const Range& across, const Range& up);
 
     Point at(double x, double y) const;
 
@@ -37,8 +37,6 @@ public:
     void peak(double x);
 
 private:
-    void addAxes();
-
     Figure& figure_;
     Rect plot_;
     Axis across_;

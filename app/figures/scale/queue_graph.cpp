@@ -5,6 +5,7 @@
 
 #include <cmath>
 
+#include "figures/count.h"
 #include "figures/scale/scene.h"
 
 namespace lockstep::figures::scale {
@@ -275,18 +276,23 @@ private:
     }
 
     // The front of the queue is on the right. Jobs get narrower as the queue fills up.
-    void addWaitingJobs(const core::Line& line, const Rect& box) {
-        if (line.waiting == 0) return;
-        const double room = box.width - 6;
-        const double pitch = std::clamp(room / line.waiting, minSlotWidth, slotWidth);
-        const std::uint32_t shown =
-            std::min(line.waiting, static_cast<std::uint32_t>(room / pitch + 0.01));
-        const Size card{pitch - std::min(4.0, pitch / 4),
-                        box.height - std::min(10.0, box.height / 4)};
+    void addWaitingJobs(const ItemId& id, const core::Line& line, const Rect& box) {
+        const double height = box.height - std::min(10.0, box.height / 4);
+        std::uint32_t longest = 0;
+        for (std::size_t i = 0; i < grid_.count; ++i)
+            longest = std::max(longest, world_.workers[i].line.waiting);
+        const CountGrid grid({around(box.center(), {box.width - 6, height}),
+                              line.waiting,
+                              {minSlotWidth, height},
+                              {slotWidth, height},
+                              CountAlign::right,
+                              0,
+                              longest});
+        const Size card{grid.cell().width - std::min(4.0, grid.cell().width / 4), height};
         core::Slot slot = line.firstWaiting;
-        for (std::uint32_t i = 0; i < shown; ++i, slot = world_.jobs[slot].next)
-            addJob(world_.jobs[slot],
-                   around({box.right() - 3 - pitch * (i + 0.5), box.center().y}, card));
+        for (std::size_t i = 0; i < grid.shown(); ++i, slot = world_.jobs[slot].next)
+            addJob(world_.jobs[slot], around(grid.center(i), card));
+        grid.addRest(figure_, id.child("more"), "waiting");
     }
 
     Rect queueAt(double y, double height) const {
@@ -315,7 +321,7 @@ private:
             mark.label("count", label, {box.center().x, box.y - 9}, size::small, Weight::medium,
                        line.waiting > 0 ? Ink::text : Ink::muted);
         }
-        addWaitingJobs(line, box);
+        addWaitingJobs({"queue", index + 1}, line, box);
     }
 
     void addSharedQueue() {
@@ -333,7 +339,7 @@ private:
             mark.label("name", step_.label("Queue"), {below.x, box.y - 11}, size::body,
                        Weight::bold, Ink::text);
             mark.label("count", waiting, below, size::small, Weight::medium, Ink::text);
-            addWaitingJobs(world_.line, box);
+            addWaitingJobs("queue", world_.line, box);
         }
         if (world_.rejected == 0) return;
         const std::string rejected = text::count(world_.rejected, "job") + " rejected";

@@ -54,7 +54,7 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     }
     if (hasJobs || onlyCurve(world)) {
         diagram.panels.push_back({"metrics",
-                                  {{hasJobs ? Dock::bottom : Dock::top, {372, tileHeight}}},
+                                  {{hasJobs ? Dock::bottom : Dock::top, {372, metricCardHeight}}},
                                   drawWith(addTiles, world),
                                   hasJobs ? PanelKind::optional : PanelKind::essential});
     }
@@ -66,7 +66,7 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     }
     if (hasJobs) {
         diagram.panels.push_back({"timeline",
-                                  {{Dock::center, {372, 100}, {590, 140}}},
+                                  {{Dock::center, {372, 104}, {590, 156}}},
                                   drawWith(addJobTimeline, moment),
                                   PanelKind::optional});
     }

@@ -5,8 +5,9 @@
 
 #include <vector>
 
+#include "figures/axis.h"
+#include "figures/card.h"
 #include "figures/chart.h"
-#include "figures/graph.h"
 #include "scale/measure.h"
 #include "scale/topic.h"
 
@@ -34,7 +35,6 @@ void addCurvedLink(Path& path, Point from, Point to);
 void addQueueGraph(Figure& figure, const Step& step, const Rect& area);
 void addJobTimeline(Figure& figure, const Moment& moment, const Rect& area);
 
-inline constexpr double tileHeight = 70;
 void addTiles(Figure& figure, const World& world, const Rect& area);
 
 // The curve below; nothing where there is none to show.

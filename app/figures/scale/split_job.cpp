@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "figures/chart.h"
+#include "figures/axis.h"
 #include "scale/work.h"
 
 namespace lockstep::figures::scale {
@@ -15,7 +15,6 @@ using core::Phase;
 constexpr double headingHeight = 20;
 constexpr double nowLabelHeight = 14;
 constexpr double ruleGap = 8;  // above and below the line between the two groups
-constexpr double axisHeight = 24;
 constexpr double nameWidth = 46;
 constexpr double maxLanePitch = 60;
 constexpr double minNodePitch = 27.5;
@@ -23,21 +22,8 @@ constexpr double minLabeledPitch = 13;
 // Narrower tasks are merged into one bar.
 constexpr double minTaskWidth = 2;
 
-double milliseconds(Duration time) { return static_cast<double>(time.count()) / 1000; }
-
 // The time that the running tasks take, or 0 after the job.
 Duration runningTasks(const core::SplitJob& job) { return job.tasks.due - job.tasks.started; }
-
-// Maps the time since the start of the job to a horizontal position.
-struct TimeScale {
-    double left = 0;
-    double width = 0;
-    Duration longest{};
-
-    double x(Duration time) const {
-        return left + width * milliseconds(time) / milliseconds(longest);
-    }
-};
 
 // A phase as far as it has been scheduled: its finished tasks and its running ones.
 struct Extent {
@@ -59,41 +45,13 @@ Extent extentOf(const core::SplitJob& job, Phase phase, const TimeScale& scale) 
     return {scale.x(start), scale.x(start + length)};
 }
 
-struct TaskLook {
-    Style style;
-    Ink text;
-};
-
-TaskLook lookOf(Phase phase) {
-    return {taskStyle(phase), phase == Phase::serial ? inkOf(phase).on() : Ink::text};
-}
-
-// Measures all digits alike, so that neighboring tasks get the same kind of label.
-double labelWidth(std::string label) {
-    std::replace_if(
-        label.begin(), label.end(), [](char c) { return c >= '0' && c <= '9'; }, '4');
-    return textWidth(label, size::small, Weight::semibold);
-}
-
 // Draws a bar around y = 0, with the first of the labels that fits.
-void addTask(Mark& mark, const std::string& key, Extent extent, double height, const TaskLook& look,
+void addTask(Mark& mark, const std::string& key, Extent extent, double height, const Style& style,
              const std::vector<std::string>& labels) {
     const double width = extent.right - extent.left;
-    if (width <= 0) return;
     const double inset = width > 8 ? 1 : 0;
-    const Rect box{extent.left + inset, -height / 2, width - 2 * inset, height};
-    Style style = look.style;
-    style.width = std::min(style.width, std::max(0.6, std::min(width, height) / 5));
-    if (height < size::small) style.dash = Dash::solid;
-    mark.add(key, Box{box, std::min({5.0, width / 4, height / 4})}, style);
-    if (height < size::small + 1) return;
-    for (const std::string& label : labels) {
-        if (labelWidth(label) > box.width - 2) continue;
-        const bool isRoomy = height > 24 && labelWidth(label) * 1.3 < box.width;
-        mark.label(key + "-label", label, box.center(), isRoomy ? size::label : size::small,
-                   Weight::semibold, look.text);
-        return;
-    }
+    addSpan(mark, key, {extent.left + inset, -height / 2, width - 2 * inset, height}, style,
+            labels);
 }
 
 // Divides an extent into equal tasks.
@@ -104,10 +62,10 @@ void addTasks(Mark& mark, Phase phase, Extent extent, std::uint32_t count, doubl
     const std::string key = keyOf(phase);
     const double width = (extent.right - extent.left) / count;
     if (width < minTaskWidth)
-        return addTask(mark, key, extent, height, lookOf(phase), {core::phaseName(phase)});
+        return addTask(mark, key, extent, height, taskStyle(phase), {core::phaseName(phase)});
     for (std::uint32_t i = 0; i < count; ++i) {
         const double left = extent.left + width * i;
-        addTask(mark, key + '-' + std::to_string(i), {left, left + width}, height, lookOf(phase),
+        addTask(mark, key + '-' + std::to_string(i), {left, left + width}, height, taskStyle(phase),
                 labelsOf(i));
     }
 }
@@ -156,22 +114,26 @@ public:
         const double left = area.x + overviewWidth(main_, area.width) + nameWidth;
         const Duration planned =
             job_.exists() ? core::durationOf(job_, core::runToEnd(job_.schedule)) : main_.work;
-        scale_ = {left, area.right() - 12 - left,
-                  std::max({job_.work, planned, job_.timeSpent() + runningTasks(job_)})};
+        const Duration longest =
+            std::max({job_.work, planned, job_.timeSpent() + runningTasks(job_)});
+        scale_ = {{}, longest, left, area.right() - 12 - left};
     }
 
     void draw() {
         const bool hasTop = isPending_ ? job_.exists() : job_.schedule.workers > 1;
         const double top = hasTop ? addTopGroup() : area_.y;
         const double first = top + headingHeight + nowLabelHeight;
-        const double room = area_.bottom() - axisHeight - first;
+        const double room = area_.bottom() - timeAxisHeight - first;
         LaneGroup group{"worker", top, first, std::min(maxLanePitch, room / lanesOf(main_)),
                         lanesOf(main_)};
         group.top += (room - group.height()) / 2;
         addHeading("workers", group, main_.schedule.workers);
         if (const double width = scale_.left - nameWidth - area_.x; width > 1)
             addOverview(figure_, world_, main_, {area_.x, group.top, width, group.height()});
-        addAxis(group.top + group.height() + 4);
+        const double axisLeft = std::max(area_.x - 8, scale_.left - 76);
+        addTimeAxis(
+            addMark(figure_, "axes", Role::decoration, Layer::backdrop), scale_,
+            {axisLeft, group.top + group.height() + 4, area_.right() - axisLeft, timeAxisHeight});
         if (isPending_) return addPendingLanes(group);
         addJob(group);
         if (job_.isRunning()) return;
@@ -249,8 +211,11 @@ private:
             mark.add("dot", Circle{{}, group.pitch / 4}, filled(Ink::follower));
             return;
         }
-        mark.label("name", labelWidth(name) < nameWidth ? name : std::to_string(lane + 1), {},
-                   size::small, Weight::bold, Ink::text);
+        mark.label("name",
+                   textWidth(name, size::small, Weight::bold) < nameWidth
+                       ? name
+                       : std::to_string(lane + 1),
+                   {}, size::small, Weight::bold, Ink::text);
     }
 
     Mark& addLaneMark(const LaneGroup& group, std::uint32_t lane) {
@@ -262,7 +227,7 @@ private:
     }
 
     void addSerialTask(Mark& mark, Extent extent, double height) const {
-        addTask(mark, "serial", extent, height, lookOf(Phase::serial),
+        addTask(mark, "serial", extent, height, taskStyle(Phase::serial),
                 {"serial: " + timeLabel(serialWork(job_)), "serial"});
     }
 
@@ -277,11 +242,11 @@ private:
         if (lane == 0) {
             addSerialTask(mark, serial, height);
         } else {
-            addTask(mark, "idle", serial, height, {idleStyle(), Ink::text}, {"idle"});
+            addTask(mark, "idle", serial, height, idleStyle(), {"idle"});
         }
         const std::string time = timeLabel((job_.work - serialWork(job_)) / schedule.workers);
         addTask(mark, "piece", extentOf(job_, Phase::parallel, scale_), height,
-                lookOf(Phase::parallel), {"parallel: " + time, time});
+                taskStyle(Phase::parallel), {"parallel: " + time, time});
         const std::uint32_t rounds =
             core::roundsDone(schedule) + (schedule.phase == Phase::exchange ? 1 : 0);
         addTasks(
@@ -316,7 +281,7 @@ private:
                  filled(phase == Phase::serial && group.lanes > 1 ? Ink::lit : Ink::none));
         const std::string label = "messages";
         if (phase != Phase::exchange || job_.isRunning() ||
-            labelWidth(label) > extent.right - extent.left + 12)
+            textWidth(label, size::small, Weight::semibold) > extent.right - extent.left + 12)
             return;
         mark.label("label", label, {(extent.left + extent.right) / 2, group.top - 6}, size::small,
                    Weight::semibold, inkOf(phase));
@@ -352,33 +317,13 @@ private:
         mark.label("text", "Not started yet", {}, size::body, Weight::semibold, Ink::muted);
     }
 
-    void addAxis(double y) {
-        const bool inSeconds = milliseconds(scale_.longest) >= 10'000;
-        const double longest = milliseconds(scale_.longest) / (inSeconds ? 1000 : 1);
-        const double step = std::max(0.001, axisTop(longest / std::min(10.0, scale_.width / 40)));
-        Mark& mark = addMark(figure_, "axes", Role::decoration, Layer::backdrop, {scale_.left, y});
-        mark.add("line", segment({}, {scale_.width, 0}), stroked(Ink::muted, 1));
-        for (int i = 0; i * step <= longest * 1.001; ++i) {
-            const double x = scale_.width * i * step / longest;
-            const std::string key = "tick-" + std::to_string(i);
-            mark.add(key, segment({x, 0}, {x, 4}), stroked(Ink::muted, 1));
-            mark.label(key + "-label", text::decimal(i * step, 3), {x, 13}, size::small,
-                       Weight::regular, Ink::muted);
-        }
-        const std::string symbol = inSeconds ? "s" : "ms";
-        const bool hasRoom = scale_.left - area_.x > 2 * nameWidth;
-        mark.label("title", hasRoom ? "Time (" + symbol + ')' : symbol, {-14, 13}, size::small,
-                   Weight::regular, Ink::muted, Anchor::end);
-    }
-
     // The line moves across the running tasks as the clock advances.
     void addNow(const LaneGroup& group) {
         const Point from{scale_.x(job_.timeSpent()), group.top};
         const Point to{scale_.x(job_.timeSpent() + runningTasks(job_)), group.top};
-        Mark& mark = addMark(figure_, "now", Role::decoration, Layer::front, from);
+        Mark& mark = addNowLine(figure_, "now", from, group.height() + 4);
+        mark.layer = Layer::front;
         mark.flight = Flight{from, to, job_.tasks.started.count(), job_.tasks.due.count()};
-        mark.add("line", segment({0, -2}, {0, group.height() + 4}), stroked(Ink::accent, 1.8));
-        mark.label("label", "now", {0, -9}, size::small, Weight::semibold, Ink::accent);
     }
 
     Figure& figure_;

@@ -7,5 +7,5 @@ add_library(lockstep_figures_system STATIC
   requests_panel.cpp
   system_figure.cpp)
 target_link_libraries(lockstep_figures_system
-  PUBLIC lockstep_figures_catalog
-  PRIVATE lockstep_system lockstep_figures_breaker lockstep_figures_queue)
+  PUBLIC lockstep_figures_tables
+  PRIVATE lockstep_system lockstep_figures_breaker)

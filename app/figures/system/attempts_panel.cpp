@@ -2,7 +2,9 @@
 // For calls that are made one at a time: what happened to each attempt of the latest calls.
 #include <fmt/format.h>
 
+#include "figures/recent.h"
 #include "figures/system/scene.h"
+#include "figures/table.h"
 #include "retry/events.h"
 #include "system/events.h"
 
@@ -58,13 +60,8 @@ void recordEvent(std::vector<CallRow>& rows, const Event& event) {
 std::vector<CallRow> recentCalls(const Moment& moment) {
     constexpr Step maxLookBack = 48;
     std::vector<CallRow> rows;
-    if (!moment.history || moment.step == 0) return rows;
-    moment.history->visitSteps(moment.step > maxLookBack ? moment.step - maxLookBack : 1,
-                               moment.step,
-                               [&](Step, const AnyWorld&, const AnyWorld&, const Events& events) {
-                                   for (const Event& event : events)
-                                       recordEvent(rows, event);
-                               });
+    visitRecentEvents<core::World>(
+        moment, maxLookBack, [&](const Event& event, const auto&...) { recordEvent(rows, event); });
     if (rows.size() > maxCallRows) rows.erase(rows.begin(), rows.end() - maxCallRows);
     return rows;
 }
@@ -84,10 +81,13 @@ void addCallRow(Figure& figure, const CallRow& row, ItemId id, const Rect& area)
         x += std::max(pillStep, pillSize(text).width + 6);
     };
     if (row.call == 0) addOutcome("refused", "rejected before its first attempt", Ink::muted);
-    const auto room = static_cast<std::size_t>((area.width - nameWidth) / pillStep);
-    const std::size_t count = row.attempts.size();
-    for (std::size_t i = count > room ? count - room : 0; i < count; ++i) {
-        const AttemptOutcome& attempt = row.attempts[i];
+    std::vector<AttemptOutcome> attempts = row.attempts;
+    if (keepNewest(attempts, area.width - nameWidth, pillStep) > 0 ||
+        (!attempts.empty() && attempts.front().number > 1)) {
+        keepNewest(attempts, area.width - nameWidth - pillStep, pillStep);
+        addOutcome("earlier", fmt::format("{} earlier", attempts.front().number - 1), Ink::muted);
+    }
+    for (const AttemptOutcome& attempt : attempts) {
         addOutcome(std::to_string(attempt.number),
                    fmt::format("#{} {}", attempt.number, attempt.text), attempt.ink);
     }
@@ -95,13 +95,10 @@ void addCallRow(Figure& figure, const CallRow& row, ItemId id, const Rect& area)
 
 void drawAttempts(Figure& figure, const Moment& moment, const Rect& area) {
     const std::vector<CallRow> rows = recentCalls(moment);
-    Mark& card = addMark(figure, "attempts", Role::note, Layer::backdrop, {},
-                         "The attempts of the latest calls.");
-    addCard(card, area, "Attempts of each call");
-    Part& placeholder =
-        card.label("none", rows.empty() ? "No calls yet" : "Hidden until you answer", area.center(),
-                   size::small, Weight::regular, Ink::muted);
-    if (!rows.empty()) placeholder.standsInFor = "attempts";
+    const std::uint64_t calls = moment.after->as<core::World>().calls();
+    addListCard(figure, "attempts", "Attempts of each call", area, calls == 0,
+                rows.empty() ? "" : "attempts");
+    addOmitted(figure, calls - rows.size(), "other call", {area.right() - 10, area.y + 14});
     Rect line{area.x + 10, area.y + cardTitleHeight + 2, area.width - 16, callRowHeight};
     for (std::size_t i = 0; i < rows.size(); ++i, line.y += callRowHeight) {
         addCallRow(figure, rows[i],

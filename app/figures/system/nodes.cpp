@@ -26,7 +26,7 @@ Mark& addMachine(Figure& figure, const core::World& world, ServerId id, MachineL
     if (node.isDown) look.state = "crashed";
     if (const int slow = world.cluster.machine(id).slow; slow > 1 && !node.isDown)
         look.notes.insert(look.notes.begin(), {fmt::format("{}× slower", slow), Ink::no});
-    if (figures::queue::stateFits(look.state.text, look.radius)) {
+    if (stateFits(look.state.text, look.radius)) {
         node.state = look.state;
     } else {
         const auto& spoilers = look.state.spoilers;

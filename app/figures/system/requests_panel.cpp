@@ -58,6 +58,7 @@ Note breakerReason(const breaker::World& guard, lockstep::Time now) {
                 "until"};
     }
     if (one.state == breaker::State::forcedOpen) return {"forced open", Ink::no};
+    if (one.state == breaker::State::disabled) return {"all calls pass"};
     if (one.state == breaker::State::halfOpen) {
         return {fmt::format("{} of {} sent", one.probesLetThrough,
                             text::count(guard.rules.probes, "probe")),
@@ -404,7 +405,8 @@ private:
         constexpr double titleHeight = 20;
         const Point server = serverCenter(id.index);
         const double left = server.x + serverRadius_ + 12;
-        const double height = std::min(rowHeight_ - 6, titleHeight + 3 * (smallToken + 4) + 2);
+        const double height = std::clamp(rowHeight_ - 6, titleHeight + smallToken + 3,
+                                         titleHeight + 3 * (smallToken + 4) + 2);
         const Rect tray{left, server.y - height / 2, area_.right() - left, height};
         const Note note = serverNote(id);
         const ItemId item("requests", world_.setup->name(id));

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "figures/panel.h"
-#include "figures/queue/tokens.h"
+#include "figures/tokens.h"
 #include "system/topic.h"
 
 namespace lockstep::figures::system {
@@ -16,17 +16,6 @@ namespace core = lockstep::system;
 namespace balance = lockstep::balance;
 namespace breaker = lockstep::breaker;
 namespace retry = lockstep::retry;
-
-using figures::queue::addArrow;
-using figures::queue::addNotes;
-using figures::queue::addToken;
-using figures::queue::addTokens;
-using figures::queue::maxTokens;
-using figures::queue::Note;
-using figures::queue::noteLineHeight;
-using figures::queue::smallToken;
-using figures::queue::Token;
-using figures::queue::Traffic;
 
 // The moment to draw, and what its step did.
 struct Scene {

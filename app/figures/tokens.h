@@ -1,28 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Pieces for graphs in which work queues up: a numbered token for each message or call, arrows, and
-// notes below a node. The topic "system" uses them too.
+// Pieces for graphs in which work queues up: a numbered token for each message or call, and arrows.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "figures/card.h"
+#include "figures/count.h"
 #include "figures/graph.h"
 
-namespace lockstep::figures::queue {
+namespace lockstep::figures {
 
-struct Note {
-    std::string text;
-    Ink ink = Ink::muted;
-    std::string_view reveals = {};
-};
-inline constexpr double noteLineHeight = 14;
-// Wraps and centers the notes from the top of `area`, which is relative to the mark. Stops at the
-// first note that does not fit.
-void addNotes(Mark& mark, const std::vector<Note>& notes, const Rect& area);
-
-// The first of these texts that fits in a pill of this width, or an empty one.
-std::string firstThatFits(const std::vector<std::string>& texts, double width);
 // Whether addNode() would draw this state inside a node rather than below it.
 bool stateFits(std::string_view state, double radius);
 
@@ -60,8 +49,9 @@ struct TokenGrid {
     double tokenHeight = smallToken;
     std::size_t total = 0;     // the tokens that are not drawn are counted in the last cell
     std::size_t capacity = 0;  // free places up to this many are outlined
-    bool fromRight = false;
+    CountAlign align = CountAlign::topLeft;
 };
+
 void addTokens(Figure& figure, const std::vector<Token>& tokens, const TokenGrid& grid);
 
-}  // namespace lockstep::figures::queue
+}  // namespace lockstep::figures

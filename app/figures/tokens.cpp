@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/queue/tokens.h"
+#include "figures/tokens.h"
 
-#include <fmt/format.h>
+#include <algorithm>
+#include <cmath>
 
-namespace lockstep::figures::queue {
+namespace lockstep::figures {
 namespace {
 
 constexpr double tokenGap = 4;
@@ -21,30 +22,6 @@ Phrase firstLineOf(const Token& token, double height) {
 double tokenTextSize(double height) { return height >= largeToken ? size::label : size::small; }
 
 }  // namespace
-
-void addNotes(Mark& mark, const std::vector<Note>& notes, const Rect& area) {
-    constexpr std::size_t maxLines = 8;
-    constexpr double noteGap = 2;
-    double y = area.y;
-    for (std::size_t i = 0; i < notes.size(); ++i) {
-        const Note& note = notes[i];
-        const auto lines = wrapped(note.text, area.width, size::small, Weight::medium, maxLines);
-        if (y + noteLineHeight * static_cast<double>(lines.size()) > area.bottom() + 1) return;
-        for (std::size_t line = 0; line < lines.size(); ++line, y += noteLineHeight) {
-            mark.label(fmt::format("note-{}-{}", i, line), lines[line],
-                       {area.center().x, y + noteLineHeight / 2}, size::small, Weight::medium,
-                       note.ink)
-                .reveals = note.reveals;
-        }
-        y += noteGap;
-    }
-}
-
-std::string firstThatFits(const std::vector<std::string>& texts, double width) {
-    for (const std::string& text : texts)
-        if (pillSize(text).width <= width) return text;
-    return {};
-}
 
 bool stateFits(std::string_view state, double radius) {
     return radius >= 22 && textWidth(state, size::small) <= 2 * radius - 12;
@@ -97,40 +74,18 @@ void addToken(Figure& figure, const Token& token, Point center, double height) {
 }
 
 void addTokens(Figure& figure, const std::vector<Token>& tokens, const TokenGrid& grid) {
-    const Rect& area = grid.area;
-    Size cell{grid.tokenHeight + 4, grid.tokenHeight};
+    const Rect area = grown(grid.area, tokenGap / 2);
+    double width = grid.tokenHeight + 4;
     for (const Token& token : tokens)
-        cell.width = std::max(cell.width, tokenWidth(token, cell.height));
-    const Size step{cell.width + tokenGap, cell.height + tokenGap};
-    const auto columns =
-        static_cast<std::size_t>(std::max(1.0, (area.width + tokenGap) / step.width));
-    const auto rows =
-        static_cast<std::size_t>(std::max(0.0, (area.height + tokenGap) / step.height));
-    if (rows == 0) return;
-    const double inset = (area.width + tokenGap - step.width * static_cast<double>(columns)) / 2;
-    const auto centerOf = [&](std::size_t index) {
-        const std::size_t row = index / columns;
-        const double x = inset + step.width * static_cast<double>(index % columns) + cell.width / 2;
-        return Point{grid.fromRight ? area.right() - x : area.x + x,
-                     area.y + step.height * static_cast<double>(row) + cell.height / 2};
-    };
-
-    const std::size_t cells = columns * rows;
-    const std::size_t shown = std::min(tokens.size(), grid.total > cells ? cells - 1 : cells);
-    for (std::size_t i = 0; i < shown; ++i)
-        addToken(figure, tokens[i], centerOf(i), cell.height);
-    if (grid.total > shown) {
-        const std::string rest = std::to_string(grid.total - shown);
-        addMark(figure, grid.id.child("more"), Role::note, Layer::packets, centerOf(shown),
-                rest + " more.")
-            .label("count", '+' + rest, {}, size::small, Weight::semibold, Ink::muted);
-    } else if (grid.capacity > shown && grid.capacity <= cells) {
-        Mark& mark = addMark(figure, grid.id.child("free"), Role::decoration, Layer::table);
-        for (std::size_t i = shown; i < grid.capacity; ++i) {
-            mark.add(std::to_string(i), Box{around(centerOf(i), cell), 5},
-                     stroked(Ink::line, 1.2, Dash::dashed));
-        }
-    }
+        width = std::max(width, tokenWidth(token, grid.tokenHeight));
+    const double columns = std::max(1.0, std::floor(area.width / (width + tokenGap)));
+    const Size cell{std::max(area.width / columns, width + tokenGap), grid.tokenHeight + tokenGap};
+    const CountGrid cells({around(area.center(), {cell.width * columns, area.height}), grid.total,
+                           cell, cell, grid.align, grid.capacity, 0,
+                           tokens.size() < grid.total ? tokens.size() : maxTokens});
+    for (std::size_t i = 0; i < cells.shown(); ++i)
+        addToken(figure, tokens[i], cells.center(i), grid.tokenHeight);
+    cells.addRest(figure, grid.id.child("more"));
 }
 
-}  // namespace lockstep::figures::queue
+}  // namespace lockstep::figures

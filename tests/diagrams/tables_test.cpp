@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A larger quantity never looks smaller, and whatever does not fit is counted.
+#include <gtest/gtest.h>
+
+#include "drawing/bounds.h"
+#include "drawing/legibility.h"
+#include "drawing/tween.h"
+#include "figures/axis.h"
+#include "figures/card.h"
+#include "figures/scripted_picture.h"
+#include "figures/table.h"
+
+namespace lockstep::figures {
+namespace {
+
+using testing::ScriptedPicture;
+
+struct Quantity {
+    const char* header;
+    const char* action;  // adds one
+    const char* marks;   // the start of the ids of the objects' marks
+    const char* parts;   // the start of their keys
+    const char* pile;
+};
+
+int objectsIn(const Figure& figure, std::string_view marks, std::string_view parts) {
+    int count = 0;
+    for (const Mark& mark : figure.marks)
+        for (const Part& part : mark.parts)
+            if (mark.id.key().starts_with(marks) && part.key.starts_with(parts)) ++count;
+    return count;
+}
+
+int pileIn(const Figure& figure, const char* id) {
+    const Mark* mark = findMark(figure, id);
+    if (!mark) return 0;
+    for (const Part& part : mark->parts)
+        if (part.key == "more") return std::stoi(std::get<Text>(part.shape).words);
+    return 0;
+}
+
+TEST(Counts, ObjectsNeverDecreaseAndAddUpWithTheirPile) {
+    const Quantity quantities[] = {
+        {"topic balance\nservers 12", "burst 12", "request/", "body", "more/S1"},
+        {"topic breaker", "call", "thread/", "slot", "threads"},
+        {"topic breaker\ntrip count-window 100", "succeed", "outcome/", "disc", "outcome/earlier"},
+        {"topic retry\nservice 1 s", "call", "queue", "card-", "queue"},
+        {"topic scale", "job", "job/", "box", "queue/more"},
+        {"topic queue\nstyle queue\nconsumers 1\ncrash W1", "publish", "message/", "card",
+         "partition/1/more"}};
+    const FigureCatalog topics = allFigures();
+    for (const Quantity& quantity : quantities) {
+        testing::Lab lab(quantity.header);
+        const int trays = lab.info().id == "balance" ? 12 : 1;
+        int previous = 0;
+        int pile = 0;
+        for (int total = 1; total <= 70; ++total) {
+            lab.plays(quantity.action);
+            const Figure figure = buildFigure(*topics.find(lab.info().id), lab.timeline().moment(),
+                                              {slideDiagramSize, false});
+            const int objects = objectsIn(figure, quantity.marks, quantity.parts) / trays;
+            pile = pileIn(figure, quantity.pile);
+            ASSERT_EQ(objects + pile, total) << quantity.header;
+            // A pile is at least as large as an object.
+            ASSERT_GE(objects + std::min(pile, 1), previous) << quantity.header << ": " << total;
+            previous = objects + std::min(pile, 1);
+        }
+        EXPECT_GT(pile, 0) << quantity.header;
+    }
+}
+
+TEST(Counts, MoreConnectionsNeverHaveFewerLinesOrDots) {
+    std::pair previous{1, 1};
+    for (const int open : {2, 8, 9, 10, 17, 90}) {
+        const ScriptedPicture picture("topic balance\nservers a\npolicy least-connections\nburst " +
+                                      std::to_string(open));
+        const std::pair drawn{objectsIn(picture.figure, "link/a", "line"),
+                              objectsIn(picture.figure, "score/a", "dot")};
+        EXPECT_GE(drawn.first, previous.first) << open;
+        EXPECT_GE(drawn.second, previous.second) << open;
+        previous = drawn;
+    }
+}
+
+TEST(Lists, CountTheEntriesThatTheyLeaveOut) {
+    const Quantity lists[] = {
+        {"topic balance", "request", "pick/", "top", "omitted/earlier pick/"},
+        {"topic breaker", "succeed", "call/", "number", "omitted/earlier call/"},
+        {"topic retry", "call", "call/", "result-1", "omitted/earlier call/"},
+        {"topic scale", "job", "timeline/", "name", "omitted/other job/"},
+        {"topic system", "call", "attempts/", "name", "omitted/other call/"},
+        {"topic cap", "read C1 x\nrun 1 s", "operation/", "bar", "omitted/other operation/"}};
+    for (const Quantity& list : lists) {
+        std::string script = list.header;
+        for (int i = 0; i < 40; ++i)
+            script += std::string("\n") + list.action;
+        const Figure figure = ScriptedPicture(script).figure;
+        const int omitted = 40 - objectsIn(figure, list.marks, list.parts);
+        EXPECT_TRUE(findMark(figure, list.pile + std::to_string(omitted))) << list.header;
+    }
+}
+
+TEST(Tables, CountTheRowsAndTotalsThatDoNotFit) {
+    Figure figure;
+    ValueTable table{.noun = "server"};
+    for (int i = 0; i < 9; ++i)
+        table.rows.push_back({{"row", i}, "S1", "idle"});
+    addTable(figure, table, {0, 0, 200, 4 * minTableRow});
+    EXPECT_EQ(objectsIn(figure, "row/", "value"), 3);
+    EXPECT_TRUE(findMark(figure, "omitted/more server/6"));
+    addTotals(figure,
+              {{"1 failed", Ink::no, "failed"}, {"12 messages processed", Ink::yes, "done"}},
+              {0, 80, 150, 20});
+    EXPECT_TRUE(findMark(figure, "total/failed"));
+    EXPECT_EQ(figure.marks.back().description.text, "Other totals:\n12 messages processed");
+}
+
+TEST(Axes, HaveLegibleLabelsForAnySpan) {
+    for (const std::int64_t start : {0, 999'000'000}) {
+        for (std::int64_t span = 3000; span < 1'000'000'000; span *= 3) {
+            Figure figure;
+            figure.size = {310, 40};
+            addTimeAxis(addMark(figure, "axis", Role::note, Layer::table),
+                        {Duration(start), Duration(start + span), 70, 210}, {0, 0, 300, 40});
+            EXPECT_THAT(legibilityProblems(figure, size::small), ::testing::IsEmpty()) << span;
+            EXPECT_GE(objectsIn(figure, "axis", "tick-"), 2) << span;
+        }
+    }
+}
+
+TEST(Motion, AJobsNumberStaysInItsBoxAsItLeavesALongQueue) {
+    std::string script = "topic scale\nservice-distribution constant\n";
+    for (int i = 0; i < 200; ++i)
+        script += "job\n";
+    const ScriptedPicture before(script);
+    const ScriptedPicture after(script + "step");
+    const Mark job = tween(before.mark("job/2"), after.mark("job/2"), 0.01);
+    ASSERT_EQ(job.parts.size(), 2U);
+    EXPECT_TRUE(contains(boundsOf(job.parts[0]), boundsOf(job.parts[1])));
+    EXPECT_EQ(job.parts[0].shape, after.mark("job/2").parts[0].shape);
+}
+
+}  // namespace
+}  // namespace lockstep::figures
