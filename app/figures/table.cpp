@@ -122,7 +122,7 @@ Mark LogGrid::header(ItemId id, const std::string& title, double baseline) const
                    Anchor::middle);
     };
     if (first > 1) addArrow("earlier", "‹", lefts.front() - 7);
-    if (last > end()) addArrow("later", "›", lefts.back() + 3);
+    if (last > end()) addArrow("later", "›", lefts.back() + 1);
     return mark;
 }
 

@@ -91,7 +91,7 @@ private:
             std::count_if(bars_.begin(), bars_.end(), [](const Bar& bar) { return bar.isDrawn; });
         const std::size_t omitted = history_.size() - static_cast<std::size_t>(drawn);
         if (omitted == 0 || !showsAll_ || history_.isUndecided()) return area_.x + titleWidth;
-        const bool isTight = history_.isViolated() && area_.width < 390;
+        const bool isTight = area_.width < 390;  // a verdict or a key is on the right
         addOmitted(figure_, omitted, isTight ? "other" : "other operation",
                    {area_.x + titleWidth, area_.y + 5}, Anchor::start);
         return area_.x + titleWidth + countWidth;

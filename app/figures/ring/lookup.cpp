@@ -334,8 +334,8 @@ void addMiddle(Figure& figure, const Scene& scene) {
     };
     // This flaw sends keys to servers that do not own their arcs.
     if (!scene.placement().ring.empty() && !scene.placement().ring.sorted())
-        addLine("unsorted", "unsorted", Weight::semibold, Ink::no);
-    if (const std::string rule = schemeRule(scene.after); textWidth(rule, size::label) <= room)
+        addLine("rule", revealing("points.SERVER", "unsorted"), Weight::semibold, Ink::no);
+    else if (const std::string rule = schemeRule(scene.after); textWidth(rule, size::label) <= room)
         addLine("rule", revealing("points.SERVER", rule), Weight::regular, Ink::muted);
     if (const std::string count = counted(keys, "key"); textWidth(count, size::label) <= room)
         addLine("keys", count, Weight::regular, Ink::muted);
