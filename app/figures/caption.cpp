@@ -17,6 +17,7 @@ constexpr double captionLeading = 19;
 
 // The bar's ink repeats what the sentence says; nobody needs it to understand.
 Ink inkOf(const Event& event) {
+    if (event.sentence.flaw) return Ink::no;
     switch (event.kind->glyph) {
         case Glyph::star:
         case Glyph::check: return Ink::leader;

@@ -11,11 +11,12 @@ namespace lockstep::session {
 
 namespace {
 
-std::vector<std::string> textsOf(const Events& events, const Setup& setup) {
-    std::vector<std::string> texts;
-    for (const Event& event : events)
-        texts.push_back(toText(event, setup));
-    return texts;
+// A flaw can reword an event and add fields to it without changing its outcome.
+bool hasSameOutcome(const Event& a, const Setup& setupA, const Event& b, const Setup& setupB) {
+    const auto left = fieldsOf(a, setupA);
+    const auto right = fieldsOf(b, setupB);
+    const auto rest = std::mismatch(left.begin(), left.end(), right.begin(), right.end());
+    return a.kind == b.kind && (rest.first == left.end() || rest.second == right.end());
 }
 
 }  // namespace
@@ -46,13 +47,15 @@ Mended mend(const Timeline& broken) {
             result.impossible = line;
             return result;
         }
-        const auto is = textsOf(mended.eventsAt(now), mended.setup());
-        const auto was = textsOf(broken.eventsAt(then), broken.setup());
-        if (is == was) continue;
+        const Events& is = mended.eventsAt(now);
+        const Events& was = broken.eventsAt(then);
+        const auto [first, other] = std::mismatch(
+            is.begin(), is.end(), was.begin(), was.end(), [&](const Event& a, const Event& b) {
+                return hasSameOutcome(a, mended.setup(), b, broken.setup());
+            });
+        if (first == is.end() && other == was.end()) continue;
         result.differs = now;
-        const auto first = std::mismatch(is.begin(), is.end(), was.begin(), was.end()).first;
-        if (first != is.end())
-            result.instead = told(mended.eventsAt(now)[first - is.begin()], mended.setup()).what;
+        if (first != is.end()) result.instead = told(*first, mended.setup()).what;
         return result;
     }
     return result;

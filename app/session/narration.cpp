@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/narration.h"
 
+#include <algorithm>
+
 #include "base/message.h"
 
 namespace lockstep::session {
@@ -24,22 +26,31 @@ Narration narrate(const Timeline& timeline, Citations citations) {
     for (const Break& found : timeline.currentBreaks()) {
         const InvariantSpec& promise =
             timeline.topic().info().invariants[static_cast<std::size_t>(found.invariant)];
+        const bool isFlawed = narration.event && narration.event->sentence.flaw;
+        // On its own, the invariant would read as a description of what happened.
+        narration.why =
+            isFlawed ? narration.what + ' ' + narration.why
+                     : text::message("Expected: {invariant}", {{"invariant", promise.claim}});
         narration.what =
             text::message("Invariant violated. {summary}", {{"summary", found.summary}});
-        // On its own, the invariant would read as a description of what happened.
-        narration.why = text::message("Expected: {invariant}", {{"invariant", promise.claim}});
-        narration.others = static_cast<int>(timeline.events().size());
+        narration.others = static_cast<int>(timeline.events().size()) - (isFlawed ? 1 : 0);
         narration.breaksPromise = true;
         break;
     }
     return narration;
 }
 
-Narration narrateInLesson(const Timeline& timeline, bool isAsking) {
-    if (isAsking) return {"Waiting for your answer.", "The narration is hidden until then."};
+Narration narrateInLesson(const Timeline& timeline, const lesson::View& view) {
+    if (view.isAsking) return {"Waiting for your answer.", "The narration is hidden until then."};
     if (timeline.step() == 0 && timeline.currentBreaks().empty())
         return {"This is the initial state.", "No steps have been taken yet."};
-    return narrate(timeline, Citations::omit);
+    Narration narration = narrate(timeline, Citations::omit);
+    const bool hidesFlaws =
+        std::any_of(view.hiddenFacts.begin(), view.hiddenFacts.end(),
+                    [](const lesson::Reference& fact) { return fact.name == "flaws"; });
+    if (hidesFlaws && narration.event && narration.event->sentence.flaw)
+        return {"Watch this step closely.", "Its narration is hidden until you identify the bug."};
+    return narration;
 }
 
 drawing::Ink inkOf(const Narration& narration) {
@@ -47,6 +58,7 @@ drawing::Ink inkOf(const Narration& narration) {
     const Event* event = narration.event;
     if (narration.breaksPromise) return Ink::no;
     if (!event) return Ink::accent;
+    if (event->sentence.flaw) return Ink::no;
     switch (event->kind->glyph) {
         case Glyph::star:
         case Glyph::check:
@@ -60,6 +72,15 @@ drawing::Ink inkOf(const Narration& narration) {
         case Glyph::none: break;
     }
     return Ink::accent;
+}
+
+std::vector<Step> flawedSteps(const Timeline& timeline) {
+    constexpr Step maxMarks = 200;
+    const Step gap = timeline.stepCount() / maxMarks;
+    std::vector<Step> steps;
+    for (const Mark& mark : timeline.flawMarks())
+        if (steps.empty() || mark.step > steps.back() + gap) steps.push_back(mark.step);
+    return steps;
 }
 
 std::string describeInvariants(const Timeline& timeline) {

@@ -3,10 +3,12 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "drawing/ink.h"
 #include "kernel/step_words.h"
 #include "kernel/timeline.h"
+#include "lesson/view.h"
 
 namespace lockstep::session {
 
@@ -23,11 +25,15 @@ Narration narrate(const Moment& moment, Citations citations = Citations::keep);
 // The step that a run is at; a promise that it breaks goes before its events.
 Narration narrate(const Timeline& timeline, Citations citations = Citations::keep);
 // The same below a lesson's diagram. While a question is open, the step is not described, because
-// that could answer it.
-Narration narrateInLesson(const Timeline& timeline, bool isAsking);
+// that could answer it. Neither is a flawed step, if the view hides the fact `flaws`.
+Narration narrateInLesson(const Timeline& timeline, const lesson::View& view);
 
 // The color of the bar beside the narration. It only repeats what the sentence says.
 drawing::Ink inkOf(const Narration& narration);
+
+// The steps that the timeline marks because a flaw changed a decision, in order. In a long run,
+// one mark stands for all the steps that are too close to tell apart.
+std::vector<Step> flawedSteps(const Timeline& timeline);
 
 // "All 6 invariants hold", for a step at which none is violated.
 std::string describeInvariants(const Timeline& timeline);

@@ -34,6 +34,12 @@ bool applies(const lesson::Sandbox::Line& line, const Timeline& timeline) {
     return condition && condition->holds(timeline);
 }
 
+bool breaksLine(std::size_t flaw, const lesson::Sandbox::Line& line, const Timeline& timeline) {
+    const std::string_view name = timeline.topic().info().flaws[flaw].name;
+    return std::any_of(line.flaws.begin(), line.flaws.end(),
+                       [&](const lesson::Reference& one) { return one.name == name; });
+}
+
 void addLinesOf(const Event& event, const lesson::Sandbox& content, const Timeline& timeline,
                 std::vector<ActiveLine>& active) {
     const Setup& setup = timeline.setup();
@@ -45,12 +51,14 @@ void addLinesOf(const Event& event, const lesson::Sandbox& content, const Timeli
             const auto isThisLine = [&](const ActiveLine& one) {
                 return one.rule == rule && one.line == line;
             };
-            if (std::none_of(events.begin(), events.end(), isThisEvent) ||
+            const auto flaw = event.sentence.flaw;
+            const bool isBroken = flaw && breaksLine(*flaw, lines[line], timeline);
+            if ((!isBroken && std::none_of(events.begin(), events.end(), isThisEvent)) ||
                 std::any_of(active.begin(), active.end(), isThisLine) ||
                 !applies(lines[line], timeline))
                 continue;
             active.push_back({rule, line, event.atServer ? setup.label(event.where) : std::string(),
-                              fillValues(lines[line].values, event, setup)});
+                              fillValues(lines[line].values, event, setup), isBroken});
         }
     }
 }
@@ -63,7 +71,16 @@ std::vector<ActiveLine> activeLines(const lesson::Sandbox& content, const Timeli
     if (primary) addLinesOf(*primary, content, timeline, active);
     for (const Event& event : timeline.events())
         if (&event != primary) addLinesOf(event, content, timeline, active);
+    std::stable_partition(active.begin(), active.end(),
+                          [](const ActiveLine& line) { return line.isBroken; });
     return active;
+}
+
+bool isStruckOut(const lesson::Sandbox::Line& line, const Timeline& timeline) {
+    const FlawSet on = timeline.world().flaws();
+    for (std::size_t flaw = 0; flaw < timeline.topic().info().flaws.size(); ++flaw)
+        if (on.has(flaw) && breaksLine(flaw, line, timeline)) return true;
+    return false;
 }
 
 }  // namespace lockstep::session

@@ -13,13 +13,17 @@ namespace lockstep::session {
 struct ActiveLine {
     std::size_t rule = 0;
     std::size_t line = 0;
-    std::string actor;   // the node that executed it; empty if the event is not at a node
-    std::string values;  // such as "1.P1 < 1.P2"; may be empty
+    std::string actor;      // the node that executed it; empty if the event is not at a node
+    std::string values;     // such as "1.P1 < 1.P2"; may be empty
+    bool isBroken = false;  // a flaw changed what this line decides in this step
 
     bool operator==(const ActiveLine&) const = default;
 };
 
-// Each line appears once. The lines of the step's main event come first.
+// Each line appears once. Broken lines come first, then those of the step's main event.
 std::vector<ActiveLine> activeLines(const lesson::Sandbox& content, const Timeline& timeline);
+
+// Whether a flaw that breaks this line is on at the current step.
+bool isStruckOut(const lesson::Sandbox::Line& line, const Timeline& timeline);
 
 }  // namespace lockstep::session

@@ -183,6 +183,7 @@ private:
 
         for (const auto* facts : {&wanted.hiddenFacts, &wanted.shownFacts}) {
             for (const Reference& fact : *facts) {
+                if (fact.name == "flaws") continue;  // concerns the narration, not the diagram
                 faults_.require(
                     !factNames(fact.name, run_->topic().info()).empty(), fact.place,
                     fmt::format("unknown fact {}; run 'lockstep topics {}' to list the facts",

@@ -21,11 +21,12 @@ bool isLoss(const EventKind& kind) {
 }  // namespace
 
 const Event* mainEvent(const Events& events) {
-    // A loss goes before all else, for it is soon out of sight. Among equals
-    // what a server did goes before what the network did, and the later before
-    // the earlier: a server adopts a term in order to vote in it.
+    // A flawed decision comes first, then a loss, which leaves no trace. Among
+    // equals what a server did goes before what the network did, and the later
+    // before the earlier: a server adopts a term in order to vote in it.
     const auto rank = [](const Event& event) {
-        return (isLoss(*event.kind) ? 100 : 0) +
+        return (event.sentence.flaw ? 200 : 0) +
+               (isLoss(*event.kind) ? 100 : 0) +
                static_cast<int>(event.kind->weight) * 2 +
                (event.atServer ? 1 : 0);
     };

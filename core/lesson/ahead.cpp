@@ -52,7 +52,11 @@ void Ahead::take(const Due& due) {
 
 std::optional<Coming> milestoneOf(const Events& events, const Due& due,
                                   const Setup& setup) {
-    const Event* event = mainEvent(events);
+    // A flawed event wins the caption, but it must not hide a milestone.
+    Events candidates = events;
+    for (Event& candidate : candidates)
+        candidate.sentence.flaw.reset();
+    const Event* event = mainEvent(candidates);
     if (!event || event->kind->weight != Weight::milestone) return {};
     Telling words = told(*event, setup);
     return Coming{std::move(words.what), std::move(words.why), *event, due};

@@ -47,9 +47,9 @@ Sandbox::Rule readRule(Fields& fields, Faults& faults) {
             {fields.textIfAny("code"), fields.placeOf("code")},
             readEach(fields, "lines", "a line", faults, [](Fields& line) {
                 return Sandbox::Line{
-                    line.text("text"), readReferences(line, "events"),
+                    line.text("text"),        readReferences(line, "events"),
                     line.textIfAny("values"), line.placeOf("text"),
-                    line.code("when", false)};
+                    line.code("when", false), readReferences(line, "flaws")};
             })};
 }
 

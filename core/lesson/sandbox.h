@@ -41,6 +41,7 @@ struct Sandbox {
         std::string values;  // "{ballot} < {promised}", from the event's fields
         Place place;
         Code when;  // if given, it is highlighted only while this holds
+        std::vector<Reference> flaws = {};  // each of these strikes it out
     };
     struct Rule {
         std::string title;

@@ -62,6 +62,9 @@ void checkRules(const Sandbox& sandbox, const TopicInfo& topic,
     events.reserve(topic.eventKinds.size());
     for (const EventKind* kind : topic.eventKinds)
         events.emplace_back(kind->id);
+    std::vector<std::string> flaws;
+    for (const FlawSpec& flaw : topic.flaws)
+        flaws.emplace_back(flaw.name);
     for (const Sandbox::Rule& rule : sandbox.rules) {
         std::string why;
         if (!rule.code.name.empty() && !codeOf(rule.code.name, why))
@@ -72,6 +75,8 @@ void checkRules(const Sandbox& sandbox, const TopicInfo& topic,
                 line.place, "the line is longer than 38 characters; split it");
             for (const Reference& event : line.events)
                 requireKnown(event, "event", events, faults);
+            for (const Reference& flaw : line.flaws)
+                requireKnown(flaw, "flaw", flaws, faults);
         }
     }
 }

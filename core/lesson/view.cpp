@@ -44,6 +44,17 @@ View viewOfBlocks(const Lesson& lesson, std::size_t page, std::size_t piece) {
     return view;
 }
 
+// A question that hides the flaws asks the learner to diagnose one, so nothing
+// earlier on its page may name the flaw either.
+void hideFlawsAskedFrom(const Page& page, std::size_t piece, View& view) {
+    for (; piece < page.pieces.size(); ++piece) {
+        const Ask* ask = askAt(page, piece);
+        if (!ask) continue;
+        for (const Reference& fact : ask->hiddenFacts)
+            if (fact.name == "flaws") view.hiddenFacts.push_back(fact);
+    }
+}
+
 }  // namespace
 
 std::vector<std::string> factsReadBy(const Code& code) {
@@ -62,6 +73,7 @@ std::vector<std::string> factsReadBy(const Code& code) {
 View viewAt(const Lesson& lesson, std::size_t page, std::size_t piece) {
     View view = viewOfBlocks(lesson, page, piece);
     const Page& here = lesson.pages[page];
+    hideFlawsAskedFrom(here, piece, view);
     std::size_t first = 0;
     while (first < here.pieces.size() && !askAt(here, first) &&
            !goalAt(here, first))
@@ -82,6 +94,7 @@ View viewOfQuestion(const Lesson& lesson, std::size_t page, std::size_t piece) {
     const Ask& ask = *askAt(here, piece);
     View view = viewOfBlocks(lesson, page, piece);
     view.hiddenFacts = ask.hiddenFacts;
+    hideFlawsAskedFrom(here, piece + 1, view);
     view.shownFacts = ask.shownFacts;
     // A goal needs the whole diagram, and it stays open below this question.
     if (ask.role == AskRole::apply && hasPiece<Goal>(here, 0, piece))
@@ -104,6 +117,7 @@ View viewOfFeedback(const Lesson& lesson, std::size_t page, std::size_t piece) {
     View view = viewOfBlocks(lesson, page,
                              isPrediction ? outcomeOf(here, piece) : piece);
     if (!ask.cause.empty()) view.emphasis = ask.cause;
+    hideFlawsAskedFrom(here, piece + 1, view);
     return view;
 }
 

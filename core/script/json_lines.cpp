@@ -88,6 +88,8 @@ void writeEvents(JsonWriter& json, const Timeline& timeline) {
         json.key("text").text(toText(event, timeline.setup()));
         json.key("at").text(std::string(event.sentence.file) + ':' +
                             std::to_string(event.sentence.line));
+        if (const auto flaw = event.sentence.flaw)
+            json.key("flaw").text(timeline.topic().info().flaws[*flaw].name);
         json.endObject();
     }
     json.endArray();

@@ -65,7 +65,8 @@ void LineTeller::acted(const Timeline& timeline) {
     }
     line(text);
     for (const Event& event : timeline.events()) {
-        if (event.kind->weight == Weight::small) continue;
+        if (event.kind->weight == Weight::small && !event.sentence.flaw)
+            continue;
         this->event(event, timeline.setup());
     }
     const auto& invariants = timeline.topic().info().invariants;

@@ -229,6 +229,9 @@ rules:
         events: [balance.burst]
       - text: "if pool is empty: reject it"
         events: [balance.rejected, balance.crashed]
+        flaws: [empty-list]
+      - text: "open = current open request counts"
+        flaws: [stale-counts]
       - text: "server = algorithm.pick(pool)"
         events: [balance.picked]
         values: "request {request} → {server}"
@@ -241,6 +244,7 @@ rules:
       - text: "  weighted: in proportion to weight"
         events: [balance.picked]
         when: dial.policy = weighted-round-robin or dial.policy = smooth-weighted-round-robin or dial.policy = dynamic-weighted-round-robin
+        flaws: [own-weight]
       - text: "  least connections: fewest open"
         events: [balance.picked]
         when: dial.policy = least-connections or dial.policy = weighted-least-connections

@@ -193,8 +193,10 @@ rules:
     lines:
       - text: "until the wait is over: reject calls"
         events: [breaker.call_refused]
+        flaws: [forgets-opening]
       - text: "then become half-open"
         events: [breaker.half_opened]
+        flaws: [closes-by-itself]
   - title: Breaker is half-open
     code: breaker/breaker#judge-probes
     lines:
@@ -202,6 +204,7 @@ rules:
         events: [breaker.probe_passed]
         values: "probe {number} of {probes}"
       - text: "reject all other calls"
+        flaws: [open-door]
       - text: "if the probes succeed: close"
         events: [breaker.closed]
       - text: "otherwise open again"

@@ -163,6 +163,7 @@ rules:
       - text: "wait for a quorum of responses"
         events: [cap.counted]
         values: "from {copies}"
+        flaws: [small-quorums]
       - text: "ignore any later responses"
         events: [cap.late]
       - text: "on timeout: give up"
@@ -174,6 +175,7 @@ rules:
       - text: "  version = highest found + 1"
         events: [cap.stamped]
         values: "{row}"
+        flaws: [skewed-clocks]
       - text: "else: version = local server's clock"
   - title: Server handles a request
     code: cap/server#serve
@@ -194,6 +196,7 @@ rules:
       - text: "  if linearizable: write it back"
         events: [cap.written_back]
         values: "{row}"
+        flaws: [no-write-back]
       - text: "  else if read repair: send it out"
         events: [cap.repaired]
       - text: "return the result"

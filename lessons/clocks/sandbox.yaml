@@ -87,6 +87,7 @@ rules:
       - text: "lamport = lamport + 1"
         events: [clocks.event]
         values: "lamport = {lamport}"
+        flaws: [wall-clock-order]
       - text: "vector[self] = vector[self] + 1"
   - title: Send a message
     code: clocks/stamps#lamport
@@ -101,7 +102,9 @@ rules:
       - text: "lamport = max(lamport, msg) + 1"
         events: [clocks.received]
         values: "msg = {sent}, lamport = {lamport}"
+        flaws: [no-maximum, wall-clock-order]
       - text: "vector[i] = max(vector[i], msg[i])"
+        flaws: [no-merge]
       - text: "vector[self] = vector[self] + 1"
   - title: Hybrid clock, at every event
     code: clocks/stamps#hybrid

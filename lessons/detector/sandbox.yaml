@@ -156,6 +156,7 @@ rules:
       - text: "if silence ≥ timeout: suspect"
         events: [detector.suspected_by_timeout]
         values: "{server} silent for {silence}"
+        flaws: [hasty-timeout]
       - text: phi = −log10 P(gap > silence)
       - text: "if phi ≥ threshold: suspect"
         events: [detector.suspected_by_phi]
@@ -169,6 +170,7 @@ rules:
       - text: "  ask k others to ping it"
         events: [detector.asked_others]
         values: "k = {count}"
+        flaws: [no-indirect-probes]
       - text: "if still no ack: suspect it"
         events: [detector.suspected]
   - title: SWIM member receives a message
@@ -186,7 +188,9 @@ rules:
       - text: incarnation += 1
         events: [detector.refuted]
         values: "incarnation = {incarnation}"
+        flaws: [no-refutation]
       - text: announce that it is alive
+        flaws: [no-refutation]
   - title: SWIM suspicion times out
     code: detector/swim#declare-dead
     lines:
@@ -234,5 +238,6 @@ rules:
       - text: "if token < highest: reject"
         events: [detector.write_rejected]
         values: "{token} < {highest}"
+        flaws: [no-fencing]
       - text: "otherwise: store it; highest = token"
         events: [detector.write_accepted, detector.stale_write_accepted]

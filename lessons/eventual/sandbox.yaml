@@ -132,6 +132,12 @@ rules:
     lines:
       - text: apply it without coordination
         events: [eventual.updated, eventual.lost_at_once]
+      - text: "write: timestamp = highest seen + 1"
+        flaws: [latest-clock]
+      - text: "remove: leave a tombstone"
+        flaws: [plain-remove]
+      - text: "insert: attach word to previous word"
+        flaws: [mixes-words]
   - title: Replica sends updates
     code: eventual/spread#gossip
     lines:
@@ -155,11 +161,13 @@ rules:
     lines:
       - text: "for each replica r:"
       - text: "  count[r] = max(mine[r], theirs[r])"
+        flaws: [sums-counters]
       - text: value = sum of the counts
   - title: Merging registers
     code: eventual/merge#later-write
     lines:
       - text: keep the higher timestamp
+        flaws: [last-arrival]
       - text: break ties by replica ID
   - title: Merging sets and lists
     code: eventual/merge#merge-items

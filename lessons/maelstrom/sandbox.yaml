@@ -98,3 +98,29 @@ settings:
     label: Program
     tooltip: Whether the nodes are the built-in examples or your program.
     when: step < 0
+rules:
+  - title: Example node generates an id
+    code: maelstrom/examples#generate
+    lines:
+      - text: "counter += 1"
+      - text: "id = (node name, time, counter)"
+        flaws: [local-ids]
+  - title: Example node learns a new value
+    code: maelstrom/examples#gossip
+    lines:
+      - text: "store it and gossip it to neighbors"
+      - text: "resend until each one acknowledges"
+        flaws: [no-retry]
+  - title: Example node adds to the counter
+    code: maelstrom/examples#counter
+    lines:
+      - text: "update its own count"
+      - text: "send all counts to peers every second"
+        flaws: [send-deltas]
+      - text: "on receipt: keep the larger counts"
+  - title: Example backup receives a request
+    code: maelstrom/examples#fallback
+    lines:
+      - text: "forward it to the primary"
+      - text: "on timeout: return an error"
+        flaws: [stale-fallback]

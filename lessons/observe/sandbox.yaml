@@ -112,6 +112,7 @@ rules:
     code: observe/shop#propagate
     lines:
       - text: "traceparent = (trace ID, own span ID)"
+        flaws: [passes-on-unchanged]
       - text: "send the request with traceparent"
         events: [observe.asked]
         values: "{service} → {other}"
@@ -149,6 +150,8 @@ rules:
       - text: "  or burn > 6 in 6 h and 30 min"
       - text: "ticket if burn > 1 in 3 days and 6 h"
         events: [observe.ticketed]
+      - text: "both windows must exceed the limit"
+        flaws: [long-window-only]
   - title: The alert changes state
     code: observe/shop#watch
     lines:

@@ -88,6 +88,8 @@ rules:
     lines:
       - text: b = a ballot above any it has seen
         events: [paxos.proposed]
+      - text: "  (ordered by round, then proposer)"
+        flaws: [shared-ballots]
       - text: send Prepare(b) to all acceptors
         events: [paxos.prepared]
         values: "{ballot}"
@@ -98,6 +100,8 @@ rules:
       - text: "  promised = b"
         events: [paxos.promised]
         values: "{ballot}"
+      - text: "  save it to stable storage"
+        flaws: [forgets-promise]
       - text: "  reply Promise(b, accepted)"
   - title: 2a. Proposer receives a Promise
     code: paxos/proposer#adopt-value
@@ -105,18 +109,22 @@ rules:
       - text: wait for a quorum
         events: [paxos.promise_counted]
         values: "{promises} of {needed}"
+        flaws: [waits-for-all]
       - text: v = value with the highest ballot
         events: [paxos.value_adopted, paxos.slot_fixed]
         values: "{value} ({ballot})"
+        flaws: [ignores-promises, most-reports-win]
       - text: "if none: v = its own value"
         events: [paxos.value_free]
         values: "{value}"
       - text: send Accept(b, v) to all acceptors
         events: [paxos.issued]
+        flaws: [promises-choose]
   - title: 2b. Acceptor receives Accept(b, v)
     code: paxos/acceptor#accept
     lines:
       - text: "if b ≥ promised:"
+        flaws: [accepts-below-promise]
       - text: "  promised = b; accepted = (b, v)"
         events: [paxos.accepted]
       - text: "  send Accepted(b, v) to the"
@@ -144,6 +152,7 @@ rules:
       - text: "on a quorum: learn v"
         events: [paxos.done, paxos.learned]
         values: "{value}"
+        flaws: [disjoint-quorums]
       - text: ignore late or repeated replies
         events: [paxos.accept_ignored, paxos.vote_known, paxos.promise_ignored, paxos.nack_ignored]
   - title: Multi-Paxos leader

@@ -154,6 +154,7 @@ rules:
       - text: hide it for the visibility timeout
         events: [queue.taken]
         values: "message {message}, {time}"
+        flaws: [short-visibility]
   - title: Consumer processes a message
     code: queue/consume#acknowledge
     lines:
@@ -163,6 +164,7 @@ rules:
       - text: "on success: ack (queue deletes it)"
         events: [queue.acknowledged]
         values: "message {message}"
+        flaws: [acknowledges-first]
       - text: "on failure: return it to the queue"
         events: [queue.failed]
         values: "message {message}"

@@ -120,17 +120,21 @@ rules:
       - text: term += 1; vote for self
         events: [raft.election_started]
         values: term {term}
+      - text: "pick one random election timeout"
+        flaws: [equal-timeouts, redraws-timeouts]
       - text: send RequestVote to all servers
   - title: Message has a higher term
     code: raft/election#adopt-term
     lines:
       - text: adopt the term; become a follower
         events: [raft.term_adopted, raft.stepped_down]
+        flaws: [ignores-newer-term]
   - title: Server receives RequestVote
     code: raft/election#grant-vote
     lines:
-      - text: if term is current, no other vote
-      - text: "    cast, and log is up to date:"
+      - text: if term is current, no other vote cast
+      - text: "    and log is up to date:"
+        flaws: [grants-stale-log, longest-log-wins]
       - text: "  grant the vote"
         events: [raft.vote_granted]
         values: "{candidate}, term {term}"
@@ -144,6 +148,7 @@ rules:
       - text: "on a majority: become the leader"
         events: [raft.leader_elected]
         values: "{votes} of {servers}"
+        flaws: [counts-no-votes]
   - title: Leader
     code: raft/replication#heartbeat
     lines:
@@ -160,9 +165,11 @@ rules:
         events: [raft.heartbeat_heard]
       - text: "if previous entry differs: reject"
         events: [raft.append_refused]
-      - text: delete conflicting entries
+        flaws: [skips-consistency-check]
+      - text: delete only conflicting entries
         events: [raft.entries_deleted]
         values: from {index}
+        flaws: [cuts-to-message]
       - text: append new entries
         events: [raft.entries_appended]
         values: up to {index}
@@ -180,6 +187,39 @@ rules:
       - text: if a majority stores entry N
       - text: "    and N is from this term:"
         events: [raft.commit_withheld]
+        flaws: [commits-old-term]
       - text: "  commit up to N"
         events: [raft.committed]
         values: N = {index}
+  - title: Leader receives a read
+    code: raft/clients#read
+    lines:
+      - text: "confirm leadership with a majority"
+        events: [raft.read_asked]
+        flaws: [reads-alone]
+      - text: "respond from the state machine"
+        events: [raft.read_answered]
+  - title: Leader changes the membership
+    code: raft/membership#change-membership
+    lines:
+      - text: "allow only one change at a time"
+        events: [raft.change_asked]
+        flaws: [two-changes]
+      - text: "first commit an entry from this term"
+        flaws: [changes-too-early]
+      - text: "append the new configuration"
+        events: [raft.configuration_appended]
+      - text: "if removed: lead until it commits"
+        flaws: [leaves-at-once]
+  - title: All servers
+    code: raft/raft#stable-storage
+    lines:
+      - text: "save term, vote, log before replying"
+        flaws: [answers-before-disk]
+      - text: "on restart: reload term, vote, log"
+        flaws: [forgets-vote]
+      - text: "never execute a command twice"
+        events: [raft.duplicate_skipped, raft.request_answered]
+        flaws: [applies-twice]
+      - text: "majority = more than half the servers"
+        flaws: [half-quorum, all-must-agree]

@@ -249,13 +249,17 @@ rules:
         values: "after attempt {attempts}"
       - text: "  no attempts are left, or"
       - text: "  the error is not retryable, or"
+        flaws: [all-errors]
       - text: "  too few retry tokens are left, or"
       - text: "  the delay would pass the deadline"
   - title: Client backs off
     code: retry/policy#backoff
     lines:
       - text: "delay = backoff(base, retry number)"
-      - text: "delay = min(delay, cap), with jitter"
+      - text: "delay = min(delay, cap)"
+        flaws: [no-cap]
+      - text: "randomize the delay with jitter"
+        flaws: [no-jitter]
       - text: "on pushback: use the service's delay"
       - text: "wait, then send the next attempt"
         events: [retry.backs_off]

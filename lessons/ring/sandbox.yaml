@@ -123,12 +123,17 @@ rules:
     code: ring/hash_ring#build-ring
     lines:
       - text: "for each server and virtual node i:"
+        flaws: [no-virtual-nodes]
       - text: "  add a point at hash(server, i)"
       - text: "sort the points, place the keys"
         events: [ring.rebalanced]
+        flaws: [unsorted]
   - title: Look up a key
     code: ring/hash_ring#find-owner
     lines:
+      - text: "if there are no servers: fail"
+        events: [ring.no_owner]
+        flaws: [empty-ring]
       - text: "h = hash(key)"
         events: [ring.key_hashed]
         values: "{key}"

@@ -89,6 +89,7 @@ rules:
     code: scale/work#arrive
     lines:
       - text: "if a worker is idle: start(job)"
+        flaws: [own-queues]
       - text: "else if queue is full: reject job"
         events: [scale.rejected]
         values: "job {job}"
@@ -108,6 +109,7 @@ rules:
       - text: "latency = now − job.arrived"
         events: [scale.finished]
         values: "{time} for job {job}"
+        flaws: [forgets-the-wait]
       - text: "if queue is not empty:"
       - text: "  start(first job in queue)"
   - title: A client gets its response

@@ -147,6 +147,9 @@ rules:
       - text: send to routingTable.owner(key)
         events: [shard.requested]
         values: "{key} → {shard}"
+      - text: "if that shard is gone: report an error"
+        events: [shard.unknown_shard]
+        flaws: [unknown-shard]
       - text: "on reply: done"
         events: [shard.answered]
       - text: "on MOVED: update table, resend"
@@ -160,13 +163,16 @@ rules:
     lines:
       - text: "if the row is locked: TRY AGAIN"
         events: [shard.busy, shard.waits]
+        flaws: [unlocked-move]
       - text: "elif the row has moved out: ASK"
         events: [shard.ask]
+        flaws: [no-redirect]
       - text: "elif owner, or sent by ASK: serve it"
         events: [shard.served, shard.repeat_seen]
       - text: "else: reply MOVED with the owner"
         events: [shard.moved]
         values: "owner = {owner}"
+        flaws: [no-redirect]
   - title: Source shard moves keys to a target
     code: shard/move#next-row
     lines:
@@ -192,6 +198,7 @@ rules:
     lines:
       - text: "coordinator: send PREPARE to both"
         events: [shard.pair_began]
+        flaws: [half-write]
       - text: "participant: lock the row and vote"
         events: [shard.prepared, shard.vote_no, shard.vote_counted]
       - text: "if both vote yes: log and send COMMIT"
@@ -202,6 +209,7 @@ rules:
         events: [shard.half_written, shard.half_forgotten, shard.pair_done]
       - text: "if in doubt: keep asking coordinator"
         events: [shard.blocked, shard.inquiry_answered]
+        flaws: [decides-alone]
   - title: Primary replicates
     code: shard/outbox#output-rule
     lines:
@@ -209,6 +217,7 @@ rules:
         events: [shard.copy, shard.copy_stored]
       - text: reply once all have acknowledged
         events: [shard.released]
+        flaws: [early-answer]
   - title: Failover
     code: shard/replicate#decide-view
     lines:
@@ -218,3 +227,4 @@ rules:
         events: [shard.view_decided, shard.view_kept, shard.promoted]
       - text: reject updates from earlier epochs
         events: [shard.copy_refused, shard.stepped_down]
+        flaws: [old-primary]

@@ -337,6 +337,9 @@ rules:
       - text: "if a retry is allowed: back off"
         events: [retry.backs_off]
         values: "{delay} before attempt {next}"
+        flaws: [all-errors]
+      - text: "  randomize the delay with jitter"
+        flaws: [no-jitter]
       - text: "else: fall back, or return an error"
         events: [retry.gave_up, system.degraded]
   - title: Circuit breaker
@@ -346,6 +349,9 @@ rules:
         events: [breaker.opened]
       - text: "after the wait: allow probes"
         events: [breaker.half_opened]
+        flaws: [forgets-opening]
+      - text: "  reject calls over the probe limit"
+        flaws: [open-door]
       - text: "if the probes succeed: close"
         events: [breaker.closed]
   - title: Consumer stores an order
@@ -358,6 +364,7 @@ rules:
         events: [shard.requested]
       - text: "if confirmed: acknowledge the order"
         events: [system.stored, queue.acknowledged]
+        flaws: [acknowledges-first]
       - text: "else: return it to the queue"
         events: [system.not_stored, queue.shown, queue.dead]
   - title: Shard replicates a write
@@ -367,6 +374,7 @@ rules:
         events: [shard.copy, shard.copy_stored]
       - text: primary confirms once all have it
         events: [shard.served, shard.released]
+        flaws: [early-answer]
       - text: primary sends heartbeats
         events: [system.shards_in_touch]
       - text: "if they stop: promote a follower"

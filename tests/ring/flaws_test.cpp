@@ -74,7 +74,7 @@ TEST(RingFlaws, AnEmptyRingIsReadPastItsEnd) {
     head.flaws = {"empty-ring"};
     Lab flawed(head);
     flawed.plays("remove a\nlookup k1");
-    EXPECT_THAT(flawed.sentences(), HasSubstr("the index is out of range"));
+    EXPECT_THAT(flawed.sentences(), HasSubstr("reads point 0 of an empty list"));
     EXPECT_THAT(flawed.broken(), Contains("empty-ring"));
 }
 

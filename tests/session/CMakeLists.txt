@@ -2,6 +2,7 @@
 lockstep_test(test_session
   autosave_test.cpp
   contrast_text_test.cpp
+  flaws_test.cpp
   lesson_flow_test.cpp
   mending_test.cpp
   narration_test.cpp

@@ -35,8 +35,7 @@ TEST_F(NarrationTest, LessonsOmitAnAsideWithItsValues) {
     ASSERT_EQ(run.act("event S1"), "");
     EXPECT_EQ(session::narrate(run.timeline()).what,
               "Event 1 occurs locally at S1 (Lamport timestamp 1).");
-    EXPECT_EQ(session::narrateInLesson(run.timeline(), false).what,
-              "Event 1 occurs locally at S1.");
+    EXPECT_EQ(session::narrateInLesson(run.timeline(), {}).what, "Event 1 occurs locally at S1.");
 }
 
 TEST_F(NarrationTest, AVoteSaysMoreThanTheTermAdoptedForIt) {

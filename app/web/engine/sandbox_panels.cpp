@@ -57,7 +57,8 @@ Json rulesPanel(const Stage& stage) {
     for (const lesson::Sandbox::Rule& rule : content.rules) {
         Json lines = Json::array();
         for (const lesson::Sandbox::Line& line : rule.lines)
-            lines.push_back({{"text", line.text}});
+            lines.push_back({{"text", line.text},
+                             {"isStruckOut", session::isStruckOut(line, stage.timeline())}});
         rules.push_back({{"title", rule.title}, {"code", rule.code.name}, {"lines", lines}});
     }
     for (const session::ActiveLine& active : session::activeLines(content, stage.timeline()))

@@ -87,13 +87,14 @@ bool Stage::tick(double seconds) {
 
 Json Stage::view() const {
     const session::Narration narration = flow.isOpen()
-                                             ? session::narrateInLesson(timeline(), flow.isAsking())
+                                             ? session::narrateInLesson(timeline(), flow.view())
                                              : session::narrate(timeline());
     return {{"what", narration.what},
             {"why", narration.why},
             {"ink", drawing::nameOf(session::inkOf(narration))},
             {"step", timeline().step()},
             {"steps", timeline().stepCount()},
+            {"flawedSteps", session::flawedSteps(timeline())},
             {"time", toShortText(timeline().time())},
             {"canStep", run.canStep()},
             {"isPlaying", playback.isPlaying()},

@@ -59,6 +59,7 @@ export interface Stage {
     ink: string;
     step: number;
     steps: number;
+    flawedSteps: number[];
     time: string;
     canStep: boolean;
     isPlaying: boolean;
@@ -230,7 +231,7 @@ export interface ScormReport {
 export interface Rule {
     title: string;
     code: string;
-    lines: { text: string; active?: { actor: string; values: string } }[];
+    lines: { text: string; isStruckOut: boolean; active?: { actor: string; values: string } }[];
 }
 
 export interface Settings {

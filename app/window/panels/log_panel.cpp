@@ -252,7 +252,8 @@ void LogModel::restartFrom(Step step) {
 }
 
 bool LogModel::passes(const LogRow& row) const {
-    if (row.kind->weight < filter_.least) return false;
+    const bool isPromoted = row.isFlawed && filter_.least == Weight::plain;
+    if (row.kind->weight < filter_.least && !isPromoted) return false;
     if (filter_.kind && row.kind != filter_.kind) return false;
     if (filter_.server >= 0 && row.server != filter_.server) return false;
     return filter_.words.isEmpty() || row.text.contains(filter_.words, Qt::CaseInsensitive) ||
@@ -270,7 +271,8 @@ void LogModel::readSlice() {
         for (const Event& event : timeline.eventsAt(read_)) {
             rows_.push_back({read_, timeline.timeAt(read_), event.kind,
                              event.atServer ? static_cast<int>(event.where.index) : -1,
-                             QString::fromStdString(toText(event, timeline.setup()))});
+                             QString::fromStdString(toText(event, timeline.setup())),
+                             event.sentence.flaw.has_value()});
             if (passes(rows_.back())) fresh.push_back(rows_.size() - 1);
         }
     }

@@ -24,6 +24,7 @@ struct LogRow {
     const EventKind* kind = nullptr;
     int server = -1;
     QString text;
+    bool isFlawed = false;
 };
 
 struct LogFilter {

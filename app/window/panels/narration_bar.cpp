@@ -51,8 +51,9 @@ QSize NarrationBar::sizeHint() const { return {200, std::max(leastHeight(), mini
 void NarrationBar::refresh() {
     if (!session_.hasRun()) return;
     const bool isAsking = session_.lesson().isAsking();
-    narration_ = plain_ || isAsking ? session::narrateInLesson(session_.timeline(), isAsking)
-                                    : session::narrate(session_.timeline());
+    narration_ = plain_ || isAsking
+                     ? session::narrateInLesson(session_.timeline(), session_.lesson().view())
+                     : session::narrate(session_.timeline());
     ink_ = session::inkOf(narration_);
     setAccessibleDescription(what() + u' ' + why());
     grow();

@@ -30,6 +30,7 @@ constexpr int columns = 38;  // the longest line that a sandbox file may have
 QString summaryOf(const std::vector<session::ActiveLine>& active) {
     if (active.empty()) return {};
     const session::ActiveLine& first = active.front();
+    if (first.isBroken) return RulesPanel::tr("This step breaks the struck-out rule.");
     QStringList values;
     for (const session::ActiveLine& line : active)
         if (line.rule == first.rule && !line.values.empty())
@@ -45,10 +46,7 @@ QString summaryOf(const std::vector<session::ActiveLine>& active) {
 RuleBlock::RuleBlock(const Look& look, lesson::Sandbox::Rule rule, QWidget* parent)
     : QAbstractButton(parent), look_(look), rule_(std::move(rule)) {
     setAccessibleName(QString::fromStdString(rule_.title));
-    QStringList lines;
-    for (const lesson::Sandbox::Line& line : rule_.lines)
-        lines << QString::fromStdString(line.text);
-    setAccessibleDescription(lines.join(u'\n'));
+    showFlawsOf(nullptr);
     setFocusPolicy(Qt::TabFocus);
     if (!rule_.code.name.empty()) {
         setCursor(Qt::PointingHandCursor);
@@ -64,6 +62,21 @@ RuleBlock::RuleBlock(const Look& look, lesson::Sandbox::Rule rule, QWidget* pare
 void RuleBlock::setActiveLines(std::vector<session::ActiveLine> lines) {
     if (lines == active_) return;
     active_ = std::move(lines);
+    update();
+}
+
+void RuleBlock::showFlawsOf(const Timeline* timeline) {
+    std::vector<bool> struckOut;
+    for (const lesson::Sandbox::Line& line : rule_.lines)
+        struckOut.push_back(timeline && session::isStruckOut(line, *timeline));
+    if (struckOut == struckOut_) return;
+    struckOut_ = std::move(struckOut);
+    QStringList lines;
+    for (std::size_t i = 0; i < rule_.lines.size(); ++i) {
+        const QString code = QString::fromStdString(rule_.lines[i].text);
+        lines << (struckOut_[i] ? tr("Broken by a flaw: %1").arg(code) : code);
+    }
+    setAccessibleDescription(lines.join(u'\n'));
     update();
 }
 
@@ -140,10 +153,17 @@ void RuleBlock::paintLine(QPainter& painter, std::size_t index, const QRect& row
         painter.fillRect(0, row.top(), width(), row.height(), look_.color(Ink::lit));
     painter.setFont(codeFont());
     painter.setPen(look_.color(isActive() ? Ink::text : Ink::muted));
+    if (struckOut_[index]) painter.setPen(look_.color(Ink::no));
     const QString code = QString::fromStdString(rule_.lines[index].text);
     painter.drawText(row, Qt::AlignVCenter | Qt::TextSingleLine | Qt::TextDontClip, code);
-    if (active == active_.end()) return;
     const int used = painter.fontMetrics().horizontalAdvance(code);
+    if (struckOut_[index]) {
+        // A strikeout font would also cross out the indentation.
+        const int length = painter.fontMetrics().horizontalAdvance(code.trimmed());
+        painter.fillRect(row.left() + used - length, row.center().y() + 1, length, look_.pixels(1),
+                         look_.color(Ink::no));
+    }
+    if (active == active_.end()) return;
     paintNote(painter, QString::fromStdString(active->values), row.adjusted(used, 0, 0, 0));
 }
 
@@ -173,6 +193,7 @@ RulesPanel::RulesPanel(Session& session, const Look& look, QWidget* parent)
     // The blocks get their positions only after the layout has run.
     connect(area_->verticalScrollBar(), &QScrollBar::rangeChanged, this,
             &RulesPanel::scrollToActiveRule, Qt::QueuedConnection);
+    connect(&session_, &Session::playbackChanged, this, &RulesPanel::scrollToActiveRule);
     connect(&session_, &Session::askingChanged, this, &RulesPanel::invalidate);
     connect(&look_, &Look::changed, this, &RulesPanel::applyLook);
     applyLook();
@@ -202,12 +223,13 @@ void RulesPanel::refresh() {
     if (builtFor_ != &session_.topic()) rebuild();
     // Like the caption's explanation, the highlight could answer a lesson's open question.
     std::vector<session::ActiveLine> active;
-    if (!session_.lesson().isAsking())
-        active = session::activeLines(session_.sandbox().content(), session_.timeline());
+    const Timeline* timeline = session_.lesson().isAsking() ? nullptr : &session_.timeline();
+    if (timeline) active = session::activeLines(session_.sandbox().content(), *timeline);
     for (std::size_t i = 0; i < blocks_.size(); ++i) {
         std::vector<session::ActiveLine> own = active;
         std::erase_if(own, [i](const session::ActiveLine& line) { return line.rule != i; });
         blocks_[i]->setActiveLines(std::move(own));
+        blocks_[i]->showFlawsOf(timeline);
     }
     const QString summary = summaryOf(active);
     summary_->setText(summary.isEmpty() ? tr("Click a rule to see its C++ code.") : summary);
@@ -217,7 +239,8 @@ void RulesPanel::refresh() {
 }
 
 void RulesPanel::scrollToActiveRule() {
-    if (!active_) return;
+    // During playback, the active rule changes too often to follow.
+    if (!active_ || session_.playback().isPlaying()) return;
     QScrollBar* bar = area_->verticalScrollBar();
     const QRect block = active_->geometry();
     const int lowest = block.bottom() + 1 - area_->viewport()->height();

@@ -20,6 +20,8 @@ public:
     RuleBlock(const Look& look, lesson::Sandbox::Rule rule, QWidget* parent);
 
     void setActiveLines(std::vector<session::ActiveLine> lines);
+    // Strikes out the lines that the flaws of this run break. Null restores every line.
+    void showFlawsOf(const Timeline* timeline);
     bool isActive() const { return !active_.empty(); }
     // True if every line of pseudocode is fully visible at the current width.
     bool fitsWidth() const;
@@ -39,6 +41,7 @@ private:
     const Look& look_;
     lesson::Sandbox::Rule rule_;
     std::vector<session::ActiveLine> active_;
+    std::vector<bool> struckOut_;  // by line
 };
 
 class RulesPanel final : public SessionPanel {

@@ -111,6 +111,7 @@ void TimelineStrip::readHistory() {
     if (!session_.hasRun()) return;
     const Timeline& timeline = session_.timeline();
     marks_ = timeline.marks();
+    flawedSteps_ = session::flawedSteps(timeline);
     eras_ = timeline.eras();
     breaks_ = timeline.breaks();
     readLanes();
@@ -280,6 +281,15 @@ void TimelineStrip::paintMarks(QPainter& painter, const QRectF& bar) {
             QRectF(x - 1, bar.top() - look_.pixels(5), 2, bar.height() + look_.pixels(10)),
             look_.color(Ink::no));
     }
+    // A triangle below the bar points at each step in which a flaw changed a decision.
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(look_.color(Ink::no));
+    for (const Step step : flawedSteps_) {
+        const QPointF tip(placeOf(step), bar.bottom() + look_.pixels(3));
+        const QPointF corners[] = {tip, tip + QPointF(-0.5, 0.8) * size,
+                                   tip + QPointF(0.5, 0.8) * size};
+        painter.drawPolygon(corners, 3);
+    }
     const std::size_t most = 2000;
     const std::size_t stride = marks_.size() / most + 1;
     for (const bool important : {true, false}) {
@@ -380,6 +390,8 @@ QString TimelineStrip::tipAt(QPointF place) const {
     for (const Mark& mark : marks_) {
         if (std::abs(placeOf(mark.step) - place.x()) < look_.pixels(5)) step = mark.step;
     }
+    for (const Step flawed : flawedSteps_)
+        if (std::abs(placeOf(flawed) - place.x()) < look_.pixels(5)) step = flawed;
     const Timeline& timeline = session_.timeline();
     QString tip = tr("Step %1 · %2 ms")
                       .arg(step)

@@ -80,6 +80,7 @@ private:
     const Look& look_;
     const figures::FigureCatalog& figures_;
     std::vector<Mark> marks_;
+    std::vector<Step> flawedSteps_;
     std::vector<EraChange> eras_;
     std::vector<Break> breaks_;
     std::vector<Lane> lanes_;

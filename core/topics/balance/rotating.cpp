@@ -17,6 +17,14 @@ std::int64_t recentMean(const Cost& cost) {
     return std::max<std::int64_t>(1, sum / static_cast<std::int64_t>(count));
 }
 
+Sentence wrongWeightSentence() {
+    // rule: balance/rotating#smooth-weighted-round-robin
+    return {Flaw::ownWeight,
+            "Request {request} goes to {server}, whose score then drops by "
+            "only its own weight. The correct algorithm would subtract the "
+            "total weight. Scores before the subtraction: {scores}."};
+}
+
 }  // namespace
 
 // [round-robin]
@@ -93,6 +101,8 @@ Pick pickSmoothWeightedRoundRobin(Pool& pool) {
     // The flawed version subtracts only the chosen server's own weight, which
     // distorts the shares.
     pool[*best].currentWeight -= pool.has(Flaw::ownWeight) ? own : total;
+    if (pool.has(Flaw::ownWeight) && own != total)
+        return Choice{{*best}, wrongWeightSentence()};
     return Choice{{*best},
                   "Request {request} goes to {server}, which has the highest "
                   "score. Scores after adding each server's weight: {scores}."};

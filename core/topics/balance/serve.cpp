@@ -107,7 +107,10 @@ bool justArrived(const World& world, const Request& request) {
 void reject(World& world, const Request& request, const Playing& playing) {
     ++world.rejected;
     say(playing, events.rejected,
-        "The load balancer rejects request {request}. No server is available.",
+        world.crashed
+            ? "Request {request} fails because the load balancer has crashed."
+            : "The load balancer rejects request {request}. No server is "
+              "available.",
         request.number);
     think(world, request.client, true);
 }
@@ -176,8 +179,10 @@ void crashesOnEmptyList(World& world, const Playing& playing) {
     if (!world.has(Flaw::emptyList)) return;
     world.crashed = true;
     say(playing, events.balancerCrashed,
-        "The load balancer crashes. It tried to pick a server from an empty "
-        "pool.");
+        {Flaw::emptyList,
+         "The load balancer crashes. It tried to pick a server from an empty "
+         "pool, whereas a correct load balancer would reject the request and "
+         "keep running."});
 }
 
 void notePick(World& world, const Pool& pool, ServerId id) {
@@ -245,17 +250,59 @@ void noteGoingOn(World& world, const Request& request, const Playing& playing) {
 }
 // [next-server]
 
+bool usesStaleCounts(const World& world) {
+    if (!world.has(Flaw::staleCounts)) return false;
+    const Policy policy = world.settings.policy;
+    const bool usesCounts = policy == Policy::leastConnections ||
+                            policy == Policy::weightedLeastConnections ||
+                            policy == Policy::twoChoices ||
+                            policy == Policy::ewma ||
+                            policy == Policy::boundedHash;
+    for (std::size_t i = 0; usesCounts && i < world.servers.size(); ++i) {
+        if (world.staleConns[i] != world.servers[i].conns) return true;
+    }
+    return false;
+}
+
+// If the counts are stale, the pick that current counts would give. Only the
+// narration uses it. Picking in a copy leaves the random numbers untouched.
+Pick pickIfFresh(const World& world, const Request& request, const Tried& tried,
+                 const Playing& playing) {
+    if (!playing.events || !usesStaleCounts(world)) return std::nullopt;
+    World copy = world;
+    copy.flaws = {};
+    Pool pool(copy, request.key, tried, false);
+    return pickBy(copy.settings.policy, pool);
+}
+
+Sentence reasonFor(const Choice& choice, const Pick& fresh) {
+    if (!fresh) return choice.why;
+    if (fresh->server == choice.server) {
+        // rule: balance/serve#take-request
+        return "Request {request} goes to {server}. The load balancer compared "
+               "stale values ({scores}), but current counts happen to give the "
+               "same result.";
+    }
+    // rule: balance/serve#take-request
+    return {Flaw::staleCounts,
+            "Request {request} goes to {server}, based on stale counts. The "
+            "load balancer compared {scores}. With current counts of open "
+            "requests, it would have picked a different server."};
+}
+
 // [take-request]
 // The algorithm picks from the available servers, excluding any that have
 // already failed this request.
 std::optional<ServerId> pickFor(World& world, const Request& request,
                                 const Tried& tried, const Playing& playing) {
+    const Pick fresh = pickIfFresh(world, request, tried, playing);
     Pool pool(world, request.key, tried, playing.events != nullptr);
     const Pick pick = pickBy(world.settings.policy, pool);
     if (!pick) return std::nullopt;
     if (!tried.servers.empty()) noteGoingOn(world, request, playing);
     if (playing.events) {
-        say(playing, events.picked, pick->why, request.number, pick->server,
+        say(playing, events.picked, reasonFor(*pick, fresh), request.number,
+            pick->server,
             world.setup->symbols.intern(pool.publishScores(pick->server)),
             request.key);
     }

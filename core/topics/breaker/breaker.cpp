@@ -46,6 +46,55 @@ Duration jitter(const Circumstances& by) {
 }
 // [jitter]
 
+void sayIfNotRecorded(const Breaker& breaker, const Circumstances& by) {
+    if (breaker.openedAt == by.now) return;
+    by.say(events.openingNotRecorded,
+           {Flaw::forgetsOpening,
+            "{breaker} does not record the time as it opens. A correct breaker "
+            "would start its wait of {wait} now."},
+           by.who, by.rules.wait + breaker.waitShift);
+}
+
+void sayProbe(const Breaker& breaker, CallNumber call,
+              const Circumstances& by) {
+    if (breaker.probesLetThrough > by.rules.probes) {
+        by.say(
+            events.probePassed,
+            {Flaw::openDoor,
+             "Call {call} passes, although the half-open breaker has reached "
+             "its probe limit. A correct breaker would reject the call."},
+            call);
+    } else {
+        by.say(events.probePassed,
+               "Call {call} passes as probe {number} of {probes}.", call,
+               breaker.probesLetThrough, by.rules.probes);
+    }
+}
+
+void sayHalfOpen(const Breaker& breaker, bool onCall, const Circumstances& by) {
+    const Duration wait = by.rules.wait + breaker.waitShift;
+    const bool seemsOver = by.now >= waitEnds(breaker, by.rules);
+    const bool isEarly = by.now < by.openedAt + wait;
+    if (seemsOver && isEarly && (onCall || by.rules.automaticHalfOpen)) {
+        by.say(events.halfOpened,
+               {Flaw::forgetsOpening,
+                "{breaker} becomes half-open before its wait of {wait} is "
+                "over, with a probe limit of {probes}. It never recorded when "
+                "it opened. A correct breaker would still be rejecting calls."},
+               by.who, wait, by.rules.probes);
+    } else if (seemsOver && !isEarly) {
+        by.say(events.halfOpened,
+               "{breaker} becomes half-open. Its wait of {wait} is over, so it "
+               "tests for recovery with a probe limit of {probes}.",
+               by.who, wait, by.rules.probes);
+    } else {
+        by.say(events.halfOpened,
+               "{breaker} is switched to half-open manually. It tests for "
+               "recovery with a probe limit of {probes}.",
+               by.who, by.rules.probes);
+    }
+}
+
 // [open]
 // The breaker starts a new wait every time it opens, including after a failed
 // probe. The flawed version never records the time, so the timestamp keeps its
@@ -54,6 +103,7 @@ void open(Breaker& breaker, const Circumstances& by) {
     enter(breaker, State::open, by);
     breaker.waitShift = jitter(by);
     if (!by.has(Flaw::forgetsOpening)) breaker.openedAt = by.now;
+    sayIfNotRecorded(breaker, by);
 }
 // [open]
 
@@ -142,8 +192,8 @@ void judgeProbes(Breaker& breaker, bool failed, const Circumstances& by) {
     if (by.rules.trip == Trip::consecutive && failed) {
         open(breaker, by);
         by.say(events.opened,
-               "{breaker} reopens because a probe failed. It will reject all "
-               "calls for another {wait}.",
+               "{breaker} reopens because a probe failed. It is set to reject "
+               "all calls for another {wait}.",
                by.who, by.rules.wait + breaker.waitShift);
         return;
     }
@@ -160,15 +210,8 @@ void judgeProbes(Breaker& breaker, bool failed, const Circumstances& by) {
 // recovering dependency would receive the full load at once.
 bool letsProbeThrough(Breaker& breaker, CallNumber call,
                       const Circumstances& by) {
-    if (by.has(Flaw::openDoor)) {
-        ++breaker.probesLetThrough;
-        by.say(events.probePassed,
-               "Call {call} passes as a probe. A flaw makes the half-open "
-               "breaker ignore its probe limit.",
-               call);
-        return true;
-    }
-    if (breaker.probesLetThrough >= by.rules.probes) {
+    const bool atLimit = breaker.probesLetThrough >= by.rules.probes;
+    if (atLimit && !by.has(Flaw::openDoor)) {
         by.say(events.refused,
                "Call {call} is rejected. {breaker} is half-open and has "
                "reached its probe limit of {probes}.",
@@ -176,9 +219,7 @@ bool letsProbeThrough(Breaker& breaker, CallNumber call,
         return false;
     }
     ++breaker.probesLetThrough;
-    by.say(events.probePassed,
-           "Call {call} passes as probe {number} of {probes}.", call,
-           breaker.probesLetThrough, by.rules.probes);
+    sayProbe(breaker, call, by);
     return true;
 }
 // [let-a-probe-through]
@@ -238,7 +279,7 @@ bool letsThrough(Breaker& breaker, CallNumber call, const Circumstances& by) {
             // Resilience4j and gobreaker require it to arrive slightly later.
             const Time ends = waitEnds(breaker, by.rules);
             if (by.now >= ends) {
-                becomeHalfOpen(breaker, by);
+                becomeHalfOpen(breaker, by, /*onCall=*/true);
                 return letsThrough(breaker, call, by);
             }
             by.say(events.refused,
@@ -290,25 +331,18 @@ void record(Breaker& breaker, const Outcome& outcome, std::uint32_t passedIn,
 // [record]
 
 // [half-open]
-void becomeHalfOpen(Breaker& breaker, const Circumstances& by) {
+void becomeHalfOpen(Breaker& breaker, const Circumstances& by, bool onCall) {
     enter(breaker, State::halfOpen, by);
     breaker.halfOpenAt = by.now;
     if (by.has(Flaw::closesByItself)) {
         enter(breaker, State::closed, by);
         by.say(events.closedAgain,
-               "{breaker} closes without a probe. A flaw makes it skip the "
-               "test for recovery when its wait is over.",
+               {Flaw::closesByItself,
+                "{breaker} closes without a probe. A correct breaker would "
+                "become half-open and close only after its probes succeed."},
                by.who);
-    } else if (by.now >= waitEnds(breaker, by.rules)) {
-        by.say(events.halfOpened,
-               "{breaker} becomes half-open. Its wait of {wait} is over, so it "
-               "tests for recovery with a probe limit of {probes}.",
-               by.who, by.rules.wait + breaker.waitShift, by.rules.probes);
     } else {
-        by.say(events.halfOpened,
-               "{breaker} is switched to half-open manually. It tests for "
-               "recovery with a probe limit of {probes}.",
-               by.who, by.rules.probes);
+        sayHalfOpen(breaker, onCall, by);
     }
 }
 // [half-open]

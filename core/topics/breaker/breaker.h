@@ -138,6 +138,8 @@ struct Circumstances {
     const Playing& playing;
     Random* random = nullptr;   // for jitter; without it there is none
     Field who = "The breaker";  // as sentences call it
+    // When it really opened, even if a flaw kept it from recording the time.
+    Time openedAt = never;
 
     bool has(Flaw flaw) const { return flaws.has(static_cast<int>(flaw)); }
     template <class... Fields>
@@ -163,8 +165,8 @@ inline Time waitEnds(const Breaker& breaker, const Rules& rules) {
 // Begins a state, with nothing counted.
 void enter(Breaker& breaker, State state, const Circumstances& by);
 
-// By hand, or when the wait is over under automatic-half-open.
-void becomeHalfOpen(Breaker& breaker, const Circumstances& by);
+// Manually, on the timer of automatic-half-open, or on a call after the wait.
+void becomeHalfOpen(Breaker& breaker, const Circumstances& by, bool onCall);
 // When it has been half-open for too long.
 void reopen(Breaker& breaker, const Circumstances& by);
 void forceOpen(Breaker& breaker, const Circumstances& by);

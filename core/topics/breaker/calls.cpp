@@ -265,6 +265,7 @@ void change(World& world, std::size_t guard, const Playing& playing,
     Ghosts& ghosts = world.guards[guard].ghosts;
     Breaker& breaker = world.guards[guard].breaker;
     const State before = breaker.state;
+    if (ghosts.openings > 0) by.openedAt = ghosts.openedAt;
     how(breaker, by);
     if (breaker.state == before) return;
     if (breaker.state == State::open) {

@@ -32,6 +32,9 @@ struct EventKinds {
     EventKind wentDown{"breaker.dependency_down", Weight::milestone,
                        Glyph::warning};
     EventKind cameUp{"breaker.dependency_up", Weight::milestone, Glyph::up};
+
+    // Only with a flaw.
+    EventKind openingNotRecorded{"breaker.opening_not_recorded"};
 };
 inline constexpr EventKinds events;
 

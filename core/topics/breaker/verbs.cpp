@@ -209,6 +209,10 @@ const std::vector<DeclaredVerb<World>> verbsOfCalls{
      }},
 };
 
+void endWait(Breaker& breaker, const Circumstances& by) {
+    becomeHalfOpen(breaker, by, /*onCall=*/false);
+}
+
 const std::vector<DeclaredVerb<World>> verbsOfOthers{
     {BreakerVerb::open, "open", ofBreaker, "Force open",
      "Opens the breaker and keeps it open until it is reset.",
@@ -221,7 +225,7 @@ const std::vector<DeclaredVerb<World>> verbsOfOthers{
      turnBreakers<disable>, noBreaker<>},
     {BreakerVerb::halfOpen, "half-open", ofBreaker, "End the wait now",
      "Makes an open breaker half-open without waiting.",
-     turnBreakers<becomeHalfOpen, State::open>, noBreaker<State::open>},
+     turnBreakers<endWait, State::open>, noBreaker<State::open>},
     {BreakerVerb::reopen, "reopen", ofBreaker, "Reopen now",
      "Reopens a half-open breaker without waiting for its probes to finish.",
      turnBreakers<reopen, State::halfOpen>, noBreaker<State::halfOpen>},

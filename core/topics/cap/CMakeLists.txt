@@ -9,6 +9,7 @@ add_library(lockstep_cap STATIC
   edn.cpp
   explanation_search.cpp
   facts.cpp
+  flaw_narration.cpp
   history.cpp
   import_verbs.cpp
   initial_value.cpp

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "cap/events.h"
+#include "cap/flaw_narration.h"
 #include "cap/read_repair.h"
 #include "cap/session.h"
 #include "cap/stand_in.h"
@@ -226,11 +227,14 @@ void repair(const World& world, const Client& client, Outbox& out) {
 // Before a read returns, the client stores the value on a quorum, so no later
 // read can return an older one (Attiya, Bar-Noy and Dolev 1995).
 void writeBack(World& world, Client& client, Outbox& out) {
-    out.say(
-        events.writtenBack,
-        "{client} writes {row} back to the replicas. A quorum must store the "
-        "value before the read returns, so that no later read can miss it.",
-        client.self, client.row);
+    out.say(events.writtenBack,
+            world.flaws.has(Flaw::smallQuorums)
+                ? "{client} writes {row} back to the replicas."
+                : "{client} writes {row} back to the replicas. A quorum must "
+                  "store the "
+                  "value before the read returns, so that no later read can "
+                  "miss it.",
+            client.self, client.row);
     tellAll(world, client, out);
 }
 // [write-back]
@@ -240,8 +244,11 @@ void goOnAfterAsking(World& world, Client& client, Outbox& out) {
     if (isWrite) {
         makeVersion(world, client, stampAfter(client, numberOf(world, client)));
         out.say(events.stamped,
-                "{client} sends {row} with the next version number. That "
-                "number is higher than any that the quorum reported.",
+                world.flaws.has(Flaw::smallQuorums)
+                    ? "{client} sends {row} with the next version number, "
+                      "based on a single response."
+                    : "{client} sends {row} with the next version number. That "
+                      "number is higher than any that the quorum reported.",
                 client.self, client.row);
         tellAll(world, client, out);
         return;
@@ -253,6 +260,7 @@ void goOnAfterAsking(World& world, Client& client, Outbox& out) {
         writeBack(world, client, out);
         return;
     }
+    sayIfWriteBackSkipped(world, client, out);
     repair(world, client, out);
     finish(world, client, out);
 }
@@ -283,7 +291,7 @@ void write(World& world, ServerId id, Symbol key, Symbol value,
     }
     makeVersion(world, client,
                 stampByClock(world, client, numberOf(world, client)));
-    out.say(events.asked, "{client} writes {key}={value}.", id, key, value);
+    sayWriteByClock(world, client, key, value, out);
     tellAll(world, client, out);
 }
 
@@ -325,8 +333,7 @@ void receive(World& world, const Found& found, Outbox& out) {
     client.answered.insert(found.copy);
     client.row.versions =
         merged(world, client.row.versions, found.row.versions);
-    out.say(events.counted, "{client} counts the responses so far: {copies}.",
-            client.self, client.answered);
+    sayResponses(world, client, out);
     if (isEnough(world, client)) goOnAfterAsking(world, client, out);
 }
 
@@ -339,9 +346,7 @@ void receive(World& world, const Written& written, Outbox& out) {
         return;
     }
     client.answered.insert(written.copy);
-    out.say(events.counted,
-            "{client} counts the acknowledgments so far: {copies}.",
-            client.self, client.answered);
+    sayAcknowledgments(world, client, out);
     if (isEnough(world, client)) finish(world, client, out);
 }
 

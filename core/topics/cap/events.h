@@ -37,6 +37,9 @@ struct EventKinds {
     EventKind repairStored{"cap.repair_stored", Weight::milestone, Glyph::up};
     EventKind behindToken{"cap.behind_token", Weight::milestone,
                           Glyph::warning};
+
+    // Only with a flaw.
+    EventKind writeBackSkipped{"cap.write_back_skipped"};
 };
 inline constexpr EventKinds events;
 

@@ -19,6 +19,9 @@ struct EventKinds {
                             Glyph::check};
     EventKind cutInconsistent{"clocks.cut_inconsistent", Weight::milestone,
                               Glyph::warning};
+
+    // Only with a flaw.
+    EventKind mergeSkipped{"clocks.merge_skipped"};
 };
 inline constexpr EventKinds events;
 

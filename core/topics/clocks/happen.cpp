@@ -11,9 +11,49 @@ namespace {
 
 using Out = Outbox<Letter>;
 
-// With this flaw, the Lamport field holds a physical time instead.
-bool usesPhysicalTime(const World& world) {
-    return world.flaws.has(Flaw::wallClockOrder);
+// What Lamport's rule gives the next event of this process, whatever the flaws.
+std::uint64_t correctLamport(const World& world, ServerId id,
+                             std::uint64_t received = 0) {
+    return std::max(world.at(id).stamps.lamport, received) + 1;
+}
+
+void sayReceived(const World& world, EventId event, const Letter& letter,
+                 std::uint64_t correct, Out& out) {
+    const ServerId sender = letter.sent.process;
+    const Stamps& own = world.at(event.process).stamps;
+    const std::uint64_t sent = letter.stamps.lamport;
+    if (own.lamport == correct) {
+        out.say(events.received,
+                "{process} receives a message from {sender}. This is its event "
+                "{number} [Lamport timestamp {lamport}; the message carried "
+                "{sent}].",
+                event.process, sender, event.number, own.lamport, sent);
+    } else if (world.flaws.has(Flaw::wallClockOrder)) {
+        out.say(
+            events.received,
+            {Flaw::wallClockOrder,
+             "{process} receives a message from {sender}. This is its event "
+             "{number}, with physical timestamp {lamport} (the message carried "
+             "{sent}). A Lamport clock would take the maximum and add 1."},
+            event.process, sender, event.number, own.lamport, sent);
+    } else {
+        out.say(events.received,
+                {Flaw::noMaximum,
+                 "{process} receives a message from {sender} but ignores its "
+                 "timestamp. Event {number} gets timestamp {lamport}, whereas "
+                 "a correct clock would give it {sent} + 1."},
+                event.process, sender, event.number, own.lamport, sent);
+    }
+    const bool shouldMerge = !world.isCausal() || letter.broadcast;
+    if (world.flaws.has(Flaw::noMerge) && shouldMerge &&
+        maximumOf(own.vector, letter.stamps.vector) != own.vector) {
+        out.say(events.mergeSkipped,
+                {Flaw::noMerge,
+                 "{process} ignores the vector in the message from {sender}. A "
+                 "correct process would take the element-wise maximum of that "
+                 "vector and its own."},
+                event.process, sender);
+    }
 }
 
 // An event that hears nothing: it moves the clocks on by itself.
@@ -31,6 +71,7 @@ EventId record(World& world, ServerId id, What what, ServerId other) {
 
 void take(World& world, ServerId id, const Letter& letter, MessageId message,
           const Playing& playing) {
+    const auto correct = correctLamport(world, id, letter.stamps.lamport);
     advance(world, id, What::receipt, &letter);
     const ServerId sender = letter.sent.process;
     if (letter.broadcast && world.isCausal())
@@ -41,24 +82,14 @@ void take(World& world, ServerId id, const Letter& letter, MessageId message,
     receipt.heard.push_back({letter.sent, message});
     const EventId event = addEvent(world, id, receipt);
     Out out(world.cluster, id, playing);
-    out.say(events.received,
-            usesPhysicalTime(world)
-                ? "{process} receives a message from {sender}. This is its "
-                  "event {number}, with physical timestamp {lamport} (the "
-                  "message carried {sent})."
-                : "{process} receives a message from {sender}. This is its "
-                  "event {number} [Lamport timestamp {lamport}; the message "
-                  "carried {sent}].",
-            id, sender, event.number, world.at(id).stamps.lamport,
-            letter.stamps.lamport);
+    sayReceived(world, event, letter, correct, out);
 }
 
 // [deliver-causally]
 // A broadcast can be delivered if it is the next one from its sender, and this
 // process has delivered every broadcast that the sender had delivered before
 // sending it (Birman, Schiper, and Stephenson 1991).
-bool isNext(const Process& process, const Letter& letter) {
-    const Counts& known = process.stamps.vector;
+bool isNext(const Counts& known, const Letter& letter) {
     const std::size_t sender = letter.sent.process.index;
     for (std::size_t i = 0; i < known.size(); ++i) {
         const std::uint32_t wanted = known[i] + (i == sender ? 1 : 0);
@@ -74,8 +105,9 @@ void deliverHeld(World& world, ServerId id, const Playing& playing) {
     Process& process = world.at(id);
     const auto next = [&] {
         return std::find_if(
-            process.held.begin(), process.held.end(),
-            [&](const Held& held) { return isNext(process, held.letter); });
+            process.held.begin(), process.held.end(), [&](const Held& held) {
+                return isNext(process.stamps.vector, held.letter);
+            });
     };
     for (auto held = next(); held != process.held.end(); held = next()) {
         const Held due = *held;
@@ -84,6 +116,24 @@ void deliverHeld(World& world, ServerId id, const Playing& playing) {
     }
 }
 // [deliver-causally]
+
+void sayHeld(const World& world, ServerId id, const Letter& letter, Out& out) {
+    if (world.flaws.has(Flaw::noMerge) &&
+        isNext(world.at(id).delivered, letter)) {
+        out.say(
+            events.held,
+            {Flaw::noMerge,
+             "{process} holds back the message from {sender}, because its "
+             "vector does not show the messages that it has already delivered. "
+             "A correct process would have merged their vectors."},
+            id, letter.sent.process);
+    } else {
+        out.say(events.held,
+                "{process} holds back the message from {sender}. It depends on "
+                "an earlier message that {process} has not delivered yet.",
+                id, letter.sent.process);
+    }
+}
 
 }  // namespace
 
@@ -101,33 +151,40 @@ EventId addEvent(World& world, ServerId id, Occurrence event) {
 }
 
 void happen(World& world, ServerId process, const Playing& playing) {
+    const auto correct = correctLamport(world, process);
     const EventId event = record(world, process, What::local, process);
     Out out(world.cluster, process, playing);
     out.say(events.local,
-            usesPhysicalTime(world)
-                ? "Event {number} occurs locally at {process}. Its physical "
-                  "timestamp is {lamport}."
+            world.at(process).stamps.lamport != correct
+                ? Sentence(Flaw::wallClockOrder,
+                           "Event {number} occurs locally at {process}. Its "
+                           "physical timestamp is {lamport}. A Lamport clock "
+                           "would add 1 to its counter instead.")
                 : "Event {number} occurs locally at {process} [Lamport "
                   "timestamp {lamport}].",
             event.number, process, world.at(process).stamps.lamport);
 }
 
 void send(World& world, ServerId from, ServerId to, const Playing& playing) {
+    const auto correct = correctLamport(world, from);
     const EventId event = record(world, from, What::send, to);
     const Stamps& stamps = world.at(from).stamps;
     Out out(world.cluster, from, playing);
     out.send(to, Letter{event, false, stamps});
     out.say(events.sent,
-            usesPhysicalTime(world)
-                ? "{sender} sends a message to {receiver}. This is the "
-                  "sender's event {number}, and the message carries physical "
-                  "timestamp {lamport}."
+            stamps.lamport != correct
+                ? Sentence(Flaw::wallClockOrder,
+                           "{sender} sends a message to {receiver}. This is "
+                           "the sender's event {number}, and the message "
+                           "carries physical timestamp {lamport}. A Lamport "
+                           "clock would add 1 to its counter instead.")
                 : "{sender} sends a message to {receiver}. This is the "
                   "sender's event {number} [Lamport timestamp {lamport}].",
             from, to, event.number, stamps.lamport);
 }
 
 void broadcast(World& world, ServerId from, const Playing& playing) {
+    const auto correct = correctLamport(world, from);
     const EventId event = record(world, from, What::broadcast, from);
     const Stamps& stamps = world.at(from).stamps;
     Out out(world.cluster, from, playing);
@@ -135,10 +192,12 @@ void broadcast(World& world, ServerId from, const Playing& playing) {
         if (other != from) out.send(other, Letter{event, true, stamps});
     }
     out.say(events.broadcast,
-            usesPhysicalTime(world)
-                ? "{sender} broadcasts a message to the other processes. This "
-                  "is its event {number}, and every copy carries physical "
-                  "timestamp {lamport}."
+            stamps.lamport != correct
+                ? Sentence(Flaw::wallClockOrder,
+                           "{sender} broadcasts a message to the other "
+                           "processes. This is its event {number}, and every "
+                           "copy carries physical timestamp {lamport}. A "
+                           "Lamport clock would add 1 to its counter instead.")
                 : "{sender} broadcasts a message to the other processes. This "
                   "is its event {number} [Lamport timestamp {lamport}].",
             from, event.number, stamps.lamport);
@@ -167,12 +226,9 @@ void receive(World& world, const Packet<Letter>& packet,
                 letter.sent.process);
         return;
     }
-    if (!isNext(process, letter)) {
+    if (!isNext(process.stamps.vector, letter)) {
         Out out(world.cluster, id, playing);
-        out.say(events.held,
-                "{process} holds back the message from {sender}. It depends on "
-                "an earlier message that {process} has not delivered yet.",
-                id, letter.sent.process);
+        sayHeld(world, id, letter, out);
     }
     process.held.push_back({packet.id, letter});
     deliverHeld(world, id, playing);

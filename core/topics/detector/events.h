@@ -52,6 +52,9 @@ struct EventKinds {
                      Glyph::cross};
     EventKind overwritten{"detector.stale_write_accepted", Weight::milestone,
                           Glyph::warning};
+
+    // Only with a flaw.
+    EventKind refutationSkipped{"detector.refutation_skipped"};
 };
 inline constexpr EventKinds events;
 

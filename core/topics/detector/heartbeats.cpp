@@ -72,6 +72,23 @@ void learn(World& world, Watch& watch, bool readLate, const Playing& playing) {
 }
 // [forget-outages]
 
+void sayTimedOut(const World& world, ServerId server, Duration silence,
+                 Outbox<Message>& out) {
+    if (silence >= timeoutOf(world) && silence < world.settings.timeout) {
+        out.say(events.suspectedByTimeout,
+                {Flaw::hastyTimeout,
+                 "The timeout detector suspects {server} as soon as a "
+                 "heartbeat is due. {watcher} has waited only {silence}, "
+                 "whereas a correct detector would wait {timeout}."},
+                server, watcher, silence, world.settings.timeout);
+    } else {
+        out.say(events.suspectedByTimeout,
+                "The timeout detector suspects {server}. {watcher} has "
+                "received no heartbeat from it for {silence}.",
+                server, watcher, silence);
+    }
+}
+
 }  // namespace
 
 void startWatching(World& world, const Playing& playing) {
@@ -154,10 +171,7 @@ void suspect(World& world, ServerId server, Detector by,
     Outbox<Message> out(world.cluster, watcher, playing);
     const Duration silence = world.cluster.now - watch.last();
     if (by == Detector::timeout) {
-        out.say(events.suspectedByTimeout,
-                "The timeout detector suspects {server}. {watcher} has "
-                "received no heartbeat from it for {silence}.",
-                server, watcher, silence);
+        sayTimedOut(world, server, silence, out);
     } else if (watch.heard.empty()) {
         out.say(events.suspectedByPhi,
                 "The phi detector suspects {server}. {watcher} has waited "

@@ -145,9 +145,10 @@ void receive(World& world, const Packet<Message>& packet,
     } else if (isStale) {
         ++storage.stale;
         out.say(events.overwritten,
-                "Storage accepts {client}'s stale write, which overwrites "
-                "newer data. It does not check that token {token} is lower "
-                "than {highest}.",
+                {Flaw::noFencing,
+                 "Storage accepts {client}'s stale write, which overwrites "
+                 "newer data. Token {token} is lower than {highest}, so "
+                 "storage that checked fencing tokens would reject it."},
                 packet.from, write.token, highest);
     } else {
         out.say(events.written,

@@ -98,6 +98,13 @@ void hearOfItself(World& world, ServerId id, const News& news,
         self.tellings = tellings(world);
     } else if (world.flaws.has(Flaw::noRefutation)) {
         self.state = news.state;
+        out.say(events.refutationSkipped,
+                {Flaw::noRefutation,
+                 "{server} hears that it is {state} but does not object. A "
+                 "correct member would raise its incarnation number and "
+                 "announce that it is alive."},
+                id,
+                news.state == State::dead ? "considered dead" : "suspected");
     } else {
         believe(world, id, {id, news.incarnation + 1, State::alive}, playing);
         out.say(events.refuted,
@@ -221,10 +228,18 @@ void askOthers(World& world, ServerId id, const Playing& playing) {
     Out out(world.cluster, id, playing);
     if (wanted == 0 || world.flaws.has(Flaw::noIndirectProbes)) {
         probe.notAsked = static_cast<std::uint32_t>(wanted);
-        out.say(events.waits,
-                "{server} gets no ack from {target} and does not try an "
-                "indirect probe.",
-                id, probe.target);
+        out.say(
+            events.waits,
+            wanted == 0
+                ? Sentence(
+                      "{server} gets no ack from {target} and does not try an "
+                      "indirect probe.")
+                : Sentence(
+                      Flaw::noIndirectProbes,
+                      "{server} gets no ack from {target} and skips the "
+                      "indirect probe. A correct member would ask others to "
+                      "ping {target}, in case only its own link is down."),
+            id, probe.target);
         return;
     }
     Random chance = chanceOf(world, id, probe.number);

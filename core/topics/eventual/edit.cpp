@@ -100,6 +100,22 @@ std::uint64_t shown(std::int64_t number) {
     return static_cast<std::uint64_t>(number);
 }
 
+void sayRemoved(const World& world, ServerId at, Symbol word,
+                const Playing& playing) {
+    if (world.has(Flaw::plainRemove)) {
+        say(playing, events.updated,
+            {Flaw::plainRemove,
+             "{server} removes {word} without leaving a tombstone. A correct "
+             "replica would keep one as a record of the removal."},
+            at, word);
+    } else {
+        say(playing, events.updated,
+            "{server} removes {word}. It applies the removal locally, without "
+            "waiting for other replicas.",
+            at, word);
+    }
+}
+
 }  // namespace
 
 void increment(World& world, ServerId at, std::uint32_t by,
@@ -145,10 +161,21 @@ void write(World& world, ServerId at, Symbol value, const Playing& playing) {
     finish(world, std::move(update), playing);
     if (isLost) {
         say(playing, events.lostAtOnce,
-            "{server} writes {value}, but the write is discarded immediately. "
-            "The current value, {old}, wins the timestamp comparison even "
-            "though it was written earlier.",
+            {Flaw::latestClock,
+             "{server} writes {value}, but the write is discarded immediately. "
+             "The earlier value, {old}, wins the comparison of wall-clock "
+             "timestamps. With a logical timestamp, the new write would have "
+             "won."},
             at, value, before.value);
+        return;
+    }
+    if (written.stamp != before.stamp + 1) {
+        say(playing, events.updated,
+            {Flaw::latestClock,
+             "{server} writes {value} with a timestamp from its wall clock. A "
+             "correct replica would add 1 to the highest timestamp that it has "
+             "seen."},
+            at, value);
         return;
     }
     say(playing, events.updated,
@@ -206,10 +233,7 @@ void remove(World& world, ServerId at, Symbol word, const Playing& playing) {
         }
     }
     finish(world, std::move(update), playing);
-    say(playing, events.updated,
-        "{server} removes {word}. It applies the removal locally, without "
-        "waiting for other replicas.",
-        at, word);
+    sayRemoved(world, at, word, playing);
 }
 // [remove]
 
@@ -231,6 +255,15 @@ void insert(World& world, ServerId at, std::uint32_t wordsBefore,
         item.side = Side::right;
     }
     finish(world, std::move(update), playing);
+    if (world.has(Flaw::mixesWords) && words.size() > 1) {
+        say(playing, events.updated,
+            {Flaw::mixesWords,
+             "{server} inserts '{words}' and gives each word a numeric "
+             "position. A correct replica would attach each word to the one "
+             "before it."},
+            at, world.setup->symbols.intern(text));
+        return;
+    }
     say(playing, events.updated,
         "{server} inserts '{words}'. It applies the edit locally, without "
         "waiting for other replicas.",

@@ -2,6 +2,7 @@
 #include "eventual/spread.h"
 
 #include <algorithm>
+#include <optional>
 
 #include "eventual/events.h"
 #include "eventual/links.h"
@@ -55,9 +56,50 @@ std::uint32_t waveOf(const World& world, const News& news) {
     return std::max(1U, world.rounds - world.newestAt);
 }
 
-void sayMerged(const World& world, const Packet<News>& packet, bool isNew,
-               bool changes, const Playing& playing) {
-    if (isNew) {
+// Describes a merge whose result a flaw has changed.
+std::optional<Sentence> flawedMerge(const World& world,
+                                    const Packet<News>& packet,
+                                    const State& before) {
+    if (world.flaws == FlawSet{}) return std::nullopt;
+    const State& after = world.stateOf(packet.to);
+    const State correct = merged(before, *packet.body.state, {});
+    if (after.counts != correct.counts) {
+        // rule: eventual/merge#merge-counters
+        return Sentence(Flaw::sumsCounters,
+                        "{receiver} adds the counts from {sender} to its own, "
+                        "so it counts some updates twice. A correct merge "
+                        "would take the maximum of each pair of counts.");
+    }
+    if (after.write != correct.write) {
+        // rule: eventual/merge#merge-registers
+        return Sentence(
+            Flaw::lastArrival,
+            "{receiver} takes the value from {sender} just because it arrived "
+            "last. A correct merge would keep {receiver}'s value, which wins "
+            "the timestamp comparison.");
+    }
+    const auto isBack = [&](const Item& item) {
+        return !item.removed && before.seen.contains(item.id) &&
+               !itemOf(before, item.id);
+    };
+    if (world.has(Flaw::plainRemove) &&
+        std::any_of(after.items.begin(), after.items.end(), isBack)) {
+        // rule: eventual/merge#merge-items
+        return Sentence(
+            Flaw::plainRemove,
+            "{receiver} merges the state from {sender}, and a removed item "
+            "comes back. A tombstone would have kept it out.");
+    }
+    return std::nullopt;
+}
+
+void sayMerged(const World& world, const Packet<News>& packet,
+               const State& before, bool isNew, bool changes,
+               const Playing& playing) {
+    const auto flawed = flawedMerge(world, packet, before);
+    if (flawed && changes) {
+        say(playing, events.merged, *flawed, packet.to, packet.from);
+    } else if (isNew) {
         say(playing, events.merged,
             "{receiver} merges new updates from {sender}. It runs the merge "
             "function locally, without consulting other replicas.",
@@ -153,7 +195,8 @@ void receive(World& world, const Packet<News>& packet, const Playing& playing) {
         ++world.reached;
     }
     world.servers.set(id.index, server);
-    if (playing.events) sayMerged(world, packet, isNew, changes, playing);
+    if (playing.events)
+        sayMerged(world, packet, *before, isNew, changes, playing);
     if (isNew && world.settings.spread == Spread::flood) {
         world.rounds = std::max(world.rounds, news.hops);
         passOn(world, id, {news.kind, news.hops + 1, news.state}, packet.from,

@@ -44,6 +44,12 @@ struct EventKinds {
     EventKind checking{"maelstrom.checking", Weight::milestone, Glyph::star};
     EventKind finished{"maelstrom.finished", Weight::milestone, Glyph::check};
     EventKind failed{"maelstrom.failed", Weight::milestone, Glyph::warning};
+
+    // Only with a flaw.
+    EventKind localId{"maelstrom.local_id"};
+    EventKind gossipedOnce{"maelstrom.gossiped_once"};
+    EventKind deltaSent{"maelstrom.delta_sent"};
+    EventKind staleFallback{"maelstrom.stale_fallback"};
 };
 inline constexpr EventKinds events;
 

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "maelstrom/events.h"
 #include "maelstrom/json.h"
 #include "maelstrom/services.h"
 
@@ -46,12 +47,14 @@ constexpr Duration primaryTimeout = std::chrono::seconds(1);
 
 class ExampleNode {
 public:
-    ExampleNode(const World& world, ServerId id, ExampleState& state)
+    ExampleNode(World& world, ServerId id, ExampleState& state,
+                const Playing& playing)
         : world_(world),
           name_(world.setup->name(id)),
           now_(world.cluster.now),
           workload_(world.settings.workload),
-          state_(state) {
+          state_(state),
+          out_(world.cluster, id, playing) {
         for (const ServerId other : world.cluster.servers()) {
             if (other != id) peers_.push_back(world.setup->name(other));
         }
@@ -158,7 +161,16 @@ private:
     // [generate]
     void generate() {
         const int number = ++state_.generated;
-        if (world_.flaws.has(Flaw::localIds)) return reply("id", number);
+        if (world_.flaws.has(Flaw::localIds)) {
+            reply("id", number);
+            out_.say(events.localId,
+                     {Flaw::localIds,
+                      "{server} generates the id {id} from its local counter "
+                      "alone. A correct node would include its own name, so "
+                      "that no other node could generate the same id."},
+                     out_.self(), number);
+            return;
+        }
         // The counter restarts after a crash, so the time is included too.
         reply("id", name_ + '-' + std::to_string(now_.count() / 1000) + '-' +
                         std::to_string(number));
@@ -185,8 +197,25 @@ private:
                   now_ + retryInterval},
                  !world_.flaws.has(Flaw::noRetry));
         }
+        sayIfGossipedOnce();
     }
     // [gossip]
+
+    void sayIfGossipedOnce() {
+        const auto& all = state_.neighbors;
+        const auto isSender = [&](const std::string& name) {
+            return name == from_;
+        };
+        if (!world_.flaws.has(Flaw::noRetry) ||
+            std::all_of(all.begin(), all.end(), isSender))
+            return;
+        out_.say(
+            events.gossipedOnce,
+            {Flaw::noRetry,
+             "{server} gossips the new value only once. A correct node would "
+             "keep resending it until each neighbor acknowledges it."},
+            out_.self());
+    }
 
     // [counter]
     void handleCounter(const std::string& type) {
@@ -202,8 +231,14 @@ private:
         if (type == "add") reply();
         if (world_.flaws.has(Flaw::sendDeltas) || type == "delta") {
             state_.total += delta;
-            if (type == "add")
-                sendToPeers({{"type", "delta"}, {"delta", delta}});
+            if (type != "add" || peers_.empty()) return;
+            sendToPeers({{"type", "delta"}, {"delta", delta}});
+            out_.say(events.deltaSent,
+                     {Flaw::sendDeltas,
+                      "{server} sends its peers just this change, and only "
+                      "once. A correct node would send all of its counts "
+                      "periodically, which makes up for lost messages."},
+                     out_.self());
             return;
         }
         const int side = delta < 0 ? 1 : 0;
@@ -278,6 +313,12 @@ private:
         if (isRead && world_.flaws.has(Flaw::staleFallback)) {
             std::string value = lookUp(toJson(waiting.body["key"])).value;
             response = applyToRegister(waiting.body, value);
+            out_.say(events.staleFallback,
+                     {Flaw::staleFallback,
+                      "{server} gets no response from the primary and answers "
+                      "the read from its own replica. That replica may be "
+                      "stale, so a correct node would return an error."},
+                     out_.self());
         }
         respond(waiting.client, waiting.clientMessageId, response);
     }
@@ -288,6 +329,7 @@ private:
     Time now_;
     Workload workload_;
     ExampleState& state_;
+    Outbox<Message> out_;
     std::vector<std::string> peers_;
     std::string from_;
     Json body_;
@@ -296,12 +338,13 @@ private:
 
 }  // namespace
 
-Reaction runExample(World& world, ServerId id, std::string_view line) {
+Reaction runExample(World& world, ServerId id, std::string_view line,
+                    const Playing& playing) {
     Node& node = world.nodes[id.index];
     const auto state = node.example.value
                            ? std::make_shared<ExampleState>(*node.example)
                            : std::make_shared<ExampleState>();
-    ExampleNode example(world, id, *state);
+    ExampleNode example(world, id, *state, playing);
     if (line.empty()) {
         example.fireTimers(std::max(node.exampleTimer.due, world.cluster.now));
     } else {

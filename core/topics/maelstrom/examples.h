@@ -6,12 +6,14 @@
 
 #include <string_view>
 
+#include "kernel/outbox.h"
 #include "maelstrom/node_process.h"
 #include "maelstrom/world.h"
 
 namespace lockstep::maelstrom {
 
 // Handles one line of input. Without a line, the node's timer fires.
-Reaction runExample(World& world, ServerId id, std::string_view line);
+Reaction runExample(World& world, ServerId id, std::string_view line,
+                    const Playing& playing);
 
 }  // namespace lockstep::maelstrom

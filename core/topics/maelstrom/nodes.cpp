@@ -64,7 +64,7 @@ private:
         const std::string_view input = world_.text(line);
         if (!input.empty()) input_.append(input) += '\n';
         if (world_.settings.program == Program::example) {
-            handle(runExample(world_, id_, input));
+            handle(runExample(world_, id_, input, playing_));
         } else if (input.empty()) {
             handle(world_.outputs->wake(node_.position));
         } else {

@@ -20,6 +20,9 @@ struct EventKinds {
     EventKind ticketed{"observe.ticketed", Weight::milestone, Glyph::pencil};
     EventKind calmed{"observe.calmed", Weight::milestone, Glyph::check};
     EventKind triedOut{"observe.tried_out", Weight::milestone, Glyph::star};
+
+    // Only with a flaw.
+    EventKind stillFiring{"observe.still_firing"};
 };
 inline constexpr EventKinds events;
 

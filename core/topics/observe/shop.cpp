@@ -79,13 +79,23 @@ void askNext(World& world, Slot slot, const Task& task,
         waits ? VisitId{slot, visit.number} : VisitId{noSlot, 0};
     auto out = outboxOf(world, visit.service, playing);
     out.send(task.whom, Call{visit.request, handedOn(world, visit), asker});
-    out.say(
-        events.asked,
-        waits
-            ? "The {service} service calls {other} and waits for the response."
-            : "The {service} service calls {other} asynchronously. It does not "
-              "wait for a response.",
-        visit.service, task.whom);
+    if (world.at(visit.service).propagates &&
+        visit.context.parent != visit.span) {
+        out.say(events.asked,
+                {Flaw::passesOnUnchanged,
+                 "The {service} service calls {other} and forwards the "
+                 "traceparent header unchanged. A correct service would put "
+                 "its own span ID in the header."},
+                visit.service, task.whom);
+    } else {
+        out.say(events.asked,
+                waits ? "The {service} service calls {other} and waits for the "
+                        "response."
+                      : "The {service} service calls {other} asynchronously. "
+                        "It does not "
+                        "wait for a response.",
+                visit.service, task.whom);
+    }
     if (!waits) return;
     world.timeouts.set(slot, world.cluster.after(world.settings.timeout));
 }
@@ -158,6 +168,46 @@ void hear(World& world, const Answer& answer, const Playing& playing) {
         finish(world, slot, true, playing);
     } else {
         goOn(world, slot, playing);
+    }
+}
+
+void sayAlerts(const World& world, const Alerts& before,
+               const Playing& playing) {
+    if (!playing.events) return;
+    const Time now = world.cluster.now;
+    const bool pages = world.alerts.page.firing;
+    const bool tickets = world.alerts.ticket.firing;
+    Alerts correct = world.alerts;
+    if (world.flaws.has(Flaw::longWindowOnly))
+        evaluate(correct, world.tally, now, world.alerting, false);
+    if (pages && !before.page.firing) {
+        say(playing, events.paged,
+            correct.page.firing ? "The alert pages the on-call engineer. The "
+                                  "recent error rate is "
+                                  "too high."
+                                : "The alert pages the on-call engineer.");
+    }
+    if (tickets && !before.ticket.firing) {
+        say(playing, events.ticketed,
+            "The alert opens a ticket. At this burn rate, the error budget "
+            "will not last 30 days.");
+    }
+    if (before.page.firing && !pages) {
+        say(playing, events.calmed,
+            "The alert resolves. The recent error rate is low again.");
+    }
+    // Every request prompts an evaluation, but one report per interval is
+    // enough.
+    const bool isDue = world.alerts != before ||
+                       now / evaluationInterval !=
+                           world.evaluation.started / evaluationInterval;
+    if (isDue && correct != world.alerts) {
+        say(playing, events.stillFiring,
+            {Flaw::longWindowOnly,
+             "The {alert} is active only because of old errors in the long "
+             "window. A correct alert would also check the short window, where "
+             "the burn rate is below the threshold."},
+            pages != correct.page.firing ? "page" : "ticket");
     }
 }
 
@@ -274,20 +324,7 @@ void watch(World& world, const Playing& playing) {
     evaluate(world.alerts, world.tally, now, settings, longOnly);
     const bool pages = world.alerts.page.firing;
     const bool tickets = world.alerts.ticket.firing;
-    if (pages && !before.page.firing) {
-        say(playing, events.paged,
-            "The alert pages the on-call engineer. The recent error rate is "
-            "too high.");
-    }
-    if (tickets && !before.ticket.firing) {
-        say(playing, events.ticketed,
-            "The alert opens a ticket. At this burn rate, the error budget "
-            "will not last 30 days.");
-    }
-    if (before.page.firing && !pages) {
-        say(playing, events.calmed,
-            "The alert resolves. The recent error rate is low again.");
-    }
+    sayAlerts(world, before, playing);
     const bool isQuiet =
         world.tally.since(now - std::chrono::minutes(30)).bad == 0;
     world.ghosts.lateAlarm =

@@ -41,8 +41,19 @@ std::string notRecorded(const World& world, const Action& action) {
 
 void playTryOut(World& world, const Action&, const Playing& playing) {
     const bool longOnly = world.flaws.has(Flaw::longWindowOnly);
-    world.score =
-        tryOut(world.alerting, longOnly, Random(world.cluster.random.next()));
+    const Random random(world.cluster.random.next());
+    world.score = tryOut(world.alerting, longOnly, random);
+    if (longOnly && playing.events &&
+        world.score != tryOut(world.alerting, false, random)) {
+        say(playing, events.triedOut,
+            {Flaw::longWindowOnly,
+             "In ten simulated days, the alert detects {found} of {incidents} "
+             "significant incidents. False alarms: {number}. A correct alert "
+             "would score differently, because it also checks the short "
+             "windows."},
+            world.score.found, world.score.incidents, world.score.falsePages);
+        return;
+    }
     say(playing, events.triedOut,
         "In ten simulated days, the alert detects {found} of {incidents} "
         "significant incidents. False alarms: {number}.",

@@ -8,6 +8,7 @@ add_library(lockstep_paxos STATIC
   facts.cpp
   invariants.cpp
   learner.cpp
+  narration.cpp
   outbox.cpp
   paxos.cpp
   proposer.cpp

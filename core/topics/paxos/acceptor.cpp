@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "paxos/events.h"
+#include "paxos/narration.h"
 #include "paxos/outbox.h"
 
 namespace lockstep::paxos {
@@ -33,35 +34,6 @@ void refuse(const Acceptor& acceptor, const Ballot& ballot, const char* what,
     out.sendToProposerOf(ballot, Nack{ballot, acceptor.promised});
 }
 // [nack]
-
-void sayPromise(const Acceptor& acceptor, const Promise& promise,
-                const Ballot& before, Outbox& out) {
-    if (before == promise.ballot) {
-        out.say(events.promiseGiven,
-                "{acceptor} promises ballot {ballot} again. It has already "
-                "promised this ballot number, so it treats the request as a "
-                "duplicate.",
-                acceptor, promise.ballot);
-    } else if (promise.accepted.empty()) {
-        out.say(events.promiseGiven,
-                "{acceptor} promises to reject ballots below {ballot}. It has "
-                "not promised a higher ballot, and it has no accepted proposal "
-                "to report [§2.2].",
-                acceptor, promise.ballot);
-    } else if (promise.accepted.size() > 1 || out.dials.multi) {
-        out.say(
-            events.promiseGiven,
-            "{acceptor} promises to reject ballots below {ballot}. It reports "
-            "an accepted proposal for {count} of the requested slots [§3].",
-            acceptor, promise.ballot, promise.accepted.size());
-    } else {
-        out.say(events.promiseGiven,
-                "{acceptor} promises to reject ballots below {ballot}. It also "
-                "reports that it accepted {value} in ballot {accepted} [§2.2].",
-                acceptor, promise.ballot, promise.accepted[0].value,
-                promise.accepted[0].ballot);
-    }
-}
 
 }  // namespace
 
@@ -94,25 +66,10 @@ void receive(Acceptor& acceptor, const Accept& accept, Outbox& out) {
         refuse(acceptor, proposal.ballot, "accept", out);
         return;
     }
+    const Ballot before = acceptor.promised;
     if (!promisedHigher) acceptor.promised = proposal.ballot;
     acceptor.accepted.set(proposal.slot, {proposal.ballot, proposal.value});
-    if (promisedHigher) {
-        out.say(events.proposalAccepted,
-                "{acceptor} accepts {value} in ballot {ballot} despite having "
-                "promised {promised}. A flaw makes it skip the check against "
-                "its promise.",
-                acceptor, proposal.value, proposal.ballot, acceptor.promised);
-    } else if (out.dials.multi) {
-        out.say(events.proposalAccepted,
-                "{acceptor} accepts {value} for slot {slot} in ballot "
-                "{ballot}. It has not promised a higher ballot [§2.2].",
-                acceptor, proposal.value, proposal.slot, proposal.ballot);
-    } else {
-        out.say(events.proposalAccepted,
-                "{acceptor} accepts {value} in ballot {ballot}. It has not "
-                "promised a higher ballot [§2.2].",
-                acceptor, proposal.value, proposal.ballot);
-    }
+    sayAccepted(acceptor, proposal, before, out);
     out.sendToProposerOf(proposal.ballot, Accepted{proposal});
     out.sendToLearners(Learn{proposal});
 }
@@ -123,11 +80,12 @@ void receive(Acceptor& acceptor, const Accept& accept, Outbox& out) {
 // they survive a restart (§2.5).
 void restart(Acceptor& acceptor, Outbox& out) {
     if (!out.has(Flaw::forgetsPromise) || acceptor.promised.none()) return;
-    out.say(
-        events.promiseForgotten,
-        "{acceptor} has forgotten that it promised ballot {ballot}. A flaw "
-        "makes it keep promises in memory instead of in stable storage [§2.5].",
-        acceptor, acceptor.promised);
+    out.say(events.promiseForgotten,
+            {Flaw::forgetsPromise,
+             "{acceptor} has forgotten that it promised ballot {ballot}. A "
+             "correct acceptor would have kept the promise in stable storage "
+             "and would still reject lower ballots [§2.5]."},
+            acceptor, acceptor.promised);
     acceptor.promised = {};
 }
 // [stable-storage]

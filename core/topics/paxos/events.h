@@ -38,6 +38,9 @@ struct EventKinds {
     EventKind executionHeld{"paxos.execution_held"};
     EventKind promiseForgotten{"paxos.promise_forgotten"};
     EventKind sentByHand{"paxos.sent_by_hand"};
+
+    // Only with a flaw.
+    EventKind reportIgnored{"paxos.report_ignored"};
 };
 inline constexpr EventKinds events;
 

@@ -29,16 +29,31 @@ ServerSet noteVote(Tally& tally, const Proposal& proposal, ServerId acceptor) {
 void sayLearned(const Learner& learner, const Proposal& proposal,
                 ServerSet voters, Slot executedBefore, Outbox& out) {
     if (!out.dials.multi) {
-        out.say(events.valueLearned,
-                "{learner} learns that {value} is chosen. {voters} accepted it "
-                "in ballot {ballot}, which makes a quorum of {needed} [§2.3].",
-                learner, proposal.value, voters, proposal.ballot,
-                out.quorum2());
+        out.say(
+            events.valueLearned,
+            out.tooFew(voters)
+                ? Sentence(Flaw::disjointQuorums,
+                           "{learner} concludes that {value} is chosen. Only "
+                           "{voters} accepted it in ballot {ballot}, and "
+                           "{needed} is too few. A correct learner would wait "
+                           "for a quorum that overlaps every phase 1 quorum.")
+                : Sentence("{learner} learns that {value} is chosen. {voters} "
+                           "accepted it "
+                           "in ballot {ballot}, which makes a quorum of "
+                           "{needed} [§2.3]."),
+            learner, proposal.value, voters, proposal.ballot, out.quorum2());
         return;
     }
     out.say(events.valueLearned,
-            "{learner} learns that {value} is chosen in slot {slot}. {voters} "
-            "accepted it in ballot {ballot} [§2.3].",
+            out.tooFew(voters)
+                ? Sentence(Flaw::disjointQuorums,
+                           "{learner} concludes that {value} is chosen in slot "
+                           "{slot}. Only {voters} accepted it in ballot "
+                           "{ballot}. A correct learner would wait for a "
+                           "quorum that overlaps every phase 1 quorum.")
+                : Sentence("{learner} learns that {value} is chosen in slot "
+                           "{slot}. {voters} "
+                           "accepted it in ballot {ballot} [§2.3]."),
             learner, proposal.value, proposal.slot, voters, proposal.ballot);
     if (learner.executed > executedBefore) {
         out.say(events.slotsExecuted,

@@ -22,6 +22,13 @@ public:
     }
     int quorum1() const { return world_.quorum1(); }
     int quorum2() const { return world_.quorum2(); }
+    int correctQuorum1() const { return world_.correctQuorum1(); }
+    // Whether only a flaw makes these acceptors a phase 2 quorum.
+    bool tooFew(ServerSet voters) const {
+        return has(Flaw::disjointQuorums) &&
+               voters.size() < world_.correctQuorum2();
+    }
+    bool narrating() const { return narrating_; }
     std::size_t acceptorCount() const { return world_.acceptors.size(); }
     Symbol noop() const { return world_.noop; }
 

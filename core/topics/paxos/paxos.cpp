@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "paxos/events.h"
+#include "paxos/narration.h"
 #include "paxos/outbox.h"
 
 namespace lockstep::paxos {
@@ -20,21 +20,7 @@ void observe(World& world, const Acceptor& acceptor, const Proposal& proposal,
     const auto [news, chosen, voters] =
         countVote(observer, proposal, acceptor.server, out.quorum2());
     if (!chosen) return;
-    if (world.dials.multi) {
-        out.say(events.valueChosen,
-                "{value} is chosen in slot {slot}. {voters} accepted it in "
-                "ballot {ballot}, and {votes} of {acceptors} is a quorum. The "
-                "proposer has not heard this yet [§2.2].",
-                proposal.value, proposal.slot, voters, proposal.ballot,
-                voters.size(), out.acceptorCount());
-    } else {
-        out.say(events.valueChosen,
-                "{value} is chosen. {voters} accepted it in ballot {ballot}, "
-                "and {votes} of {acceptors} is a quorum. The proposer has not "
-                "heard this yet [§2.2].",
-                proposal.value, voters, proposal.ballot, voters.size(),
-                out.acceptorCount());
-    }
+    sayChosen(proposal, voters, out);
 }
 // [chosen]
 

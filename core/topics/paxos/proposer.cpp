@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "paxos/events.h"
+#include "paxos/narration.h"
 #include "paxos/outbox.h"
 
 namespace lockstep::paxos {
@@ -27,10 +28,7 @@ Symbol valueToPropose(const Proposer& proposer, Outbox& out) {
                              ? proposer.wish
                              : proposer.counted.most();
     if (wrong != Symbol::none && wrong != highest.value) {
-        out.say(events.promisesIgnored,
-                "{proposer} proposes {value} instead of adopting {other}. A "
-                "flaw makes it ignore the report with the highest ballot.",
-                proposer, wrong, highest.value);
+        sayWrongValue(proposer, wrong, highest.value, out);
         return wrong;
     }
     out.say(events.valueAdopted,
@@ -89,8 +87,10 @@ void proposeOneValue(Proposer& proposer, Outbox& out) {
         proposer.value = value;
         proposer.retry.stop();
         out.say(events.attemptDone,
-                "{proposer} wrongly concludes that {value} is chosen. A flaw "
-                "makes it count promises as acceptances.",
+                {Flaw::promisesChoose,
+                 "{proposer} wrongly concludes that {value} is chosen. It has "
+                 "only promises, so a correct proposer would now send Accept "
+                 "and wait for a quorum to accept [§2.2]."},
                 proposer, value);
         return;
     }
@@ -98,13 +98,14 @@ void proposeOneValue(Proposer& proposer, Outbox& out) {
     issue(proposer, 1, value, out);
 }
 
-void noteReports(Proposer& proposer, const Promise& promise,
-                 const Outbox& out) {
+void noteReports(Proposer& proposer, const Promise& promise, Outbox& out) {
     for (const Proposal& report : promise.accepted) {
         if (out.has(Flaw::mostReportsWin)) proposer.counted.add(report.value);
         const Vote& highest = proposer.reported[report.slot];
         if (highest.none() || out.below(highest.ballot, report.ballot)) {
             proposer.reported.set(report.slot, {report.ballot, report.value});
+        } else {
+            sayIfReportIgnored(proposer, report, highest, out);
         }
     }
 }
@@ -321,11 +322,7 @@ void receive(Proposer& proposer, const Promise& promise, ServerId acceptor,
     }
     proposer.promises.insert(acceptor);
     noteReports(proposer, promise, out);
-    out.say(events.promiseCounted,
-            "{proposer} receives {acceptor}'s promise for ballot {ballot}. It "
-            "now has {promises} of the {needed} it needs [§2.2].",
-            proposer, acceptor, proposer.ballot, proposer.promises.size(),
-            out.quorum1());
+    sayPromiseCounted(proposer, acceptor, out);
     if (proposer.promises.size() < out.quorum1()) return;
     if (out.dials.multi) {
         lead(proposer, out);
@@ -361,10 +358,7 @@ void receive(Proposer& proposer, const Accepted& message, ServerId acceptor,
     proposer.phase = Phase::done;
     proposer.attempts = 0;
     proposer.retry.stop();
-    out.say(events.attemptDone,
-            "{proposer} learns that {value} is chosen. {accepts} accepted "
-            "ballot {ballot}, which makes a quorum of {needed} [§2.2].",
-            proposer, proposer.value, proposer.accepts, ballot, out.quorum2());
+    sayDone(proposer, out);
 }
 // [count-accepts]
 
@@ -429,11 +423,7 @@ void hear(Proposer& proposer, const Proposal& proposal, ServerId acceptor,
                 voters.size(), out.quorum2());
         return;
     }
-    out.say(events.attemptDone,
-            "{proposer} learns that {value} is chosen in slot {slot}. A quorum "
-            "of {needed} accepted it in ballot {ballot} [§2.2].",
-            proposer, proposal.value, proposal.slot, out.quorum2(),
-            proposal.ballot);
+    saySlotDone(proposer, proposal, voters, out);
     settleWish(proposer, proposal.slot, proposal.value);
     if (!leads(proposer)) return;
     proposer.next =

@@ -10,20 +10,29 @@ void World::noteUsed(const Ballot& ballot) {
     proposer.seen = std::max(proposer.seen, ballot.round);
 }
 
-int World::quorum1() const {
+int World::correctQuorum1() const {
     const auto count = static_cast<int>(acceptors.size());
-    if (has(Flaw::waitsForAll)) return count;
     return dials.quorum1 == 0 ? count / 2 + 1 : dials.quorum1;
 }
 
-// With the flaw, what quorum 1 leaves over is enough; without it, the two
-// overlap by at least one acceptor.
-int World::quorum2() const {
+int World::quorum1() const {
+    if (has(Flaw::waitsForAll)) return static_cast<int>(acceptors.size());
+    return correctQuorum1();
+}
+
+// The two quorums overlap by at least one acceptor.
+int World::correctQuorum2() const {
     const auto count = static_cast<int>(acceptors.size());
     const int asked = dials.quorum2 == 0 ? count / 2 + 1 : dials.quorum2;
-    const int left = count - quorum1();
-    if (has(Flaw::disjointQuorums)) return std::max(1, std::min(asked, left));
-    return std::max(asked, left + 1);
+    return std::max(asked, count - quorum1() + 1);
+}
+
+// With the flaw, the acceptors outside a phase 1 quorum are enough.
+int World::quorum2() const {
+    if (!has(Flaw::disjointQuorums)) return correctQuorum2();
+    const auto count = static_cast<int>(acceptors.size());
+    const int asked = dials.quorum2 == 0 ? count / 2 + 1 : dials.quorum2;
+    return std::max(1, std::min(asked, count - quorum1()));
 }
 
 SmallVector<Symbol, 1> World::chosenIn(Slot slot) const {

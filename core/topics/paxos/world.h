@@ -133,6 +133,9 @@ struct World {
     // majorities: Howard, Malkhi and Spiegelman, "Flexible Paxos", 2016).
     int quorum1() const;
     int quorum2() const;
+    // The same sizes without the flaws waits-for-all and disjoint-quorums.
+    int correctQuorum1() const;
+    int correctQuorum2() const;
 
     // The values that an observer sees chosen in a slot: none or one, and two
     // if agreement is broken.

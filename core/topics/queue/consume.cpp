@@ -85,6 +85,61 @@ void startWork(World& world, ServerId id) {
     consumer.next = world.cluster.after(world.workAt(id, message.hangs));
 }
 
+void sayTaken(const World& world, ServerId id, Number number, Duration hides,
+              const Playing& playing) {
+    if (hides < world.settings.visibility) {
+        say(playing, events.taken,
+            {Flaw::shortVisibility,
+             "{consumer} receives message {message}, but the queue hides it "
+             "for only {time}. A correct queue would hide it for the full "
+             "visibility timeout of {timeout}."},
+            id, number, hides, world.settings.visibility);
+    } else {
+        say(playing, events.taken,
+            "{consumer} receives message {message}. The queue hides it from "
+            "other "
+            "consumers for up to {time} while it waits for an acknowledgment.",
+            id, number, hides);
+    }
+}
+
+void sayAcknowledgedEarly(const World& world, ServerId id, Number number,
+                          const Playing& playing) {
+    if (world.has(Flaw::acknowledgesFirst) &&
+        world.settings.acknowledge != Acknowledge::before) {
+        say(playing, events.acknowledged,
+            {Flaw::acknowledgesFirst,
+             "{consumer} acknowledges message {message} before processing it, "
+             "and the queue deletes it. A correct consumer would finish first, "
+             "so that a crash could not lose the message."},
+            id, number);
+    } else {
+        say(playing, events.acknowledged,
+            "{consumer} acknowledges message {message} before processing it. "
+            "The queue deletes the message, so a crash would now lose it.",
+            id, number);
+    }
+}
+
+void sayExpired(Number number, ServerId consumer, bool isEarly,
+                const Playing& playing) {
+    if (isEarly) {
+        say(playing, events.shown,
+            {Flaw::shortVisibility,
+             "The visibility timeout for message {message} expires early. A "
+             "correct queue would give {consumer} ten times as long to "
+             "acknowledge it."},
+            number, consumer);
+    } else {
+        say(playing, events.shown,
+            "The visibility timeout for message {message} expires. {consumer} "
+            "has "
+            "not acknowledged it, and the queue cannot tell a crashed consumer "
+            "from a slow one.",
+            number, consumer);
+    }
+}
+
 // [take]
 // A delivered message stays in the queue, hidden from other consumers until the
 // visibility timeout expires. Only an acknowledgment deletes it.
@@ -109,10 +164,7 @@ void take(World& world, ServerId id, Line& line, const Playing& playing) {
     } else {
         startWork(world, id);
     }
-    say(playing, events.taken,
-        "{consumer} receives message {message}. The queue hides it from other "
-        "consumers for up to {time} while it waits for an acknowledgment.",
-        id, number, hides);
+    sayTaken(world, id, number, hides, playing);
 }
 // [take]
 
@@ -311,10 +363,7 @@ void acknowledge(World& world, ServerId id, const Playing& playing) {
         queue.settled += next == State::done ? 1 : 0;
     }
     if (!consumer.finished) {
-        say(playing, events.acknowledged,
-            "{consumer} acknowledges message {message} before processing it. "
-            "The queue deletes the message, so a crash would now lose it.",
-            id, number);
+        sayAcknowledgedEarly(world, id, number, playing);
         startWork(world, id);
         return;
     }
@@ -339,11 +388,7 @@ void show(World& world, Number number, const Playing& playing) {
     if (isEarly && isAtWork) queue.shownEarly = number;
     const ServerId consumer = hidden->consumer;
     queue.hidden.erase(hidden);
-    say(playing, events.shown,
-        "The visibility timeout for message {message} expires. {consumer} has "
-        "not acknowledged it, and the queue cannot tell a crashed consumer "
-        "from a slow one.",
-        number, consumer);
+    sayExpired(number, consumer, isEarly, playing);
     giveBack(world, number, playing);
     hand(world, playing);
 }

@@ -13,6 +13,7 @@ add_library(lockstep_raft STATIC
   install_snapshot.cpp
   invariants.cpp
   membership.cpp
+  narration.cpp
   quorum.cpp
   raft.cpp
   replication.cpp

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "raft/events.h"
+#include "raft/narration.h"
 #include "raft/replication.h"
 
 namespace lockstep::raft {
@@ -29,19 +30,10 @@ void refuseRequest(const Server& node, Symbol command, Outbox& out) {
     }
 }
 
-void answer(const Server& node, const PendingRead& read, Outbox& out) {
+void answer(const Server& node, const PendingRead& read, bool confirmed,
+            Outbox& out) {
     const Symbol value = valueOf(node.store, read.key);
-    if (value == Symbol::none) {
-        out.say(events.readAnswered,
-                "{server} responds that {key} has no value. Its state machine "
-                "has applied the log up to index {index} [dissertation 6.4].",
-                node.id, read.key, node.lastApplied);
-    } else {
-        out.say(events.readAnswered,
-                "{server} responds that {key} is {value}. Its state machine "
-                "has applied the log up to index {index} [dissertation 6.4].",
-                node.id, read.key, value, node.lastApplied);
-    }
+    sayReadAnswered(node, read.key, value, confirmed, out);
     out.answer(read, value);
 }
 
@@ -61,7 +53,7 @@ ServerSet loyal(const Server& node, Holds holds) {
 // the minimum election timeout, so no other leader can be elected. During this
 // lease, the leader can serve reads without contacting them. The lease is
 // divided by the maximum clock drift factor (dissertation 6.4.1).
-bool leaseHolds(const Server& node, const Outbox& out) {
+bool leaseHolds(const Server& node, Outbox& out) {
     const bool leases = out.dials.reads == Reads::lease && !out.timeless;
     if (!leases || node.transferred) return false;
     const Duration lease =
@@ -69,7 +61,9 @@ bool leaseHolds(const Server& node, const Outbox& out) {
     const auto heard = [&](const Progress& peer) {
         return peer.heardAt >= Time{} && out.since(peer.heardAt) < lease;
     };
-    return out.isQuorum(node.configuration, loyal(node, heard));
+    const ServerSet agreed = loyal(node, heard);
+    sayIfWrongQuorum(node, agreed, "rely on its lease", out);
+    return out.isQuorum(node.configuration, agreed);
 }
 // [lease]
 
@@ -112,10 +106,7 @@ void request(Server& node, Symbol command, const Ticket& ticket, Outbox& out) {
     entry.client = ticket.client;
     entry.serial = ticket.serial;
     node.log.append(entry);
-    out.say(events.requestAccepted,
-            "{server} appends {command} at index {index} in term {term}. The "
-            "entry will be committed once a majority has stored it [§5.3].",
-            node.id, command, node.log.lastIndex(), node.currentTerm);
+    sayRequestAccepted(node, command, ticket, out);
     replicate(node, out);
     advanceCommit(node, out);
 }
@@ -134,18 +125,23 @@ void read(Server& node, Symbol key, Outbox& out) {
     PendingRead asked{key, 0, 0, out.committed()};
     const bool certain = committedInOwnTerm(node);
     if (certain) asked.readIndex = node.commitIndex;
-    if ((certain && leaseHolds(node, out)) || out.has(Flaw::readsAlone)) {
-        answer(node, asked, out);
+    const bool leased = certain && leaseHolds(node, out);
+    if (leased || out.has(Flaw::readsAlone)) {
+        answer(node, asked, leased, out);
         return;
     }
     node.round += 1;
     asked.round = node.round;
     node.reads.push_back(asked);
-    out.say(events.readAsked,
-            "{server} receives a read of {key}. Before it responds, it "
-            "confirms that it is still the leader by exchanging heartbeats "
-            "with a majority [dissertation 6.4].",
-            node.id, key);
+    out.say(
+        events.readAsked,
+        out.usesMajority()
+            ? "{server} receives a read of {key}. Before it responds, it "
+              "confirms that it is still the leader by exchanging heartbeats "
+              "with a majority [dissertation 6.4]."
+            : "{server} receives a read of {key} and sends a round of "
+              "heartbeats [dissertation 6.4].",
+        node.id, key);
     if (!certain) openTerm(node, out);
     heartbeat(node, out);
     advanceCommit(node, out);
@@ -162,13 +158,15 @@ void answerReads(Server& node, Outbox& out) {
         const auto followed = [&](const Progress& peer) {
             return peer.round >= waiting.round;
         };
-        return node.lastApplied < waiting.readIndex ||
-               !out.isQuorum(node.configuration, loyal(node, followed));
+        if (node.lastApplied < waiting.readIndex) return true;
+        const ServerSet agreed = loyal(node, followed);
+        sayIfWrongQuorum(node, agreed, "answer the read", out);
+        return !out.isQuorum(node.configuration, agreed);
     };
     const auto unsure =
         std::find_if(node.reads.begin(), node.reads.end(), isUnsure);
     for (auto ready = node.reads.begin(); ready != unsure; ++ready)
-        answer(node, *ready, out);
+        answer(node, *ready, /*confirmed=*/true, out);
     node.reads.erase(node.reads.begin(), unsure);
 }
 // [read]

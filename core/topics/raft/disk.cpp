@@ -69,9 +69,10 @@ void loseUnsaved(Server& node, Outbox& out) {
         useLatestConfiguration(node);
     }
     out.say(events.answerForgotten,
-            "{server} loses a write that it had already acknowledged. With "
-            "this flaw, a server replies before its term, vote, and log are on "
-            "disk [Figure 2].",
+            {Flaw::answersBeforeDisk,
+             "{server} loses a write that it had already acknowledged. A "
+             "correct server would have saved its term, vote, and log to disk "
+             "before replying [Figure 2]."},
             node.id);
 }
 

@@ -3,6 +3,7 @@
 
 #include "raft/events.h"
 #include "raft/membership.h"
+#include "raft/narration.h"
 #include "raft/replication.h"
 #include "raft/votes.h"
 
@@ -27,21 +28,7 @@ void becomeLeader(Server& node, Outbox& out) {
     Progress fresh;
     fresh.nextIndex = node.log.lastIndex() + 1;
     node.peers.assign(out.clusterSize(), fresh);
-    const Tally tally(node.configuration, node.votesGranted);
-    if (node.configuration.joint()) {
-        out.say(events.leaderElected,
-                "{server} becomes the leader of term {term}. It has votes from "
-                "{votes} of {servers} new and {oldVotes} of {oldServers} old "
-                "servers, a majority of each configuration [§6].",
-                node.id, node.currentTerm, tally.votes, tally.servers,
-                tally.oldVotes, tally.oldServers);
-    } else {
-        out.say(events.leaderElected,
-                "{server} becomes the leader of term {term}. It has {votes} of "
-                "{servers} votes and needed {needed} [§5.2].",
-                node.id, node.currentTerm, tally.votes, tally.servers,
-                out.quorum(node.configuration.members()));
-    }
+    sayElected(node, out);
 
     // Leaving a joint configuration requires a committed entry from this term.
     if (out.dials.noop || node.configuration.joint()) {
@@ -107,6 +94,14 @@ void denyPreVote(const Server& node, const RequestVote& request,
                 "knows, term {term} has a leader that was active within the "
                 "minimum election timeout [dissertation 9.6].",
                 node.id, candidate, node.currentTerm);
+    } else if (!hasStaleLog(request, node.log)) {
+        out.say(events.preVoteDenied,
+                {Flaw::longestLogWins,
+                 "{voter} denies {candidate} a pre-vote just because its own "
+                 "log is longer. That log ends at index {index} in term "
+                 "{term}, so a correct server would prefer {candidate}'s, "
+                 "which ends in a later term [§5.4.1]."},
+                node.id, candidate, node.log.lastIndex(), node.log.lastTerm());
     } else {
         out.say(events.preVoteDenied,
                 "{voter} denies {candidate} a pre-vote. {voter}'s log is more "
@@ -126,11 +121,7 @@ void startPreVote(Server& node, Outbox& out) {
     node.votesGranted.insert(node.id);
     node.knownLeader.reset();
     out.restart(node.electionTimer, out.electionTimeout());
-    out.say(events.preVoteStarted,
-            "{server} requests pre-votes for term {term}. Its election timeout "
-            "expired, but it will increment its term only if a majority would "
-            "vote for it [dissertation 9.6].",
-            node.id, node.currentTerm + 1);
+    sayPreVoteStarted(node, out);
     for (ServerId other : askedBy(node)) {
         out.send(other, RequestVote{node.currentTerm + 1, node.log.lastIndex(),
                                     node.log.lastTerm(), true, false});
@@ -151,12 +142,7 @@ void answerPreVote(Server& node, const RequestVote& request, ServerId candidate,
         isUpToDate(request, node.log, out) || out.has(Flaw::grantsStaleLog);
     const bool granted = newer && upToDate && !hearsLeader(node, out);
     if (granted) {
-        out.say(
-            events.preVoteGranted,
-            "{voter} grants {candidate} a pre-vote for term {term}. {voter} "
-            "has not heard from a leader recently, and {candidate}'s log is at "
-            "least as up to date as its own [dissertation 9.6].",
-            node.id, candidate, request.term);
+        sayPreVoteGranted(node, request, candidate, out);
     } else {
         denyPreVote(node, request, candidate, out);
     }
@@ -194,7 +180,7 @@ void countPreVote(Server& node, const VoteReply& reply, ServerId voter,
         out.say(events.preVoteCounted,
                 "{server} receives a pre-vote from {voter}. It has pre-votes "
                 "from {votes} of {servers} new and {oldVotes} of {oldServers} "
-                "old servers, and needs a majority of each configuration [§6].",
+                "old servers, and needs a quorum of each configuration [§6].",
                 node.id, voter, tally.votes, tally.servers, tally.oldVotes,
                 tally.oldServers);
     } else {
@@ -204,6 +190,7 @@ void countPreVote(Server& node, const VoteReply& reply, ServerId voter,
                 node.id, voter, tally.votes,
                 out.quorum(node.configuration.members()));
     }
+    sayIfWrongQuorum(node, node.votesGranted, "start an election", out);
     if (out.isQuorum(node.configuration, node.votesGranted)) {
         startElection(node, out);
     }
@@ -221,6 +208,7 @@ void checkQuorum(Server& node, Outbox& out) {
     ServerSet heard = node.answered;
     heard.insert(node.id);
     node.answered.clear();
+    sayIfWrongQuorum(node, heard, "remain the leader", out);
     if (out.isQuorum(node.configuration, heard)) {
         out.restart(node.electionTimer, out.electionTimeout());
         return;
@@ -230,8 +218,8 @@ void checkQuorum(Server& node, Outbox& out) {
         out.say(events.steppedDown,
                 "{server} steps down. Counting itself, it heard from {heard} "
                 "of {servers} new and {oldHeard} of {oldServers} old servers "
-                "during the last election timeout, and CheckQuorum requires a "
-                "majority of each [dissertation 6.2].",
+                "during the last election timeout, and CheckQuorum requires "
+                "a quorum of each [dissertation 6.2].",
                 node.id, tally.votes, tally.servers, tally.oldVotes,
                 tally.oldServers);
     } else {
@@ -259,18 +247,7 @@ void startElection(Server& node, Outbox& out, bool transfer) {
     node.votesGranted.insert(node.id);
     node.knownLeader.reset();
     out.restart(node.electionTimer, out.electionTimeout());
-    if (transfer) {
-        out.say(events.electionStarted,
-                "{server} starts an election for term {term}. The leader sent "
-                "it TimeoutNow to transfer leadership [dissertation 3.10].",
-                node.id, node.currentTerm);
-    } else {
-        out.say(events.electionStarted,
-                "{server} starts an election for term {term}. Its election "
-                "timeout expired, so it becomes a candidate, votes for itself, "
-                "and sends RequestVote to the other servers [§5.2].",
-                node.id, node.currentTerm);
-    }
+    sayElectionStarted(node, transfer, out);
     for (ServerId other : askedBy(node)) {
         out.send(other, RequestVote{node.currentTerm, node.log.lastIndex(),
                                     node.log.lastTerm(), false, transfer});
@@ -341,11 +318,7 @@ void receive(Server& node, const RequestVote& request, ServerId candidate,
     if (granted) {
         node.votedFor = candidate;
         out.restart(node.electionTimer, out.electionTimeout());
-        out.say(events.voteGranted,
-                "{voter} votes for {candidate} in term {term}. {voter} has not "
-                "voted for anyone else in this term, and {candidate}'s log is "
-                "at least as up to date as its own [§5.4.1].",
-                node.id, candidate, node.currentTerm);
+        sayVoteGranted(node, request, candidate, out);
     } else {
         denyVote(node, request, candidate, out);
     }
@@ -393,7 +366,15 @@ void adoptTerm(Server& node, Term term, Outbox& out) {
         node.role == Role::leader && out.has(Flaw::ignoresNewerTerm);
     node.currentTerm = term;
     node.votedFor.reset();
-    if (stays) return;
+    if (stays) {
+        out.say(events.stepDownSkipped,
+                {Flaw::ignoresNewerTerm,
+                 "{server} adopts term {term} but remains the leader. It has "
+                 "not won that term's election, so a correct server would step "
+                 "down [§5.1]."},
+                node.id, term);
+        return;
+    }
     node.knownLeader.reset();
     if (node.role == Role::follower) {
         out.say(events.termAdopted,

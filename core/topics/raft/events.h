@@ -73,6 +73,13 @@ struct EventKinds {
     EventKind voteForgotten{"raft.vote_forgotten"};
     EventKind answerForgotten{"raft.answer_forgotten"};
     EventKind diskReplaced{"raft.disk_replaced"};
+
+    // Only with a flaw.
+    EventKind wrongQuorum{"raft.wrong_quorum"};
+    EventKind stepDownSkipped{"raft.step_down_skipped"};
+    EventKind consistencyCheckSkipped{"raft.consistency_check_skipped"};
+    EventKind changedTooEarly{"raft.changed_too_early"};
+    EventKind duplicateExecuted{"raft.duplicate_executed"};
 };
 inline constexpr EventKinds events;
 

@@ -3,6 +3,7 @@
 
 #include "raft/election.h"
 #include "raft/events.h"
+#include "raft/narration.h"
 #include "raft/replication.h"
 
 namespace lockstep::raft {
@@ -18,21 +19,62 @@ ServerSet without(ServerSet some, ServerSet fewer) {
     return ServerSet(some.bits() & ~fewer.bits());
 }
 
+bool isChanging(const Server& node) {
+    return node.change || node.configuration.joint() ||
+           node.configurationIndex > node.commitIndex;
+}
+
+// Learners do not count, because they do not affect the size of a majority.
+bool changesTooMany(const Server& node, const MembershipChange& wanted,
+                    const Outbox& out) {
+    const ServerSet leaving =
+        without(wanted.removed, node.configuration.learners());
+    return out.dials.membership == Membership::single &&
+           wanted.added.size() + leaving.size() > 1;
+}
+
+void sayChangeAsked(const Server& node, const MembershipChange& wanted,
+                    ServerSet members, Outbox& out) {
+    if (isChanging(node)) {
+        out.say(
+            events.changeAsked,
+            {Flaw::twoChanges,
+             "{server} agrees to change the configuration to {members} while "
+             "another change is in progress. A correct leader would refuse "
+             "until the first change is committed [dissertation 4.1]."},
+            node.id, members);
+    } else if (changesTooMany(node, wanted, out)) {
+        out.say(events.changeAsked,
+                {Flaw::twoChanges,
+                 "{server} agrees to change the configuration to {members} in "
+                 "a single step. A correct leader would add or remove one "
+                 "server at a time, so that the old and new majorities overlap "
+                 "[dissertation 4.1]."},
+                node.id, members);
+    } else if (wanted.learners.empty()) {
+        out.say(events.changeAsked,
+                "{server} receives a request to change the configuration to "
+                "{members} [§6].",
+                node.id, members);
+    } else {
+        out.say(events.changeAsked,
+                "{server} receives a request to add {learners} without voting "
+                "rights [dissertation 4.2.1].",
+                node.id, wanted.learners);
+    }
+}
+
 // Why a change cannot begin, said; false if it can.
 bool refuses(const Server& node, const MembershipChange& wanted, Outbox& out) {
     const auto& [added, learners, removed] = wanted;
     const ServerSet members = node.configuration.members();
     const ServerSet learning = node.configuration.learners();
-    const bool underWay = node.change || node.configuration.joint() ||
-                          node.configurationIndex > node.commitIndex;
-    // Who has no vote makes no majority larger or smaller.
-    const bool several = added.size() + without(removed, learning).size() > 1;
-    if (underWay && !out.has(Flaw::twoChanges)) {
+    if (isChanging(node) && !out.has(Flaw::twoChanges)) {
         out.say(events.changeRefused,
                 "{server} rejects the membership change. Another change is in "
                 "progress and must be committed first [dissertation 4.1].",
                 node.id);
-    } else if (several && out.dials.membership == Membership::single &&
+    } else if (changesTooMany(node, wanted, out) &&
                !out.has(Flaw::twoChanges)) {
         out.say(events.changeRefused,
                 "{server} rejects the membership change. Majorities of the old "
@@ -78,9 +120,13 @@ void appendConfiguration(Server& node, const Configuration& next, Outbox& out) {
     node.configurationIndex = node.log.lastIndex();
     if (next.joint()) {
         out.say(events.configurationAppended,
-                "{server} appends the joint configuration of {old} and "
-                "{members} at index {index}. While it is in effect, elections "
-                "and commits need a majority of each group [§6].",
+                out.usesMajority()
+                    ? "{server} appends the joint configuration of {old} and "
+                      "{members} at index {index}. While it is in effect, "
+                      "elections "
+                      "and commits need a majority of each group [§6]."
+                    : "{server} appends the joint configuration of {old} and "
+                      "{members} at index {index} [§6].",
                 node.id, next.old(), next.members(), node.configurationIndex);
     } else if (!next.learners().empty()) {
         out.say(
@@ -99,9 +145,10 @@ void appendConfiguration(Server& node, const Configuration& next, Outbox& out) {
     replicate(node, out);
     if (out.has(Flaw::leavesAtOnce) && !next.hasVoter(node.id)) {
         out.say(events.steppedDown,
-                "{server} steps down because it is not in the new "
-                "configuration. With this flaw, it does not wait for that "
-                "configuration to be committed [§6].",
+                {Flaw::leavesAtOnce,
+                 "{server} steps down as soon as it appends the configuration "
+                 "that removes it. A correct leader would stay until that "
+                 "configuration is committed [§6]."},
                 node.id);
         becomeFollower(node, out);
         return;
@@ -210,22 +257,12 @@ void changeMembership(Server& node, const MembershipChange& wanted,
     change.target = Configuration(
         changed(from.members(), change.newcomers, {}), {},
         changed(from.learners(), wanted.learners, change.newcomers));
+    sayChangeAsked(node, wanted, change.target.members(), out);
     node.change = change;
     node.peers.resize(out.clusterSize());
     // A learner that is being promoted already has the log.
     for (ServerId id : without(with(wanted.added, wanted.learners), following))
         node.peers[id.index] = Progress{};
-    if (wanted.learners.empty()) {
-        out.say(events.changeAsked,
-                "{server} receives a request to change the configuration to "
-                "{members} [§6].",
-                node.id, change.target.members());
-    } else {
-        out.say(events.changeAsked,
-                "{server} receives a request to add {learners} without voting "
-                "rights [dissertation 4.2.1].",
-                node.id, wanted.learners);
-    }
     continueChange(node, out);
 }
 
@@ -246,6 +283,7 @@ void continueChange(Server& node, Outbox& out) {
     if (!caughtUp(node, out)) return;
     const Configuration target = node.change->target;
     node.change.reset();
+    sayIfChangedTooEarly(node, out);
     const ServerSet members = node.configuration.members();
     const bool joint = out.dials.membership == Membership::joint &&
                        target.members() != members;

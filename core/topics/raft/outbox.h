@@ -17,6 +17,7 @@ public:
           dials(world.dials),
           symbols(world.setup->symbols),
           timeless(playing.exploring),
+          narrating(playing.events != nullptr),
           world_(world) {}
 
     // Sends, and notes whether that answered a request.
@@ -31,6 +32,10 @@ public:
     bool has(Flaw flaw) const { return world_.has(flaw); }
 
     int quorum(ServerSet members) const { return world_.quorum(members); }
+
+    bool usesMajority() const {
+        return !has(Flaw::allMustAgree) && !has(Flaw::halfQuorum);
+    }
 
     // Whether these servers may decide: a majority of the configuration, and
     // of both its sets while it is joint (§6).
@@ -77,6 +82,7 @@ public:
     Symbols& symbols;
     // While exploring nothing takes time.
     const bool timeless;
+    const bool narrating;
     bool answered = false;
 
 private:

@@ -40,8 +40,10 @@ void actAt(World& world, ServerId id, const Playing& playing, Act act) {
 void readFromDisk(Server& node, Outbox& out) {
     if (!out.has(Flaw::forgetsVote) || !node.votedFor) return;
     out.say(events.voteForgotten,
-            "{server} has forgotten that it voted for {voted} in term {term}. "
-            "With this flaw, votes are not saved to disk [Figure 2].",
+            {Flaw::forgetsVote,
+             "{server} has forgotten that it voted for {voted} in term {term}. "
+             "A correct server would have saved the vote to disk, so that it "
+             "could not vote twice [Figure 2]."},
             node.id, *node.votedFor, node.currentTerm);
     node.votedFor.reset();
 }

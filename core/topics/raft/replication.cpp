@@ -9,6 +9,7 @@
 #include "raft/events.h"
 #include "raft/install_snapshot.h"
 #include "raft/membership.h"
+#include "raft/narration.h"
 #include "raft/quorum.h"
 
 namespace lockstep::raft {
@@ -90,6 +91,7 @@ void learnMatch(Server& node, const AppendReply& reply, ServerId follower,
             "{server} updates its matchIndex for {follower} and checks whether "
             "it can commit more entries [§5.3].",
             follower, node.id, peer.matchIndex);
+    sayIfCommitDelayed(node, peer.matchIndex, out);
     advanceCommit(node, out);
 }
 
@@ -164,9 +166,11 @@ void store(Server& node, const AppendEntries& append, Outbox& out) {
     if (out.has(Flaw::cutsToMessage) && index < node.log.lastIndex() &&
         node.log.stores(index + 1)) {
         out.say(events.entriesDeleted,
-                "{server} truncates its log, starting at index {index}. With "
-                "this flaw, it deletes entries just because the request does "
-                "not include them, even if the request is an old one [§5.3].",
+                {Flaw::cutsToMessage,
+                 "{server} truncates its log, starting at index {index}, just "
+                 "because the request ends before that index. A correct "
+                 "follower would delete only entries that conflict with the "
+                 "request [§5.3]."},
                 node.id, index + 1);
         node.log.deleteFrom(index + 1);
         if (index < node.configurationIndex) useLatestConfiguration(node);
@@ -339,6 +343,7 @@ void receive(Server& node, const AppendEntries& append, ServerId leader,
         refuse(node, reply, leader, out);
         return;
     }
+    sayIfCheckSkipped(node, append, leader, out);
     const Index before = node.log.lastIndex();
     store(node, append, out);
     if (append.entries.empty() && node.role == Role::leader) {
@@ -373,27 +378,11 @@ void advanceCommit(Server& node, Outbox& out) {
     if (stored <= node.commitIndex) return;
     const bool ownTerm = node.log.termAt(stored) == node.currentTerm;
     if (!ownTerm && !out.has(Flaw::commitsOldTerm)) {
-        out.say(
-            events.commitWithheld,
-            "Index {index} is stored on a majority, but {server} cannot commit "
-            "it yet. The entry is from term {old}, and a leader counts "
-            "replicas only for entries from its current term, {term} [§5.4.2].",
-            stored, node.id, node.log.termAt(stored), node.currentTerm);
+        sayCommitWithheld(node, stored, out);
         return;
     }
     node.commitIndex = stored;
-    const ServerSet members = node.configuration.members();
-    if (node.configuration.joint()) {
-        out.say(events.committed,
-                "Index {index} is committed. {server} knows that majorities of "
-                "both the old and the new configuration have stored it [§6].",
-                node.commitIndex, node.id);
-    } else {
-        out.say(events.committed,
-                "Index {index} is committed. {server} knows that the entry is "
-                "stored on at least {needed} of {servers} servers [§5.3].",
-                node.commitIndex, node.id, out.quorum(members), members.size());
-    }
+    sayCommitted(node, out);
     applyCommitted(node, out);
     continueChange(node, out);
     answerReads(node, out);
@@ -420,6 +409,7 @@ void applyCommitted(Server& node, Outbox& out) {
     while (node.lastApplied < node.commitIndex) {
         ++node.lastApplied;
         const Entry& entry = node.log[node.lastApplied];
+        sayIfExecutedAgain(node, entry, out);
         if (execute(entry, node.lastApplied, node.store, node.sessions,
                     out.symbols, heedSerials)) {
             continue;

@@ -1,9 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raft/votes.h"
 
+#include <utility>
+
 #include "raft/events.h"
+#include "raft/narration.h"
 
 namespace lockstep::raft {
+
+bool hasStaleLog(const RequestVote& request, const Log& log) {
+    return std::pair(request.lastLogTerm, request.lastLogIndex) <
+           std::pair(log.lastTerm(), log.lastIndex());
+}
 
 void sayCount(const Server& node, ServerId voter, bool granted, Outbox& out) {
     const Tally tally(node.configuration, node.votesGranted);
@@ -13,11 +21,11 @@ void sayCount(const Server& node, ServerId voter, bool granted, Outbox& out) {
                 granted
                     ? "{server} receives {voter}'s vote. It has votes from "
                       "{votes} of {servers} new and {oldVotes} of {oldServers} "
-                      "old servers, and needs a majority of each [§6]."
+                      "old servers, and needs a quorum of each [§6]."
                     : "{server} learns that {voter} denied its vote request. "
                       "It still has votes from {votes} of {servers} new and "
-                      "{oldVotes} of {oldServers} old servers, and needs a "
-                      "majority of each [§6].",
+                      "{oldVotes} of {oldServers} old servers, and needs "
+                      "a quorum of each [§6].",
                 node.id, voter, tally.votes, tally.servers, tally.oldVotes,
                 tally.oldServers);
     } else {
@@ -29,6 +37,8 @@ void sayCount(const Server& node, ServerId voter, bool granted, Outbox& out) {
                       "It still has {votes} of the {needed} votes it needs.",
                 node.id, voter, tally.votes, needed);
     }
+    if (granted && out.has(Flaw::allMustAgree))
+        sayIfWrongQuorum(node, node.votesGranted, "become the leader", out);
 }
 
 void denyVote(const Server& node, const RequestVote& request,
@@ -50,6 +60,14 @@ void denyVote(const Server& node, const RequestVote& request,
                 "voted for {voted} in term {term}, and a server votes only "
                 "once per term [§5.2].",
                 node.id, candidate, *node.votedFor, node.currentTerm);
+    } else if (!hasStaleLog(request, node.log)) {
+        out.say(events.voteDenied,
+                {Flaw::longestLogWins,
+                 "{voter} denies {candidate}'s vote request just because its "
+                 "own log is longer. That log ends at index {index} in term "
+                 "{term}, so a correct server would vote for {candidate}, "
+                 "whose log ends in a later term [§5.4.1]."},
+                node.id, candidate, node.log.lastIndex(), node.log.lastTerm());
     } else {
         out.say(events.voteDenied,
                 "{voter} denies {candidate}'s vote request. {voter}'s log is "

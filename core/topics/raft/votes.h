@@ -21,6 +21,9 @@ struct Tally {
     int oldServers;
 };
 
+// Whether the election restriction rules out this candidate, ignoring flaws.
+bool hasStaleLog(const RequestVote& request, const Log& log);
+
 // Says that a vote came in, or did not.
 void sayCount(const Server& node, ServerId voter, bool granted, Outbox& out);
 

@@ -222,13 +222,15 @@ struct World {
     const Server& server(ServerId id) const { return servers[id.index]; }
     bool has(Flaw flaw) const { return flaws.has(flaw); }
 
-    // How many of these servers are a majority; or what a flaw takes for one.
+    // [quorum]
+    // A quorum is a majority, so any two quorums have a server in common.
     int quorum(ServerSet members) const {
         const int size = members.size();
         if (has(Flaw::allMustAgree)) return size;
         if (has(Flaw::halfQuorum)) return size < 2 ? 1 : size / 2;
         return size / 2 + 1;
     }
+    // [quorum]
 
     bool operator==(const World&) const = default;
 };

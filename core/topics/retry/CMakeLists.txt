@@ -6,6 +6,7 @@ add_library(lockstep_retry STATIC
   client.cpp
   dependency.cpp
   facts.cpp
+  flaw_narration.cpp
   policy.cpp
   topic.cpp
   verbs.cpp)

@@ -6,6 +6,7 @@
 #include "requests/arrivals.h"
 #include "retry/dependency.h"
 #include "retry/events.h"
+#include "retry/flaw_narration.h"
 
 namespace lockstep::retry {
 namespace {
@@ -167,6 +168,20 @@ Duration delayOf(World& world, Call& call, std::uint32_t retry,
 }
 // [delay]
 
+Sentence tooLateSentence(const World& world, Time deadline, bool isPushback) {
+    if (!isPushback && world.has(Flaw::noCap) &&
+        world.cluster.now + world.settings.cap <= deadline) {
+        // rule: retry/client#retry
+        return {Flaw::noCap,
+                "The client gives up on call {call} after attempt {attempts}, "
+                "because its uncapped delay runs past the deadline. A correct "
+                "client would cap the delay and retry in time."};
+    }
+    // rule: retry/client#retry
+    return "The client gives up on call {call} after attempt {attempts}. "
+           "The next attempt would start after the deadline.";
+}
+
 // [retry]
 // Schedules the next attempt after the backoff or pushback delay, or gives up.
 void retryOrGiveUp(World& world, Slot slot, Answer answer,
@@ -192,9 +207,7 @@ void retryOrGiveUp(World& world, Slot slot, Answer answer,
     const auto deadline = deadlineOf(world, call);
     if (deadline && world.cluster.now + delay > *deadline) {
         giveUp(world, slot,
-               "The client gives up on call {call} after attempt {attempts}. "
-               "The next attempt would start after the deadline.",
-               playing);
+               tooLateSentence(world, *deadline, asked.has_value()), playing);
         return;
     }
     ++call.retries;
@@ -205,9 +218,7 @@ void retryOrGiveUp(World& world, Slot slot, Answer answer,
     }
     if (!asked && call.number == world.delaysOf) world.delays.push_back(delay);
     world.retries.set(slot, world.cluster.after(delay));
-    say(playing, events.backsOff,
-        "Call {call} backs off for {delay} before attempt {next}.", call.number,
-        delay, call.attempts + 1);
+    sayBackoff(world, call, answer, delay, asked.has_value(), playing);
 }
 // [retry]
 
@@ -230,6 +241,7 @@ void hedgeOrGiveUp(World& world, Slot slot, Answer answer,
         answer == Answer::permanent && !world.has(Flaw::allErrors);
     if (more && !why) {
         countRetry(world, answer);
+        sayIfErrorIgnored(call, answer, playing);
         sendAttempt(world, slot, playing);
     } else if (why && (ends || call.underWay == 0)) {
         giveUp(world, slot, why, playing);

@@ -29,6 +29,9 @@ struct EventKinds {
     EventKind cameUp{"retry.dependency_up", Weight::milestone, Glyph::up};
     EventKind hung{"retry.dependency_hangs", Weight::milestone, Glyph::warning};
     EventKind keyMissing{"retry.key_missing"};
+
+    // Only with a flaw.
+    EventKind errorIgnored{"retry.error_ignored"};
 };
 inline constexpr EventKinds events;
 

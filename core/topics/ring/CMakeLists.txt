@@ -12,6 +12,7 @@ add_library(lockstep_ring STATIC
   claims.cpp
   collisions.cpp
   facts.cpp
+  flaw_narration.cpp
   hash_ring.cpp
   hashing.cpp
   keys.cpp

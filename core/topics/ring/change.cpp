@@ -5,6 +5,7 @@
 
 #include "ring/collisions.h"
 #include "ring/events.h"
+#include "ring/flaw_narration.h"
 #include "ring/schemes.h"
 #include "ring/stayed.h"
 
@@ -191,6 +192,15 @@ Sentence whatLeftMoved(const Change& change) {
            "hashing would move {mod}.";
 }
 
+Sentence joinSentence(const Placement& placement) {
+    // rule: ring/change#add-server
+    return placement.plan.sorted
+               ? "{server} joins the ring with {points} points. It takes over "
+                 "the arc that ends at each of them."
+               : "{server} joins the ring. Its points ({points} in all) go at "
+                 "the end of the list.";
+}
+
 void reportAdded(const World& world, const Playing& playing) {
     if (!playing.events) return;
     const Change& change = *world.change;
@@ -209,7 +219,7 @@ void reportAdded(const World& world, const Playing& playing) {
                 "{shared} landed on the same position as another server's "
                 "point.",
                 name, static_cast<std::uint64_t>(count), shared);
-        } else if (count == 1) {
+        } else if (count == 1 && world.placement->plan.sorted) {
             // rule: ring/change#add-server
             say(playing, events.serverAdded,
                 "{server} joins the ring. It takes over the arc that ends at "
@@ -217,9 +227,7 @@ void reportAdded(const World& world, const Playing& playing) {
                 name);
         } else {
             // rule: ring/change#add-server
-            say(playing, events.serverAdded,
-                "{server} joins the ring with {points} points. It takes over "
-                "the arc that ends at each of them.",
+            say(playing, events.serverAdded, joinSentence(*world.placement),
                 name, static_cast<std::uint64_t>(count));
         }
     } else {
@@ -345,6 +353,7 @@ void add(World& world, Symbol name, const Playing& playing) {
                 : place(before.plan, serversOf(world), before.keys),
             changeOf(ChangeKind::added, world, last));
     reportAdded(world, playing);
+    sayRingFlaws(world, playing);
 }
 // [add-server]
 
@@ -361,6 +370,7 @@ void remove(World& world, Symbol name, const Playing& playing) {
                 : place(before.plan, serversOf(world), before.keys),
             changeOf(ChangeKind::removed, past, leaver));
     reportRemoved(world, playing);
+    sayRingFlaws(world, playing);
 }
 // [remove-server]
 
@@ -386,6 +396,7 @@ void reweigh(World& world, Symbol name, std::uint32_t weight,
     replace(world, past, place(before.plan, serversOf(world), before.keys),
             std::move(change));
     reportReweighted(world, playing);
+    sayRingFlaws(world, playing);
 }
 // [reweigh]
 
@@ -404,6 +415,7 @@ void adjusted(World& world, const Playing& playing) {
         place(plan, serversOf(world), sameKeys ? before : keysFor(world, plan)),
         std::move(change));
     reportAdjusted(world, playing);
+    sayRingFlaws(world, playing);
 }
 // [adjust]
 

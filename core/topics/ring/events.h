@@ -24,6 +24,10 @@ struct EventKinds {
     EventKind readPastTheEnd{"ring.read_past_the_end", Weight::milestone,
                              Glyph::warning};
     EventKind pointsCollide{"ring.points_collide"};
+
+    // Only with a flaw.
+    EventKind virtualNodesIgnored{"ring.virtual_nodes_ignored"};
+    EventKind pointsUnsorted{"ring.points_unsorted"};
 };
 inline constexpr EventKinds events;
 

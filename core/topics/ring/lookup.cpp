@@ -74,8 +74,10 @@ void findNobody(World& world, const Playing& playing) {
     if (world.has(Flaw::emptyRing)) {
         world.ranPastTheEnd = true;
         say(playing, events.readPastTheEnd,
-            "The lookup of {key} reads point 0 of an empty list. A real "
-            "program would crash here, because the index is out of range.",
+            {Flaw::emptyRing,
+             "The lookup of {key} reads point 0 of an empty list, which would "
+             "crash a real program. A correct lookup would check for an empty "
+             "ring and report an error."},
             world.lookedUp);
     } else {
         say(playing, events.noOwner,

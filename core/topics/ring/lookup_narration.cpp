@@ -79,10 +79,7 @@ public:
                     "full server accepts no more keys.",
                     std::uint64_t{stop.count});
                 return;
-            case StopKind::owner:
-                say(playing_, events.ownerFound,
-                    belongs(placement_.plan.scheme), key_, server);
-                return;
+            case StopKind::owner: tellOwner(server); return;
             case StopKind::passed: tellPassed(stop); return;
             case StopKind::replica:
                 // rule: ring/placement#replicas
@@ -150,7 +147,7 @@ private:
                 "The cluster size is only {servers}, too small for {replicas} "
                 "replicas. Each server stores one replica.",
                 found, world_.dials.replicas);
-        } else if (usesRing(placement_.plan.scheme)) {
+        } else if (usesRing(placement_.plan.scheme) && placement_.plan.sorted) {
             // rule: ring/hash_ring#replicas
             say(playing_, events.replicasFound,
                 "The key is also replicated on these servers: {servers}. They "
@@ -249,10 +246,56 @@ private:
         }
     }
 
+    // The point that the search should have found, if it found another.
+    const Point* missedPoint() const {
+        if (!usesRing(placement_.plan.scheme) || placement_.plan.sorted)
+            return nullptr;
+        const auto& points = placement_.ring.points();
+        const Position key = place();
+        // Unsigned subtraction gives the clockwise distance.
+        const Point& next = *std::min_element(
+            points.begin(), points.end(), [&](const Point& a, const Point& b) {
+                return a.position - key < b.position - key;
+            });
+        const Point& found = points[placement_.ring.find(key)];
+        return found.position == next.position ? nullptr : &next;
+    }
+
+    void tellOwner(Symbol server) {
+        const Plan& plan = placement_.plan;
+        const Point* missed = missedPoint();
+        if (plan.scheme == Scheme::bounded && !plan.sorted) {
+            // rule: ring/schemes#bounded
+            say(playing_, events.ownerFound,
+                "{key} belongs to {server}. It is the next server in the "
+                "unsorted list that had spare capacity.",
+                key_, server);
+        } else if (missed && nameOf(world_, missed->server) != server) {
+            // rule: ring/hash_ring#find-owner
+            say(playing_, events.ownerFound,
+                {Flaw::unsorted,
+                 "{key} goes to {server}, which is the wrong server. On a "
+                 "sorted ring, the search would have found {correct}, the next "
+                 "server clockwise."},
+                key_, server, nameOf(world_, missed->server));
+        } else {
+            say(playing_, events.ownerFound, belongs(plan.scheme), key_,
+                server);
+        }
+    }
+
     void tellPoint(const Point& point) {
         const Symbol name = nameOf(world_, point.server);
         const Symbol at = percentRound(world_, point.position);
-        if (point.position < place() && placement_.ring.sorted()) {
+        if (const Point* missed = missedPoint()) {
+            // rule: ring/hash_ring#find-owner
+            say(playing_, events.searched,
+                {Flaw::unsorted,
+                 "The search of the unsorted list ends at point {number} of "
+                 "{server}, at {percent}%. On a sorted ring, it would have "
+                 "found the next point clockwise, at {correct}%."},
+                point.number, name, at, percentRound(world_, missed->position));
+        } else if (point.position < place() && placement_.ring.sorted()) {
             // rule: ring/hash_ring#find-owner
             say(playing_, events.searched,
                 "The search wraps around to point {number} of {server}, at "

@@ -20,6 +20,9 @@ struct EventKinds {
     EventKind parallel{"scale.parallel"};
     EventKind exchange{"scale.exchange"};
     EventKind splitDone{"scale.split_done", Weight::milestone, Glyph::check};
+
+    // Only with a flaw.
+    EventKind staysIdle{"scale.stays_idle"};
 };
 inline constexpr EventKinds events;
 

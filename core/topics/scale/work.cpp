@@ -94,6 +94,38 @@ WorkerNumber freeWorker(const World& world) {
     return number;
 }
 
+void sayWaits(const World& world, const Job& job, const Line& line,
+              const Playing& playing) {
+    if (world.has(Flaw::ownQueues) && freeWorker(world) < usable(world)) {
+        say(playing, events.waits,
+            {Flaw::ownQueues,
+             "Job {job} joins a busy worker's queue at position {place}, "
+             "although W{idle} is idle. With a shared queue, W{idle} would be "
+             "put to work."},
+            job.number, line.waiting, freeWorker(world) + 1);
+    } else {
+        say(playing, events.waits,
+            "Job {job} joins the queue at position {place}.", job.number,
+            line.waiting);
+    }
+}
+
+void sayFinished(WorkerNumber number, const Job& job, Duration inAll,
+                 Duration measured, const Playing& playing) {
+    if (measured != inAll) {
+        say(playing, events.finished,
+            {Flaw::forgetsTheWait,
+             "W{worker} finishes job {job} with a latency of {time} but "
+             "reports only {reported}. A correct measurement would include the "
+             "time in the queue."},
+            number + 1, job.number, inAll, measured);
+    } else {
+        say(playing, events.finished,
+            "W{worker} finishes job {job} with a latency of {time}.",
+            number + 1, job.number, inAll);
+    }
+}
+
 // Where a job that has come goes.
 void place(World& world, Slot slot, const Playing& playing) {
     const bool own = world.has(Flaw::ownQueues);
@@ -109,14 +141,21 @@ void place(World& world, Slot slot, const Playing& playing) {
     }
     Line& line = own ? world.workers[chosen].line : world.line;
     enqueue(world, line, slot);
-    say(playing, events.waits, "Job {job} joins the queue at position {place}.",
-        world.jobs[slot].number, line.waiting);
+    sayWaits(world, world.jobs[slot], line, playing);
 }
 
 void take(World& world, WorkerNumber number, const Playing& playing) {
     if (number >= usable(world) || world.split.isRunning()) return;
     const Slot next = nextFor(world, world.workers[number]);
-    if (next != noSlot) begin(world, number, next, playing);
+    if (next != noSlot) {
+        begin(world, number, next, playing);
+    } else if (world.has(Flaw::ownQueues) && world.waiting > 0) {
+        say(playing, events.staysIdle,
+            {Flaw::ownQueues,
+             "W{worker} sits idle while work waits in another worker's queue. "
+             "With a shared queue, it would take the oldest waiting job."},
+            number + 1);
+    }
 }
 
 // Jobs of a line that nobody serves any more wait with all others.
@@ -214,9 +253,7 @@ void finish(World& world, WorkerNumber number, const Playing& playing) {
     ++world.totals.finished;
     world.totals.latency += measured;
     world.times.add(measured);
-    say(playing, events.finished,
-        "W{worker} finishes job {job} with a latency of {time}.", number + 1,
-        job.number, inAll);
+    sayFinished(number, job, inAll, measured, playing);
     take(world, number, playing);
     answer(world, job, playing);
 }

@@ -61,6 +61,11 @@ struct EventKinds {
     EventKind blocked{"shard.blocked", Weight::milestone, Glyph::warning};
     EventKind inquiryAnswered{"shard.inquiry_answered"};
     EventKind salted{"shard.salted", Weight::milestone, Glyph::pencil};
+
+    // Only with a flaw.
+    EventKind redirectSkipped{"shard.redirect_skipped"};
+    EventKind lockSkipped{"shard.lock_skipped"};
+    EventKind sentEarly{"shard.sent_early"};
 };
 inline constexpr EventKinds events;
 

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "shard/events.h"
+
 namespace lockstep::shard {
 
 SmallVector<ServerId, 4> Outbox::members() const {
@@ -36,6 +38,15 @@ void Outbox::send(ServerId to, const Message& message) {
         return;
     }
     sendTo(primaryOf(to), message);
+    if (!waits) return;
+    say(events.sentEarly,
+        {Flaw::earlyAnswer,
+         "{primary} {sends} to {receiver} without waiting for its followers. A "
+         "correct primary would hold the message until every follower had "
+         "acknowledged its latest state."},
+        self(),
+        std::holds_alternative<Reply>(message) ? "replies" : "sends a message",
+        to);
 }
 // [output-rule]
 

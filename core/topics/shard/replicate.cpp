@@ -300,7 +300,14 @@ void receive(Shard& shard, const Copy& copy, ServerId primary, Outbox& out) {
         static_cast<ShardState&>(shard) = *copy.state;
         shard.number = copy.number;
         shard.epoch = theirs.epoch;
-        if (copy.news) {
+        if (old) {
+            out.say(replicaEvents.copyStored,
+                    {Flaw::oldPrimary,
+                     "{server} stores update {number} from {primary}, although "
+                     "it is from an earlier epoch. A correct replica would "
+                     "reject the update."},
+                    shard.server, copy.number, primary);
+        } else if (copy.news) {
             out.say(replicaEvents.copyStored,
                     "{server} stores update {number} from {primary}.",
                     shard.server, copy.number, primary);

@@ -45,9 +45,10 @@ void send(Client& client, Asked& asked, ServerId to, MoveId asking,
 void refuse(Client& client, Asked& asked, ServerId shard, Outbox& out) {
     if (out.has(Flaw::unknownShard) && asked.kind != Kind::get) {
         out.say(events.answered,
-                "{client} reports that its {kind} of {key} succeeded, although "
-                "shard {shard} no longer exists. A flaw makes the client "
-                "ignore the error.",
+                {Flaw::unknownShard,
+                 "{client} reports that its {kind} of {key} succeeded, "
+                 "although shard {shard} no longer exists. A correct client "
+                 "would report an error and refresh its routing table."},
                 client.server, nameOf(asked.kind), asked.key, shard);
         out.noteVoid(asked.key);
         Answer believed;

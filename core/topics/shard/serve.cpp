@@ -95,6 +95,27 @@ void sendAsk(const Shard& shard, const Request& request, const Place& place,
 }
 // [ask]
 
+void sayIfUnlocked(const Shard& shard, const Request& request, bool isMoving,
+                   Outbox& out) {
+    if (!isMoving) return;
+    out.say(events.lockSkipped,
+            {Flaw::unlockedMove,
+             "{shard} accepts a request for {key} while the row is moving to "
+             "another shard. A correct shard would lock the row and tell the "
+             "client to try again."},
+            shard.server, request.key);
+}
+
+void sayIfNotRedirected(const Shard& shard, const Request& request,
+                        bool belongsHere, Outbox& out) {
+    if (belongsHere) return;
+    out.say(events.redirectSkipped,
+            {Flaw::noRedirect,
+             "{shard} serves the request for {key}, although that key belongs "
+             "on another shard. A correct shard would redirect the client."},
+            shard.server, request.key);
+}
+
 // [busy]
 // A row is locked while it is in transit to another shard, and while a prepared
 // transaction may be about to change it.
@@ -108,7 +129,10 @@ bool isBusy(const Shard& shard, const Request& request, Outbox& out) {
         return true;
     }
     const Prepared* prepared = shard.preparedFor(request.key);
-    if (!prepared) return false;
+    if (!prepared) {
+        sayIfUnlocked(shard, request, onItsWay, out);
+        return false;
+    }
     out.say(events.rowBusy,
             "{shard} tells the client to try again, because {key} is locked. "
             "The shard voted yes on transaction {transaction} and is waiting "
@@ -152,6 +176,7 @@ void receive(Shard& shard, const Request& request, ServerId client,
         out.send(client, TryAgain{request.id, request.attempt});
     } else if (out.has(Flaw::noRedirect)) {
         serve(shard, request, client, out);
+        sayIfNotRedirected(shard, request, owns ? !wentOver : wasSent, out);
     } else if (owns && wentOver) {
         sendAsk(shard, request, place, *leaving, client, out);
     } else if (owns || wasSent) {

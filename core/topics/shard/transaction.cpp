@@ -57,8 +57,10 @@ void decideCommit(Transaction& transaction, Outbox& out) {
 // whether the other can.
 void writeUnasked(Router& router, Transaction& transaction, Outbox& out) {
     out.say(events.pairBegan,
-            "{router} sends each shard its write without holding a vote. A "
-            "flaw has turned off two-phase commit.",
+            {Flaw::halfWrite,
+             "{router} sends each shard its write without holding a vote. A "
+             "correct coordinator would use two-phase commit, so that either "
+             "both writes take effect or neither does."},
             router.server);
     for (const Half& half : transaction.halves)
         out.send(half.shard, Commit{transaction.id, half.key, half.value});
@@ -302,10 +304,15 @@ void receive(Shard& shard, const Commit& commit, Outbox& out) {
         const std::uint32_t written = write(shard, commit.key, commit.value,
                                             out.router(), commit.id, out);
         out.noteHalf(commit.id, commit.key, written);
-        out.say(
-            events.halfWritten,
-            "{shard} commits {key} = {value} for transaction {transaction}.",
-            shard.server, commit.key, commit.value, commit.id);
+        out.say(events.halfWritten,
+                held ? Sentence("{shard} commits {key} = {value} for "
+                                "transaction {transaction}.")
+                     : Sentence(Flaw::halfWrite,
+                                "{shard} writes {key} = {value} for "
+                                "transaction {transaction} without having "
+                                "voted. A correct participant would commit "
+                                "only a write that it had prepared."),
+                shard.server, commit.key, commit.value, commit.id);
         if (held) release(shard, *held, out);
     }
     const Row* row = shard.store.find(commit.key, out.symbols);
@@ -333,9 +340,11 @@ void inquire(Shard& shard, Outbox& out) {
         const Prepared one = shard.prepared[i];
         if (out.has(Flaw::decidesAlone)) {
             out.say(events.halfForgotten,
-                    "{shard} times out and aborts transaction {transaction} on "
-                    "its own. A flaw allows this, even though the other "
-                    "participant may have committed.",
+                    {Flaw::decidesAlone,
+                     "{shard} times out and aborts transaction {transaction} "
+                     "on its own. The other shard may have committed, so a "
+                     "correct participant would keep asking the coordinator "
+                     "for the decision."},
                     shard.server, one.id);
             release(shard, shard.prepared[i], out);
             continue;

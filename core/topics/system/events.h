@@ -21,6 +21,9 @@ struct EventKinds {
     EventKind incident{"system.incident", Weight::milestone, Glyph::warning};
     EventKind evening{"system.evening", Weight::milestone, Glyph::clock};
     EventKind morning{"system.morning", Weight::milestone, Glyph::star};
+
+    // Only with a flaw.
+    EventKind extraProbe{"system.extra_probe"};
 };
 inline constexpr EventKinds events;
 

@@ -5,6 +5,7 @@
 
 #include "balance/serve.h"
 #include "breaker/calls.h"
+#include "breaker/events.h"
 #include "retry/client.h"
 #include "retry/dependency.h"
 #include "system/events.h"
@@ -13,8 +14,8 @@
 namespace lockstep::system {
 namespace {
 
-// The breaker numbers what it is asked about in its own way; of what it says
-// only its changes of state are told.
+// The breaker has its own call numbers, so the system reports only its state
+// changes and the effects of its flaws.
 class Milestones {
 public:
     explicit Milestones(const Playing& playing) : playing_(playing) {
@@ -25,8 +26,18 @@ public:
     Milestones& operator=(const Milestones&) = delete;
     ~Milestones() {
         for (const Event& event : all_) {
-            if (event.kind->weight != lockstep::Weight::milestone) continue;
-            playing_.events->push_back(event);
+            const bool isFlawed = event.sentence.flaw.has_value();
+            if (isFlawed && event.kind == &breaker::events.probePassed) {
+                // rule: breaker/breaker#let-a-probe-through
+                say(playing_, events.extraProbe,
+                    {Flaw::openDoor,
+                     "The half-open breaker lets another call through, "
+                     "although it has reached its probe limit. A correct "
+                     "breaker would reject the call."});
+            } else if (isFlawed ||
+                       event.kind->weight == lockstep::Weight::milestone) {
+                playing_.events->push_back(event);
+            }
         }
     }
     const Playing& playing() const { return quiet_; }

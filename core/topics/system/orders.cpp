@@ -23,8 +23,12 @@ void hearShard(World& world, const shard::Client& client,
     if (client.last.error == shard::Answer::Error::none) {
         world.stored.add(world.cluster.now);
         say(playing, events.stored,
-            "{consumer} has stored {order}. The shard confirmed the write, so "
-            "the consumer can now acknowledge the message.",
+            world.orders.queue.consumers[id.index].acknowledged
+                ? "{consumer} has stored {order}. It had already acknowledged "
+                  "the message."
+                : "{consumer} has stored {order}. The shard confirmed the "
+                  "write, so "
+                  "the consumer can now acknowledge the message.",
             id, client.last.key);
         queue::finish(world.orders, id, {});
         return;

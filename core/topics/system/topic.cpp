@@ -173,8 +173,9 @@ std::vector<FlawSpec> flaws() {
     return all;
 }
 
-template <class Part, class PartWorld>
-void shareFlaws(const World& world, PartWorld& part) {
+// The index of each shared flaw in the system's table and in the part's.
+template <class Part>
+const std::vector<std::pair<int, int>>& sharedFlaws() {
     // This runs at every step, so the names are matched only once.
     static const auto places = [] {
         std::vector<std::pair<int, int>> pairs;
@@ -186,8 +187,37 @@ void shareFlaws(const World& world, PartWorld& part) {
         }
         return pairs;
     }();
-    for (const auto& [here, there] : places)
+    return places;
+}
+
+template <class Part, class PartWorld>
+void shareFlaws(const World& world, PartWorld& part) {
+    for (const auto& [here, there] : sharedFlaws<Part>())
         part.flaws.set(there, world.flaws.has(here));
+}
+
+template <class Part>
+void renumberFlaw(Event& event) {
+    const auto& kinds = Part::info().eventKinds;
+    if (std::count(kinds.begin(), kinds.end(), event.kind) == 0) return;
+    for (const auto& [here, there] : sharedFlaws<Part>()) {
+        if (event.sentence.flaw == there)
+            event.sentence.flaw = static_cast<std::uint8_t>(here);
+    }
+}
+
+// A part's events name flaws by their index in the part's table. Actions nest,
+// so an event can pass through here twice. That is safe as long as no new index
+// is the old index of another flaw that the same part shares.
+void renumberFlaws(const Playing& playing) {
+    if (!playing.events) return;
+    for (Event& event : *playing.events) {
+        if (!event.sentence.flaw) continue;
+        renumberFlaw<retry::Topic>(event);
+        renumberFlaw<breaker::Topic>(event);
+        renumberFlaw<queue::Topic>(event);
+        renumberFlaw<shard::Topic>(event);
+    }
 }
 
 // The flaws that are on, and who is up and how slow, as the parts have it.
@@ -322,6 +352,7 @@ void Topic::start(World& world, std::vector<Fault>& faults) {
 void Topic::apply(World& world, const Action& action, const Playing& playing) {
     share(world);
     DeclaredTopic::apply(world, action, playing);
+    renumberFlaws(playing);
 }
 
 // There may be more consumers now for what waits.
@@ -347,12 +378,14 @@ void Topic::crash(World& world, ServerId server, const Playing& playing) {
     balance::Topic::crash(*Turn(world, world.pool), server, playing);
     for (const balance::Slot slot : lost)
         bringBack(world, slot, false, playing);
+    renumberFlaws(playing);
 }
 
 void Topic::restart(World& world, ServerId server, const Playing& playing) {
     share(world);
     if (!world.isBehindBalancer(server)) {
         restartBehind(world, server, playing);
+        renumberFlaws(playing);
         return;
     }
     balance::Topic::restart(*Turn(world, world.pool), server, playing);

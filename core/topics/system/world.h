@@ -10,6 +10,16 @@
 
 namespace lockstep::system {
 
+// The flaws that the system shares with its parts, in the order of its table.
+enum class Flaw : std::uint8_t {
+    allErrors,
+    noJitter,
+    forgetsOpening,
+    openDoor,
+    acknowledgesFirst,
+    earlyAnswer
+};
+
 // Which of the two is around the other. Retry outside: each attempt asks the
 // breaker. Retry inside: a call asks it once, with all its attempts.
 enum class Order : std::uint8_t { retryOutside, retryInside };

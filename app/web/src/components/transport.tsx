@@ -87,17 +87,26 @@ export function Transport({ stage }: { stage: Stage }) {
                 <Icon name="forward" />
             </button>
             <div class="timeline">
-                <input
-                    type="range"
-                    aria-label="Timeline"
-                    aria-valuetext={position}
-                    min={0}
-                    max={stage.steps}
-                    value={stage.step}
-                    onInput={(event) => {
-                        send({ call: 'seek', step: event.currentTarget.valueAsNumber });
-                    }}
-                />
+                <div class="track">
+                    <input
+                        type="range"
+                        aria-label="Timeline"
+                        aria-valuetext={position}
+                        min={0}
+                        max={stage.steps}
+                        value={stage.step}
+                        onInput={(event) => {
+                            send({ call: 'seek', step: event.currentTarget.valueAsNumber });
+                        }}
+                    />
+                    {stage.flawedSteps.map((step) => (
+                        <span
+                            key={step}
+                            class="flaw-mark"
+                            style={{ '--at': String(step / stage.steps) }}
+                        />
+                    ))}
+                </div>
                 <span class="position">{position}</span>
             </div>
             <div class="speed" role="group" aria-label="Speed" title={stage.speedMeaning}>

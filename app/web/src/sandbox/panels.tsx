@@ -39,9 +39,12 @@ function RuleSection({ rule, onShowCode }: { rule: Rule; onShowCode: (link: stri
                     </button>
                 )}
             </div>
-            {lines.map(({ text, active }, index) => (
+            {lines.map(({ text, isStruckOut, active }, index) => (
                 <p key={index} aria-current={active && 'step'}>
-                    <code>{text}</code>
+                    <code>
+                        {isStruckOut ? /^ */.exec(text)?.[0] : text}
+                        {isStruckOut && <del title="Broken by a flaw">{text.trimStart()}</del>}
+                    </code>
                     {active && (
                         <small>{[active.actor, active.values].filter(Boolean).join(': ')}</small>
                     )}
@@ -51,15 +54,16 @@ function RuleSection({ rule, onShowCode }: { rule: Rule; onShowCode: (link: stri
     );
 }
 
-function Rules({ rules }: { rules: Rule[] }) {
+function Rules({ rules, isPlaying }: { rules: Rule[]; isPlaying: boolean }) {
     const [link, setLink] = useState('');
     const list = useRef<HTMLDivElement>(null);
     const active = rules.findIndex((rule) => rule.lines.some((line) => line.active));
     useEffect(() => {
-        scrollPanelTo(list.current?.children[active]);
-    }, [active]);
+        // During playback, the active rule changes too often to follow.
+        if (!isPlaying) scrollPanelTo(list.current?.children[active]);
+    }, [active, isPlaying]);
     return (
-        <div ref={list} class="rules">
+        <div ref={list} class={isPlaying ? 'rules playing' : 'rules'}>
             {rules.map((rule) => (
                 <Cached key={rule.title} by={rule}>
                     <RuleSection rule={rule} onShowCode={setLink} />
@@ -253,7 +257,7 @@ export function SidePanel({ view, isOpen, onOpenChange }: SidePanelProps) {
                 aria-labelledby={`tab-${view.tab}`}
                 tabIndex={0}
             >
-                {view.rules && <Rules rules={view.rules} />}
+                {view.rules && <Rules rules={view.rules} isPlaying={view.stage.isPlaying} />}
                 {view.settings && <SettingsPanel settings={view.settings} />}
                 {view.invariants && (
                     <Invariants
