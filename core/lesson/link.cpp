@@ -202,7 +202,8 @@ std::optional<CodePlace> codeOf(const std::string& target, std::string& why) {
     int line = 0;
     for (const std::string_view text : script::linesOf(source.bytes)) {
         ++line;
-        if (text == mark) return CodePlace{std::string(source.path), line + 1};
+        if (text.ends_with(mark))
+            return CodePlace{std::string(source.path), line + 1};
     }
     const bool hasFile =
         embeddedSource("core/topics/" + file + ".cpp").data() ||
