@@ -12,6 +12,7 @@
 #include "cli/lesson_check.h"
 #include "cli/sources.h"
 #include "cli/specs.h"
+#include "exporting/zip.h"
 #include "io/atomic_write.h"
 #include "kernel/suggestion.h"
 #include "lesson/reader.h"
@@ -19,7 +20,6 @@
 #include "publish/site_folder.h"
 #include "publish/site_lessons.h"
 #include "publish/site_scorm.h"
-#include "publish/site_zip.h"
 #include "script/text.h"
 
 namespace lockstep::cli {
@@ -193,7 +193,7 @@ std::string writeSite(const SiteOutput& output, const fs::path& player,
         if (output.format == SiteFormat::folder)
             return publish::writeSiteFolder(output.path, *files);
         files->push_back(publish::manifestOf(*files));
-        bytes = publish::zipSite(*files);
+        bytes = exporting::zipped(*files);
         if (!bytes) error = "the site is too large for a zip file; publish it to a folder";
     }
     if (!bytes) return error;

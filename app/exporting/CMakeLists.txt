@@ -3,13 +3,16 @@
 find_library(LOCKSTEP_HB_SUBSET harfbuzz-subset REQUIRED)
 find_library(LOCKSTEP_HB harfbuzz REQUIRED)
 find_path(LOCKSTEP_HB_INCLUDE hb-subset.h PATH_SUFFIXES harfbuzz REQUIRED)
-find_library(LOCKSTEP_ZIP zip REQUIRED)
-find_path(LOCKSTEP_ZIP_INCLUDE zip.h REQUIRED)
 find_library(LOCKSTEP_GIF gif REQUIRED)
 find_path(LOCKSTEP_GIF_INCLUDE gif_lib.h REQUIRED)
 find_package(ZLIB REQUIRED)
 
 lockstep_optimise(2)
+add_library(lockstep_zip STATIC zip.cpp)
+set_target_properties(lockstep_zip PROPERTIES AUTOMOC OFF)
+target_include_directories(lockstep_zip PUBLIC ..)
+target_link_libraries(lockstep_zip PRIVATE lockstep_options ZLIB::ZLIB)
+
 add_library(lockstep_exporting STATIC
     exporting.cpp
     film.cpp
@@ -26,13 +29,12 @@ add_library(lockstep_exporting STATIC
     pptx_shapes.cpp
     series.cpp
     svg.cpp
-    web_page.cpp
-    zip.cpp)
+    web_page.cpp)
 target_include_directories(lockstep_exporting SYSTEM PRIVATE
-  ${LOCKSTEP_HB_INCLUDE} ${LOCKSTEP_ZIP_INCLUDE} ${LOCKSTEP_GIF_INCLUDE})
+  ${LOCKSTEP_HB_INCLUDE} ${LOCKSTEP_GIF_INCLUDE})
 target_link_libraries(lockstep_exporting
-  PUBLIC lockstep_theme lockstep_svg
-  PRIVATE lockstep_resources ${LOCKSTEP_HB_SUBSET} ${LOCKSTEP_HB} ${LOCKSTEP_ZIP} ${LOCKSTEP_GIF}
+  PUBLIC lockstep_theme lockstep_svg lockstep_zip
+  PRIVATE lockstep_resources ${LOCKSTEP_HB_SUBSET} ${LOCKSTEP_HB} ${LOCKSTEP_GIF}
           ZLIB::ZLIB lockstep_io)
 
 # The MP4 encoder is an optional module that is loaded on demand; h264.h says why.

@@ -79,7 +79,7 @@ public:
         std::vector<ZipEntry> parts = packageParts(theme_, options_.title, count_);
         parts.insert(parts.end(), std::make_move_iterator(slides_.begin()),
                      std::make_move_iterator(slides_.end()));
-        return zipped(parts);
+        return QByteArray::fromStdString(zipped(parts).value_or(""));
     }
 
 private:

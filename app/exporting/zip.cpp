@@ -1,67 +1,71 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "exporting/zip.h"
 
-#include <zip.h>
+#include <zlib.h>
 
-#include <memory>
+#include <cstdint>
+#include <initializer_list>
 
 namespace lockstep::exporting {
 namespace {
 
-// The first of January 2000, as MS-DOS has it: the time of writing would be other bytes each time.
-constexpr zip_uint16_t date = (2000 - 1980) << 9 | 1 << 5 | 1;
+constexpr std::uint64_t zipVersion = 20;
+constexpr std::uint64_t madeOnUnix = 3 << 8;
+constexpr std::uint64_t utf8NameFlag = 1 << 11;
+constexpr std::uint64_t fixedDate = (2000 - 1980) << 9 | 1 << 5 | 1;  // January 1, 2000
+constexpr std::uint64_t regularFileMode = 0100644;
+constexpr std::uint64_t maxZipBytes = 0xFFFFFFFE;
+constexpr std::uint64_t maxZipEntries = 0xFFFF;
 
-struct FreeSource {
-    void operator()(zip_source_t* source) const { zip_source_free(source); }
-};
-using Source = std::unique_ptr<zip_source_t, FreeSource>;
-
-// The archive takes what it is handed only if that went well.
-bool addTo(zip_t* archive, const ZipEntry& entry) {
-    Source content(zip_source_buffer(archive, entry.content.data(), entry.content.size(), 0));
-    if (!content) return false;
-    const zip_int64_t index =
-        zip_file_add(archive, entry.name.c_str(), content.get(), ZIP_FL_ENC_UTF_8);
-    if (index < 0) return false;
-    (void)content.release();
-    const auto place = static_cast<zip_uint64_t>(index);
-    return zip_file_set_dostime(archive, place, 0, date, 0) == 0 &&
-           zip_set_file_compression(archive, place, ZIP_CM_DEFLATE, 6) == 0;
+std::string littleEndian(int width, std::initializer_list<std::uint64_t> numbers) {
+    std::string bytes;
+    for (const std::uint64_t number : numbers) {
+        for (int i = 0; i < width; ++i)
+            bytes += static_cast<char>(number >> (8 * i) & 0xFF);
+    }
+    return bytes;
 }
 
-QByteArray bytesOf(zip_source_t* source) {
-    zip_stat_t about;
-    zip_stat_init(&about);
-    if (zip_source_open(source) != 0) return {};
-    QByteArray bytes;
-    if (zip_source_stat(source, &about) == 0) {
-        bytes.resize(static_cast<qsizetype>(about.size));
-        const zip_int64_t read = zip_source_read(source, bytes.data(), about.size);
-        if (read != static_cast<zip_int64_t>(about.size)) bytes.clear();
-    }
-    zip_source_close(source);
-    return bytes;
+// A zip entry holds a zlib stream without its two-byte header and four-byte checksum.
+std::optional<std::string> rawDeflate(const std::string& bytes) {
+    const auto inputSize = static_cast<uLong>(bytes.size());
+    uLongf size = compressBound(inputSize);
+    std::string stream(size, '\0');
+    if (compress(reinterpret_cast<Bytef*>(stream.data()), &size,
+                 reinterpret_cast<const Bytef*>(bytes.data()), inputSize) != Z_OK)
+        return std::nullopt;
+    return stream.substr(2, size - 6);
+}
+
+// The fields that an entry's local header and its central directory record have in common.
+std::string entryFields(const ZipEntry& file, std::size_t compressedSize) {
+    const uLong checksum =
+        crc32_z(0, reinterpret_cast<const Bytef*>(file.bytes.data()), file.bytes.size());
+    return littleEndian(2, {zipVersion, utf8NameFlag, Z_DEFLATED, 0, fixedDate}) +
+           littleEndian(4, {checksum, compressedSize, file.bytes.size()}) +
+           littleEndian(2, {file.path.size(), 0});
 }
 
 }  // namespace
 
-QByteArray zipped(const std::vector<ZipEntry>& entries) {
-    const Source target(zip_source_buffer_create(nullptr, 0, 0, nullptr));
-    if (!target) return {};
-    zip_t* archive = zip_open_from_source(target.get(), ZIP_TRUNCATE, nullptr);
-    if (!archive) return {};
-    // Closing the archive lets go of it once, and it is still to be read.
-    zip_source_keep(target.get());
-    for (const ZipEntry& entry : entries) {
-        if (addTo(archive, entry)) continue;
-        zip_discard(archive);
-        return {};
+std::optional<std::string> zipped(const std::vector<ZipEntry>& files) {
+    std::string archive;
+    std::string directory;
+    for (const ZipEntry& file : files) {
+        const auto compressed = rawDeflate(file.bytes);
+        if (!compressed || file.bytes.size() > maxZipBytes) return std::nullopt;
+        const std::string fields = entryFields(file, compressed->size());
+        directory += "PK\1\2" + littleEndian(2, {madeOnUnix | zipVersion}) + fields;
+        directory += littleEndian(2, {0, 0, 0});  // comment length, disk, internal attributes
+        directory += littleEndian(4, {regularFileMode << 16, archive.size()}) + file.path;
+        archive += "PK\3\4" + fields + file.path;
+        archive += *compressed;
     }
-    if (zip_close(archive) != 0) {
-        zip_discard(archive);
-        return {};
-    }
-    return bytesOf(target.get());
+    if (files.size() > maxZipEntries || archive.size() > maxZipBytes) return std::nullopt;
+    const std::size_t directoryOffset = archive.size();
+    archive += directory + "PK\5\6" + littleEndian(2, {0, 0, files.size(), files.size()});
+    archive += littleEndian(4, {directory.size(), directoryOffset}) + littleEndian(2, {0});
+    return archive;
 }
 
 }  // namespace lockstep::exporting

@@ -4,10 +4,8 @@ add_library(lockstep_publish STATIC save.cpp summary_pdf.cpp)
 target_link_libraries(lockstep_publish PUBLIC lockstep_slides lockstep_exporting)
 
 # Writes the browser version with a teacher's lessons. It does not use Qt.
-find_package(ZLIB REQUIRED)
-add_library(lockstep_site STATIC site.cpp site_folder.cpp site_lessons.cpp site_scorm.cpp
-    site_zip.cpp)
+add_library(lockstep_site STATIC site.cpp site_folder.cpp site_lessons.cpp site_scorm.cpp)
 set_target_properties(lockstep_site PROPERTIES AUTOMOC OFF)
 target_link_libraries(lockstep_site
-    PUBLIC lockstep_lesson
-    PRIVATE lockstep_io lockstep_svg ZLIB::ZLIB)
+    PUBLIC lockstep_lesson lockstep_zip
+    PRIVATE lockstep_io lockstep_svg)

@@ -7,13 +7,11 @@
 #include <optional>
 #include <string>
 #include <vector>
+#include "exporting/zip.h"
 
 namespace lockstep::publish {
 
-struct SiteFile {
-    std::string path;  // relative, with forward slashes
-    std::string bytes;
-};
+using SiteFile = exporting::ZipEntry;
 using SiteFiles = std::vector<SiteFile>;
 
 // What a teacher adds to the player. It becomes lessons.json.

@@ -2,8 +2,7 @@
 // Writes a site into a folder that may also hold other files, such as a Git repository.
 //
 // A manifest in the folder records which files belong to the site, and only those are ever replaced
-// or deleted. It has the line "lockstep-site 1" followed by one path per line. app/package_site
-// reads and writes the same format.
+// or deleted. It has the line "lockstep-site 1" followed by one path per line.
 #pragma once
 
 #include <filesystem>

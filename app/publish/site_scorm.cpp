@@ -6,8 +6,8 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "exporting/zip.h"
 #include "lesson/outline.h"
-#include "publish/site_zip.h"
 #include "svg/xml.h"
 #include "web/scorm/suspend_data.h"
 
@@ -100,8 +100,8 @@ std::optional<std::string> buildScormPackage(const std::filesystem::path& player
     content.isScorm = true;
     auto page = buildStandalonePage(player, content, error);
     if (!page) return std::nullopt;
-    auto zip =
-        zipSite({{"imsmanifest.xml", scormManifest(title)}, {"index.html", std::move(*page)}});
+    auto zip = exporting::zipped(
+        {{"imsmanifest.xml", scormManifest(title)}, {"index.html", std::move(*page)}});
     if (!zip) error = "the package is too large for a zip file; publish fewer lessons";
     return zip;
 }

@@ -7,13 +7,13 @@
 #include <QTextBlock>
 #include <QTextDocument>
 
+#include "slides/html.h"
 #include "theme/theme.h"
 
 namespace lockstep::publish {
 namespace {
 
 using drawing::Ink;
-using lesson::NodeKind;
 using namespace Qt::StringLiterals;
 
 // The text is laid out in a large font and scaled down, so that any point size is possible.
@@ -31,38 +31,6 @@ QString escapedHtml(const std::string& text) {
     return QString::fromStdString(text).toHtmlEscaped();
 }
 
-QString tagFor(NodeKind kind) {
-    switch (kind) {
-        case NodeKind::paragraph: return u"p"_s;
-        case NodeKind::heading: return u"h3"_s;
-        case NodeKind::bullets: return u"ul"_s;
-        case NodeKind::numbers: return u"ol"_s;
-        case NodeKind::item: return u"li"_s;
-        case NodeKind::quote: return u"blockquote"_s;
-        case NodeKind::listing: return u"pre"_s;
-        case NodeKind::emphasis: return u"i"_s;
-        case NodeKind::strong: return u"b"_s;
-        case NodeKind::code: return u"code"_s;
-        default: return u"span"_s;
-    }
-}
-
-QString printableHtml(const std::vector<lesson::Node>& nodes, bool isInItem = false) {
-    QString html;
-    for (const lesson::Node& node : nodes) {
-        const QString content =
-            escapedHtml(node.text) + printableHtml(node.children, node.kind == NodeKind::item);
-        if (node.kind == NodeKind::lineBreak) {
-            html += u"<br>"_s;
-        } else if (isInItem && node.kind == NodeKind::paragraph && html.isEmpty()) {
-            html += content;  // a paragraph's margins would spread the list out
-        } else {
-            html += u"<%1>%2</%1>"_s.arg(tagFor(node.kind), content);
-        }
-    }
-    return html;
-}
-
 class SummaryPage {
 public:
     SummaryPage(const lesson::Course& course, QSizeF paper)
@@ -78,7 +46,7 @@ public:
         for (const lesson::SummarySection& section : course.summary) {
             if (!section.heading.empty())
                 html += u"<p class=section>%1</p>"_s.arg(escapedHtml(section.heading));
-            html += printableHtml(section.text);
+            html += QString::fromStdString(slides::toHtml(section.text));
         }
         fill(body_, html);
         fitBody();
@@ -112,7 +80,7 @@ private:
             u"p, pre { margin-top: 0; margin-bottom: 18px; line-height: 116%; }"
             "ul, ol { margin-top: 0; margin-bottom: 18px; }"
             "li { margin-bottom: 9px; line-height: 116%; }"
-            "b, h3 { font-weight: 600; }"
+            "strong, h4 { font-weight: 600; }"
             "code, pre { font-family: '%1'; font-size: 37px; white-space: pre-wrap; }"
             ".label { color: %2; font-size: 32px; font-weight: 600; margin-bottom: 8px; }"
             ".title { font-size: 68px; font-weight: 700; line-height: 100%; }"

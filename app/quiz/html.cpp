@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "exporting/exporting.h"
 #include "exporting/palette.h"
+#include "slides/html.h"
 #include "svg/xml.h"
 #include "theme/bitmaps.h"
 
@@ -25,56 +26,6 @@ using exporting::escaped;
 // In pixels of the image and of the page, for each unit of the diagram.
 constexpr double diagramImageScale = 1.5;
 constexpr double diagramDisplayScale = 1.1;
-
-// Empty for nodes that need no element.
-std::string_view htmlTagOf(lesson::NodeKind kind) {
-    using enum lesson::NodeKind;
-    switch (kind) {
-        case paragraph: return "p";
-        case heading: return "h4";
-        case bullets: return "ul";
-        case numbers: return "ol";
-        case item: return "li";
-        case quote: return "blockquote";
-        case emphasis: return "em";
-        case strong: return "strong";
-        case code: return "code";
-        default: return {};
-    }
-}
-
-// escaped() would turn the line breaks and tabs into single spaces.
-std::string listingHtml(const std::string& listing) {
-    QByteArray code = QByteArray::fromStdString(listing).replace('\t', "    ");
-    if (code.endsWith('\n')) code.chop(1);
-    std::vector<std::string> lines;
-    for (const QByteArray& line : code.split('\n'))
-        lines.push_back(escaped(line.toStdString()));
-    return element("pre", text::join(lines, "<br/>"));
-}
-
-std::string nodeHtml(const lesson::Node& node, const ImageTag& imageTag) {
-    using lesson::NodeKind;
-    if (node.kind == NodeKind::image) return imageTag(node);
-    if (node.kind == NodeKind::listing) return listingHtml(node.text);
-    if (node.kind == NodeKind::lineBreak) return "<br/>";
-    if (node.kind == NodeKind::rule) return "<hr/>";
-    // A paragraph's margins would spread a list out.
-    const bool isTight = node.kind == NodeKind::item && node.children.size() == 1 &&
-                         node.children.front().kind == NodeKind::paragraph;
-    std::string content =
-        escaped(node.text) +
-        toHtml(isTight ? node.children.front().children : node.children, imageTag);
-    if (node.link == lesson::LinkKind::web) {
-        // Following a link in the same tab would leave the quiz.
-        return element("a", content,
-                       attribute("href", lesson::webAddressOf(node.target)) +
-                           R"( target="_blank" rel="noopener noreferrer")");
-    }
-    const std::string_view tag = htmlTagOf(node.kind);
-    if (tag.empty()) return content;
-    return element(tag, content);
-}
 
 // A diagram has few colors, so a palette makes the file several times smaller and faster to
 // compress. Unlike exporting::toPng, this writes no text into the file.
@@ -127,10 +78,12 @@ std::string attribute(std::string_view name, std::string_view value) {
 }
 
 std::string toHtml(const RichText& nodes, const ImageTag& imageTag) {
-    std::string html;
-    for (const lesson::Node& node : nodes)
-        html += nodeHtml(node, imageTag);
-    return html;
+    const auto link = [](const lesson::Node& node) {
+        // Following a link in the same tab would leave the quiz.
+        const bool isWeb = node.link == lesson::LinkKind::web;
+        return isWeb ? R"( target="_blank" rel="noopener noreferrer")" : "";
+    };
+    return slides::toHtml(nodes, {imageTag, link});
 }
 
 std::string PlatformHtml::text(const RichText& nodes) {

@@ -255,9 +255,9 @@ std::string qtiManifest(const std::string& id, const std::vector<exporting::ZipE
                 attribute("href", settings));
     for (std::size_t index = 0; index < images.size(); ++index) {
         resources +=
-            line("resource", file(images[index].name),
+            line("resource", file(images[index].path),
                  attribute("identifier", fmt::format("{}_image{}", id, index + 1)) +
-                     attribute("type", "webcontent") + attribute("href", images[index].name));
+                     attribute("type", "webcontent") + attribute("href", images[index].path));
     }
     const std::string metadata =
         line("metadata", element("schema", "IMS Content") + element("schemaversion", "1.1.3"));
@@ -301,9 +301,9 @@ Document qtiPackage(const Quiz& quiz, const Progress& progress) {
     files.insert(files.begin(), {{"imsmanifest.xml", qtiManifest(id, files)},
                                  {id + '/' + id + ".xml", qtiAssessment(quiz, id, questions)},
                                  {id + "/assessment_meta.xml", canvasSettings(quiz, id)}});
-    const QByteArray archive = exporting::zipped(files);
-    if (archive.isEmpty()) return {{}, "the zip file could not be created; export fewer variants"};
-    return {archive.toStdString()};
+    const auto archive = exporting::zipped(files);
+    if (!archive) return {{}, "the zip file could not be created; export fewer variants"};
+    return {*archive};
 }
 
 }  // namespace lockstep::quiz

@@ -2,6 +2,7 @@
 # Slides and their layout, for the presentation and every export. No Qt.
 add_library(lockstep_slides STATIC
     diagram_check.cpp
+    html.cpp
     lesson_view.cpp
     renderer.cpp
     rich_text.cpp
@@ -10,4 +11,5 @@ add_library(lockstep_slides STATIC
     text_column.cpp
     uses.cpp
     way.cpp)
-target_link_libraries(lockstep_slides PUBLIC lockstep_lesson lockstep_figures lockstep_session)
+target_link_libraries(lockstep_slides
+    PUBLIC lockstep_lesson lockstep_figures lockstep_session PRIVATE lockstep_svg)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// lockstep publish, and app/package_site, which has to treat an output folder the same way.
+// lockstep publish.
 #include <gmock/gmock.h>
 
 #include <algorithm>
@@ -296,14 +296,9 @@ TEST_F(CliPublish, FindsThePlayerRelativeToTheProgram) {
     expectSuccess("build/release/app/lockstep publish -o site");
 }
 
-enum class SiteWriter { command, script };
-
-class SiteFolder : public CliPublish, public ::testing::WithParamInterface<SiteWriter> {
+class SiteFolder : public CliPublish {
 protected:
-    static std::string writeTo(const std::string& folder, SiteWriter writer = GetParam()) {
-        if (writer == SiteWriter::command) return publish("-o " + folder);
-        return "'" + (sourceFolder() / "app/package_site").string() + "' player/site " + folder;
-    }
+    static std::string writeTo(const std::string& folder) { return publish("-o " + folder); }
 
     void upgradePlayer() const {
         fs::remove_all(path("player/site/assets"));
@@ -312,29 +307,27 @@ protected:
     }
 };
 
-TEST_P(SiteFolder, AnUpdateRemovesStaleFilesAndKeepsOthers) {
-    for (const SiteWriter first : {SiteWriter::command, SiteWriter::script}) {
-        run("rm -rf player site fresh && mkdir site");
-        write("player/site/assets/app-1.js", "first version");
-        write("player/site/fonts/old/inter.woff2", "font");
-        write("player/site/index.html", "<html></html>");
-        write("player/site/lessons.json", R"({"files":[]})");
-        write("player/standalone.html", "");
-        expectSuccess(writeTo("site", first));
-        fs::remove_all(path("player/site/fonts"));
-        upgradePlayer();
-        expectSuccess(writeTo("fresh", first));
-        for (const std::string folder : {"site", "fresh"}) {
-            write(folder + "/CNAME", "example.org");
-            write(folder + "/assets/logo.png", "my logo");
-        }
-        expectSuccess(writeTo("site"));
-        EXPECT_EQ(snapshot("site"), snapshot("fresh"));
-        EXPECT_THAT(read("site/.lockstep-site"), Not(HasSubstr("app-1.js")));
+TEST_F(SiteFolder, AnUpdateRemovesStaleFilesAndKeepsOthers) {
+    run("rm -rf player site fresh && mkdir site");
+    write("player/site/assets/app-1.js", "first version");
+    write("player/site/fonts/old/inter.woff2", "font");
+    write("player/site/index.html", "<html></html>");
+    write("player/site/lessons.json", R"({"files":[]})");
+    write("player/standalone.html", "");
+    expectSuccess(writeTo("site"));
+    fs::remove_all(path("player/site/fonts"));
+    upgradePlayer();
+    expectSuccess(writeTo("fresh"));
+    for (const std::string folder : {"site", "fresh"}) {
+        write(folder + "/CNAME", "example.org");
+        write(folder + "/assets/logo.png", "my logo");
     }
+    expectSuccess(writeTo("site"));
+    EXPECT_EQ(snapshot("site"), snapshot("fresh"));
+    EXPECT_THAT(read("site/.lockstep-site"), Not(HasSubstr("app-1.js")));
 }
 
-TEST_P(SiteFolder, RefusesOtherFoldersAndFiles) {
+TEST_F(SiteFolder, RefusesOtherFoldersAndFiles) {
     write("homepage/index.html", "my home page");
     expectRefusal(writeTo("homepage"), "is not a Lockstep site");
     expectRefusal(writeTo("missing/../homepage"), "homepage");
@@ -344,14 +337,14 @@ TEST_P(SiteFolder, RefusesOtherFoldersAndFiles) {
     expectRefusal(writeTo("."), "overlaps the player");
 }
 
-TEST_P(SiteFolder, RefusesToOverwriteAFileThatTheUserAdded) {
+TEST_F(SiteFolder, RefusesToOverwriteAFileThatTheUserAdded) {
     expectSuccess(writeTo("site"));
     upgradePlayer();
     write("site/new assets/app-2.js", "my script");
     expectRefusal(writeTo("site"), "would be overwritten");
 }
 
-TEST_P(SiteFolder, NeverFollowsALinkOutOfTheSite) {
+TEST_F(SiteFolder, NeverFollowsALinkOutOfTheSite) {
     expectSuccess(writeTo("site"));
     run("mv site/assets elsewhere && ln -s ../elsewhere site/assets");
     expectRefusal(writeTo("site"), "would be overwritten");
@@ -362,7 +355,7 @@ TEST_P(SiteFolder, NeverFollowsALinkOutOfTheSite) {
     expectRefusal(writeTo("site"), "would be overwritten");
 }
 
-TEST_P(SiteFolder, RefusesADamagedManifest) {
+TEST_F(SiteFolder, RefusesADamagedManifest) {
     write("notes.txt", "my notes");
     const std::vector<std::string> endings{"../notes.txt\n", path("notes.txt").string() + '\n',
                                            "\n", "inde"};
@@ -372,15 +365,12 @@ TEST_P(SiteFolder, RefusesADamagedManifest) {
     }
 }
 
-TEST_P(SiteFolder, AFailedUpdateKeepsThePreviousSite) {
+TEST_F(SiteFolder, AFailedUpdateKeepsThePreviousSite) {
     expectSuccess(writeTo("site"));
     upgradePlayer();
     write("player/site/sw.js", std::string(10'000, 'x'));
     expectRefusal("trap '' XFSZ; ulimit -f 4; " + writeTo("site"), "File too large");
 }
-
-INSTANTIATE_TEST_SUITE_P(Writers, SiteFolder,
-                         ::testing::Values(SiteWriter::command, SiteWriter::script));
 
 }  // namespace
 }  // namespace lockstep::testing

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "slides/html.h"
+
+#include <fmt/format.h>
+
+#include <string_view>
+
+#include "svg/xml.h"
+
+namespace lockstep::slides {
+
+namespace {
+
+// Empty for nodes that need no element.
+std::string_view htmlTagOf(lesson::NodeKind kind) {
+    using enum lesson::NodeKind;
+    switch (kind) {
+        case paragraph: return "p";
+        case heading: return "h4";
+        case bullets: return "ul";
+        case numbers: return "ol";
+        case item: return "li";
+        case quote: return "blockquote";
+        case emphasis: return "em";
+        case strong: return "strong";
+        case code: return "code";
+        case listing: return "pre";
+        default: return {};
+    }
+}
+
+// escaped() would turn the line breaks and tabs into single spaces.
+std::string listingHtml(std::string_view code) {
+    if (code.ends_with('\n')) code.remove_suffix(1);
+    std::string html;
+    for (;;) {
+        const std::size_t end = code.find_first_of("\n\t");
+        html += exporting::escaped(code.substr(0, end));
+        if (end == std::string_view::npos) return html;
+        html += code[end] == '\n' ? "<br/>" : "    ";
+        code.remove_prefix(end + 1);
+    }
+}
+
+std::string nodeHtml(const lesson::Node& node, const HtmlOptions& options) {
+    using exporting::escaped;
+    using lesson::NodeKind;
+    if (node.kind == NodeKind::image && options.image) return options.image(node);
+    if (node.kind == NodeKind::lineBreak) return "<br/>";
+    if (node.kind == NodeKind::rule) return "<hr/>";
+    // A paragraph's margins would spread a list out.
+    const bool isTight = node.kind == NodeKind::item && node.children.size() == 1 &&
+                         node.children.front().kind == NodeKind::paragraph;
+    std::string content =
+        node.kind == NodeKind::listing ? listingHtml(node.text) : escaped(node.text);
+    content += toHtml(isTight ? node.children.front().children : node.children, options);
+
+    std::string attributes = node.kind == NodeKind::link && options.link ? options.link(node) : "";
+    if (!attributes.empty()) {
+        const std::string_view scheme = lesson::linkSchemes[static_cast<std::size_t>(node.link)];
+        return fmt::format(R"(<a href="{}{}"{}>{}</a>)", scheme, escaped(node.target), attributes,
+                           content);
+    }
+    const bool isCode = node.kind == NodeKind::code || node.kind == NodeKind::listing;
+    if (isCode && !options.codeStyle.empty())
+        attributes = exporting::attribute("style", options.codeStyle);
+    const std::string_view tag = htmlTagOf(node.kind);
+    return tag.empty() ? content : fmt::format("<{0}{1}>{2}</{0}>", tag, attributes, content);
+}
+
+}  // namespace
+
+std::string toHtml(const std::vector<lesson::Node>& nodes, const HtmlOptions& options) {
+    std::string html;
+    for (const lesson::Node& node : nodes)
+        html += nodeHtml(node, options);
+    return html;
+}
+
+}  // namespace lockstep::slides
