@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <cmath>
+#include <cstdint>
 #include "base/text.h"
 #include "drawing/dashes.h"
 #include "drawing/hatch.h"
@@ -87,7 +89,13 @@ std::string groupOf(const Mark& mark, const std::string& id, SvgParts& parts) {
 
 }  // namespace
 
-std::string svgNumber(double value) { return text::decimal(value, 2); }
+std::string svgNumber(double value) {
+    // Integers are much faster to format, and give the same digits unless the rounding is close.
+    const double hundredths = std::round(value * 100);
+    const bool isClear = std::abs(value) < 1e9 && std::abs(value * 100 - hundredths) < 0.499;
+    return isClear ? text::fixedPoint(static_cast<std::int64_t>(hundredths), 100)
+                   : text::decimal(value, 2);
+}
 std::string svgPoint(Point point) { return svgNumber(point.x) + ' ' + svgNumber(point.y); }
 
 void SvgParts::addPaint(std::string& out, const char* name, const Paint& paint) const {
@@ -167,6 +175,7 @@ std::string SvgParts::textOf(const Text& text, const std::string& attributes) {
 }
 
 void SvgParts::noteLetters(Face face, Weight weight, const std::string& words) {
+    if (!hooks_.subset) return;
     for (const char32_t letter : decodeUtf8(words))
         letters_[{face, weight}].insert(letter);
 }

@@ -18,6 +18,10 @@ std::u32string decodeUtf8(std::string_view text) {
 }
 
 std::string escaped(std::string_view words) {
+    const auto isPlain = [](unsigned char c) {
+        return c >= ' ' && c < 0x80 && c != '&' && c != '<' && c != '>' && c != '"';
+    };
+    if (std::all_of(words.begin(), words.end(), isPlain)) return std::string(words);
     std::string result;
     for (const char32_t code : decodeUtf8(words)) {
         switch (code) {

@@ -19,9 +19,10 @@
  * @typedef {object} ShownMark
  * @property {SVGElement} template
  * @property {SVGElement} element
- * @property {string} id
  * @property {Flight} flight A mark that stands still has a flight of no length.
+ * @property {SVGElement[]} parts The copy of each of the template's parts.
  * @property {SVGElement[]} timedParts Its trails and timers.
+ * @property {number} time The time that it was last drawn for.
  * @property {Point} place
  * @property {Point | null} slidesFrom
  */
@@ -35,10 +36,38 @@ const clamp = (share) => Math.min(1, Math.max(0, share));
 const mix = (from, to, share) => from + (to - from) * share;
 /** @type {(from: Point, to: Point, share: number) => Point} */
 const between = (from, to, share) => [mix(from[0], to[0], share), mix(from[1], to[1], share)];
-/** @param {string | undefined} text */
+/** @param {Element} part */
+const isTimed = (part) => part.hasAttribute('data-t') || part.hasAttribute('data-c');
+
+/** @param {string | null} text */
 const numbersIn = (text) => (text ?? '').split(' ').map(Number);
 /** @param {Element} element */
-const partsOf = (element) => [...element.children].filter((part) => part instanceof SVGElement);
+function partsOf(element) {
+    const parts = [];
+    for (let part = element.firstElementChild; part; part = part.nextElementSibling)
+        if (part instanceof SVGElement) parts.push(part);
+    return parts;
+}
+
+/** @type {(element: Element, name: string, value: string) => void} */
+function setIfChanged(element, name, value) {
+    if (element.getAttribute(name) !== value) element.setAttribute(name, value);
+}
+
+/**
+ * Moves only the elements that are out of place, so that the others need no new layout. Children
+ * that are fading out stay where they are.
+ * @type {(parent: Element, elements: Element[]) => void}
+ */
+function arrange(parent, elements) {
+    const wanted = new Set(elements);
+    let next = parent.firstElementChild;
+    for (const element of elements) {
+        while (next && !wanted.has(next)) next = next.nextElementSibling;
+        if (element === next) next = next.nextElementSibling;
+        else parent.insertBefore(element, next);
+    }
+}
 
 /** @type {(flight: Flight, time: number) => Point} */
 function placeAt({ from, to, sent, due }, time) {
@@ -48,46 +77,62 @@ function placeAt({ from, to, sent, due }, time) {
 /** @type {(mark: ShownMark, time: number, slid: number) => void} */
 function draw(mark, time, slid) {
     const place = placeAt(mark.flight, time);
-    for (const part of mark.timedParts) {
+    for (const part of time === mark.time ? [] : mark.timedParts) {
         let share;
-        if (part.dataset.t) {
+        if (part.getAttribute('data-t')) {
             // A trail reaches back along the message's way, but not past its sender.
             const [dx, dy] = [place[0] - mark.flight.from[0], place[1] - mark.flight.from[1]];
             const length = Math.hypot(dx, dy);
-            share = length > 0 ? Math.min(Number(part.dataset.t), length) / length : 0;
+            share = length > 0 ? Math.min(Number(part.getAttribute('data-t')), length) / length : 0;
             part.setAttribute('x1', String(-dx * share));
             part.setAttribute('y1', String(-dy * share));
         } else {
-            const [from = 0, until = 0] = numbersIn(part.dataset.c);
+            const [from = 0, until = 0] = numbersIn(part.getAttribute('data-c'));
             share = until > from ? clamp((until - time) / (until - from)) : 0;
             part.setAttribute('stroke-dasharray', `${360 * share} 360`);
         }
-        part.setAttribute('visibility', share > 0 ? 'visible' : 'hidden');
+        setIfChanged(part, 'visibility', share > 0 ? 'visible' : 'hidden');
     }
     mark.place = mark.slidesFrom ? between(mark.slidesFrom, place, slid) : place;
-    const transform = `translate(${mark.place.join(' ')})`;
-    if (mark.element.getAttribute('transform') !== transform) {
-        mark.element.setAttribute('transform', transform);
-    }
+    mark.time = time;
+    setIfChanged(mark.element, 'transform', `translate(${mark.place.join(' ')})`);
 }
 
-/** @type {(template: SVGElement, time: number) => ShownMark} */
-function instantiate(template, time) {
-    const element = /** @type {SVGElement} */ (template.cloneNode(true));
-    const numbers = numbersIn(element.dataset.f ?? element.dataset.p);
+/**
+ * Takes over the element of the mark's previous version and the parts that have not changed,
+ * because styling and laying out new elements is most of the cost of a step.
+ * @type {(template: SVGElement, time: number, was: ShownMark | undefined) => ShownMark}
+ */
+function instantiate(template, time, was) {
+    const element = was?.element ?? /** @type {SVGElement} */ (template.cloneNode());
+    for (const name of was ? ['data-f', 'data-p', 'data-o'] : []) {
+        const value = template.getAttribute(name);
+        if (value === null) element.removeAttribute(name);
+        else setIfChanged(element, name, value);
+    }
+    const previous = was ? partsOf(was.template) : [];
+    let next = 0;
+    const parts = partsOf(template).map((part) => {
+        // A few parts may have been removed before this one.
+        const skipped = previous.slice(next, next + 8).findIndex((old) => old.isEqualNode(part));
+        const kept = skipped < 0 ? undefined : was?.parts[next + skipped];
+        next += skipped + 1;
+        return kept ?? /** @type {SVGElement} */ (part.cloneNode(true));
+    });
+    const numbers = numbersIn(element.getAttribute('data-f') ?? element.getAttribute('data-p'));
     const [x = 0, y = 0, toX = x, toY = y, sent = 0, due = 0] = numbers;
-    /** @type {ShownMark} */
-    const mark = {
+    /** @type {Flight} */
+    const flight = { from: [x, y], to: [toX, toY], sent, due };
+    return {
         template,
         element,
-        id: element.dataset.i ?? '',
-        flight: { from: [x, y], to: [toX, toY], sent, due },
-        timedParts: partsOf(element).filter((part) => part.dataset.t ?? part.dataset.c),
-        place: [x, y],
+        flight,
+        parts,
+        timedParts: parts.filter(isTimed),
+        time: NaN,
+        place: placeAt(flight, time),
         slidesFrom: null,
     };
-    draw(mark, time, 1);
-    return mark;
 }
 
 /**
@@ -119,8 +164,9 @@ function slideAttributes(before, after) {
     if (before.tagName !== after.tagName || before.textContent !== after.textContent) return null;
     /** @type {Change[]} */
     const changes = [];
-    if (after.dataset.t ?? after.dataset.c) return changes;
-    for (const { name, value } of [...after.attributes]) {
+    if (isTimed(after)) return changes;
+    for (const name of after.getAttributeNames()) {
+        const value = after.getAttribute(name) ?? '';
         const was = before.getAttribute(name);
         if (was === value || name.startsWith('data-')) continue;
         const valueAt = was === null ? null : interpolate(was, value);
@@ -143,45 +189,41 @@ function fade(element, appears) {
 class Transition {
     /** @type {Change[]} */
     changes = [];
-    /** @type {SVGElement[]} What fades out, and is removed at the end. */
-    ghosts = [];
+    /** @type {Set<SVGElement>} What fades out, and is removed at the end. */
+    ghosts = new Set();
     duration = SLIDE_MS;
     start = performance.now();
 
     /** @param {SVGElement} element */
     fadeOut(element) {
-        this.ghosts.push(element);
+        this.ghosts.add(element);
         this.changes.push(fade(element, false));
     }
 
     /**
      * Text is replaced at once, because two half-faded copies look like a double image.
-     * @type {(was: ShownMark, mark: ShownMark) => void}
+     * @type {(removed: SVGElement[], added: SVGElement[]) => void}
      */
-    morph(was, mark) {
-        mark.slidesFrom = was.place;
-        const before = new Map(partsOf(was.element).map((part) => [part.dataset.k, part]));
-        const first = mark.element.firstChild;
-        for (const part of partsOf(mark.element)) {
-            const old = before.get(part.dataset.k);
+    morph(removed, added) {
+        const before = new Map(removed.map((part) => [part.getAttribute('data-k'), part]));
+        for (const part of added) {
+            const old = before.get(part.getAttribute('data-k'));
             const changes = old && slideAttributes(old, part);
             if (changes) {
-                before.delete(part.dataset.k);
+                before.delete(part.getAttribute('data-k'));
                 this.changes.push(...changes);
             } else if (part.tagName !== 'text') {
                 this.changes.push(fade(part, true));
             }
         }
         for (const old of before.values()) {
-            if (old.tagName === 'title' || old.tagName === 'text') continue;
-            mark.element.insertBefore(old, first);
-            this.fadeOut(old);
+            if (old.tagName !== 'title' && old.tagName !== 'text') this.fadeOut(old);
         }
     }
 
     /** @param {ShownMark} mark */
     appear(mark) {
-        if (mark.element.dataset.f && mark.flight.sent === mark.flight.due) {
+        if (mark.element.getAttribute('data-f') && mark.flight.sent === mark.flight.due) {
             mark.slidesFrom = mark.flight.from;
             this.duration = JUMP_MS;
         } else {
@@ -195,7 +237,7 @@ class Transition {
  * @type {(id: string, before: Map<string, ShownMark>, after: Map<string, ShownMark>) => boolean}
  */
 function changesSides(id, before, after) {
-    const owner = after.get(id)?.element.dataset.o ?? '';
+    const owner = after.get(id)?.element.getAttribute('data-o') ?? '';
     const [was, now] = [before, after].map((marks) => {
         const [label, item] = [marks.get(id)?.place, marks.get(owner)?.place];
         return label && item && { x: label[0] - item[0], y: label[1] - item[1] };
@@ -224,29 +266,45 @@ export class FigurePlayer {
         const before = this.#marks;
         this.#marks = new Map();
         for (const template of templates) {
-            let id = template.dataset.i ?? '';
+            let id = template.getAttribute('data-i') ?? '';
             while (this.#marks.has(id)) id += '+';
             const was = before.get(id);
-            this.#marks.set(id, was?.template === template ? was : instantiate(template, time));
+            this.#marks.set(
+                id,
+                was?.template === template ? was : instantiate(template, time, was),
+            );
         }
         const transition = animates ? new Transition() : null;
         for (const [id, mark] of this.#marks) {
             const was = before.get(id);
             if (was === mark) continue;
-            if (!was) transition?.appear(mark);
-            else if (!changesSides(id, before, this.#marks)) transition?.morph(was, mark);
-            was?.element.remove();
+            const kept = new Set(mark.parts);
+            const removed = was?.parts.filter((part) => !kept.has(part)) ?? [];
+            if (!was) {
+                transition?.appear(mark);
+            } else if (transition && !changesSides(id, before, this.#marks)) {
+                if (was.place.join() !== mark.place.join()) mark.slidesFrom = was.place;
+                transition.morph(
+                    removed,
+                    mark.parts.filter((part) => !part.parentNode),
+                );
+            }
+            for (const part of removed) if (!transition?.ghosts.has(part)) part.remove();
+            arrange(mark.element, mark.parts);
         }
         for (const [id, { element }] of before) {
             if (this.#marks.has(id)) continue;
-            if (transition && !element.dataset.o) {
+            if (transition && !element.getAttribute('data-o')) {
                 for (const text of element.querySelectorAll('text')) text.remove();
                 transition.fadeOut(element);
             } else {
                 element.remove();
             }
         }
-        this.#arrange(new Set(transition?.ghosts));
+        arrange(
+            this.#picture,
+            Array.from(this.#marks.values(), (mark) => mark.element),
+        );
         this.#transition = transition;
         this.paint(time, performance.now());
     }
@@ -260,25 +318,13 @@ export class FigurePlayer {
         const share = transition ? clamp((now - transition.start) / transition.duration) : 1;
         const eased = 1 - (1 - share) ** 3;
         for (const mark of this.#marks.values()) {
-            const moves = mark.slidesFrom ?? mark.element.dataset.f ?? mark.timedParts[0];
-            if (moves) draw(mark, time, eased);
+            const moves = mark.flight.due > mark.flight.sent || mark.timedParts.length > 0;
+            const isStale = moves ? time !== mark.time : Number.isNaN(mark.time);
+            if (mark.slidesFrom ?? isStale) draw(mark, time, eased);
         }
         for (const change of transition?.changes ?? []) change(eased);
         if (share === 1) this.#endTransition();
         return share < 1;
-    }
-
-    /**
-     * Moves only the elements that are out of place, so that the others need no new layout.
-     * @param {Set<Element>} ghosts
-     */
-    #arrange(ghosts) {
-        let next = this.#picture.firstElementChild;
-        for (const { element } of this.#marks.values()) {
-            while (next && ghosts.has(next)) next = next.nextElementSibling;
-            if (element === next) next = next.nextElementSibling;
-            else this.#picture.insertBefore(element, next);
-        }
     }
 
     #endTransition() {
@@ -288,7 +334,7 @@ export class FigurePlayer {
         for (const mark of this.#marks.values()) {
             if (!mark.slidesFrom) continue;
             mark.slidesFrom = null;
-            if (!mark.element.dataset.f) draw(mark, mark.flight.due, 1);
+            mark.time = NaN;
         }
         this.#transition = null;
     }
