@@ -22,7 +22,6 @@ add_library(lockstep_session STATIC
     rule_finder.cpp
     run.cpp
     sandbox_actions.cpp
-    sandbox_model.cpp
     sandbox_rules.cpp
     sandbox_settings.cpp
     setting_scale.cpp
@@ -30,5 +29,15 @@ add_library(lockstep_session STATIC
     shelf_text.cpp
     task_text.cpp
     timed_replay.cpp
-    violation_search.cpp)
-target_link_libraries(lockstep_session PUBLIC lockstep_lesson lockstep_drawing PRIVATE lockstep_io)
+    violation_search.cpp
+    # The controllers
+    lesson_controller.cpp
+    page_controller.cpp
+    practice_controller.cpp
+    presentation_controller.cpp
+    question_round.cpp
+    review_controller.cpp
+    sandbox_controller.cpp
+    task_state.cpp)
+target_link_libraries(lockstep_session
+    PUBLIC lockstep_lesson lockstep_practice lockstep_drawing PRIVATE lockstep_io)

@@ -30,6 +30,10 @@ public:
     bool isOpen() const { return page_.timeline != nullptr; }
     bool hasLeft() const { return isOpen() && left_; }
     bool isOnPage() const { return isOpen() && !left_; }
+    // The run on screen is about another topic, so the lesson's text does not belong beside it.
+    bool isOffTopic() const {
+        return isOpen() && &run_.timeline().topic() != &page_.timeline->topic();
+    }
 
     // --- Leaving and returning.
     // Makes the current position the one that returnToPage() goes to.

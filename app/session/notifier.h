@@ -2,29 +2,45 @@
 #pragma once
 
 #include <functional>
+#include <memory>
+#include <optional>
 #include <utility>
 #include <vector>
 
 namespace lockstep::session {
 
-// A list of observers that only `Owner` can notify. There is no unsubscribing, so an observer must
-// live as long as the owner is in use.
+// A member of an observer that may be destroyed before the object that it observes.
+struct Lifetime {
+    std::shared_ptr<void> token = std::make_shared<char>();
+};
+
+// A list of observers that only `Owner` can notify.
 template <class Owner, class... Args>
 class Notifier {
 public:
-    void subscribe(std::function<void(Args...)> observer) {
-        observers_.push_back(std::move(observer));
+    // The observer must live as long as the owner is in use.
+    void subscribe(std::function<void(Args...)> call) {
+        observers_.push_back({std::move(call), {}});
+    }
+    // The subscription ends when `lifetime` is destroyed.
+    void subscribe(const Lifetime& lifetime, std::function<void(Args...)> call) {
+        observers_.push_back({std::move(call), lifetime.token});
     }
 
 private:
     friend Owner;
 
+    struct Observer {
+        std::function<void(Args...)> call;
+        std::optional<std::weak_ptr<void>> token;
+    };
+
     void notify(Args... args) const {
-        for (const auto& observer : observers_)
-            observer(args...);
+        for (const Observer& observer : observers_)
+            if (!observer.token || !observer.token->expired()) observer.call(args...);
     }
 
-    std::vector<std::function<void(Args...)>> observers_;
+    std::vector<Observer> observers_;
 };
 
 }  // namespace lockstep::session

@@ -281,6 +281,12 @@ bool PageScreens::noticeSteps() {
     return true;
 }
 
+std::string PageScreens::recordAttempt() const {
+    if (!goal() || !isTaskReady()) return {};
+    return lesson::recordGoal(page(), *run_, player_.home(), lesson::positionOf(*run_))
+        .value_or("");
+}
+
 void PageScreens::rewind() {
     player_.goHome();
     // The player forgets the steps that it has seen, so that the next attempt is checked in full.

@@ -9,6 +9,7 @@
 #include <optional>
 #include <vector>
 
+#include <string>
 #include "lesson/page_player.h"
 #include "lesson/view.h"
 
@@ -95,6 +96,8 @@ public:
     bool noticeSteps();
     // Returns to where the goal began. What the learner did stays on another branch.
     void rewind();
+    // What the learner has done for the current goal, as script commands. May be empty.
+    std::string recordAttempt() const;
     std::vector<Fault> takeFaults() { return player_.takeFaults(); }
 
 private:

@@ -27,6 +27,10 @@ bool anythingInFlight(const AnyWorld& world) {
 
 Playback::Playback(Run& run) : run_(run) {
     run_.interrupted.subscribe([this] { pause(); });
+    // An action starts a branch that does not contain the target.
+    run_.aboutToAct.subscribe([this] {
+        if (target_) pause();
+    });
     run_.shownTimeReset.subscribe([this] { resetPace(); });
 }
 
@@ -37,7 +41,18 @@ void Playback::play() {
     changed.notify();
 }
 
+void Playback::suspend() {
+    const bool resumes = suspended_ || (playing_ && !target_);
+    pause();
+    suspended_ = resumes;
+}
+
+void Playback::resume() {
+    if (suspended_ && run_.canStep()) play();
+}
+
 void Playback::pause() {
+    suspended_ = false;
     if (!playing_) return;
     playing_ = false;
     target_.reset();
@@ -69,6 +84,7 @@ void Playback::playTo(Step step, double seconds) {
 void Playback::playRecording(const lesson::Recording& recording) {
     const Timeline& timeline = run_.timeline();
     const Step end = recording.end.step;
+    if (end <= timeline.step() || timeline.branch() != recording.end.branch) return;
     const bool timePasses = timeline.timeAt(end) > timeline.time();
     playTo(end, lesson::secondsToShow(end - recording.start, timePasses));
 }
@@ -107,8 +123,8 @@ void Playback::advance(double seconds) {
     if (!run_.hasTimeline()) return;
     const auto next = run_.nextTime();
     if (!next) {
-        pause();
-        message.notify("The simulation is idle.");
+        suspend();
+        run_.tell("The simulation is idle.");
         return;
     }
     if (target_ && run_.timeline().timeAt(*target_) == run_.timeline().time()) {

@@ -29,6 +29,10 @@ public:
     bool isPlaying() const { return playing_; }
     void play();
     void pause();
+    // A pause that the user did not ask for: a menu is open, or the simulation is idle.
+    void suspend();
+    // Ends such a pause, if there is anything to play.
+    void resume();
     void toggle() { playing_ ? pause() : play(); }
     // Plays the recorded steps up to this one in about `seconds`, then stops. Nothing holds it
     // back.
@@ -46,7 +50,6 @@ public:
     void slower();
 
     Notifier<Playback> changed;  // started, stopped or changed speed
-    Notifier<Playback, const std::string&> message;
 
 private:
     double paceTowards(std::optional<Time> next);
@@ -54,6 +57,7 @@ private:
 
     Run& run_;
     bool playing_ = false;
+    bool suspended_ = false;
     double speed_ = usual;
     double rest_ = 0;  // a fraction of a microsecond, so that even the slowest speed moves
     bool gliding_ = false;

@@ -61,6 +61,7 @@ bool ReviewSchedule::change(const std::function<bool(lesson::Review&)>& work) {
     if (!work(review_)) return false;
     std::string ignored;  // saving the lesson's progress has reported the same error
     lesson::saveReview(shelf_.progressFolder(), review_, ignored);
+    saved.notify();
     return true;
 }
 

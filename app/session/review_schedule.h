@@ -8,6 +8,7 @@
 
 #include "kernel/topic.h"
 #include "lesson/review.h"
+#include "session/notifier.h"
 #include "session/shelf.h"
 
 namespace lockstep::session {
@@ -15,6 +16,8 @@ namespace lockstep::session {
 class ReviewSchedule {
 public:
     explicit ReviewSchedule(const LessonShelf& shelf);
+
+    const LessonShelf& shelf() const { return shelf_; }
 
     // Schedules the questions that were answered incorrectly. These two return true on a change.
     bool notice(lesson::Day today);
@@ -25,6 +28,8 @@ public:
     bool canPractice() const { return !practice(0).empty(); }
     // Zero if nothing is scheduled after today.
     lesson::Day nextDay(lesson::Day today) const { return review_.nextDay(today); }
+
+    Notifier<ReviewSchedule> saved;
 
 private:
     bool change(const std::function<bool(lesson::Review&)>& work);

@@ -103,6 +103,11 @@ public:
     // Moves that time forward, but not past the next step.
     void showTime(Time time);
 
+    // Shows a message to the user, unless it is empty.
+    void tell(const std::string& text) const {
+        if (!text.empty()) message.notify(text);
+    }
+
     // --- Holding the run back. Each function returns true to do so.
     // The gate is consulted when the user steps forward or starts playback.
     void setGate(std::function<bool()> gate) { gate_ = std::move(gate); }

@@ -135,28 +135,6 @@ std::string goalResult(const GoalStatus& status, bool isReached) {
     return status.isStuck ? "The goal can no longer be reached. Rewind to try again." : "";
 }
 
-Footer footerFor(const PageScreens* screens, const FooterState& state) {
-    using Screen = PageScreens::Screen;
-    const Screen screen = screens ? screens->screen() : Screen::text;
-    if (screen == Screen::question)
-        return {Footer::Primary::submit, "Check answer", state.hasAnswer};
-    const bool isEnd = !screens || screens->isAtEnd();
-    Footer footer{Footer::Primary::advance, isEnd && state.isLastPage ? "Finish" : "Continue"};
-    if (screen == Screen::feedback && screens->question()->key) {
-        const lesson::PagePlayer::Question& question = *screens->question();
-        const Feedback feedback = feedbackOn(*question.ask, *question.key, question.given);
-        if (!feedback.trials.empty())
-            footer.secondary = feedback.testsOwnAnswer ? "Test my answer" : "Test another answer";
-    } else if (screen == Screen::goal && !screens->isGoalReached()) {
-        if (state.hasFailedGoal) footer = {Footer::Primary::rewind, "Rewind"};
-        footer.isEnabled = state.hasFailedGoal;
-        footer.canSkip = true;
-        const std::size_t hints = screens->goal()->hints.size();
-        if (hints > 0) footer.secondary = hints > 1 && state.showsHint ? "Next hint" : "Hint";
-    }
-    return footer;
-}
-
 Unfinished describeUnfinished(const lesson::Lesson& lesson, const std::vector<OpenTask>& tasks) {
     Unfinished unfinished;
     std::map<std::size_t, std::vector<OpenTask>> byPage;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a lesson screen says around a question or a goal, and which buttons it offers.
+// What a lesson screen says around a question or a goal.
 #pragma once
 
 #include <string>
@@ -35,23 +35,6 @@ std::vector<AnswerRow> answerRows(const lesson::PagePlayer::Question& question, 
 std::string conditionsMet(const GoalStatus& status);  // "1 of 3 conditions met"
 // Empty while the goal is open and can still be reached.
 std::string goalResult(const GoalStatus& status, bool isReached);
-
-struct Footer {
-    enum class Primary { advance, submit, rewind };
-    Primary action = Primary::advance;
-    std::string primary;
-    bool isEnabled = true;
-    std::string secondary = {};  // a hint for a goal, or a comparison run; empty if there is none
-    bool canSkip = false;
-};
-struct FooterState {
-    bool isLastPage = false;
-    bool hasAnswer = false;
-    bool hasFailedGoal = false;
-    bool showsHint = false;
-};
-// `screens` is null for a page that could not be opened.
-Footer footerFor(const PageScreens* screens, const FooterState& state);
 
 // What is left at the end of a lesson that is not complete.
 struct Unfinished {

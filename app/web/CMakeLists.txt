@@ -14,7 +14,6 @@ add_library(lockstep_web STATIC EXCLUDE_FROM_ALL
     engine/lesson_page.cpp
     engine/lesson_screen.cpp
     engine/library.cpp
-    engine/practice_screen.cpp
     engine/review_screen.cpp
     engine/rich_text.cpp
     engine/sandbox_panels.cpp

@@ -5,7 +5,7 @@ find_library(LOCKSTEP_CMARK_EXTENSIONS cmark-gfm-extensions REQUIRED) # tables i
 add_library(lockstep_window STATIC
     action_menus.cpp columns.cpp commands.cpp comparison.cpp course_actions.cpp
     focus_keys.cpp look.cpp main_window.cpp run.cpp settings.cpp stage_view.cpp
-    folder_lock.cpp panel_choice.cpp session.cpp side_by_side.cpp
+    folder_lock.cpp live_lesson.cpp panel_choice.cpp session.cpp side_by_side.cpp
     start_page.cpp window_commands.cpp workspace.cpp workspace_columns.cpp
     dialogs/export_dialog.cpp dialogs/export_source.cpp dialogs/help_pages.cpp
     dialogs/picture_data.cpp
@@ -13,8 +13,8 @@ add_library(lockstep_window STATIC
     learn/scenes.cpp learn/search_page.cpp learn/summary_view.cpp learn/words.cpp
     lesson/ask_card.cpp lesson/choice.cpp lesson/condition_row.cpp lesson/feedback_card.cpp
     lesson/flow_layout.cpp lesson/footer.cpp lesson/goal_card.cpp lesson/page.cpp lesson/panel.cpp
-    lesson/live_lesson.cpp lesson/watcher.cpp
-    lesson/panel_links.cpp lesson/reading_look.cpp lesson/recording_player.cpp lesson/report.cpp
+    lesson/task_bar.cpp lesson/watcher.cpp
+    lesson/reading_look.cpp lesson/report.cpp
     lesson/report_file.cpp lesson/screen.cpp lesson/shelf.cpp
     lesson/status_icon.cpp lesson/task_card.h lesson/text.cpp lesson/trial_view.cpp
     lesson/unfinished.cpp
@@ -23,16 +23,16 @@ add_library(lockstep_window STATIC
     panels/action_bar.cpp panels/action_line.cpp panels/charts_panel.cpp panels/code_panel.cpp
     panels/explore_page.cpp panels/fact_panels.cpp panels/failure_bar.cpp panels/header_bar.cpp
     panels/lesson_bar.cpp panels/lit_rule.cpp panels/log_panel.cpp panels/narration_bar.cpp
-    panels/panels_menu.cpp panels/rules_panel.cpp
+    panels/rules_panel.cpp
     panels/settings_panel.cpp panels/side_panel.cpp
     panels/session_panel.cpp panels/space_time_view.cpp panels/status_line.cpp
-    panels/task_bar.cpp panels/timeline_strip.cpp panels/transport_bar.cpp
+    panels/timeline_strip.cpp panels/transport_bar.cpp
     presenting/presenter_window.cpp presenting/presenting.cpp
-    presenting/stop_player.cpp presenting/talk_picker.cpp presenting/wall.cpp
+    presenting/stop_player.h presenting/talk_picker.cpp presenting/wall.cpp
     presenting/wall_commands.cpp presenting/wall_cover.cpp presenting/wall_words.cpp
     review/beliefs.cpp review/book.cpp review/page.cpp
     runs/kept_runs.cpp runs/last_runs.cpp runs/row_files.cpp runs/run_files.cpp
-    runs/pack_files.cpp runs/run_opening.cpp
+    runs/pack_files.cpp runs/recorded_copy.cpp runs/run_opening.cpp
     widgets/announce.cpp widgets/banner.cpp widgets/button_frame.cpp widgets/choice_box.cpp
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp
     widgets/grouped_grid.cpp widgets/menu_button.cpp

@@ -13,7 +13,7 @@
 #include "session/sandbox_settings.h"
 #include "theme/style_sheet.h"
 #include "window/panels/header_bar.h"
-#include "window/program/recorded_copy.h"
+#include "window/runs/recorded_copy.h"
 #include "window/runs/run_files.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"

@@ -9,7 +9,6 @@
 
 #include "theme/fonts.h"
 #include "theme/style_sheet.h"
-#include "window/widgets/plain_text.h"
 
 namespace lockstep::window {
 
@@ -18,7 +17,6 @@ using namespace Qt::StringLiterals;
 
 Look::Look(QObject* parent) : QObject(parent), theme_(theme::makeTheme(theme::Kind::light)) {
     theme_ = theme::makeTheme(theme::kindFor(choice_));
-    keepTextPlain();
     // Before any widget asks for one by its name, and keeps what it gets instead.
     theme::loadFonts();
 }

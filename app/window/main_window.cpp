@@ -3,7 +3,6 @@
 
 #include <QApplication>
 #include <QCloseEvent>
-#include <QGridLayout>
 #include <QMimeData>
 #include <QRandomGenerator>
 #include <QScreen>
@@ -17,10 +16,10 @@
 #include "window/course_actions.h"
 #include "window/learn/learn_page.h"
 #include "window/learn/words.h"
-#include "window/lesson/live_lesson.h"
 #include "window/lesson/page.h"
 #include "window/lesson/panel.h"
 #include "window/lesson/trial_view.h"
+#include "window/live_lesson.h"
 #include "window/next/asker.h"
 #include "window/next/card.h"
 #include "window/panels/header_bar.h"
@@ -37,6 +36,7 @@
 #include "window/start_page.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/banner.h"
+#include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 #include "window/widgets/topic_picker.h"
 #include "window/workspace.h"
@@ -54,6 +54,7 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
       sheets_(look_, this),
       menus_(session_, look_, this),
       comparison_(session_, figures, look_, sheets_) {
+    keepTextPlain();
     setWindowTitle(tr("Lockstep"));
     setMinimumSize(640, 400);
     setAcceptDrops(true);
@@ -87,11 +88,7 @@ void MainWindow::build() {
     auto* centre = new QWidget(this);
     header_ = new HeaderBar(session_, look_, centre);
     pages_ = new QStackedWidget(centre);
-    // Over the pages: what it says for a while does not move the picture.
     banner_ = new Banner(centre);
-    auto* below = new QGridLayout;
-    below->addWidget(pages_, 0, 0);
-    below->addWidget(banner_, 0, 0, Qt::AlignTop);
     startPage_ = new StartPage(catalog_, figures_, look_, pages_);
     workspace_ = new Workspace(session_, look_, figures_, menus_, pages_);
     header_->setStatus(&workspace_->status());
@@ -113,7 +110,8 @@ void MainWindow::build() {
     }
     auto* layout = columnIn(centre);
     layout->addWidget(header_);
-    layout->addLayout(below, 1);
+    layout->addWidget(banner_);
+    layout->addWidget(pages_, 1);
     setCentralWidget(centre);
 
     files_ = std::make_unique<FileActions>(session_, settings_, *lessonPanel_, *banner_, this);
@@ -136,9 +134,16 @@ void MainWindow::build() {
     auto* catchingUp = new CatchingUpNote(look_, pages_);
     catchingUp->follow(files_->opening());
     catchingUp->follow(lastRuns_->keeper().opening());
-    connect(new ProgramActions(session_, look_, *workspace_, *this),
-            &ProgramActions::workspaceRequested, this, &MainWindow::enterWorkspace);
-    commands_ = std::make_unique<WindowCommands>(*this);
+    auto* program = new ProgramActions(session_, look_, *workspace_, *this);
+    connect(program, &ProgramActions::workspaceRequested, this, &MainWindow::enterWorkspace);
+    commands_ = std::make_unique<WindowCommands>(WindowCommands::Parts{
+        *this,    session_,   figures_,     look_,         settings_, sheets_,     menus_,
+        *banner_, *header_,   *workspace_,  *lessonPanel_, *asker_,   comparison_, *files_,
+        *rows_,   *lastRuns_, *presenting_, *author_,      *courses_, *program});
+    connect(commands_.get(), &WindowCommands::navigationRequested, this, &MainWindow::navigate);
+    connect(commands_.get(), &WindowCommands::paneRequested, this, &MainWindow::moveFocus);
+    connect(pages_, &QStackedWidget::currentChanged, banner_, &Banner::dismissIfSeen);
+    connect(&session_, &Session::runChanged, banner_, &Banner::dismissIfSeen);
     lastRuns_->setShortcut(commands_->keysOf(u"bringBack"_s));
 }
 
@@ -186,7 +191,7 @@ void MainWindow::connectParts() {
     connect(lessonPanel_, &LessonPanel::codeAsked, workspace_, &Workspace::showCode);
     connect(trials_, &Trials::changed, this, &MainWindow::enableCommands);
     connect(trials_, &Trials::finished, lessonPanel_, &LessonPanel::focusPage);
-    connect(&lessonPanel_->page(), &LessonPage::progressed, review_, &ReviewBook::noticeSoon);
+    connect(lessonPanel_, &LessonPanel::progressSaved, review_, &ReviewBook::noticeSoon);
     connect(reviewPage_, &ReviewPage::ended, this,
             [this] { showLessons(reviewPage_->practicedCourse()); });
     connect(reviewPage_, &ReviewPage::beliefsAsked, this, [this] { showBeliefs(); });
@@ -238,7 +243,9 @@ void MainWindow::connectLearning() {
 }
 
 void MainWindow::connectCourses() {
-    new author::LessonButtons(*header_, *workspace_, *lessonPanel_, *courses_, *presenting_);
+    connect(new author::LessonButtons(*header_, *workspace_, *lessonPanel_, *presenting_),
+            &author::LessonButtons::editRequested, courses_.get(),
+            &CourseActions::editLessonOnScreen);
     connect(startPage_, &StartPage::teachAsked, courses_.get(), &CourseActions::showTeaching);
     connect(courses_.get(), &CourseActions::newLectureRequested, this, &MainWindow::newLecture);
     connect(courses_.get(), &CourseActions::practiceRequested, this, &MainWindow::practiceCourse);
@@ -256,6 +263,19 @@ void MainWindow::connectCourses() {
     connect(liveLesson_, &LiveLesson::reloaded, this, [this] {
         if (!isInWorkspace()) session_.playback().pause();
     });
+}
+
+void MainWindow::navigate(WindowCommands::Destination destination) {
+    using To = WindowCommands::Destination;
+    switch (destination) {
+        case To::home: return goHome();
+        case To::lessons: return showLessons();
+        case To::review: return showReview();
+        case To::misconceptions: return showBeliefs();
+        case To::newRun: return play();
+        case To::newLecture: return newLecture();
+        case To::workspace: return enterWorkspace();
+    }
 }
 
 void MainWindow::applyLook() {
@@ -378,12 +398,12 @@ void MainWindow::newLecture() {
 }
 
 void MainWindow::startTopic(const TopicInterface& topic, bool playing) {
-    const std::string error = session_.sandbox().openTopic(topic);
+    const std::string error =
+        session_.sandbox().openTopic(topic, playing && !look_.reducedMotion());
     if (!error.empty()) return banner_->complain(QString::fromStdString(error));
     enterWorkspace();
     workspace_->setLeftShown(false);
     workspace_->showPicture();
-    if (playing && !look_.reducedMotion() && session_.run().canStep()) session_.playback().play();
 }
 
 // Each topic is played as fast as suits it, or as it was last time.

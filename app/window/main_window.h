@@ -111,6 +111,7 @@ private:
     void connectLearning();
     void connectCourses();
     void practiceCourse(const QString& key);
+    void navigate(WindowCommands::Destination destination);
     void applyLook();
     void enableCommands();
     void leaveRunFor(QWidget* page);

@@ -9,10 +9,7 @@
 #include <QStringList>
 #include <QTimer>
 
-#include "session/lesson_flow.h"
-#include "session/playback.h"
-#include "session/run.h"
-#include "session/sandbox_model.h"
+#include "session/simulation.h"
 
 namespace lockstep::window {
 
@@ -20,34 +17,37 @@ class Session final : public QObject {
     Q_OBJECT
 
 public:
+    static constexpr int frameMilliseconds = 16;
+
     // The catalog must outlive the session.
     explicit Session(const Catalog& catalog, QObject* parent = nullptr);
 
-    session::Run& run() { return run_; }
-    const session::Run& run() const { return run_; }
-    session::Playback& playback() { return playback_; }
-    const session::Playback& playback() const { return playback_; }
-    session::LessonFlow& lesson() { return lesson_; }
-    const session::LessonFlow& lesson() const { return lesson_; }
-    session::SandboxModel& sandbox() { return sandbox_; }
-    const session::SandboxModel& sandbox() const { return sandbox_; }
+    session::Simulation& simulation() { return simulation_; }
+    session::Run& run() { return simulation_.run; }
+    const session::Run& run() const { return simulation_.run; }
+    session::Playback& playback() { return simulation_.playback; }
+    const session::Playback& playback() const { return simulation_.playback; }
+    session::LessonFlow& lesson() { return simulation_.flow; }
+    const session::LessonFlow& lesson() const { return simulation_.flow; }
+    session::SandboxController& sandbox() { return simulation_.sandbox; }
+    const session::SandboxController& sandbox() const { return simulation_.sandbox; }
 
     // Shortcuts that nearly every view needs.
-    const Catalog& catalog() const { return run_.catalog(); }
-    bool hasRun() const { return run_.hasTimeline(); }
-    const Timeline& timeline() const { return run_.timeline(); }
+    const Catalog& catalog() const { return run().catalog(); }
+    bool hasRun() const { return run().hasTimeline(); }
+    const Timeline& timeline() const { return run().timeline(); }
     const TopicInfo& topic() const { return timeline().topic().info(); }
 
     // False for a lesson page or a built-in scenario that the user has not changed.
     bool isOwnWork() const {
-        return lesson_.isOwnWork() && !sandbox_.isUnchangedScenario(timeline());
+        return lesson().isOwnWork() && !sandbox().isUnchangedScenario(timeline());
     }
 
     // The same as in Run, with Qt strings.
-    QString runName() const { return QString::fromStdString(run_.file().path); }
-    QString act(const Action& action) { return QString::fromStdString(run_.act(action)); }
+    QString runName() const { return QString::fromStdString(run().file().path); }
+    QString act(const Action& action) { return QString::fromStdString(run().act(action)); }
     QString act(const QString& line) {
-        return QString::fromStdString(run_.act(line.toStdString()));
+        return QString::fromStdString(run().act(line.toStdString()));
     }
 
     // The selected server, or an empty string.
@@ -78,10 +78,7 @@ Q_SIGNALS:
     void told(const QString& message);
 
 private:
-    session::Run run_;
-    session::Playback playback_{run_};
-    session::LessonFlow lesson_{run_};
-    session::SandboxModel sandbox_{run_};
+    session::Simulation simulation_;
     QString focusServer_;
     QTimer frameTimer_;
     QElapsedTimer sinceFrame_;

@@ -6,7 +6,6 @@
 #include <QShortcut>
 
 #include "session/narration.h"
-#include "window/lesson/text.h"
 #include "window/stage_view.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/icons.h"

@@ -11,7 +11,6 @@
 #include "window/dialogs/help_pages.h"
 #include "window/lesson/page.h"
 #include "window/lesson/panel.h"
-#include "window/main_window.h"
 #include "window/manual/manual_window.h"
 #include "window/next/asker.h"
 #include "window/panels/action_bar.h"
@@ -36,23 +35,15 @@ namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-ProgramActions& programActionsOf(const MainWindow& window) {
-    return *window.findChild<ProgramActions*>(QString(), Qt::FindDirectChildrenOnly);
-}
-
-}  // namespace
-
-WindowCommands::WindowCommands(MainWindow& window)
-    : Commands(&window),
-      window_(window),
-      session_(window.session()),
-      look_(window.look()),
-      workspace_(window.workspace()),
-      lessons_(window.lessonPanel()),
-      sheets_(window.sheets()),
-      author_(window.author()) {
+WindowCommands::WindowCommands(const Parts& parts)
+    : Commands(&parts.window),
+      parts_(parts),
+      session_(parts.session),
+      look_(parts.look),
+      workspace_(parts.workspace),
+      lessons_(parts.lessons),
+      sheets_(parts.sheets),
+      author_(parts.author) {
     addRunCommands();
     addActCommands();
     addViewCommands();
@@ -63,7 +54,7 @@ WindowCommands::WindowCommands(MainWindow& window)
     addHelpCommands();
     addRefusals();
     allowLessonKeys();
-    window_.header().menuButton()->setMenu(makeMenu([this] { return window_.isInWorkspace(); }));
+    parts_.header.menuButton()->setMenu(makeMenu([this] { return !workspace_.isHidden(); }));
     connect(&workspace_.actionBar(), &ActionBar::searchRequested, this,
             &WindowCommands::openSearch);
 }
@@ -84,7 +75,7 @@ void WindowCommands::addRunCommands() {
     add(u"faster"_s, tr("Faster"), {u"+"_s, u"="_s}, [&s] { s.playback().faster(); });
     add(u"slower"_s, tr("Slower"), {u"-"_s}, [&s] { s.playback().slower(); });
     add(u"branches"_s, tr("Branches"), {u"B"_s}, [this] { workspace_.status().openBranches(); });
-    NextAsker& asker = window_.asker();
+    NextAsker& asker = parts_.asker;
     QAction* ask = add(u"askNext"_s, tr("Quiz me as I go"), {u"Q"_s}, [&asker] { asker.toggle(); });
     ask->setCheckable(true);
     connect(&asker, &NextAsker::changed, ask, [&asker, ask] { ask->setChecked(asker.isOn()); });
@@ -93,7 +84,7 @@ void WindowCommands::addRunCommands() {
 
 void WindowCommands::addActCommands() {
     StageView& stage = workspace_.stage();
-    ActionMenus& menus = window_.menus();
+    ActionMenus& menus = parts_.menus;
     beginGroup(tr("Actions"), true);
     add(u"type"_s, tr("Type an action"), {u"A"_s}, [this] { workspace_.actionLine().open(); });
     add(u"menu"_s, tr("Actions for selection"), {u"Return"_s},
@@ -113,7 +104,7 @@ void WindowCommands::addActCommands() {
             {QString::number(i + 1)}, [this, &stage, i] {
                 // The choices of a question that waits have these numbers too.
                 const auto choice = static_cast<std::size_t>(i);
-                if (!window_.asker().answer(choice)) stage.openServer(i);
+                if (!parts_.asker.answer(choice)) stage.openServer(i);
             });
     }
 }
@@ -125,7 +116,7 @@ void WindowCommands::addViewCommands() {
     };
     beginGroup(tr("View"), true);
     add(u"legend"_s, tr("Legend"), {u"L"_s},
-        [this] { toggleLegend(sheets_, look_, window_.figures(), session_); });
+        [this] { toggleLegend(sheets_, look_, parts_.figures, session_); });
     add(u"protocol"_s, tr("Protocol summary"), {u"P"_s}, [this] { toggleProtocol(); });
     add(u"dials"_s, tr("Advanced settings"), {u"D"_s}, [&w] { w.toggleAdvancedSettings(); });
     addTab(u"rules"_s, tr("Rules"), u"Alt+0"_s, Workspace::Tab::rules);
@@ -139,7 +130,7 @@ void WindowCommands::addViewCommands() {
     add(u"spaceTime"_s, tr("Space-time diagram"), {u"S"_s},
         [&w] { w.setSpaceTimeShown(!w.isSpaceTimeShown()); });
     add(u"charts"_s, tr("Charts"), {u"G"_s}, [&w] { w.setChartsShown(!w.areChartsShown()); });
-    add(u"compare"_s, tr("Compare runs…"), {u"C"_s}, [this] { window_.comparison().choose(); });
+    add(u"compare"_s, tr("Compare runs…"), {u"C"_s}, [this] { parts_.comparison.choose(); });
     add(u"left"_s, tr("Lesson text"), {u"F8"_s}, [&w] { w.toggleLeft(); });
     add(u"right"_s, tr("Side panel"), {u"F9"_s}, [&w] { w.toggleRight(); });
     add(u"fit"_s, tr("Zoom to fit"), {u"F"_s, u"0"_s}, [&w] { w.stage().stage()->zoomToFit(); });
@@ -153,8 +144,9 @@ void WindowCommands::addViewCommands() {
 
 void WindowCommands::addLookCommands() {
     beginGroup(tr("View"), false);
-    add(u"nextArea"_s, tr("Next pane"), {u"F6"_s}, [this] { window_.moveFocus(1); });
-    add(u"previousArea"_s, tr("Previous pane"), {u"Shift+F6"_s}, [this] { window_.moveFocus(-1); });
+    add(u"nextArea"_s, tr("Next pane"), {u"F6"_s}, [this] { Q_EMIT paneRequested(1); });
+    add(u"previousArea"_s, tr("Previous pane"), {u"Shift+F6"_s},
+        [this] { Q_EMIT paneRequested(-1); });
     add(u"larger"_s, tr("Increase text size"), {u"Ctrl++"_s, u"Ctrl+="_s},
         [this] { changeTextSize(0.1); });
     add(u"smaller"_s, tr("Decrease text size"), {u"Ctrl+-"_s}, [this] { changeTextSize(-0.1); });
@@ -175,7 +167,7 @@ void WindowCommands::addLookCommands() {
     });
     QAction* motion = add(u"motion"_s, tr("Reduce motion"), {u"Ctrl+M"_s}, [this] {
         look_.setReducedMotion(!look_.reducedMotion());
-        window_.settings().setReducedMotion(look_.reducedMotion());
+        parts_.settings.setReducedMotion(look_.reducedMotion());
     });
     motion->setCheckable(true);
     const auto check = [this, motion] { motion->setChecked(look_.reducedMotion()); };
@@ -185,34 +177,38 @@ void WindowCommands::addLookCommands() {
 
 void WindowCommands::chooseTheme(theme::Choice choice) {
     look_.setChoice(choice);
-    window_.settings().setThemeChoice(choice);
+    parts_.settings.setThemeChoice(choice);
 }
 
 void WindowCommands::changeTextSize(double by) {
     const double before = look_.textSize();
     look_.setTextSize(before + by);
-    window_.settings().setTextSize(look_.textSize());
+    parts_.settings.setTextSize(look_.textSize());
     if (by > 0 && look_.textSize() == before)
-        window_.banner().inform(before < Look::largestText
-                                    ? tr("Enlarge the window to increase the text size further.")
-                                    : tr("Text is already at the maximum size (300%)."));
+        parts_.banner.inform(before < Look::largestText
+                                 ? tr("Enlarge the window to increase the text size further.")
+                                 : tr("Text is already at the maximum size (300%)."));
 }
 
 // --- Lessons ------------------------------------------------------------------------------------
 
 void WindowCommands::addLessonCommands() {
     beginGroup(tr("Learn and present"), false);
-    add(u"lessons"_s, tr("All lessons"), {u"Ctrl+L"_s}, [this] { window_.showLessons(); });
-    add(u"review"_s, tr("Review"), {u"Ctrl+R"_s}, [this] { window_.showReview(); });
-    add(u"practice"_s, tr("Practice…"), {}, [this] { window_.courses().practice(); });
-    add(u"beliefs"_s, tr("Common misconceptions"), {}, [this] { window_.showBeliefs(); });
+    add(u"lessons"_s, tr("All lessons"), {u"Ctrl+L"_s},
+        [this] { Q_EMIT navigationRequested(Destination::lessons); });
+    add(u"review"_s, tr("Review"), {u"Ctrl+R"_s},
+        [this] { Q_EMIT navigationRequested(Destination::review); });
+    add(u"practice"_s, tr("Practice…"), {}, [this] { parts_.courses.practice(); });
+    add(u"beliefs"_s, tr("Common misconceptions"), {},
+        [this] { Q_EMIT navigationRequested(Destination::misconceptions); });
     beginGroup(tr("Learn and present"), true);
     add(u"return"_s, tr("Leave or resume lesson"), {u"R"_s}, [this] { switchLessonAndOwnRun(); });
     add(u"workshop"_s, tr("Toggle sandbox"), {u"O"_s}, [this] { workspace_.toggleWorkshop(); });
     beginGroup(tr("Learn and present"), false);
     add(u"present"_s, tr("Start/stop presenting"), {u"F5"_s},
-        [this] { author_.isEditing() ? author_.present() : window_.presenting().start(); });
-    add(u"home"_s, tr("Start page"), {u"Alt+Home"_s}, [this] { window_.goHome(); });
+        [this] { author_.isEditing() ? author_.present() : parts_.presenting.start(); });
+    add(u"home"_s, tr("Start page"), {u"Alt+Home"_s},
+        [this] { Q_EMIT navigationRequested(Destination::home); });
 }
 
 QString WindowCommands::switchRefusal() const {
@@ -224,7 +220,7 @@ void WindowCommands::switchLessonAndOwnRun() {
         session_.tell(why.left(1).toUpper() + why.mid(1) + u'.');
         return;
     }
-    const bool onPage = lessons_.isAncestorOf(window_.focusWidget());
+    const bool onPage = lessons_.isAncestorOf(parts_.window.focusWidget());
     if (!session_.lesson().hasLeft() && onPage && session_.lesson().hasOwnRun()) {
         session_.lesson().resumeOwnRun();
         return;
@@ -236,15 +232,16 @@ void WindowCommands::switchLessonAndOwnRun() {
 }
 
 void WindowCommands::addTeachCommands() {
-    CourseActions& courses = window_.courses();
+    CourseActions& courses = parts_.courses;
     beginGroup(tr("Teach"), false);
-    add(u"newLecture"_s, tr("New lecture…"), {}, [this] { window_.newLecture(); });
+    add(u"newLecture"_s, tr("New lecture…"), {},
+        [this] { Q_EMIT navigationRequested(Destination::newLecture); });
     add(u"copyLesson"_s, tr("Copy a built-in lesson…"), {},
         [&courses] { courses.chooseLessonToCopy(); });
     add(u"openForEditing"_s, tr("Open for editing…"), {}, [this] { author_.chooseAndOpenFile(); });
     add(u"resumeEditing"_s, tr("Return to the editor"), {}, [this] {
         author_.hasDocument() ? author_.resume()
-                              : window_.banner().inform(tr("No document is open in the editor."));
+                              : parts_.banner.inform(tr("No document is open in the editor."));
     });
     add(u"exportQuiz"_s, tr("Export quiz…"), {}, [&courses] { courses.exportQuiz(); });
     beginGroup(tr("Teach"), true);
@@ -272,17 +269,18 @@ void WindowCommands::addStop() {
 // --- Files --------------------------------------------------------------------------------------
 
 void WindowCommands::addFileCommands() {
-    FileActions& files = window_.files();
-    RowFiles& rows = window_.rows();
-    LastRuns& runs = window_.lastRuns();
+    FileActions& files = parts_.files;
+    RowFiles& rows = parts_.rows;
+    LastRuns& runs = parts_.lastRuns;
     beginGroup(tr("File"), false);
-    add(u"new"_s, tr("New run"), {u"Ctrl+N"_s}, [this] { window_.play(); });
+    add(u"new"_s, tr("New run"), {u"Ctrl+N"_s},
+        [this] { Q_EMIT navigationRequested(Destination::newRun); });
     add(u"open"_s, tr("Open…"), {u"Ctrl+O"_s}, [&files] { files.chooseAndOpen(); });
     add(u"openPack"_s, tr("Open course pack…"), {}, [&files] { files.packs().chooseAndOpen(); });
     addSubmenu(tr("Recent files"), [&files](QMenu& menu) { files.fillRecent(menu); });
     add(u"bringBack"_s, tr("Restore previous run"), {u"U"_s}, [&runs] { runs.bringBackLast(); });
     addSubmenu(tr("Recent runs"), [&runs](QMenu& menu) { runs.fillMenu(menu); });
-    ProgramActions& program = programActionsOf(window_);
+    ProgramActions& program = parts_.program;
     add(u"runProgram"_s, tr("Run my program…"), {},
         [&program] { program.openDialog(ProgramAction::run); });
     beginGroup(tr("File"), true);
@@ -293,24 +291,22 @@ void WindowCommands::addFileCommands() {
     add(u"loadRows"_s, tr("Import rows…"), {}, [&rows] { rows.chooseAndLoad(); });
     add(u"saveRows"_s, tr("Export rows…"), {}, [&rows] { rows.chooseAndSave(); });
     add(u"copyText"_s, tr("Copy as script"), {u"Ctrl+Shift+T"_s}, [&files] { files.copyAsText(); });
-    add(u"export"_s, tr("Export…"), {u"Ctrl+E"_s}, [this] {
-        author_.isEditing() ? author_.exportSlides() : window_.presenting().exportRun();
-    });
+    add(u"export"_s, tr("Export…"), {u"Ctrl+E"_s},
+        [this] { author_.isEditing() ? author_.exportSlides() : parts_.presenting.exportRun(); });
     add(u"copyImage"_s, tr("Copy as image"), {u"Ctrl+Shift+C"_s},
-        [this] { copyPicture(workspace_.stage(), window_.banner()); });
+        [this] { copyPicture(workspace_.stage(), parts_.banner); });
     beginGroup(tr("File"), false);
-    add(u"handIn"_s, tr("Hand in…"), {}, [this] { window_.courses().handIn(); });
+    add(u"handIn"_s, tr("Hand in…"), {}, [this] { parts_.courses.handIn(); });
     add(u"exportProgress"_s, tr("Export progress…"), {}, [&files] { files.exportProgress(); });
     add(u"importProgress"_s, tr("Import progress…"), {}, [&files] { files.importProgress(); });
-    add(u"quit"_s, tr("Quit"), {u"Ctrl+Q"_s}, [this] { window_.close(); });
+    add(u"quit"_s, tr("Quit"), {u"Ctrl+Q"_s}, [this] { parts_.window.close(); });
 }
 
 void WindowCommands::addHelpCommands() {
     beginGroup(tr("Help"), false);
     add(u"manual"_s, tr("User manual"), {u"Shift+F1"_s}, [this] { showManual(); });
     add(u"keys"_s, tr("Keyboard shortcuts"), {u"?"_s, u"F1"_s}, [this] { toggleKeys(); });
-    add(u"openMenu"_s, tr("Menu"), {u"F10"_s},
-        [this] { window_.header().menuButton()->showMenu(); });
+    add(u"openMenu"_s, tr("Menu"), {u"F10"_s}, [this] { parts_.header.menuButton()->showMenu(); });
     // Another sheet, and how all looks.
     workOverSheet({u"legend"_s, u"protocol"_s, u"keys"_s, u"larger"_s, u"smaller"_s, u"usualText"_s,
                    u"theme"_s, u"motion"_s, u"quit"_s, u"manual"_s});
@@ -323,7 +319,7 @@ void WindowCommands::allowLessonKeys() {
     allowInLesson({u"type"_s},
                   [this] { return lessons_.page().screen() == LessonPage::Screen::goal; });
     // The autosave notice names this command's key.
-    allowInLesson({u"bringBack"_s}, [this] { return window_.findChild<RunOffer*>()->isVisible(); });
+    allowInLesson({u"bringBack"_s}, [this] { return parts_.lastRuns.offer().isVisible(); });
 }
 
 void WindowCommands::addRefusals() {
@@ -342,18 +338,17 @@ void WindowCommands::addRefusals() {
     unless(tr("this topic has no charts"), {u"charts"_s},
            [&s] { return !s.topic().gauges.empty(); });
     unless(tr("not available for this topic"), {u"search"_s}, [this] {
-        return ExplorePage::refusal(session_).isEmpty() ||
-               programActionsOf(window_).isInNodesTopic();
+        return ExplorePage::refusal(session_).isEmpty() || parts_.program.isInNodesTopic();
     });
     unless(tr("this topic stores no rows"), {u"loadRows"_s, u"saveRows"_s},
-           [this] { return window_.rows().canHaveRows(); });
-    refuse({u"heal"_s}, [this] { return window_.menus().healRefusal(); });
+           [this] { return parts_.rows.canHaveRows(); });
+    refuse({u"heal"_s}, [this] { return parts_.menus.healRefusal(); });
     refuse({u"return"_s, u"workshop"_s, u"left"_s}, [this] { return switchRefusal(); });
 }
 
 void WindowCommands::showManual() {
-    auto* manual = window_.findChild<ManualWindow*>();
-    if (!manual) manual = new ManualWindow(look_, u":/manual"_s, &window_);
+    auto* manual = parts_.window.findChild<ManualWindow*>();
+    if (!manual) manual = new ManualWindow(look_, u":/manual"_s, &parts_.window);
     manual->show();
     manual->raise();
     manual->activateWindow();
@@ -363,7 +358,7 @@ void WindowCommands::showManual() {
 
 void WindowCommands::toggleKeys() {
     if (sheets_.close(tr("Keyboard shortcuts"))) return;
-    const int columns = std::clamp((window_.width() - 100) / look_.pixels(320), 1, 3);
+    const int columns = std::clamp((parts_.window.width() - 100) / look_.pixels(320), 1, 3);
     const KeyRows presenting{tr("While presenting"),
                              {{tr("Next or previous slide"), u"PgDown   PgUp"_s},
                               {tr("Black screen on or off"), u".   B"_s},
@@ -387,7 +382,7 @@ void WindowCommands::toggleProtocol() {
 
 void WindowCommands::openSearch(bool atOnce) {
     // The explorer cannot copy a process, so the user's programs have a search of their own.
-    if (ProgramActions& program = programActionsOf(window_); program.isInNodesTopic())
+    if (ProgramActions& program = parts_.program; program.isInNodesTopic())
         return program.openDialog(ProgramAction::search);
     const QString refusal = ExplorePage::refusal(session_);
     if (!refusal.isEmpty()) {
@@ -399,7 +394,7 @@ void WindowCommands::openSearch(bool atOnce) {
     connect(page, &ExplorePage::found, this, [this](const std::shared_ptr<Timeline>& run) {
         sheets_.close();
         session_.run().adopt(run, {});
-        window_.enterWorkspace();
+        Q_EMIT navigationRequested(Destination::workspace);
     });
     sheets_.open(tr("Find a violation"), {}, page, 720)->focusFirst();
     if (atOnce) page->start();

@@ -3,6 +3,7 @@
 // some of it opens.
 #pragma once
 
+#include "figures/catalog.h"
 #include "theme/theme.h"
 #include "window/commands.h"
 #include "window/look.h"
@@ -10,9 +11,20 @@
 
 namespace lockstep::window {
 
+class ActionMenus;
 class Author;
+class Banner;
+class Comparison;
+class CourseActions;
+class FileActions;
+class HeaderBar;
+class LastRuns;
 class LessonPanel;
-class MainWindow;
+class NextAsker;
+class Presenting;
+class ProgramActions;
+class RowFiles;
+class Settings;
 class Sheets;
 class Workspace;
 
@@ -20,8 +32,35 @@ class WindowCommands final : public Commands {
     Q_OBJECT
 
 public:
-    // Of this window, whose parts are there by then.
-    explicit WindowCommands(MainWindow& window);
+    struct Parts {
+        QWidget& window;
+        Session& session;
+        const figures::FigureCatalog& figures;
+        Look& look;
+        Settings& settings;
+        Sheets& sheets;
+        ActionMenus& menus;
+        Banner& banner;
+        HeaderBar& header;
+        Workspace& workspace;
+        LessonPanel& lessons;
+        NextAsker& asker;
+        Comparison& comparison;
+        FileActions& files;
+        RowFiles& rows;
+        LastRuns& lastRuns;
+        Presenting& presenting;
+        Author& author;
+        CourseActions& courses;
+        ProgramActions& program;
+    };
+    enum class Destination { home, lessons, review, misconceptions, newRun, newLecture, workspace };
+
+    explicit WindowCommands(const Parts& parts);
+
+Q_SIGNALS:
+    void navigationRequested(lockstep::window::WindowCommands::Destination destination);
+    void paneRequested(int direction);
 
 private:
     void addRunCommands();
@@ -45,7 +84,7 @@ private:
     void toggleProtocol();
     void openSearch(bool atOnce);
 
-    MainWindow& window_;
+    Parts parts_;
     Session& session_;
     Look& look_;
     Workspace& workspace_;

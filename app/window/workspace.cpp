@@ -5,9 +5,12 @@
 #include <QPainter>
 #include <utility>
 
+#include <QMenu>
+#include "session/sandbox_settings.h"
 #include "window/columns.h"
 #include "window/lesson/page.h"
 #include "window/lesson/panel.h"
+#include "window/lesson/task_bar.h"
 #include "window/panels/action_bar.h"
 #include "window/panels/action_line.h"
 #include "window/panels/charts_panel.h"
@@ -16,10 +19,8 @@
 #include "window/panels/lesson_bar.h"
 #include "window/panels/log_panel.h"
 #include "window/panels/narration_bar.h"
-#include "window/panels/panels_menu.h"
 #include "window/panels/space_time_view.h"
 #include "window/panels/status_line.h"
-#include "window/panels/task_bar.h"
 #include "window/panels/timeline_strip.h"
 #include "window/panels/transport_bar.h"
 #include "window/stage_view.h"
@@ -57,6 +58,36 @@ QWidget* inOneColumn(std::initializer_list<QWidget*> parts, QWidget* parent) {
     return all;
 }
 
+void fillPanelsMenu(QMenu& menu, Workspace& workspace, const Session& session) {
+    menu.clear();
+    const auto addSwitch = [&](const QString& label, bool isOn, const auto& toggle) {
+        QAction* entry = menu.addAction(label);
+        entry->setCheckable(true);
+        entry->setChecked(isOn);
+        QObject::connect(entry, &QAction::triggered, &workspace, toggle);
+        return entry;
+    };
+    StageView& stage = workspace.stage();
+    for (const PanelChoice::Entry& panel : stage.panels()) {
+        addSwitch(QString::fromStdString(session::labelFromName(panel.name)), panel.isShown,
+                  [&stage, name = panel.name](bool on) { stage.showPanel(name, on); })
+            ->setEnabled(panel.isOptional);
+    }
+    QAction* reset = menu.addAction(Workspace::tr("Reset to default"));
+    reset->setEnabled(stage.hasChosenPanels());
+    QObject::connect(reset, &QAction::triggered, &stage, &StageView::resetPanels);
+    menu.addSeparator();
+    if (session.topic().network) {
+        addSwitch(Workspace::tr("Space-time diagram"), workspace.isSpaceTimeShown(),
+                  [&workspace](bool on) { workspace.setSpaceTimeShown(on); });
+    }
+    if (!session.topic().gauges.empty()) {
+        addSwitch(Workspace::tr("Show charts beside the diagram"),
+                  workspace.areChartsBesideDiagram(),
+                  [&workspace](bool on) { workspace.setChartsBesideDiagram(on); });
+    }
+}
+
 }  // namespace
 
 Workspace::Workspace(Session& session, const Look& look, const figures::FigureCatalog& figures,
@@ -82,6 +113,9 @@ Workspace::Workspace(Session& session, const Look& look, const figures::FigureCa
     connect(&session_, &Session::runChanged, this, &Workspace::applyImportLayout);
     connect(&session_, &Session::runChanged, this, &Workspace::noticeLesson);
     connect(&session_, &Session::lessonChanged, this, &Workspace::noticeLesson);
+    connect(&session_, &Session::runChanged, this, [this] {
+        if (session_.lesson().isOffTopic()) setLeftShown(false);
+    });
 }
 
 QWidget* Workspace::buildLeft() {

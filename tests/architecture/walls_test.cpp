@@ -198,15 +198,30 @@ TEST(Walls, SessionAndSlidesDoNotDependOnQt) {
     }
 }
 
-TEST(Walls, NoWidgetDependsOnTheMainWindow) {
-    const std::set<std::string> allowed = {"app/window/main_window.cpp", "app/window/run.cpp",
-                                           "app/window/window_commands.cpp"};
+TEST(Walls, TheWindowsDependenciesPointDown) {
+    // The files and folders of app/window, from the bottom up.
+    std::istringstream names(
+        "commands folder_lock look panel_choice quit_on_signal session settings widgets "
+        "action_menus columns hand_in manual quiz stage_view side_by_side lesson start_page learn "
+        "next runs panels dialogs workspace workspace_columns comparison presenting program review "
+        "focus_keys live_lesson author course_actions window_commands main_window run");
+    const std::vector<std::string> layers(std::istream_iterator<std::string>(names), {});
+    const auto layerOf = [&](const std::string& path) {
+        const std::string rest = path.substr(path.find('/', path.find("window/")) + 1);
+        return std::find(layers.begin(), layers.end(), rest.substr(0, rest.find_first_of("/.")));
+    };
     Complaints wrong;
     for (const SourceFile& file : sourceTree()) {
-        if (!file.isUnder("app") || !file.isCpp() || allowed.count(file.path) != 0) continue;
+        if (!file.isUnder("app") || !file.isCpp()) continue;
+        const bool isInside = file.path.starts_with("app/window/");
+        if (isInside && layerOf(file.path) == layers.end())
+            wrong.add(file.path, "is not in this test's list of layers");
         for (const Include& include : includesOf(file.text)) {
-            if (include.path == "window/main_window.h")
-                wrong.add(file.path, include.line, "includes main_window.h: pass in what it needs");
+            if (firstFolder(include.path) != "window") continue;
+            if (isInside ? layerOf(include.path) > layerOf(file.path)
+                         : include.path != "window/run.h")
+                wrong.add(file.path, include.line,
+                          "includes " + include.path + ": pass in what it needs");
         }
     }
     EXPECT_TRUE(wrong.empty()) << wrong;

@@ -36,7 +36,7 @@ protected:
         answerForfeit(*window, Forfeit::accept);
         window::StopPlayer& player = window->presenting().wall()->player();
         while (!player.stop()->ask)
-            player.goTo(player.number() + 1);
+            player.goTo(player.view().number + 1);
         return player;
     }
     void edit() { window->commands().find(u"editLesson"_s)->trigger(); }

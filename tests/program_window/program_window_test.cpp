@@ -19,7 +19,7 @@
 #include "window/panels/failure_bar.h"
 #include "window/program/command_line.h"
 #include "window/program/program_dialog.h"
-#include "window/program/recorded_copy.h"
+#include "window/runs/recorded_copy.h"
 #include "window/widgets/banner.h"
 
 namespace lockstep::testing {

@@ -15,3 +15,4 @@ lockstep_test(test_session
   task_text_test.cpp
   timed_replay_test.cpp
   LIBS lockstep_session)
+lockstep_test(test_controllers controllers_test.cpp LIBS lockstep_session)

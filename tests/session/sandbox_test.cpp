@@ -4,7 +4,7 @@
 #include "session/running.h"
 #include "session/sample_sandbox.h"
 #include "session/sandbox_actions.h"
-#include "session/sandbox_model.h"
+#include "session/sandbox_controller.h"
 #include "session/sandbox_rules.h"
 #include "session/sandbox_settings.h"
 
@@ -39,7 +39,7 @@ protected:
         return labels;
     }
 
-    session::SandboxModel sandbox{run};
+    session::SandboxController sandbox{run, playback, flow};
 };
 
 TEST_F(SandboxContent, ATopicOpensAtTheStartOfItsFirstScenario) {

@@ -2,7 +2,7 @@
 #include "session/timed_replay.h"
 
 #include "session/running.h"
-#include "session/sandbox_model.h"
+#include "session/sandbox_controller.h"
 
 namespace lockstep::testing {
 namespace {
@@ -48,7 +48,7 @@ TEST_F(TimedReplay, GivesUpAtTheTimeLimit) {
 using TypedSeed = Running;
 
 TEST_F(TypedSeed, RestartsTheRunOnlyForANewWholeNumber) {
-    session::SandboxModel sandbox(run);
+    session::SandboxController sandbox(run, playback, flow);
     ASSERT_EQ(sandbox.changeSeed(" 7 "), "");
     EXPECT_EQ(run.timeline().setup().scenario.seed, 7U);
     ASSERT_TRUE(run.step());

@@ -99,6 +99,26 @@ test('a goal is reached with its controls, and appears in the saved report', asy
     expect(report).toContain('1 of 2 goals reached.');
 });
 
+test('a reload and the Back button keep the explanation and the work on a goal', async ({
+    page,
+}) => {
+    await answerOn(page, 1);
+    await page.reload();
+    await expect(page.getByLabel('Feedback')).toBeVisible();
+
+    await page.goto(`${LESSON}?page=5`);
+    for (const name of ['server4', 'server5']) {
+        await button(page, /^Add a server/).click();
+        await page.getByRole('dialog').getByRole('textbox').fill(name);
+        await button(page, 'Apply').click();
+    }
+    await expect(page.getByText('Goal reached.')).toBeVisible();
+    await page.goto('#/glossary');
+    await expect(page.getByRole('searchbox')).toBeVisible();
+    await page.goBack();
+    await expect(page.getByText('Goal reached.')).toBeVisible();
+});
+
 test('full storage is reported, and the lesson goes on', async ({ page }) => {
     await page.goto('#/');
     await page.evaluate(() => {
@@ -130,6 +150,14 @@ test('unavailable storage is reported, and the lesson goes on', async ({ page })
 
 test.describe('on a phone', () => {
     test.use(phone);
+    test('a button points to the choices below the fold', async ({ page }) => {
+        await page.goto('#/lesson/detector/slow-or-dead');
+        await new Student(page, 'touch').continueToTask();
+        await button(page, 'More below').tap();
+        await expect(page.getByRole('radio').last()).toBeInViewport();
+        await expect(button(page, 'More below')).toHaveCount(0);
+    });
+
     test('courses, search and the glossary are usable', async ({ page }) => {
         await page.goto('#/');
         await expect(page.locator('.cards a')).toHaveCount(16);

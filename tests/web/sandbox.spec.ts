@@ -86,6 +86,18 @@ test('a run survives a reload, and its link opens at the same step', async ({ pa
     await expect(diagram(page)).toHaveAttribute('aria-label', description);
 });
 
+test('a playing run continues after an action and after a canceled menu', async ({ page }) => {
+    await page.goto('#/sandbox/raft');
+    await button(page, 'Play').click();
+    for (const entry of ['Close', 'Crash']) {
+        await button(page, 'Choose a node or message').click();
+        await page.getByRole('dialog').getByRole('button', { name: /^S2\b/ }).first().click();
+        await expect(button(page, 'Crash')).toBeVisible();
+        await button(page, entry).click();
+        await expect(button(page, 'Pause')).toBeVisible();
+    }
+});
+
 test('a message can be dropped with the keyboard alone', async ({ page }) => {
     await page.goto(linkTo('topic raft\nservers 3\ntimeout S1\n'));
     await expect(page.locator('[data-f][data-i^="packet/"]:not([data-o])')).toHaveCount(2);

@@ -6,8 +6,8 @@
 #include <QMenu>
 
 #include "script/action_text.h"
+#include "window/lesson/task_bar.h"
 #include "window/panels/header_bar.h"
-#include "window/panels/task_bar.h"
 #include "window/runs/run_files.h"
 #include "window/widgets/dial_editor.h"
 

@@ -8,15 +8,16 @@
 
 #include "opened_window.h"
 #include "script/action_text.h"
+#include "window/lesson/task_bar.h"
 #include "window/lesson_steps.h"
 #include "window/panels/code_panel.h"
 #include "window/panels/header_bar.h"
 #include "window/panels/lesson_bar.h"
 #include "window/panels/narration_bar.h"
 #include "window/panels/status_line.h"
-#include "window/panels/task_bar.h"
 #include "window/panels/timeline_strip.h"
 #include "window/panels/transport_bar.h"
+#include "window/widgets/banner.h"
 
 namespace lockstep::testing {
 namespace {
@@ -130,6 +131,46 @@ TEST_F(LessonFace, ARunOfOnesOwnHasTheWorkshop) {
     EXPECT_EQ(workspace().face(), Face::lesson);
     workspace().showTab(window::Workspace::Tab::log);
     EXPECT_EQ(workspace().face(), Face::workshop) << "who asks for the log gets it";
+}
+
+TEST_F(LessonFace, IsNotShownBesideARunOfAnotherTopic) {
+    learn(u"cap/consistent"_s);
+    enter("raft");
+    session().act(u"crash S1"_s);
+    EXPECT_FALSE(lessons().isVisible());
+    window->close();
+    window.reset();
+    open();
+    ASSERT_TRUE(window->lastRuns().restore());
+    ASSERT_TRUE(QTest::qWaitFor([this] { return session().topic().id == "raft"; }));
+    EXPECT_FALSE(lessons().isVisible());
+    session().lesson().returnToPage();
+    EXPECT_TRUE(lessons().isVisible());
+}
+
+TEST_F(LessonFace, PointsToControlsBelowTheFold) {
+    window->resize(1366, 480);
+    learn(u"system/order"_s);
+    passScreensUntil(lessons(), LessonScreenKind::goal);
+    settle();
+    auto* more = page().content().findChild<QPushButton*>(QString(), Qt::FindDirectChildrenOnly);
+    ASSERT_TRUE(more->isVisible());
+    for (int clicks = 0; clicks < 3 && more->isVisible(); ++clicks)
+        click(more);
+    EXPECT_FALSE(more->isVisible());
+    const QWidget& controls = workspace().taskBar();
+    EXPECT_EQ(controls.visibleRegion().boundingRect().bottom(), controls.rect().bottom());
+}
+
+TEST_F(LessonFace, ABannerCoversNothingAndEndsWithItsScreen) {
+    window::Banner& banner = window->banner();
+    banner.complain(u"The file opened only in part."_s);
+    enter();
+    ASSERT_TRUE(banner.isVisible());
+    EXPECT_LE(banner.mapToGlobal(banner.rect().bottomLeft()).y(),
+              workspace().mapToGlobal(QPoint()).y());
+    window->goHome();
+    EXPECT_FALSE(banner.isVisible());
 }
 
 TEST_F(LessonFace, WhatAnswersAnOpenQuestionComesWithTheOutcome) {

@@ -94,13 +94,13 @@ TEST_F(Presenting, ArrowsStepAndPageUpLeadsBack) {
     const Step there = player().stop()->at.step;
     press(Qt::Key_Right);
     press(Qt::Key_Right);
-    EXPECT_TRUE(player().isAstray());
+    EXPECT_TRUE(player().view().isExploring);
     EXPECT_EQ(player().stop()->run->step(), there + 2);
     press(Qt::Key_Left);
     EXPECT_EQ(player().stop()->run->step(), there + 1);
     press(Qt::Key_PageUp);
-    EXPECT_FALSE(player().isAstray());
-    EXPECT_EQ(player().number(), 0);
+    EXPECT_FALSE(player().view().isExploring);
+    EXPECT_EQ(player().view().number, 0);
     EXPECT_EQ(player().stop()->run->step(), there);
 }
 
@@ -133,11 +133,11 @@ TEST_F(Presenting, NothingMovesWhileItIsBlack) {
     for (const Qt::Key black : {Qt::Key_Period, Qt::Key_B}) {
         if (!window->presenting().wall()) give("raft/lecture");
         press(black);
-        EXPECT_TRUE(player().isBlack());
-        const int before = player().number();
+        EXPECT_TRUE(player().view().isBlack);
+        const int before = player().view().number;
         press(Qt::Key_PageDown);
-        EXPECT_FALSE(player().isBlack()) << "the picture is back";
-        EXPECT_EQ(player().number(), before) << "and nothing else has happened";
+        EXPECT_FALSE(player().view().isBlack) << "the picture is back";
+        EXPECT_EQ(player().view().number, before) << "and nothing else has happened";
     }
 }
 
@@ -150,8 +150,8 @@ TEST_F(Presenting, HandsAreCountedBeforeAndAfter) {
                               Qt::Key_0, Qt::Key_Return, Qt::Key_4}) {
         press(key);
     }
-    ASSERT_NE(player().hands(), nullptr);
-    const window::Hands& hands = *player().hands();
+    ASSERT_NE(player().votes(), nullptr);
+    const session::Votes& hands = *player().votes();
     EXPECT_EQ(hands.rounds[0][0], 12);
     EXPECT_EQ(hands.rounds[0][1], 7);
     EXPECT_EQ(hands.rounds[0][2], 0);
@@ -159,7 +159,7 @@ TEST_F(Presenting, HandsAreCountedBeforeAndAfter) {
     press(Qt::Key_Backspace);
     EXPECT_EQ(hands.rounds[1][0], std::nullopt);
     press(Qt::Key_PageDown);
-    EXPECT_EQ(player().hands()->rounds[0][0], 12) << "the answer still shows them";
+    EXPECT_EQ(player().votes()->rounds[0][0], 12) << "the answer still shows them";
 }
 
 TEST_F(Presenting, TheKeysWorkInThePresentersWindowToo) {
@@ -171,12 +171,12 @@ TEST_F(Presenting, TheKeysWorkInThePresentersWindowToo) {
     EXPECT_THAT(presenter.next().toStdString(), HasSubstr("Leader election"));
     QTest::mouseClick(presenter.findChild<QTextBrowser*>()->viewport(), Qt::LeftButton);
     QTest::keyClick(&presenter, Qt::Key_PageDown);
-    EXPECT_EQ(player().number(), 1);
+    EXPECT_EQ(player().view().number, 1);
     EXPECT_THAT(presenter.next().toStdString(), HasSubstr("Question: How many votes"));
     QTest::keyClick(&presenter, Qt::Key_Period);
-    EXPECT_TRUE(player().isBlack());
+    EXPECT_TRUE(player().view().isBlack);
     Q_EMIT presenter.stops()->itemClicked(presenter.stops()->item(4));
-    EXPECT_EQ(player().number(), 4);
+    EXPECT_EQ(player().view().number, 4);
 }
 
 TEST_F(Presenting, OnOneScreenThePresentersWindowDoesNotCoverThePicture) {
@@ -205,8 +205,8 @@ TEST_F(Presenting, TheProjectorShowsTheExportedSlide) {
     settle();
     for (;; press(Qt::Key_PageDown)) {
         settle();
-        const auto number = static_cast<std::size_t>(player().number());
-        const drawing::Figure exported = wall().figureOf(player().talk().ahead[number]);
+        const auto number = static_cast<std::size_t>(player().view().number);
+        const drawing::Figure exported = wall().figureOf(player().presentation().ahead[number]);
         EXPECT_EQ(linesOf(wall().words().page()), linesOf(exported)) << "stop " << number + 1;
         if (!player().next()) break;
         for (const drawing::Mark& mark : wall().view().stage()->figure()->marks) {
@@ -229,7 +229,7 @@ TEST_F(Presenting, ALongTextContinuesOnTheNextPage) {
     ASSERT_TRUE(QTest::qWaitForWindowActive(&wall()));
     const drawing::Figure first = wall().words().page();
     press(Qt::Key_PageDown);
-    EXPECT_EQ(player().number(), 0);
+    EXPECT_EQ(player().view().number, 0);
     press(Qt::Key_PageUp);
     EXPECT_EQ(wall().words().page(), first);
     while (wall().words().turnPage(1)) {
@@ -274,7 +274,7 @@ TEST_F(Presenting, AFrozenWallStaysWhileTheShowGoesOn) {
     ASSERT_TRUE(wall().cover().isFrozen());
     const QImage before = wall().grab().toImage();
     press(Qt::Key_PageDown);
-    EXPECT_EQ(player().number(), 1);
+    EXPECT_EQ(player().view().number, 1);
     EXPECT_EQ(wall().grab().toImage(), before);
     press(Qt::Key_I);
     EXPECT_NE(wall().grab().toImage(), before);

@@ -11,12 +11,14 @@ void ActionMenu::addCommands(Commands& commands) {
         const Offer offer = offers_.at(request.at("index").get<std::size_t>());
         perform(offer);
     };
+    commands["closeMenu"] = [this](const Json&) { stage_.sandbox.closeMenu(); };
     commands["drag"] = [this](const Json& request) { drag(request); };
     commands["submitPrompt"] = [this](const Json& request) { submitPrompt(request.at("text")); };
     commands["isolate"] = [this](const Json& request) {
         const auto action = session::isolate(request.at("servers"), stage_.timeline());
         context_.tell(action ? stage_.run.act(*action)
                              : "Select some of the servers, but not all.");
+        stage_.sandbox.closeMenu();
     };
 }
 
@@ -71,7 +73,7 @@ void ActionMenu::perform(const Offer& offer) {
 }
 
 void ActionMenu::openPartition() {
-    stage_.playback.pause();
+    stage_.sandbox.openMenu();
     const Setup& setup = stage_.timeline().setup();
     Json servers = Json::array();
     for (std::uint16_t i = 0; i < stage_.timeline().world().serverCount(); ++i)
@@ -80,9 +82,8 @@ void ActionMenu::openPartition() {
         {"kind", "partition"}, {"title", "Partition the network"}, {"servers", servers}};
 }
 
-// The run pauses, so that the offers stay valid.
 void ActionMenu::openList(const std::string& title, std::vector<Offer> offers) {
-    stage_.playback.pause();
+    stage_.sandbox.openMenu();
     offers_ = std::move(offers);
     Json entries = Json::array();
     for (const Offer& offer : offers_)
@@ -92,7 +93,7 @@ void ActionMenu::openList(const std::string& title, std::vector<Offer> offers) {
 
 void ActionMenu::openPrompt(const Offer& offer, const std::string& typed,
                             const std::string& error) {
-    stage_.playback.pause();
+    stage_.sandbox.openMenu();
     const session::Prompt prompt = session::promptFor(offer, stage_.timeline());
     offers_ = {offer};
     context_.menu = {{"kind", "prompt"},

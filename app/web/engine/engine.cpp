@@ -6,7 +6,6 @@
 #include "session/progress_archive.h"
 #include "web/engine/coursework.h"
 #include "web/engine/lesson_screen.h"
-#include "web/engine/practice_screen.h"
 #include "web/engine/review_screen.h"
 #include "web/engine/sandbox_screen.h"
 #include "web/engine/scripts.h"
@@ -90,15 +89,13 @@ void Engine::addOpenCommands() {
     commands_["close"] = [](const Json&) {};
     commands_["openLesson"] = [this](const Json& request) { error_ = openLesson(request); };
     commands_["openReview"] = [this](const Json& request) {
-        auto review = std::make_unique<ReviewScreen>(context_);
-        review->start(request.at("isPractice"));
-        screen_ = std::move(review);
+        screen_ = std::make_unique<ReviewScreen>(context_, request.at("isPractice").get<bool>());
     };
     commands_["openPractice"] = [this](const Json& request) {
         const std::string key = request.at("course");
         const std::uint32_t seed = request.at("seed");
-        auto practice = std::make_unique<PracticeScreen>(context_, key, seed);
-        if (practice->showNext()) {
+        auto practice = std::make_unique<PracticeScreen>(context_, key);
+        if (practice->start(seed)) {
             screen_ = std::move(practice);
         } else if (key == ownLessonsKey || context_.shelf.findCourse(key)) {
             error_ = "This course has no practice questions.";
@@ -142,7 +139,7 @@ std::string Engine::openLesson(const Json& request) {
                              {{"page", *page + 1}, {"last", found->lesson.pages.size()}});
     }
     auto lesson = std::make_unique<LessonScreen>(context_, found);
-    request.value("atEnd", false) ? lesson->finish() : lesson->start(page);
+    lesson->start(request);
     screen_ = std::move(lesson);
     return {};
 }

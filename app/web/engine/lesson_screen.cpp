@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "web/engine/lesson_screen.h"
 
-#include <algorithm>
-
+#include <utility>
+#include "session/forfeit.h"
+#include "session/task_text.h"
 #include "web/engine/coursework.h"
 
 namespace lockstep::web {
@@ -14,89 +15,75 @@ Json taskJson(lesson::PieceKey place) { return {{"page", place.first}, {"piece",
 }  // namespace
 
 LessonScreen::LessonScreen(Context& shared, std::shared_ptr<const session::ShelfLesson> lesson)
-    : LessonPage(shared),
-      shelfLesson_(std::move(lesson)),
-      saved_(shared.shelf.progressOf(*shelfLesson_)) {
-    progress = saved_;
+    : LessonPage(shared), shelfLesson_(std::move(lesson)), controller_(page(), shared.shelf) {
+    controller_.load(shelfLesson_);
+    controller_.saved.subscribe([this] {
+        context.hasSaved = true;
+        context.lastLesson = shelfLesson_->lesson.meta.id;
+    });
     commands["openTask"] = [this](const Json& request) {
-        const lesson::PieceKey place(request.at("page"), request.at("piece"));
-        progress.reopen(place);
-        openPage(place.first,
-                 session::sectionOfPiece(shelfLesson_->lesson.pages.at(place.first), place.second),
-                 true);
+        controller_.openTask(lesson::PieceKey(request.at("page"), request.at("piece")));
     };
-    commands["showReport"] = [this](const Json&) { part_ = Part::report; };
-    commands["lastPage"] = [this](const Json&) {
-        openEndOfPage(shelfLesson_->lesson.pages.size() - 1);
+    commands["showReport"] = [this](const Json&) { controller_.showReport(); };
+    commands["lastPage"] = [this](const Json&) { controller_.openLastScreen(); };
+    queries["bookmark"] = [this](const Json&) -> Json {
+        const session::Bookmark place = page().bookmark();
+        return {{"section", place.section},
+                {"atTask", place.atTask},
+                {"isOnlySection", place.isOnlySection},
+                {"attempt", place.attempt}};
     };
     queries["reportFile"] = [this](const Json& request) -> Json {
         const lesson::Lesson& played = shelfLesson_->lesson;
-        return session::toMarkdown({played.meta, request.at("name"), request.at("date"),
-                                    lesson::resultsOf(played, progress, context.catalog)});
+        return session::toMarkdown(
+            {played.meta, request.at("name"), request.at("date"),
+             lesson::resultsOf(played, controller_.progress(), context.catalog)});
     };
 }
 
-void LessonScreen::start(std::optional<std::size_t> page) {
-    const bool resumes = page.value_or(progress.page) == progress.page;
-    openPage(page.value_or(progress.page),
-             resumes ? session::sectionToResume(shelfLesson_->lesson, progress) : 0);
+void LessonScreen::start(const Json& request) {
+    if (request.value("atEnd", false)) return controller_.finish();
+    const std::size_t number = request.value("page", controller_.progress().page);
+    if (const Json place = request.value("bookmark", Json()); place.is_object()) {
+        return controller_.openPage(
+            number, {place.value("section", 0U), place.value("atTask", false),
+                     place.value("isOnlySection", false), place.value("attempt", "")});
+    }
+    number == controller_.progress().page ? controller_.resume() : controller_.openPage(number);
 }
 
-void LessonScreen::openPage(std::size_t page, std::size_t section, bool isOnlySection,
-                            bool atTask) {
-    part_ = Part::page;
-    current_ = progress.page = page;
-    progress.furthest = std::max(progress.furthest, page);
-    const bool isLast = !isOnlySection && page + 1 == shelfLesson_->lesson.pages.size();
-    open(shelfLesson_, page, {section, isOnlySection, page > 0, isLast, atTask});
-}
-
-void LessonScreen::openEndOfPage(std::size_t page) {
-    openPage(page, session::sectionsOf(shelfLesson_->lesson.pages[page]).size() - 1, false, true);
-}
-
-void LessonScreen::onProgress() {
-    context.tell(context.shelf.keep(*shelfLesson_, saved_, progress));
-    context.hasSaved = true;
-    context.lastLesson = shelfLesson_->lesson.meta.id;
-}
-
-void LessonScreen::onFinished() {
-    const bool isEnd = entry().isOnlySection || current_ + 1 == shelfLesson_->lesson.pages.size();
-    isEnd ? finish() : openPage(current_ + 1, 0);
-}
-
-void LessonScreen::onPrevious() {
-    if (current_ > 0) openEndOfPage(current_ - 1);
-}
-
-void LessonScreen::finish() {
-    stop();
-    session::updateCompletion(shelfLesson_->lesson, progress);
-    if (progress.done) progress.page = 0;
-    onProgress();
-    part_ = progress.done ? Part::report : Part::unfinished;
+Json LessonScreen::gradedPageView() {
+    Json view = pageView();
+    if (!view.contains("question")) return view;
+    const std::size_t points =
+        session::pointsAtStake(*shelfLesson_, controller_.progress(), page().taskKey());
+    if (const auto warning = forfeitWarning(session::RevealingAction::showAnswer, points)) {
+        view["question"]["forfeit"] = {{"question", warning->question},
+                                       {"details", warning->details},
+                                       {"confirmLabel", warning->confirmLabel}};
+    }
+    return view;
 }
 
 Json LessonScreen::unfinishedView() const {
     const lesson::Lesson& played = shelfLesson_->lesson;
     const session::Unfinished left =
-        session::describeUnfinished(played, session::openTasks(played, progress));
+        session::describeUnfinished(played, session::openTasks(played, controller_.progress()));
     Json pages = Json::array();
-    for (const session::Unfinished::Page& page : left.pages)
+    for (const session::Unfinished::Page& open : left.pages)
         pages.push_back(
-            {{"task", taskJson(page.firstTask)}, {"title", page.title}, {"tasks", page.tasks}});
+            {{"task", taskJson(open.firstTask)}, {"title", open.title}, {"tasks", open.tasks}});
     return {{"summary", left.summary}, {"first", taskJson(left.firstQuestion)}, {"pages", pages}};
 }
 
 Json LessonScreen::reportView() const {
     const lesson::Results results =
-        lesson::resultsOf(shelfLesson_->lesson, progress, context.catalog);
+        lesson::resultsOf(shelfLesson_->lesson, controller_.progress(), context.catalog);
     Json missed = Json::array();
     for (const session::MissedTask& task : session::missedTasks(results))
         missed.push_back(
             {{"task", taskJson(task.place)}, {"text", task.text}, {"detail", task.detail}});
-    Json report{{"isDone", progress.done},
+    Json report{{"isDone", controller_.progress().done},
                 {"takeaways", shelfLesson_->lesson.meta.remember},
                 {"score", session::scoreOf(results)},
                 {"firstTry", session::firstTryOf(results)},
@@ -113,15 +100,16 @@ Json LessonScreen::view() {
     Json view{{"kind", "lesson"},
               {"id", meta.id},
               {"title", meta.title},
-              {"number", current_ + 1},
+              {"number", controller_.view().page + 1},
               {"pages", shelfLesson_->lesson.pages.size()}};
     if (const session::ShelfCourse* course = courseFor(*shelfLesson_, context)) {
         view["course"] = {{"topic", course->key()},
                           {"name", course->name()},
                           {"hasSummary", !course->course.summary.empty()}};
     }
-    switch (part_) {
-        case Part::page: view["page"] = pageView(); break;
+    using Part = session::LessonView::Part;
+    switch (controller_.view().part) {
+        case Part::page: view["page"] = gradedPageView(); break;
         case Part::unfinished: view["unfinished"] = unfinishedView(); break;
         case Part::report: view["report"] = reportView(); break;
     }

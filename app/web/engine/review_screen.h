@@ -1,30 +1,38 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A round of review or practice questions.
+// The JSON of a review and of unlimited practice.
 #pragma once
 
-#include "session/review_schedule.h"
+#include <cstdint>
+
+#include "session/practice_controller.h"
+#include "session/review_controller.h"
 #include "web/engine/lesson_page.h"
 
 namespace lockstep::web {
 
 class ReviewScreen final : public LessonPage {
 public:
-    explicit ReviewScreen(Context& shared);
+    ReviewScreen(Context& shared, bool isPractice);
 
-    void start(bool isPractice);
     Json view() override;
 
 private:
-    void showQuestion();
-    void onProgress() override;
-    void onFinished() override;
-
     session::ReviewSchedule schedule_;
-    std::vector<lesson::ReviewQuestion> questions_;
-    std::size_t current_ = 0;
-    std::size_t correct_ = 0;
-    std::size_t practiceRound_ = 0;
-    bool isAnswered_ = false;
+    session::ReviewController controller_;
+};
+
+class PracticeScreen final : public LessonPage {
+public:
+    // `key` is a course's key, or ownLessonsKey.
+    PracticeScreen(Context& shared, std::string key);
+
+    // Returns false if there is no question to ask.
+    bool start(std::uint64_t seed);
+    Json view() override;
+
+private:
+    std::string key_;
+    session::PracticeController controller_;
 };
 
 }  // namespace lockstep::web

@@ -61,10 +61,18 @@ Json rulesPanel(const Stage& stage) {
                              {"isStruckOut", session::isStruckOut(line, stage.timeline())}});
         rules.push_back({{"title", rule.title}, {"code", rule.code.name}, {"lines", lines}});
     }
-    for (const session::ActiveLine& active : session::activeLines(content, stage.timeline()))
-        rules[active.rule]["lines"][active.line]["active"] = {{"actor", active.actor},
-                                                              {"values", active.values}};
     return rules;
+}
+
+Json activeRuleLines(const Stage& stage) {
+    Json lines = Json::array();
+    for (const session::ActiveLine& active :
+         session::activeLines(stage.sandbox.content(), stage.timeline()))
+        lines.push_back({{"rule", active.rule},
+                         {"line", active.line},
+                         {"actor", active.actor},
+                         {"values", active.values}});
+    return lines;
 }
 
 Json settingsPanel(const Stage& stage, const session::SettingList& list) {

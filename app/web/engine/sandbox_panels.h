@@ -8,6 +8,7 @@
 namespace lockstep::web {
 
 Json rulesPanel(const Stage& stage);
+Json activeRuleLines(const Stage& stage);
 Json settingsPanel(const Stage& stage, const session::SettingList& list);
 Json invariantsPanel(const Stage& stage);
 Json chartsPanel(const Stage& stage);

@@ -23,9 +23,9 @@ SandboxScreen::SandboxScreen(Context& context)
     addSettingCommands(*this, context, stage_);
     addRunCommands();
     stage_.run.replaced.subscribe([this] {
-        actions_ = session::listActions(stage_.sandbox.content(), stage_.topic());
         settings_ = session::listSettings(stage_.sandbox.content(), stage_.timeline());
         opened_.reset();
+        sentControls_.clear();
         if (tab_ == "rules" && stage_.sandbox.content().rules.empty()) tab_ = "invariants";
     });
     stage_.run.acted.subscribe([this] {
@@ -34,7 +34,7 @@ SandboxScreen::SandboxScreen(Context& context)
     commands["tab"] = [this](const Json& request) { tab_ = request.at("name"); };
     commands["clickItem"] = [this](const Json& request) { menu_.openItem(request.at("id")); };
     commands["action"] = [this](const Json& request) {
-        menu_.openAction(actions_.at(request.at("index")));
+        menu_.openAction(stage_.sandbox.view().buttons.at(request.at("index")).action);
     };
     queries["searchOptions"] = [this](const Json&) { return searchOptions(); };
     queries["script"] = [this](const Json&) -> Json {
@@ -44,9 +44,7 @@ SandboxScreen::SandboxScreen(Context& context)
 
 void SandboxScreen::addRunCommands() {
     commands["flaw"] = [this](const Json& request) {
-        const std::uint32_t index = request.at("index");
-        const bool isOn = stage_.timeline().world().flaws().has(index);
-        context_.tell(stage_.run.act(Action{Verb::setFlaw, {}, {}, index, !isOn}));
+        context_.tell(stage_.sandbox.toggleFlaw(request.at("index")));
     };
     commands["restoreRules"] = [this](const Json&) { stage_.run.mendRules(); };
     commands["servers"] = [this](const Json& request) {
@@ -92,14 +90,13 @@ Json SandboxScreen::searchOptions() {
 std::string SandboxScreen::openTopic(const std::string& id, std::size_t scenario) {
     const TopicInterface* topic = context_.catalog.find(id);
     if (!topic) return text::message("There is no topic named {topic}.", {{"topic", shown(id)}});
-    std::string error = stage_.sandbox.openTopic(*topic);
+    std::string error = stage_.sandbox.openTopic(*topic, !context_.reducesMotion);
     if (error.empty() && scenario > 0) {
         if (scenario >= stage_.sandbox.content().scenarios.size())
             return text::message("This topic has no scenario {number}.",
                                  {{"number", scenario + 1}});
-        error = stage_.sandbox.openScenario(scenario);
+        error = stage_.sandbox.openScenario(scenario, !context_.reducesMotion);
     }
-    if (error.empty() && !context_.reducesMotion && stage_.run.canStep()) stage_.playback.play();
     return error;
 }
 
@@ -117,29 +114,34 @@ void SandboxScreen::openRun(std::shared_ptr<OpenedRun> opened) {
     if (stage_.timeline().brokenSoFar() > 0) tab_ = "invariants";
 }
 
-Json SandboxScreen::actionsView() const {
-    Json actions = Json::array();
-    for (const session::SandboxAction& action : actions_) {
-        Offer offer{action.label};
-        if (!action.needsTarget) offer = session::offersFor(action, stage_.timeline()).front();
+// These are most of the view and rarely change, so the page keeps the ones that it has.
+void SandboxScreen::addControls(Json& view) {
+    const session::SandboxView controls = stage_.sandbox.view();
+    std::vector<std::string> state;
+    for (const session::SandboxView::Button& button : controls.buttons)
+        state.push_back(button.label + button.refusal);
+    state.push_back(std::to_string(stage_.timeline().world().flaws().bits()));
+    if (state == sentControls_) return;
+    sentControls_ = std::move(state);
+    view["allRules"] = rulesPanel(stage_);
+    Json& scenarios = view["scenarios"] = Json::array();
+    for (const lesson::Sandbox::Example& example : stage_.sandbox.content().scenarios)
+        scenarios.push_back({{"name", example.name}, {"description", example.description}});
+    Json& actions = view["actions"] = Json::array();
+    for (const session::SandboxView::Button& button : controls.buttons) {
         actions.push_back({{"index", actions.size()},
-                           {"label", offer.label},
-                           {"help", action.tooltip},
-                           {"refusal", offer.refusal},
-                           {"isMain", action.isMain}});
+                           {"label", button.label},
+                           {"help", button.action.tooltip},
+                           {"refusal", button.refusal},
+                           {"isMain", button.action.isMain}});
     }
-    return actions;
-}
-
-Json SandboxScreen::flawsView() const {
-    const FlawSet active = stage_.timeline().world().flaws();
     Json flaws = Json::array();
-    for (const FlawSpec& flaw : stage_.topic().flaws)
+    for (const session::SandboxView::Flaw& flaw : controls.flaws)
         flaws.push_back(
-            {{"title", flaw.title}, {"summary", flaw.summary}, {"isOn", active.has(flaws.size())}});
-    return {{"label", session::describeFlaws(active)},
-            {"list", flaws},
-            {"canSearch", context_.catalog.findExplorable(stage_.topic().id) != nullptr}};
+            {{"title", flaw.spec->title}, {"summary", flaw.spec->summary}, {"isOn", flaw.isOn}});
+    view["flaws"] = {{"label", controls.flawsLabel},
+                     {"list", std::move(flaws)},
+                     {"canSearch", context_.catalog.findExplorable(stage_.topic().id) != nullptr}};
 }
 
 // The first violation so far, or how many invariants hold.
@@ -159,9 +161,6 @@ Json SandboxScreen::statusView() const {
 
 Json SandboxScreen::view() {
     const Timeline& timeline = stage_.timeline();
-    Json scenarios = Json::array();
-    for (const lesson::Sandbox::Example& example : stage_.sandbox.content().scenarios)
-        scenarios.push_back({{"name", example.name}, {"description", example.description}});
     Json branches = Json::array();
     for (const BranchInfo& branch : timeline.branches())
         branches.push_back(branch.name);
@@ -169,21 +168,19 @@ Json SandboxScreen::view() {
         {"kind", "sandbox"},
         {"topic", stage_.topic().id},
         {"title", stage_.topic().title},
-        {"scenarios", scenarios},
         {"isUnchanged", stage_.sandbox.isUnchangedScenario(timeline)},
         {"isAsOpened", opened_ && !opened_->isChanged},
         {"fileName", opened_ ? opened_->fileName : std::string()},
         {"stage", stage_.view()},
-        {"actions", actionsView()},
-        {"flaws", flawsView()},
         {"status", statusView()},
         {"branches", branches},
         {"branch", timeline.branch()},
         {"hasRules", !stage_.sandbox.content().rules.empty()},
         {"hasCharts", !figures::chartsOf(stage_.topic(), stage_.topicFigures().charts).empty()},
         {"tab", tab_}};
+    addControls(view);
     if (const auto scenario = stage_.sandbox.scenario()) view["scenario"] = *scenario;
-    if (tab_ == "rules") view["rules"] = rulesPanel(stage_);
+    if (tab_ == "rules") view["activeLines"] = activeRuleLines(stage_);
     if (tab_ == "settings") view["settings"] = settingsPanel(stage_, settings_);
     if (tab_ == "invariants") view["invariants"] = invariantsPanel(stage_);
     if (tab_ == "charts") view["charts"] = chartsPanel(stage_);

@@ -25,14 +25,13 @@ public:
 private:
     void addRunCommands();
     Json searchOptions();
-    Json actionsView() const;
-    Json flawsView() const;
+    void addControls(Json& view);
     Json statusView() const;
 
     Context& context_;
     Stage stage_;
     ActionMenu menu_;
-    std::vector<session::SandboxAction> actions_;
+    std::vector<std::string> sentControls_;
     session::SettingList settings_;
     std::shared_ptr<OpenedRun> opened_;  // null once another run has replaced it
     std::string tab_ = "rules";

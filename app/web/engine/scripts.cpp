@@ -82,10 +82,6 @@ std::shared_ptr<OpenedRun> playRunFile(const std::string& path, const std::strin
         OpenedRun{replay.timeline, name, describeFileWarnings(replay)});
 }
 
-std::string playCommands(const std::string& source, Timeline& timeline) {
-    return session::replayCommands(source, timeline, longestReplay);
-}
-
 std::string transcriptOf(const std::string& source, const Catalog& catalog) {
     std::vector<Fault> faults;
     const auto script = script::readScript(source, catalog, faults);

@@ -25,9 +25,6 @@ struct OpenedRun {
 std::shared_ptr<OpenedRun> playRunFile(const std::string& path, const std::string& name,
                                        const Catalog& catalog, std::string& error);
 
-// Plays commands on a run. Returns the reason if one is refused, or an empty string.
-std::string playCommands(const std::string& source, Timeline& timeline);
-
 // What `lockstep run` prints for a script.
 std::string transcriptOf(const std::string& source, const Catalog& catalog);
 

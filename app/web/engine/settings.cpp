@@ -59,9 +59,7 @@ Json settingJson(std::size_t dial, const session::SettingText& text, const Timel
 void addSettingCommands(Screen& screen, Context& context, Stage& stage) {
     const auto change = [&context, &stage](std::size_t dial, DialValue value) {
         if (value == stage.timeline().world().dial(dial)) return;
-        const bool wasPlaying = stage.playback.isPlaying();
         context.tell(stage.sandbox.changeSetting(dial, value));
-        if (wasPlaying && stage.run.canStep()) stage.playback.play();
     };
     screen.commands["typeSetting"] = [&context, &stage, change](const Json& request) {
         const std::size_t index = request.at("dial");

@@ -24,8 +24,10 @@ Json itemsOf(const drawing::Figure& figure) {
     for (const drawing::Mark& mark : figure.marks) {
         const bool hasActions =
             mark.role == Role::node || mark.role == Role::packet || mark.role == Role::event;
-        if (hasActions && mark.of.empty() && !mark.description.empty())
-            items.push_back({{"id", mark.id.key()}, {"label", mark.description.text}});
+        if (!hasActions || !mark.of.empty() || mark.description.empty()) continue;
+        Json& item = items.emplace_back();
+        item["id"] = mark.id.key();
+        item["label"] = mark.description.text;
     }
     return items;
 }
@@ -51,10 +53,8 @@ Json marksOf(const drawing::Figure& figure, theme::Palette palette,
 }
 
 Stage::Stage(Context& context, std::size_t slot)
-    : run(context.catalog), context_(context), slot_(slot) {
-    const auto tell = [this](const std::string& message) { context_.tell(message); };
-    run.message.subscribe(tell);
-    playback.message.subscribe(tell);
+    : Simulation(context.catalog), context_(context), slot_(slot) {
+    run.message.subscribe([this](const std::string& message) { context_.tell(message); });
     run.moved.subscribe([this](session::Move move) {
         isStale_ = true;
         slides_ = move == session::Move::step || flow.isOpen();
@@ -171,10 +171,7 @@ drawing::Figure Stage::buildFigure(drawing::Size pixels) const {
     return figures::buildFigure(topicFigures(), timeline().moment(), figureView(pixels));
 }
 
-Json Stage::panelsJson(drawing::Size pixels) const {
-    const figures::View view = figureView(pixels);
-    const Moment moment = timeline().moment();
-    const figures::Diagram diagram = topicFigures().diagram(moment, view.state);
+Json Stage::panelsJson(const figures::Diagram& diagram, const figures::View& view) const {
     const std::vector<std::string> shown = figures::panelsShown(diagram, view);
     Json panels = Json::array();
     for (const std::string& name : panelNames(diagram)) {
@@ -189,7 +186,17 @@ Json Stage::takeFigure() {
     const drawing::Size pixels = context_.viewports[slot_];
     if (!isStale_ || !run.hasTimeline() || pixels.width < 1 || pixels.height < 1) return nullptr;
     isStale_ = false;
-    const drawing::Figure previous = std::exchange(figure_, buildFigure(pixels));
+    // The list of panels comes from the diagram that is drawn, so that it is described only once.
+    const figures::View view = figureView(pixels);
+    Json panels;
+    figures::TopicFigures listed = topicFigures();
+    listed.diagram = [&](const Moment& moment, const figures::ViewState& state) {
+        figures::Diagram diagram = topicFigures().diagram(moment, state);
+        panels = panelsJson(diagram, view);
+        return diagram;
+    };
+    const drawing::Figure previous =
+        std::exchange(figure_, figures::buildFigure(listed, timeline().moment(), view));
     return {{"width", figure_.size.width},
             {"height", figure_.size.height},
             {"description", figure_.description.text},
@@ -197,7 +204,7 @@ Json Stage::takeFigure() {
             {"takesGestures", topicFigures().act != nullptr},
             {"marks", marksOf(figure_, context_.palette, previous)},
             {"items", itemsOf(figure_)},
-            {"panels", panelsJson(pixels)}};
+            {"panels", std::move(panels)}};
 }
 
 }  // namespace lockstep::web

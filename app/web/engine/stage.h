@@ -6,9 +6,7 @@
 #include <utility>
 
 #include "figures/view.h"
-#include "session/lesson_flow.h"
-#include "session/playback.h"
-#include "session/sandbox_model.h"
+#include "session/simulation.h"
 #include "web/engine/context.h"
 
 namespace lockstep::web {
@@ -18,15 +16,10 @@ namespace lockstep::web {
 Json marksOf(const drawing::Figure& figure, theme::Palette palette,
              const drawing::Figure& previous = {});
 
-class Stage {
+class Stage : public session::Simulation {
 public:
     // `slot` is the index of the diagram's viewport.
     Stage(Context& context, std::size_t slot);
-
-    session::Run run;
-    session::Playback playback{run};
-    session::LessonFlow flow{run};
-    session::SandboxModel sandbox{run};
 
     const Timeline& timeline() const { return run.timeline(); }
     const TopicInfo& topic() const { return timeline().topic().info(); }
@@ -58,7 +51,7 @@ public:
 private:
     figures::View figureView(drawing::Size pixels) const;
     std::vector<std::string> panelNames(const figures::Diagram& diagram) const;
-    Json panelsJson(drawing::Size pixels) const;
+    Json panelsJson(const figures::Diagram& diagram, const figures::View& view) const;
 
     Context& context_;
     std::size_t slot_;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "web/engine/task_cards.h"
 
-#include <algorithm>
-
 #include "lesson/results.h"
 #include "session/goal_controls.h"
 #include "session/task_text.h"
@@ -13,22 +11,16 @@ namespace lockstep::web {
 
 namespace {
 
-Json choicesOf(const lesson::Ask& ask, const Timeline& run, const lesson::Answer& draft) {
+Json choicesOf(const lesson::Ask& ask, const Timeline& run, const session::TaskState& task) {
     Json choices = Json::array();
-    const auto add = [&](std::size_t index, const Json& text, std::ptrdiff_t rank) {
-        choices.push_back({{"index", index}, {"text", text}, {"rank", rank}});
+    const auto add = [&](std::size_t index, const std::string& text) {
+        choices.push_back({{"index", index}, {"text", text}, {"rank", task.rankOf(index)}});
     };
-    if (ask.kind == lesson::AskKind::click) {
-        const std::vector<lesson::Target> targets = lesson::targetsOf(ask, run);
-        for (std::size_t at = 0; at < targets.size(); ++at)
-            add(at, run.setup().label(targets[at].name), targets[at].name == draft.typed ? 1 : 0);
-    } else if (ask.kind != lesson::AskKind::number) {
-        for (const std::size_t at : lesson::shownOrder(ask)) {
-            const auto found = std::find(draft.picked.begin(), draft.picked.end(), at);
-            add(at, lesson::wordsOf(ask.choices[at]),
-                found == draft.picked.end() ? 0 : found - draft.picked.begin() + 1);
-        }
-    }
+    for (const lesson::Target& target : task.targets())
+        add(choices.size(), run.setup().label(target.name));
+    if (ask.kind == lesson::AskKind::click || ask.kind == lesson::AskKind::number) return choices;
+    for (const std::size_t at : lesson::shownOrder(ask))
+        add(at, lesson::wordsOf(ask.choices[at]));
     return choices;
 }
 
@@ -42,15 +34,14 @@ Json conditionJson(const session::ChecklistRow& row) {
 
 }  // namespace
 
-Json questionCard(const session::PageScreens& screens, const lesson::Answer& draft,
-                  bool showsHint) {
+Json questionCard(const session::PageScreens& screens, const session::TaskState& task) {
     const lesson::Ask& ask = *screens.ask();
     return {{"kind", lesson::wordOf(ask.kind)},
             {"text", richText(ask.text)},
             {"instruction", session::instructionFor(ask.kind)},
-            {"choices", choicesOf(ask, screens.run(), draft)},
+            {"choices", choicesOf(ask, screens.run(), task)},
             {"hasHint", !ask.hint.empty()},
-            {"hint", showsHint ? richText(ask.hint) : Json::array()},
+            {"hint", task.hint() ? richText(ask.hint) : Json::array()},
             {"isLocked", screens.isAnswered()}};
 }
 
@@ -76,18 +67,17 @@ Json feedbackCard(const session::PageScreens& screens) {
             {"note", question.given.note}};
 }
 
-Json goalCard(const session::PageScreens& screens, const session::GoalStatus& status,
-              const std::vector<lesson::Tool>& tools, std::size_t hintsShown) {
+Json goalCard(const session::PageScreens& screens, const session::TaskState& task) {
     const lesson::Goal& goal = *screens.goal();
     const Timeline& run = screens.run();
     const TopicInfo& topic = run.topic().info();
     Json conditions = Json::array();
-    for (const session::ChecklistRow& row : status.rows)
+    for (const session::ChecklistRow& row : task.status().rows)
         conditions.push_back(conditionJson(row));
     Json buttons = Json::array();
     Json settings = Json::array();
-    for (std::size_t at = 0; at < tools.size(); ++at) {
-        const lesson::Tool& tool = tools[at];
+    for (std::size_t at = 0; at < task.tools().size(); ++at) {
+        const lesson::Tool& tool = task.tools()[at];
         if (tool.kind == lesson::Tool::Kind::dial) {
             settings.push_back(settingJson(
                 tool.index, session::describeSetting(topic, topic.dials[tool.index]), run));
@@ -95,15 +85,13 @@ Json goalCard(const session::PageScreens& screens, const session::GoalStatus& st
             buttons.push_back({{"index", at}, {"label", session::toolLabel(tool, run)}});
         }
     }
-    const bool showsHint = hintsShown > 0 && !screens.isGoalReached();
     return {{"text", richText(goal.text)},
-            {"summary", session::conditionsMet(status)},
+            {"summary", session::conditionsMet(task.status())},
             {"conditions", conditions},
             {"tools", buttons},
             {"settings", settings},
-            {"hint", showsHint ? richText(goal.hints[(hintsShown - 1) % goal.hints.size()])
-                               : Json::array()},
-            {"result", session::goalResult(status, screens.isGoalReached())},
+            {"hint", task.hint() ? richText(*task.hint()) : Json::array()},
+            {"result", task.result()},
             {"isReached", screens.isGoalReached()}};
 }
 

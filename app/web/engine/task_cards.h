@@ -2,16 +2,13 @@
 // The question, feedback and goal of a lesson screen.
 #pragma once
 
-#include "session/goal_checklist.h"
-#include "session/page_screens.h"
+#include "session/task_state.h"
 #include "web/engine/context.h"
 
 namespace lockstep::web {
 
-// `draft` is what the learner has selected or typed so far.
-Json questionCard(const session::PageScreens& screens, const lesson::Answer& draft, bool showsHint);
+Json questionCard(const session::PageScreens& screens, const session::TaskState& task);
 Json feedbackCard(const session::PageScreens& screens);
-Json goalCard(const session::PageScreens& screens, const session::GoalStatus& status,
-              const std::vector<lesson::Tool>& tools, std::size_t hintsShown);
+Json goalCard(const session::PageScreens& screens, const session::TaskState& task);
 
 }  // namespace lockstep::web

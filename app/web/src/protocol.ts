@@ -297,6 +297,9 @@ export interface SandboxView {
     hasRules: boolean;
     hasCharts: boolean;
     tab: Tab;
+    allRules: Rule[];
+    activeLines?: { rule: number; line: number; actor: string; values: string }[];
+    /** The store combines the two fields above into this one. */
     rules?: Rule[];
     settings?: Settings;
     invariants?: Invariant[];
@@ -408,7 +411,8 @@ export type Command =
     | { call: 'playComparison' | 'closeComparison' | 'openRunFile' }
     | { call: 'pick' | 'tool' | 'choose' | 'action' | 'flaw' | 'branch'; index: number }
     | { call: 'type' | 'note' | 'submitPrompt' | 'seed'; text: string }
-    | { call: 'openLesson'; id: string; page?: number; atEnd?: boolean }
+    | { call: 'openLesson'; id: string; page?: number; atEnd?: boolean; bookmark?: unknown }
+    | { call: 'closeMenu' }
     | { call: 'openReview'; isPractice: boolean }
     | { call: 'openPractice'; course: string; seed: number }
     | ({ call: 'openSandbox' } & ({ topic: string; scenario: number } | { script: string }))
@@ -429,6 +433,8 @@ type Nothing = Record<string, never>;
 
 /** Each query's arguments and result. */
 export interface Queries {
+    /** The lesson's current screen, which only the engine reads. */
+    bookmark: [object, unknown];
     look: [{ theme: string; reducesMotion: boolean; isPhone: boolean }, Record<string, string>];
     resize: [{ slot: number; width: number; height: number }, null];
     panel: [{ name: string }, null];

@@ -62,7 +62,7 @@ function lessonCommand(id: string, page: string | null): Command {
     if (page === null) return { call: 'openLesson', id };
     return page === 'report'
         ? { call: 'openLesson', id, atEnd: true }
-        : { call: 'openLesson', id, page: toIndex(page) };
+        : { call: 'openLesson', id, page: toIndex(page), bookmark: history.state };
 }
 
 async function parse(fragment: string): Promise<Route> {

@@ -29,6 +29,25 @@ const phoneScreen = matchMedia('(max-width: 599px), (max-height: 540px)');
 const narrowScreen = matchMedia('(max-width: 899px)');
 export const prefersStill = matchMedia('(prefers-reduced-motion: reduce)');
 
+/** The engine leaves parts out of a sandbox's view while they stay the same. */
+function completeView(next: View, previous: View): View {
+    if (next.kind !== 'sandbox') return next;
+    const isPartial = previous.kind === 'sandbox' && !Object.hasOwn(next, 'actions');
+    const { scenarios, actions, flaws, allRules } = isPartial ? previous : next;
+    const view = { ...next, scenarios, actions, flaws, allRules };
+    if (!next.activeLines) return view;
+    const rules = [...allRules];
+    for (const active of next.activeLines) {
+        const rule = rules[active.rule];
+        if (!rule) continue;
+        const lines = rule.lines.map((line, index) =>
+            index === active.line ? { ...line, active } : line,
+        );
+        rules[active.rule] = { ...rule, lines };
+    }
+    return { ...view, rules };
+}
+
 export class Store {
     view: View = { kind: 'none', error: '' };
     menu: Menu | null = null;
@@ -71,7 +90,8 @@ export class Store {
 
     readonly send = (command: Command): void => {
         this.menu = null;
-        this.storage.pull();
+        // The sandbox does not use progress.
+        if (this.view.kind !== 'sandbox' || command.call.startsWith('open')) this.storage.pull();
         this.call({ ...command });
     };
 
@@ -111,8 +131,7 @@ export class Store {
     }
 
     closeMenu(): void {
-        this.menu = null;
-        this.onChange();
+        if (this.menu) this.send({ call: 'closeMenu' });
     }
 
     refresh(): void {
@@ -152,7 +171,7 @@ export class Store {
             throw error;
         }
         if (reply.hasSaved) this.storage.push(request.call === 'note');
-        if (reply.view) this.view = reply.view;
+        if (reply.view) this.view = completeView(reply.view, this.view);
         if (reply.menu) this.menu = reply.menu;
         if (reply.notice) this.notice = { text: reply.notice };
         for (const update of reply.diagrams ?? []) this.diagrams.get(update.slot)?.update(update);

@@ -6,7 +6,6 @@
 #include <QSettings>
 #include <QStringList>
 
-#include "window/course_actions.h"
 #include "window/lesson/panel.h"
 #include "window/panels/header_bar.h"
 #include "window/presenting/presenting.h"
@@ -39,7 +38,7 @@ void rememberAuthoredFile(const QString& path) {
 }
 
 LessonButtons::LessonButtons(HeaderBar& header, Workspace& workspace, const LessonPanel& lessons,
-                             CourseActions& courses, Presenting& presenting)
+                             Presenting& presenting)
     : QObject(&header),
       workspace_(workspace),
       edit_(new QPushButton(tr("Edit"), &header)),
@@ -57,7 +56,7 @@ LessonButtons::LessonButtons(HeaderBar& header, Workspace& workspace, const Less
         previous = button;
         button->hide();
     }
-    connect(edit_, &QPushButton::clicked, &courses, &CourseActions::editLessonOnScreen);
+    connect(edit_, &QPushButton::clicked, this, &LessonButtons::editRequested);
     connect(present_, &QPushButton::clicked, &presenting, &Presenting::start);
     connect(&lessons, &LessonPanel::lessonOpened, this, [this, &lessons] {
         isAuthored_ = !lessons.path().isEmpty() && (lessons.lesson()->lesson.meta.isLecture ||

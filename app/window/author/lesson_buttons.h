@@ -7,7 +7,6 @@
 #include <QString>
 
 namespace lockstep::window {
-class CourseActions;
 class HeaderBar;
 class LessonPanel;
 class Presenting;
@@ -27,7 +26,10 @@ class LessonButtons final : public QObject {
 public:
     // The header owns this object.
     LessonButtons(HeaderBar& header, Workspace& workspace, const LessonPanel& lessons,
-                  CourseActions& courses, Presenting& presenting);
+                  Presenting& presenting);
+
+Q_SIGNALS:
+    void editRequested();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "nodes/program.h"
-#include "window/program/recorded_copy.h"
+#include "window/runs/recorded_copy.h"
 #include "window/runs/run_files.h"
 
 namespace lockstep::window {

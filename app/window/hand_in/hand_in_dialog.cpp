@@ -17,7 +17,6 @@
 
 #include "grading/score.h"
 #include "io/atomic_write.h"
-#include "window/lesson/text.h"
 #include "window/settings.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/roles.h"

@@ -2,7 +2,6 @@
 #include "window/lesson/ask_card.h"
 
 #include <QButtonGroup>
-#include <algorithm>
 
 #include "session/task_text.h"
 #include "window/lesson/flow_layout.h"
@@ -29,22 +28,25 @@ QPushButton* addLink(QLayout& layout, const QString& text) {
     return link;
 }
 
-LessonAskCard::LessonAskCard(const lesson::Ask& ask, const Timeline& run, bool canReplay,
-                             const Look& look, const FollowLink& follow, QWidget* parent)
-    : TaskCard(parent), ask_(ask), look_(look), column_(columnIn(this)) {
-    setAccessibleName(tr("Question: %1").arg(plainOf(ask.text)));
-    column_->addWidget(questionLabel(ask.text, look_, follow, this));
-    if (const std::string how = session::instructionFor(ask.kind); !how.empty())
+LessonAskCard::LessonAskCard(session::PageController& page, const Look& look,
+                             const FollowLink& follow, QWidget* parent)
+    : TaskCard(parent),
+      page_(page),
+      ask_(*page.screens()->ask()),
+      look_(look),
+      column_(columnIn(this)) {
+    setAccessibleName(tr("Question: %1").arg(plainOf(ask_.text)));
+    column_->addWidget(questionLabel(ask_.text, look_, follow, this));
+    if (const std::string how = session::instructionFor(ask_.kind); !how.empty())
         column_->addWidget(plainLabel(QString::fromStdString(how), "small", nullptr, this));
-    if (ask.kind == AskKind::number) {
+    if (ask_.kind == AskKind::number) {
         addNumberField();
-    } else if (ask.kind == AskKind::click) {
-        targets_ = lesson::targetsOf(ask, run);
-        addTargets(run.setup());
+    } else if (ask_.kind == AskKind::click) {
+        addTargets(page.screens()->run().setup());
     } else {
         addChoices();
     }
-    addLinks(canReplay, follow);
+    addLinks(follow);
 }
 
 void LessonAskCard::setDensity(Density density) {
@@ -69,26 +71,17 @@ void LessonAskCard::addChoices() {
         choices_[at] = choice;
         if (group) group->addButton(choice);
         column_->addWidget(choice);
-        connect(choice, &QAbstractButton::toggled, this, [this, at, isOrder](bool isPicked) {
-            if (isOrder) reorder(at, isPicked);
-            Q_EMIT edited();
+        connect(choice, &QAbstractButton::toggled, this, [this, at, isMany](bool isPicked) {
+            if (isPicked || isMany) page_.pick(at);
         });
     }
 }  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the card owns the group.
-
-void LessonAskCard::reorder(std::size_t choice, bool isPicked) {
-    std::erase(order_, choice);
-    if (isPicked) order_.push_back(choice);
-    choices_[choice]->setNumber(0);
-    for (std::size_t at = 0; at < order_.size(); ++at)
-        choices_[order_[at]]->setNumber(static_cast<int>(at) + 1);
-}
 
 void LessonAskCard::addTargets(const Setup& setup) {
     auto* row = new QWidget(this);
     auto* flow = new LessonFlowLayout(row, look_.pixels(6));
     auto* group = new QButtonGroup(this);
-    for (const lesson::Target& target : targets_) {
+    for (const lesson::Target& target : page_.task().targets()) {
         const QString label = QString::fromStdString(setup.label(target.name));
         auto* button = new QPushButton(withoutKey(label), row);
         setRole(button, "target");
@@ -98,8 +91,10 @@ void LessonAskCard::addTargets(const Setup& setup) {
         // Screen readers announce an exclusive button as a radio button.
         button->setAutoExclusive(true);
         flow->addWidget(button);
+        connect(button, &QPushButton::toggled, this, [this, at = targetButtons_.size()](bool isOn) {
+            if (isOn) page_.pick(at);
+        });
         targetButtons_.push_back(button);
-        connect(button, &QPushButton::toggled, this, &LessonAskCard::edited);
     }
     // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): their parents own them.
     column_->addWidget(row);
@@ -113,11 +108,12 @@ void LessonAskCard::addNumberField() {
     number_->setPlaceholderText(tr("Enter a number"));
     number_->setMaxLength(maxDigits);
     column_->addWidget(number_);
-    connect(number_, &QLineEdit::textChanged, this, &LessonAskCard::edited);
-    connect(number_, &QLineEdit::returnPressed, this, &LessonAskCard::submitted);
+    connect(number_, &QLineEdit::textChanged, this,
+            [this](const QString& text) { page_.type(text.toStdString()); });
+    connect(number_, &QLineEdit::returnPressed, this, [this] { page_.submit(); });
 }
 
-void LessonAskCard::addLinks(bool canReplay, const FollowLink& follow) {
+void LessonAskCard::addLinks(const FollowLink& follow) {
     links_ = new QWidget(this);
     auto* row = new LessonFlowLayout(links_, look_.pixels(14));
     connect(addLink(*row, tr("I’m not sure, show me")), &QPushButton::clicked, this,
@@ -136,34 +132,18 @@ void LessonAskCard::addLinks(bool canReplay, const FollowLink& follow) {
             Q_EMIT resized();
         });
     }
-    if (canReplay)
+    if (page_.view().canReplay)
         connect(addLink(*row, tr("Replay")), &QPushButton::clicked, this,
-                &LessonAskCard::replayAsked);
+                [this] { page_.replay(); });
 }
 
-bool LessonAskCard::takeClick(const QString& markId) {
-    for (std::size_t at = 0; at < targets_.size(); ++at) {
-        if (!targets_[at].isHitAt(markId.toStdString())) continue;
-        targetButtons_[at]->setChecked(true);
-        return true;
-    }
-    return false;
+void LessonAskCard::refresh() {
+    for (std::size_t at = 0; at < targetButtons_.size(); ++at)
+        if (page_.task().rankOf(at) > 0) targetButtons_[at]->setChecked(true);
+    for (std::size_t at = 0; ask_.kind == AskKind::order && at < choices_.size(); ++at)
+        choices_[at]->setNumber(page_.task().rankOf(at));
+    if (page_.screens()->isAnswered()) lock();
 }
-
-lesson::Answer LessonAskCard::answer() const {
-    lesson::Answer answer;
-    if (number_) answer.typed = session::typedNumber(number_->text().trimmed().toStdString());
-    for (std::size_t at = 0; at < targets_.size(); ++at) {
-        if (targetButtons_[at]->isChecked()) answer.typed = targets_[at].name;
-    }
-    if (ask_.kind == AskKind::order) return {order_, {}};
-    for (std::size_t at = 0; at < choices_.size(); ++at) {
-        if (choices_[at]->isChecked()) answer.picked.push_back(at);
-    }
-    return answer;
-}
-
-bool LessonAskCard::hasAnswer() const { return session::isCompleteAnswer(ask_, answer()); }
 
 void LessonAskCard::focusInput() {
     if (number_) return number_->setFocus();

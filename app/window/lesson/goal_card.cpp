@@ -8,25 +8,24 @@
 #include "window/lesson/ask_card.h"
 #include "window/lesson/condition_row.h"
 #include "window/lesson/screen.h"
-#include "window/panels/task_bar.h"
+#include "window/lesson/task_bar.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
 
-LessonGoalCard::LessonGoalCard(const lesson::Goal& goal, const Timeline& run, TaskBar* controls,
-                               const Look& look, FollowLink follow, QWidget* parent)
+LessonGoalCard::LessonGoalCard(session::PageController& page, TaskBar* controls, const Look& look,
+                               FollowLink follow, QWidget* parent)
     : TaskCard(parent),
-      goal_(goal),
-      checklist_(goal, run),
+      page_(page),
       controls_(controls),
       look_(look),
       follow_(std::move(follow)),
-      status_(checklist_.status()),
       column_(columnIn(this)),
       list_(new QVBoxLayout),
       count_(new QLabel(this)),
       notice_(readLabel({}, "notice", nullptr, this)) {
+    const lesson::Goal& goal = *page.screens()->goal();
     setAccessibleName(tr("Goal: %1").arg(plainOf(goal.text)));
     QLabel* text = lessonLabel(goal.text, look_, follow_, this);
     setRole(text, "goal");
@@ -38,10 +37,10 @@ LessonGoalCard::LessonGoalCard(const lesson::Goal& goal, const Timeline& run, Ta
     heading->addWidget(count_, 1);
     QPushButton* reset = addLink(*heading, tr("Reset"));
     reset->setToolTip(tr("Restart this goal"));
-    connect(reset, &QPushButton::clicked, this, &LessonGoalCard::resetAsked);
+    connect(reset, &QPushButton::clicked, this, [this] { page_.rewind(); });
 
     column_->addLayout(list_);
-    rows_.resize(status_.rows.size());
+    rows_.resize(status().rows.size());
     for (ConditionRow*& row : rows_) {
         row = new ConditionRow(look_, this);
         list_->addWidget(row);
@@ -71,41 +70,33 @@ int LessonGoalCard::rowsHeight() const {
     return height;
 }
 
-void LessonGoalCard::refresh(bool isReached) {
+void LessonGoalCard::refresh() {
     const int heightBefore = rowsHeight();
-    isReached_ = isReached;
-    status_ = checklist_.status();
     for (std::size_t at = 0; at < rows_.size(); ++at)
-        rows_[at]->setRow(status_.rows[at]);
-    count_->setText(QString::fromStdString(session::conditionsMet(status_)));
-    const QString before =
-        std::exchange(result_, QString::fromStdString(session::goalResult(status_, isReached_)));
-    if (result_ != before) {
-        removeHint();
-        notice_->setText(result_);
-        setState(notice_, isReached_ ? "reached" : "failed");
-        notice_->setVisible(!result_.isEmpty());
-        if (isVisible() && !result_.isEmpty()) announce(*this, result_);
+        rows_[at]->setRow(status().rows[at]);
+    count_->setText(QString::fromStdString(session::conditionsMet(status())));
+    const bool hasNews =
+        page_.task().hint() != shownHint_ || page_.task().result() != result().toStdString();
+    if (hasNews) updateNotice();
+    if (hasNews || rowsHeight() != heightBefore) Q_EMIT resized();
+}
+
+void LessonGoalCard::updateNotice() {
+    if (hint_) {
+        column_->removeWidget(hint_);
+        hint_->hide();
+        std::exchange(hint_, nullptr)->deleteLater();
     }
-    if (result_ != before || rowsHeight() != heightBefore) Q_EMIT resized();
-}
-
-void LessonGoalCard::removeHint() {
-    if (!hint_) return;
-    column_->removeWidget(hint_);
-    hint_->hide();
-    std::exchange(hint_, nullptr)->deleteLater();
-}
-
-void LessonGoalCard::showNextHint() {
-    if (goal_.hints.empty()) return;
-    removeHint();
-    notice_->hide();
-    hint_ = lessonLabel(goal_.hints[hintsShown_++ % goal_.hints.size()], look_, follow_, this);
+    shownHint_ = page_.task().hint();
+    notice_->setText(QString::fromStdString(page_.task().result()));
+    setState(notice_, isReached() ? "reached" : "failed");
+    notice_->setVisible(!shownHint_ && !result().isEmpty());
+    if (notice_->isVisible()) announce(*this, result());
+    if (!shownHint_) return;
+    hint_ = lessonLabel(*shownHint_, look_, follow_, this);
     setRole(hint_, "notice");
     addShown(*column_, hint_);
     announce(*this, hint_->accessibleName());
-    Q_EMIT resized();
 }
 
 }  // namespace lockstep::window

@@ -6,7 +6,7 @@
 #include <QVBoxLayout>
 #include <vector>
 
-#include "session/goal_checklist.h"
+#include "session/page_controller.h"
 #include "window/lesson/task_card.h"
 #include "window/lesson/text.h"
 
@@ -19,40 +19,26 @@ class LessonGoalCard final : public TaskCard {
     Q_OBJECT
 
 public:
-    // The goal and the run must outlive every call to refresh(). The card borrows `controls`, which
-    // may be null; take them back before deleting it.
-    LessonGoalCard(const lesson::Goal& goal, const Timeline& run, TaskBar* controls,
-                   const Look& look, FollowLink follow, QWidget* parent = nullptr);
+    // The card borrows `controls`, which may be null; take them back before deleting it.
+    LessonGoalCard(session::PageController& page, TaskBar* controls, const Look& look,
+                   FollowLink follow, QWidget* parent);
 
-    // Checks the conditions at the run's current step.
-    void refresh(bool isReached);
-    const session::GoalStatus& status() const { return status_; }
-    bool isReached() const { return isReached_; }
-    bool hasFailed() const { return !isReached_ && status_.isUnreachable(); }
-    // What the notice says about success or failure; empty while the goal is open.
-    const QString& result() const { return result_; }
-
-    // After the last hint comes the first again.
-    void showNextHint();
-    bool showsHint() const { return hint_ != nullptr; }
+    const session::GoalStatus& status() const { return page_.task().status(); }
+    bool isReached() const { return page_.task().isReached(); }
+    bool hasFailed() const { return page_.task().hasFailed(); }
+    QString result() const { return notice_->text(); }
+    void refresh() override;
     void setDensity(Density density) override;
 
-Q_SIGNALS:
-    void resetAsked();
-
 private:
-    void removeHint();
+    void updateNotice();
     int rowsHeight() const;
 
-    const lesson::Goal& goal_;
-    session::GoalChecklist checklist_;
+    session::PageController& page_;
     TaskBar* controls_;
     const Look& look_;
     FollowLink follow_;
-    session::GoalStatus status_;
-    QString result_;
-    bool isReached_ = false;
-    std::size_t hintsShown_ = 0;
+    const session::PageScreens::Text* shownHint_ = nullptr;
     QVBoxLayout* column_;
     QVBoxLayout* list_;
     std::vector<ConditionRow*> rows_;

@@ -1,36 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A lesson page, one screen at a time, above a fixed footer. session::PageScreens decides what
-// comes when; this class shows it, takes the learner's input and keeps the diagram's view up to
-// date.
+// Draws a session::PageController's view above a fixed footer, and passes it the learner's input.
 #pragma once
 
-#include <QPointer>
 #include <QSplitter>
+#include <QTimer>
 #include <QWidget>
-#include <memory>
 #include <optional>
 
-#include "session/page_screens.h"
-#include "session/task_text.h"
+#include "session/page_controller.h"
 #include "window/lesson/ask_card.h"
 #include "window/lesson/feedback_card.h"
 #include "window/lesson/footer.h"
 #include "window/lesson/goal_card.h"
-#include "window/lesson/recording_player.h"
 #include "window/lesson/screen.h"
 #include "window/lesson/shelf.h"
 #include "window/session.h"
 
 namespace lockstep::window {
-
-// Where a page opens, and what lies before and after it.
-struct PageEntry {
-    std::size_t section = 0;
-    bool atTask = false;         // on the section's last screen
-    bool isOnlySection = false;  // the page ends after this section
-    bool hasPrevious = false;    // Back can leave the page
-    bool isLastPage = false;     // the last button says Finish
-};
 
 class LessonPage final : public QWidget {
     Q_OBJECT
@@ -38,22 +24,10 @@ class LessonPage final : public QWidget {
 public:
     using Screen = session::PageScreens::Screen;
 
-    // A choice to be run beside the actual outcome.
-    struct Attempt {
-        std::shared_ptr<const ShelfLesson> lesson;
-        std::size_t page = 0;
-        std::size_t piece = 0;  // the question
-        std::size_t choice = 0;
-        QString rightAnswer;
-    };
+    LessonPage(Session& session, const Look& look, QWidget* parent = nullptr);
 
-    LessonPage(Session& session, const Look& look, FollowLink follow, QWidget* parent = nullptr);
-
-    // Answers are read from and written to `progress`, which must outlive the page.
-    void open(std::shared_ptr<const ShelfLesson> lesson, std::size_t page,
-              lesson::Progress& progress, PageEntry entry = {});
-    // From the next page on, the steps before the first question are animated, unless motion is
-    // reduced.
+    session::PageController& controller() { return controller_; }
+    // Animates the steps before a page's first question and goal buttons, unless motion is reduced.
     void showScenes() { showsScenes_ = true; }
     // The shelf whose score these answers count toward. Null in review, practice and previews.
     void setGradedShelf(const session::LessonShelf* shelf) { gradedShelf_ = shelf; }
@@ -63,17 +37,12 @@ public:
     void addAboveFooter(QWidget* strip);
     QSplitter& splitter() { return *splitter_; }
 
-    Screen screen() const { return screens_ ? screens_->screen() : Screen::text; }
+    Screen screen() const { return controller_.screen(); }
     // The piece of the current section's question or goal.
     std::optional<std::size_t> task() const;
-    // True once the page has no more questions to ask.
-    bool isComplete() const;
-    bool isOnlySection() const { return entry_.isOnlySection; }
-    // False if the learner has left the lesson to experiment.
-    bool isHere() const;
-    bool isWatching() const { return watched() != nullptr; }
-    // Jumps to the end of whatever is playing.
-    void endWatching();
+    bool isComplete() const { return controller_.isComplete(); }
+    bool isWatching() const { return controller_.isWatching(); }
+    void endWatching() { controller_.skipAnimation(); }
 
     // Returns true if an open question takes this click on the diagram.
     bool takeClick(const QString& markId);
@@ -92,71 +61,47 @@ public:
     void focusFirst();
 
 Q_SIGNALS:
-    void progressed();
     // The screen changed, or something started or stopped playing.
     void changed();
-    // Continue was pressed on the last screen, or Back on the first.
-    void finished();
-    void previousAsked();
-    void trialAsked(const lockstep::window::LessonPage::Attempt& attempt);
+    void comparisonAsked(const lockstep::session::ComparisonRun& comparison);
     void beliefAsked(const QString& misconception);
+    void codeAsked(const QString& link);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    // Changes the run through `work`, then brings everything up to date.
-    void drive(const std::function<void()>& work);
-    void present(bool takesFocus);
-    void fit();
-    session::Footer describeFooter() const;
+    void buildTerm();
+    void follow(lesson::LinkKind kind, const QString& target);
+    void showChange(session::PageController::Change change);
+    void showScreen();
+    void scheduleTick();
+    void fit(bool keepsTask = false);
     void updateFooter();
-    void updateCard();
+    void updateCard(const session::PageView& view);
     void setCard(TaskCard* card);
-    TaskCard* makeAskCard();
     TaskCard* makeFeedbackCard(bool isNew);
-    TaskCard* makeGoalCard();
-    void showFaults(const std::vector<Fault>& faults);
+    void confirmReveal();
     bool hasFocusInside() const;
-
-    void pressPrimary();
-    void pressSecondary();
-    void advance();
-    void goBack();
-    void reopen(std::size_t section, bool atTask);
-    void submit();
-    void showAnswer();
-    void rewind();
-    void testAnswer();
-    void stepHeldBack();
-
-    const lesson::Recording* watched() const;
-    void replay();
-    void finishWatching();
-    void moved();
 
     Session& session_;
     const Look& look_;
+    session::PageController controller_;
     FollowLink follow_;
     QSplitter* splitter_;
     LessonScreen* content_;
     LessonFooter* footer_;
+    QFrame* term_ = nullptr;
+    QLabel* termText_ = nullptr;
+    QPushButton* termClose_ = nullptr;
     TaskBar* controls_ = nullptr;
-    RecordingPlayer player_;
-    bool showsScenes_ = false;
-    const session::LessonShelf* gradedShelf_ = nullptr;
-
-    std::shared_ptr<const ShelfLesson> lesson_;
-    std::size_t number_ = 0;
-    lesson::Progress* progress_ = nullptr;
-    PageEntry entry_;
-    std::unique_ptr<session::PageScreens> screens_;  // null if the page's scenario has errors
-    std::optional<lesson::Recording> replay_;
-    bool isDriving_ = false;  // the page is moving the run itself
     TaskCard* card_ = nullptr;
-    std::optional<std::pair<std::size_t, bool>> cardFor_;  // the section, and if its task was ready
-    std::size_t trialsShown_ = 0;
+    QTimer tick_;
+    const session::LessonShelf* gradedShelf_ = nullptr;
+    std::size_t taskId_ = 0;
+    bool showsScenes_ = false;
+    bool isNewPage_ = false;
 };
 
 }  // namespace lockstep::window

@@ -7,12 +7,8 @@
 #include <QKeyEvent>
 #include <QScrollBar>
 #include <QVBoxLayout>
-#include <algorithm>
 #include <utility>
-#include <vector>
 
-#include "lesson/link.h"
-#include "lesson/run.h"
 #include "window/hand_in/hand_in_dialog.h"
 #include "window/lesson/page.h"
 #include "window/lesson/page_progress.h"
@@ -25,7 +21,6 @@
 
 namespace lockstep::window {
 
-using lesson::LinkKind;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -43,7 +38,9 @@ LessonPanel::LessonPanel(Session& session, const Look& look, const QString& prog
       session_(session),
       look_(look),
       readingLook_(readingLookOf(*this, look)),
-      shelf_(progressFolder) {
+      shelf_(progressFolder),
+      pageView_(new LessonPage(session, readingLook_)),
+      controller_(pageView_->controller(), shelf_) {
     setRole(this, "panel");
     setAccessibleName(tr("Lesson"));
     build();
@@ -51,16 +48,12 @@ LessonPanel::LessonPanel(Session& session, const Look& look, const QString& prog
     connect(&look_, &Look::changed, this, &LessonPanel::applyLook);
     connect(&readingLook_, &Look::changed, this, &LessonPanel::applyLook);
     connect(&session_, &Session::lessonChanged, this, &LessonPanel::refresh);
-    connect(&session_, &Session::lessonChanged, this, &LessonPanel::reopenIfOutdated,
-            Qt::QueuedConnection);
+    connect(
+        &session_, &Session::lessonChanged, this, [this] { controller_.applyUpdates(); },
+        Qt::QueuedConnection);
     // What is asked is to be seen.
     connect(&session_, &Session::heldBack, this, [this] { stack_->setCurrentWidget(lessonView_); });
     refresh();
-}
-
-LessonPanel::~LessonPanel() {
-    // What could not be kept at once has a last chance.
-    if (lesson_ && progress_ != kept_) shelf_.keep(*lesson_, kept_, progress_);
 }
 
 // --- What it is made of -------------------------------------------------------------------------
@@ -70,13 +63,9 @@ void LessonPanel::build() {
     lessonView_ = new QWidget(stack_);
     QVBoxLayout* column = columnIn(lessonView_);
     column->addWidget(buildHead());
-    pageView_ = new LessonPage(
-        session_, readingLook_,
-        [this](LinkKind kind, const QString& target) { follow(kind, target); }, lessonView_);
     pageView_->setGradedShelf(&shelf_);
     column->addWidget(pageView_, 1);
     pageView_->addAboveFooter(buildLeftNote());
-    pageView_->addAboveFooter(buildTerm());
     report_ = new LessonReport(session_.catalog());
     reportScroll_ = makeScrollArea(report_, stack_);
     reportScroll_->setFocusPolicy(Qt::NoFocus);
@@ -97,20 +86,20 @@ void LessonPanel::build() {
             session_.tell(tr("Saved as %1.").arg(QDir::toNativeSeparators(path)));
         });
     });
-    connect(report_, &LessonReport::pieceAsked, this, &LessonPanel::openTask);
+    const auto openTask = [this](std::size_t page, std::size_t piece) {
+        controller_.openTask({page, piece});
+    };
+    connect(report_, &LessonReport::pieceAsked, this, openTask);
     connect(report_, &LessonReport::told, &session_, &Session::tell);
-    connect(unfinished_, &UnfinishedLesson::taskAsked, this, &LessonPanel::openTask);
+    connect(unfinished_, &UnfinishedLesson::taskAsked, this, openTask);
     connect(unfinished_->footer().secondary(), &QPushButton::clicked, this,
-            &LessonPanel::showReport);
+            [this] { controller_.showReport(); });
     connect(unfinished_->footer().back(), &QPushButton::clicked, this,
-            [this] { openEndOfPage(lesson_->lesson.pages.size() - 1); });
-    connect(pageView_, &LessonPage::progressed, this, &LessonPanel::keep);
-    connect(pageView_, &LessonPage::changed, this, [this] {
-        term_->hide();
-        refresh();
-    });
-    connect(pageView_, &LessonPage::finished, this, &LessonPanel::turnPage);
-    connect(pageView_, &LessonPage::previousAsked, this, [this] { openEndOfPage(page_ - 1); });
+            [this] { controller_.openLastScreen(); });
+    connect(pageView_, &LessonPage::changed, this, &LessonPanel::refresh);
+    connect(pageView_, &LessonPage::codeAsked, this, &LessonPanel::codeAsked);
+    controller_.changed.subscribe([this] { showPart(); });
+    controller_.saved.subscribe([this] { Q_EMIT progressSaved(); });
 }
 
 void LessonPanel::applyLook() {
@@ -154,24 +143,6 @@ QWidget* LessonPanel::buildLeftNote() {
     return leftNote_;
 }
 
-QWidget* LessonPanel::buildTerm() {
-    term_ = new QFrame(lessonView_);
-    setRole(term_, "term");
-    auto* row = new QHBoxLayout(term_);
-    row->setContentsMargins(20, 12, 12, 12);
-    termText_ = new QLabel(term_);
-    termText_->setWordWrap(true);
-    termText_->setTextFormat(Qt::RichText);
-    followLinksIn(*termText_, [this](LinkKind kind, const QString& to) { follow(kind, to); });
-    termClose_ = new QPushButton(tr("Close"), term_);
-    setRole(termClose_, "link");
-    connect(termClose_, &QPushButton::clicked, term_, &QWidget::hide);
-    row->addWidget(termText_, 1);
-    row->addWidget(termClose_, 0, Qt::AlignTop);
-    term_->hide();
-    return term_;
-}
-
 void LessonPanel::setAside(QWidget* beside) {
     beside->hide();
     pageView_->splitter().addWidget(beside);
@@ -206,135 +177,50 @@ QString LessonPanel::openFile(const QString& path) {
 
 void LessonPanel::open(std::shared_ptr<const ShelfLesson> lesson, const QString& path) {
     path_ = path;
-    newVersion_.reset();
-    begin(std::move(lesson));
+    controller_.load(std::move(lesson));
+    controller_.resume();
     Q_EMIT lessonOpened();
 }
 
-void LessonPanel::reload(std::shared_ptr<const ShelfLesson> lesson) {
-    newVersion_ = std::move(lesson);
-    reopenIfOutdated();
-}
-
-void LessonPanel::showNewVersion() {
-    const lesson::Page& before = lesson_->lesson.pages[page_];
-    const auto task = pageView_->task();
-    const std::size_t section =
-        task ? session::sectionOfPiece(before, *task) : session::sectionsOf(before).size() - 1;
-    const bool atTask = pageView_->screen() != LessonPage::Screen::text;
-    const bool wasAtEnd = stack_->currentWidget() != lessonView_;
-    const std::size_t page = lesson::findCounterparts(lesson_->outline, newVersion_->outline)
-                                 .pageFor(page_, newVersion_->lesson.pages.size());
-    keep();
-    lesson_ = std::exchange(newVersion_, nullptr);
-    progress_ = shelf_.progressOf(*lesson_);
-    kept_ = progress_;
-    isOutdated_ = false;
-    const std::size_t sections = session::sectionsOf(lesson_->lesson.pages[page]).size();
-    openPage(page, {std::min(section, sections - 1), atTask});
-    if (wasAtEnd) finish();
-}
-
 HandInDialog* LessonPanel::handIn() {
-    keep();
-    const ShelfCourse* course = shelf_.courseFor(*lesson_);
+    controller_.saveProgress();
+    const ShelfCourse* course = shelf_.courseFor(*lesson());
     // A built-in lesson that a pack lists counts toward the pack.
-    const bool isReference = course && course->pack && lesson_->file.embedded;
+    const bool isReference = course && course->pack && lesson()->file.embedded;
     return isReference ? openHandIn(shelf_, *course, window())
-                       : openHandIn(shelf_, lesson_, window());
+                       : openHandIn(shelf_, lesson(), window());
 }
 
 QString LessonPanel::courseKey() const {
-    const ShelfCourse* course = lesson_ ? shelf_.courseFor(*lesson_) : nullptr;
+    const ShelfCourse* course = lesson() ? shelf_.courseFor(*lesson()) : nullptr;
     return course ? QString::fromStdString(course->key()) : QString();
 }
 
-void LessonPanel::begin(std::shared_ptr<const ShelfLesson> lesson) {
-    keep();
-    lesson_ = std::move(lesson);
-    progress_ = shelf_.progressOf(*lesson_);
-    kept_ = progress_;
-    isOutdated_ = false;
-    openPage(progress_.page, {session::sectionToResume(lesson_->lesson, progress_)});
-}
-
-void LessonPanel::reloadProgress() {
-    if (lesson_ && shelf_.progressOf(*lesson_) != kept_) isOutdated_ = true;
-    reopenIfOutdated();
-}
-
-// An outdated page would ask the imported questions again and replace their answers. A learner who
-// is working on another run is not interrupted, and gets the new page on returning.
-void LessonPanel::reopenIfOutdated() {
-    // A page whose scenario has errors has no run of its own to be on.
-    const bool isHere = pageView_->isHere() || (newVersion_ && hasBrokenPage());
-    if (newVersion_ && isHere) return showNewVersion();
-    if (isOutdated_ && isHere) begin(lesson_);
-}
-
-bool LessonPanel::hasBrokenPage() const {
-    std::vector<Fault> ignored;
-    return !lesson::openPage(lesson_->lesson, page_, session_.catalog(), ignored);
-}
-
-void LessonPanel::openPage(std::size_t page) { openPage(page, {}); }
-
-void LessonPanel::openPage(std::size_t page, PageEntry entry) {
-    const bool hadFocus = isAncestorOf(window()->focusWidget());
-    page_ = page;
-    progress_.page = page;
-    progress_.furthest = std::max(progress_.furthest, page);
-    entry.hasPrevious = page > 0;
-    entry.isLastPage = !entry.isOnlySection && page + 1 == lesson_->lesson.pages.size();
-    stack_->setCurrentWidget(lessonView_);
-    lookAhead();
-    pageView_->open(lesson_, page, progress_, entry);
-    keep();
-    if (hadFocus) focusTitle();
-}
-
-void LessonPanel::openEndOfPage(std::size_t page) {
-    openPage(page, {session::sectionsOf(lesson_->lesson.pages[page]).size() - 1, true});
-}
-
-// Asks one question again, or offers one goal, and then returns to the last screen.
-void LessonPanel::openTask(std::size_t page, std::size_t piece) {
-    progress_.reopen({page, piece});
-    openPage(page, {session::sectionOfPiece(lesson_->lesson.pages[page], piece), false, true});
-}
-
-// Played by itself, so that pictures know what they will have to show. What a goal leads to counts.
-void LessonPanel::lookAhead() {
-    session_.lesson().setPageAhead([lesson = lesson_, page = page_, &catalog = session_.catalog()] {
-        return session::playWholePage(lesson->lesson, page, catalog);
-    });
-}
-
-void LessonPanel::turnPage() {
-    const bool isEnd = pageView_->isOnlySection() || page_ + 1 == lesson_->lesson.pages.size();
-    isEnd ? finish() : openPage(page_ + 1);
-}
-
-void LessonPanel::finish() {
-    pageView_->endWatching();
+void LessonPanel::showPart() {
+    using Part = session::LessonView::Part;
+    if (controller_.view().part == Part::page) {
+        const bool hadFocus = isAncestorOf(window()->focusWidget());
+        stack_->setCurrentWidget(lessonView_);
+        if (hadFocus) focusTitle();
+        return;
+    }
     session_.pointAt({});
-    session::updateCompletion(lesson_->lesson, progress_);
-    if (progress_.done) progress_.page = 0;
-    keep();
-    if (progress_.done) return showReport();
-    unfinished_->setTasks(lesson_->lesson, session::openTasks(lesson_->lesson, progress_));
+    if (controller_.view().part == Part::report) return showReport();
+    unfinished_->setTasks(lesson()->lesson,
+                          session::openTasks(lesson()->lesson, controller_.progress()));
     stack_->setCurrentWidget(unfinished_);
     focusTitle();
     announce(*unfinished_, unfinished_->summary());
 }
 
 void LessonPanel::showReport() {
-    const ShelfLesson* next = shelf_.lessonAfter(*lesson_, courseKey().toStdString());
-    const ShelfCourse* course = shelf_.courseFor(*lesson_);
+    const ShelfLesson* next = shelf_.lessonAfter(*lesson(), courseKey().toStdString());
+    const ShelfCourse* course = shelf_.courseFor(*lesson());
     // A lesson from a file has a topic too, but is not part of its course.
-    const bool isInCourse = course && listsLesson(*course, *lesson_);
-    report_->show(lesson_, progress_, next,
-                  progress_.done && !next && isInCourse && !course->course.summary.empty());
+    const bool isInCourse = course && listsLesson(*course, *lesson());
+    report_->show(
+        lesson(), controller_.progress(), next,
+        controller_.progress().done && !next && isInCourse && !course->course.summary.empty());
     stack_->setCurrentWidget(reportScroll_);
     reportScroll_->verticalScrollBar()->setValue(0);
     focusTitle();
@@ -342,18 +228,18 @@ void LessonPanel::showReport() {
 }
 
 void LessonPanel::showLessons() {
-    keep();
+    controller_.saveProgress();
     Q_EMIT lessonsAsked(courseKey(),
-                        lesson_ ? QString::fromStdString(lesson_->lesson.meta.id) : QString());
+                        lesson() ? QString::fromStdString(lesson()->lesson.meta.id) : QString());
 }
 
 void LessonPanel::refresh() {
     const bool isWatching = pageView_->isWatching();
     if (std::exchange(wasWatching_, isWatching) != isWatching) Q_EMIT watching(isWatching);
-    leftNote_->setVisible(lesson_ != nullptr && session_.lesson().hasLeft());
-    if (!lesson_) return;
-    const auto pages = static_cast<int>(lesson_->lesson.pages.size());
-    const int number = static_cast<int>(page_) + 1;
+    leftNote_->setVisible(lesson() != nullptr && session_.lesson().hasLeft());
+    if (!lesson()) return;
+    const auto pages = static_cast<int>(lesson()->lesson.pages.size());
+    const int number = static_cast<int>(pageNumber()) + 1;
     count_->setText(tr("%1 of %2").arg(number).arg(pages));
     bar_->setRange(0, pages);
     bar_->setValue(number);
@@ -378,16 +264,6 @@ void LessonPanel::keyPressEvent(QKeyEvent* event) {
     isEnter ? focusPage() : QWidget::keyPressEvent(event);
 }
 
-void LessonPanel::keep() {
-    if (!lesson_) return;
-    const QString why = shelf_.keep(*lesson_, kept_, progress_);
-    if (why.isEmpty() || toldThatItCannotKeep_) return;
-    toldThatItCannotKeep_ = true;
-    session_.tell(why);
-}
-
-bool LessonPanel::takeClick(const QString& markId) {
-    return lesson_ && pageView_->takeClick(markId);
-}
+bool LessonPanel::takeClick(const QString& markId) { return pageView_->takeClick(markId); }
 
 }  // namespace lockstep::window

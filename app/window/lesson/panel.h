@@ -12,6 +12,7 @@
 #include <QWidget>
 #include <memory>
 
+#include "session/lesson_controller.h"
 #include "window/lesson/shelf.h"
 #include "window/lesson/text.h"
 #include "window/look.h"
@@ -23,7 +24,6 @@ class HandInDialog;
 class LessonPage;
 class LessonReport;
 class UnfinishedLesson;
-struct PageEntry;
 
 class LessonPanel final : public QWidget {
     Q_OBJECT
@@ -33,7 +33,6 @@ public:
     // With a folder of its own for the progress, for tests.
     LessonPanel(Session& session, const Look& look, const QString& progressFolder,
                 QWidget* parent = nullptr);
-    ~LessonPanel() override;
 
     // A lesson of the program, where one left it; says why not, if it cannot.
     QString openLesson(const QString& id);
@@ -42,13 +41,15 @@ public:
     // Opens a lesson where the student left it. `path` is the file that the user chose, if any.
     void open(std::shared_ptr<const ShelfLesson> lesson, const QString& path = {});
     // Shows a new version of the open lesson, on the same page.
-    void reload(std::shared_ptr<const ShelfLesson> lesson);
+    void reload(std::shared_ptr<const ShelfLesson> lesson) {
+        controller_.reload(std::move(lesson));
+    }
     // Opens the Hand in dialog. Requires a lesson.
     HandInDialog* handIn();
     // Opens a page of the current lesson at its first screen.
-    void openPage(std::size_t page);
+    void openPage(std::size_t page) { controller_.openPage(page); }
     // Call after an import. If it changed the open lesson's progress, that lesson is opened again.
-    void reloadProgress();
+    void reloadProgress() { controller_.reloadProgress(); }
     // Asks for the page with all lessons.
     void showLessons();
     // Where a page is read from.
@@ -66,11 +67,11 @@ public:
     // From now on what sets a page's scene is played before its first question.
     void showScenes();
 
-    bool hasLesson() const { return lesson_ != nullptr; }
-    const std::shared_ptr<const ShelfLesson>& lesson() const { return lesson_; }
+    bool hasLesson() const { return lesson() != nullptr; }
+    const std::shared_ptr<const ShelfLesson>& lesson() const { return controller_.view().lesson; }
     // Absolute. Empty for a built-in lesson or one from an installed pack.
     const QString& path() const { return path_; }
-    std::size_t pageNumber() const { return page_; }  // from 0
+    std::size_t pageNumber() const { return controller_.view().page; }  // from 0
     LessonPage& page() { return *pageView_; }
     // After the last page comes one of these two.
     LessonReport& report() { return *report_; }
@@ -81,6 +82,7 @@ public:
 
 Q_SIGNALS:
     void lessonOpened();
+    void progressSaved();
     // The page with all lessons: at the one that is open, if there is one.
     void lessonsAsked(const QString& topic, const QString& lesson);
     void summaryAsked(const QString& topic);
@@ -96,52 +98,30 @@ private:
     void build();
     QWidget* buildHead();
     QWidget* buildLeftNote();
-    QWidget* buildTerm();
     void applyLook();
-    void lookAhead();
-    void begin(std::shared_ptr<const ShelfLesson> lesson);
-    void openPage(std::size_t page, PageEntry entry);
-    void openTask(std::size_t page, std::size_t piece);
-    void openEndOfPage(std::size_t page);
-    void turnPage();
-    void finish();
+    void showPart();
     void showReport();
-    void reopenIfOutdated();
-    void showNewVersion();
-    bool hasBrokenPage() const;
     QString courseKey() const;
     void refresh();
-    void keep();
-    void follow(lesson::LinkKind kind, const QString& target);
-    void showTerm(const QString& word);
 
     Session& session_;
     const Look& look_;
     const Look& readingLook_;
     LessonShelf shelf_;
-    std::shared_ptr<const ShelfLesson> lesson_;
-    std::shared_ptr<const ShelfLesson> newVersion_;  // waits until the student is on the page
+    LessonPage* pageView_;
+    session::LessonController controller_;
     QString path_;
-    lesson::Progress progress_;
-    lesson::Progress kept_;  // as it stood in the file last
-    std::size_t page_ = 0;
-    bool toldThatItCannotKeep_ = false;
     bool wasWatching_ = false;
-    bool isOutdated_ = false;  // the page was opened before an import changed its progress
 
     QStackedWidget* stack_ = nullptr;
     LessonReport* report_ = nullptr;
     QScrollArea* reportScroll_ = nullptr;
     UnfinishedLesson* unfinished_ = nullptr;
     QWidget* lessonView_ = nullptr;
-    LessonPage* pageView_ = nullptr;
     QWidget* head_ = nullptr;
     QLabel* count_ = nullptr;
     QProgressBar* bar_ = nullptr;
     QFrame* leftNote_ = nullptr;
-    QFrame* term_ = nullptr;
-    QLabel* termText_ = nullptr;
-    QPushButton* termClose_ = nullptr;
 };
 
 }  // namespace lockstep::window

@@ -36,7 +36,9 @@ void addShown(QLayout& layout, QWidget* widget) {
 }
 
 LessonScreen::LessonScreen(const Look& look, FollowLink follow, QWidget* parent)
-    : QScrollArea(parent), look_(look) {
+    : QScrollArea(parent),
+      look_(look),
+      more_(new QPushButton(QCoreApplication::translate("LessonScreen", "More below ↓"), this)) {
     auto* content = new QWidget(this);
     column_ = columnIn(content);
     title_ = readLabel({}, "title", nullptr, content);
@@ -58,6 +60,28 @@ LessonScreen::LessonScreen(const Look& look, FollowLink follow, QWidget* parent)
     content->setAutoFillBackground(false);
     keepFocusInSight(this, look_.pixels(screenBottomMargin));
     connect(verticalScrollBar(), &QScrollBar::rangeChanged, this, &LessonScreen::applyMargins);
+    connect(verticalScrollBar(), &QScrollBar::rangeChanged, this, &LessonScreen::placeMoreButton);
+    connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &LessonScreen::placeMoreButton);
+    connect(more_, &QPushButton::clicked, this, [this] {
+        verticalScrollBar()->setValue(verticalScrollBar()->value() + height() * 3 / 4);
+    });
+    setRole(more_, "quiet");
+    more_->setFocusPolicy(Qt::NoFocus);  // the keyboard scrolls by moving the focus
+    more_->raise();
+    more_->hide();
+}
+
+void LessonScreen::resizeEvent(QResizeEvent* event) {
+    QScrollArea::resizeEvent(event);
+    placeMoreButton();
+}
+
+// A scroll bar alone is easy to miss when the fold falls between two choices or buttons.
+void LessonScreen::placeMoreButton() {
+    const int margin = look_.pixels(screenBottomMargin);
+    more_->setVisible(verticalScrollBar()->maximum() - verticalScrollBar()->value() > margin);
+    more_->adjustSize();
+    more_->move((width() - more_->width()) / 2, height() - more_->height() - margin / 2);
 }
 
 // A scroll bar takes its space from the margin, so that the text does not rewrap when it appears.

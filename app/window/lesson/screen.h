@@ -8,6 +8,7 @@
 #include <QVBoxLayout>
 #include <vector>
 
+#include <QPushButton>
 #include "window/lesson/task_card.h"
 #include "window/lesson/text.h"
 
@@ -38,7 +39,11 @@ public:
     // The visible widgets that take the focus, from top to bottom.
     std::vector<QWidget*> focusOrder() const;
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
+    void placeMoreButton();
     void applyMargins();
     int heightAboveCard(const Text& text) const;
     int measureCard(TaskCard::Density density);
@@ -49,6 +54,7 @@ private:
     QLabel* errors_;
     LessonText* text_;
     QLabel* waiting_;
+    QPushButton* more_;
     TaskCard* card_ = nullptr;
     QSize room_;  // inside the margins
     int fullHeight_ = 0;

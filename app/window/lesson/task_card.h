@@ -12,6 +12,8 @@ class TaskCard : public QWidget {
 public:
     using QWidget::QWidget;
 
+    // Shows the current state of the task.
+    virtual void refresh() {}
     // A denser card gives up spacing and details in order to fit.
     enum class Density { full, reduced, compact };
     virtual void setDensity(Density density) = 0;

@@ -14,7 +14,9 @@
 #include <cmath>
 #include <utility>
 
+#include <fmt/format.h>
 #include "lesson/images.h"
+#include "slides/html.h"
 #include "svg/xml.h"
 #include "theme/bitmaps.h"
 #include "window/widgets/plain_text.h"
@@ -97,89 +99,31 @@ bool hasLink(const std::vector<Node>& nodes) {
     });
 }
 
-class HtmlWriter {
-public:
-    HtmlWriter(const Look& look, int imageWidth) : look_(look), imageWidth_(imageWidth) {}
-
-    QString write(const std::vector<Node>& nodes) {
-        for (const Node& node : nodes)
-            write(node);
-        return html_;
-    }
-
-private:
-    void write(const Node& node) {
-        switch (node.kind) {
-            case NodeKind::paragraph: return wrap(u"p"_s, node);
-            case NodeKind::heading: return wrap(u"h4"_s, node);
-            case NodeKind::bullets: return wrap(u"ul"_s, node);
-            case NodeKind::numbers: return wrap(u"ol"_s, node);
-            case NodeKind::item: return wrap(u"li"_s, node);
-            case NodeKind::quote: return wrap(u"blockquote"_s, node);
-            case NodeKind::rule: html_ += u"<hr>"_s; return;
-            case NodeKind::emphasis: return wrap(u"i"_s, node);
-            case NodeKind::strong: return wrap(u"b"_s, node);
-            case NodeKind::lineBreak: html_ += u"<br>"_s; return;
-            case NodeKind::listing: return writeListing(node);
-            case NodeKind::code: return writeCode(node);
-            case NodeKind::link: return writeLink(node);
-            case NodeKind::image: return writeImage(node);
-            case NodeKind::text: html_ += escaped(node.text); return;
-        }
-    }
-
-    void wrap(const QString& tag, const Node& node) {
-        html_ += u"<"_s + tag + u">"_s + escaped(node.text);
-        for (const Node& child : node.children)
-            write(child);
-        html_ += u"</"_s + tag + u">"_s;
-    }
-
-    void writeCode(const Node& node) {
-        html_ += u"<span style=\"font-family:'JetBrains Mono'; font-size:%1px\">"_s.arg(
-                     look_.pixels(12.5)) +
-                 escaped(node.text) + u"</span>"_s;
-    }
-
-    void writeListing(const Node& node) {
-        html_ += u"<pre style=\"font-family:'JetBrains Mono'; font-size:%1px\">"_s.arg(
-                     look_.pixels(12)) +
-                 escaped(node.text) + u"</pre>"_s;
-    }
-
-    void writeLink(const Node& node) {
-        const std::string_view scheme = lesson::linkSchemes[static_cast<std::size_t>(node.link)];
-        const QString url = escaped(std::string(scheme) + node.target);
-        html_ += u"<a href=\"%1\" style=\"color:%2\">"_s.arg(url, look_.color(Ink::accent).name());
-        for (const Node& child : node.children)
-            write(child);
-        html_ += u"</a>"_s;
-    }
-
-    // An image that cannot be shown is replaced by its description.
-    void writeImage(const Node& node) {
-        const double ratio = qGuiApp->devicePixelRatio();
-        const QSize limit = QSize(imageWidth_, 2 * imageWidth_) * ratio;
-        const auto bitmap = node.image ? theme::scaledBitmap(*node.image, limit) : nullptr;
-        if (!bitmap) return wrap(u"i"_s, node);
-        html_ += u"<img src=\"%1\" width=\"%2\" alt=\"%3\">"_s.arg(
-            QString::fromStdString(exporting::dataUrl("image/" + bitmap->format, bitmap->file)),
-            QString::number(std::ceil(bitmap->size.width / ratio)), escaped(node.text));
-    }
-
-    static QString escaped(const std::string& text) {
-        return QString::fromStdString(text).toHtmlEscaped();
-    }
-
-    const Look& look_;
-    int imageWidth_;
-    QString html_;
-};
+// An image that cannot be shown is replaced by its description.
+std::string embeddedImage(const Node& node, int width) {
+    const double ratio = qGuiApp->devicePixelRatio();
+    const QSize limit = QSize(width, 2 * width) * ratio;
+    const auto bitmap = node.image ? theme::scaledBitmap(*node.image, limit) : nullptr;
+    const std::string description = exporting::escaped(node.text);
+    if (!bitmap) return "<i>" + description + "</i>";
+    return fmt::format(R"(<img src="{}" width="{}" alt="{}">)",
+                       exporting::dataUrl("image/" + bitmap->format, bitmap->file),
+                       std::ceil(bitmap->size.width / ratio), description);
+}
 
 }  // namespace
 
 QString htmlOf(const std::vector<Node>& nodes, const Look& look, int imageWidth) {
-    return HtmlWriter(look, imageWidth > 0 ? imageWidth : look.pixels(cardImageWidth)).write(nodes);
+    const int width = imageWidth > 0 ? imageWidth : look.pixels(cardImageWidth);
+    slides::HtmlOptions options;
+    options.image = [width](const Node& node) { return embeddedImage(node, width); };
+    options.link = [&look](const Node&) {
+        return exporting::attribute("style",
+                                    "color:" + look.color(Ink::accent).name().toStdString());
+    };
+    options.codeStyle =
+        fmt::format("font-family:'JetBrains Mono'; font-size:{}px", look.pixels(12.5));
+    return QString::fromStdString(slides::toHtml(nodes, options));
 }
 
 void followLinksIn(QLabel& label, const FollowLink& follow) {
@@ -309,25 +253,8 @@ bool ReadLabel::focusNextPrevChild(bool next) {
     return QLabel::focusNextPrevChild(next);
 }
 
-namespace {
-
-QLabel* fill(QLabel* label, const QString& text, const char* role, const char* state) {
-    label->setTextFormat(Qt::PlainText);
-    label->setText(text);
-    label->setWordWrap(true);
-    setRole(label, role);
-    if (state) setState(label, state);
-    return label;
-}
-
-}  // namespace
-
-QLabel* plainLabel(const QString& text, const char* role, const char* state, QWidget* parent) {
-    return fill(new QLabel(parent), text, role, state);
-}
-
 QLabel* readLabel(const QString& text, const char* role, const char* state, QWidget* parent) {
-    return fill(new ReadLabel(parent), text, role, state);
+    return fillLabel(new ReadLabel(parent), text, role, state);
 }
 
 QLabel* lessonLabel(const std::vector<Node>& nodes, const Look& look, const FollowLink& follow,

@@ -69,9 +69,7 @@ protected:
     bool focusNextPrevChild(bool next) override;
 };
 
-// Words of the program's own: shown as they are.
-QLabel* plainLabel(const QString& text, const char* role, const char* state, QWidget* parent);
-// The same for what is to be read, such as a title.
+// A plain label that the keyboard can reach, such as a title.
 QLabel* readLabel(const QString& text, const char* role, const char* state, QWidget* parent);
 
 // One sentence or two, as questions and feedback have; links work here as well.

@@ -162,19 +162,14 @@ void TrialView::keyPressEvent(QKeyEvent* event) {
 Trials::Trials(Session& session, const figures::FigureCatalog& figures, const Look& look,
                LessonPage& page, QWidget* place)
     : QObject(place), session_(session), figures_(figures), look_(look), place_(place) {
-    connect(&page, &LessonPage::trialAsked, this, &Trials::open);
+    connect(&page, &LessonPage::comparisonAsked, this, &Trials::open);
     // Whatever happens to the lesson's own run is to be seen.
     connect(&session_, &Session::moved, this, &Trials::close);
 }
 
-void Trials::open(const LessonPage::Attempt& attempt) {
+void Trials::open(const session::ComparisonRun& comparison) {
     close();
-    session_.playback().pause();
-    auto comparison = session::ComparisonRun::start(
-        attempt.lesson->lesson, {attempt.page, attempt.piece}, attempt.choice,
-        attempt.rightAnswer.toStdString(), session_.catalog());
-    if (!comparison) return;
-    view_ = new TrialView(session_.catalog(), figures_, look_, std::move(*comparison), place_);
+    view_ = new TrialView(session_.catalog(), figures_, look_, comparison, place_);
     connect(view_, &TrialView::finished, this, [this] {
         close();
         Q_EMIT finished();

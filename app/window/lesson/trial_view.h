@@ -63,7 +63,7 @@ public:
 
     // Null if nothing is tried.
     TrialView* view() const { return view_; }
-    void open(const LessonPage::Attempt& attempt);
+    void open(const session::ComparisonRun& comparison);
     void close();
 
 Q_SIGNALS:

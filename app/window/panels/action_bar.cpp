@@ -90,9 +90,9 @@ void ActionBar::rebuild() {
 }
 
 void ActionBar::refresh() {
+    const session::SandboxView view = session_.sandbox().view();
     for (std::size_t i = 0; i < buttons_.size(); ++i) {
-        if (actions_[i].needsTarget) continue;
-        const Offer offer = session::offersFor(actions_[i], session_.timeline()).front();
+        const session::SandboxView::Button& offer = view.buttons[i];
         const bool isPossible = offer.refusal.empty();
         buttons_[i]->setText(withoutKey(QString::fromStdString(offer.label)));
         buttons_[i]->setEnabled(isPossible);
@@ -100,7 +100,7 @@ void ActionBar::refresh() {
             QString::fromStdString(isPossible ? actions_[i].tooltip : offer.refusal));
     }
     const FlawSet flaws = session_.timeline().world().flaws();
-    flaws_->setText(QString::fromStdString(session::describeFlaws(flaws)));
+    flaws_->setText(QString::fromStdString(view.flawsLabel));
     setState(flaws_, flaws.bits() == 0 ? "" : "failure");
 }
 
@@ -124,15 +124,14 @@ void ActionBar::addTargets(QMenu& menu, const std::vector<Offer>& offers, const 
 void ActionBar::fillFlaws(QMenu& menu) {
     menu.clear();
     const FlawSet flaws = session_.timeline().world().flaws();
-    std::uint32_t index = 0;
-    for (const FlawSpec& flaw : session_.topic().flaws) {
-        QAction* entry = menu.addAction(withoutKey(QString::fromUtf8(flaw.title)));
-        entry->setToolTip(QString::fromUtf8(flaw.summary));
+    std::size_t index = 0;
+    for (const session::SandboxView::Flaw& flaw : session_.sandbox().view().flaws) {
+        QAction* entry = menu.addAction(withoutKey(QString::fromUtf8(flaw.spec->title)));
+        entry->setToolTip(QString::fromUtf8(flaw.spec->summary));
         entry->setCheckable(true);
-        entry->setChecked(flaws.has(static_cast<int>(index)));
-        connect(entry, &QAction::triggered, this, [this, index](bool on) {
-            menus_.perform(Action{Verb::setFlaw, {}, {}, index, on});
-        });
+        entry->setChecked(flaw.isOn);
+        connect(entry, &QAction::triggered, this,
+                [this, index] { session_.run().tell(session_.sandbox().toggleFlaw(index)); });
         ++index;
     }
     if (!ExplorePage::refusal(session_).isEmpty()) return;

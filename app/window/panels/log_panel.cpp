@@ -6,6 +6,8 @@
 #include <QStyledItemDelegate>
 #include <algorithm>
 
+#include <QHash>
+#include <utility>
 #include "kernel/network_events.h"
 #include "session/narration.h"
 #include "window/widgets/roles.h"
@@ -17,14 +19,30 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Two lines an event: when, and what. The present step is lit, what is still ahead is quiet.
+// Qt measures every row whenever one is added, so a longer log gives all rows the same height.
+constexpr qsizetype maxMeasuredRows = 500;
+
+// An event's time and its wrapped text. The current step is highlighted, and later ones are muted.
 class LogDelegate final : public QStyledItemDelegate {
 public:
-    LogDelegate(const Look& look, const LogModel& model, const Session& session, QObject* parent)
-        : QStyledItemDelegate(parent), look_(look), model_(model), session_(session) {}
+    LogDelegate(const Look& look, const LogModel& model, const Session& session, QListView& list)
+        : QStyledItemDelegate(&list), list_(list), look_(look), model_(model), session_(session) {}
 
-    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
-        return {100, look_.pixels(54)};
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
+        constexpr int linesInLongLog = 4;
+        const QFont font = look_.words(12.5, QFont::DemiBold);
+        const QFontMetrics metrics(font);
+        const int padding = look_.pixels(32);
+        if (list_.uniformItemSizes())
+            return {100, padding + linesInLongLog * metrics.lineSpacing()};
+        const QSize line(list_.viewport()->width() - look_.pixels(28), metrics.height());
+        if (std::exchange(measuredFor_, line) != line || heights_.size() > 2 * maxMeasuredRows)
+            heights_.clear();
+        const QString& text = model_.row(index.row()).text;
+        int& height = heights_[text];
+        if (height == 0)
+            height = metrics.boundingRect({QPoint(), line}, Qt::TextWordWrap, text).height();
+        return {100, padding + height};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
@@ -55,15 +73,16 @@ public:
         painter->setFont(look_.words(12.5, milestone ? QFont::DemiBold : QFont::Normal));
         painter->setPen(look_.color(ahead ? Ink::muted : Ink::text));
         const QRect text = words.adjusted(0, look_.pixels(20), 0, 0);
-        painter->drawText(
-            text, Qt::AlignLeft | Qt::AlignVCenter,
-            painter->fontMetrics().elidedText(row.text, Qt::ElideRight, text.width()));
+        painter->drawText(text, Qt::TextWordWrap, row.text);
     }
 
 private:
+    const QListView& list_;
     const Look& look_;
     const LogModel& model_;
     const Session& session_;
+    mutable QSize measuredFor_;
+    mutable QHash<QString, int> heights_;
 };
 
 constexpr Step slice = 2000;
@@ -94,8 +113,14 @@ LogPanel::LogPanel(Session& session, const Look& look, QWidget* parent)
     empty_->setAlignment(Qt::AlignCenter);
 
     list_->setModel(model_);
-    list_->setItemDelegate(new LogDelegate(look_, *model_, session_, this));
-    list_->setUniformItemSizes(true);
+    list_->setItemDelegate(new LogDelegate(look_, *model_, session_, *list_));
+    list_->setWordWrap(true);
+    list_->setResizeMode(QListView::Adjust);
+    const auto chooseRowHeights = [this] {
+        list_->setUniformItemSizes(model_->rowCount() > maxMeasuredRows);
+    };
+    connect(model_, &LogModel::rowsInserted, this, chooseRowHeights);
+    connect(model_, &LogModel::modelReset, this, chooseRowHeights);
     list_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     list_->setFrameShape(QFrame::NoFrame);
@@ -111,12 +136,12 @@ LogPanel::LogPanel(Session& session, const Look& look, QWidget* parent)
     }
     auto* filters = new QHBoxLayout;
     filters->setSpacing(6);
-    filters->addWidget(kinds_, 3);
-    filters->addWidget(servers_, 2);
-    filters->addWidget(weights_, 3);
+    filters->addWidget(kinds_);
+    filters->addWidget(servers_);
     auto* top = columnIn(nullptr, {16, 12, 16, 8}, 6);
     top->addWidget(search_);
     top->addLayout(filters);
+    top->addWidget(weights_);
     auto* layout = columnIn(this);
     layout->addLayout(top);
     layout->addWidget(list_, 1);

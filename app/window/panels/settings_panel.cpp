@@ -177,16 +177,7 @@ DialEditor* SettingsPanel::editor(const QString& name) {
 }
 
 void SettingsPanel::change(std::size_t index, DialValue value) {
-    const auto work = [&] { return session_.sandbox().changeSetting(index, value); };
-    if (session_.topic().dials[index].headOnly) return restart(work);
-    showError(QString::fromStdString(work()));
-}
-
-// `work` restarts the run and returns an error message. A run that was playing keeps playing.
-void SettingsPanel::restart(const std::function<std::string()>& work) {
-    const bool wasPlaying = session_.playback().isPlaying();
-    showError(QString::fromStdString(work()));
-    if (wasPlaying && session_.run().canStep()) session_.playback().play();
+    showError(QString::fromStdString(session_.sandbox().changeSetting(index, value)));
 }
 
 // After an error, the editors go back to the values that are in effect.
@@ -199,11 +190,11 @@ void SettingsPanel::showError(const QString& error) {
 }
 
 void SettingsPanel::changeServers() {
-    restart([this] { return session_.sandbox().changeServerCount(servers_->value()); });
+    showError(QString::fromStdString(session_.sandbox().changeServerCount(servers_->value())));
 }
 
 void SettingsPanel::setSeed(const QString& seed) {
-    restart([&] { return session_.sandbox().changeSeed(seed.toStdString()); });
+    showError(QString::fromStdString(session_.sandbox().changeSeed(seed.toStdString())));
 }
 
 void SettingsPanel::changeSeed() {

@@ -46,7 +46,6 @@ private:
     void changeServers();
     void changeSeed();
     void setSeed(const QString& seed);
-    void restart(const std::function<std::string()>& work);
     void showError(const QString& error);
 
     QWidget* content_;

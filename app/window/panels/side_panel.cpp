@@ -103,9 +103,8 @@ void SidePanel::showScenario() {
 }
 
 void SidePanel::openScenario(int index) {
-    const std::string error = session_.sandbox().openScenario(static_cast<std::size_t>(index));
-    if (!error.empty()) return session_.tell(QString::fromStdString(error));
-    if (!look_.reducedMotion() && session_.run().canStep()) session_.playback().play();
+    session_.run().tell(
+        session_.sandbox().openScenario(static_cast<std::size_t>(index), !look_.reducedMotion()));
 }
 
 void SidePanel::applyLook() {

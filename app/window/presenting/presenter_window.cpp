@@ -98,7 +98,7 @@ PresenterWindow::PresenterWindow(Wall& wall, Session& session, const Look& look)
       clock_(makeLabel({}, "title", this)),
       since_(makeLabel({}, "title", this)),
       left_(makeLabel({}, "title", this)),
-      minutes_(wall.player().talk().minutes) {
+      minutes_(wall.player().presentation().minutes) {
     setWindowTitle(tr("Presenter view – Lockstep"));
     setRole(this, "ground");
     resize(look_.pixels(1100), look_.pixels(680));
@@ -137,7 +137,7 @@ QLayout* PresenterWindow::buildNext() {
     stops_->setFocusPolicy(Qt::NoFocus);
     stops_->setAccessibleName(tr("Slides"));
     stops_->setWordWrap(true);
-    const auto& stops = wall_.player().talk().stops;
+    const auto& stops = wall_.player().presentation().stops;
     for (std::size_t i = 0; i < stops.size(); ++i)
         stops_->addItem(u"%1  %2"_s.arg(i + 1).arg(lineOf(stops[i])));
     stops_->setVisible(!stops.empty());
@@ -204,14 +204,14 @@ void PresenterWindow::hideEvent(QHideEvent* event) {
 void PresenterWindow::refresh() {
     if (!isVisible()) return;
     const StopPlayer& player = wall_.player();
-    const int count = static_cast<int>(player.talk().stops.size());
-    QString place = player.hasStops() ? tr("%1 of %2").arg(player.number() + 1).arg(count)
+    const int count = static_cast<int>(player.presentation().stops.size());
+    QString place = player.hasStops() ? tr("%1 of %2").arg(player.view().number + 1).arg(count)
                                       : tr("Step %1").arg(session_.timeline().step());
-    if (player.isBlack()) place += tr(" · Screen is black");
-    if (player.isAstray()) place += tr(" · Exploring (PgUp to return)");
+    if (player.view().isBlack) place += tr(" · Screen is black");
+    if (player.view().isExploring) place += tr(" · Exploring (PgUp to return)");
     place_->setText(place.toUpper());
-    next_->setText(player.nextInWords());
-    if (player.number() >= 0) stops_->setCurrentRow(player.number());
+    next_->setText(QString::fromStdString(player.describeNext()));
+    if (player.view().number >= 0) stops_->setCurrentRow(player.view().number);
     refreshNext();
     refreshNotes();
     refreshHands();
@@ -219,8 +219,8 @@ void PresenterWindow::refresh() {
 
 void PresenterWindow::refreshNext() {
     const StopPlayer& player = wall_.player();
-    const auto next = static_cast<std::size_t>(player.number()) + 1;
-    const auto& ahead = player.talk().ahead;
+    const auto next = static_cast<std::size_t>(player.view().number) + 1;
+    const auto& ahead = player.presentation().ahead;
     const auto figure =
         next < ahead.size() ? std::optional(wall_.figureOf(ahead[next])) : std::nullopt;
     ahead_->setVisible(figure.has_value());
@@ -243,7 +243,7 @@ void PresenterWindow::refreshNotes() {
 
 // Two numbers for each choice; the one that the next digit belongs to is marked.
 void PresenterWindow::refreshHands() {
-    const Hands* hands = wall_.player().hands();
+    const session::Votes* hands = wall_.player().votes();
     hands_->setVisible(hands != nullptr);
     if (!hands) return;
     QString html = tr("Votes (type each count and press Enter): ");
@@ -261,7 +261,7 @@ void PresenterWindow::refreshHands() {
 }
 
 void PresenterWindow::refreshTimes() {
-    const int seconds = wall_.player().seconds().value_or(0);
+    const int seconds = wall_.player().elapsedSeconds();
     clock_->setText(QTime::currentTime().toString(u"h:mm AP"_s));
     since_->setText(minutesAndSeconds(seconds));
     left_->setText(minutes_ > 0 ? minutesAndSeconds(minutes_ * 60 - seconds) : u"–"_s);

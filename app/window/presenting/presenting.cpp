@@ -35,7 +35,8 @@ std::optional<lesson::PieceKey> revealedQuestion(const lesson::Lesson& shown,
     if (!stop || !stop->ask) return {};
     if (stop->kind != Stop::Kind::answer && !isPreviewed) {
         const lesson::RunPosition here = lesson::positionOf(*stop->run);
-        if (!player.isAstray() || (here.branch == stop->at.branch && here < stop->at)) return {};
+        if (!player.view().isExploring || (here.branch == stop->at.branch && here < stop->at))
+            return {};
     }
     const lesson::Page& page = shown.pages[stop->page];
     for (std::size_t piece = 0; piece < page.pieces.size(); ++piece) {
@@ -167,10 +168,11 @@ void Presenting::presentFile() {
 
 void Presenting::presentRun() {
     const auto& run = parts_.session.run().sharedTimeline();
-    Talk talk{parts_.session.runName(), lesson::stopsOf(run), {}};
+    session::Presentation talk{parts_.session.run().file().path, lesson::stopsOf(run), {}};
     // A copy of it shows what comes next.
     if (!talk.stops.empty()) {
-        const OpenedRun copy = openRun(sessionOf(*run), talk.title, parts_.session.catalog());
+        const OpenedRun copy =
+            openRun(sessionOf(*run), parts_.session.runName(), parts_.session.catalog());
         if (copy.timeline) talk.ahead = lesson::stopsOf(copy.timeline);
     }
     open(parts_.session, parts_.asker, std::move(talk));
@@ -189,9 +191,9 @@ void Presenting::presentDraft(const ShelfLesson& lesson, std::size_t page) {
 void Presenting::openLesson(const ShelfLesson& lesson, std::size_t page, bool isGraded) {
     std::vector<Fault> faults;
     const Catalog& catalog = parts_.session.catalog();
-    Talk talk{QString::fromStdString(lesson.lesson.meta.title),
-              lesson::stopsOf(lesson.lesson, catalog, faults),
-              lesson::stopsOf(lesson.lesson, catalog, faults)};
+    session::Presentation talk{lesson.lesson.meta.title,
+                               lesson::stopsOf(lesson.lesson, catalog, faults),
+                               lesson::stopsOf(lesson.lesson, catalog, faults)};
     if (!faults.empty()) {
         parts_.banner.complain(
             QString::fromStdString(lesson::toText({lesson.file.name, faults.front()})));
@@ -213,7 +215,7 @@ void Presenting::openLesson(const ShelfLesson& lesson, std::size_t page, bool is
 
 // --- The windows --------------------------------------------------------------------------------
 
-void Presenting::open(Session& session, NextAsker& asker, Talk talk) {
+void Presenting::open(Session& session, NextAsker& asker, session::Presentation talk) {
     parts_.session.playback().pause();
     wall_ = new Wall(session, parts_.look, parts_.figures, std::move(talk), asker);
     presenter_ = std::make_unique<PresenterWindow>(*wall_, session, parts_.look);

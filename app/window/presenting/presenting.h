@@ -71,7 +71,7 @@ private:
     void openLesson(const ShelfLesson& lesson, std::size_t page, bool isGraded);
     std::size_t pointsAtStake(const ShelfLesson& lesson) const;
     void watchForAnswers(const ShelfLesson& shown);
-    void open(Session& session, NextAsker& asker, Talk talk);
+    void open(Session& session, NextAsker& asker, session::Presentation talk);
     void place();
     void finish();
     void presentFile();

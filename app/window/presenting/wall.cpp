@@ -43,7 +43,7 @@ constexpr double largestZoom = 2;
 }  // namespace
 
 Wall::Wall(Session& session, const Look& windowLook, const figures::FigureCatalog& figures,
-           Talk talk, NextAsker& asker)
+           session::Presentation talk, NextAsker& asker)
     : session_(session), figures_(figures), content_(new QWidget(this)) {
     setWindowTitle(tr("Lockstep"));
     setRole(this, "ground");
@@ -75,7 +75,8 @@ Wall::Wall(Session& session, const Look& windowLook, const figures::FigureCatalo
         tr("Page Down: next slide. Page Up: previous slide. Arrow keys: step the simulation. "
            "Press ? for all keys."));
     const auto explainStep = [this, isExplained = std::make_shared<bool>(false)] {
-        if (!player_->isAstray() || cover_->isFrozen() || std::exchange(*isExplained, true)) return;
+        if (!player_->view().isExploring || cover_->isFrozen() || std::exchange(*isExplained, true))
+            return;
         say(
             tr("The arrow keys step the simulation. Press Page Up to return to your slide, or Page "
                "Down for the next one."));
@@ -157,7 +158,7 @@ void Wall::resizeEvent(QResizeEvent* event) {
 
 void Wall::refresh() {
     pictures_->setVisible(!words_->wantsAll());
-    cover_->setBlack(player_->isBlack());
+    cover_->setBlack(player_->view().isBlack);
 }
 
 drawing::Figure Wall::figureOf(const lesson::Stop& stop) const {
@@ -189,7 +190,7 @@ void Wall::showInstead(QWidget& part) {
 void Wall::toggleFreeze() { cover_->isFrozen() ? cover_->thaw() : cover_->freeze(grab()); }
 
 QPixmap Wall::picture() {
-    return cover_->isFrozen() || player_->isBlack() ? content_->grab() : grab();
+    return cover_->isFrozen() || player_->view().isBlack ? content_->grab() : grab();
 }
 
 void Wall::say(const QString& sentence) {

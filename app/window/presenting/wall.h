@@ -32,8 +32,8 @@ class Wall final : public QWidget {
 
 public:
     // `asker` is the one that asks about this session.
-    Wall(Session& session, const Look& windowLook, const figures::FigureCatalog& figures, Talk talk,
-         NextAsker& asker);
+    Wall(Session& session, const Look& windowLook, const figures::FigureCatalog& figures,
+         session::Presentation talk, NextAsker& asker);
     ~Wall() override;
 
     void fill(const QScreen& screen);

@@ -66,7 +66,7 @@ void WallCommands::addShowCommands() {
     addOnce(u"first"_s, tr("Go to start"), {u"Home"_s},
             [&] { player.hasStops() ? player.goTo(0) : s.run().goToStart(); });
     addOnce(u"last"_s, tr("Go to end"), {u"End"_s}, [&] {
-        player.hasStops() ? player.goTo(static_cast<int>(player.talk().stops.size()) - 1)
+        player.hasStops() ? player.goTo(static_cast<int>(player.presentation().stops.size()) - 1)
                           : s.run().goToTip();
     });
     add(u"next"_s, tr("Next milestone"), {u"]"_s}, [&s] { s.run().nextMilestone(); });
@@ -84,7 +84,7 @@ void WallCommands::addCoverCommands() {
     WallCover& cover = wall_.cover();
     beginGroup(tr("Screen tools"), false);
     addOnce(u"black"_s, tr("Black screen on or off"), {u"."_s, u"B"_s},
-            [&] { player.setBlack(!player.isBlack()); });
+            [&] { player.setBlack(!player.view().isBlack); });
     addOnce(u"freeze"_s, tr("Freeze the audience's screen"), {u"I"_s},
             [this] { wall_.toggleFreeze(); });
     addOnce(u"spotlight"_s, tr("Spotlight (hold)"), {QKeySequence(spotlightKey).toString()},
@@ -119,14 +119,14 @@ void WallCommands::addNumbers() {
     add(u"server0"_s, {}, {u"0"_s}, [this] { press(0); });
     add(u"menu"_s, tr("Actions for selection"), {u"Return"_s}, [this] {
         StopPlayer& player = wall_.player();
-        player.takesHands() ? player.nextHands() : wall_.view().openMenuOfSelection();
+        player.votes() ? player.nextVotes() : wall_.view().openMenuOfSelection();
     });
     add(u"erase"_s, tr("Correct a vote count"), {u"Backspace"_s},
-        [this] { wall_.player().eraseHands(); });
+        [this] { wall_.player().eraseVotes(); });
 }
 
 void WallCommands::press(int digit) {
-    if (wall_.player().takesHands()) return wall_.player().typeHands(digit);
+    if (wall_.player().votes()) return wall_.player().typeVotes(digit);
     if (digit == 0 || asker_.answer(static_cast<std::size_t>(digit - 1))) return;
     wall_.view().openServer(digit - 1);
 }

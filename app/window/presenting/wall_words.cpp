@@ -11,7 +11,7 @@ namespace lockstep::window {
 namespace {
 
 // One bar per round of voting. Once the second round has begun, the first is only outlined.
-void addVotes(std::vector<slides::Block>& blocks, const Hands& hands) {
+void addVotes(std::vector<slides::Block>& blocks, const session::Votes& hands) {
     const bool hasSecond = std::any_of(hands.rounds[1].begin(), hands.rounds[1].end(),
                                        [](const auto& count) { return count.has_value(); });
     for (slides::Block& block : blocks) {
@@ -44,10 +44,10 @@ void WallWords::setScale(double scale) {
 
 void WallWords::refresh() {
     slide_ = {};
-    if (player_.stop() && !player_.isAstray()) {
+    if (player_.stop() && !player_.view().isExploring) {
         slide_ = slides::slideOf(*player_.stop());
-        if (player_.isMoving()) slide_.blocks = slide_.blocksOnTheWay;
-        if (const Hands* hands = player_.hands(); hands && hands->isAny())
+        if (player_.view().isMoving) slide_.blocks = slide_.blocksOnTheWay;
+        if (const session::Votes* hands = player_.votes(); hands && hands->isAny())
             addVotes(slide_.blocks, *hands);
     } else if (session_.hasRun()) {
         slide_ = slides::slideOf(session_.run().sharedTimeline(), session_.lesson().view());
@@ -60,7 +60,8 @@ void WallWords::refresh() {
 
 bool WallWords::turnPage(int by) {
     const int wanted = static_cast<int>(page_) + by;
-    if (player_.isBlack() || wanted < 0 || wanted >= static_cast<int>(pages_.size())) return false;
+    if (player_.view().isBlack || wanted < 0 || wanted >= static_cast<int>(pages_.size()))
+        return false;
     page_ = static_cast<std::size_t>(wanted);
     update();
     return true;

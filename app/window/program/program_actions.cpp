@@ -15,7 +15,7 @@
 #include "window/panels/action_bar.h"
 #include "window/panels/failure_bar.h"
 #include "window/program/program_dialog.h"
-#include "window/program/recorded_copy.h"
+#include "window/runs/recorded_copy.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/roles.h"
 #include "window/workspace.h"

@@ -21,24 +21,6 @@ ReviewBook::ReviewBook(const LessonShelf& shelf, QObject* parent)
 
 lesson::Day ReviewBook::day() const { return static_cast<lesson::Day>(firstDay.daysTo(today_())); }
 
-void ReviewBook::notice() {
-    if (schedule_.notice(day())) Q_EMIT changed();
-}
-
-std::vector<lesson::ReviewQuestion> ReviewBook::questions() const {
-    return schedule_.questions(day());
-}
-
-std::vector<lesson::ReviewQuestion> ReviewBook::practice(std::size_t round) const {
-    return schedule_.practice(round);
-}
-
-bool ReviewBook::canPractice() const { return schedule_.canPractice(); }
-
-void ReviewBook::answered(std::size_t missed, bool isRight) {
-    if (schedule_.answered(missed, isRight, day())) Q_EMIT changed();
-}
-
 QDate ReviewBook::nextDay() const {
     const lesson::Day next = schedule_.nextDay(day());
     return next > 0 ? firstDay.addDays(next) : QDate();

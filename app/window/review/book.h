@@ -24,23 +24,18 @@ public:
     void setCalendar(std::function<QDate()> today) { today_ = std::move(today); }
 
     // Looks at once what was answered wrongly in the meantime; or a little later, with much else.
-    void notice();
+    void notice() { schedule_.notice(day()); }
     void noticeSoon() { soon_.start(); }
 
     // What is to be asked today.
-    std::vector<lesson::ReviewQuestion> questions() const;
-    std::vector<lesson::ReviewQuestion> practice(std::size_t round) const;
-    bool canPractice() const;
-    void answered(std::size_t missed, bool isRight);
-    // The day on which more comes; no valid date if nothing does.
+    std::vector<lesson::ReviewQuestion> questions() const { return schedule_.questions(day()); }
+    bool canPractice() const { return schedule_.canPractice(); }
+    // The date of the next review. It is invalid if nothing is scheduled.
     QDate nextDay() const;
-
-Q_SIGNALS:
-    void changed();
+    lesson::Day day() const;
+    session::ReviewSchedule& schedule() { return schedule_; }
 
 private:
-    lesson::Day day() const;
-
     session::ReviewSchedule schedule_;
     std::function<QDate()> today_ = &QDate::currentDate;
     QTimer soon_;

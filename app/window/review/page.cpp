@@ -4,15 +4,8 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLocale>
-#include <QTextDocument>
-#include <QToolTip>
 #include <QVBoxLayout>
-#include <optional>
-#include <utility>
 
-#include "lesson/link.h"
-#include "practice/sequence.h"
-#include "session/course_practice.h"
 #include "window/lesson/reading_look.h"
 #include "window/lesson/trial_view.h"
 #include "window/panels/narration_bar.h"
@@ -22,38 +15,30 @@
 
 namespace lockstep::window {
 
-using lesson::LinkKind;
 using namespace Qt::StringLiterals;
-
-namespace {
-
-lesson::Glossary packGlossaryOf(const ShelfCourse& course) {
-    lesson::Glossary glossary;
-    if (!course.pack) return glossary;
-    lesson::Faults ignored;  // `lockstep check` reports them
-    for (const lesson::LessonFile& file : course.pack->glossaries)
-        glossary.add(lesson::Glossary::read(file.text, ignored));
-    return glossary;
-}
-
-}  // namespace
 
 ReviewPage::ReviewPage(ReviewBook& book, const Catalog& catalog,
                        const figures::FigureCatalog& figures, const Look& look, QWidget* parent)
-    : QWidget(parent), book_(book), look_(look), session_(catalog) {
+    : QWidget(parent),
+      book_(book),
+      look_(look),
+      session_(catalog),
+      side_(new QWidget(this)),
+      page_(new LessonPage(session_, readingLookOf(*side_, look))),
+      review_(page_->controller(), book.schedule(), [&book] { return book.day(); }),
+      coursePractice_(page_->controller(), book.schedule().shelf()) {
     setRole(this, "ground");
     setAccessibleName(tr("Review"));
     auto* row = rowIn(this);
     row->addWidget(buildColumn(), 2);
     row->addWidget(buildScene(figures), 3);
     new Trials(session_, figures, look_, *page_, this);
-    connect(page_, &LessonPage::progressed, this, &ReviewPage::noticeAnswer);
+    connect(page_, &LessonPage::changed, this, &ReviewPage::showScore);
     connect(&session_, &Session::moved, narration_, &NarrationBar::readAloud);
-    connect(page_, &LessonPage::finished, this, &ReviewPage::advance);
+    review_.advanced.subscribe([this] { showReview(); });
+    coursePractice_.advanced.subscribe([this] { showPractice(); });
     connect(next_, &QPushButton::clicked, this, &ReviewPage::ended);
 }
-
-ReviewPage::~ReviewPage() = default;
 
 QWidget* ReviewPage::buildScene(const figures::FigureCatalog& figures) {
     scene_ = new QWidget(this);
@@ -67,16 +52,13 @@ QWidget* ReviewPage::buildScene(const figures::FigureCatalog& figures) {
 }
 
 QWidget* ReviewPage::buildColumn() {
-    auto* side = new QWidget(this);
-    side_ = side;
+    QWidget* side = side_;
     setRole(side, "panel");
     auto* column = columnIn(side, {0, 20, 0, 16}, 6);
     count_ = makeLabel({}, "caps", side);
     title_ = readLabel({}, "title", nullptr, side);
     origin_ = makeLabel({}, "muted", side);
-    page_ = new LessonPage(session_, readingLookOf(*side, look_),
-                           [this](LinkKind kind, const QString& target) { follow(kind, target); });
-    next_ = new QPushButton(side);
+    next_ = new QPushButton(tr("Done"), side);
     setRole(next_, "primary");
     // As a lesson's page has them.
     constexpr QMargins sides(26, 0, 26, 0);
@@ -115,75 +97,42 @@ QWidget* ReviewPage::buildColumn() {
     return side;
 }
 
-void ReviewPage::begin() {
-    book_.notice();
-    ask(book_.questions());
-}
-
-void ReviewPage::practice() { ask(book_.practice(practiceRounds_++)); }
-
 bool ReviewPage::practiceCourse(const ShelfCourse& course, std::uint64_t seed) {
-    variants_ = std::make_unique<lockstep::practice::Sequence>(session::practiceQuestionsOf(course),
-                                                               seed, session_.catalog());
     courseKey_ = QString::fromStdString(course.key());
-    glossary_ = packGlossaryOf(course);
-    at_ = 0;
-    answered_ = right_ = 0;
     title_->setText(QString::fromStdString(course.name()));
     exit_->setText(tr("Exit practice"));
-    return showNextVariant();
+    return coursePractice_.start(session::practiceQuestionsOf(course), &course, seed);
 }
 
-bool ReviewPage::showNextVariant() {
-    const std::optional<lockstep::practice::Variant> variant = variants_->next();
-    if (!variant) return false;
-    count_->setText(tr("PRACTICE · QUESTION %1").arg(++at_));
-    showScore();
-    showQuestion(lesson::cutTo(variant->lesson, {0, variant->piece}), false);
-    return true;
+void ReviewPage::showPractice() {
+    const session::PracticeView view = coursePractice_.view();
+    if (view.hasEnded) return Q_EMIT ended();
+    count_->setText(tr("PRACTICE · QUESTION %1").arg(view.number));
+    setSceneShown(true);
 }
 
 void ReviewPage::showScore() {
-    origin_->setText(answered_ == 0 ? tr("Practice as long as you like. Nothing here is graded.")
-                                    : tr("%1 of %2 correct so far").arg(right_).arg(answered_));
+    if (courseKey_.isEmpty()) return;
+    const QString score = QString::fromStdString(coursePractice_.view().score);
+    origin_->setText(score.isEmpty() ? tr("Practice as long as you like. Nothing here is graded.")
+                                     : tr("%1 so far").arg(score));
 }
 
-void ReviewPage::advance() {
-    if (!variants_) return at_ < questions_.size() ? showNext() : showEnd();
-    // Only a course with a single variant has no different one to follow it.
-    if (!showNextVariant()) Q_EMIT ended();
-}
-
-void ReviewPage::ask(std::vector<lesson::ReviewQuestion> questions) {
-    variants_.reset();
-    courseKey_.clear();
-    glossary_ = {};
-    exit_->setText(tr("Exit review"));
-    questions_ = std::move(questions);
-    at_ = 0;
-    right_ = 0;
-    questions_.empty() ? showEnd() : showNext();
-}
-
-void ReviewPage::showNext() {
-    const lesson::ReviewQuestion& asked = questions_[at_++];
-    count_->setText(tr("REVIEW · %1 OF %2").arg(at_).arg(questions_.size()));
+void ReviewPage::showReview() {
+    const session::ReviewView view = review_.view();
+    const QString date = QLocale().toString(book_.nextDay(), QLocale::LongFormat);
     const session::ReviewText heading =
-        session::describeQuestion(asked, session_.catalog().find(asked.lesson->meta.topic)->info());
+        view.hasEnded
+            ? session::describeEnd(review_.score().correct, view.count, date.toStdString())
+            : view.heading;
+    courseKey_.clear();
+    exit_->setText(tr("Exit review"));
+    count_->setText(view.hasEnded ? tr("REVIEW")
+                                  : tr("REVIEW · %1 OF %2").arg(view.number).arg(view.count));
     title_->setText(QString::fromStdString(heading.title));
     origin_->setText(QString::fromStdString(heading.detail));
-    showQuestion(lesson::cutTo(*asked.lesson, asked.place), at_ == questions_.size());
-}
-
-void ReviewPage::showQuestion(lesson::Lesson cut, bool isLast) {
-    auto lesson = std::make_shared<ShelfLesson>();
-    lesson->lesson = std::move(cut);
-    progress_ = {};
-    isAnswered_ = false;
-    setSceneShown(true);
-    const std::size_t last = lesson->lesson.pages.size() - 1;
-    page_->open(std::move(lesson), last, progress_, {.isLastPage = isLast});
-    title_->setFocus();
+    setSceneShown(!view.hasEnded);
+    if (view.hasEnded) announce(*this, title_->text() + u". "_s + origin_->text());
 }
 
 // From what is read to what is to be done.
@@ -192,21 +141,6 @@ void ReviewPage::keyPressEvent(QKeyEvent* event) {
     const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (!enter) return QWidget::keyPressEvent(event);
     page_->isVisible() ? page_->focusFirst() : next_->setFocus();
-}
-
-// The first answer counts.
-void ReviewPage::noticeAnswer() {
-    if (isAnswered_ || progress_.answers.empty()) return;
-    // The score would give away the outcome that is still playing.
-    if (variants_ && page_->screen() == LessonPage::Screen::outcome) return;
-    isAnswered_ = true;
-    const bool isRight = progress_.answers.begin()->second.state == lesson::AnswerState::right;
-    right_ += isRight ? 1 : 0;
-    if (variants_) {
-        ++answered_;
-        return showScore();
-    }
-    book_.answered(questions_[at_ - 1].missed, isRight);
 }
 
 // Without one a few words stand in the middle.
@@ -220,38 +154,7 @@ void ReviewPage::setSceneShown(bool shown) {
     practice_->setVisible(!shown && book_.canPractice());
     side_->setMinimumWidth(shown ? 0 : look_.pixels(520));
     layout()->setAlignment(side_, shown ? Qt::Alignment() : Qt::AlignCenter);
-}
-
-void ReviewPage::showEnd() {
-    setSceneShown(false);
-    count_->setText(tr("REVIEW"));
-    const QDate next = book_.nextDay();
-    const QString date = next.isValid() ? QLocale().toString(next, QLocale::LongFormat) : QString();
-    const session::ReviewText end = session::describeEnd(static_cast<std::size_t>(right_),
-                                                         questions_.size(), date.toStdString());
-    title_->setText(QString::fromStdString(end.title));
-    origin_->setText(QString::fromStdString(end.detail));
-    next_->setText(tr("Done"));
-    next_->setFocus();
-    announce(*this, title_->text() + u". "_s + origin_->text());
-}
-
-void ReviewPage::follow(LinkKind kind, const QString& target) {
-    if (kind == LinkKind::act) session_.act(target);
-    if (kind == LinkKind::term) {
-        const lesson::Term* term = glossary_.find(target.toStdString());
-        if (!term) term = lesson::embeddedGlossary().find(target.toStdString());
-        if (!term) return;
-        // Rich text, so that the tooltip wraps.
-        QToolTip::showText(QCursor::pos(),
-                           Qt::convertFromPlainText(plainOf(term->meaning), Qt::WhiteSpaceNormal),
-                           this);
-        announce(*this, plainOf(term->meaning));
-    }
-    if (kind != LinkKind::show) return;
-    std::string why;
-    const std::string mark = lesson::markOf(target.toStdString(), session_.timeline(), why);
-    if (!mark.empty()) session_.pointAt({QString::fromStdString(mark)});
+    shown ? title_->setFocus() : next_->setFocus();
 }
 
 }  // namespace lockstep::window

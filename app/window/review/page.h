@@ -5,21 +5,16 @@
 
 #include <QLabel>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QWidget>
 #include <cstdint>
-#include <memory>
-#include <vector>
 
 #include "figures/catalog.h"
+#include "session/practice_controller.h"
+#include "session/review_controller.h"
 #include "window/lesson/page.h"
 #include "window/look.h"
 #include "window/review/book.h"
 #include "window/session.h"
-
-namespace lockstep::practice {
-class Sequence;
-}
 
 namespace lockstep::window {
 
@@ -32,12 +27,11 @@ class ReviewPage final : public QWidget {
 public:
     ReviewPage(ReviewBook& book, const Catalog& catalog, const figures::FigureCatalog& figures,
                const Look& look, QWidget* parent = nullptr);
-    ~ReviewPage() override;
 
     // Begins with what is due today.
-    void begin();
+    void begin() { review_.start(false); }
     // Asks a few questions from the lessons that the learner has opened, due or not.
-    void practice();
+    void practice() { review_.start(true); }
     // Shows one variant after another, and saves nothing. Returns false if the course has none.
     bool practiceCourse(const ShelfCourse& course, std::uint64_t seed);
     // Empty during a review.
@@ -60,33 +54,21 @@ protected:
 private:
     QWidget* buildScene(const figures::FigureCatalog& figures);
     QWidget* buildColumn();
-    void ask(std::vector<lesson::ReviewQuestion> questions);
-    void showNext();
-    bool showNextVariant();
+    void showReview();
+    void showPractice();
     void showScore();
-    void showQuestion(lesson::Lesson cut, bool isLast);
-    void advance();
-    void showEnd();
     void setSceneShown(bool shown);
-    void noticeAnswer();
-    void follow(lesson::LinkKind kind, const QString& target);
 
     ReviewBook& book_;
     const Look& look_;
     Session session_;  // its own, so that no other run is left
-    std::vector<lesson::ReviewQuestion> questions_;
-    std::unique_ptr<lockstep::practice::Sequence> variants_;  // null during a review
+    QWidget* side_;
+    LessonPage* page_;
+    session::ReviewController review_;
+    session::PracticeController coursePractice_;
     QString courseKey_;
-    lesson::Glossary glossary_;  // of the pack that is being practiced
-    std::size_t at_ = 0;         // how many were begun
-    std::size_t practiceRounds_ = 0;
-    int answered_ = 0;
-    int right_ = 0;
-    bool isAnswered_ = false;
-    lesson::Progress progress_;
 
     QWidget* scene_ = nullptr;
-    QWidget* side_ = nullptr;
     QPushButton* beliefs_ = nullptr;
     QPushButton* practice_ = nullptr;
     QPushButton* exit_ = nullptr;
@@ -96,7 +78,6 @@ private:
     QLabel* count_ = nullptr;
     QLabel* title_ = nullptr;
     QLabel* origin_ = nullptr;
-    LessonPage* page_ = nullptr;
     QPushButton* next_ = nullptr;
 };
 

@@ -15,7 +15,6 @@
 #include "window/widgets/banner.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
-#include "window/workspace.h"
 
 namespace lockstep::window {
 
@@ -31,7 +30,7 @@ constexpr int offeredMilliseconds = 5000;
 }  // namespace
 
 LastRuns::LastRuns(Session& session, const Look& look, Settings& settings, FileActions& files,
-                   LessonPanel& lessons, Workspace& workspace, StartPage& startPage, Banner& banner)
+                   LessonPanel& lessons, QWidget& workspace, StartPage& startPage, Banner& banner)
     : session_(session),
       settings_(settings),
       files_(files),

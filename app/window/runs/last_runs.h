@@ -26,7 +26,6 @@ class Banner;
 class LessonPanel;
 class Settings;
 class StartPage;
-class Workspace;
 
 // Carries out session::Autosave with timers and files: saves the run on screen and every run that
 // is replaced, and restores them.
@@ -119,7 +118,7 @@ class LastRuns final : public QObject {
 
 public:
     LastRuns(Session& session, const Look& look, Settings& settings, FileActions& files,
-             LessonPanel& lessons, Workspace& workspace, StartPage& startPage, Banner& banner);
+             LessonPanel& lessons, QWidget& workspace, StartPage& startPage, Banner& banner);
 
     // The key that restores the previous run, which the offer mentions.
     void setShortcut(const QString& keys) { shortcut_ = keys; }

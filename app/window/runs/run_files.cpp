@@ -21,7 +21,7 @@
 #include "script/text.h"
 #include "session/progress_archive.h"
 #include "window/lesson/panel.h"
-#include "window/program/recorded_copy.h"
+#include "window/runs/recorded_copy.h"
 #include "window/runs/run_opening.h"
 #include "window/widgets/banner.h"
 #include "window/widgets/plain_text.h"

@@ -31,16 +31,25 @@ void Banner::complain(const QString& line) {
     setState(this, "warning");
     text_->setText(line);
     hide_.stop();
+    isSeen_ = false;
+    update();
     show();
     announce(*this, line);
 }
 
 void Banner::inform(const QString& line) {
+    complain(line);
     setState(this, "lit");
-    text_->setText(line);
     hide_.start();
-    show();
-    announce(*this, line);
+}
+
+void Banner::dismissIfSeen() {
+    if (isSeen_) hide();
+}
+
+void Banner::paintEvent(QPaintEvent* event) {
+    isSeen_ = true;
+    QFrame::paintEvent(event);
 }
 
 }  // namespace lockstep::window

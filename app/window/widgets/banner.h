@@ -15,16 +15,22 @@ class Banner final : public QFrame {
 public:
     explicit Banner(QWidget* parent = nullptr);
 
-    // Stays until it is closed.
+    // Stays until it is closed or the screen changes.
     void complain(const QString& line);
     // Goes by itself.
     void inform(const QString& line);
+    // Call when the screen changes. A message that has not been painted yet is about the new one.
+    void dismissIfSeen();
     QString text() const { return text_->text(); }
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
 
 private:
     QLabel* text_;
     QToolButton* close_;
     QTimer hide_;
+    bool isSeen_ = false;
 };
 
 }  // namespace lockstep::window

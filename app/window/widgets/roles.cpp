@@ -28,6 +28,19 @@ QLabel* makeLabel(const QString& text, const char* role, QWidget* parent) {
     return label;
 }
 
+QLabel* plainLabel(const QString& text, const char* role, const char* state, QWidget* parent) {
+    return fillLabel(new QLabel(parent), text, role, state);
+}
+
+QLabel* fillLabel(QLabel* label, const QString& text, const char* role, const char* state) {
+    label->setTextFormat(Qt::PlainText);
+    label->setText(text);
+    label->setWordWrap(true);
+    setRole(label, role);
+    if (state) setState(label, state);
+    return label;
+}
+
 QScrollArea* makeScrollArea(QWidget* content, QWidget* parent) {
     auto* area = new QScrollArea(parent);
     area->setWidget(content);

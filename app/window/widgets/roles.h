@@ -15,6 +15,9 @@ void setState(QWidget* widget, const char* state);
 
 // Words that wrap.
 QLabel* makeLabel(const QString& text, const char* role, QWidget* parent);
+// These never interpret the text as markup. `state` may be null.
+QLabel* plainLabel(const QString& text, const char* role, const char* state, QWidget* parent);
+QLabel* fillLabel(QLabel* label, const QString& text, const char* role, const char* state);
 // Scrolls its content up and down, on the ground of what it stands on.
 QScrollArea* makeScrollArea(QWidget* content, QWidget* parent);
 

@@ -1,14 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-import type { ComponentChildren } from 'preact';
-import { useRef } from 'preact/hooks';
+import { Component, type ComponentChildren } from 'preact';
+
+function isSame(a: unknown, b: unknown): boolean {
+    if (a === b) return true;
+    if (!(a instanceof Object && b instanceof Object)) return false;
+    const keys = Object.keys(a);
+    return (
+        keys.length === Object.keys(b).length &&
+        keys.every((key) => isSame(Reflect.get(a, key), Reflect.get(b, key)))
+    );
+}
 
 /**
- * Renders its children again only when the contents of `by` change. The engine sends a whole new
- * view at every step, although most of it stays the same.
+ * Renders its children again only when the contents of `by` change. The engine sends a new view at
+ * every step, although most of it stays the same.
  */
-export function Cached({ by, children }: { by: unknown; children: ComponentChildren }) {
-    const key = JSON.stringify(by);
-    const last = useRef({ key, children });
-    if (last.current.key !== key) last.current = { key, children };
-    return <>{last.current.children}</>;
+export class Cached extends Component<{ by: unknown; children: ComponentChildren }> {
+    override shouldComponentUpdate({ by }: { by: unknown }) {
+        return !isSame(by, this.props.by);
+    }
+
+    render() {
+        return this.props.children;
+    }
 }

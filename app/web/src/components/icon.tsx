@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+import { Component } from 'preact';
+
 const paths = {
     back: 'M15 5l-7 7 7 7',
     forward: 'M9 5l7 7-7 7',
@@ -37,19 +39,27 @@ interface IconButtonProps {
 }
 
 /** It stays focusable while it is disabled, so that the keyboard never loses its place. */
-export function IconButton({ icon, label, onClick, isDisabled = false }: IconButtonProps) {
-    return (
-        <button
-            type="button"
-            class="square"
-            aria-label={label}
-            title={label}
-            aria-disabled={isDisabled}
-            onClick={() => {
-                if (!isDisabled) onClick();
-            }}
-        >
-            <Icon name={icon} />
-        </button>
-    );
+export class IconButton extends Component<IconButtonProps> {
+    // A new click handler needs no rendering, and most buttons get one at every step.
+    override shouldComponentUpdate({ icon, label, isDisabled }: IconButtonProps) {
+        const { props } = this;
+        return icon !== props.icon || label !== props.label || isDisabled !== props.isDisabled;
+    }
+
+    render({ icon, label, isDisabled = false }: IconButtonProps) {
+        return (
+            <button
+                type="button"
+                class="square"
+                aria-label={label}
+                title={label}
+                aria-disabled={isDisabled}
+                onClick={() => {
+                    if (!isDisabled) this.props.onClick();
+                }}
+            >
+                <Icon name={icon} />
+            </button>
+        );
+    }
 }

@@ -1,10 +1,36 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-import { useLayoutEffect } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Header } from '../components/shell';
 import type { LessonView, Page } from '../protocol';
 import { links, showInAddressBar } from '../routes';
+import { useStore } from '../store';
 import { LessonPage } from './page';
 import { ReportPage, UnfinishedPage } from './report';
+
+// Browsers limit how often a page may change its history.
+const BOOKMARK_DELAY_MS = 350;
+
+/** Keeps the current screen in the history entry, for a reload and for the browser's Back button. */
+function useBookmark(view: LessonView, link: string) {
+    const store = useStore();
+    const savedScreen = useRef('');
+    useLayoutEffect(() => {
+        const { page } = view;
+        if (!page) return;
+        const save = () => {
+            if (store.view === view && location.hash === link)
+                history.replaceState(store.query('bookmark', {}), '');
+        };
+        const screen = [page.visit, page.goal?.result].join();
+        if (screen !== savedScreen.current) save();
+        savedScreen.current = screen;
+        if (!page.goal) return;
+        const timer = setTimeout(save, BOOKMARK_DELAY_MS);
+        return () => {
+            clearTimeout(timer);
+        };
+    }, [store, view, link]);
+}
 
 export function Progress({ number, count, page }: { number: number; count: number; page: Page }) {
     return (
@@ -21,6 +47,7 @@ export function LessonScreen({ view }: { view: LessonView }) {
     useLayoutEffect(() => {
         showInAddressBar(link);
     }, [link]);
+    useBookmark(view, link);
     const parent = course
         ? { link: links.course(course.topic), label: course.name }
         : { link: links.learn, label: 'Learn' };

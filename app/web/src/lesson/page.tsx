@@ -50,8 +50,8 @@ function Reading({ page }: { page: Page }) {
     );
 }
 
-/** The screen's question or goal while much of it is below the fold; otherwise null. */
-function useTaskBelowFold({ visit, question, goal }: Page): Element | null {
+/** Appears while any choice or goal control is below the fold, and scrolls to the last one. */
+function MoreBelow({ page: { visit, question, goal } }: { page: Page }) {
     const [below, setBelow] = useState<Element | null>(null);
     const hasTask = (question ?? goal) !== undefined;
     useEffect(() => {
@@ -60,20 +60,34 @@ function useTaskBelowFold({ visit, question, goal }: Page): Element | null {
         if (!hasTask || !controls) return;
         const observer = new IntersectionObserver(
             (entries) => {
-                setBelow(
-                    (entries.at(-1)?.intersectionRatio ?? 0) < 0.5
-                        ? controls.closest('.task')
-                        : null,
-                );
+                setBelow((entries.at(-1)?.intersectionRatio ?? 0) < 0.98 ? controls : null);
             },
-            { threshold: 0.5 },
+            // The top margin makes what has scrolled past count as seen.
+            { root: controls.closest('.reading'), rootMargin: '10000px 0px 0px', threshold: 0.98 },
         );
         observer.observe(controls);
         return () => {
             observer.disconnect();
         };
     }, [visit, hasTask]);
-    return below;
+    return (
+        below && (
+            <button
+                type="button"
+                class="more-below accent"
+                tabIndex={-1}
+                onClick={() => {
+                    below.scrollIntoView({
+                        block: 'end',
+                        behavior: prefersStill.matches ? 'auto' : 'smooth',
+                    });
+                }}
+            >
+                {goal ? 'Controls below' : 'More below'}
+                <Icon name="down" />
+            </button>
+        )
+    );
 }
 
 export function LessonPage({ page }: { page: Page }) {
@@ -92,16 +106,6 @@ export function LessonPage({ page }: { page: Page }) {
         setFolded(false);
     }, [page.visit, page.isWatching]);
     useEffect(revealInPlatformFrame, [page.visit]);
-    const hiddenTask = useTaskBelowFold(page);
-    const pointsToTask = hiddenTask !== null && !page.isPrimaryEnabled;
-    const pressPrimary = () => {
-        if (!pointsToTask) send({ call: 'primary' });
-        else
-            hiddenTask.scrollIntoView({
-                block: page.goal ? 'end' : 'nearest',
-                behavior: prefersStill.matches ? 'auto' : 'smooth',
-            });
-    };
     const isInteractive = page.goal !== undefined || page.hasLeft;
     return (
         <>
@@ -112,6 +116,7 @@ export function LessonPage({ page }: { page: Page }) {
                 data-watching={page.isWatching || undefined}
             >
                 <Reading key={page.visit} page={page} />
+                <MoreBelow page={page} />
                 <div class="lesson-footer">
                     {page.canGoBack && (
                         <button
@@ -151,18 +156,13 @@ export function LessonPage({ page }: { page: Page }) {
                     <button
                         ref={primary}
                         type="button"
-                        class={`primary ${pointsToTask ? 'accent' : ''}`}
-                        aria-disabled={!page.isPrimaryEnabled && !pointsToTask}
-                        onClick={pressPrimary}
+                        class="primary"
+                        aria-disabled={!page.isPrimaryEnabled}
+                        onClick={() => {
+                            send({ call: 'primary' });
+                        }}
                     >
-                        {pointsToTask ? (
-                            <>
-                                {page.goal ? 'Controls' : 'Question'}
-                                <Icon name="down" />
-                            </>
-                        ) : (
-                            page.primary
-                        )}
+                        {page.primary}
                     </button>
                 </div>
                 {stage && (

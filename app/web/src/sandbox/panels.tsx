@@ -231,25 +231,27 @@ export function SidePanel({ view, isOpen, onOpenChange }: SidePanelProps) {
     };
     return (
         <section class={`side-panel ${isOpen ? 'open' : ''}`} aria-label="Details">
-            <div role="tablist" onKeyDown={onKeyDown}>
-                {tabs.map(([name, label]) => (
-                    <button
-                        type="button"
-                        key={name}
-                        id={`tab-${name}`}
-                        role="tab"
-                        aria-selected={name === view.tab}
-                        aria-controls="panel"
-                        tabIndex={name === view.tab ? 0 : -1}
-                        onClick={() => {
-                            onOpenChange(!isOpen || name !== view.tab);
-                            send({ call: 'tab', name });
-                        }}
-                    >
-                        {label}
-                    </button>
-                ))}
-            </div>
+            <Cached by={[tabs, view.tab, isOpen]}>
+                <div role="tablist" onKeyDown={onKeyDown}>
+                    {tabs.map(([name, label]) => (
+                        <button
+                            type="button"
+                            key={name}
+                            id={`tab-${name}`}
+                            role="tab"
+                            aria-selected={name === view.tab}
+                            aria-controls="panel"
+                            tabIndex={name === view.tab ? 0 : -1}
+                            onClick={() => {
+                                onOpenChange(!isOpen || name !== view.tab);
+                                send({ call: 'tab', name });
+                            }}
+                        >
+                            {label}
+                        </button>
+                    ))}
+                </div>
+            </Cached>
             <div
                 key={view.tab}
                 id="panel"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { Cached } from '../components/cached';
 import { Diagram } from '../components/diagram';
 import { Dialog, MenuEntry } from '../components/dialog';
@@ -34,7 +34,7 @@ function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): boolean {
     // Once a run has been too large for a link, it is not written again until it is shorter.
     const [maxSteps, setMaxSteps] = useState(MAX_STEPS_IN_ADDRESS_BAR);
     const { isPlaying, steps } = view.stage;
-    useEffect(() => {
+    useLayoutEffect(() => {
         if (view.isUnchanged || isPlaying || steps > maxSteps) return;
         let isCurrent = true;
         const update = async () => {
@@ -227,7 +227,8 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
         if (isEmbedded) document.title = `${view.title} · Lockstep`;
     }, [isEmbedded, view.title]);
     const share = async () => {
-        setShared({ link: await linkTo(view, store) });
+        // The header is cached, so `view` may be that of an earlier step.
+        if (store.view.kind === 'sandbox') setShared({ link: await linkTo(store.view, store) });
     };
     const showInvariants = () => {
         setPanelOpen(true);
@@ -262,13 +263,24 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
                     </a>
                 </header>
             ) : (
-                <Header
-                    parent={{ link: links.topics, label: 'Sandbox' }}
-                    title={view.fileName || view.title}
+                <Cached
+                    by={[
+                        view.fileName,
+                        view.title,
+                        view.status,
+                        store.revision,
+                        store.storage.problem,
+                        store.platform?.summary,
+                    ]}
                 >
-                    {status}
-                    <IconButton icon="share" label="Share" onClick={() => void share()} />
-                </Header>
+                    <Header
+                        parent={{ link: links.topics, label: 'Sandbox' }}
+                        title={view.fileName || view.title}
+                    >
+                        {status}
+                        <IconButton icon="share" label="Share" onClick={() => void share()} />
+                    </Header>
+                </Cached>
             )}
             {isUnsaved && (
                 <p class="banner" role="alert">

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "window/lesson/live_lesson.h"
+#include "window/live_lesson.h"
 
 #include <QFileInfo>
 #include <QLabel>
@@ -50,7 +50,7 @@ QString problemCount(const std::vector<lesson::Diagnostic>& problems) {
 
 // The current stop's position among the stops of its page.
 int stopWithinPage(const StopPlayer& player) {
-    const lesson::Stop* first = player.talk().stops.data();
+    const lesson::Stop* first = player.presentation().stops.data();
     const lesson::Stop* current = player.stop();
     return static_cast<int>(std::count_if(
         first, current, [current](const lesson::Stop& one) { return one.page == current->page; }));
@@ -58,11 +58,11 @@ int stopWithinPage(const StopPlayer& player) {
 
 void skipWithinPage(StopPlayer& player, int stops) {
     if (!player.stop()) return;
-    const std::vector<lesson::Stop>& all = player.talk().stops;
+    const std::vector<lesson::Stop>& all = player.presentation().stops;
     const std::size_t page = player.stop()->page;
     const auto onPage = std::count_if(all.begin(), all.end(),
                                       [page](const lesson::Stop& one) { return one.page == page; });
-    player.goTo(player.number() + std::min(stops, static_cast<int>(onPage) - 1));
+    player.goTo(player.view().number + std::min(stops, static_cast<int>(onPage) - 1));
 }
 
 }  // namespace
@@ -129,7 +129,9 @@ void LiveLesson::apply(const LessonCheck& check) {
 void LiveLesson::reloadPresentation(const std::shared_ptr<const ShelfLesson>& lesson) {
     Wall* wall = parts_.presenting.wall();
     const ShelfLesson& before = *parts_.lessons.lesson();
-    if (!wall || !wall->player().stop() || wall->player().talk().title != titleOf(before)) return;
+    if (!wall || !wall->player().stop() ||
+        wall->player().presentation().title != before.lesson.meta.title)
+        return;
     const std::size_t page = lesson::findCounterparts(before.outline, lesson->outline)
                                  .pageFor(wall->player().stop()->page, lesson->lesson.pages.size());
     const int stop = stopWithinPage(wall->player());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Each topic's sandbox content, and which of its scenarios the run on screen started from.
+// The sandbox: its scenarios, settings, actions and flaws, and when the simulation plays by itself.
 #pragma once
 
 #include <map>
@@ -9,27 +9,49 @@
 #include <vector>
 
 #include "lesson/sandbox.h"
+#include "session/lesson_flow.h"
+#include "session/playback.h"
 #include "session/run.h"
+#include "session/sandbox_actions.h"
 
 namespace lockstep::session {
 
-// Functions that return a string return an error message, which is empty on success.
-class SandboxModel {
-public:
-    explicit SandboxModel(Run& run);
-    SandboxModel(const SandboxModel&) = delete;
-    SandboxModel& operator=(const SandboxModel&) = delete;
+struct SandboxView {
+    struct Button {
+        SandboxAction action;
+        std::string label;
+        std::string refusal;  // why the action is not possible now
+    };
+    struct Flaw {
+        const FlawSpec* spec = nullptr;
+        bool isOn = false;
+    };
 
+    std::vector<Button> buttons;  // the main actions come first
+    std::vector<Flaw> flaws;
+    std::string flawsLabel;
+};
+
+// Functions that return a string return an error message, which is empty on success.
+class SandboxController {
+public:
+    SandboxController(Run& run, Playback& playback, const LessonFlow& flow);
+    SandboxController(const SandboxController&) = delete;
+    SandboxController& operator=(const SandboxController&) = delete;
+
+    // Requires a run.
+    SandboxView view() const;
     // The content for the current topic. Requires a run.
     const lesson::Sandbox& content() const { return contentOf(run_.timeline().topic()); }
     // Uses this content in place of the topic's built-in file.
     void define(const std::string& topic, lesson::Sandbox content);
 
     // Opens the topic's first scenario, or its default run if it has no scenarios.
-    std::string openTopic(const TopicInterface& topic);
+    std::string openTopic(const TopicInterface& topic, bool plays = false);
     // Opens one of the current topic's scenarios at step 0, with its script recorded ahead.
-    std::string openScenario(std::size_t index);
+    std::string openScenario(std::size_t index, bool plays = false);
     // Like Run::restart(), but also replays the current scenario's script as far as it still can.
+    // A run that was playing keeps playing.
     std::string restart(const std::function<void(Scenario&)>& change);
 
     // Changes a setting at the current step, or restarts the run if the setting requires that.
@@ -38,6 +60,11 @@ public:
     std::string changeSeed(std::string_view typed);
     // Restarts the run. Existing servers keep their names.
     std::string changeServerCount(int count);
+    std::string toggleFlaw(std::size_t index);
+    // Playback pauses while a menu is open, so that its entries stay valid. It continues after
+    // an action or when the menu closes, except in a lesson.
+    void openMenu() { playback_.suspend(); }
+    void closeMenu();
 
     // The scenario that the current run started from, if any.
     std::optional<std::size_t> scenario() const;
@@ -53,9 +80,14 @@ private:
 
     const lesson::Sandbox& contentOf(const TopicInterface& topic) const;
     std::string open(const TopicInterface& topic, std::size_t index);
+    std::string playUnless(std::string error, bool plays);
     const Origin* originOf(const Timeline& timeline) const;
 
     Run& run_;
+    Playback& playback_;
+    const LessonFlow& flow_;
+    bool hasActed_ = false;
+    mutable std::optional<std::vector<SandboxAction>> actions_;  // listed on first use
     std::map<std::string, lesson::Sandbox> overrides_;
     // A run can come back after a lesson or an undo, so this covers every timeline still in memory.
     std::vector<Origin> origins_;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "window/panels/task_bar.h"
+#include "window/lesson/task_bar.h"
 
 #include <QKeyEvent>
 #include <QMenu>
@@ -11,7 +11,6 @@
 #include "window/action_menus.h"
 #include "window/lesson/flow_layout.h"
 #include "window/lesson/screen.h"
-#include "window/runs/run_files.h"
 #include "window/stage_view.h"
 #include "window/widgets/dial_editor.h"
 #include "window/widgets/plain_text.h"
@@ -81,13 +80,11 @@ void TaskBar::applyLook() {
 
 // --- Tools --------------------------------------------------------------------------------------
 
-void TaskBar::setGoal(std::shared_ptr<const ShelfLesson> lesson, lesson::PieceKey goal) {
+void TaskBar::setGoal(session::PageController& page) {
     clear();
-    lesson_ = std::move(lesson);
-    goal_ = goal;
+    page_ = &page;
     run_ = session_.run().sharedTimeline();
-    const lesson::Goal& task = *lesson::goalAt(lesson_->lesson.pages[goal.first], goal.second);
-    for (const Tool& tool : session::toolsForGoal(task, session_.topic())) {
+    for (const Tool& tool : page.task().tools()) {
         QLayout& place = tool.kind == Tool::Kind::dial ? static_cast<QLayout&>(*settings_) : *flow_;
         addShown(place, widgetFor(tool));
     }
@@ -96,7 +93,7 @@ void TaskBar::setGoal(std::shared_ptr<const ShelfLesson> lesson, lesson::PieceKe
 }
 
 void TaskBar::clear() {
-    lesson_.reset();
+    page_ = nullptr;
     endAsking();
     editors_.clear();
     flaws_.clear();
@@ -118,14 +115,17 @@ QPushButton* TaskBar::addButton(const QString& words, const QString& tip,
     auto* button = new QPushButton(withoutKey(words), row_);
     button->setAccessibleName(words);
     button->setToolTip(tip);
-    connect(button, &QPushButton::clicked, this, [work = std::move(work)] { work(); });
+    connect(button, &QPushButton::clicked, this, [this, work = std::move(work)] {
+        page_->finishTool();
+        work();
+    });
     return button;
 }
 
 QWidget* TaskBar::widgetFor(const Tool& tool) {
     const QString label = QString::fromStdString(session::toolLabel(tool, session_.timeline()));
     const auto addCommand = [&](const QString& tip) {
-        return addButton(label, tip, [this, tool] { play(tool); });
+        return addButton(label, tip, [this, tool] { page_->useTool(tool); });
     };
     switch (tool.kind) {
         case Tool::Kind::rewind: return addCommand(tr("Go back to the initial state"));
@@ -157,8 +157,8 @@ QWidget* TaskBar::dialEditor(std::size_t index) {
     auto* editor = new DialEditor(look_, dial, session::describeSetting(session_.topic(), dial),
                                   DialEditor::Layout::stacked, tools_);
     connect(editor, &DialEditor::turned, this, [this, index](DialValue value) {
-        const std::string error = session_.sandbox().changeSetting(index, value);
-        if (!error.empty()) session_.tell(QString::fromStdString(error));
+        if (page_) page_->finishTool();
+        session_.run().tell(session_.sandbox().changeSetting(index, value));
     });
     connect(editor, &DialEditor::faulty, &session_, &Session::tell);
     editors_.emplace_back(index, editor);
@@ -177,7 +177,7 @@ QString TaskBar::labelOf(Verb verb) const {
 
 void TaskBar::refresh() {
     endAsking();
-    if (!lesson_) return;
+    if (!page_) return;
     // The learner may have switched to a run of their own.
     setEnabled(run_.lock() == session_.run().sharedTimeline());
     if (!isEnabled()) return;
@@ -197,8 +197,8 @@ void TaskBar::perform(const Offer& offer) {
     session_.playback().pause();
     if (offer.open.empty()) return menus_.perform(offer.action);
     auto* popup = new InputPopup(session_, offer, window());
-    const std::string usual =
-        session::suggestArguments(lesson_->lesson, goal_, offer, session_.topic());
+    const std::string usual = session::suggestArguments(page_->lesson()->lesson, page_->taskKey(),
+                                                        offer, session_.topic());
     if (!usual.empty()) {
         // Of "key=value", the learner most likely changes the value.
         const QString text = QString::fromStdString(usual);
@@ -207,12 +207,6 @@ void TaskBar::perform(const Offer& offer) {
         popup->field()->setSelection(start, static_cast<int>(text.size()) - start);
     }
     popup->openAt(mapToGlobal(QPoint()));
-}
-
-void TaskBar::play(const Tool& tool) {
-    const QString line = QString::fromStdString(session::toolCommand(tool, session_.timeline()));
-    const LineResult result = runLine(session_, line);
-    if (result.failed) session_.tell(result.text);
 }
 
 // --- Whom it concerns ---------------------------------------------------------------------------
@@ -439,7 +433,7 @@ void TaskBar::endAsking() {
     clearLayout(*askingFlow_);
     asking_->hide();
     setMinimumHeight(0);
-    if (lesson_) Q_EMIT resized();
+    if (page_) Q_EMIT resized();
 }
 
 void TaskBar::keyPressEvent(QKeyEvent* event) {

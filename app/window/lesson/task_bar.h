@@ -13,7 +13,7 @@
 
 #include "kernel/offers.h"
 #include "lesson/tools.h"
-#include "window/lesson/shelf.h"
+#include "session/page_controller.h"
 #include "window/look.h"
 #include "window/session.h"
 
@@ -29,10 +29,10 @@ class TaskBar final : public QWidget {
 public:
     TaskBar(Session& session, const Look& look, ActionMenus& menus, QWidget* parent = nullptr);
 
-    // Shows the controls for this goal, which act on the session's current run.
-    void setGoal(std::shared_ptr<const ShelfLesson> lesson, lesson::PieceKey goal);
+    // Shows the controls for the page's goal, which act on the session's current run.
+    void setGoal(session::PageController& page);
     void clear();
-    bool isOpen() const { return lesson_ != nullptr; }
+    bool isOpen() const { return page_ != nullptr; }
     // Leaves out the sliders.
     void setCompact(bool compact);
 
@@ -76,14 +76,12 @@ private:
     QWidget* listOfOthers();
     void endAsking();
     void perform(const Offer& offer);
-    void play(const lesson::Tool& tool);
     QString labelOf(Verb verb) const;
 
     Session& session_;
     const Look& look_;
     ActionMenus& menus_;
-    std::shared_ptr<const ShelfLesson> lesson_;
-    lesson::PieceKey goal_;
+    session::PageController* page_ = nullptr;
     std::weak_ptr<const Timeline> run_;
     QWidget* tools_;
     QVBoxLayout* settings_;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/sandbox_model.h"
+#include "session/sandbox_controller.h"
 
 #include <algorithm>
 #include <charconv>
@@ -14,7 +14,7 @@ namespace lockstep::session {
 namespace {
 
 // Plays a script's commands on a run with other settings, up to the first that no longer applies.
-void replayCommands(const std::string& source, const Catalog& catalog, Timeline& timeline) {
+void replayScenario(const std::string& source, const Catalog& catalog, Timeline& timeline) {
     std::vector<Fault> faults;
     const auto original = script::readScript(source, catalog, faults);
     if (!original) return;
@@ -29,35 +29,70 @@ void replayCommands(const std::string& source, const Catalog& catalog, Timeline&
 
 }  // namespace
 
-SandboxModel::SandboxModel(Run& run) : run_(run) {
+SandboxController::SandboxController(Run& run, Playback& playback, const LessonFlow& flow)
+    : run_(run), playback_(playback), flow_(flow) {
+    run_.replaced.subscribe([this] { actions_.reset(); });
+    run_.moved.subscribe([this](Move) {
+        if (std::exchange(hasActed_, false)) closeMenu();
+    });
     run_.acted.subscribe([this] {
+        hasActed_ = true;
         for (Origin& origin : origins_)
             if (origin.timeline.lock() == run_.sharedTimeline()) origin.isChanged = true;
     });
 }
 
-const lesson::Sandbox& SandboxModel::contentOf(const TopicInterface& topic) const {
+SandboxView SandboxController::view() const {
+    const Timeline& timeline = run_.timeline();
+    const FlawSet active = timeline.world().flaws();
+    SandboxView view{{}, {}, describeFlaws(active)};
+    if (!actions_) actions_ = listActions(content(), timeline.topic().info());
+    for (const SandboxAction& action : *actions_) {
+        const Offer offer =
+            action.needsTarget ? Offer{action.label} : offersFor(action, timeline).front();
+        view.buttons.push_back({action, offer.label, offer.refusal});
+    }
+    for (const FlawSpec& flaw : timeline.topic().info().flaws)
+        view.flaws.push_back({&flaw, active.has(view.flaws.size())});
+    return view;
+}
+
+void SandboxController::closeMenu() {
+    if (!flow_.showsLessonDiagram()) playback_.resume();
+}
+
+std::string SandboxController::toggleFlaw(std::size_t index) {
+    const bool isOn = run_.timeline().world().flaws().has(index);
+    return run_.act(Action{Verb::setFlaw, {}, {}, static_cast<std::uint32_t>(index), !isOn});
+}
+
+std::string SandboxController::playUnless(std::string error, bool plays) {
+    if (error.empty() && plays && run_.canStep()) playback_.play();
+    return error;
+}
+
+const lesson::Sandbox& SandboxController::contentOf(const TopicInterface& topic) const {
     const auto found = overrides_.find(topic.info().id);
     return found == overrides_.end() ? lesson::builtInSandbox(topic.info().id) : found->second;
 }
 
-void SandboxModel::define(const std::string& topic, lesson::Sandbox content) {
+void SandboxController::define(const std::string& topic, lesson::Sandbox content) {
     overrides_[topic] = std::move(content);
 }
 
-std::string SandboxModel::openTopic(const TopicInterface& topic) {
-    if (!contentOf(topic).scenarios.empty()) return open(topic, 0);
+std::string SandboxController::openTopic(const TopicInterface& topic, bool plays) {
+    if (!contentOf(topic).scenarios.empty()) return playUnless(open(topic, 0), plays);
     Scenario defaults;
     defaults.topic = topic.info().id;
     defaults.seed = firstRunOf(topic).seed;
-    return run_.start(defaults);
+    return playUnless(run_.start(defaults), plays);
 }
 
-std::string SandboxModel::openScenario(std::size_t index) {
-    return open(run_.timeline().topic(), index);
+std::string SandboxController::openScenario(std::size_t index, bool plays) {
+    return playUnless(open(run_.timeline().topic(), index), plays);
 }
 
-std::string SandboxModel::open(const TopicInterface& topic, std::size_t index) {
+std::string SandboxController::open(const TopicInterface& topic, std::size_t index) {
     std::vector<Fault> faults;
     std::shared_ptr<Timeline> timeline =
         lesson::playScript(contentOf(topic).scenarios[index].script, run_.catalog(), faults);
@@ -69,18 +104,19 @@ std::string SandboxModel::open(const TopicInterface& topic, std::size_t index) {
     return {};
 }
 
-std::string SandboxModel::restart(const std::function<void(Scenario&)>& change) {
+std::string SandboxController::restart(const std::function<void(Scenario&)>& change) {
     const std::optional<std::size_t> index = scenario();
+    const bool wasPlaying = playback_.isPlaying();
     std::string error = run_.restart(change);
-    if (!error.empty() || !index) return error;
+    if (!error.empty() || !index) return playUnless(std::move(error), wasPlaying);
     origins_.push_back({run_.sharedTimeline(), *index, true});
     run_.change([&](Timeline& timeline) {
-        replayCommands(content().scenarios[*index].script.text, run_.catalog(), timeline);
+        replayScenario(content().scenarios[*index].script.text, run_.catalog(), timeline);
     });
-    return {};
+    return playUnless({}, wasPlaying);
 }
 
-std::string SandboxModel::changeSetting(std::size_t dial, DialValue value) {
+std::string SandboxController::changeSetting(std::size_t dial, DialValue value) {
     const DialInfo& info = run_.timeline().topic().info().dials[dial];
     const Setup& setup = run_.timeline().setup();
     const std::string text = toText(info, value, &setup);
@@ -95,7 +131,7 @@ std::string SandboxModel::changeSetting(std::size_t dial, DialValue value) {
     });
 }
 
-std::string SandboxModel::changeSeed(std::string_view typed) {
+std::string SandboxController::changeSeed(std::string_view typed) {
     typed.remove_prefix(std::min(typed.find_first_not_of(' '), typed.size()));
     typed = typed.substr(0, typed.find_last_not_of(' ') + 1);
     const char* end = typed.data() + typed.size();
@@ -106,7 +142,7 @@ std::string SandboxModel::changeSeed(std::string_view typed) {
     return restart([seed](Scenario& scenario) { scenario.seed = seed; });
 }
 
-std::string SandboxModel::changeServerCount(int count) {
+std::string SandboxController::changeServerCount(int count) {
     return restart([count](Scenario& scenario) {
         const auto numbered = numberedServers(count);
         const auto kept = std::min(scenario.servers.size(), numbered.size());
@@ -117,19 +153,19 @@ std::string SandboxModel::changeServerCount(int count) {
     });
 }
 
-const SandboxModel::Origin* SandboxModel::originOf(const Timeline& timeline) const {
+const SandboxController::Origin* SandboxController::originOf(const Timeline& timeline) const {
     const auto found = std::find_if(origins_.begin(), origins_.end(), [&](const Origin& origin) {
         return origin.timeline.lock().get() == &timeline;
     });
     return found == origins_.end() ? nullptr : &*found;
 }
 
-std::optional<std::size_t> SandboxModel::scenario() const {
+std::optional<std::size_t> SandboxController::scenario() const {
     const Origin* origin = run_.hasTimeline() ? originOf(run_.timeline()) : nullptr;
     return origin ? std::optional(origin->scenario) : std::nullopt;
 }
 
-bool SandboxModel::isUnchangedScenario(const Timeline& timeline) const {
+bool SandboxController::isUnchangedScenario(const Timeline& timeline) const {
     const Origin* origin = originOf(timeline);
     return origin && !origin->isChanged;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "window/program/recorded_copy.h"
+#include "window/runs/recorded_copy.h"
 
 #include <string>
 #include <string_view>

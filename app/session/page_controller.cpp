@@ -1,0 +1,389 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/page_controller.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "base/text.h"
+#include "lesson/link.h"
+#include "lesson/results.h"
+#include "lesson/run.h"
+#include "lesson/stopwatch.h"
+#include "session/goal_controls.h"
+#include "session/lesson_status.h"
+#include "session/timed_replay.h"
+
+namespace lockstep::session {
+
+namespace {
+
+constexpr double reactionSeconds = 0.6;
+constexpr double maxToolAnimationSeconds = 5;
+constexpr std::chrono::seconds maxToolComputeTime{10};
+
+}  // namespace
+
+PageController::PageController(Simulation& simulation, std::function<bool()> animates)
+    : simulation_(simulation), animates_(std::move(animates)) {
+    simulation_.run.moved.subscribe(lifetime_, [this](Move) { noticeMove(); });
+    simulation_.run.acted.subscribe(lifetime_, [this] { toolEnd_.reset(); });
+    // This also restarts an outcome for a learner who left in the middle of it and has returned.
+    simulation_.flow.changed.subscribe(lifetime_, [this] {
+        if (!isBusy_ && isWatching() && isHere()) simulation_.playback.playRecording(*watched());
+    });
+    simulation_.flow.heldBack.subscribe(lifetime_, [this] {
+        if (screen() == Screen::question && task_->hasAnswer()) return submit();
+        simulation_.run.tell("Answer the question to continue the simulation.");
+    });
+}
+
+void PageController::open(PageOwner& owner, std::shared_ptr<const ShelfLesson> lesson,
+                          std::size_t page, const Bookmark& place) {
+    replay_.reset();
+    task_.reset();
+    screens_.reset();
+    errors_.clear();
+    owner_ = &owner;
+    lesson_ = std::move(lesson);
+    page_ = page;
+    isOnlySection_ = place.isOnlySection;
+    guardSeconds_ = 0;
+    ++screenId_;
+    changed.notify(Change::page);
+
+    const Catalog& catalog = simulation_.run.catalog();
+    std::vector<Fault> faults;
+    auto run = lesson::openPage(lesson_->lesson, page, catalog, faults);
+    addErrors(faults);
+    if (!run) {
+        owner.saveProgress();
+        return changed.notify(Change::screen);
+    }
+    simulation_.flow.setPageAhead(
+        [shown = lesson_, page, &catalog] { return playWholePage(shown->lesson, page, catalog); });
+    simulation_.flow.openPage(lesson_->lesson.meta.title, run, lesson_->lesson.meta.topic);
+    screens_ = std::make_unique<PageScreens>(lesson_->lesson, page, std::move(run),
+                                             owner.progress(), [this](const auto& work) {
+                                                 simulation_.playback.pause();
+                                                 simulation_.run.change([&](Timeline&) { work(); });
+                                             });
+    if (animates_()) screens_->showScenes();
+    drive([&] {
+        screens_->start(place.section);
+        if (place.atTask) screens_->stayOnTask();
+        if (place.isOnlySection) screens_->endAfterThisSection();
+    });
+    if (place.attempt.empty() || !screens_->goal()) return;
+    skipAnimation();
+    playCommands(place.attempt, false);
+}
+
+// A teacher's lesson may have errors. They are shown with their location, and the page continues.
+void PageController::addErrors(const std::vector<Fault>& faults) {
+    for (const Fault& fault : faults)
+        errors_.push_back(lesson::toText({lesson_->lesson.file, fault}));
+}
+
+void PageController::drive(const std::function<void()>& work) {
+    const std::size_t section = screens_->section();
+    const bool wasReady = screens_->isTaskReady();
+    isBusy_ = true;
+    replay_.reset();
+    toolEnd_.reset();
+    guardSeconds_ = 0;
+    if (!isHere()) simulation_.flow.returnToPage();
+    simulation_.playback.pause();
+    simulation_.flow.setQuestionWaits(false);
+    work();
+    addErrors(screens_->takeFaults());
+    if (screens_->section() != section) ++screenId_;
+    if (!task_ || screens_->section() != section || screens_->isTaskReady() != wasReady) {
+        task_ = std::make_unique<TaskState>(*screens_);
+        comparisonsShown_ = 0;
+        ++taskId_;
+    }
+    task_->checkGoal();
+    simulation_.flow.follow(*screens_);
+    isBusy_ = false;
+    owner_->saveProgress();
+    changed.notify(Change::screen);
+    // This starts whatever is to be watched.
+    simulation_.flow.holdPosition();
+}
+
+// --- The view -----------------------------------------------------------------------------------
+
+PageView PageController::view() const {
+    PageView view{lesson_->lesson.pages[page_].title, errors_, footer()};
+    view.taskId = taskId_;
+    view.screenId = screenId_;
+    if (!screens_) return view;
+    view.text = screens_->text();
+    if (screens_->goal()) view.card = PageView::Card::goal;
+    if (screens_->ask()) view.card = PageView::Card::question;
+    if (const lesson::PagePlayer::Question* question = screens_->question()) {
+        view.canReplay = question->recording && !question->recording->isEmpty();
+        if (question->key && !screens_->watching()) view.card = PageView::Card::feedback;
+    }
+    return view;
+}
+
+Footer PageController::footer() const {
+    const bool isEnd = (!screens_ || screens_->isAtEnd()) && owner_->isLastPage();
+    Footer footer{isEnd && !isOnlySection_ ? "Finish" : "Continue"};
+    if (screen() == Screen::question) {
+        footer = {"Check answer", task_->hasAnswer()};
+    } else if (screen() == Screen::feedback && screens_->question()->key) {
+        const lesson::PagePlayer::Question& question = *screens_->question();
+        const Feedback feedback = feedbackOn(*question.ask, *question.key, question.given);
+        if (!feedback.trials.empty())
+            footer.secondary = feedback.testsOwnAnswer ? "Test my answer" : "Test another answer";
+    } else if (screen() == Screen::goal && !task_->isReached()) {
+        if (task_->hasFailed()) footer.primary = "Rewind";
+        footer.isEnabled = task_->hasFailed();
+        footer.canSkip = true;
+        const std::size_t hints = screens_->goal()->hints.size();
+        if (hints > 0) footer.secondary = hints > 1 && task_->hint() ? "Next hint" : "Hint";
+    }
+    footer.canGoBack = owner_->hasPreviousPage() ||
+                       (screens_ && (screens_->section() > 0 || !screens_->isFirstOfSection()));
+    return footer;
+}
+
+Bookmark PageController::bookmark() const {
+    if (!screens_) return {};
+    return {screens_->section(), screen() != Screen::text, isOnlySection_,
+            screens_->recordAttempt()};
+}
+
+bool PageController::isComplete() const {
+    return screens_ && screens_->isLast() && !screens_->watching() && screen() != Screen::question;
+}
+
+bool PageController::isHere() const {
+    return screens_ && simulation_.flow.isOnPage() &&
+           &simulation_.run.timeline() == &screens_->run();
+}
+
+void PageController::layOut(const PageScreens::Fits& fits, bool keepsTask) {
+    if (!screens_) return;
+    if (keepsTask && screen() != Screen::text) screens_->stayOnTask();
+    screens_->layOut(fits);
+}
+
+// --- The footer ---------------------------------------------------------------------------------
+
+void PageController::pressPrimary() {
+    if (!footer().isEnabled || ignoresContinue()) return;
+    if (screen() == Screen::question) return submit();
+    screen() == Screen::goal && task_->hasFailed() ? rewind() : advance();
+}
+
+std::optional<ComparisonRun> PageController::pressSecondary() {
+    if (screen() == Screen::goal) showHint();
+    if (screen() != Screen::feedback || footer().secondary.empty()) return std::nullopt;
+    skipAnimation();
+    simulation_.playback.pause();
+    const lesson::PagePlayer::Question& question = *screens_->question();
+    // With several wrong choices that can be run, each press takes the next.
+    const auto choices = feedbackOn(*question.ask, *question.key, question.given).trials;
+    return ComparisonRun::start(lesson_->lesson, taskKey(),
+                                choices[comparisonsShown_++ % choices.size()],
+                                text::join(lesson::rightWords(*question.ask, *question.key), ", "),
+                                simulation_.run.catalog());
+}
+
+void PageController::advance() {
+    if (screen() == Screen::question) return;
+    finishTool();
+    if (!screens_ || screens_->isAtEnd()) return owner_->nextPage();
+    if (screens_->isLastOfSection()) return drive([this] { screens_->advance(); });
+    screens_->advance();
+    ++screenId_;
+    changed.notify(Change::screen);
+}
+
+void PageController::goBack() {
+    finishTool();
+    if (screens_ && screens_->back()) {
+        ++screenId_;
+        changed.notify(Change::screen);
+    } else if (screens_ && screens_->section() > 0) {
+        open(*owner_, lesson_, page_, {screens_->section() - 1, true});
+    } else if (owner_->hasPreviousPage()) {
+        owner_->previousPage();
+    }
+}
+
+// --- Questions ----------------------------------------------------------------------------------
+
+void PageController::pick(std::size_t index) {
+    if (screen() != Screen::question) return;
+    task_->pick(index);
+    changed.notify(Change::task);
+}
+
+void PageController::type(const std::string& text) {
+    if (screen() != Screen::question) return;
+    task_->type(text);
+    changed.notify(Change::task);
+}
+
+bool PageController::pickItem(const std::string& markId) {
+    const auto target = screen() == Screen::question ? task_->targetAt(markId) : std::nullopt;
+    if (target) pick(*target);
+    return target.has_value();
+}
+
+void PageController::submit() {
+    if (screen() != Screen::question || !task_->hasAnswer()) return;
+    // The player corrects the state once it knows the right answer.
+    const lesson::GivenAnswer given{lesson::AnswerState::wrong, toText(task_->answer()), {}};
+    drive([&] { screens_->answer(given); });
+}
+
+void PageController::reveal() {
+    if (screen() == Screen::question) drive([this] { screens_->answer({}); });
+}
+
+void PageController::showHint() {
+    if (!task_) return;
+    task_->showNextHint();
+    changed.notify(Change::task);
+}
+
+void PageController::tryAgain() {
+    if (screen() != Screen::feedback) return;
+    owner_->progress().reopen(taskKey());
+    open(*owner_, lesson_, page_, {screens_->section(), true, isOnlySection_});
+}
+
+void PageController::setNote(const std::string& note) {
+    if (!screens_ || !owner_->progress().answers.contains(taskKey())) return;
+    owner_->progress().answers[taskKey()].note = note;
+    owner_->saveProgress();
+}
+
+void PageController::replay() {
+    if (!view().canReplay) return;
+    if (!isHere()) simulation_.flow.returnToPage();
+    replay_ = screens_->question()->recording;
+    simulation_.run.goTo(replay_->end.branch, replay_->start);
+    simulation_.playback.playRecording(*replay_);
+    changed.notify(Change::playback);
+}
+
+void PageController::followLink(lesson::LinkKind kind, const std::string& target) {
+    Run& run = simulation_.run;
+    if (!run.hasTimeline()) return;
+    if (kind == lesson::LinkKind::act) {
+        finishTool();
+        run.tell(run.act(target));
+    } else if (kind == lesson::LinkKind::show) {
+        std::string error;
+        const std::string mark = lesson::markOf(target, run.timeline(), error);
+        mark.empty() ? run.tell(error) : itemHighlighted.notify(mark);
+    }
+}
+
+// --- Goals --------------------------------------------------------------------------------------
+
+void PageController::useTool(const lesson::Tool& tool) {
+    using Kind = lesson::Tool::Kind;
+    if (screen() != Screen::goal) return;
+    finishTool();
+    const Timeline& timeline = simulation_.run.timeline();
+    if (tool.kind == Kind::settle && !anythingInFlight(timeline.world()))
+        return simulation_.run.tell("No messages are in flight.");
+    const bool takesTime = tool.kind == Kind::pass || tool.kind == Kind::settle;
+    playCommands(toolCommand(tool, timeline), takesTime && animates_());
+}
+
+// The steps are recorded first and then played, so that motion cannot change the result.
+void PageController::playCommands(const std::string& commands, bool inMotion) {
+    Run& run = simulation_.run;
+    std::string error;
+    run.changeByHand([&](Timeline& timeline) {
+        const lesson::RunPosition start = lesson::positionOf(timeline);
+        error = replayCommands(commands, timeline, maxToolComputeTime);
+        if (!inMotion || timeline.step() <= start.step) return;
+        toolEnd_ = lesson::positionOf(timeline);
+        lesson::moveTo(timeline, {timeline.branch(), start.step, start.time});
+    });
+    run.tell(error);
+    if (!toolEnd_) return;
+    const double seconds = lesson::secondsToShow(toolEnd_->step - run.timeline().step(),
+                                                 toolEnd_->time > run.timeline().time());
+    simulation_.playback.playTo(toolEnd_->step, std::min(seconds, maxToolAnimationSeconds));
+}
+
+void PageController::finishTool() {
+    const auto end = std::exchange(toolEnd_, std::nullopt);
+    // A learner who has paused the animation continues from there.
+    if (!end || !isHere() || !(simulation_.playback.isPlaying() || hasReached(*end))) return;
+    simulation_.playback.pause();
+    simulation_.run.change([&](Timeline& timeline) { lesson::moveTo(timeline, *end); }, Move::step);
+}
+
+void PageController::rewind() {
+    if (screen() == Screen::goal) drive([this] { screens_->rewind(); });
+}
+
+// The learner or the playback has moved the run.
+void PageController::noticeMove() {
+    if (isBusy_ || !screens_ || &simulation_.run.timeline() != &screens_->run()) return;
+    const bool hadFailed = task_->hasFailed();
+    const bool isReachedNow = screens_->noticeSteps();
+    simulation_.flow.setView(screens_->view());
+    if (!screens_->goal() || !screens_->isTaskReady()) return;
+    task_->checkGoal();
+    const bool isDecided = isReachedNow || (!hadFailed && task_->hasFailed());
+    if (isDecided && !toolEnd_) simulation_.playback.pause();
+    if (isReachedNow) owner_->saveProgress();
+    changed.notify(Change::task);
+}
+
+// --- Time ---------------------------------------------------------------------------------------
+
+const lesson::Recording* PageController::watched() const {
+    if (replay_) return &*replay_;
+    return screens_ ? screens_->watching() : nullptr;
+}
+
+bool PageController::hasReached(const lesson::RunPosition& end) const {
+    return isHere() && screens_->run().branch() == end.branch && screens_->run().step() >= end.step;
+}
+
+std::optional<double> PageController::secondsUntilTick() const {
+    if ((watched() && hasReached(watched()->end)) || (toolEnd_ && hasReached(*toolEnd_))) return 0;
+    return ignoresContinue() ? std::optional(guardSeconds_) : std::nullopt;
+}
+
+bool PageController::tick(double seconds) {
+    const std::optional<double> due = secondsUntilTick();
+    guardSeconds_ = std::max(0.0, guardSeconds_ - seconds);
+    if (toolEnd_ && hasReached(*toolEnd_)) finishTool();
+    while (watched() && hasReached(watched()->end)) {
+        const bool wasOutcome = screen() == Screen::outcome && !watched()->isEmpty();
+        finishWatching();
+        if (wasOutcome) guardSeconds_ = reactionSeconds;
+    }
+    return due && *due <= seconds;
+}
+
+void PageController::finishWatching() {
+    if (!replay_) return drive([this] { screens_->finishWatching(); });
+    replay_.reset();
+    screens_->returnToRest();
+    changed.notify(Change::playback);
+}
+
+void PageController::skipAnimation() {
+    guardSeconds_ = 0;
+    finishTool();
+    while (isWatching() && isHere())
+        finishWatching();
+}
+
+}  // namespace lockstep::session

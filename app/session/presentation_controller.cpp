@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/presentation_controller.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "base/message.h"
+#include "kernel/step_words.h"
+#include "lesson/ahead.h"
+
+namespace lockstep::session {
+
+using lesson::RunPosition;
+using lesson::Stop;
+
+int Votes::most() const {
+    int most = 0;
+    for (const Round& counts : rounds) {
+        for (const auto& count : counts)
+            most = std::max(most, count.value_or(0));
+    }
+    return most;
+}
+
+PresentationController::PresentationController(Simulation& simulation, Presentation presentation,
+                                               std::function<bool()> animates)
+    : run_(simulation.run),
+      playback_(simulation.playback),
+      flow_(simulation.flow),
+      presentation_(std::move(presentation)),
+      animates_(std::move(animates)) {
+    run_.moved.subscribe(lifetime_, [this](Move) { noticeMove(); });
+    run_.replaced.subscribe(lifetime_, [this] { noticeRun(); });
+    if (!hasStops()) return;
+    const bool isOnScreen = run_.sharedTimeline() == presentation_.stops.front().run;
+    isOnScreen ? findNote() : goTo(static_cast<int>(presentation_.first));
+}
+
+const Stop* PresentationController::stopAt(int number) const {
+    if (number < 0 || number >= std::ssize(presentation_.stops)) return nullptr;
+    return &presentation_.stops[static_cast<std::size_t>(number)];
+}
+
+void PresentationController::setNumber(int number) {
+    view_.number = number;
+    votes_ = nullptr;
+    if (!stop() || !stop()->ask) return;
+    const lesson::Ask& ask = *stop()->ask;
+    if (ask.kind == lesson::AskKind::number || ask.kind == lesson::AskKind::click) return;
+    votes_ = &votesByQuestion_[stop()->kind == Stop::Kind::answer ? number - 1 : number];
+    for (Votes::Round& round : votes_->rounds)
+        round.resize(ask.choices.size());
+}
+
+int PresentationController::elapsedSeconds() const {
+    const auto now = std::chrono::steady_clock::now();
+    return static_cast<int>((now - started_.value_or(now)) / std::chrono::seconds(1));
+}
+
+// --- From stop to stop --------------------------------------------------------------------------
+
+bool PresentationController::wake() {
+    if (!started_) started_ = std::chrono::steady_clock::now();
+    if (!view_.isBlack) return false;
+    setBlack(false);
+    return true;
+}
+
+void PresentationController::setBlack(bool black) {
+    if (black && view_.isMoving) arrive();
+    if (black) playback_.pause();
+    view_.isBlack = black;
+    viewChanged.notify();
+}
+
+void PresentationController::forward() {
+    if (!hasStops() || view_.isMoving) return step();
+    if (wake()) return;
+    if (!next()) return run_.tell("End of presentation. Press Esc to exit.");
+    enter(view_.number + 1, true);
+    if (!animates_() || lesson::positionOf(run_.timeline()) >= stop()->at) return arrive();
+    playback_.playRecording({lesson::Recording::Kind::event, run_.timeline().step(), stop()->at});
+}
+
+void PresentationController::back() {
+    if (!hasStops()) return stepBack();
+    if (!wake()) goTo(view_.isExploring ? view_.number : view_.number - 1);
+}
+
+void PresentationController::goTo(int number) {
+    if (!hasStops()) return;
+    enter(std::clamp(number, 0, static_cast<int>(presentation_.stops.size()) - 1), false);
+    arrive();
+}
+
+void PresentationController::step() {
+    if (wake()) return;
+    if (view_.isMoving) return arrive();
+    run_.step();
+}
+
+void PresentationController::stepBack() {
+    if (wake()) return;
+    if (view_.isMoving) arrive();
+    run_.back();
+}
+
+void PresentationController::togglePlay() {
+    if (!wake()) view_.isMoving ? arrive() : playback_.toggle();
+}
+
+// The first of these that leads to the stop: here, the previous stop, or the start of its branch.
+RunPosition PresentationController::startFor(const Stop& to, const Stop* previous) const {
+    const auto leadsThere = [&](const RunPosition& from) {
+        return from.branch == to.at.branch && from <= to.at;
+    };
+    const RunPosition here = lesson::positionOf(*to.run);
+    if (run_.sharedTimeline() == to.run && leadsThere(here)) return here;
+    if (previous && previous->run == to.run && leadsThere(previous->at)) return previous->at;
+    const BranchInfo branch = to.run->branches()[static_cast<std::size_t>(to.at.branch)];
+    return {to.at.branch, branch.fork, branch.forkTime};
+}
+
+void PresentationController::enter(int number, bool inMotion) {
+    const Stop* previous = stop();
+    playback_.pause();
+    setNumber(number);
+    const Stop& to = *stop();
+    view_.isMoving = true;
+    view_.isExploring = false;
+    idleSeconds_ = 0;
+    const RunPosition start = inMotion ? startFor(to, previous) : to.at;
+    if (run_.sharedTimeline() != to.run) {
+        lesson::moveTo(*to.run, start);
+        // All stops of a run share one layout.
+        flow_.setPageAhead([run = to.run] { return run; });
+        flow_.openPage(presentation_.title, to.run);
+    } else if (lesson::positionOf(*to.run) != start) {
+        run_.change([&](Timeline& run) { lesson::moveTo(run, start); });
+    }
+    // What the stop highlights has not happened yet.
+    lesson::View view = to.view;
+    view.emphasis = {};
+    flow_.setView(view);
+    stopEntered.notify();
+    viewChanged.notify();
+}
+
+// Playback brings the run to the stop's last step. The idle time after that step is shown here.
+void PresentationController::tick(double seconds) {
+    constexpr double idleAnimationSeconds = 1.4;
+    if (!view_.isMoving || run_.timeline().step() < stop()->at.step) return;
+    const Time idle = stop()->at.time - run_.timeline().time();
+    idleSeconds_ += seconds;
+    const double fraction = idleSeconds_ / idleAnimationSeconds;
+    if (idle <= Time() || fraction >= 1) return arrive();
+    run_.showTime(run_.timeline().time() + std::chrono::duration_cast<Time>(idle * fraction));
+}
+
+void PresentationController::arrive() {
+    view_.isMoving = false;
+    playback_.pause();
+    if (lesson::positionOf(run_.timeline()) != stop()->at)
+        run_.change([&](Timeline& run) { lesson::moveTo(run, stop()->at); }, Move::step);
+    flow_.setView(stop()->view);
+    view_.isExploring = false;
+    viewChanged.notify();
+}
+
+// --- Exploring ----------------------------------------------------------------------------------
+
+void PresentationController::noticeMove() {
+    const RunPosition here = lesson::positionOf(run_.timeline());
+    if (view_.isMoving && here.branch == stop()->at.branch && here.step <= stop()->at.step) return;
+    view_.isMoving = false;
+    view_.isExploring = stop() && here != stop()->at;
+    if (view_.isExploring || !stop()) findNote();
+    viewChanged.notify();
+}
+
+// Stepping onto a note makes it the current stop. At the start, an earlier note counts too.
+void PresentationController::findNote() {
+    const RunPosition here = lesson::positionOf(run_.timeline());
+    for (int number = 0; const Stop* note = stopAt(number); ++number) {
+        const bool isOnBranch =
+            note->run == run_.sharedTimeline() && note->at.branch == here.branch;
+        if (note->kind != Stop::Kind::note || !isOnBranch) continue;
+        if (note->at == here || (view_.number < 0 && note->at <= here)) {
+            setNumber(number);
+            view_.isExploring = note->at != here;
+        }
+    }
+}
+
+// The stops no longer apply once the presenter has opened an unrelated run.
+void PresentationController::noticeRun() {
+    for (const Stop& known : presentation_.stops)
+        if (known.run == run_.sharedTimeline()) return;
+    presentation_.stops.clear();
+    presentation_.ahead.clear();
+    view_.isMoving = false;
+    setNumber(-1);
+}
+
+// --- Votes --------------------------------------------------------------------------------------
+
+void PresentationController::typeVotes(int digit) {
+    constexpr int maxVotes = 999;
+    if (!votes_) return;
+    std::optional<int>& count = votes_->rounds[votes_->round][votes_->choice];
+    const int longer = count.value_or(0) * 10 + digit;
+    count = longer > maxVotes ? digit : longer;
+    viewChanged.notify();
+}
+
+void PresentationController::nextVotes() {
+    if (!votes_) return;
+    if (++votes_->choice == votes_->rounds[0].size()) {
+        votes_->choice = 0;
+        votes_->round = (votes_->round + 1) % votes_->rounds.size();
+    }
+    viewChanged.notify();
+}
+
+void PresentationController::eraseVotes() {
+    if (!votes_) return;
+    std::optional<int>& count = votes_->rounds[votes_->round][votes_->choice];
+    count = count.value_or(0) >= 10 ? std::optional(*count / 10) : std::nullopt;
+    viewChanged.notify();
+}
+
+// --- The presenter view -------------------------------------------------------------------------
+
+std::string PresentationController::describeNext() const {
+    if (!hasStops()) return run_.hasTimeline() ? describeNextStep() : std::string();
+    if (!next()) return "End of presentation";
+    switch (next()->kind) {
+        case Stop::Kind::question:
+            return text::message("Question: {text}", {{"text", lesson::headlineOf(*next())}});
+        case Stop::Kind::answer: return "The result and the correct answer";
+        case Stop::Kind::end: return "Key takeaways";
+        case Stop::Kind::note:
+        case Stop::Kind::page: break;
+    }
+    return lesson::headlineOf(*next());
+}
+
+std::string PresentationController::describeNextStep() const {
+    const Timeline& timeline = run_.timeline();
+    lesson::Ahead ahead(timeline);
+    const auto due = ahead.next();
+    if (!due)
+        return "The simulation is idle. Press W to choose an action, or press A and type “run 1 "
+               "s”.";
+    ahead.take(*due);
+    const Event* event = mainEvent(ahead.events());
+    return event ? told(*event, timeline.setup()).what : quietStep(due->action, timeline.world());
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Moves a presentation from stop to stop, and counts the audience's votes.
+#pragma once
+
+#include <array>
+#include <chrono>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "lesson/stops.h"
+#include "session/simulation.h"
+
+namespace lockstep::session {
+
+struct Presentation {
+    std::string title;
+    // Without stops, the presenter steps through the run.
+    std::vector<lesson::Stop> stops;
+    // The same stops on separate runs, for previews that must not move the audience's diagram.
+    std::vector<lesson::Stop> ahead;
+    std::size_t first = 0;
+    int minutes = 0;  // the planned length, or 0
+};
+
+// The votes for each choice of a question, before and after the audience has discussed it.
+struct Votes {
+    using Round = std::vector<std::optional<int>>;
+
+    std::array<Round, 2> rounds;
+    // Where the next digit goes.
+    std::size_t round = 0;
+    std::size_t choice = 0;
+
+    int most() const;
+    bool isAny() const { return most() > 0; }
+};
+
+struct PresentationView {
+    int number = -1;           // of the current stop, from 0; -1 before the first
+    bool isMoving = false;     // the diagram is still on its way to the stop
+    bool isExploring = false;  // the presenter has stepped or acted, and left the stop
+    bool isBlack = false;
+};
+
+class PresentationController {
+public:
+    PresentationController(Simulation& simulation, Presentation presentation,
+                           std::function<bool()> animates);
+    PresentationController(const PresentationController&) = delete;
+    PresentationController& operator=(const PresentationController&) = delete;
+
+    const PresentationView& view() const { return view_; }
+    const Presentation& presentation() const { return presentation_; }
+    bool hasStops() const { return !presentation_.stops.empty(); }
+    // Null if there is no such stop.
+    const lesson::Stop* stop() const { return stopAt(view_.number); }
+    const lesson::Stop* next() const { return stopAt(view_.number + 1); }
+    std::string describeNext() const;
+    // Since the first key press.
+    int elapsedSeconds() const;
+
+    // Plays to the next stop. A second call on the way jumps there.
+    void forward();
+    // Goes to the previous stop, or back to this one after exploring.
+    void back();
+    void goTo(int number);
+    void step();
+    void stepBack();
+    void togglePlay();
+    // While the screen is black, a command that would move the diagram only shows it again.
+    void setBlack(bool black);
+
+    // Null unless the stop is a question with choices, or its answer.
+    const Votes* votes() const { return votes_; }
+    void typeVotes(int digit);
+    void nextVotes();  // to the next choice, and after the last to the other round
+    void eraseVotes();
+
+    // Call on every frame while the view isMoving.
+    void tick(double seconds);
+
+    Notifier<PresentationController> viewChanged;
+    Notifier<PresentationController> stopEntered;
+
+private:
+    const lesson::Stop* stopAt(int number) const;
+    void setNumber(int number);
+    // Returns true if the screen was black.
+    bool wake();
+    void enter(int number, bool inMotion);
+    lesson::RunPosition startFor(const lesson::Stop& to, const lesson::Stop* previous) const;
+    void arrive();
+    void noticeMove();
+    void noticeRun();
+    void findNote();
+    std::string describeNextStep() const;
+
+    Run& run_;
+    Playback& playback_;
+    LessonFlow& flow_;
+    Presentation presentation_;
+    std::function<bool()> animates_;
+    PresentationView view_;
+    double idleSeconds_ = 0;  // spent on the time after the stop's last step
+    std::optional<std::chrono::steady_clock::time_point> started_;
+    std::map<int, Votes> votesByQuestion_;
+    Votes* votes_ = nullptr;
+    Lifetime lifetime_;
+};
+
+}  // namespace lockstep::session

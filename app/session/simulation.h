@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What every controller acts on. A front end has one for each diagram that it shows.
+#pragma once
+
+#include "session/sandbox_controller.h"
+
+namespace lockstep::session {
+
+struct Simulation {
+    explicit Simulation(const Catalog& catalog) : run(catalog) {}
+
+    Run run;
+    Playback playback{run};
+    LessonFlow flow{run};
+    SandboxController sandbox{run, playback, flow};
+};
+
+}  // namespace lockstep::session
