@@ -236,7 +236,8 @@ TEST_F(Controllers, ReviewKeepsTheGlossaryAndCountsOnlyTheFirstAnswer) {
     ReviewSchedule schedule(shelf);
     ReviewController review(page, schedule, [&] { return today; });
     review.start(false);
-    EXPECT_EQ(review.view().nextDay, ++today);
+    EXPECT_EQ(review.view().nextDay, today + 1);
+    ++today;
 
     review.start(false);
     ASSERT_EQ(review.view().count, 1U);

@@ -4,6 +4,7 @@
 #include "window/lesson/page.h"
 #include "window/lesson/panel.h"
 #include "window/lesson/report.h"
+#include "window/lesson_steps.h"
 #include "window/opened_window.h"
 #include "window/panels/header_bar.h"
 #include "window/presenting/presenting.h"
@@ -255,7 +256,7 @@ TEST_F(Learning, CompletingTheLastLessonOffersTheSummary) {
         ASSERT_EQ(panel.openLesson(QString::fromStdString(lesson->lesson.meta.id)), QString());
         window->enterWorkspace();
         panel.openPage(lesson->lesson.pages.size() - 1);
-        Q_EMIT panel.page().finished();
+        passAllScreens(panel);
         ASSERT_TRUE(panel.showsReport());
         panel.report().nextButton()->click();
         settle();
