@@ -148,20 +148,6 @@ TEST_F(LessonFace, IsNotShownBesideARunOfAnotherTopic) {
     EXPECT_TRUE(lessons().isVisible());
 }
 
-TEST_F(LessonFace, PointsToControlsBelowTheFold) {
-    window->resize(1366, 480);
-    learn(u"system/order"_s);
-    passScreensUntil(lessons(), LessonScreenKind::goal);
-    settle();
-    auto* more = page().content().findChild<QPushButton*>(QString(), Qt::FindDirectChildrenOnly);
-    ASSERT_TRUE(more->isVisible());
-    for (int clicks = 0; clicks < 3 && more->isVisible(); ++clicks)
-        click(more);
-    EXPECT_FALSE(more->isVisible());
-    const QWidget& controls = workspace().taskBar();
-    EXPECT_EQ(controls.visibleRegion().boundingRect().bottom(), controls.rect().bottom());
-}
-
 TEST_F(LessonFace, ABannerCoversNothingAndEndsWithItsScreen) {
     window::Banner& banner = window->banner();
     banner.complain(u"The file opened only in part."_s);

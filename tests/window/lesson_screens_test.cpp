@@ -5,6 +5,7 @@
 #include "figures/view.h"
 #include "lesson/course.h"
 #include "lesson/run.h"
+#include "window/lesson/task_bar.h"
 #include "window/lesson_steps.h"
 #include "window/opened_window.h"
 #include "window/panels/lesson_bar.h"
@@ -172,6 +173,33 @@ TEST_P(LessonScreens, AreFullyVisible) {
         EXPECT_TRUE(lessons().showsReport()) << one.meta.id;
     }
     EXPECT_TRUE(lessons().hasLesson());
+}
+
+using SmallWindow = OpenedWindow;
+
+TEST_F(SmallWindow, PointsToControlsBelowTheFold) {
+    window::LessonPanel& lessons = window->lessonPanel();
+    ASSERT_EQ(lessons.openLesson(u"system/night"_s), QString());
+    window->enterWorkspace();
+    passScreensUntil(lessons, LessonScreenKind::goal);
+    auto* more =
+        lessons.page().content().findChild<QPushButton*>(QString(), Qt::FindDirectChildrenOnly);
+    const QWidget& controls = workspace().taskBar();
+    const auto isCutOff = [&] {
+        return controls.visibleRegion().boundingRect().bottom() < controls.rect().bottom();
+    };
+    int clicks = 0;
+    for (const int height : {700, 600, 400}) {
+        window->resize(1366, height);
+        settle();
+        readToTask(lessons.page());
+        settle();
+        for (; more->isVisible() && clicks < 10; ++clicks)
+            click(more);
+        EXPECT_FALSE(isCutOff()) << height;
+        EXPECT_FALSE(more->isVisible()) << height;
+    }
+    EXPECT_GT(clicks, 0);
 }
 
 std::vector<std::string> courseTopics() {
