@@ -125,6 +125,7 @@ protected:
             QTest::qWait(5);
         }
         QTest::qWait(60);
+        EXPECT_TRUE(QTest::qWaitFor([this] { return !page().controller().ignoresContinue(); }));
     }
 
     // As its solution has it, line by line.
