@@ -434,7 +434,7 @@ type Nothing = Record<string, never>;
 /** Each query's arguments and result. */
 export interface Queries {
     /** The lesson's current screen, which only the engine reads. */
-    bookmark: [object, unknown];
+    bookmark: [object, object];
     look: [{ theme: string; reducesMotion: boolean; isPhone: boolean }, Record<string, string>];
     resize: [{ slot: number; width: number; height: number }, null];
     panel: [{ name: string }, null];
