@@ -2,9 +2,9 @@
 // The flow of every screen, without widgets or a browser.
 #include <gmock/gmock.h>
 
+#include <unistd.h>
 #include <filesystem>
 #include <fstream>
-#include <random>
 
 #include "lesson/reader.h"
 #include "session/lesson_controller.h"
@@ -110,8 +110,7 @@ protected:
     auto state() const { return std::tuple(run().step(), run().time(), run().world().digest()); }
 
     const std::filesystem::path folder =
-        std::filesystem::temp_directory_path() /
-        ("lockstep-flow-" + std::to_string(std::random_device()()));
+        std::filesystem::temp_directory_path() / ("lockstep-flow-" + std::to_string(getpid()));
     const Catalog catalog = allTopics();
     LessonShelf shelf{folder / "progress", {}, LessonShelf::Listing::frontMatter};
     std::shared_ptr<const ShelfLesson> shown;
