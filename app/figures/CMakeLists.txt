@@ -7,7 +7,7 @@ lockstep_folders_with(LOCKSTEP_FIGURE_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}" CMake
 
 add_library(lockstep_figures_catalog STATIC cells.cpp caption.cpp catalog.cpp chart.cpp legend.cpp
   emphasis.cpp graph.cpp panel_layout.cpp view.cpp
-  marks.cpp names.cpp packets.cpp plain.cpp server_ring.cpp
+  marks.cpp names.cpp packets.cpp plain.cpp
   sequence.cpp sequence_layout.cpp sequence_marks.cpp sequence_reader.cpp)
 target_sources(lockstep_figures_catalog PRIVATE graph_layout.cpp graph_traffic.cpp node_graph.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel

@@ -230,11 +230,4 @@ void addLabels(Figure& figure, std::vector<Label> labels, const KeepClear& clear
     }
 }
 
-drawing::Time nextOf(const std::vector<lockstep::Time>& moments, drawing::Time now) {
-    std::optional<drawing::Time> next;
-    for (const lockstep::Time moment : moments)
-        if (moment.count() > now && (!next || moment.count() < *next)) next = moment.count();
-    return next.value_or(now);
-}
-
 }  // namespace lockstep::figures

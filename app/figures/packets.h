@@ -38,16 +38,6 @@ Mark packetMark(MessageId id, const Flight& way, bool isNew);
 // What a message that this step lost leaves behind: a cross at the place where it ended.
 Mark lostMark(MessageId id, const Flight& way, Point place);
 
-// How many left at the same moment for the same server after this one. While no time passes they
-// wait in a row at the sender.
-template <class Packets, class Packet>
-double queuedBehind(const Packets& packets, const Packet& packet) {
-    return static_cast<double>(std::count_if(packets.begin(), packets.end(), [&](auto& other) {
-        return other.from == packet.from && other.to == packet.to && other.sent == packet.sent &&
-               other.id > packet.id;
-    }));
-}
-
 // What a message says of itself, to those who do not see it and to those who point at it.
 struct MessageWords {
     std::string kind;  // "Promise"
@@ -78,8 +68,5 @@ struct LabelRules {
 };
 void addLabels(Figure& figure, std::vector<Label> labels, const KeepClear& clear,
                const LabelRules& rules);
-
-// The first of the moments that is still to come; none: `now`.
-drawing::Time nextOf(const std::vector<lockstep::Time>& moments, drawing::Time now);
 
 }  // namespace lockstep::figures
