@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The headers of other libraries are compiled once for all targets. With GCC
-# only, so that a build with Clang shows an include that is missing.
+# Library and kernel headers are compiled once for all targets. Only GCC does
+# this, so that a build with Clang reveals missing includes.
 
 if(NOT LOCKSTEP_JUMBO OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   return()
@@ -38,7 +38,7 @@ function(lockstep_share_headers target)
   set(headers ${plainHeaders})
   set(libraries lockstep_options)
   if(linked MATCHES "_qt(;|$)|Qt6::|lockstep_(theme|exporting|publish|window)")
-    if(level EQUAL 2) # too few to share them
+    if(NOT level STREQUAL "g") # too few to share them
       return()
     endif()
     string(APPEND name _qt)
@@ -49,6 +49,8 @@ function(lockstep_share_headers target)
     string(APPEND name _tests)
     list(APPEND headers gmock/gmock.h)
     list(APPEND libraries GTest::gmock)
+  else()
+    list(APPEND headers kernel/adapter.h kernel/cluster.h kernel/timeline.h)
   endif()
   set(exceptions -fno-exceptions)
   if("-fexceptions" IN_LIST options OR NOT exceptions IN_LIST options)

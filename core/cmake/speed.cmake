@@ -15,7 +15,7 @@ set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 function(lockstep_level_options result level)
   set(options "")
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT level STREQUAL "g")
-        set(options -finline-functions-called-once)
+    set(options -finline-functions-called-once)
     if(level EQUAL 1)
       set(options -fno-inline-functions-called-once)
     endif()
@@ -27,7 +27,8 @@ endfunction()
 
 # Sets the optimization level of release builds, in this folder and below it.
 # Level 1 compiles in two thirds of the time of level 2, so level 2 is only for
-# code that a benchmark shows to need it.
+# code that a benchmark shows to need it. Level g saves up to another quarter,
+# and suits tests and code that mostly calls Qt or other modules.
 function(lockstep_optimise level)
   lockstep_level_options(options ${level})
   add_compile_options(${options})
