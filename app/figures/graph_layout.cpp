@@ -172,6 +172,9 @@ private:
             Plan grid;
             for (std::size_t columns = 1; columns <= count && std::isinf(grid.width); ++columns)
                 grid = plan(gridPattern(count, columns));
+            // The stagger of a single column must be wide enough for a link to pass a node.
+            const double stagger = count > 2 ? graph_.nodes[members[1]].radius + groupPadding : 0;
+            grid.width = std::max(grid.width, extentOf(members.front()).width + stagger);
             return grid;
         }
         if (count == 4 && isPartitioned()) return plan(gridPattern(count, 2));
@@ -251,6 +254,11 @@ private:
 void layOut(NodeGraph& graph) { GraphLayout(graph, false).run(); }
 
 bool tryLayOut(NodeGraph& graph) { return GraphLayout(graph, false).place({graph.spacing}); }
+
+bool tryTightLayOut(NodeGraph& graph) {
+    GraphLayout layout(graph, false);
+    return layout.place({minLinkLength}) || layout.place({minLinkLength, true, true});
+}
 
 void separateGroups(NodeGraph& graph) {
     GraphLayout layout(graph, true);

@@ -23,19 +23,6 @@ void addCutCross(Mark& mark, Point at) {
     mark.add("cross", crossGlyph(at, cutRadius), stroked(Ink::no, 1.8));
 }
 
-void addZigzag(Mark& mark, Point from, Point to) {
-    constexpr double pitch = 11;
-    const Point along = unit(to - from);
-    const int count = std::max(2, static_cast<int>(distance(from, to) / pitch));
-    Path path;
-    path.moveTo(from);
-    for (int i = 1; i < count; ++i) {
-        path.lineTo(between(from, to, static_cast<double>(i) / count) +
-                    Point{along.y, -along.x} * (i % 2 == 0 ? 4 : -4));
-    }
-    mark.add("line", path.lineTo(to), stroked(Ink::no, 2));
-}
-
 std::string describeLink(const NodeGraph& graph, std::size_t a, std::size_t b) {
     if (graph.isCut(a, b) == graph.isCut(b, a)) {
         return fmt::format("The link between {} and {}{}.", graph.nodes[a].label,
@@ -97,16 +84,10 @@ private:
     }
 
     void addGroupBox(std::size_t index) {
-        const std::string letter =
-            index < 26 ? std::string(1, static_cast<char>('A' + index)) : std::to_string(index + 1);
-        Mark& mark = addMark(figure_, {"side", letter}, Role::decoration, Layer::backdrop, {},
-                             "Side " + letter + " of the partition:");
+        std::vector<std::string> members;
         for (const std::size_t member : graph_.groups[index].members)
-            mark.description += ' ' + graph_.nodes[member].label;
-        mark.description += '.';
-        const Box box{graph_.groups[index].box, 12};
-        mark.add("ground", box, filled(Ink::follower.soft())).style.opacity = 0.35;
-        mark.add("box", box, stroked(Ink::line, 1.2));
+            members.push_back(graph_.nodes[member].label);
+        addSideBox(figure_, index, graph_.groups[index].box, members);
     }
 
     void addGroupTitle(Mark& mark, const NodeGraph::Group& group) {
@@ -254,6 +235,30 @@ void addServerShape(Mark& mark, bool up, double radius, const std::string& name,
                 : outlined(Ink::down.soft(), Ink::down, 1.6, Dash::dashed));
     mark.label("name", names.shortened(name, 2 * radius - 8, size::heading, Weight::bold), {},
                size::heading, Weight::bold, up ? Ink::text : Ink::down);
+}
+
+void addSideBox(Figure& figure, std::size_t index, const Rect& box,
+                const std::vector<std::string>& members) {
+    const std::string letter =
+        index < 26 ? std::string(1, static_cast<char>('A' + index)) : std::to_string(index + 1);
+    Mark& mark =
+        addMark(figure, {"side", letter}, Role::decoration, Layer::backdrop, {},
+                fmt::format("Side {} of the partition: {}.", letter, text::join(members, " ")));
+    mark.add("ground", Box{box, 12}, filled(Ink::follower.soft())).style.opacity = 0.35;
+    mark.add("box", Box{box, 12}, stroked(Ink::line, 1.2));
+}
+
+void addZigzag(Mark& mark, Point from, Point to) {
+    constexpr double pitch = 11;
+    const Point along = unit(to - from);
+    const int count = std::max(2, static_cast<int>(distance(from, to) / pitch));
+    Path path;
+    path.moveTo(from);
+    for (int i = 1; i < count; ++i) {
+        path.lineTo(between(from, to, static_cast<double>(i) / count) +
+                    Point{along.y, -along.x} * (i % 2 == 0 ? 4 : -4));
+    }
+    mark.add("line", path.lineTo(to), stroked(Ink::no, 2));
 }
 
 void addCutIcon(Mark& mark) {

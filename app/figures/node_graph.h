@@ -89,6 +89,8 @@ NodeGraph graphOf(const World& world, const Rect& area, double radius) {
 void layOut(NodeGraph& graph);
 // The same, but only if the nodes fit with the preferred spacing.
 bool tryLayOut(NodeGraph& graph);
+// Or with the shortest links, in a grid if a ring does not fit.
+bool tryTightLayOut(NodeGraph& graph);
 // For nodes that the topic has placed: moves them only if there is a partition. Nodes in rows keep
 // their height, and nodes in columns their horizontal position.
 void separateGroups(NodeGraph& graph);
@@ -149,6 +151,11 @@ Label labelBeside(const NodeGraph::Node& node, const std::string& text);
 // A server with no particular role.
 void addServerShape(Mark& mark, bool up, double radius, const std::string& name,
                     const Names& names = Names({}));
+
+// The box of the nth partition group, and the line between two groups.
+void addSideBox(Figure& figure, std::size_t index, const Rect& box,
+                const std::vector<std::string>& members);
+void addZigzag(Mark& mark, Point from, Point to);
 
 // For legends.
 void addCutIcon(Mark& mark);

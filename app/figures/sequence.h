@@ -38,6 +38,7 @@ struct SequenceLane {
     SequenceLines card = {};
     // Replaces the standard head.
     std::function<void(Figure&, Point center, double radius)> drawHead = {};
+    int group = 0;  // in a partition; the lanes of a group are drawn together
 };
 
 struct SequenceEvent {

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "drawing/transform.h"
-#include "figures/graph.h"
+#include "figures/node_graph.h"
 #include "figures/packets.h"
 #include "figures/sequence_layout.h"
 
@@ -47,6 +47,7 @@ public:
         for (const SequenceLane& lane : sequence_.lanes)
             labels.push_back(lane.label);
         const Names names(std::move(labels));
+        addPartition();
         for (const std::size_t lane : sequence_.rows) {
             addLine(lane);
             addHead(sequence_.lanes[lane], layout_.laneY[lane], names);
@@ -81,6 +82,29 @@ private:
                        {center.x, y + height / 2}, line.size,
                        &line == lines.data() ? Weight::semibold : Weight::medium, line.ink);
             y += height;
+        }
+    }
+
+    // Only the heads are boxed, because earlier messages may have crossed between the groups.
+    void addPartition() {
+        const auto& rows = sequence_.rows;
+        const double reach =
+            std::min(layout_.pitch / 2 - 5, std::max(14.0, layout_.headRadius + 6));
+        std::size_t side = 0;
+        for (std::size_t first = 0, end = 0; first < rows.size(); first = end, ++side) {
+            std::vector<std::string> members;
+            const int group = sequence_.lanes[rows[first]].group;
+            for (; end < rows.size() && sequence_.lanes[rows[end]].group == group; ++end)
+                members.push_back(sequence_.lanes[rows[end]].label);
+            if (members.size() == rows.size()) return;
+            const double top = layout_.laneY[rows[first]];
+            const double height = layout_.laneY[rows[end - 1]] - top + 2 * reach;
+            addSideBox(figure_, side, {-3, top - reach, layout_.left + 6, height}, members);
+            if (side == 0) continue;
+            addZigzag(
+                addMark(figure_, {"partition", side}, Role::note, Layer::links,
+                        {0, top - layout_.pitch / 2}, "No messages cross the network partition."),
+                {}, {layout_.left, 0});
         }
     }
 

@@ -143,8 +143,10 @@ TEST_F(CapFigure, AWaitingClientCountsItsRepliesButHidesTheQuorumFromAQuestion) 
     Lab lab("topic cap");
     lab.plays("partition S1 | S2 S3\nread C1 x\nrun 100 ms");
     const auto stateIn = [](const drawing::Figure& figure) {
-        const drawing::Part& state = drawing::findMark(figure, "server/C1")->parts.back();
-        return std::get<drawing::Text>(state.shape).words;
+        std::string last;
+        for (const drawing::Part& part : drawing::findMark(figure, "server/C1")->parts)
+            if (const auto* text = std::get_if<drawing::Text>(&part.shape)) last = text->words;
+        return last;
     };
     EXPECT_EQ(stateIn(drawn(lab)), "1 of 2 replies");
     EXPECT_EQ(stateIn(drawnHiding(lab, drawing::everyFact)), "1 reply");

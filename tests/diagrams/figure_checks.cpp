@@ -41,6 +41,13 @@ std::vector<const drawing::Mark*> boxesAround(const drawing::Figure& figure, dra
     return boxes;
 }
 
+// In a sequence diagram, an arrow shows the way of a message.
+bool hasArrow(const drawing::Figure& figure, const drawing::Mark& packet) {
+    return std::any_of(figure.marks.begin(), figure.marks.end(), [&](const drawing::Mark& mark) {
+        return mark.of == packet.id && mark.layer == drawing::Layer::links;
+    });
+}
+
 }  // namespace
 
 Problems partitionProblems(const drawing::Figure& figure, const AnyWorld& world) {
@@ -82,11 +89,14 @@ Problems messageProblems(const drawing::Figure& figure, const AnyWorld& world) {
         const drawing::Mark* mark = findMark(figure, drawing::ItemId("packet", message.id).key());
         if (!mark) {
             ++missing;
+        } else if (hasArrow(figure, *mark)) {
+            return;
         } else if (!mark->flight || distance(mark->flight->from, mark->flight->to) < 2) {
             problems.push_back(fmt::format("message {} does not travel", message.id));
         }
     });
-    if (missing > 0 && !findMark(figure, drawing::ItemId("omitted", "messages", missing).key()))
+    if (missing > 0 && !findMark(figure, drawing::ItemId("omitted", "messages", missing).key()) &&
+        !findMark(figure, drawing::ItemId("omitted", missing).key()))
         problems.push_back(fmt::format("{} messages are neither drawn nor counted", missing));
     return problems;
 }

@@ -31,12 +31,12 @@ int countWith(const drawing::Figure& figure, const std::string& prefix, const st
     return count;
 }
 
-TEST(TightRoom, EachRequestForAVoteHasItsLabel) {
+TEST(TightRoom, ABroadcastRequestForVotesHasOneLabel) {
     for (const drawing::Size room : {figures::slideDiagramSize, {626, 560}, {826, 464}})
         for (const std::string server : {"S1", "S2", "S3", "S4", "S5"})
             EXPECT_EQ(
                 countWith(endOf("raft", "servers 5\ntimeout " + server, room), "packet/", "words"),
-                4)
+                1)
                 << server << " at " << room.width;
 }
 

@@ -95,6 +95,7 @@ private:
         lane.description = label + " has " + text::count(process.events.size(), "event") + '.';
         lane.tip = step_.label(id) + timestampsTip(world_, process.stamps);
         lane.isDown = !world_.cluster.up(id);
+        lane.group = world_.cluster.machine(id).group;
         lane.action = label + "'s timeline. Select it to add an event.";
         if (clocks_.physical) {
             const Phrase reading =

@@ -40,6 +40,7 @@ public:
         for (const ServerId id : ServerSet::firstOf(core::generalCount)) {
             SequenceLane lane{{"server", step_.name(id)}, step_.label(id)};
             lane.isDown = !world_.cluster.up(id);
+            lane.group = world_.cluster.machine(id).group;
             lane.drawHead = [this, id](Figure& figure, Point center, double radius) {
                 addServer(figure, step_, id, center, radius, "general");
             };

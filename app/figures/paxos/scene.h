@@ -96,9 +96,6 @@ const char* messageName(const protocol::Message& message);
 // "Accept x (1.P1)", or briefly "Accept x".
 Phrase messageLabel(const protocol::World& world, const protocol::Message& message, bool isBrief);
 Ink messageInk(const protocol::World& world, const protocol::Message& message);
-// A message in flight, with its head and tooltip.
-Mark messageMark(const protocol::World& world, const FlyingPacket& packet, const Flight& flight,
-                 bool isNew);
 
 // "P1 is preparing ballot 2.P1, with 1 of 2 promises."
 Phrase sentenceOf(const protocol::World& world, const protocol::Proposer& proposer);

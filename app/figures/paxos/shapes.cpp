@@ -18,19 +18,6 @@ Ink messageInk(const protocol::World& world, const protocol::Message& message) {
                : inkOf(world, protocol::ballotOf(message));
 }
 
-Mark messageMark(const protocol::World& world, const FlyingPacket& packet, const Flight& flight,
-                 bool isNew) {
-    Mark mark = packetMark(packet.id, flight, isNew);
-    const MessageWords words = wordsOf(world, packet);
-    mark.description = words.sentence();
-    mark.tip = words.tip(packet.sent, packet.due, packet.id);
-    const PacketLook look = std::holds_alternative<protocol::Nack>(packet.body) ? PacketLook::no
-                            : protocol::isRequest(packet.body) ? PacketLook::request
-                                                               : PacketLook::yes;
-    addPacketShape(mark, look, messageInk(world, packet.body), flight.to - flight.from, packetSize);
-    return mark;
-}
-
 void addHeadShape(Mark& mark, Look look, Ink ink, bool up, const std::string& name) {
     const Style style = outlined(ink.soft(), ink, up ? 2.2 : 1.6, up ? Dash::solid : Dash::dashed);
     if (look == Look::proposer)
