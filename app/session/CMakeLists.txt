@@ -27,6 +27,7 @@ add_library(lockstep_session STATIC
     setting_scale.cpp
     shelf.cpp
     shelf_text.cpp
+    target_picker.cpp
     task_text.cpp
     timed_replay.cpp
     violation_search.cpp

@@ -58,7 +58,7 @@ std::optional<ComparisonRun> ComparisonRun::start(const lesson::Lesson& lesson,
     ComparisonRun comparison;
     comparison.question_ = lesson::plainText(ask.text);
     comparison.remark_ = lesson::plainText(ask.choices[choice].feedback);
-    comparison.panels_ = lesson::viewOfFeedback(lesson, page, piece).panels;
+    comparison.view_.panels = lesson::viewOfFeedback(lesson, page, piece).panels;
     comparison.frames_ = lesson::inStep(*original.run, *tested.run, {original.start, tested.start});
     comparison.sides_[0] = {std::move(original), "Original run", rightAnswer, rightAnswer, {}};
     // The comparison run may refute its answer, so the heading must not state it as a fact.
@@ -85,6 +85,17 @@ int ComparisonRun::millisecondsPerFrame() const {
 
 Step ComparisonRun::stepOf(std::size_t side, std::size_t frame) const {
     return side == 0 ? frames_[frame].left : frames_[frame].right;
+}
+
+void ComparisonRun::open(std::size_t side, LessonFlow& flow) const {
+    flow.openPage({}, sides_[side].trial.run);
+    flow.setView(view_);
+}
+
+Time ComparisonRun::timeAfter(std::size_t frame, std::size_t side, double fraction) const {
+    const Timeline& run = *sides_[side].trial.run;
+    const Time gap = std::max(Time{}, run.timeAt(stepOf(side, frame + 1)) - run.time());
+    return run.time() + std::chrono::duration_cast<Time>(gap * fraction);
 }
 
 void ComparisonRun::show(std::size_t frame, std::size_t side, Run& run) const {

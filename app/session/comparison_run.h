@@ -10,7 +10,7 @@
 #include "lesson/outline.h"
 #include "lesson/side_by_side.h"
 #include "lesson/trial.h"
-#include "session/run.h"
+#include "session/lesson_flow.h"
 
 namespace lockstep::session {
 
@@ -37,7 +37,8 @@ public:
     const Side& side(std::size_t index) const { return sides_[index]; }
     const std::string& question() const { return question_; }
     const std::string& remark() const { return remark_; }  // the choice's feedback
-    const std::vector<lesson::Reference>& panels() const { return panels_; }
+    // Shows a side's run with the panels of the question.
+    void open(std::size_t side, LessonFlow& flow) const;
 
     // A frame is a pair of steps that are shown together.
     std::size_t frameCount() const { return frames_.size(); }
@@ -45,6 +46,8 @@ public:
     Step stepOf(std::size_t side, std::size_t frame) const;
     // Moves a run that has adopted this side's timeline.
     void show(std::size_t frame, std::size_t side, Run& run) const;
+    // The time to draw, this fraction of the way from the frame on screen to the next one.
+    Time timeAfter(std::size_t frame, std::size_t side, double fraction) const;
 
     // At the steps where both timelines are now.
     Difference difference() const;
@@ -55,7 +58,7 @@ private:
     std::array<Side, 2> sides_;
     std::string question_;
     std::string remark_;
-    std::vector<lesson::Reference> panels_;
+    lesson::View view_;
     std::vector<lesson::StepPair> frames_;
 };
 

@@ -136,6 +136,12 @@ std::string healRefusal(const Timeline& timeline) {
     return "this topic has no network";
 }
 
+Offer healOffer(const Timeline& timeline) {
+    std::string reason = healRefusal(timeline);
+    if (!reason.empty()) reason = text::message("Nothing to heal: {reason}.", {{"reason", reason}});
+    return {{}, {Verb::healAll, {}, {}, 0, 0}, {}, reason};
+}
+
 Prompt promptFor(const Offer& offer, const Timeline& timeline) {
     constexpr std::string_view ellipsis = "…";
     const TopicInfo& topic = timeline.topic().info();

@@ -36,6 +36,8 @@ std::optional<ItemMenu> menuFor(const drawing::ItemId& item,
 std::optional<Action> isolate(const std::vector<std::string>& servers, const Timeline& timeline);
 // Why there is nothing to heal; empty if there is.
 std::string healRefusal(const Timeline& timeline);
+// Its refusal is a whole sentence, for the status line.
+Offer healOffer(const Timeline& timeline);
 
 struct Prompt {
     std::string title;        // "S1: Send a request"

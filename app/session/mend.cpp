@@ -30,10 +30,10 @@ bool hasFlaws(const Timeline& timeline, Step until) {
     return false;
 }
 
-Mended mend(const Timeline& broken) {
-    Mended result{script::replayWithoutFlaws(broken), 0, {}, {}};
+RestoredRun withRulesRestored(const Timeline& broken) {
+    RestoredRun result{script::replayWithoutFlaws(broken), 0, {}, {}};
     if (!result.timeline) return result;
-    const Timeline& mended = *result.timeline;
+    const Timeline& restored = *result.timeline;
     const auto lineOf = [](const Timeline& run, Step step) {
         return toText(run.actionAt(step), run.topic().info(), run.setup());
     };
@@ -42,20 +42,20 @@ Mended mend(const Timeline& broken) {
         if (broken.actionAt(then).verb == Verb::setFlaw) continue;
         ++now;
         const std::string line = lineOf(broken, then);
-        if (now > mended.stepCount() || lineOf(mended, now) != line) {
+        if (now > restored.stepCount() || lineOf(restored, now) != line) {
             result.differs = now - 1;
             result.impossible = line;
             return result;
         }
-        const Events& is = mended.eventsAt(now);
+        const Events& is = restored.eventsAt(now);
         const Events& was = broken.eventsAt(then);
         const auto [first, other] = std::mismatch(
             is.begin(), is.end(), was.begin(), was.end(), [&](const Event& a, const Event& b) {
-                return hasSameOutcome(a, mended.setup(), b, broken.setup());
+                return hasSameOutcome(a, restored.setup(), b, broken.setup());
             });
         if (first == is.end() && other == was.end()) continue;
         result.differs = now;
-        if (first != is.end()) result.instead = told(*first, mended.setup()).what;
+        if (first != is.end()) result.instead = told(*first, restored.setup()).what;
         return result;
     }
     return result;

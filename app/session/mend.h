@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The same run with its rules mended: what would have happened had no rule been broken on purpose.
+// Replays a run without its flaws, for "Restore the rule".
 #pragma once
 
 #include <memory>
@@ -9,7 +9,7 @@
 
 namespace lockstep::session {
 
-struct Mended {
+struct RestoredRun {
     std::shared_ptr<Timeline> timeline;
     Step differs = 0;        // the first step after which it goes another way; 0 if it does not
     std::string instead;     // what happens there now; empty if nothing does
@@ -17,7 +17,7 @@ struct Mended {
 };
 
 // The run as far as it stands, with every rule in force.
-Mended mend(const Timeline& broken);
+RestoredRun withRulesRestored(const Timeline& broken);
 
 // Whether any rule is broken on purpose, at the start or on the way up to this step.
 bool hasFlaws(const Timeline& timeline, Step until);

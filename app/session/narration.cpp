@@ -40,16 +40,22 @@ Narration narrate(const Timeline& timeline, Citations citations) {
     return narration;
 }
 
+bool hidesFlaws(const lesson::View& view) {
+    return std::any_of(view.hiddenFacts.begin(), view.hiddenFacts.end(),
+                       [](const lesson::Reference& fact) { return fact.name == "flaws"; });
+}
+
+bool isHidden(const Event* event, const lesson::View& view) {
+    return event && event->sentence.flaw && hidesFlaws(view);
+}
+
 Narration narrateInLesson(const Timeline& timeline, const lesson::View& view) {
     if (view.isAsking) return {"Waiting for your answer.", "The narration is hidden until then."};
     if (timeline.step() == 0 && timeline.currentBreaks().empty())
         return {"This is the initial state.", "No steps have been taken yet."};
     Narration narration = narrate(timeline, Citations::omit);
-    const bool hidesFlaws =
-        std::any_of(view.hiddenFacts.begin(), view.hiddenFacts.end(),
-                    [](const lesson::Reference& fact) { return fact.name == "flaws"; });
-    if (hidesFlaws && narration.event && narration.event->sentence.flaw)
-        return {"Watch this step closely.", "Its narration is hidden until you identify the bug."};
+    if (isHidden(narration.event, view))
+        return {hiddenEventText, "Its narration is hidden until you identify the bug."};
     return narration;
 }
 
@@ -81,6 +87,13 @@ std::vector<Step> flawedSteps(const Timeline& timeline) {
     for (const Mark& mark : timeline.flawMarks())
         if (steps.empty() || mark.step > steps.back() + gap) steps.push_back(mark.step);
     return steps;
+}
+
+std::optional<Break> firstViolation(const Timeline& timeline) {
+    std::optional<Break> first;
+    for (const Break& found : timeline.breaks())
+        if (!first || found.step < first->step) first = found;
+    return first;
 }
 
 std::string describeInvariants(const Timeline& timeline) {

@@ -2,6 +2,7 @@
 // What a step's events come to in words: the one that matters most, and why.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,12 @@ Narration narrate(const Timeline& timeline, Citations citations = Citations::kee
 // that could answer it. Neither is a flawed step, if the view hides the fact `flaws`.
 Narration narrateInLesson(const Timeline& timeline, const lesson::View& view);
 
+// True while the learner is asked to identify a flaw, which nothing on screen may then name.
+bool hidesFlaws(const lesson::View& view);
+bool isHidden(const Event* event, const lesson::View& view);
+// Replaces the text of a hidden event.
+inline constexpr const char* hiddenEventText = "Watch this step closely.";
+
 // The color of the bar beside the narration. It only repeats what the sentence says.
 drawing::Ink inkOf(const Narration& narration);
 
@@ -35,6 +42,8 @@ drawing::Ink inkOf(const Narration& narration);
 // one mark stands for all the steps that are too close to tell apart.
 std::vector<Step> flawedSteps(const Timeline& timeline);
 
+// The earliest violation on the current branch, which may be after the current step.
+std::optional<Break> firstViolation(const Timeline& timeline);
 // "All 6 invariants hold", for a step at which none is violated.
 std::string describeInvariants(const Timeline& timeline);
 

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <functional>
+#include <list>
 #include <memory>
 #include <optional>
 #include <utility>
-#include <vector>
 
 namespace lockstep::session {
 
@@ -40,7 +40,7 @@ private:
             if (!observer.token || !observer.token->expired()) observer.call(args...);
     }
 
-    std::vector<Observer> observers_;
+    std::list<Observer> observers_;  // an observer may subscribe another while it is notified
 };
 
 }  // namespace lockstep::session

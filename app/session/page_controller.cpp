@@ -289,15 +289,22 @@ void PageController::followLink(lesson::LinkKind kind, const std::string& target
 
 // --- Goals --------------------------------------------------------------------------------------
 
-void PageController::useTool(const lesson::Tool& tool) {
+std::optional<TargetPicker> PageController::useTool(const lesson::Tool& tool) {
     using Kind = lesson::Tool::Kind;
-    if (screen() != Screen::goal) return;
+    if (screen() != Screen::goal) return std::nullopt;
     finishTool();
     const Timeline& timeline = simulation_.run.timeline();
-    if (tool.kind == Kind::settle && !anythingInFlight(timeline.world()))
-        return simulation_.run.tell("No messages are in flight.");
+    if (tool.kind == Kind::action) {
+        simulation_.playback.pause();
+        return pickerFor(tool, timeline);
+    }
     const bool takesTime = tool.kind == Kind::pass || tool.kind == Kind::settle;
-    playCommands(toolCommand(tool, timeline), takesTime && animates_());
+    if (tool.kind == Kind::settle && !anythingInFlight(timeline.world())) {
+        simulation_.run.tell("No messages are in flight.");
+    } else {
+        playCommands(toolCommand(tool, timeline), takesTime && animates_());
+    }
+    return std::nullopt;
 }
 
 // The steps are recorded first and then played, so that motion cannot change the result.

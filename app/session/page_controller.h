@@ -12,6 +12,7 @@
 #include "session/comparison_run.h"
 #include "session/shelf.h"
 #include "session/simulation.h"
+#include "session/target_picker.h"
 #include "session/task_state.h"
 
 namespace lockstep::session {
@@ -130,8 +131,8 @@ public:
     void replay();
 
     // --- A goal.
-    // Runs a tool that needs no further input.
-    void useTool(const lesson::Tool& tool);
+    // Runs a tool. For an action, it pauses and returns the picker that leads to the action.
+    std::optional<TargetPicker> useTool(const lesson::Tool& tool);
     // Call before any other control acts, so that the result does not depend on the click's timing.
     void finishTool();
     void rewind();

@@ -41,7 +41,6 @@ public:
     void playRecording(const lesson::Recording& recording);
     // Moves on by this much real time.
     void advance(double seconds);
-    bool isGliding() const { return gliding_; }
 
     double speed() const { return speed_; }
     void setSpeed(double speed);  // clamped to slowest..fastest

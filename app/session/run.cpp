@@ -101,21 +101,21 @@ void Run::exchange(std::shared_ptr<Timeline> timeline, const RunFile& file) {
     moved.notify(Move::jump);
 }
 
-void Run::mendRules() {
+void Run::restoreRules() {
     timeline_->seek(timeline_->stepCount());
-    const Mended mended = mend(*timeline_);
-    if (!mended.timeline) return;
-    adopt(mended.timeline, {});
-    if (mended.impossible.empty() && mended.differs == 0)
+    const RestoredRun restored = withRulesRestored(*timeline_);
+    if (!restored.timeline) return;
+    adopt(restored.timeline, {});
+    if (restored.impossible.empty() && restored.differs == 0)
         return message.notify("Rule restored. The same steps no longer violate an invariant.");
-    goTo(mended.differs);
-    if (!mended.impossible.empty()) {
+    goTo(restored.differs);
+    if (!restored.impossible.empty()) {
         message.notify(text::message("Rule restored. The step \u201c{step}\u201d no longer occurs.",
-                                     {{"step", mended.impossible}}));
-    } else if (mended.instead.empty()) {
+                                     {{"step", restored.impossible}}));
+    } else if (restored.instead.empty()) {
         message.notify("Rule restored. This step now has fewer effects.");
     } else {
-        message.notify(text::message("Rule restored. {outcome}", {{"outcome", mended.instead}}));
+        message.notify(text::message("Rule restored. {outcome}", {{"outcome", restored.instead}}));
     }
 }
 

@@ -72,7 +72,7 @@ public:
     // The same without notifying `replacing`, for when the old timeline needs no saving.
     void exchange(std::shared_ptr<Timeline> timeline, const RunFile& file);
     // Replays the run without its flaws and goes to the first step that differs.
-    void mendRules();
+    void restoreRules();
 
     // --- Acting.
     std::string act(const Action& action);

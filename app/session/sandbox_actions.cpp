@@ -185,14 +185,6 @@ std::optional<Action> partitionInHalf(const Timeline& timeline) {
     return partition(sides, timeline.setup());
 }
 
-std::optional<SandboxAction> actionFor(Verb verb, const TopicInfo& topic) {
-    if (verb == Verb::cut) verb = Verb::cutBoth;
-    if (verb == Verb::heal || verb == Verb::healBoth) verb = Verb::healAll;
-    for (const SandboxAction& action : allActions(topic))
-        if (verbNamed(action.verb, topic) == verb) return action;
-    return std::nullopt;
-}
-
 std::string describeFlaws(FlawSet flaws) {
     const int count = std::popcount(flaws.bits());
     if (count == 0) return "Break a rule";

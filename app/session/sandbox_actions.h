@@ -34,9 +34,6 @@ std::vector<Offer> offersFor(const SandboxAction& action, const Timeline& timeli
 // Separates the first half of the servers from the rest. Requires a network and two servers.
 std::optional<Action> partitionInHalf(const Timeline& timeline);
 
-// The action for a verb that a goal offers. Returns nothing if the topic does not list it.
-std::optional<SandboxAction> actionFor(Verb verb, const TopicInfo& topic);
-
 // The label of the flaws button: "Break a rule" or "2 rules broken".
 std::string describeFlaws(FlawSet flaws);
 

@@ -68,4 +68,16 @@ CourseProgress progressIn(const ShelfCourse& course, const LessonShelf& shelf) {
     return total;
 }
 
+std::vector<std::string> excerptPieces(const lesson::SearchHit& hit) {
+    std::vector<std::string> pieces;
+    std::size_t done = 0;
+    for (const lesson::SearchHit::Highlight& highlight : hit.highlights) {
+        pieces.push_back(hit.excerpt.substr(done, highlight.start - done));
+        pieces.push_back(hit.excerpt.substr(highlight.start, highlight.size));
+        done = highlight.start + highlight.size;
+    }
+    pieces.push_back(hit.excerpt.substr(done));
+    return pieces;
+}
+
 }  // namespace lockstep::session

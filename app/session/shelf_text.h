@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "session/shelf.h"
 
@@ -22,5 +23,9 @@ struct CourseProgress {
     double share = 0;
 };
 CourseProgress progressIn(const ShelfCourse& course, const LessonShelf& shelf);
+
+inline constexpr std::size_t maxSearchResults = 30;
+// Alternates between plain and highlighted text, starting and ending with plain.
+std::vector<std::string> excerptPieces(const lesson::SearchHit& hit);
 
 }  // namespace lockstep::session

@@ -5,6 +5,7 @@
 #include "drawing/slide_page.h"
 #include "drawing/transform.h"
 #include "lesson/images.h"
+#include "session/narration.h"
 #include "slides/lesson_view.h"
 
 namespace lockstep::slides {
@@ -38,6 +39,8 @@ figures::View Renderer::viewOf(const Slide& slide, drawing::Size size) const {
     if (view.state.reserved.empty() && reserved != reserved_.end())
         view.state.reserved = reserved->second;
     if (lesson::positionOf(*slide.run) != slide.at) lesson::moveTo(*slide.run, slide.at);
+    if (slide.caption.empty() && session::isHidden(mainEvent(slide.run->events()), slide.view))
+        view.captionText = session::hiddenEventText;
     return view;
 }
 

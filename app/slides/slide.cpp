@@ -74,10 +74,11 @@ Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view) {
     slide.run = run;
     slide.at = lesson::positionOf(*run);
     slide.view = view;
-    slide.title = narration.what;
+    const bool isHidden = session::isHidden(narration.event, view);
+    slide.title = isHidden ? session::hiddenEventText : narration.what;
     addPlain(slide.blocks, Block::Kind::lead, slide.title);
     // At the start, the narration only explains the window's controls.
-    if (!view.isAsking && run->step() > 0) {
+    if (!view.isAsking && !isHidden && run->step() > 0) {
         slide.notes = session::narrate(*run).why;
         addPlain(slide.blocks, Block::Kind::text, narration.why);
     }

@@ -129,15 +129,7 @@ void ActionMenus::addOffer(QMenu& menu, const QString& label, const Offer& offer
     connect(action, &QAction::triggered, this, [this, offer, at] { perform(offer, at); });
 }
 
-QString ActionMenus::healRefusal() const {
-    return QString::fromStdString(session::healRefusal(session_.timeline()));
-}
-
-void ActionMenus::heal() {
-    const QString refusal = healRefusal();
-    if (refusal.isEmpty()) return perform(Action{Verb::healAll, {}, {}, 0, 0});
-    session_.tell(tr("Nothing to heal: %1.").arg(refusal));
-}
+void ActionMenus::heal() { perform(session::healOffer(session_.timeline()), {}); }
 
 QMenu* ActionMenus::newMenu() {
     auto* menu = new QMenu(window_);
@@ -174,12 +166,10 @@ void ActionMenus::popUpWorld(QPoint at) {
     makeFirstActive(*menu);
 }
 
-void ActionMenus::perform(const Action& action) {
-    const QString why = session_.act(action);
-    if (!why.isEmpty()) session_.tell(why);
-}
+void ActionMenus::perform(const Action& action) { session_.run().tell(session_.run().act(action)); }
 
 void ActionMenus::perform(const Offer& offer, QPoint at) {
+    if (!offer.refusal.empty()) return session_.run().tell(offer.refusal);
     if (offer.open.empty()) return perform(offer.action);
     (new InputPopup(session_, offer, window_))->openAt(at);
 }
@@ -210,8 +200,8 @@ InputPopup::InputPopup(Session& session, const Offer& offer, QWidget* parent)
       session_(session),
       offer_(offer),
       field_(new QLineEdit(this)),
-      fault_(new QLabel(this)),
-      go_(new QPushButton(tr("Apply"), this)) {
+      fault_(makeLabel({}, "small", this)),
+      go_(makeButton(tr("Apply"), "primary", this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setRole(this, "card");
     const session::Prompt prompt = session::promptFor(offer_, session_.timeline());
@@ -224,18 +214,11 @@ InputPopup::InputPopup(Session& session, const Offer& offer, QWidget* parent)
     field_->setText(QString::fromStdString(prompt.suggestion));
     field_->setMinimumWidth(220);
     field_->selectAll();
-    setRole(go_, "primary");
-    setRole(fault_, "small");
     setState(fault_, "no");
-    fault_->setWordWrap(true);
     fault_->hide();
     auto* row = new QHBoxLayout;
-    row->addWidget(field_, 1);
-    row->addWidget(go_);
-    auto* layout = columnIn(this, {14, 12, 14, 12}, -1);
-    layout->addWidget(label);
-    layout->addLayout(row);
-    layout->addWidget(fault_);
+    addToBox(row, {{field_, 1}, go_});
+    addToBox(columnIn(this, {14, 12, 14, 12}, -1), {label, row, fault_});
     connect(field_, &QLineEdit::textChanged, this, &InputPopup::check);
     connect(field_, &QLineEdit::returnPressed, this, &InputPopup::perform);
     connect(go_, &QPushButton::clicked, this, &InputPopup::perform);

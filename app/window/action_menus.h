@@ -45,8 +45,6 @@ public:
     std::optional<Action> partedFromTheRest(const QStringList& servers) const;
     // Ends partition and cuts, or says that there are none.
     void heal();
-    // Why there is nothing to heal; empty if there is.
-    QString healRefusal() const;
 
 private:
     void addOffer(QMenu& menu, const QString& label, const Offer& offer, QPoint at);

@@ -10,11 +10,12 @@
 
 #include "base/text.h"
 #include "nodes/program.h"
+#include "session/narration.h"
 #include "session/sandbox_settings.h"
 #include "theme/style_sheet.h"
-#include "window/panels/header_bar.h"
 #include "window/runs/recorded_copy.h"
 #include "window/runs/run_files.h"
+#include "window/widgets/call_later.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 #include "window/widgets/sheet.h"
@@ -125,9 +126,7 @@ QWidget* Comparison::makeChoice() {
     area->setFrameShape(QFrame::NoFrame);
     area->setWidget(list);
     area->setMinimumHeight(look_.pixels(usesProgram ? 48 : 340));
-    auto* column = columnIn(page, {}, -1);
-    column->addWidget(lead);
-    column->addWidget(area, 1);
+    addToBox(columnIn(page, {}, -1), {lead, {area, 1}});
     return page;
 }
 
@@ -261,8 +260,9 @@ void CompareWindow::refreshHeader(std::size_t side) {
         if ((bits >> i & 1U) != 0) broken << QString::fromUtf8(invariants[i].title);
     }
     setState(invariants_[side], broken.isEmpty() ? "yes" : "no");
-    invariants_[side]->setText(broken.isEmpty() ? u"✓ "_s + wordsOfClaims(timeline)
-                                                : tr("✕ Violated: %1").arg(broken.join(u", "_s)));
+    invariants_[side]->setText(
+        broken.isEmpty() ? QString::fromStdString("✓ " + session::describeInvariants(timeline))
+                         : tr("✕ Violated: %1").arg(broken.join(u", "_s)));
 }
 
 QString CompareWindow::describeDifference() const {
@@ -301,10 +301,7 @@ void CompareWindow::keyPressEvent(QKeyEvent* event) {
 void CompareWindow::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     // The pictures are laid out once the columns have their widths.
-    auto* later = new QTimer(this);
-    later->setSingleShot(true);
-    later->callOnTimeout(this, [this] { goTo(0); });
-    later->start(0);
+    callAfter(0, this, [this] { goTo(0); });
     setFocus();
 }
 

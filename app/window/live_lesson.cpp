@@ -82,11 +82,8 @@ LiveLesson::LiveLesson(Parts parts, QWidget* parent)
     close->setAccessibleName(tr("Dismiss"));
     setRole(close, "link");
     auto* top = new QHBoxLayout;
-    top->addWidget(summary_, 1);
-    top->addWidget(close);
-    auto* column = columnIn(this, {24, 4, 12, 10}, 2);
-    column->addLayout(top);
-    column->addWidget(problems_);
+    addToBox(top, {{summary_, 1}, close});
+    addToBox(columnIn(this, {24, 4, 12, 10}, 2), {top, problems_});
     setState(this, "warning");
     setStyleSheet(u"QFrame[state=\"warning\"] { border-radius: 0; }"_s);
     hide();
@@ -127,24 +124,25 @@ void LiveLesson::apply(const LessonCheck& check) {
 
 // A presentation cannot change its stops, so a new one takes its place.
 void LiveLesson::reloadPresentation(const std::shared_ptr<const ShelfLesson>& lesson) {
-    Wall* wall = parts_.presenting.wall();
+    PresentationWindow* audience = parts_.presenting.audienceWindow();
     const ShelfLesson& before = *parts_.lessons.lesson();
-    if (!wall || !wall->player().stop() ||
-        wall->player().presentation().title != before.lesson.meta.title)
+    if (!audience || !audience->player().stop() ||
+        audience->player().presentation().title != before.lesson.meta.title)
         return;
-    const std::size_t page = lesson::findCounterparts(before.outline, lesson->outline)
-                                 .pageFor(wall->player().stop()->page, lesson->lesson.pages.size());
-    const int stop = stopWithinPage(wall->player());
+    const std::size_t page =
+        lesson::findCounterparts(before.outline, lesson->outline)
+            .pageFor(audience->player().stop()->page, lesson->lesson.pages.size());
+    const int stop = stopWithinPage(audience->player());
     const bool showsNotes = parts_.presenting.presenter()->isVisible();
     const auto resume = [this, lesson, page, stop, showsNotes] {
         Presenting& presenting = parts_.presenting;
-        if (presenting.wall()) return;
+        if (presenting.audienceWindow()) return;
         presenting.presentDraft(*lesson, page);
-        if (!presenting.wall()) return;
-        skipWithinPage(presenting.wall()->player(), stop);
+        if (!presenting.audienceWindow()) return;
+        skipWithinPage(presenting.audienceWindow()->player(), stop);
         presenting.presenter()->setVisible(showsNotes);
     };
-    connect(wall, &QObject::destroyed, this, resume, Qt::QueuedConnection);
+    connect(audience, &QObject::destroyed, this, resume, Qt::QueuedConnection);
     parts_.presenting.end();
 }
 

@@ -109,15 +109,13 @@ void MainWindow::build() {
         pages_->addWidget(page);
     }
     auto* layout = columnIn(centre);
-    layout->addWidget(header_);
-    layout->addWidget(banner_);
-    layout->addWidget(pages_, 1);
+    addToBox(layout, {header_, banner_, {pages_, 1}});
     setCentralWidget(centre);
 
     files_ = std::make_unique<FileActions>(session_, settings_, *lessonPanel_, *banner_, this);
     rows_ = std::make_unique<RowFiles>(session_, look_, settings_, *banner_, this);
-    lastRuns_ = std::make_unique<LastRuns>(session_, look_, settings_, *files_, *lessonPanel_,
-                                           *workspace_, *startPage_, *banner_);
+    lastRuns_ = std::make_unique<LastRuns>(session_, settings_, *files_, *lessonPanel_, *workspace_,
+                                           *startPage_, *banner_);
     presenting_ = std::make_unique<Presenting>(Presenting::Parts{
         *this, session_, figures_, look_, settings_, sheets_, *banner_, *lessonPanel_, *files_,
         *asker_, workspace_->stage(), [this] { return isInWorkspace(); }});
@@ -131,6 +129,8 @@ void MainWindow::build() {
         {session_, *lessonPanel_, *presenting_, *banner_, [this] { return author_->isEditing(); }},
         centre);
     layout->addWidget(liveLesson_);
+    // At the bottom, it does not move the setting or menu that has just replaced the run.
+    layout->addWidget(&lastRuns_->offer());
     auto* catchingUp = new CatchingUpNote(look_, pages_);
     catchingUp->follow(files_->opening());
     catchingUp->follow(lastRuns_->keeper().opening());
@@ -229,7 +229,7 @@ void MainWindow::connectLearning() {
     });
     connect(learnPage_, &LearnPage::lectureAsked, this, [this](const QString& id) {
         const auto lecture = lessonPanel_->shelf().find(id);
-        if (lecture && !presenting_->wall()) presenting_->presentLesson(*lecture);
+        if (lecture && !presenting_->audienceWindow()) presenting_->presentLesson(*lecture);
     });
     connect(lessonPanel_, &LessonPanel::summaryAsked, this, [this](const QString& topic) {
         leaveRunFor(learnPage_);

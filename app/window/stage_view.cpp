@@ -210,7 +210,7 @@ void StageView::applyLook() {
     rebuild(false);
 }
 
-void StageView::setWallScale(double scale) {
+void StageView::setPresentationScale(double scale) {
     wallScale_ = scale;
     rebuild(false);
 }

@@ -55,7 +55,7 @@ public:
     slides::Slide slide() const;
     drawing::Size roomForFigure() const;
     // In a presentation, the diagram is this many times as large and may leave out panels.
-    void setWallScale(double scale);
+    void setPresentationScale(double scale);
 
     // The sandbox leaves out optional panels that would make text too small, unless the user
     // chooses them. The choice lasts until the topic changes.

@@ -79,8 +79,7 @@ StartPage::StartPage(const Catalog& catalog, const figures::FigureCatalog& figur
     // Where words are large and the window is low, the doors scroll instead of being cut.
     QScrollArea* area = makeScrollArea(left_, this);
     area->setFocusPolicy(Qt::NoFocus);
-    row->addWidget(area, 5);
-    row->addWidget(side_, 6);
+    addToBox(row, {{area, 5}, {side_, 6}});
     connect(&look_, &Look::changed, this, &StartPage::applyLook);
     applyLook();
     demoTimer_.setInterval(700);
@@ -132,16 +131,11 @@ void StartPage::buildDoors(QVBoxLayout* column) {
     connect(play_, &Door::clicked, this, &StartPage::playAsked);
     connect(present_, &Door::clicked, this, &StartPage::presentAsked);
     connect(teach_, &Door::clicked, this, &StartPage::teachAsked);
-    auto* row = new QHBoxLayout;
-    row->setSpacing(4);
-    continue_ = new QPushButton(this);
-    setRole(continue_, "link");
+    auto* row = rowIn(nullptr, {}, 4);
+    continue_ = makeButton({}, "link", this);
     continue_->hide();
-    auto* open = new QPushButton(tr("Open a recording…"), this);
-    setRole(open, "link");
-    row->addWidget(continue_);
-    row->addWidget(open);
-    row->addStretch(1);
+    auto* open = makeButton(tr("Open a recording…"), "link", this);
+    addToBox(row, {continue_, open, flexibleSpace});
     column->addLayout(row);
     lastRuns_ = new QWidget(this);
     recent_ = new QWidget(this);
@@ -167,8 +161,7 @@ void StartPage::buildDemo(QWidget* side) {
         setLiving(*living_);
     });
     auto* column = columnIn(side, {0, 16, 16, 8}, -1);
-    column->addWidget(demoView_, 1);
-    column->addWidget(narration_);
+    addToBox(column, {{demoView_, 1}, narration_});
     column->addWidget(stop_, 0, Qt::AlignHCenter);
     connect(demo_.get(), &Session::moved, this, [this] {
         const session::Narration told = session::narrate(demo_->timeline().moment());

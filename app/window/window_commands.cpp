@@ -203,7 +203,7 @@ void WindowCommands::addLessonCommands() {
         [this] { Q_EMIT navigationRequested(Destination::misconceptions); });
     beginGroup(tr("Learn and present"), true);
     add(u"return"_s, tr("Leave or resume lesson"), {u"R"_s}, [this] { switchLessonAndOwnRun(); });
-    add(u"workshop"_s, tr("Toggle sandbox"), {u"O"_s}, [this] { workspace_.toggleWorkshop(); });
+    add(u"workshop"_s, tr("Toggle sandbox"), {u"O"_s}, [this] { workspace_.toggleSandbox(); });
     beginGroup(tr("Learn and present"), false);
     add(u"present"_s, tr("Start/stop presenting"), {u"F5"_s},
         [this] { author_.isEditing() ? author_.present() : parts_.presenting.start(); });
@@ -342,7 +342,9 @@ void WindowCommands::addRefusals() {
     });
     unless(tr("this topic stores no rows"), {u"loadRows"_s, u"saveRows"_s},
            [this] { return parts_.rows.canHaveRows(); });
-    refuse({u"heal"_s}, [this] { return parts_.menus.healRefusal(); });
+    refuse({u"heal"_s}, [this] {
+        return QString::fromStdString(session::healRefusal(parts_.session.timeline()));
+    });
     refuse({u"return"_s, u"workshop"_s, u"left"_s}, [this] { return switchRefusal(); });
 }
 

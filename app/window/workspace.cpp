@@ -147,10 +147,10 @@ QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, ActionMen
     failure_ = new FailureBar(session_, look_, centre);
     taskBar_ = new TaskBar(session_, look_, menus, centre);
     stage_->setPicker([this](const QString& markId) { return taskBar_->takeMark(markId); });
-    connect(status_->lessonButton(), &QPushButton::clicked, this, &Workspace::closeWorkshop);
-    ofWorkshop_ = {inOneColumn({actionRow, failure_}, centre)};
+    connect(status_->lessonButton(), &QPushButton::clicked, this, &Workspace::closeSandbox);
+    sandboxParts_ = {inOneColumn({actionRow, failure_}, centre)};
     auto* column = columnIn(centre);
-    column->addWidget(ofWorkshop_.front());
+    column->addWidget(sandboxParts_.front());
     column->addWidget(pictures_, 1);
     column->addWidget(buildFoot(figures, centre));
     return centre;
@@ -165,7 +165,7 @@ QWidget* Workspace::buildFoot(const figures::FigureCatalog& figures, QWidget* ce
     transport_ = new TransportBar(session_, look_, strip_, foot);
     lessonBar_ = new LessonBar(session_, look_, foot);
     lessonBar_->hide();
-    connect(lessonBar_->workshopButton(), &QPushButton::clicked, this, &Workspace::openWorkshop);
+    connect(lessonBar_->sandboxButton(), &QPushButton::clicked, this, &Workspace::openSandbox);
     // Whoever types an action does so over the buttons: the picture does not move.
     actionLine_ = new ActionLine(session_, look_, foot);
     auto* controls = new QGridLayout;
@@ -176,7 +176,7 @@ QWidget* Workspace::buildFoot(const figures::FigureCatalog& figures, QWidget* ce
     for (QWidget* part : std::initializer_list<QWidget*>{above, narration_})
         lower->addWidget(part);
     lower->addLayout(controls);
-    ofWorkshop_.push_back(transport_);
+    sandboxParts_.push_back(transport_);
     connect(actionBar_, &ActionBar::commandLineRequested, actionLine_, &ActionLine::open);
     return foot;
 }
@@ -189,11 +189,9 @@ QWidget* Workspace::buildActionRow(ActionMenus& menus, QWidget* centre) {
     panelsButton_->setToolTip(tr("Choose what the diagram shows"));
     connect(panelsButton_->menu(), &QMenu::aboutToShow, this,
             [this] { fillPanelsMenu(*panelsButton_->menu(), *this, session_); });
-    addStop_ = new QPushButton(tr("Add stop"), holder);
-    setRole(addStop_, "flat");
+    addStop_ = makeButton(tr("Add stop"), "flat", holder);
     addStop_->setToolTip(tr("Capture this moment as a stop in a lecture (Ctrl+Enter)"));
-    sidePanelButton_ = new QPushButton(tr("Scenario and settings"), holder);
-    setRole(sidePanelButton_, "flat");
+    sidePanelButton_ = makeButton(tr("Scenario and settings"), "flat", holder);
     sidePanelButton_->setCheckable(true);
     sidePanelButton_->hide();
     connect(sidePanelButton_, &QPushButton::clicked, this, &Workspace::setRightShown);
@@ -235,8 +233,7 @@ QWidget* Workspace::buildLessonCode() {
     lessonCodeBox_ = new QWidget(lesson_);
     setRole(lessonCodeBox_, "panel");
     lessonCode_ = new CodePanel(session_, look_, lessonCodeBox_);
-    auto* close = new QPushButton(tr("Hide code"), lessonCodeBox_);
-    setRole(close, "link");
+    auto* close = makeButton(tr("Hide code"), "link", lessonCodeBox_);
     connect(close, &QPushButton::clicked, lessonCodeBox_, &QWidget::hide);
     auto* column = columnIn(lessonCodeBox_);
     column->addWidget(lessonCode_, 1);
@@ -262,7 +259,7 @@ void Workspace::setEditorPanes(const EditorPanes& panes) {
     static_cast<QVBoxLayout*>(layout())->insertWidget(0, panes.toolbar);
     static_cast<QVBoxLayout*>(layout())->setStretchFactor(columns_, 1);
     left_->layout()->addWidget(panes.stops);
-    ofWorkshop_.front()->layout()->addWidget(panes.aboveDiagram);
+    sandboxParts_.front()->layout()->addWidget(panes.aboveDiagram);
     foot_->layout()->addWidget(panes.belowTimeline);
     columns_->add(panes.inspector, Columns::Rank::side);
     columns_->setTitle(panes.inspector, tr("Stop"));
@@ -290,7 +287,7 @@ void Workspace::showInspector() {
     columns_->bringForward(editor_.inspector);
 }
 
-// --- Lesson and workshop ------------------------------------------------------------------------
+// --- Lesson and sandbox ------------------------------------------------------------------------
 
 // The lesson's run is known by its page being on it; acting there does not change the face.
 void Workspace::noticeLesson() {
@@ -306,12 +303,12 @@ void Workspace::noticeLesson() {
 void Workspace::applyFace() {
     const auto run = lessonRun_.lock();
     const bool isLesson =
-        !workshopOpen_ && !editing_ && lesson_ && run && run == session_.run().sharedTimeline();
-    const Face face = isLesson ? Face::lesson : Face::workshop;
+        !sandboxOpen_ && !editing_ && lesson_ && run && run == session_.run().sharedTimeline();
+    const Face face = isLesson ? Face::lesson : Face::sandbox;
     if (face == face_) return;
     face_ = face;
     dragged_ = false;
-    for (QWidget* part : ofWorkshop_)
+    for (QWidget* part : sandboxParts_)
         part->setVisible(!isLesson);
     lessonBar_->setVisible(isLesson);
     narration_->setVisible(!isLesson);  // the lesson bar has its own
@@ -324,17 +321,17 @@ void Workspace::applyFace() {
     Q_EMIT faceChanged(face);
 }
 
-void Workspace::openWorkshop() {
-    if (workshopOpen_) return;
-    workshopOpen_ = true;
+void Workspace::openSandbox() {
+    if (sandboxOpen_) return;
+    sandboxOpen_ = true;
     if (session_.hasRun())
         openedAt_ = {session_.run().sharedTimeline(), session_.timeline().branch(),
                      session_.timeline().step()};
     applyFace();
 }
 
-void Workspace::closeWorkshop() {
-    workshopOpen_ = false;
+void Workspace::closeSandbox() {
+    sandboxOpen_ = false;
     const Place place = std::exchange(openedAt_, {});
     if (session_.lesson().hasLeft()) {
         session_.lesson().returnToPage();
@@ -347,7 +344,7 @@ void Workspace::closeWorkshop() {
     showLesson();
 }
 
-void Workspace::toggleWorkshop() { face_ == Face::lesson ? openWorkshop() : closeWorkshop(); }
+void Workspace::toggleSandbox() { face_ == Face::lesson ? openSandbox() : closeSandbox(); }
 
 void Workspace::paintEvent(QPaintEvent*) {
     QPainter(this).fillRect(rect(), look_.color(Ink::ground));

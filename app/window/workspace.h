@@ -45,12 +45,12 @@ public:
               ActionMenus& menus, QWidget* parent = nullptr);
 
     // The lesson's face as long as its page and its run are on screen. All that it leaves out opens
-    // the workshop, and from there one comes back to the same place.
-    enum class Face { workshop, lesson };
+    // the sandbox, and from there one comes back to the same place.
+    enum class Face { sandbox, lesson };
     Face face() const { return face_; }
-    void openWorkshop();
-    void closeWorkshop();
-    void toggleWorkshop();
+    void openSandbox();
+    void closeSandbox();
+    void toggleSandbox();
 
     // Puts the lesson's panel into the left column.
     void setLessonPanel(LessonPanel* panel);
@@ -178,11 +178,11 @@ private:
     LessonPanel* lesson_ = nullptr;
     QWidget* lessonCodeBox_ = nullptr;
     CodePanel* lessonCode_ = nullptr;
-    std::vector<QWidget*> ofWorkshop_;  // of the centre
-    Face face_ = Face::workshop;
-    bool workshopOpen_ = false;
+    std::vector<QWidget*> sandboxParts_;  // of the centre
+    Face face_ = Face::sandbox;
+    bool sandboxOpen_ = false;
     std::weak_ptr<const Timeline> lessonRun_;
-    // Where the run stood when the workshop was opened.
+    // Where the run stood when the sandbox was opened.
     struct Place {
         std::weak_ptr<const Timeline> run;
         int branch = 0;

@@ -50,7 +50,7 @@ void Workspace::applyImportLayout() {
 
 void Workspace::showColumns() {
     columns_->setWanted(left_, leftWanted_ || editing_);
-    columns_->setWanted(right_, rightWanted_ && face_ == Face::workshop);
+    columns_->setWanted(right_, rightWanted_ && face_ == Face::sandbox);
     if (editor_.inspector) columns_->setWanted(editor_.inspector, editing_ && !rightWanted_);
     sidePanelButton_->setChecked(rightWanted_);
 }
@@ -86,7 +86,7 @@ void Workspace::setLeftShown(bool shown) {
 
 void Workspace::setRightShown(bool shown) {
     if (face_ == Face::lesson) {
-        openWorkshop();
+        openSandbox();
         shown = true;
     }
     rightWanted_ = shown;
@@ -100,23 +100,23 @@ void Workspace::setSpaceTimeShown(bool shown) {
         session_.tell(tr("This topic has no space-time diagram because it sends no messages."));
         return;
     }
-    if (shown && face_ == Face::lesson) openWorkshop();
+    if (shown && face_ == Face::lesson) openSandbox();
     spaceTime_->setVisible(shown);
     sharePictures();
 }
 
 void Workspace::showPictures() {
-    const bool isWorkshop = face_ == Face::workshop;
+    const bool isSandbox = face_ == Face::sandbox;
     const bool hasRun = session_.hasRun();
     const bool hasCharts = hasRun && !session_.topic().gauges.empty();
     right_->setCharts(hasCharts && !chartsBeside_ ? charts_ : nullptr);
     if (chartsBeside_) {
         if (pictures_->indexOf(charts_) < 0) pictures_->addWidget(charts_);
-        charts_->setVisible(isWorkshop && hasCharts);
+        charts_->setVisible(isSandbox && hasCharts);
     } else if (!hasCharts) {
         charts_->hide();
     }
-    if (!isWorkshop || (hasRun && !session_.topic().network)) spaceTime_->hide();
+    if (!isSandbox || (hasRun && !session_.topic().network)) spaceTime_->hide();
     sharePictures();
 }
 
@@ -133,7 +133,7 @@ void Workspace::setChartsShown(bool shown) {
         session_.tell(tr("This topic has no charts."));
         return;
     }
-    if (shown && face_ == Face::lesson) openWorkshop();
+    if (shown && face_ == Face::lesson) openSandbox();
     if (!chartsBeside_) return showTab(shown ? Tab::charts : Tab::rules);
     if (!shown) setChartsBesideDiagram(false);
 }
@@ -211,10 +211,10 @@ std::vector<QWidget*> Workspace::areas() {
     std::vector<QWidget*> areas;
     if (editing_) areas.push_back(editor_.toolbar);
     if (leftWanted_ || editing_) areas.push_back(left_);
-    for (QWidget* area : std::initializer_list<QWidget*>{ofWorkshop_.front(), pictures_})
+    for (QWidget* area : std::initializer_list<QWidget*>{sandboxParts_.front(), pictures_})
         if (area->isVisibleTo(centre_)) areas.push_back(area);
     areas.push_back(foot_);
-    if (rightWanted_ && face_ == Face::workshop) areas.push_back(right_);
+    if (rightWanted_ && face_ == Face::sandbox) areas.push_back(right_);
     if (editing_ && !rightWanted_) areas.push_back(editor_.inspector);
     return areas;
 }

@@ -117,7 +117,7 @@ TEST_F(LessonEditor, BuildsALectureThatPassesTheCheckAndPresents) {
     click(find(u"exportLesson"_s));
     find<window::ExportDialog>(u"export"_s)->reject();
     click(find(u"presentLesson"_s));
-    EXPECT_NE(window->presenting().wall(), nullptr);
+    EXPECT_NE(window->presenting().audienceWindow(), nullptr);
 }
 
 TEST_F(LessonEditor, ClickingASuggestionAnywhereAddsIt) {
@@ -246,7 +246,7 @@ TEST_F(LessonEditor, EditsACopyOfABuiltInLessonAndPreviewsIt) {
     window->enterWorkspace();
     author().edit(window->lessonPanel().lesson()->file, 1);
     ASSERT_TRUE(author().isEditing());
-    EXPECT_EQ(workspace().face(), window::Workspace::Face::workshop);
+    EXPECT_EQ(workspace().face(), window::Workspace::Face::sandbox);
     EXPECT_TRUE(author().editor().isAtStop());
     typeInto(u"title"_s, u"My heading"_s);
 
@@ -328,7 +328,7 @@ TEST_F(LessonEditor, SaveAsCopiesImagesWithoutReplacingFiles) {
 TEST_F(LessonEditor, APresentationExplainsItsKeys) {
     startLecture();
     click(find(u"presentLesson"_s));
-    window::Wall& wall = *window->presenting().wall();
+    window::PresentationWindow& wall = *window->presenting().audienceWindow();
     const auto shows = [&](const QString& words) {
         const auto labels = wall.findChildren<QLabel*>();
         return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) {

@@ -371,14 +371,15 @@ TEST_F(LiveReload, APresentationStaysAtItsStop) {
     window::Presenting& presenting = window->presenting();
     presenting.start();
     answerForfeit(*window, Forfeit::accept);
-    while (presenting.wall()->player().stop()->kind != lesson::Stop::Kind::answer)
-        presenting.wall()->player().forward();
+    while (presenting.audienceWindow()->player().stop()->kind != lesson::Stop::Kind::answer)
+        presenting.audienceWindow()->player().forward();
     save(lessonWith("## Three servers", "## Welcome\n\nHello.\n\n## Three servers"));
     const auto isOnNewPage = [&] {
-        return presenting.wall() && presenting.wall()->player().stop()->page == 2;
+        return presenting.audienceWindow() &&
+               presenting.audienceWindow()->player().stop()->page == 2;
     };
     ASSERT_TRUE(QTest::qWaitFor(isOnNewPage, timeoutMilliseconds));
-    EXPECT_EQ(presenting.wall()->player().stop()->kind, lesson::Stop::Kind::answer);
+    EXPECT_EQ(presenting.audienceWindow()->player().stop()->kind, lesson::Stop::Kind::answer);
 }
 
 }  // namespace

@@ -34,7 +34,7 @@ protected:
     window::StopPlayer& presentFirstQuestion() {
         window->presenting().presentLesson(*panel().lesson());
         answerForfeit(*window, Forfeit::accept);
-        window::StopPlayer& player = window->presenting().wall()->player();
+        window::StopPlayer& player = window->presenting().audienceWindow()->player();
         while (!player.stop()->ask)
             player.goTo(player.view().number + 1);
         return player;
@@ -72,7 +72,7 @@ TEST_F(HandIn, SteppingPastAPresentedQuestionRevealsIt) {
 TEST_F(HandIn, CancelingAPresentationOrTheEditorCostsNothing) {
     window->presenting().presentLesson(*panel().lesson());
     EXPECT_THAT(answerForfeit(*window, Forfeit::cancel), ::testing::StartsWith("Present"));
-    EXPECT_EQ(window->presenting().wall(), nullptr);
+    EXPECT_EQ(window->presenting().audienceWindow(), nullptr);
     edit();
     EXPECT_THAT(answerForfeit(*window, Forfeit::cancel), ::testing::StartsWith("Edit"));
     EXPECT_FALSE(window->author().hasDocument());
@@ -83,7 +83,7 @@ TEST_F(HandIn, CancelingAPresentationOrTheEditorCostsNothing) {
     EXPECT_TRUE(window->author().hasDocument());
     EXPECT_TRUE(saved().attemptsAt(firstQuestion()).wasRevealed);
     window->presenting().presentLesson(*panel().lesson());
-    EXPECT_NE(window->presenting().wall(), nullptr) << "nothing is left to lose";
+    EXPECT_NE(window->presenting().audienceWindow(), nullptr) << "nothing is left to lose";
 }
 
 TEST_F(HandIn, ShowMeAsksOnlyWhileThePointIsAtStake) {
@@ -125,7 +125,7 @@ TEST_F(HandIn, NeedsANameThenSavesTheAnswersAndRemembersTheStudent) {
     lesson::Progress before = saved();
     lesson::Progress progress = before;
     progress.submit(firstQuestion(), {lesson::AnswerState::wrong, "1", {}});
-    ASSERT_EQ(panel().shelf().keep(*panel().lesson(), before, progress), QString());
+    ASSERT_EQ(panel().shelf().keep(*panel().lesson(), before, progress), "");
     window::HandInDialog* dialog = openDialog();
     ASSERT_NE(dialog, nullptr);
     EXPECT_FALSE(dialog->saveAs(home.filePath(u"nameless.txt"_s)));

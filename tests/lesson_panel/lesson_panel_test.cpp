@@ -267,7 +267,7 @@ TEST_F(LessonPanelTest, WhatWasMissedIsTriedAgainFromTheEnd) {
     lesson::Progress before;
     lesson::Progress done;
     done.done = true;
-    ASSERT_EQ(panel_->shelf().keep(*panel_->shelf().find(id), before, done), QString());
+    ASSERT_EQ(panel_->shelf().keep(*panel_->shelf().find(id), before, done), "");
     openAtQuestion(id);
     chooseAndCheck(page(), 0);
     const lesson::PieceKey where = kept(id).answers.begin()->first;

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 lockstep_test(test_session
   autosave_test.cpp
+  comparison_run_test.cpp
   contrast_text_test.cpp
   flaws_test.cpp
   lesson_flow_test.cpp
@@ -12,6 +13,7 @@ lockstep_test(test_session
   run_test.cpp
   sandbox_test.cpp
   shelf_test.cpp
+  target_picker_test.cpp
   task_text_test.cpp
   timed_replay_test.cpp
   LIBS lockstep_session)

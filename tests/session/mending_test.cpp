@@ -24,7 +24,7 @@ protected:
     // Mends, and what is said then.
     std::string mended() {
         messages.clear();
-        run.mendRules();
+        run.restoreRules();
         EXPECT_TRUE(run.timeline().breaks().empty());
         EXPECT_EQ(run.timeline().world().flaws().bits(), 0U);
         return messages.empty() ? std::string() : messages.back();

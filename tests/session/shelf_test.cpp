@@ -46,6 +46,14 @@ protected:
     const LessonShelf fast{home.folder() / "progress", {}, LessonShelf::Listing::frontMatter};
 };
 
+TEST(SearchExcerpt, AlternatesBetweenPlainAndHighlightedText) {
+    lesson::SearchHit hit;
+    hit.excerpt = "read your writes";
+    hit.highlights = {{0, 4}, {10, 5}};
+    EXPECT_EQ(session::excerptPieces(hit),
+              (std::vector<std::string>{"", "read", " your ", "write", "s"}));
+}
+
 TEST_F(ShelfListing, FrontMatterGivesTheSameCoursesInTheSameOrder) {
     ASSERT_FALSE(complete.courses().empty());
     EXPECT_EQ(listingOf(fast), listingOf(complete));

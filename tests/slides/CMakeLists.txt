@@ -2,5 +2,6 @@
 lockstep_test(test_slides
   diagram_check_test.cpp
   every_stop_test.cpp
+  hidden_flaw_test.cpp
   strip_test.cpp
   LIBS lockstep_slides lockstep_catalog)

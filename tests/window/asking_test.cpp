@@ -146,7 +146,7 @@ TEST_F(Asking, WorksInALessonOnceItsPageHasNoQuestionLeft) {
 
 TEST_F(Asking, TheWallAsksTheRoom) {
     key(Qt::Key_F5);
-    window::Wall* wall = window->presenting().wall();
+    window::PresentationWindow* wall = window->presenting().audienceWindow();
     ASSERT_NE(wall, nullptr);
     ASSERT_TRUE(QTest::qWaitForWindowActive(wall));
     const auto press = [&](Qt::Key key) { QTest::keyClick(wall, key); };

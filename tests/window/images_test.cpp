@@ -72,8 +72,8 @@ protected:
         EXPECT_GT(imagePixelsIn(window->grab().toImage()), 10'000);
         window->presenting().start();
         answerForfeit(*window, Forfeit::accept);
-        ASSERT_NE(window->presenting().wall(), nullptr);
-        window::Wall& wall = *window->presenting().wall();
+        ASSERT_NE(window->presenting().audienceWindow(), nullptr);
+        window::PresentationWindow& wall = *window->presenting().audienceWindow();
         ASSERT_TRUE(QTest::qWaitForWindowActive(&wall));
         EXPECT_GT(imagePixelsIn(wall.grab().toImage()), 5'000);
         EXPECT_FALSE(wall.words().turnPage(1));

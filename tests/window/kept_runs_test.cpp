@@ -15,8 +15,8 @@ namespace lockstep::testing {
 namespace {
 
 using namespace Qt::StringLiterals;
-using window::KeptRun;
-using window::KeptRuns;
+using window::AutosavedRun;
+using window::AutosaveStore;
 using window::RunKeeper;
 
 // A window without anything to look at.
@@ -37,7 +37,7 @@ struct Place {
     RunKeeper keeper;
 };
 
-class KeptRunsTest : public ::testing::Test {
+class AutosaveStoreTest : public ::testing::Test {
 protected:
     QString folder() const { return home.filePath(u"data/runs"_s); }
     std::unique_ptr<Place> open() { return std::make_unique<Place>(catalog, folder()); }
@@ -54,7 +54,7 @@ protected:
     const Catalog catalog = allTopics();
 };
 
-TEST_F(KeptRunsTest, TheRunBeforeComesBackAndSoDoesTheOneAfter) {
+TEST_F(AutosaveStoreTest, TheRunBeforeComesBackAndSoDoesTheOneAfter) {
     auto place = open();
     place->start(3);
     ASSERT_EQ(place->session.act(u"crash S2"_s), QString());
@@ -72,7 +72,7 @@ TEST_F(KeptRunsTest, TheRunBeforeComesBackAndSoDoesTheOneAfter) {
 }
 
 // An hour of play takes seconds to play again.
-class ALongRun : public KeptRunsTest {
+class ALongRun : public AutosaveStoreTest {
 protected:
     void SetUp() override {
         auto before = open();
@@ -118,7 +118,7 @@ TEST_F(ALongRun, IsOfferedToWhoeverHasGoneOnToAnother) {
     EXPECT_EQ(place->digest(), left);
 }
 
-TEST_F(KeptRunsTest, ARunIsThereAfterTheNextStartWithItsBranches) {
+TEST_F(AutosaveStoreTest, ARunIsThereAfterTheNextStartWithItsBranches) {
     std::uint64_t left = 0;
     {
         auto place = open();
@@ -138,7 +138,7 @@ TEST_F(KeptRunsTest, ARunIsThereAfterTheNextStartWithItsBranches) {
     EXPECT_EQ(place->session.timeline().branches().size(), 2u);
 }
 
-TEST_F(KeptRunsTest, WhatHadNotBegunIsNotKept) {
+TEST_F(AutosaveStoreTest, WhatHadNotBegunIsNotKept) {
     auto place = open();
     QSignalSpy left(&place->keeper, &RunKeeper::left);
     place->start(1);
@@ -149,7 +149,7 @@ TEST_F(KeptRunsTest, WhatHadNotBegunIsNotKept) {
     EXPECT_FALSE(place->keeper.bringBackLast());
 }
 
-TEST_F(KeptRunsTest, AProgramThatIsKilledLosesNothingThatWasKept) {
+TEST_F(AutosaveStoreTest, AProgramThatIsKilledLosesNothingThatWasKept) {
     auto place = open();
     place->start(3);
     ASSERT_EQ(place->session.act(u"crash S2"_s), QString());
@@ -163,7 +163,7 @@ TEST_F(KeptRunsTest, AProgramThatIsKilledLosesNothingThatWasKept) {
 }
 
 // It is written beside the window, which plays on.
-TEST_F(KeptRunsTest, ALongRunIsKeptAsItWasAtThatMoment) {
+TEST_F(AutosaveStoreTest, ALongRunIsKeptAsItWasAtThatMoment) {
     auto place = open();
     place->start(3);
     constexpr int steps = 60'000;
@@ -180,7 +180,7 @@ TEST_F(KeptRunsTest, ALongRunIsKeptAsItWasAtThatMoment) {
     EXPECT_EQ(place->digest(), digest);
 }
 
-TEST_F(KeptRunsTest, TwoWindowsLeaveEachOtherAlone) {
+TEST_F(AutosaveStoreTest, TwoWindowsLeaveEachOtherAlone) {
     auto one = open();
     auto other = open();
     one->start(3);
@@ -202,7 +202,7 @@ TEST_F(KeptRunsTest, TwoWindowsLeaveEachOtherAlone) {
     EXPECT_EQ(next->digest(), first);
 }
 
-TEST_F(KeptRunsTest, ARunThatAnotherWindowTookIsStillAtHandWhereItWasLeft) {
+TEST_F(AutosaveStoreTest, ARunThatAnotherWindowTookIsStillAtHandWhereItWasLeft) {
     auto one = open();
     one->start(3);
     ASSERT_EQ(one->session.act(u"crash S1"_s), QString());
@@ -218,7 +218,7 @@ TEST_F(KeptRunsTest, ARunThatAnotherWindowTookIsStillAtHandWhereItWasLeft) {
     EXPECT_EQ(one->digest(), digest);
 }
 
-TEST_F(KeptRunsTest, WhatOpensInPartStaysKept) {
+TEST_F(AutosaveStoreTest, WhatOpensInPartStaysKept) {
     const QString kept = folder() + u"/left-20260101T000000000-1-1.lockstep"_s;
     QDir().mkpath(folder());
     QFile file(kept);
@@ -234,11 +234,11 @@ TEST_F(KeptRunsTest, WhatOpensInPartStaysKept) {
     EXPECT_TRUE(QFile::exists(kept));
 }
 
-TEST_F(KeptRunsTest, OfTooManyTheWorkOfHandsStaysLongest) {
-    KeptRuns runs(folder());
+TEST_F(AutosaveStoreTest, OfTooManyTheWorkOfHandsStaysLongest) {
+    AutosaveStore runs(folder());
     const QDateTime now = QDateTime::currentDateTimeUtc();
     const auto add = [&](int number, bool byHand) {
-        KeptRun run;
+        AutosavedRun run;
         run.topic = u"raft"_s;
         run.seed = static_cast<qulonglong>(number);
         run.when = now.addSecs(number);
@@ -248,18 +248,19 @@ TEST_F(KeptRunsTest, OfTooManyTheWorkOfHandsStaysLongest) {
     };
     for (int number = 0; number < 40; ++number)
         add(number, number % 8 == 0);
-    const std::vector<KeptRun> left = runs.list();
+    const std::vector<AutosavedRun> left = runs.list();
     EXPECT_EQ(left.size(), session::Autosave::maxRuns);
     EXPECT_EQ(left.front().seed, 39u);
     EXPECT_EQ(left.back().seed, 0u);
     EXPECT_EQ(
-        std::count_if(left.begin(), left.end(), [](const KeptRun& run) { return run.byHand; }), 5);
+        std::count_if(left.begin(), left.end(), [](const AutosavedRun& run) { return run.byHand; }),
+        5);
     // The latest few are there whatever they are.
     for (std::size_t i = 0; i < session::Autosave::protectedRuns; ++i)
         EXPECT_EQ(left[i].seed, 39 - i);
 }
 
-TEST_F(KeptRunsTest, TheSameRunByTheClockIsKeptOnce) {
+TEST_F(AutosaveStoreTest, TheSameRunByTheClockIsKeptOnce) {
     auto place = open();
     for (int times = 1; times <= 3; ++times) {
         place->start(7);
@@ -271,7 +272,7 @@ TEST_F(KeptRunsTest, TheSameRunByTheClockIsKeptOnce) {
     EXPECT_EQ(place->keeper.runs().front().steps, 9u);
 }
 
-TEST_F(KeptRunsTest, AFullDiskIsSaidAndTheOlderStateStays) {
+TEST_F(AutosaveStoreTest, AFullDiskIsSaidAndTheOlderStateStays) {
     auto place = open();
     place->start(3);
     ASSERT_EQ(place->session.act(u"crash S2"_s), QString());
@@ -287,9 +288,9 @@ TEST_F(KeptRunsTest, AFullDiskIsSaidAndTheOlderStateStays) {
     EXPECT_EQ(failed.count(), 1);
 }
 
-TEST(KeptRunWords, ARunSaysWhatItIs) {
+TEST(AutosavedRunText, ARunSaysWhatItIs) {
     const Catalog catalog = allTopics();
-    KeptRun run;
+    AutosavedRun run;
     run.topic = u"raft"_s;
     run.servers = 5;
     run.step = 41;
@@ -303,8 +304,8 @@ TEST(KeptRunWords, ARunSaysWhatItIs) {
     EXPECT_EQ(window::whenInWords(now.addDays(-2), now), u"Mar 3, 2:30 PM"_s);
 }
 
-TEST(KeptRunWords, WhatIsWrittenIsReadAgain) {
-    KeptRun run;
+TEST(AutosavedRunText, WhatIsWrittenIsReadAgain) {
+    AutosavedRun run;
     run.recording = "# Recorded by Lockstep 0.2.0.\ntopic raft\nservers 3\nseed 2\n\ncrash S1\n";
     run.topic = u"raft"_s;
     run.seed = 2;
@@ -317,7 +318,7 @@ TEST(KeptRunWords, WhatIsWrittenIsReadAgain) {
     run.lesson = u"raft/election"_s;
     run.inLesson = true;
     const QByteArray text = window::writeKept(run);
-    const KeptRun again = window::readKept(text);
+    const AutosavedRun again = window::readKept(text);
     EXPECT_EQ(window::writeKept(again), text);
     EXPECT_EQ(again.file, run.file);
     EXPECT_EQ(again.when, run.when);
@@ -326,7 +327,7 @@ TEST(KeptRunWords, WhatIsWrittenIsReadAgain) {
     // It is a script as well.
     EXPECT_TRUE(window::openRun(text, u"kept"_s, allTopics()).timeline);
     // The head alone says what there is to say of older ones.
-    const KeptRun older = window::readKept(run.recording);
+    const AutosavedRun older = window::readKept(run.recording);
     EXPECT_EQ(older.topic, u"raft"_s);
     EXPECT_EQ(older.servers, 3);
     EXPECT_TRUE(older.byHand);

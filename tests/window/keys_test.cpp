@@ -35,7 +35,7 @@ TEST_F(Keys, StandInTheManualAsTheWindowHasThem) {
     window->presenting().start();
     std::vector<std::string> there;
     for (const window::Commands* commands : std::initializer_list<const window::Commands*>{
-             &window->commands(), &window->presenting().wall()->commands()}) {
+             &window->commands(), &window->presenting().audienceWindow()->commands()}) {
         for (const window::Command& command : commands->all()) {
             const bool isFurtherServer =
                 command.id.startsWith("server"_L1) && command.id != "server1"_L1;

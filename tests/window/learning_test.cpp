@@ -44,7 +44,7 @@ protected:
         lesson::Progress before;
         lesson::Progress done;
         done.done = true;
-        ASSERT_EQ(window->lessonPanel().shelf().keep(*found, before, done), QString());
+        ASSERT_EQ(window->lessonPanel().shelf().keep(*found, before, done), "");
     }
 };
 
@@ -227,7 +227,7 @@ TEST_F(Learning, BothLecturesOfACourseStartFromItsPage) {
         auto* card = page().course().lessons()->findChild<LearnCard*>(id);
         ASSERT_NE(card, nullptr) << id.toStdString();
         card->click();
-        EXPECT_NE(window->presenting().wall(), nullptr);
+        EXPECT_NE(window->presenting().audienceWindow(), nullptr);
         window->presenting().end();
         settle();
     }

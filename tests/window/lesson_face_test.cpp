@@ -83,7 +83,7 @@ TEST_F(LessonFace, HasTheTextOnePictureAndTwoButtons) {
     enter();
     learn(u"raft/election"_s);
     EXPECT_EQ(workspace().face(), Face::lesson);
-    EXPECT_LE(controls(), 7) << "home, menu, back, step, play, workshop";
+    EXPECT_LE(controls(), 7) << "home, menu, back, step, play, sandbox";
     const double part = static_cast<double>(lessons().width()) / window->width();
     EXPECT_NEAR(part, 0.34, 0.02);
     for (QWidget* hidden :
@@ -93,14 +93,14 @@ TEST_F(LessonFace, HasTheTextOnePictureAndTwoButtons) {
     EXPECT_TRUE(workspace().lessonBar().stepButton()->isVisible());
 }
 
-TEST_F(LessonFace, TheWorkshopOpensAndLeadsBackToTheSamePlace) {
+TEST_F(LessonFace, TheSandboxOpensAndLeadsBackToTheSamePlace) {
     learn(u"raft/split-vote"_s);
     page().endWatching();
     QTest::qWait(50);
     const std::uint64_t place = digest();
     const std::size_t page = lessons().pageNumber();
-    click(workspace().lessonBar().workshopButton());
-    EXPECT_EQ(workspace().face(), Face::workshop);
+    click(workspace().lessonBar().sandboxButton());
+    EXPECT_EQ(workspace().face(), Face::sandbox);
     EXPECT_TRUE(workspace().tabs()->isVisible());
     EXPECT_TRUE(workspace().transport().isVisible());
     EXPECT_TRUE(lessons().isVisible());
@@ -113,24 +113,24 @@ TEST_F(LessonFace, TheWorkshopOpensAndLeadsBackToTheSamePlace) {
     EXPECT_EQ(lessons().pageNumber(), page);
     workspace().stage().stage()->setFocus();
     type('o');
-    EXPECT_EQ(workspace().face(), Face::workshop);
+    EXPECT_EQ(workspace().face(), Face::sandbox);
     session().run().back();
     type('o');
     EXPECT_EQ(workspace().face(), Face::lesson);
     EXPECT_EQ(digest(), place);
 }
 
-TEST_F(LessonFace, ARunOfOnesOwnHasTheWorkshop) {
+TEST_F(LessonFace, ARunOfOnesOwnHasTheSandbox) {
     enter();
-    EXPECT_EQ(workspace().face(), Face::workshop);
+    EXPECT_EQ(workspace().face(), Face::sandbox);
     learn(u"raft/election"_s);
     ASSERT_EQ(workspace().face(), Face::lesson);
     session().lesson().resumeOwnRun();
-    EXPECT_EQ(workspace().face(), Face::workshop);
+    EXPECT_EQ(workspace().face(), Face::sandbox);
     session().lesson().returnToPage();
     EXPECT_EQ(workspace().face(), Face::lesson);
     workspace().showTab(window::Workspace::Tab::log);
-    EXPECT_EQ(workspace().face(), Face::workshop) << "who asks for the log gets it";
+    EXPECT_EQ(workspace().face(), Face::sandbox) << "who asks for the log gets it";
 }
 
 TEST_F(LessonFace, IsNotShownBesideARunOfAnotherTopic) {
@@ -259,9 +259,9 @@ TEST_F(LessonFace, TheSandboxShowsEveryPanel) {
     lesson::View view;
     view.panels = {{"cluster", {}}};
     session().lesson().setView(view);
-    workspace().toggleWorkshop();
+    workspace().toggleSandbox();
     EXPECT_TRUE(session().lesson().view().panels.empty());
-    workspace().toggleWorkshop();
+    workspace().toggleSandbox();
     EXPECT_EQ(session().lesson().view(), view);
 }
 
@@ -293,7 +293,7 @@ TEST_F(LessonFace, IgnoresTheLetterKeysOfTheSandbox) {
         type(letter);
     EXPECT_EQ(triggered, 0);
     type('o');
-    EXPECT_EQ(workspace().face(), Face::workshop);
+    EXPECT_EQ(workspace().face(), Face::sandbox);
     type('g');
     EXPECT_EQ(triggered, 2);
 }

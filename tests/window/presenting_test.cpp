@@ -25,7 +25,7 @@ using ::testing::HasSubstr;
 
 class Presenting : public OpenedWindow {
 protected:
-    window::Wall& wall() { return *window->presenting().wall(); }
+    window::PresentationWindow& wall() { return *window->presenting().audienceWindow(); }
     window::StopPlayer& player() { return wall().player(); }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier) {
         QTest::keyClick(&wall(), key, modifiers);
@@ -36,17 +36,17 @@ protected:
         const auto found = window->lessonPanel().shelf().find(QString::fromLatin1(lecture));
         ASSERT_NE(found, nullptr);
         window->presenting().presentLesson(*found);
-        ASSERT_NE(window->presenting().wall(), nullptr);
+        ASSERT_NE(window->presenting().audienceWindow(), nullptr);
         ASSERT_TRUE(QTest::qWaitForWindowActive(&wall()));
     }
     void presentRun() {
         enter();
         key(Qt::Key_F5);
-        ASSERT_NE(window->presenting().wall(), nullptr);
+        ASSERT_NE(window->presenting().audienceWindow(), nullptr);
         ASSERT_TRUE(QTest::qWaitForWindowActive(&wall()));
     }
     bool hasEnded() {
-        return QTest::qWaitFor([this] { return window->presenting().wall() == nullptr; });
+        return QTest::qWaitFor([this] { return window->presenting().audienceWindow() == nullptr; });
     }
     // Out of sight, but not of the keyboard.
     window::PresenterWindow& notes() {
@@ -131,7 +131,7 @@ TEST_F(Presenting, AScriptStopsAtItsNotes) {
 
 TEST_F(Presenting, NothingMovesWhileItIsBlack) {
     for (const Qt::Key black : {Qt::Key_Period, Qt::Key_B}) {
-        if (!window->presenting().wall()) give("raft/lecture");
+        if (!window->presenting().audienceWindow()) give("raft/lecture");
         press(black);
         EXPECT_TRUE(player().view().isBlack);
         const int before = player().view().number;
@@ -259,7 +259,7 @@ TEST_F(Presenting, ALectureIsExportedFromThePickerAndWhilePresenting) {
 TEST_F(Presenting, ThePenIsWipedByTheNextStop) {
     give("raft/lecture");
     press(Qt::Key_D);
-    window::WallCover& cover = wall().cover();
+    window::PresentationOverlay& cover = wall().cover();
     ASSERT_TRUE(cover.hasPen());
     QTest::mousePress(&cover, Qt::LeftButton, {}, {100, 100});
     QTest::mouseMove(&cover, {200, 200});
@@ -306,7 +306,7 @@ TEST_F(Presenting, TheStartPageAsksWhat) {
     ASSERT_NE(window->sheet(), nullptr);
     const auto* picker = window->sheet()->findChild<window::TalkPicker*>();
     ASSERT_NE(picker, nullptr);
-    EXPECT_EQ(window->presenting().wall(), nullptr) << "also when a run is open";
+    EXPECT_EQ(window->presenting().audienceWindow(), nullptr) << "also when a run is open";
     // Its own run, a lecture for each topic and the tour, a topic, a file.
     EXPECT_EQ(picker->findChildren<window::EntryButton*>().size(),
               1 + static_cast<int>(window->lessonPanel().shelf().lectures().size()) + 2);

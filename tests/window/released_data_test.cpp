@@ -92,7 +92,7 @@ TEST_F(ReleasedData, Version030KeepsItsSettingsAndRuns) {
                      [](const QString& error) { ADD_FAILURE() << error.toStdString(); });
     const auto autosaved = keeper.runs();
     std::vector<Step> steps;
-    for (const window::KeptRun& run : autosaved) {
+    for (const window::AutosavedRun& run : autosaved) {
         keeper.bringBack(run.kept);
         steps.push_back(step());
     }

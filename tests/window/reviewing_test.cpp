@@ -32,7 +32,7 @@ protected:
             break;
         }
         lesson::Progress before;
-        EXPECT_EQ(window->lessonPanel().shelf().keep(*shelved, before, progress), QString());
+        EXPECT_EQ(window->lessonPanel().shelf().keep(*shelved, before, progress), "");
         window->review().notice();
     }
     window::ReviewPage& page() { return window->reviewPage(); }

@@ -54,7 +54,7 @@ TEST_F(Searching, BreakARuleFindTheFailureMendItIsThreeClicks) {
     EXPECT_TRUE(workspace().failure().text().contains(QString::fromUtf8(promise)));
 
     const Step brokenAt = step();
-    click(workspace().failure().mendButton());
+    click(workspace().failure().restoreButton());
     QCoreApplication::processEvents();
     EXPECT_TRUE(session().timeline().breaks().empty());
     EXPECT_EQ(session().timeline().world().flaws().bits(), 0u);

@@ -217,6 +217,10 @@ TEST_F(Starting, ARunThatWasLeftIsOfferedAtOnceAndOneKeyBringsItBack) {
     EXPECT_FALSE(window->lastRuns().offer().isVisible());
     window->startTopic(*catalog.find("ring"));
     EXPECT_TRUE(window->lastRuns().offer().isVisible());
+    settle();
+    const QWidget& notice = window->lastRuns().offer();
+    EXPECT_GE(notice.mapToGlobal(QPoint()).y(),
+              workspace().mapToGlobal(QPoint(0, workspace().height())).y());
     const QString said = window->lastRuns().offer().text();
     EXPECT_TRUE(said.startsWith(u"Your previous run was autosaved: Raft, 5 servers, step "_s))
         << said.toStdString();

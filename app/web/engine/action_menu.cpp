@@ -8,8 +8,7 @@ namespace lockstep::web {
 
 void ActionMenu::addCommands(Commands& commands) {
     commands["choose"] = [this](const Json& request) {
-        const Offer offer = offers_.at(request.at("index").get<std::size_t>());
-        perform(offer);
+        open(picker_.choices.at(request.at("index").get<std::size_t>()).next());
     };
     commands["closeMenu"] = [this](const Json&) { stage_.sandbox.closeMenu(); };
     commands["drag"] = [this](const Json& request) { drag(request); };
@@ -50,26 +49,30 @@ void ActionMenu::openItem(const std::string& markId) {
         return context_.tell(tip.text);
     }
     menu->offers.insert(menu->offers.end(), menu->networkOffers.begin(), menu->networkOffers.end());
-    openList(menu->title, std::move(menu->offers));
+    openList(menu->title, menu->offers);
 }
 
 void ActionMenu::openAction(const session::SandboxAction& action) {
-    std::vector<Offer> offers = session::offersFor(action, stage_.timeline());
-    if (action.needsTarget) return openList(action.label, std::move(offers));
+    const std::vector<Offer> offers = session::offersFor(action, stage_.timeline());
+    if (action.needsTarget) return openList(action.label, offers);
     const Offer& offer = offers.front();
-    offer.action.verb == Verb::partition&& offer.refusal.empty() ? openPartition() : perform(offer);
+    if (offer.action.verb == Verb::partition && offer.refusal.empty()) return openPartition();
+    open(session::pickerFor(offer, stage_.timeline()));
 }
 
-void ActionMenu::perform(const Offer& offer) {
-    if (!offer.refusal.empty()) return context_.tell(offer.refusal);
-    if (offer.open.empty()) return context_.tell(stage_.run.act(offer.action));
-    const session::Prompt prompt = session::promptFor(offer, stage_.timeline());
-    std::vector<Offer> servers = offersByServer(offer, stage_.timeline().world(), stage_.topic());
-    for (Offer& server : servers)
-        server.label = stage_.timeline().setup().label(server.label);
-    if (!servers.empty()) return openList(prompt.title, std::move(servers));
-    const std::string suggestion = suggest_ ? suggest_(offer) : std::string();
-    openPrompt(offer, suggestion.empty() ? prompt.suggestion : suggestion, {});
+void ActionMenu::open(const session::TargetPicker& picker) {
+    picker_ = picker;
+    if (picker.isDone()) {
+        const Offer& offer = *picker.offer;
+        if (!offer.refusal.empty()) return context_.tell(offer.refusal);
+        if (offer.open.empty()) return context_.tell(stage_.run.act(offer.action));
+        return openPrompt(suggest_ ? suggest_(offer) : std::string(), {});
+    }
+    stage_.sandbox.openMenu();
+    Json entries = Json::array();
+    for (const session::TargetPicker::Choice& choice : picker.choices)
+        entries.push_back({{"label", choice.label}, {"refusal", choice.refusal}});
+    context_.menu = {{"kind", "list"}, {"title", picker.question}, {"entries", entries}};
 }
 
 void ActionMenu::openPartition() {
@@ -82,33 +85,31 @@ void ActionMenu::openPartition() {
         {"kind", "partition"}, {"title", "Partition the network"}, {"servers", servers}};
 }
 
-void ActionMenu::openList(const std::string& title, std::vector<Offer> offers) {
-    stage_.sandbox.openMenu();
-    offers_ = std::move(offers);
-    Json entries = Json::array();
-    for (const Offer& offer : offers_)
-        entries.push_back({{"label", offer.label}, {"refusal", offer.refusal}});
-    context_.menu = {{"kind", "list"}, {"title", title}, {"entries", entries}};
+void ActionMenu::openList(const std::string& title, const std::vector<Offer>& offers) {
+    session::TargetPicker picker{title};
+    for (const Offer& offer : offers) {
+        const auto next = [this, offer] { return session::pickerFor(offer, stage_.timeline()); };
+        picker.choices.push_back({offer.label, {}, offer.refusal, next});
+    }
+    open(picker);
 }
 
-void ActionMenu::openPrompt(const Offer& offer, const std::string& typed,
-                            const std::string& error) {
+void ActionMenu::openPrompt(const std::string& typed, const std::string& error) {
     stage_.sandbox.openMenu();
-    const session::Prompt prompt = session::promptFor(offer, stage_.timeline());
-    offers_ = {offer};
+    const session::Prompt prompt = session::promptFor(*picker_.offer, stage_.timeline());
     context_.menu = {{"kind", "prompt"},
                      {"title", prompt.title},
                      {"label", prompt.placeholder},
-                     {"text", typed},
+                     {"text", typed.empty() ? prompt.suggestion : typed},
                      {"error", error}};
 }
 
 void ActionMenu::submitPrompt(const std::string& typed) {
-    const Offer offer = offers_.at(0);
+    const Offer& offer = picker_.offer.value();
     Fault fault;
     const auto action = fillIn(offer, typed, stage_.topic(), stage_.timeline().setup(), fault);
     const std::string error = action ? stage_.run.act(*action) : fault.message;
-    if (!error.empty()) openPrompt(offer, typed, error);
+    if (!error.empty()) openPrompt(typed, error);
 }
 
 }  // namespace lockstep::web

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "session/sandbox_actions.h"
+#include "session/target_picker.h"
 #include "web/engine/stage.h"
 
 namespace lockstep::web {
@@ -20,7 +21,7 @@ public:
     // These act at once if there is nothing to choose.
     void openItem(const std::string& markId);
     void openAction(const session::SandboxAction& action);
-    void perform(const Offer& offer);
+    void open(const session::TargetPicker& picker);
     // Asks which servers to separate from the rest.
     void openPartition();
 
@@ -28,14 +29,14 @@ private:
     // Returns false if the gesture means nothing in this diagram.
     bool performGesture(const figures::Gesture& gesture);
     void drag(const Json& request);
-    void openList(const std::string& title, std::vector<Offer> offers);
-    void openPrompt(const Offer& offer, const std::string& typed, const std::string& error);
+    void openList(const std::string& title, const std::vector<Offer>& offers);
+    void openPrompt(const std::string& typed, const std::string& error);
     void submitPrompt(const std::string& typed);
 
     Context& context_;
     Stage& stage_;
     Suggest suggest_;
-    std::vector<Offer> offers_;  // of the open list, or the one that is being prompted for
+    session::TargetPicker picker_;  // the open list, or the offer that is being prompted for
 };
 
 }  // namespace lockstep::web

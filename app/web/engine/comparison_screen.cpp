@@ -7,12 +7,8 @@ namespace lockstep::web {
 
 ComparisonScreen::ComparisonScreen(Context& context, session::ComparisonRun runs)
     : runs_(std::move(runs)), left_(context, 1), right_(context, 2) {
-    lesson::View view;
-    view.panels = runs_.panels();
-    for (Stage* stage : stages()) {
-        stage->flow.openPage({}, runs_.side(stage->slot() - 1).trial.run);
-        stage->flow.setView(view);
-    }
+    runs_.open(0, left_.flow);
+    runs_.open(1, right_.flow);
     show(0);
     isPlaying_ = !isAtEnd();
 }
@@ -54,11 +50,8 @@ bool ComparisonScreen::tick(double seconds) {
         return true;
     }
     // Keeps messages flying between two frames.
-    for (Stage* stage : stages()) {
-        const Timeline& run = stage->timeline();
-        const Time gap = run.timeAt(runs_.stepOf(stage->slot() - 1, frame_ + 1)) - run.time();
-        stage->run.showTime(run.time() + std::chrono::duration_cast<Time>(gap * elapsed_));
-    }
+    for (Stage* stage : stages())
+        stage->run.showTime(runs_.timeAfter(frame_, stage->slot() - 1, elapsed_));
     return false;
 }
 

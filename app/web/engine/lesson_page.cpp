@@ -46,10 +46,12 @@ void LessonPage::addTaskCommands() {
     commands["tryAgain"] = [this](const Json&) { page_.tryAgain(); };
     commands["note"] = [this](const Json& request) { page_.setNote(request.at("text")); };
     commands["tool"] = [this](const Json& request) {
-        useTool(page_.task().tools().at(request.at("index")));
+        const lesson::Tool tool = page_.task().tools().at(request.at("index"));
+        if (const auto picker = page_.useTool(tool))
+            tool.verb == Verb::partition ? menu_.openPartition() : menu_.open(*picker);
     };
     commands["rewind"] = [this](const Json&) { page_.rewind(); };
-    for (const char* name : {"tool", "typeSetting", "slideSetting"}) {
+    for (const char* name : {"typeSetting", "slideSetting"}) {
         commands[name] = [this, command = commands[name]](const Json& request) {
             page_.finishTool();
             command(request);
@@ -119,16 +121,6 @@ void LessonPage::clickItem(const std::string& markId) {
     if (!mark || page_.pickItem(markId) || page_.pickItem(mark->of.key())) return;
     // A touch screen has no tooltips.
     context.tell((mark->tip.empty() ? mark->description : mark->tip).text);
-}
-
-void LessonPage::useTool(const lesson::Tool& tool) {
-    if (tool.kind != lesson::Tool::Kind::action) return page_.useTool(tool);
-    const std::string label = session::toolLabel(tool, stage_.timeline());
-    if (tool.asksWord) return menu_.perform({label, {tool.verb, {}, {}, 0, 0}, {0}});
-    if (auto action = session::actionFor(tool.verb, stage_.topic())) {
-        action->label = label;
-        menu_.openAction(*action);
-    }
 }
 
 Json LessonPage::pageView() {

@@ -29,7 +29,6 @@ private:
     void addFlowCommands();
     void showChange(session::PageController::Change change);
     void clickItem(const std::string& markId);
-    void useTool(const lesson::Tool& tool);
 
     Stage stage_;
     session::PageController page_;

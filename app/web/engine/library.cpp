@@ -40,19 +40,6 @@ Json ruleCode(const std::string& link) {
     return {{"path", source.path}, {"code", code}};
 }
 
-// Alternates between plain and highlighted text, starting with plain.
-Json excerptPieces(const lesson::SearchHit& hit) {
-    Json pieces = Json::array();
-    std::size_t done = 0;
-    for (const lesson::SearchHit::Highlight& highlight : hit.highlights) {
-        pieces.push_back(hit.excerpt.substr(done, highlight.start - done));
-        pieces.push_back(hit.excerpt.substr(highlight.start, highlight.size));
-        done = highlight.start + highlight.size;
-    }
-    pieces.push_back(hit.excerpt.substr(done));
-    return pieces;
-}
-
 }  // namespace
 
 void Library::addQueries(Queries& queries) {
@@ -207,7 +194,6 @@ Json Library::topics() const {
 }
 
 Json Library::search(const std::string& query) const {
-    constexpr std::size_t maxHits = 30;
     const session::LessonShelf& shelf = context_.shelf;
     lesson::SearchResults results = shelf.searchIndex().find(query);
     // The browser cannot present, so it lists only the lectures that a teacher has published.
@@ -220,7 +206,7 @@ Json Library::search(const std::string& query) const {
     });
     Json hits = Json::array();
     for (const lesson::SearchHit& hit : results.hits) {
-        if (hits.size() == maxHits) break;
+        if (hits.size() == session::maxSearchResults) break;
         const bool isCourse = hit.kind == lesson::SearchKind::course;
         const auto found = isCourse ? nullptr : shelf.find(hit.id);
         const session::ShelfCourse* course =
@@ -231,7 +217,7 @@ Json Library::search(const std::string& query) const {
              {"title", found ? found->lesson.meta.title : course->course.title},
              {"line", found ? (course ? course->name() + " · " : "") + session::durationOf(*found)
                             : session::lineOf(*course, 0)},
-             {"excerpt", excerptPieces(hit)}});
+             {"excerpt", session::excerptPieces(hit)}});
     }
     return {{"term", results.term ? termJson(*results.term) : Json()},
             {"hits", hits},

@@ -46,7 +46,7 @@ void SandboxScreen::addRunCommands() {
     commands["flaw"] = [this](const Json& request) {
         context_.tell(stage_.sandbox.toggleFlaw(request.at("index")));
     };
-    commands["restoreRules"] = [this](const Json&) { stage_.run.mendRules(); };
+    commands["restoreRules"] = [this](const Json&) { stage_.run.restoreRules(); };
     commands["servers"] = [this](const Json& request) {
         context_.tell(stage_.sandbox.changeServerCount(std::clamp<int>(
             request.at("count"), stage_.topic().fewestServers, stage_.topic().mostServers)));
@@ -149,10 +149,7 @@ Json SandboxScreen::statusView() const {
     const Timeline& timeline = stage_.timeline();
     if (timeline.brokenSoFar() == 0)
         return {{"text", session::describeInvariants(timeline)}, {"isViolated", false}};
-    const std::vector<Break> violations = timeline.breaks();
-    const Break& first =
-        *std::min_element(violations.begin(), violations.end(),
-                          [](const Break& a, const Break& b) { return a.step < b.step; });
+    const Break first = session::firstViolation(timeline).value();
     const char* title = stage_.topic().invariants[static_cast<std::size_t>(first.invariant)].title;
     return {{"text", text::message("Violated: {invariant}", {{"invariant", title}})},
             {"isViolated", true},

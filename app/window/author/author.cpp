@@ -147,7 +147,7 @@ void Author::save() { files_->save(); }
 void Author::saveAs() { files_->chooseAndSave(); }
 
 void Author::present() {
-    if (parts_.presenting.wall()) return;
+    if (parts_.presenting.audienceWindow()) return;
     if (const auto lesson = files_->toLesson()) parts_.presenting.presentDraft(*lesson);
 }
 

@@ -45,12 +45,9 @@ Toolbar::Toolbar(Author& author, Editor& editor, Files& files)
     problems_->setObjectName(u"problems"_s);
     setState(problems_, "failure");
     auto* row = rowIn(this, {14, 6, 16, 7}, 6);
-    row->addWidget(title_, 3);
-    row->addWidget(kind_);
+    addToBox(row, {{title_, 3}, kind_});
     row->addSpacing(6);
-    row->addWidget(status_);
-    row->addWidget(problems_);
-    row->addStretch(1);
+    addToBox(row, {status_, problems_, flexibleSpace});
     addCommands(author);
 
     connect(title_, &QLineEdit::textEdited, this, [this](const QString& text) {
@@ -160,8 +157,7 @@ DiagramBar::DiagramBar(Editor& editor)
     callout_->setObjectName(u"calloutTool"_s);
     callout_->setToolTip(tr("Attach a short note to an item in the diagram"));
     auto* row = rowIn(this, {16, 6, 10, 0}, 6);
-    row->addWidget(label);
-    row->addWidget(chipRow_, 1);
+    addToBox(row, {label, {chipRow_, 1}});
     for (QPushButton* button : {highlight_, callout_}) {
         const auto tool = button == highlight_ ? Editor::Tool::highlight : Editor::Tool::callout;
         button->setCheckable(true);
@@ -211,9 +207,7 @@ NotesBar::NotesBar(Editor& editor)
         tr("Shown in the presenter view. Anyone with the file can read them."));
     auto* label = new QLabel(tr("Speaker\nnotes"), this);
     setState(label, "active");
-    auto* row = rowIn(this, {16, 4, 16, 12}, 10);
-    row->addWidget(label);
-    row->addWidget(notes_, 1);
+    addToBox(rowIn(this, {16, 4, 16, 12}, 10), {label, {notes_, 1}});
     connect(notes_, &TextField::edited, this, [this](const std::string& typed) {
         if (!editor_.hasStops()) return;
         editor_.type([&](Document& document) { return document.setNotes(0, typed); });

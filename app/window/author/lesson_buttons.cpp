@@ -42,12 +42,11 @@ LessonButtons::LessonButtons(HeaderBar& header, Workspace& workspace, const Less
     : QObject(&header),
       workspace_(workspace),
       edit_(new QPushButton(tr("Edit"), &header)),
-      present_(new QPushButton(tr("Present"), &header)) {
+      present_(makeButton(tr("Present"), "quiet", &header)) {
     edit_->setObjectName(u"editOpenLesson"_s);
     edit_->setToolTip(tr("Open this page in the editor"));
     present_->setObjectName(u"presentOpenLesson"_s);
     present_->setToolTip(tr("Present from this page (F5)"));
-    setRole(present_, "quiet");
     auto* row = static_cast<QBoxLayout*>(header.layout());
     QWidget* previous = header.exportButton();
     for (QPushButton* button : {edit_, present_}) {

@@ -13,6 +13,7 @@
 #include "window/settings.h"
 #include "window/stage_view.h"
 #include "window/widgets/banner.h"
+#include "window/widgets/call_later.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/roles.h"
 
@@ -141,11 +142,8 @@ void ExportDialog::build() {
         box->setAccessibleName(words);
         form->addRow(words, box);
     }
-    auto* steps = new QHBoxLayout;
-    steps->setSpacing(8);
-    steps->addWidget(from_);
-    steps->addWidget(to_);
-    steps->addStretch(1);
+    auto* steps = rowIn(nullptr, {}, 8);
+    addToBox(steps, {from_, to_, flexibleSpace});
     form->insertRow(1, QString(), steps);
     auto* checks = new QGridLayout;
     checks->addWidget(caption_, 0, 0);
@@ -154,30 +152,18 @@ void ExportDialog::build() {
     checks->addWidget(transparent_, 1, 1);
     checks->addWidget(notes_, 2, 0);
     form->addRow(QString(), checks);
-    auto* pathRow = new QHBoxLayout;
-    pathRow->setSpacing(8);
-    pathRow->addWidget(path_, 1);
-    pathRow->addWidget(choosePath);
+    auto* pathRow = rowIn(nullptr, {}, 8);
+    addToBox(pathRow, {{path_, 1}, choosePath});
     path_->setAccessibleName(tr("File"));
     form->addRow(tr("File"), pathRow);
 
     auto* picture = new QVBoxLayout;
-    picture->addWidget(preview_);
-    picture->addWidget(size_);
-    picture->addStretch(1);
-    auto* top = new QHBoxLayout;
-    top->setSpacing(24);
-    top->addLayout(form, 1);
-    top->addLayout(picture);
+    addToBox(picture, {preview_, size_, flexibleSpace});
+    auto* top = rowIn(nullptr, {}, 24);
+    addToBox(top, {{form, 1}, picture});
     auto* buttons = new QHBoxLayout;
-    buttons->addWidget(progress_, 1);
-    buttons->addStretch(1);
-    buttons->addWidget(cancel);
-    buttons->addWidget(save_);
-    auto* layout = columnIn(this, {24, 20, 24, 20}, 14);
-    layout->addLayout(top);
-    layout->addWidget(fault_);
-    layout->addLayout(buttons);
+    addToBox(buttons, {{progress_, 1}, flexibleSpace, cancel, save_});
+    addToBox(columnIn(this, {24, 20, 24, 20}, 14), {top, fault_, buttons});
 }
 
 // In the order of choices().
@@ -206,9 +192,7 @@ void ExportDialog::connectAll() {
     connect(extent_, &QComboBox::currentIndexChanged, this, &ExportDialog::formatChosen);
     connect(path_, &QLineEdit::textChanged, this, &ExportDialog::pathTyped);
     connect(save_, &QPushButton::clicked, this, &ExportDialog::save);
-    previewTimer_.setSingleShot(true);
-    previewTimer_.setInterval(0);
-    connect(&previewTimer_, &QTimer::timeout, this, &ExportDialog::showPreview);
+    setUpDelay(previewTimer_, 0, this, &ExportDialog::showPreview);
     const auto refresh = [this] { previewTimer_.start(); };
     for (QSpinBox* box : {from_, to_})
         connect(box, &QSpinBox::valueChanged, this, refresh);

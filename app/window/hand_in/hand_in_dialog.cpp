@@ -60,22 +60,16 @@ HandInDialog::HandInDialog(const session::LessonShelf& shelf, std::vector<Scope>
     setWindowTitle(tr("Hand in"));
     QLayout* form = buildForm();
     auto* cancel = new QPushButton(tr("Cancel"), this);
-    save_ = new QPushButton(tr("Save results…"), this);
-    setRole(save_, "primary");
+    save_ = makeButton(tr("Save results…"), "primary", this);
     save_->setDefault(true);
-    auto* buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
-    buttons->addStretch(1);
-    buttons->addWidget(cancel);
-    buttons->addWidget(save_);
+    auto* buttons = rowIn(nullptr, {}, 8);
+    addToBox(buttons, {flexibleSpace, cancel, save_});
 
     QVBoxLayout* column = columnIn(this, {20, 20, 20, 20}, 14);
     column->addWidget(plainLabel(
         tr("Save a file with your answers, then upload it where your teacher collects homework."),
         "body", nullptr, this));
-    column->addLayout(form);
-    column->addWidget(summary_);
-    column->addWidget(error_);
+    addToBox(column, {form, summary_, error_});
     // The dialog grows when an error appears.
     column->setSizeConstraint(QLayout::SetFixedSize);
     column->addLayout(buttons);

@@ -22,12 +22,10 @@ Overview::Overview(const LessonShelf& shelf, const Catalog& catalog, Scenes& sce
       catalog_(catalog),
       scenes_(scenes),
       look_(look),
-      top_(new QHBoxLayout) {
+      top_(rowIn(nullptr, {}, 12)) {
     column_ = columnIn(this, {}, 8);
-    top_->setSpacing(12);
     column_->addLayout(top_);
-    auto* beliefs = new QPushButton(tr("Common misconceptions"), this);
-    setRole(beliefs, "link");
+    auto* beliefs = makeButton(tr("Common misconceptions"), "link", this);
     column_->addWidget(beliefs, 0, Qt::AlignLeft);
     column_->addStretch(1);
     connect(beliefs, &QPushButton::clicked, this, &Overview::beliefsAsked);
@@ -69,8 +67,7 @@ QWidget* Overview::makeWayOn() {
     scene_ = new SceneView(scenes_, look_, way.lesson, SceneView::Of::topic, frame);
     scene_->setFixedSize(look_.pixels(136), look_.pixels(76));
     row->addWidget(scene_);
-    auto* words = new QVBoxLayout;
-    words->setSpacing(2);
+    auto* words = columnIn(nullptr, {}, 2);
     words->addStretch(1);
     const QString caps = way.isBeginning ? tr("START HERE") : tr("CONTINUE");
     const QString name = QString::fromStdString(course->name());
@@ -82,8 +79,7 @@ QWidget* Overview::makeWayOn() {
     words->addWidget(makeLabel(details.join(u" · "_s), "muted", frame));
     words->addStretch(1);
     row->addLayout(words, 1);
-    goOn_ = new QPushButton(way.isBeginning ? tr("Start here") : tr("Continue"), frame);
-    setRole(goOn_, "primary");
+    goOn_ = makeButton(way.isBeginning ? tr("Start here") : tr("Continue"), "primary", frame);
     goOn_->setAccessibleDescription(titleOf(*way.lesson));
     row->addWidget(goOn_);
     const QString id = QString::fromStdString(way.lesson->lesson.meta.id);
@@ -105,8 +101,7 @@ QWidget* Overview::makeReview() {
     auto* frame = new QFrame(this);
     setRole(frame, "callout");
     auto* row = rowIn(frame, {18, 10, 18, 10}, 12);
-    auto* column = new QVBoxLayout;
-    column->setSpacing(2);
+    auto* column = columnIn(nullptr, {}, 2);
     row->addLayout(column, 1);
     column->addStretch(1);
     column->addWidget(makeLabel(tr("REVIEW"), "caps", frame));

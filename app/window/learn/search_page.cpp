@@ -21,23 +21,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::size_t mostFound = 30;
-
 // The excerpt as HTML, with the matches in bold.
 QString excerptHtml(const lesson::SearchHit& hit) {
     QString html;
-    std::size_t done = 0;
-    const auto add = [&](std::size_t end) {
-        html += QString::fromStdString(hit.excerpt.substr(done, end - done)).toHtmlEscaped();
-        done = end;
-    };
-    for (const auto& [start, size] : hit.highlights) {
-        add(start);
-        html += u"<b>"_s;
-        add(start + size);
-        html += u"</b>"_s;
+    bool isMatch = false;
+    for (const std::string& piece : session::excerptPieces(hit)) {
+        const QString text = QString::fromStdString(piece).toHtmlEscaped();
+        html += std::exchange(isMatch, !isMatch) ? u"<b>%1</b>"_s.arg(text) : text;
     }
-    add(hit.excerpt.size());
     return html;
 }
 
@@ -98,17 +89,18 @@ void SearchPage::find(const QString& typed) {
     definition_ = results.term ? makeDefinition(*results.term) : nullptr;
     if (definition_) column_->addWidget(definition_);
     for (const lesson::SearchHit& hit : results.hits) {
-        if (found_.size() == mostFound) break;
+        if (found_.size() == session::maxSearchResults) break;
         const bool isCourse = hit.kind == lesson::SearchKind::course;
         found_.push_back(isCourse ? makeCourseButton(hit) : makeLessonButton(hit));
         column_->addWidget(found_.back());
     }
     if (results.hits.empty() && !definition_)
         showNoResults(typed.trimmed(), QString::fromStdString(results.suggestion));
-    if (results.hits.size() > mostFound) {
+    if (results.hits.size() > session::maxSearchResults) {
         const QString note =
             tr("Showing the first %1 of %2 results. Add a word to narrow them down.");
-        column_->addWidget(makeLabel(note.arg(mostFound).arg(results.hits.size()), "muted", this));
+        column_->addWidget(
+            makeLabel(note.arg(session::maxSearchResults).arg(results.hits.size()), "muted", this));
     }
     column_->addStretch(1);
 }
@@ -160,8 +152,7 @@ FoundButton* SearchPage::makeCourseButton(const lesson::SearchHit& hit) {
 void SearchPage::showNoResults(const QString& query, const QString& suggestion) {
     column_->addWidget(makeLabel(tr("No results for \"%1\".").arg(query), "body", this));
     if (suggestion.isEmpty()) return;
-    auto* button = new QPushButton(withoutKey(tr("Did you mean \"%1\"?").arg(suggestion)), this);
-    setRole(button, "link");
+    auto* button = makeButton(withoutKey(tr("Did you mean \"%1\"?").arg(suggestion)), "link", this);
     column_->addWidget(button, 0, Qt::AlignLeft);
     connect(
         button, &QPushButton::clicked, this, [this, suggestion] { Q_EMIT wordsAsked(suggestion); },

@@ -21,8 +21,7 @@ QLabel* questionLabel(const std::vector<lesson::Node>& text, const Look& look,
 }
 
 QPushButton* addLink(QLayout& layout, const QString& text) {
-    auto* link = new QPushButton(text, layout.parentWidget());
-    setRole(link, "inline");
+    auto* link = makeButton(text, "inline", layout.parentWidget());
     link->setCursor(Qt::PointingHandCursor);
     addShown(layout, link);
     return link;
@@ -83,8 +82,7 @@ void LessonAskCard::addTargets(const Setup& setup) {
     auto* group = new QButtonGroup(this);
     for (const lesson::Target& target : page_.task().targets()) {
         const QString label = QString::fromStdString(setup.label(target.name));
-        auto* button = new QPushButton(withoutKey(label), row);
-        setRole(button, "target");
+        auto* button = makeButton(withoutKey(label), "target", row);
         button->setCheckable(true);
         button->setAccessibleName(label);
         group->addButton(button);

@@ -27,8 +27,7 @@ LessonPage::LessonPage(Session& session, const Look& look, QWidget* parent)
     splitter_->setChildrenCollapsible(false);
     splitter_->setHandleWidth(1);
     QVBoxLayout* column = columnIn(this);
-    column->addWidget(splitter_, 1);
-    column->addWidget(footer_);
+    addToBox(column, {{splitter_, 1}, footer_});
     buildTerm();
     connect(footer_->back(), &QPushButton::clicked, this, [this] { controller_.goBack(); });
     connect(footer_->skip(), &QPushButton::clicked, this, [this] { controller_.advance(); });
@@ -61,14 +60,12 @@ void LessonPage::scheduleTick() {
 void LessonPage::buildTerm() {
     term_ = new QFrame(this);
     setRole(term_, "term");
-    auto* row = new QHBoxLayout(term_);
-    row->setContentsMargins(20, 12, 12, 12);
+    auto* row = rowIn(term_, {20, 12, 12, 12}, -1);
     termText_ = new QLabel(term_);
     termText_->setWordWrap(true);
     termText_->setTextFormat(Qt::RichText);
     followLinksIn(*termText_, follow_);
-    termClose_ = new QPushButton(tr("Close"), term_);
-    setRole(termClose_, "link");
+    termClose_ = makeButton(tr("Close"), "link", term_);
     connect(termClose_, &QPushButton::clicked, term_, &QWidget::hide);
     row->addWidget(termText_, 1);
     row->addWidget(termClose_, 0, Qt::AlignTop);

@@ -119,8 +119,7 @@ QWidget* LessonPanel::buildHead() {
     bar_->setAccessibleName(tr("Pages"));
     count_ = new QLabel(head_);
     setRole(count_, "small");
-    row->addWidget(bar_, 1);
-    row->addWidget(count_);
+    addToBox(row, {{bar_, 1}, count_});
     connect(addLink(*row, tr("All lessons")), &QPushButton::clicked, this,
             &LessonPanel::showLessons);
     return head_;
@@ -129,16 +128,14 @@ QWidget* LessonPanel::buildHead() {
 QWidget* LessonPanel::buildLeftNote() {
     leftNote_ = new QFrame(lessonView_);
     setState(leftNote_, "warning");
-    auto* row = new QHBoxLayout(leftNote_);
-    row->setContentsMargins(20, 8, 20, 8);
+    auto* row = rowIn(leftNote_, {20, 8, 20, 8}, -1);
     auto* text = new QLabel(tr("You are experimenting outside the lesson."), leftNote_);
     text->setWordWrap(true);
     auto* button = new QPushButton(tr("Return"), leftNote_);
     button->setToolTip(
         tr("Return to where you left the lesson. Your changes are saved as a branch."));
     connect(button, &QPushButton::clicked, this, [this] { session_.lesson().returnToPage(); });
-    row->addWidget(text, 1);
-    row->addWidget(button);
+    addToBox(row, {{text, 1}, button});
     leftNote_->hide();
     return leftNote_;
 }

@@ -38,7 +38,8 @@ void addShown(QLayout& layout, QWidget* widget) {
 LessonScreen::LessonScreen(const Look& look, FollowLink follow, QWidget* parent)
     : QScrollArea(parent),
       look_(look),
-      more_(new QPushButton(QCoreApplication::translate("LessonScreen", "More below ↓"), this)) {
+      more_(
+          makeButton(QCoreApplication::translate("LessonScreen", "More below ↓"), "quiet", this)) {
     auto* content = new QWidget(this);
     column_ = columnIn(content);
     title_ = readLabel({}, "title", nullptr, content);
@@ -65,7 +66,6 @@ LessonScreen::LessonScreen(const Look& look, FollowLink follow, QWidget* parent)
     connect(more_, &QPushButton::clicked, this, [this] {
         verticalScrollBar()->setValue(verticalScrollBar()->value() + height() * 3 / 4);
     });
-    setRole(more_, "quiet");
     more_->setFocusPolicy(Qt::NoFocus);  // the keyboard scrolls by moving the focus
     more_->raise();
     more_->hide();

@@ -20,10 +20,6 @@ public:
     std::shared_ptr<const ShelfLesson> find(const QString& id) const {
         return find(id.toStdString());
     }
-    QString keep(const ShelfLesson& lesson, lesson::Progress& before,
-                 lesson::Progress& progress) const {
-        return QString::fromStdString(session::LessonShelf::keep(lesson, before, progress));
-    }
 
     // The course in which the student is taking this lesson, since a pack can list a built-in one.
     // The last course used comes first, then the packs, then the topic's course. May be null.

@@ -4,7 +4,6 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <algorithm>
-#include <memory>
 #include <span>
 
 #include "session/goal_controls.h"
@@ -26,10 +25,16 @@ namespace {
 // More buttons would not fit on the screen, so the rest go into a menu.
 constexpr std::size_t mostChoices = 8;
 
-std::optional<Offer> offerOf(const std::vector<Offer>& offers, Verb verb) {
-    const auto found = std::find_if(offers.begin(), offers.end(),
-                                    [&](const Offer& offer) { return offer.action.verb == verb; });
-    return found == offers.end() ? std::nullopt : std::optional(*found);
+QString tooltipOfTool(const Tool& tool, const TopicInfo& topic) {
+    switch (tool.kind) {
+        case Tool::Kind::rewind: return TaskBar::tr("Go back to the initial state");
+        case Tool::Kind::flaw: return QString::fromUtf8(topic.flaws[tool.index].title);
+        case Tool::Kind::pass: return TaskBar::tr("Advance the simulation by this much time");
+        case Tool::Kind::settle: return TaskBar::tr("Also delivers any replies");
+        default: break;
+    }
+    if (!isTopicVerb(tool.verb)) return {};
+    return QString::fromUtf8(topic.verbs[topicVerbIndex(tool.verb)].summary);
 }
 
 }  // namespace
@@ -48,15 +53,10 @@ TaskBar::TaskBar(Session& session, const Look& look, ActionMenus& menus, QWidget
       askingFlow_(new LessonFlowLayout(nullptr, 6)) {
     setAccessibleName(tr("Controls"));
     QVBoxLayout* tools = columnIn(tools_, {}, 6);
-    tools->addLayout(settings_);
-    tools->addWidget(row_);
+    addToBox(tools, {settings_, row_});
     QVBoxLayout* asking = columnIn(asking_, {}, 6);
-    asking->addWidget(prompt_);
-    asking->addLayout(askingFlow_);
-    auto* column = columnIn(this);
-    column->addWidget(tools_);
-    column->addWidget(asking_);
-    column->addStretch(1);
+    addToBox(asking, {prompt_, askingFlow_});
+    addToBox(columnIn(this), {tools_, asking_, flexibleSpace});
     asking_->hide();
     connect(&session_, &Session::moved, this, &TaskBar::refresh);
     connect(&look_, &Look::changed, this, &TaskBar::applyLook);
@@ -110,46 +110,17 @@ void TaskBar::setCompact(bool compact) {
     }
 }
 
-QPushButton* TaskBar::addButton(const QString& words, const QString& tip,
-                                std::function<void()> work) {
-    auto* button = new QPushButton(withoutKey(words), row_);
-    button->setAccessibleName(words);
-    button->setToolTip(tip);
-    connect(button, &QPushButton::clicked, this, [this, work = std::move(work)] {
-        page_->finishTool();
-        work();
+QWidget* TaskBar::widgetFor(const Tool& tool) {
+    if (tool.kind == Tool::Kind::dial) return dialEditor(tool.index);
+    const QString label = QString::fromStdString(session::toolLabel(tool, session_.timeline()));
+    auto* button =
+        makeButton(withoutKey(label), nullptr, row_, tooltipOfTool(tool, session_.topic()));
+    button->setAccessibleName(label);
+    if (tool.kind == Tool::Kind::flaw) flaws_.emplace_back(tool.index, button);
+    connect(button, &QPushButton::clicked, this, [this, tool] {
+        if (const auto picker = page_->useTool(tool)) ask(*picker);
     });
     return button;
-}
-
-QWidget* TaskBar::widgetFor(const Tool& tool) {
-    const QString label = QString::fromStdString(session::toolLabel(tool, session_.timeline()));
-    const auto addCommand = [&](const QString& tip) {
-        return addButton(label, tip, [this, tool] { page_->useTool(tool); });
-    };
-    switch (tool.kind) {
-        case Tool::Kind::rewind: return addCommand(tr("Go back to the initial state"));
-        case Tool::Kind::action: {
-            QString tip;
-            if (isTopicVerb(tool.verb))
-                tip = QString::fromUtf8(session_.topic().verbs[topicVerbIndex(tool.verb)].summary);
-            if (tool.asksWord) {
-                const Offer offer{label.toStdString(), {tool.verb, {}, {}, 0, 0}, {0}};
-                return addButton(label, tip, [this, offer] { perform(offer); });
-            }
-            return addButton(label, tip, [this, verb = tool.verb] { begin(verb); });
-        }
-        case Tool::Kind::dial: return dialEditor(tool.index);
-        case Tool::Kind::flaw: {
-            QPushButton* button =
-                addCommand(QString::fromUtf8(session_.topic().flaws[tool.index].title));
-            flaws_.emplace_back(tool.index, button);
-            return button;
-        }
-        case Tool::Kind::pass: return addCommand(tr("Advance the simulation by this much time"));
-        case Tool::Kind::settle: return addCommand(tr("Also delivers any replies"));
-    }
-    return nullptr;
 }
 
 QWidget* TaskBar::dialEditor(std::size_t index) {
@@ -166,13 +137,9 @@ QWidget* TaskBar::dialEditor(std::size_t index) {
 }
 
 QString TaskBar::labelOf(const Action& action) const {
-    if (action.verb != Verb::setFlaw) return labelOf(action.verb);
-    const Tool tool{.kind = Tool::Kind::flaw, .index = action.n};
+    const Tool tool{action.verb == Verb::setFlaw ? Tool::Kind::flaw : Tool::Kind::action,
+                    action.verb, action.n};
     return QString::fromStdString(session::toolLabel(tool, session_.timeline()));
-}
-
-QString TaskBar::labelOf(Verb verb) const {
-    return QString::fromStdString(session::actionLabel(session_.topic(), verb));
 }
 
 void TaskBar::refresh() {
@@ -194,8 +161,7 @@ void TaskBar::refresh() {
 }
 
 void TaskBar::perform(const Offer& offer) {
-    session_.playback().pause();
-    if (offer.open.empty()) return menus_.perform(offer.action);
+    if (offer.open.empty() || !offer.refusal.empty()) return menus_.perform(offer, {});
     auto* popup = new InputPopup(session_, offer, window());
     const std::string usual = session::suggestArguments(page_->lesson()->lesson, page_->taskKey(),
                                                         offer, session_.topic());
@@ -209,216 +175,65 @@ void TaskBar::perform(const Offer& offer) {
     popup->openAt(mapToGlobal(QPoint()));
 }
 
-// --- Whom it concerns ---------------------------------------------------------------------------
+// --- Choosing a target --------------------------------------------------------------------------
 
-void TaskBar::begin(Verb verb) {
-    session_.playback().pause();
-    switch (verb) {
-        case Verb::crash:
-        case Verb::restart:
-        case Verb::slow: return beginAtServer(verb);
-        case Verb::deliver:
-        case Verb::drop:
-        case Verb::duplicate:
-        case Verb::delay: return beginAtMessage(verb);
-        case Verb::cut:
-        case Verb::cutBoth: return beginAtLink();
-        case Verb::heal:
-        case Verb::healBoth:
-        case Verb::healAll: return menus_.heal();
-        case Verb::partition: return beginPartition();
-        default: break;
-    }
-    const VerbSpec& spec = session_.topic().verbs[topicVerbIndex(verb)];
-    const bool atServer =
-        !spec.shape.empty() && spec.shape.front() == Argument::server && !spec.introduces;
-    if (atServer) return beginAtServer(verb);
-    const auto offer = offerOf(offersAtWorld(session_.timeline().world(), session_.topic()), verb);
-    if (!offer) return;
-    if (!offer->refusal.empty()) {
-        session_.tell(QString::fromStdString(offer->refusal));
-        return;
-    }
-    perform(*offer);
+QPushButton* TaskBar::addChoice(const QString& label, const char* role) {
+    auto* button = makeButton(withoutKey(label), role, asking_);
+    button->setAccessibleName(label);
+    addShown(*askingFlow_, button);
+    return button;
 }
 
-void TaskBar::askForServer(const QString& question,
-                           const std::function<Choice(ServerId)>& choiceFor) {
-    std::vector<Choice> choices;
-    const AnyWorld& world = session_.timeline().world();
-    for (std::uint16_t i = 0; i < world.serverCount(); ++i) {
-        Choice choice = choiceFor({i});
-        const QString name = QString::fromStdString(world.setup().name({i}));
-        choice.name = QString::fromStdString(world.setup().label(ServerId{i}));
-        choice.mark = keyOfServer(name);
-        choices.push_back(std::move(choice));
-    }
-    ask(question, std::move(choices));
-}
-
-Offer TaskBar::offerAt(ServerId id, Verb verb) const {
-    const AnyWorld& world = session_.timeline().world();
-    Offer offer{{}, {verb, id, {}, 0, 0}, {}, {}};
-    if (isTopicVerb(verb))
-        return offerOf(offersAtServer(world, session_.topic(), id), verb).value_or(offer);
-    if (verb == Verb::slow) offer.action.n = world.slowness(id) == 1 ? 10 : 1;
-    offer.refusal = world.refusal(offer.action);
-    return offer;
-}
-
-void TaskBar::beginAtServer(Verb verb) {
-    const QString question =
-        isTopicVerb(verb) ? tr("Choose a node for “%1”").arg(labelOf(verb)) : tr("Choose a server");
-    askForServer(question, [this, verb](ServerId id) {
-        const Offer offer = offerAt(id, verb);
-        const auto take = [this, offer] { performOrAskWhereTo(offer); };
-        return Choice{{}, {}, QString::fromStdString(offer.refusal), take};
-    });
-}
-
-void TaskBar::performOrAskWhereTo(const Offer& offer) {
-    std::vector<Choice> choices;
-    for (const Offer& to : offersByServer(offer, session_.timeline().world(), session_.topic())) {
-        const QString label = QString::fromStdString(session_.timeline().setup().label(to.label));
-        choices.push_back({label, keyOfServer(QString::fromStdString(to.label)),
-                           QString::fromStdString(to.refusal),
-                           [this, action = to.action] { menus_.perform(action); }});
-    }
-    if (choices.empty()) return perform(offer);
-    ask(tr("Choose a target for “%1”").arg(labelOf(offer.action.verb)), std::move(choices));
-}
-
-void TaskBar::beginAtMessage(Verb verb) {
-    std::vector<Choice> choices;
-    const AnyWorld& world = session_.timeline().world();
-    constexpr std::uint32_t holdUp = 50'000;
-    world.visitMessages([&](const MessageView& message) {
-        const Action action{verb, {}, {}, message.id, verb == Verb::delay ? holdUp : 0};
-        choices.push_back({QString::fromStdString(toText(message, world.setup())),
-                           keyOf({"packet", message.id}),
-                           QString::fromStdString(world.refusal(action)),
-                           [this, action] { menus_.perform(action); }});
-    });
-    if (choices.empty()) {
-        session_.tell(tr("No messages are in flight."));
-        return;
-    }
-    ask(tr("Choose a message"), std::move(choices));
-}
-
-void TaskBar::beginAtLink() {
-    askForServer(tr("Choose one end of the link"), [this](ServerId from) {
-        return Choice{
-            {}, {}, {}, [this, from] {
-                askForServer(tr("Choose the other end"), [this, from](ServerId to) {
-                    const Action action{Verb::cutBoth, from, to, 0, 0};
-                    const std::string refusal = from == to
-                                                    ? tr("choose a different server").toStdString()
-                                                    : session_.timeline().world().refusal(action);
-                    return Choice{{}, {}, QString::fromStdString(refusal), [this, action] {
-                                      menus_.perform(action);
-                                  }};
-                });
-            }};
-    });
-}
-
-// One after the other is taken to the side that is cut off, until that is enough.
-void TaskBar::beginPartition() {
-    auto side = std::make_shared<QStringList>();
-    auto askOn = std::make_shared<std::function<void()>>();
-    *askOn = [this, side, weak = std::weak_ptr(askOn)] {
-        const auto again = weak.lock();
-        const QString question = side->isEmpty()
-                                     ? tr("Choose a server to isolate")
-                                     : tr("Selected: %1. Add more?").arg(side->join(u", "_s));
-        askForServer(question, [this, side, again](ServerId id) {
-            const QString name = QString::fromStdString(session_.timeline().setup().name(id));
-            const bool isTaken = side->contains(name);
-            return Choice{
-                {}, {}, isTaken ? tr("already selected") : QString(), [side, again, name] {
-                    *side << name;
-                    (*again)();
-                }};
-        });
-        if (side->isEmpty()) return;
-        auto* done = new QPushButton(tr("Partition"), asking_);
-        done->setAccessibleName(done->text());
-        setRole(done, "quiet");
-        addShown(*askingFlow_, done);
-        connect(done, &QPushButton::clicked, this, [this, side] {
-            const auto parted = menus_.partedFromTheRest(*side);
-            endAsking();
-            if (parted) menus_.perform(*parted);
-        });
-        Q_EMIT resized();
-    };
-    (*askOn)();
-}
-
-void TaskBar::ask(const QString& question, std::vector<Choice> choices) {
+void TaskBar::ask(const session::TargetPicker& picker) {
     const int high = height();
     endAsking();
-    choices_ = std::move(choices);
+    if (picker.isDone()) return perform(*picker.offer);
+    choices_ = picker.choices;
     asker_ = window()->focusWidget();
-    prompt_->setText(question);
-    const std::size_t count = std::min(choices_.size(), mostChoices);
+    prompt_->setText(QString::fromStdString(picker.question));
     QPushButton* first = nullptr;
-    for (std::size_t i = 0; i < count; ++i) {
-        const Choice& choice = choices_[i];
-        auto* button = new QPushButton(withoutKey(choice.name), asking_);
-        button->setAccessibleName(choice.name);
-        button->setEnabled(choice.refusal.isEmpty());
-        button->setToolTip(choice.refusal);
-        addShown(*askingFlow_, button);
-        // The choices are gone once one of them is taken.
-        connect(button, &QPushButton::clicked, this, [this, take = choice.take] {
-            endAsking();
-            take();
-        });
+    for (const Choice& choice : std::span(choices_).first(std::min(choices_.size(), mostChoices))) {
+        QPushButton* button = addChoice(QString::fromStdString(choice.label), nullptr);
+        button->setEnabled(choice.refusal.empty());
+        button->setToolTip(QString::fromStdString(choice.refusal));
+        connect(button, &QPushButton::clicked, this, [this, choice] { ask(choice.next()); });
         if (!first && button->isEnabled()) first = button;
     }
-    if (choices_.size() > count) addShown(*askingFlow_, listOfOthers());
-    auto* never = new QPushButton(tr("Cancel"), asking_);
-    never->setAccessibleName(never->text());
-    setRole(never, "link");
-    addShown(*askingFlow_, never);
-    connect(never, &QPushButton::clicked, this, &TaskBar::endAsking);
+    if (choices_.size() > mostChoices) addOtherChoices();
+    QPushButton* cancel = addChoice(tr("Cancel"), "link");
+    connect(cancel, &QPushButton::clicked, this, &TaskBar::endAsking);
+    if (picker.offer) {
+        QPushButton* confirm = addChoice(QString::fromStdString(picker.offer->label), "quiet");
+        const session::TargetPicker done{{}, {}, picker.offer};
+        connect(confirm, &QPushButton::clicked, this, [this, done] { ask(done); });
+    }
     // The choices replace the tools, and take at least their height so that nothing moves.
     asking_->show();
-    (first ? first : never)->setFocus();
+    (first ? first : cancel)->setFocus();
     tools_->hide();
     setMinimumHeight(high);
     Q_EMIT resized();
 }
 
-QWidget* TaskBar::listOfOthers() {
-    auto* button = new QPushButton(tr("More"), asking_);
-    button->setAccessibleName(button->text());
+void TaskBar::addOtherChoices() {
+    QPushButton* button = addChoice(tr("More"), nullptr);
     auto* list = new QMenu(button);
     list->setStyleSheet(u"QMenu { menu-scrollable: 1; }"_s);
     for (const Choice& choice : std::span(choices_).subspan(mostChoices)) {
-        QAction* entry = list->addAction(withoutKey(choice.name));
-        entry->setEnabled(choice.refusal.isEmpty());
+        QAction* entry = list->addAction(withoutKey(QString::fromStdString(choice.label)));
+        entry->setEnabled(choice.refusal.empty());
         // The list has to close before it is taken away.
         connect(
-            entry, &QAction::triggered, this, [this, mark = choice.mark] { takeMark(mark); },
+            entry, &QAction::triggered, this, [this, mark = keyOf(choice.item)] { takeMark(mark); },
             Qt::QueuedConnection);
     }
     button->setMenu(list);
-    return button;
 }
 
 bool TaskBar::takeMark(const QString& markId) {
     for (const Choice& choice : choices_) {
-        if (choice.mark != markId) continue;
-        if (!choice.refusal.isEmpty()) {
-            session_.tell(choice.refusal);
-            return true;
-        }
-        const auto take = choice.take;
-        endAsking();
-        take();
+        if (keyOf(choice.item) != markId) continue;
+        choice.refusal.empty() ? ask(choice.next()) : session_.run().tell(choice.refusal);
         return true;
     }
     return false;

@@ -8,12 +8,12 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 #include <QWidget>
-#include <functional>
 #include <vector>
 
 #include "kernel/offers.h"
 #include "lesson/tools.h"
 #include "session/page_controller.h"
+#include "session/target_picker.h"
 #include "window/look.h"
 #include "window/session.h"
 
@@ -52,31 +52,17 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    struct Choice {
-        QString name;
-        QString mark;  // on the stage
-        QString refusal;
-        std::function<void()> take;
-    };
+    using Choice = session::TargetPicker::Choice;
 
     QWidget* widgetFor(const lesson::Tool& tool);
-    QPushButton* addButton(const QString& words, const QString& tip, std::function<void()> work);
     QWidget* dialEditor(std::size_t index);
     void applyLook();
     void refresh();
-    void begin(Verb verb);
-    Offer offerAt(ServerId id, Verb verb) const;
-    void beginAtServer(Verb verb);
-    void performOrAskWhereTo(const Offer& offer);
-    void beginAtMessage(Verb verb);
-    void beginAtLink();
-    void beginPartition();
-    void askForServer(const QString& question, const std::function<Choice(ServerId)>& choiceFor);
-    void ask(const QString& question, std::vector<Choice> choices);
-    QWidget* listOfOthers();
+    void ask(const session::TargetPicker& picker);
+    QPushButton* addChoice(const QString& label, const char* role);
+    void addOtherChoices();
     void endAsking();
     void perform(const Offer& offer);
-    QString labelOf(Verb verb) const;
 
     Session& session_;
     const Look& look_;

@@ -38,7 +38,8 @@ TrialView::TrialView(const Catalog& catalog, const figures::FigureCatalog& figur
             &TrialView::skipToEnd);
     place->installEventFilter(this);
     setGeometry(place->rect());
-    showPanels();
+    for (std::size_t side = 0; side < 2; ++side)
+        comparison_.open(side, session(side).lesson());
 }
 
 void TrialView::buildHeader(std::size_t side) {
@@ -48,16 +49,6 @@ void TrialView::buildHeader(std::size_t side) {
         ->setAccessibleName(title);
     addHeader(side, QString::fromStdString(shown.heading), "heading");
     if (!shown.settings.empty()) addHeader(side, QString::fromStdString(shown.settings), "small");
-}
-
-void TrialView::showPanels() {
-    lesson::View view;
-    view.panels = comparison_.panels();
-    for (std::size_t side = 0; side < 2; ++side) {
-        // A view applies only to a run that is open as a lesson's page.
-        session(side).lesson().openPage({}, session(side).run().sharedTimeline());
-        session(side).lesson().setView(view);
-    }
 }
 
 // --- Playing ------------------------------------------------------------------------------------
@@ -90,14 +81,8 @@ void TrialView::playbackEnded() {
 // Keeps messages flying between two steps.
 void TrialView::animate(double fraction) {
     if (look_.reducedMotion()) return;
-    for (std::size_t side = 0; side < 2; ++side) {
-        const Timeline& run = session(side).timeline();
-        const Time gap = run.timeAt(comparison_.stepOf(side, picture_ + 1)) - run.time();
-        if (gap <= Time{}) continue;
-        const auto elapsed =
-            static_cast<drawing::Time>(static_cast<double>(gap.count()) * fraction);
-        stage(side).stage()->setTime(run.time().count() + elapsed);
-    }
+    for (std::size_t side = 0; side < 2; ++side)
+        stage(side).stage()->setTime(comparison_.timeAfter(picture_, side, fraction).count());
 }
 
 void TrialView::showPicture(std::size_t picture) {

@@ -42,7 +42,6 @@ protected:
 
 private:
     void buildHeader(std::size_t side);
-    void showPanels();
     void showPicture(std::size_t picture);
     void refresh();
     QString whereFactsAgree() const;

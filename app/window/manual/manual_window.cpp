@@ -19,7 +19,7 @@ ManualWindow::ManualWindow(const Look& look, const QString& folder, QWidget* par
       pages_(readManual(folder)),
       list_(new QListWidget(this)),
       view_(new ManualView(look, folder, this)),
-      back_(new QPushButton(tr("‹ Back"), this)),
+      back_(makeButton(tr("‹ Back"), "link", this)),
       notice_(makeLabel({}, "body", this)) {
     setWindowTitle(tr("User manual – Lockstep"));
     list_->setAccessibleName(tr("Pages"));
@@ -29,7 +29,6 @@ ManualWindow::ManualWindow(const Look& look, const QString& folder, QWidget* par
     list_->setStyleSheet(u"QListWidget { background: transparent; }"_s);
     for (const ManualPage& page : pages_)
         list_->addItem(page.title);
-    setRole(back_, "link");
     back_->setAutoDefault(false);
     back_->setShortcut(QKeySequence(Qt::ALT | Qt::Key_Left));
     setState(notice_, "warning");
@@ -42,12 +41,8 @@ ManualWindow::ManualWindow(const Look& look, const QString& folder, QWidget* par
     navigation->addWidget(list_, 1);
     auto* paper = new QFrame(this);
     setRole(paper, "panel");
-    auto* content = columnIn(paper);
-    content->addWidget(view_, 1);
-    content->addWidget(notice_);
-    auto* row = rowIn(this);
-    row->addWidget(side, 2);
-    row->addWidget(paper, 7);
+    addToBox(columnIn(paper), {{view_, 1}, notice_});
+    addToBox(rowIn(this), {{side, 2}, {paper, 7}});
     const auto limitSide = [side, &look] { side->setMaximumWidth(look.pixels(260)); };
     limitSide();
     resize(QSize(look.pixels(1120), look.pixels(800))

@@ -33,9 +33,7 @@ ActionBar::ActionBar(Session& session, const Look& look, ActionMenus& menus, QWi
     setAccessibleName(tr("Actions"));
     auto* row = rowIn(this, {}, 6);
     row->setSizeConstraint(QLayout::SetNoConstraint);
-    row->addWidget(flaws_);
-    row->addWidget(more_);
-    row->addStretch(1);
+    addToBox(row, {flaws_, more_, flexibleSpace});
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     flaws_->setToolTip(tr("Turn on a flaw to see why the protocol needs that rule"));
     more_->setToolTip(tr("More actions"));

@@ -130,8 +130,7 @@ QWidget* ExplorePage::buildBounds() {
         count->setAccessibleName(words);
         auto* label = new QLabel(words, bounds_);
         label->setBuddy(count);
-        row->addWidget(label, 1);
-        row->addWidget(count);
+        addToBox(row, {{label, 1}, count});
         grid->addLayout(row, place / boundColumns, place % boundColumns);
         ++place;
         return count;
@@ -204,8 +203,7 @@ QWidget* ExplorePage::buildChoices() {
     row->addWidget(promise_);
     row->addSpacing(10);
     row->addWidget(new QLabel(tr("Strategy"), line));
-    row->addWidget(order_);
-    row->addStretch(1);
+    addToBox(row, {order_, flexibleSpace});
     return line;
 }
 
@@ -218,13 +216,10 @@ QWidget* ExplorePage::buildEnd() {
     bar_->hide();
     begins_ = makeLabel({}, "muted", end);
     verdict_ = makeLabel({}, "body", end);
-    start_ = new QPushButton(tr("Start search"), end);
-    setRole(start_, "primary");
+    start_ = makeButton(tr("Start search"), "primary", end);
     connect(start_, &QPushButton::clicked, this,
             [this] { search_.isRunning() ? search_.cancel() : start(); });
-    column->addWidget(begins_);
-    column->addWidget(bar_);
-    column->addWidget(verdict_);
+    addToBox(column, {begins_, bar_, verdict_});
     column->addWidget(start_, 0, Qt::AlignLeft);
     return end;
 }

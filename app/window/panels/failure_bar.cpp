@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/panels/failure_bar.h"
 
-#include <algorithm>
-
 #include "nodes/program.h"
 #include "session/mend.h"
+#include "session/narration.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -18,29 +17,27 @@ FailureBar::FailureBar(Session& session, const Look& look, QWidget* parent)
       text_(new QLabel(this)),
       go_(new QPushButton(tr("Go to step"), this)),
       watch_(new QPushButton(tr("Go to start"), this)),
-      mend_(new QPushButton(tr("Restore the rule"), this)) {
+      restore_(makeButton(tr("Restore the rule"), "primary", this)) {
     setState(this, "failure");
     setAccessibleName(tr("Invariant violation"));
     text_->setWordWrap(true);
     text_->setTextFormat(Qt::RichText);
     go_->setToolTip(tr("Go to the step that violates the invariant"));
     watch_->setToolTip(tr("Go to the start of the run"));
-    mend_->setToolTip(tr("Replay this run without its flaws"));
-    setRole(mend_, "primary");
+    restore_->setToolTip(tr("Replay this run without its flaws"));
     auto* buttons = new QHBoxLayout;
     for (QPushButton* button : {go_, watch_}) {
         setRole(button, "link");
         buttons->addWidget(button);
     }
-    buttons->addWidget(mend_);
+    buttons->addWidget(restore_);
     auto* row = new QHBoxLayout(this);
-    row->addWidget(text_, 1);
-    row->addLayout(buttons);
+    addToBox(row, {{text_, 1}, buttons});
     connect(go_, &QPushButton::clicked, this, [this] { session_.run().goTo(step_); });
     connect(watch_, &QPushButton::clicked, this, [this] { session_.run().goToStart(); });
-    // The run that is mended away must not be gone while its button is still at work.
+    // Queued, so that the run is not replaced in the middle of the click.
     connect(
-        mend_, &QPushButton::clicked, this, [this] { session_.run().mendRules(); },
+        restore_, &QPushButton::clicked, this, [this] { session_.run().restoreRules(); },
         Qt::QueuedConnection);
     connect(&session_, &Session::moved, this, &FailureBar::refresh);
     connect(&session_, &Session::lessonChanged, this, &FailureBar::refresh);
@@ -57,17 +54,14 @@ void FailureBar::applyLook() {
 void FailureBar::refresh() {
     const bool isLesson = session_.lesson().isOnPage();
     if (!session_.hasRun() || isLesson) return hide();
-    const std::vector<Break> breaks = session_.timeline().breaks();
-    const auto first =
-        std::min_element(breaks.begin(), breaks.end(),
-                         [](const Break& a, const Break& b) { return a.step < b.step; });
-    if (first == breaks.end()) return hide();
+    const auto first = session::firstViolation(session_.timeline());
+    if (!first) return hide();
     // Looked up once a failure: a long run has many steps.
     const Place place{&session_.timeline(), session_.timeline().branch(), first->step};
     if (nodes::usesOwnProgram(session_.timeline())) {
-        mend_->hide();  // flaws do not affect the user's program
+        restore_->hide();  // flaws do not affect the user's program
     } else if (place != place_) {
-        mend_->setVisible(session::hasFlaws(session_.timeline(), first->step));
+        restore_->setVisible(session::hasFlaws(session_.timeline(), first->step));
     }
     place_ = place;
     step_ = first->step;

@@ -19,7 +19,7 @@ public:
     FailureBar(Session& session, const Look& look, QWidget* parent = nullptr);
 
     QString text() const { return text_->text(); }
-    QPushButton* mendButton() { return mend_; }
+    QPushButton* restoreButton() { return restore_; }
 
 private:
     void refresh();
@@ -30,7 +30,7 @@ private:
     QLabel* text_;
     QPushButton* go_;
     QPushButton* watch_;
-    QPushButton* mend_;
+    QPushButton* restore_;
     // Of the failure that is shown.
     struct Place {
         const Timeline* run = nullptr;

@@ -21,19 +21,17 @@ HeaderBar::HeaderBar(Session& session, const Look& look, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
-      home_(new QPushButton(tr("Lockstep"), this)),
+      home_(makeButton(tr("Lockstep"), "link", this)),
       crumbs_(new QLabel(this)),
       subtitle_(new QLabel(this)),
       status_(new QWidget(this)),
       lights_(new InvariantLights(session, look, this)),
-      present_(new QPushButton(tr("Present"), this)),
+      present_(makeButton(tr("Present"), "quiet", this)),
       export_(new QPushButton(tr("Export"), this)),
       menu_(new QToolButton(this)) {
     setRole(this, "panel");
-    setRole(home_, "link");
     home_->setToolTip(tr("Go to the start page"));
     home_->setAccessibleName(tr("Lockstep start page"));
-    setRole(present_, "quiet");
     present_->setAccessibleName(tr("Present"));
     present_->setToolTip(tr("Present in full screen (F5)"));
     export_->setAccessibleName(tr("Export"));
@@ -49,17 +47,12 @@ HeaderBar::HeaderBar(Session& session, const Look& look, QWidget* parent)
     subtitle_->setMinimumWidth(1);
     setRole(subtitle_, "muted");
     auto* layout = new QHBoxLayout(this);
-    layout->addWidget(home_);
-    layout->addWidget(crumbs_);
-    layout->addWidget(subtitle_);
+    addToBox(layout, {home_, crumbs_, subtitle_});
     rowIn(status_);
     status_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     layout->addWidget(status_, 1);
     layout->addStretch(0);
-    layout->addWidget(lights_);
-    layout->addWidget(present_);
-    layout->addWidget(export_);
-    layout->addWidget(menu_);
+    addToBox(layout, {lights_, present_, export_, menu_});
     connect(&session_, &Session::runChanged, this, &HeaderBar::refresh);
     connect(&session_, &Session::lessonChanged, this, &HeaderBar::refresh);
     connect(&look_, &Look::changed, this, &HeaderBar::applyLook);
@@ -155,10 +148,6 @@ void HeaderBar::paintEvent(QPaintEvent* event) {
     QPainter painter(this);
     painter.fillRect(rect(), look_.color(Ink::panel));
     painter.fillRect(QRect(0, height() - 1, width(), 1), look_.color(Ink::line));
-}
-
-QString wordsOfClaims(const Timeline& timeline) {
-    return QString::fromStdString(session::describeInvariants(timeline));
 }
 
 // A title alone, such as "No write is lost", would read as the opposite of what happened.
@@ -276,9 +265,10 @@ void InvariantLights::showLights() {
     const bool hasSummary = (mode == Mode::summary || mode == Mode::icon) && !lights_.empty();
     summary_->setVisible(hasSummary);
     if (!hasSummary) return;
-    const QString words = violated == 0   ? wordsOfClaims(session_.timeline())
-                          : violated == 1 ? tr("1 invariant violated")
-                                          : tr("%1 invariants violated").arg(violated);
+    const QString words =
+        violated == 0   ? QString::fromStdString(session::describeInvariants(session_.timeline()))
+        : violated == 1 ? tr("1 invariant violated")
+                        : tr("%1 invariants violated").arg(violated);
     summary_->setText(mode == Mode::summary ? u' ' + words : QString());
     summary_->setAccessibleName(words);
     // Setting an icon lays the header out again, which is too slow to do on every step.

@@ -14,9 +14,6 @@
 
 namespace lockstep::window {
 
-// While no invariant is violated: "All 6 invariants hold", or how many of them apply.
-QString wordsOfClaims(const Timeline& timeline);
-
 // Names a violated invariant in a lesson. Clicking it goes to the violation.
 class InvariantLight final : public QAbstractButton {
     Q_OBJECT

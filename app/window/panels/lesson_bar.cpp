@@ -5,6 +5,7 @@
 
 #include "window/lesson/footer.h"
 #include "window/panels/narration_bar.h"
+#include "window/widgets/call_later.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/roles.h"
 
@@ -23,7 +24,7 @@ LessonBar::LessonBar(Session& session, const Look& look, QWidget* parent)
       back_(new QPushButton(u"‹"_s, this)),
       step_(new QPushButton(tr("Step ›"), this)),
       play_(new QPushButton(this)),
-      workshop_(new QPushButton(tr("Sandbox"), this)) {
+      sandbox_(makeButton(tr("Sandbox"), "link", this)) {
     constexpr int readingMilliseconds = 6000;
     setAccessibleName(tr("Playback controls"));
     // The bar's content must not keep the column from getting narrow enough to rearrange it.
@@ -34,18 +35,13 @@ LessonBar::LessonBar(Session& session, const Look& look, QWidget* parent)
     back_->setAccessibleName(tr("Step back"));
     step_->setAccessibleName(tr("Step"));
     play_->setToolTip(tr("Play or pause (Space)"));
-    workshop_->setToolTip(tr("Open this simulation in the sandbox (O)"));
-    setRole(workshop_, "link");
+    sandbox_->setToolTip(tr("Open this simulation in the sandbox (O)"));
     message_->setAccessibleName(tr("Message"));
-    parts_->addWidget(narration_, 1);
-    parts_->addWidget(message_, 1);
-    parts_->addLayout(buttons_);
+    addToBox(parts_, {{narration_, 1}, {message_, 1}, buttons_});
     buttons_->addStretch(0);
-    for (QWidget* button : {back_, step_, play_, workshop_})
+    for (QWidget* button : {back_, step_, play_, sandbox_})
         buttons_->addWidget(button);
-    messageTimer_.setSingleShot(true);
-    messageTimer_.setInterval(readingMilliseconds);
-    connect(&messageTimer_, &QTimer::timeout, this, [this] { say({}); });
+    setUpDelay(messageTimer_, readingMilliseconds, this, [this] { say({}); });
     connect(back_, &QPushButton::clicked, this, [this] { session_.run().back(); });
     connect(step_, &QPushButton::clicked, this, [this] { session_.run().step(); });
     connect(play_, &QPushButton::clicked, this, [this] { session_.playback().toggle(); });

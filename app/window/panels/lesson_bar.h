@@ -25,7 +25,7 @@ public:
     QPushButton* backButton() { return back_; }
     QPushButton* stepButton() { return step_; }
     QPushButton* playButton() { return play_; }
-    QPushButton* workshopButton() { return workshop_; }
+    QPushButton* sandboxButton() { return sandbox_; }
     // A status message, which replaces the narration for a few seconds.
     QString said() const { return message_->text(); }
 
@@ -47,7 +47,7 @@ private:
     QPushButton* back_;
     QPushButton* step_;
     QPushButton* play_;
-    QPushButton* workshop_;
+    QPushButton* sandbox_;
     QTimer messageTimer_;
 };
 

@@ -10,6 +10,7 @@
 #include <utility>
 #include "kernel/network_events.h"
 #include "session/narration.h"
+#include "window/widgets/call_later.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -134,24 +135,18 @@ LogPanel::LogPanel(Session& session, const Look& look, QWidget* parent)
         box->setMinimumContentsLength(6);
         connect(box, &QComboBox::currentIndexChanged, this, &LogPanel::applyFilter);
     }
-    auto* filters = new QHBoxLayout;
-    filters->setSpacing(6);
-    filters->addWidget(kinds_);
-    filters->addWidget(servers_);
+    auto* filters = rowIn(nullptr, {}, 6);
+    addToBox(filters, {kinds_, servers_});
     auto* top = columnIn(nullptr, {16, 12, 16, 8}, 6);
-    top->addWidget(search_);
-    top->addLayout(filters);
-    top->addWidget(weights_);
-    auto* layout = columnIn(this);
-    layout->addLayout(top);
-    layout->addWidget(list_, 1);
-    layout->addWidget(empty_, 1);
+    addToBox(top, {search_, filters, weights_});
+    addToBox(columnIn(this), {top, {list_, 1}, {empty_, 1}});
     empty_->hide();
 
     connect(search_, &QLineEdit::textChanged, this, &LogPanel::applyFilter);
     connect(list_, &QListView::clicked, this, &LogPanel::go);
     connect(list_, &QListView::activated, this, &LogPanel::go);
     connect(&session_, &Session::runChanged, this, [this] { choicesAreStale_ = true; });
+    connect(&session_, &Session::askingChanged, this, &LogPanel::invalidate);
     connect(&look_, &Look::changed, list_, &QListView::doItemsLayout);
 }
 
@@ -232,9 +227,7 @@ void LogPanel::go(const QModelIndex& index) {
 
 LogModel::LogModel(Session& session, QObject* parent)
     : QAbstractTableModel(parent), session_(session) {
-    more_.setSingleShot(true);
-    more_.setInterval(0);
-    connect(&more_, &QTimer::timeout, this, &LogModel::readSlice);
+    setUpDelay(more_, 0, this, &LogModel::readSlice);
     // A new run may lie in memory where the last one lay.
     connect(&session_, &Session::runChanged, this, [this] { timeline_ = nullptr; });
 }
@@ -247,6 +240,8 @@ void LogModel::sync() {
     if (!session_.hasRun()) return;
     const Timeline& timeline = session_.timeline();
     const Step count = timeline.stepCount();
+    const bool hidesFlaws = session::hidesFlaws(session_.lesson().view());
+    if (std::exchange(hidesFlaws_, hidesFlaws) != hidesFlaws) timeline_ = nullptr;
     const bool sameRun = timeline_ == &timeline;
     if (!sameRun) {
         restartFrom(count > mostSteps ? count - mostSteps : 0);
@@ -294,10 +289,12 @@ void LogModel::readSlice() {
     while (read_ < until) {
         ++read_;
         for (const Event& event : timeline.eventsAt(read_)) {
+            const std::string text = hidesFlaws_ && event.sentence.flaw
+                                         ? session::hiddenEventText
+                                         : toText(event, timeline.setup());
             rows_.push_back({read_, timeline.timeAt(read_), event.kind,
                              event.atServer ? static_cast<int>(event.where.index) : -1,
-                             QString::fromStdString(toText(event, timeline.setup())),
-                             event.sentence.flaw.has_value()});
+                             QString::fromStdString(text), event.sentence.flaw.has_value()});
             if (passes(rows_.back())) fresh.push_back(rows_.size() - 1);
         }
     }

@@ -50,9 +50,9 @@ QSize NarrationBar::sizeHint() const { return {200, std::max(leastHeight(), mini
 
 void NarrationBar::refresh() {
     if (!session_.hasRun()) return;
-    const bool isAsking = session_.lesson().isAsking();
-    narration_ = plain_ || isAsking
-                     ? session::narrateInLesson(session_.timeline(), session_.lesson().view())
+    const lesson::View view = session_.lesson().view();
+    narration_ = plain_ || view.isAsking || session::hidesFlaws(view)
+                     ? session::narrateInLesson(session_.timeline(), view)
                      : session::narrate(session_.timeline());
     ink_ = session::inkOf(narration_);
     setAccessibleDescription(what() + u' ' + why());

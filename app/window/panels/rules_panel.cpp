@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "session/narration.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -187,9 +188,7 @@ RulesPanel::RulesPanel(Session& session, const Look& look, QWidget* parent)
     columnIn(list_, {0, 4, 0, 4});
     area_->setFocusPolicy(Qt::NoFocus);
     keepFocusInSight(area_, 0);
-    auto* column = columnIn(this);
-    column->addWidget(area_, 1);
-    column->addWidget(summary_);
+    addToBox(columnIn(this), {{area_, 1}, summary_});
     // The blocks get their positions only after the layout has run.
     connect(area_->verticalScrollBar(), &QScrollBar::rangeChanged, this,
             &RulesPanel::scrollToActiveRule, Qt::QueuedConnection);
@@ -223,7 +222,9 @@ void RulesPanel::refresh() {
     if (builtFor_ != &session_.topic()) rebuild();
     // Like the caption's explanation, the highlight could answer a lesson's open question.
     std::vector<session::ActiveLine> active;
-    const Timeline* timeline = session_.lesson().isAsking() ? nullptr : &session_.timeline();
+    const lesson::View view = session_.lesson().view();
+    const Timeline* timeline =
+        view.isAsking || session::hidesFlaws(view) ? nullptr : &session_.timeline();
     if (timeline) active = session::activeLines(session_.sandbox().content(), *timeline);
     for (std::size_t i = 0; i < blocks_.size(); ++i) {
         std::vector<session::ActiveLine> own = active;

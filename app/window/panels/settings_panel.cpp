@@ -18,12 +18,11 @@ SettingsPanel::SettingsPanel(Session& session, const Look& look, QWidget* parent
       area_(makeScrollArea(content_, this)),
       mainRows_(columnIn(nullptr, {}, 3)),
       advancedRows_(columnIn(nullptr, {}, 3)),
-      advanced_(new QPushButton(tr("Advanced"), content_)),
+      advanced_(makeButton(tr("Advanced"), "disclosure", content_)),
       error_(makeLabel({}, "small", content_)) {
     setAccessibleName(tr("Settings"));
     auto* title = new QLabel(tr("Settings"), content_);
     setRole(title, "heading");
-    setRole(advanced_, "disclosure");
     advanced_->setCheckable(true);
     setState(error_, "no");
     error_->hide();
@@ -31,14 +30,9 @@ SettingsPanel::SettingsPanel(Session& session, const Look& look, QWidget* parent
     buildSeedRow();
 
     auto* heading = rowIn(nullptr);
-    heading->addWidget(title, 1);
-    heading->addWidget(advanced_);
+    addToBox(heading, {{title, 1}, advanced_});
     auto* column = columnIn(content_, {}, 3);
-    column->addLayout(heading);
-    column->addWidget(error_);
-    column->addLayout(mainRows_);
-    column->addLayout(advancedRows_);
-    column->addStretch(1);
+    addToBox(column, {heading, error_, mainRows_, advancedRows_, flexibleSpace});
     columnIn(this)->addWidget(area_);
     area_->setFocusPolicy(Qt::NoFocus);
     keepFocusInSight(area_, 20);
@@ -72,13 +66,11 @@ void SettingsPanel::buildSeedRow() {
     seed_ = new QLineEdit(seedRow_);
     seed_->setAccessibleName(tr("Random seed"));
     seed_->setAlignment(Qt::AlignRight);
-    newSeed_ = new QPushButton(tr("New"), seedRow_);
+    newSeed_ = makeButton(tr("New"), "link", seedRow_);
     newSeed_->setAccessibleName(tr("New random seed"));
-    setRole(newSeed_, "link");
     auto* row = rowIn(seedRow_, {}, 4);
     row->addWidget(new QLabel(tr("Random seed"), seedRow_), 1);
-    row->addWidget(newSeed_);
-    row->addWidget(seed_);
+    addToBox(row, {newSeed_, seed_});
     connect(seed_, &QLineEdit::editingFinished, this, &SettingsPanel::changeSeed);
     connect(newSeed_, &QPushButton::clicked, this,
             [this] { setSeed(QString::number(QRandomGenerator::global()->bounded(1u, 10'000u))); });

@@ -41,10 +41,7 @@ SidePanel::SidePanel(Session& session, const Look& look, QWidget* parent)
     settings_ = new SettingsPanel(session_, look_, settingsBox_);
     columnIn(settingsBox_, {0, 1, 0, 0})->addWidget(settings_);
 
-    auto* column = columnIn(this);
-    column->addWidget(scenarioBox_);
-    column->addWidget(tabs_, 1);
-    column->addWidget(settingsBox_);
+    addToBox(columnIn(this), {scenarioBox_, {tabs_, 1}, settingsBox_});
 
     connect(tabs_, &QTabWidget::currentChanged, this, [this] {
         chosen_ = currentTab();
@@ -72,11 +69,8 @@ void SidePanel::buildScenarioChooser() {
     scenarios_->setPlaceholderText(tr("Choose a scenario"));
     description_ = makeLabel({}, "small", scenarioBox_);
     auto* row = rowIn(nullptr, {}, 8);
-    row->addWidget(scenarioLabel_);
-    row->addWidget(scenarios_, 1);
-    auto* column = columnIn(scenarioBox_, {}, 5);
-    column->addLayout(row);
-    column->addWidget(description_);
+    addToBox(row, {scenarioLabel_, {scenarios_, 1}});
+    addToBox(columnIn(scenarioBox_, {}, 5), {row, description_});
     scenarioBox_->hide();
     connect(scenarios_, &QComboBox::activated, this, &SidePanel::openScenario);
 }

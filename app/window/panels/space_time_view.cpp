@@ -42,11 +42,8 @@ SpaceTimeView::SpaceTimeView(Session& session, const Look& look, ActionMenus& me
     filter_->setMenu(menu);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillFilter(menu); });
     auto* head = rowIn(nullptr, {look_.pixels(14), look_.pixels(4), look_.pixels(8), 0}, -1);
-    head->addWidget(title, 1);
-    head->addWidget(filter_);
-    auto* column = columnIn(this);
-    column->addLayout(head);
-    column->addWidget(stage_, 1);
+    addToBox(head, {{title, 1}, filter_});
+    addToBox(columnIn(this), {head, {stage_, 1}});
     stage_->setAccessibleName(tr("Space-time diagram"));
     stage_->setDiagram(true);
     stage_->viewport()->installEventFilter(this);

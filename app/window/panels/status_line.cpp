@@ -20,27 +20,20 @@ StatusLine::StatusLine(Session& session, const Look& look, QWidget* parent)
       session_(session),
       look_(look),
       text_(new QLabel(this)),
-      way_(new QPushButton(this)),
+      way_(makeButton({}, "link", this)),
       branch_(new QToolButton(this)),
-      lesson_(new QPushButton(tr("Back to lesson"), this)) {
+      lesson_(makeButton(tr("Back to lesson"), "quiet", this)) {
     setRole(text_, "small");
     text_->setAccessibleName(tr("Status"));
     text_->setMinimumWidth(10);
     text_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
-    setRole(way_, "link");
     branch_->setPopupMode(QToolButton::InstantPopup);
     setRole(branch_, "link");
     branch_->setAccessibleName(tr("Branches"));
     branch_->setToolTip(tr("Switch branches (B)"));
     branch_->setMenu(new QMenu(branch_));
     connect(branch_->menu(), &QMenu::aboutToShow, this, &StatusLine::fillBranches);
-    auto* layout = rowIn(this, {12, 0, 0, 0}, 4);
-    layout->addWidget(text_);
-    layout->addWidget(way_);
-    layout->addStretch(1);
-    layout->addWidget(branch_);
-    layout->addWidget(lesson_);
-    setRole(lesson_, "quiet");
+    addToBox(rowIn(this, {12, 0, 0, 0}, 4), {text_, way_, flexibleSpace, branch_, lesson_});
     lesson_->setToolTip(tr("Close the sandbox and return to the lesson (O)"));
     lesson_->hide();
     passing_.setSingleShot(true);

@@ -23,7 +23,7 @@ public:
 
     QString text() const { return words_; }
     QPushButton* wayButton() { return way_; }
-    // Out of the workshop, while a lesson is open.
+    // Out of the sandbox, while a lesson is open.
     QPushButton* lessonButton() { return lesson_; }
     QToolButton* branchButton() { return branch_; }
     void openBranches();

@@ -396,10 +396,9 @@ QString TimelineStrip::tipAt(QPointF place) const {
     QString tip = tr("Step %1 · %2 ms")
                       .arg(step)
                       .arg(QString::fromStdString(toMilliseconds(timeline.timeAt(step))));
-    if (const Event* event = session::mainEvent(timeline.eventsAt(step))) {
-        const Telling both = told(*event, timeline.setup());
-        tip += u'\n' + QString::fromStdString(both.what);
-    }
+    const Event* event = session::mainEvent(timeline.eventsAt(step));
+    if (event && !session::isHidden(event, session_.lesson().view()))
+        tip += u'\n' + QString::fromStdString(told(*event, timeline.setup()).what);
     return tip;
 }
 

@@ -84,8 +84,8 @@ void PictureView::paintEvent(QPaintEvent*) {
 
 // --- The window ---------------------------------------------------------------------------------
 
-PresenterWindow::PresenterWindow(Wall& wall, Session& session, const Look& look)
-    : wall_(wall),
+PresenterWindow::PresenterWindow(PresentationWindow& audience, Session& session, const Look& look)
+    : audience_(audience),
       session_(session),
       look_(look),
       place_(makeLabel({}, "caps", this)),
@@ -98,23 +98,22 @@ PresenterWindow::PresenterWindow(Wall& wall, Session& session, const Look& look)
       clock_(makeLabel({}, "title", this)),
       since_(makeLabel({}, "title", this)),
       left_(makeLabel({}, "title", this)),
-      minutes_(wall.player().presentation().minutes) {
+      minutes_(audience.player().presentation().minutes) {
     setWindowTitle(tr("Presenter view – Lockstep"));
     setRole(this, "ground");
     resize(look_.pixels(1100), look_.pixels(680));
-    auto* columns = new QHBoxLayout;
-    columns->setSpacing(look_.pixels(20));
+    auto* columns = rowIn(nullptr, {}, look_.pixels(20));
     columns->addLayout(buildNow(), 3);
     columns->addLayout(buildNext(), 2);
     auto* layout = columnIn(this, {20, 16, 20, 16}, look_.pixels(12));
     layout->addLayout(columns, 1);
     layout->addLayout(buildTimes());
-    wall_.commands().shareWith(this);
+    audience_.commands().shareWith(this);
     seconds_.setInterval(1000);
     looks_.setInterval(looksEvery);
     connect(&seconds_, &QTimer::timeout, this, &PresenterWindow::refreshTimes);
-    connect(&looks_, &QTimer::timeout, this, &PresenterWindow::refreshWall);
-    connect(&wall_.player(), &StopPlayer::changed, this, &PresenterWindow::refresh);
+    connect(&looks_, &QTimer::timeout, this, &PresenterWindow::refreshPresentation);
+    connect(&audience_.player(), &StopPlayer::changed, this, &PresenterWindow::refresh);
 }
 
 QLayout* PresenterWindow::buildNow() {
@@ -124,12 +123,8 @@ QLayout* PresenterWindow::buildNow() {
     notes_->setFrameShape(QFrame::NoFrame);
     notes_->setAccessibleName(tr("Speaker notes"));
     hands_->setTextFormat(Qt::RichText);
-    auto* column = new QVBoxLayout;
-    column->setSpacing(look_.pixels(8));
-    column->addWidget(place_);
-    column->addWidget(now_, 3);
-    column->addWidget(hands_);
-    column->addWidget(notes_, 2);
+    auto* column = columnIn(nullptr, {}, look_.pixels(8));
+    addToBox(column, {place_, {now_, 3}, hands_, {notes_, 2}});
     return column;
 }
 
@@ -137,31 +132,26 @@ QLayout* PresenterWindow::buildNext() {
     stops_->setFocusPolicy(Qt::NoFocus);
     stops_->setAccessibleName(tr("Slides"));
     stops_->setWordWrap(true);
-    const auto& stops = wall_.player().presentation().stops;
+    const auto& stops = audience_.player().presentation().stops;
     for (std::size_t i = 0; i < stops.size(); ++i)
         stops_->addItem(u"%1  %2"_s.arg(i + 1).arg(lineOf(stops[i])));
     stops_->setVisible(!stops.empty());
     connect(stops_, &QListWidget::itemClicked, this,
-            [this](QListWidgetItem* item) { wall_.player().goTo(stops_->row(item)); });
-    auto* column = new QVBoxLayout;
-    column->setSpacing(look_.pixels(8));
+            [this](QListWidgetItem* item) { audience_.player().goTo(stops_->row(item)); });
+    auto* column = columnIn(nullptr, {}, look_.pixels(8));
     column->addWidget(makeLabel(tr("NEXT"), "caps", this));
-    column->addWidget(ahead_, 2);
-    column->addWidget(next_);
-    column->addWidget(stops_, 3);
+    addToBox(column, {{ahead_, 2}, next_, {stops_, 3}});
     return column;
 }
 
 QLayout* PresenterWindow::buildTimes() {
-    auto* row = new QHBoxLayout;
-    row->setSpacing(look_.pixels(10));
+    auto* row = rowIn(nullptr, {}, look_.pixels(10));
     const auto add = [&](QLabel* time, const QString& words) {
         time->setWordWrap(false);
         time->setAccessibleName(words);
         auto* label = makeLabel(words, "muted", this);
         label->setWordWrap(false);
-        row->addWidget(time);
-        row->addWidget(label);
+        addToBox(row, {time, label});
         row->addSpacing(look_.pixels(24));
     };
     add(clock_, tr("current time"));
@@ -190,7 +180,7 @@ void PresenterWindow::showEvent(QShowEvent* event) {
     looks_.start();
     refresh();
     refreshTimes();
-    refreshWall();
+    refreshPresentation();
 }
 
 void PresenterWindow::hideEvent(QHideEvent* event) {
@@ -203,7 +193,7 @@ void PresenterWindow::hideEvent(QHideEvent* event) {
 
 void PresenterWindow::refresh() {
     if (!isVisible()) return;
-    const StopPlayer& player = wall_.player();
+    const StopPlayer& player = audience_.player();
     const int count = static_cast<int>(player.presentation().stops.size());
     QString place = player.hasStops() ? tr("%1 of %2").arg(player.view().number + 1).arg(count)
                                       : tr("Step %1").arg(session_.timeline().step());
@@ -218,21 +208,21 @@ void PresenterWindow::refresh() {
 }
 
 void PresenterWindow::refreshNext() {
-    const StopPlayer& player = wall_.player();
+    const StopPlayer& player = audience_.player();
     const auto next = static_cast<std::size_t>(player.view().number) + 1;
     const auto& ahead = player.presentation().ahead;
     const auto figure =
-        next < ahead.size() ? std::optional(wall_.figureOf(ahead[next])) : std::nullopt;
+        next < ahead.size() ? std::optional(audience_.figureOf(ahead[next])) : std::nullopt;
     ahead_->setVisible(figure.has_value());
     if (figure) {
-        ahead_->setPicture(painted(*figure, wall_.look().theme(), devicePixelRatioF()));
+        ahead_->setPicture(painted(*figure, audience_.look().theme(), devicePixelRatioF()));
     }
 }
 
 void PresenterWindow::refreshNotes() {
-    const Stop* stop = wall_.player().stop();
+    const Stop* stop = audience_.player().stop();
     QString html = stop ? htmlOf(stop->notes, look_) : QString();
-    // What found no room on the wall is all here.
+    // This includes the text that does not fit on the slide.
     if (stop && !stop->text.empty()) html += u"<hr>"_s + htmlOf(stop->text, look_);
     if (html.isEmpty()) html = tr("<p>No notes for this slide.</p>");
     if (notes_->property("shown").toString() == html) return;
@@ -243,7 +233,7 @@ void PresenterWindow::refreshNotes() {
 
 // Two numbers for each choice; the one that the next digit belongs to is marked.
 void PresenterWindow::refreshHands() {
-    const session::Votes* hands = wall_.player().votes();
+    const session::Votes* hands = audience_.player().votes();
     hands_->setVisible(hands != nullptr);
     if (!hands) return;
     QString html = tr("Votes (type each count and press Enter): ");
@@ -261,7 +251,7 @@ void PresenterWindow::refreshHands() {
 }
 
 void PresenterWindow::refreshTimes() {
-    const int seconds = wall_.player().elapsedSeconds();
+    const int seconds = audience_.player().elapsedSeconds();
     clock_->setText(QTime::currentTime().toString(u"h:mm AP"_s));
     since_->setText(minutesAndSeconds(seconds));
     left_->setText(minutes_ > 0 ? minutesAndSeconds(minutes_ * 60 - seconds) : u"–"_s);
@@ -273,7 +263,7 @@ void PresenterWindow::changeMinutes(int by) {
     refreshTimes();
 }
 
-void PresenterWindow::refreshWall() { now_->setPicture(wall_.picture()); }
+void PresenterWindow::refreshPresentation() { now_->setPicture(audience_.picture()); }
 
 std::optional<QPointF> PresenterWindow::pointer() const {
     const QRect place = now_->place();

@@ -16,7 +16,7 @@
 
 namespace lockstep::window {
 
-class Wall;
+class PresentationWindow;
 
 // A picture as large as its place allows.
 class PictureView final : public QWidget {
@@ -37,7 +37,7 @@ class PresenterWindow final : public QWidget {
     Q_OBJECT
 
 public:
-    PresenterWindow(Wall& wall, Session& session, const Look& look);
+    PresenterWindow(PresentationWindow& audience, Session& session, const Look& look);
 
     // What stands there, for tests.
     QString next() const { return next_->text(); }
@@ -46,7 +46,7 @@ public:
     QString time() const { return since_->text(); }
     QListWidget* stops() { return stops_; }
 
-    // Where the mouse is over the picture of the wall, in parts of it; nothing if it is elsewhere.
+    // The mouse position in the preview, from 0 to 1, or nothing if it is outside.
     std::optional<QPointF> pointer() const;
 
 protected:
@@ -62,10 +62,10 @@ private:
     void refreshNotes();
     void refreshHands();
     void refreshTimes();
-    void refreshWall();
+    void refreshPresentation();
     void changeMinutes(int by);
 
-    Wall& wall_;
+    PresentationWindow& audience_;
     Session& session_;
     const Look& look_;
     QLabel* place_;
@@ -79,7 +79,7 @@ private:
     QLabel* since_;
     QLabel* left_;
     QTimer seconds_;
-    QTimer looks_;  // at the wall, a few times a second
+    QTimer looks_;  // at the presentation, a few times a second
     int minutes_;   // that there are; 0: nobody said
 };
 

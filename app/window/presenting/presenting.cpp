@@ -55,7 +55,7 @@ Presenting::Presenting(Parts parts) : QObject(&parts.window), parts_(std::move(p
             Qt::QueuedConnection);
 }
 
-Presenting::~Presenting() { delete wall_; }
+Presenting::~Presenting() { delete audience_; }
 
 // --- What to present ----------------------------------------------------------------------------
 
@@ -65,7 +65,7 @@ std::shared_ptr<const ShelfLesson> Presenting::lessonOnScreen() const {
 }
 
 void Presenting::start() {
-    if (wall_) return;
+    if (audience_) return;
     if (!parts_.isRunShown()) return choose();
     const auto lesson = lessonOnScreen();
     lesson ? presentLesson(*lesson, parts_.lessons.pageNumber()) : presentRun();
@@ -82,7 +82,7 @@ void Presenting::exportRun() {
 
 void Presenting::openExport(ExportSource source, const ShelfLesson* shown) {
     // During a presentation, the audience should not have to watch.
-    QWidget* parent = wall_ ? wall_.data() : &parts_.window;
+    QWidget* parent = audience_ ? audience_.data() : &parts_.window;
     if (presenter_ && presenter_->isVisible()) parent = presenter_.get();
     ExportDialog* dialog =
         openExportDialog(std::move(source), parts_.figures, parts_.look, parts_.settings, parent);
@@ -117,18 +117,18 @@ void Presenting::watchForAnswers(const ShelfLesson& shown) {
     if (shown.lesson.meta.isLecture) return;
     const auto notice = [this, presented = std::make_shared<const ShelfLesson>(shown),
                          recorded = std::make_shared<std::set<lesson::PieceKey>>()] {
-        const auto question = revealedQuestion(presented->lesson, wall_->player(),
+        const auto question = revealedQuestion(presented->lesson, audience_->player(),
                                                presenter_ && presenter_->isVisible());
         if (question && recorded->insert(*question).second)
             session::recordRevealed(parts_.lessons.shelf(), *presented, {*question});
     };
-    connect(&wall_->player(), &StopPlayer::changed, wall_, notice);
-    connect(&wall_->commands(), &WallCommands::notesAsked, wall_, notice);
+    connect(&audience_->player(), &StopPlayer::changed, audience_, notice);
+    connect(&audience_->commands(), &PresentationCommands::notesAsked, audience_, notice);
     notice();
 }
 
 void Presenting::choose() {
-    if (wall_) return;
+    if (audience_) return;
     auto* picker =
         new TalkPicker(parts_.lessons.shelf(), parts_.session, parts_.look, parts_.window.width());
     // The sheet is gone before something else comes in its place.
@@ -176,7 +176,8 @@ void Presenting::presentRun() {
         if (copy.timeline) talk.ahead = lesson::stopsOf(copy.timeline);
     }
     open(parts_.session, parts_.asker, std::move(talk));
-    connect(&wall_->commands(), &WallCommands::exportAsked, this, &Presenting::exportRun);
+    connect(&audience_->commands(), &PresentationCommands::exportAsked, this,
+            &Presenting::exportRun);
 }
 
 void Presenting::presentLesson(const ShelfLesson& lesson, std::size_t page) {
@@ -207,50 +208,53 @@ void Presenting::openLesson(const ShelfLesson& lesson, std::size_t page, bool is
     asker_ = std::make_unique<NextAsker>(*session_, [] { return false; });
     open(*session_, *asker_, std::move(talk));
     if (isGraded) watchForAnswers(lesson);
-    connect(&wall_->commands(), &WallCommands::exportAsked, this, [this, shown = lesson, isGraded] {
-        openExport({parts_.session.catalog(), std::nullopt, shown.lesson},
-                   isGraded ? &shown : nullptr);
-    });
+    connect(&audience_->commands(), &PresentationCommands::exportAsked, this,
+            [this, shown = lesson, isGraded] {
+                openExport({parts_.session.catalog(), std::nullopt, shown.lesson},
+                           isGraded ? &shown : nullptr);
+            });
 }
 
 // --- The windows --------------------------------------------------------------------------------
 
 void Presenting::open(Session& session, NextAsker& asker, session::Presentation talk) {
     parts_.session.playback().pause();
-    wall_ = new Wall(session, parts_.look, parts_.figures, std::move(talk), asker);
-    presenter_ = std::make_unique<PresenterWindow>(*wall_, session, parts_.look);
+    audience_ =
+        new PresentationWindow(session, parts_.look, parts_.figures, std::move(talk), asker);
+    presenter_ = std::make_unique<PresenterWindow>(*audience_, session, parts_.look);
     awake_ = platform::keepScreenAwake();
-    connect(wall_, &Wall::ended, this, &Presenting::finish, Qt::QueuedConnection);
-    connect(&wall_->commands(), &WallCommands::notesAsked, this,
+    connect(audience_, &PresentationWindow::ended, this, &Presenting::finish, Qt::QueuedConnection);
+    connect(&audience_->commands(), &PresentationCommands::notesAsked, this,
             [this] { presenter_->setVisible(!presenter_->isVisible()); });
-    wall_->cover().setPointer([this] { return presenter_ ? presenter_->pointer() : std::nullopt; });
+    audience_->cover().setPointer(
+        [this] { return presenter_ ? presenter_->pointer() : std::nullopt; });
     place();
-    wall_->activateWindow();
-    wall_->view().stage()->setFocus();
+    audience_->activateWindow();
+    audience_->view().stage()->setFocus();
 }
 
-// The wall has the screen that is not the window's. On one screen the presenter's window would lie
-// over the picture: there it comes when it is asked for.
+// The presentation has the screen that is not the window's. On one screen the presenter's window
+// would lie over the picture: there it comes when it is asked for.
 void Presenting::place() {
-    if (!wall_) return;
+    if (!audience_) return;
     const QScreen* laptop = parts_.window.screen();
     const QScreen* other = laptop;
     for (const QScreen* screen : QGuiApplication::screens()) {
         if (screen != laptop) other = screen;
     }
-    wall_->fill(*other);
+    audience_->fill(*other);
     presenter_->setVisible(other != laptop);
     if (other != laptop) presenter_->setGeometry(laptop->availableGeometry());
 }
 
 void Presenting::end() {
-    if (wall_) wall_->close();
+    if (audience_) audience_->close();
 }
 
 void Presenting::finish() {
-    if (!wall_) return;
+    if (!audience_) return;
     presenter_.reset();
-    delete wall_;
+    delete audience_;
     asker_.reset();
     session_.reset();
     awake_.reset();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Puts a lecture, a lesson or a run on the wall, and the presenter's window on the laptop.
+// Presents a lecture, lesson or run, and opens the presenter view.
 #pragma once
 
 #include <QObject>
@@ -57,7 +57,7 @@ public:
     void exportRun();
 
     // Null while nothing is presented.
-    Wall* wall() const { return wall_; }
+    PresentationWindow* audienceWindow() const { return audience_; }
     PresenterWindow* presenter() const { return presenter_.get(); }
 
 Q_SIGNALS:
@@ -80,7 +80,7 @@ private:
     // Of a lecture: the run and the lesson that are open in the window stay as they are.
     std::unique_ptr<Session> session_;
     std::unique_ptr<NextAsker> asker_;
-    QPointer<Wall> wall_;
+    QPointer<PresentationWindow> audience_;
     std::unique_ptr<PresenterWindow> presenter_;
     std::unique_ptr<QObject> awake_;
 };

@@ -24,6 +24,7 @@
 #include "window/presenting/wall_cover.h"
 #include "window/presenting/wall_words.h"
 #include "window/stage_view.h"
+#include "window/widgets/call_later.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -42,8 +43,9 @@ constexpr double largestZoom = 2;
 
 }  // namespace
 
-Wall::Wall(Session& session, const Look& windowLook, const figures::FigureCatalog& figures,
-           session::Presentation talk, NextAsker& asker)
+PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
+                                       const figures::FigureCatalog& figures,
+                                       session::Presentation talk, NextAsker& asker)
     : session_(session), figures_(figures), content_(new QWidget(this)) {
     setWindowTitle(tr("Lockstep"));
     setRole(this, "ground");
@@ -55,18 +57,16 @@ Wall::Wall(Session& session, const Look& windowLook, const figures::FigureCatalo
     build();
     question_ = new NextCard(asker, session_, look_, 1, content_);
     static_cast<QVBoxLayout*>(content_->layout())->insertWidget(1, question_);
-    cover_ = new WallCover(look_, this);
-    commands_ = new WallCommands(*this, session_, asker, figures_);
-    connect(player_, &StopPlayer::changed, this, &Wall::refresh);
-    connect(player_, &StopPlayer::stopChanged, cover_, &WallCover::wipe);
+    cover_ = new PresentationOverlay(look_, this);
+    commands_ = new PresentationCommands(*this, session_, asker, figures_);
+    connect(player_, &StopPlayer::changed, this, &PresentationWindow::refresh);
+    connect(player_, &StopPlayer::stopChanged, cover_, &PresentationOverlay::wipe);
     connect(player_, &StopPlayer::stopChanged, told_, &QWidget::hide);
-    connect(&session_, &Session::told, this, &Wall::say);
+    connect(&session_, &Session::told, this, &PresentationWindow::say);
     connect(&session_, &Session::runChanged, this, [this] {
         if (view_->isHidden()) showInstead(*view_);
     });
-    toldTimer_.setSingleShot(true);
-    toldTimer_.setInterval(toldMilliseconds);
-    connect(&toldTimer_, &QTimer::timeout, told_, &QWidget::hide);
+    setUpDelay(toldTimer_, toldMilliseconds, told_, &QWidget::hide);
     refresh();
     if (!player_->hasStops()) return;
     // Other presentation programs change slides with the arrow keys, so explain ours at the start
@@ -85,9 +85,9 @@ Wall::Wall(Session& session, const Look& windowLook, const figures::FigureCatalo
         connect(commands_->find(id), &QAction::triggered, this, explainStep);
 }
 
-Wall::~Wall() = default;
+PresentationWindow::~PresentationWindow() = default;
 
-void Wall::build() {
+void PresentationWindow::build() {
     pictures_ = new QSplitter(Qt::Horizontal, content_);
     pictures_->setChildrenCollapsible(false);
     view_ = new StageView(session_, look_, figures_, menus_.get(), pictures_);
@@ -100,18 +100,15 @@ void Wall::build() {
     // Nobody reads a tip in a room, and it would cover the picture.
     view_->stage()->viewport()->installEventFilter(this);
     spaceTime_->stage()->viewport()->installEventFilter(this);
-    words_ = new WallWords(*player_, session_, look_, content_);
+    words_ = new PresentationText(*player_, session_, look_, content_);
     for (QWidget* part : std::initializer_list<QWidget*>{pictures_, words_})
         part->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    auto* parts = new QHBoxLayout;
-    parts->setSpacing(0);
+    auto* parts = rowIn(nullptr, {}, 0);
     parts->addWidget(pictures_, diagramStretch);
     parts->addWidget(words_, textStretch);
     actionLine_ = new ActionLine(session_, look_, content_);
     actionLine_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    auto* column = columnIn(content_);
-    column->addLayout(parts, 1);
-    column->addWidget(actionLine_);
+    addToBox(columnIn(content_), {{parts, 1}, actionLine_});
     columnIn(this)->addWidget(content_);
     told_ = new QLabel(this);
     told_->setWordWrap(true);
@@ -120,7 +117,7 @@ void Wall::build() {
     told_->hide();
 }
 
-void Wall::fill(const QScreen& screen) {
+void PresentationWindow::fill(const QScreen& screen) {
     // Without this a window that is full screen stays where it is.
     if (isVisible() && geometry() != screen.geometry()) showNormal();
     setGeometry(screen.geometry());
@@ -129,26 +126,26 @@ void Wall::fill(const QScreen& screen) {
 
 // --- Sizes --------------------------------------------------------------------------------------
 
-// Words take the same part of every wall, as on a slide.
-void Wall::applySize() {
+// Text scales with the window, as on a slide.
+void PresentationWindow::applySize() {
     const double pixels =
         zoom_ * std::min(width() / drawing::slideSize.width, height() / drawing::slideSize.height);
     words_->setScale(pixels);
     const double scale = pixels * slides::slideDiagramScale;
     look_.setTextSize(std::floor(scale / look_.theme().textScale() * 10) / 10);
-    view_->setWallScale(scale);
+    view_->setPresentationScale(scale);
     // The picture is seen whole, unless somebody asks for larger words.
     view_->stage()->setTextSize(zoom_ > 1 ? scale : 1);
     constexpr double ofStyle = 13;  // the usual size of words in a window
     setStyleSheet(theme::styleSheet(look_.theme(), scale * drawing::size::small / ofStyle));
 }
 
-void Wall::changeZoom(double by) {
+void PresentationWindow::changeZoom(double by) {
     zoom_ = by == 0 ? 1 : std::clamp(zoom_ + by, smallestZoom, largestZoom);
     applySize();
 }
 
-void Wall::resizeEvent(QResizeEvent* event) {
+void PresentationWindow::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     applySize();
     if (!told_->isHidden() && cover_->isHidden()) say(told_->text());
@@ -156,12 +153,12 @@ void Wall::resizeEvent(QResizeEvent* event) {
 
 // --- What is seen -------------------------------------------------------------------------------
 
-void Wall::refresh() {
+void PresentationWindow::refresh() {
     pictures_->setVisible(!words_->wantsAll());
     cover_->setBlack(player_->view().isBlack);
 }
 
-drawing::Figure Wall::figureOf(const lesson::Stop& stop) const {
+drawing::Figure PresentationWindow::figureOf(const lesson::Stop& stop) const {
     const slides::Slide slide = slides::slideOf(stop);
     slides::Renderer renderer(figures_, {.size = drawing::slideSize, .isSlide = true},
                               publish::imageDecoder());
@@ -169,31 +166,33 @@ drawing::Figure Wall::figureOf(const lesson::Stop& stop) const {
     return renderer.draw(slide).front();
 }
 
-void Wall::toggleSpaceTime() {
+void PresentationWindow::toggleSpaceTime() {
     if (session_.topic().network) return showInstead(*spaceTime_);
     say(tr("This topic has no messages between servers."));
 }
 
-void Wall::toggleCharts() {
+void PresentationWindow::toggleCharts() {
     if (!session_.topic().gauges.empty()) return showInstead(*charts_);
     say(tr("This topic has no charts."));
 }
 
 // In the picture's place, or back: two beside each other could not be read from the last row.
-void Wall::showInstead(QWidget& part) {
+void PresentationWindow::showInstead(QWidget& part) {
     QWidget* shown = part.isHidden() ? &part : view_;
     for (QWidget* one : std::initializer_list<QWidget*>{view_, spaceTime_, charts_})
         one->setVisible(one == shown);
     shown == view_ ? view_->stage()->setFocus() : setFocus();
 }
 
-void Wall::toggleFreeze() { cover_->isFrozen() ? cover_->thaw() : cover_->freeze(grab()); }
+void PresentationWindow::toggleFreeze() {
+    cover_->isFrozen() ? cover_->thaw() : cover_->freeze(grab());
+}
 
-QPixmap Wall::picture() {
+QPixmap PresentationWindow::picture() {
     return cover_->isFrozen() || player_->view().isBlack ? content_->grab() : grab();
 }
 
-void Wall::say(const QString& sentence) {
+void PresentationWindow::say(const QString& sentence) {
     const int margin = height() / 40;
     told_->setStyleSheet(u"color: %1; background: %2; border-radius: %3px; padding: %3px;"_s.arg(
         look_.color(Ink::ground).name(), look_.color(Ink::text).name(),
@@ -207,7 +206,7 @@ void Wall::say(const QString& sentence) {
     toldTimer_.start();
 }
 
-void Wall::escape() {
+void PresentationWindow::escape() {
     if (sheets_->current() && sheets_->current()->isVisible()) return sheets_->close();
     if (cover_->hasPen()) return cover_->setPen(false);
     if (cover_->isFrozen()) return cover_->thaw();
@@ -219,16 +218,18 @@ void Wall::escape() {
     close();
 }
 
-bool Wall::eventFilter(QObject* watched, QEvent* event) {
+bool PresentationWindow::eventFilter(QObject* watched, QEvent* event) {
     return event->type() == QEvent::ToolTip || QWidget::eventFilter(watched, event);
 }
 
-void Wall::closeEvent(QCloseEvent* event) {
+void PresentationWindow::closeEvent(QCloseEvent* event) {
     session_.playback().pause();
     QWidget::closeEvent(event);
     Q_EMIT ended();
 }
 
-void Wall::paintEvent(QPaintEvent*) { QPainter(this).fillRect(rect(), look_.color(Ink::ground)); }
+void PresentationWindow::paintEvent(QPaintEvent*) {
+    QPainter(this).fillRect(rect(), look_.color(Ink::ground));
+}
 
 }  // namespace lockstep::window

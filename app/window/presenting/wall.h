@@ -23,26 +23,27 @@ class NextAsker;
 class NextCard;
 class SpaceTimeView;
 class StageView;
-class WallCommands;
-class WallCover;
-class WallWords;
+class PresentationCommands;
+class PresentationOverlay;
+class PresentationText;
 
-class Wall final : public QWidget {
+class PresentationWindow final : public QWidget {
     Q_OBJECT
 
 public:
     // `asker` is the one that asks about this session.
-    Wall(Session& session, const Look& windowLook, const figures::FigureCatalog& figures,
-         session::Presentation talk, NextAsker& asker);
-    ~Wall() override;
+    PresentationWindow(Session& session, const Look& windowLook,
+                       const figures::FigureCatalog& figures, session::Presentation talk,
+                       NextAsker& asker);
+    ~PresentationWindow() override;
 
     void fill(const QScreen& screen);
 
     StopPlayer& player() { return *player_; }
-    WallCommands& commands() { return *commands_; }
+    PresentationCommands& commands() { return *commands_; }
     StageView& view() { return *view_; }
-    WallWords& words() { return *words_; }
-    WallCover& cover() { return *cover_; }
+    PresentationText& words() { return *words_; }
+    PresentationOverlay& cover() { return *cover_; }
     NextCard& question() { return *question_; }
     ActionLine& actionLine() { return *actionLine_; }
     ActionMenus& menus() { return *menus_; }
@@ -83,16 +84,16 @@ private:
     std::unique_ptr<ActionMenus> menus_;
     std::unique_ptr<Sheets> sheets_;
     StopPlayer* player_;
-    WallCommands* commands_ = nullptr;
+    PresentationCommands* commands_ = nullptr;
     QWidget* content_;
     QSplitter* pictures_ = nullptr;
     StageView* view_ = nullptr;
     SpaceTimeView* spaceTime_ = nullptr;
     ChartsPanel* charts_ = nullptr;
-    WallWords* words_ = nullptr;
+    PresentationText* words_ = nullptr;
     NextCard* question_ = nullptr;
     ActionLine* actionLine_ = nullptr;
-    WallCover* cover_ = nullptr;
+    PresentationOverlay* cover_ = nullptr;
     QLabel* told_ = nullptr;
     QTimer toldTimer_;
     double zoom_ = 1;

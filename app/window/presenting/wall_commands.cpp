@@ -25,9 +25,13 @@ constexpr double zoomStep = 0.1;
 
 }  // namespace
 
-WallCommands::WallCommands(Wall& wall, Session& session, NextAsker& asker,
-                           const figures::FigureCatalog& figures)
-    : Commands(&wall), wall_(wall), session_(session), asker_(asker), figures_(figures) {
+PresentationCommands::PresentationCommands(PresentationWindow& audience, Session& session,
+                                           NextAsker& asker, const figures::FigureCatalog& figures)
+    : Commands(&audience),
+      audience_(audience),
+      session_(session),
+      asker_(asker),
+      figures_(figures) {
     addShowCommands();
     addCoverCommands();
     addActCommands();
@@ -36,29 +40,29 @@ WallCommands::WallCommands(Wall& wall, Session& session, NextAsker& asker,
     qApp->installEventFilter(this);
 }
 
-WallCommands::~WallCommands() = default;
+PresentationCommands::~PresentationCommands() = default;
 
-void WallCommands::shareWith(QWidget* window) {
+void PresentationCommands::shareWith(QWidget* window) {
     for (const Command& command : all())
         window->addAction(command.action);
 }
 
-QAction* WallCommands::addOnce(const QString& id, const QString& words, const QStringList& keys,
-                               std::function<void()> work) {
+QAction* PresentationCommands::addOnce(const QString& id, const QString& words,
+                                       const QStringList& keys, std::function<void()> work) {
     QAction* action = add(id, words, keys, std::move(work));
     action->setAutoRepeat(false);
     return action;
 }
 
-void WallCommands::addShowCommands() {
-    StopPlayer& player = wall_.player();
+void PresentationCommands::addShowCommands() {
+    StopPlayer& player = audience_.player();
     Session& s = session_;
     beginGroup(tr("Presentation"), false);
     addOnce(u"forward"_s, tr("Next slide"), {u"PgDown"_s}, [this, &player] {
-        if (!wall_.words().turnPage(1)) player.forward();
+        if (!audience_.words().turnPage(1)) player.forward();
     });
     addOnce(u"back"_s, tr("Previous slide"), {u"PgUp"_s}, [this, &player] {
-        if (!wall_.words().turnPage(-1)) player.back();
+        if (!audience_.words().turnPage(-1)) player.back();
     });
     add(u"step"_s, tr("Step"), {u"Right"_s}, [&] { player.step(); });
     add(u"stepBack"_s, tr("Step back"), {u"Left"_s, u","_s}, [&] { player.stepBack(); });
@@ -76,28 +80,28 @@ void WallCommands::addShowCommands() {
     addOnce(u"askNext"_s, tr("Ask the audience to predict"), {u"Q"_s}, [this] { asker_.toggle(); });
     addOnce(u"notes"_s, tr("Presenter view"), {u"N"_s}, [this] { Q_EMIT notesAsked(); });
     addOnce(u"export"_s, tr("Export slides…"), {u"Ctrl+E"_s}, [this] { Q_EMIT exportAsked(); });
-    addOnce(u"end"_s, tr("End presentation"), {u"Esc"_s, u"F5"_s}, [this] { wall_.escape(); });
+    addOnce(u"end"_s, tr("End presentation"), {u"Esc"_s, u"F5"_s}, [this] { audience_.escape(); });
 }
 
-void WallCommands::addCoverCommands() {
-    StopPlayer& player = wall_.player();
-    WallCover& cover = wall_.cover();
+void PresentationCommands::addCoverCommands() {
+    StopPlayer& player = audience_.player();
+    PresentationOverlay& cover = audience_.cover();
     beginGroup(tr("Screen tools"), false);
     addOnce(u"black"_s, tr("Black screen on or off"), {u"."_s, u"B"_s},
             [&] { player.setBlack(!player.view().isBlack); });
     addOnce(u"freeze"_s, tr("Freeze the audience's screen"), {u"I"_s},
-            [this] { wall_.toggleFreeze(); });
+            [this] { audience_.toggleFreeze(); });
     addOnce(u"spotlight"_s, tr("Spotlight (hold)"), {QKeySequence(spotlightKey).toString()},
             [&] { cover.setSpotlight(true); });
     addOnce(u"pen"_s, tr("Pen (clears on the next slide)"), {u"D"_s},
             [&] { cover.setPen(!cover.hasPen()); });
 }
 
-void WallCommands::addActCommands() {
-    StageView& view = wall_.view();
-    ActionMenus& menus = wall_.menus();
+void PresentationCommands::addActCommands() {
+    StageView& view = audience_.view();
+    ActionMenus& menus = audience_.menus();
     beginGroup(tr("Actions"), false);
-    addOnce(u"type"_s, tr("Type an action"), {u"A"_s}, [this] { wall_.actionLine().open(); });
+    addOnce(u"type"_s, tr("Type an action"), {u"A"_s}, [this] { audience_.actionLine().open(); });
     addOnce(u"world"_s, tr("Cluster actions"), {u"W"_s},
             [&] { menus.popUpWorld(view.mapToGlobal(view.rect().center())); });
     addOnce(u"knife"_s, tr("Draw a partition"), {u"K"_s}, [this, &view] {
@@ -110,38 +114,38 @@ void WallCommands::addActCommands() {
     addOnce(u"heal"_s, tr("Heal the network"), {u"H"_s}, [&] { menus.heal(); });
 }
 
-// Numbers are hands where a question is on the wall, choices where the run asks, and else servers.
-void WallCommands::addNumbers() {
+// A digit counts votes on a question, answers a prediction, or else selects a server.
+void PresentationCommands::addNumbers() {
     for (int digit = 1; digit <= 9; ++digit) {
         add(u"server%1"_s.arg(digit), tr("Actions for server %1").arg(digit),
             {QString::number(digit)}, [this, digit] { press(digit); });
     }
     add(u"server0"_s, {}, {u"0"_s}, [this] { press(0); });
     add(u"menu"_s, tr("Actions for selection"), {u"Return"_s}, [this] {
-        StopPlayer& player = wall_.player();
-        player.votes() ? player.nextVotes() : wall_.view().openMenuOfSelection();
+        StopPlayer& player = audience_.player();
+        player.votes() ? player.nextVotes() : audience_.view().openMenuOfSelection();
     });
     add(u"erase"_s, tr("Correct a vote count"), {u"Backspace"_s},
-        [this] { wall_.player().eraseVotes(); });
+        [this] { audience_.player().eraseVotes(); });
 }
 
-void WallCommands::press(int digit) {
-    if (wall_.player().votes()) return wall_.player().typeVotes(digit);
+void PresentationCommands::press(int digit) {
+    if (audience_.player().votes()) return audience_.player().typeVotes(digit);
     if (digit == 0 || asker_.answer(static_cast<std::size_t>(digit - 1))) return;
-    wall_.view().openServer(digit - 1);
+    audience_.view().openServer(digit - 1);
 }
 
-void WallCommands::addViewCommands() {
-    StageView& view = wall_.view();
+void PresentationCommands::addViewCommands() {
+    StageView& view = audience_.view();
     beginGroup(tr("View"), false);
-    const auto sheets = [this]() -> Sheets& { return wall_.sheets(); };
+    const auto sheets = [this]() -> Sheets& { return audience_.sheets(); };
     addOnce(u"legend"_s, tr("Legend"), {u"L"_s},
-            [=, this] { toggleLegend(sheets(), wall_.look(), figures_, session_); });
+            [=, this] { toggleLegend(sheets(), audience_.look(), figures_, session_); });
     addOnce(u"protocol"_s, tr("Protocol summary"), {u"P"_s}, [=, this] {
         ProtocolLinks links;
         links.showCode = [=, this](const QString& rule) {
-            auto* code = new CodePanel(session_, wall_.look());
-            code->setMinimumHeight(wall_.height() * 2 / 3);
+            auto* code = new CodePanel(session_, audience_.look());
+            code->setMinimumHeight(audience_.height() * 2 / 3);
             sheets().open(tr("Code for the current rule"), {}, code, 1100);
             code->showRule(rule);
         };
@@ -152,36 +156,37 @@ void WallCommands::addViewCommands() {
         window::toggleProtocol(sheets(), session_, links);
     });
     addOnce(u"spaceTime"_s, tr("Space-time diagram"), {u"S"_s},
-            [this] { wall_.toggleSpaceTime(); });
-    addOnce(u"charts"_s, tr("Charts"), {u"G"_s}, [this] { wall_.toggleCharts(); });
+            [this] { audience_.toggleSpaceTime(); });
+    addOnce(u"charts"_s, tr("Charts"), {u"G"_s}, [this] { audience_.toggleCharts(); });
     add(u"fit"_s, tr("Zoom to fit"), {u"F"_s}, [&] { view.stage()->zoomToFit(); });
     add(u"zoomIn"_s, tr("Zoom in"), {u"Z"_s}, [&] { view.stage()->zoomIn(); });
     add(u"zoomOut"_s, tr("Zoom out"), {u"Shift+Z"_s}, [&] { view.stage()->zoomOut(); });
     add(u"larger"_s, tr("Increase text size"), {u"Ctrl++"_s, u"Ctrl+="_s},
-        [this] { wall_.changeZoom(zoomStep); });
+        [this] { audience_.changeZoom(zoomStep); });
     add(u"smaller"_s, tr("Decrease text size"), {u"Ctrl+-"_s},
-        [this] { wall_.changeZoom(-zoomStep); });
-    add(u"usualText"_s, tr("Reset text size"), {u"Ctrl+0"_s}, [this] { wall_.changeZoom(0); });
+        [this] { audience_.changeZoom(-zoomStep); });
+    add(u"usualText"_s, tr("Reset text size"), {u"Ctrl+0"_s}, [this] { audience_.changeZoom(0); });
     addOnce(u"keys"_s, tr("Keyboard shortcuts"), {u"?"_s, u"F1"_s}, [this] { toggleKeys(); });
 }
 
 // Where the teacher looks: the room has no use for it.
-void WallCommands::toggleKeys() {
-    Sheets& sheets = wall_.sheets();
+void PresentationCommands::toggleKeys() {
+    Sheets& sheets = audience_.sheets();
     if (sheets.close(tr("Keyboard shortcuts"))) return;
     constexpr int columns = 2;
     sheets.open(tr("Keyboard shortcuts"), u"?"_s,
-                makeKeyList(wall_.look(), *this, columns,
+                makeKeyList(audience_.look(), *this, columns,
                             {tr("Audience polls"),
                              {{tr("Enter a vote count"), u"0 … 9"_s},
                               {tr("Next choice, then the second vote"), u"Enter"_s}}}),
                 1600);
 }
 
-bool WallCommands::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::KeyRelease && wall_.cover().hasSpotlight()) {
+bool PresentationCommands::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::KeyRelease && audience_.cover().hasSpotlight()) {
         const auto* key = static_cast<QKeyEvent*>(event);
-        if (key->key() == spotlightKey && !key->isAutoRepeat()) wall_.cover().setSpotlight(false);
+        if (key->key() == spotlightKey && !key->isAutoRepeat())
+            audience_.cover().setSpotlight(false);
     }
     return Commands::eventFilter(watched, event);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What can be done while presenting, and by which keys. They work on the wall and in the
+// What can be done while presenting, and by which keys. They work on the presentation and in the
 // presenter's window alike.
 #pragma once
 
@@ -10,15 +10,15 @@
 namespace lockstep::window {
 
 class NextAsker;
-class Wall;
+class PresentationWindow;
 
-class WallCommands final : public Commands {
+class PresentationCommands final : public Commands {
     Q_OBJECT
 
 public:
-    WallCommands(Wall& wall, Session& session, NextAsker& asker,
-                 const figures::FigureCatalog& figures);
-    ~WallCommands() override;
+    PresentationCommands(PresentationWindow& audience, Session& session, NextAsker& asker,
+                         const figures::FigureCatalog& figures);
+    ~PresentationCommands() override;
 
     // This window takes the same keys.
     void shareWith(QWidget* window);
@@ -43,7 +43,7 @@ private:
     void press(int digit);
     void toggleKeys();
 
-    Wall& wall_;
+    PresentationWindow& audience_;
     Session& session_;
     NextAsker& asker_;
     const figures::FigureCatalog& figures_;

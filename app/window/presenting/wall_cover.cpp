@@ -17,16 +17,17 @@ constexpr int lightMilliseconds = 16;
 
 }  // namespace
 
-WallCover::WallCover(const Look& look, QWidget* wall) : QWidget(wall), look_(look) {
+PresentationOverlay::PresentationOverlay(const Look& look, QWidget* audience)
+    : QWidget(audience), look_(look) {
     setFocusPolicy(Qt::NoFocus);
     spotlight_.setInterval(lightMilliseconds);
     connect(&spotlight_, &QTimer::timeout, this, qOverload<>(&QWidget::update));
-    wall->installEventFilter(this);
+    audience->installEventFilter(this);
     applyState();
 }
 
 // Only the pen takes the mouse; and what nobody sees is not clicked.
-void WallCover::applyState() {
+void PresentationOverlay::applyState() {
     setAttribute(Qt::WA_TransparentForMouseEvents, !hasPen_ && !isBlack_ && !isFrozen());
     setCursor(isBlack_ ? Qt::BlankCursor : hasPen_ ? Qt::CrossCursor : Qt::ArrowCursor);
     setVisible(isBlack_ || isFrozen() || hasPen_ || hasSpotlight() || !strokes_.empty());
@@ -34,60 +35,60 @@ void WallCover::applyState() {
     update();
 }
 
-void WallCover::setBlack(bool black) {
+void PresentationOverlay::setBlack(bool black) {
     if (black == isBlack_) return;
     isBlack_ = black;
     applyState();
 }
 
-void WallCover::freeze(const QPixmap& picture) {
+void PresentationOverlay::freeze(const QPixmap& picture) {
     frozen_ = picture;
     applyState();
 }
 
-void WallCover::setSpotlight(bool on) {
+void PresentationOverlay::setSpotlight(bool on) {
     if (on == hasSpotlight()) return;
     on ? spotlight_.start() : spotlight_.stop();
     applyState();
 }
 
-void WallCover::setPen(bool inHand) {
+void PresentationOverlay::setPen(bool inHand) {
     hasPen_ = inHand;
     applyState();
 }
 
-void WallCover::wipe() {
+void PresentationOverlay::wipe() {
     strokes_.clear();
     applyState();
 }
 
-bool WallCover::eventFilter(QObject* watched, QEvent* event) {
+bool PresentationOverlay::eventFilter(QObject* watched, QEvent* event) {
     if (watched == parentWidget() && event->type() == QEvent::Resize)
         setGeometry(parentWidget()->rect());
     return QWidget::eventFilter(watched, event);
 }
 
-void WallCover::mousePressEvent(QMouseEvent* event) {
+void PresentationOverlay::mousePressEvent(QMouseEvent* event) {
     if (!hasPen_) return;
     const QPointF at = event->position();
     strokes_.push_back({QPointF(at.x() / width(), at.y() / height())});
 }
 
-void WallCover::mouseMoveEvent(QMouseEvent* event) {
+void PresentationOverlay::mouseMoveEvent(QMouseEvent* event) {
     if (!hasPen_ || strokes_.empty()) return;
     const QPointF at = event->position();
     strokes_.back() << QPointF(at.x() / width(), at.y() / height());
     update();
 }
 
-QPointF WallCover::pointer() const {
+QPointF PresentationOverlay::pointer() const {
     if (const auto place = elsewhere_ ? elsewhere_() : std::nullopt) {
         return {place->x() * width(), place->y() * height()};
     }
     return mapFromGlobal(QPointF(QCursor::pos()));
 }
 
-void WallCover::paintSpotlight(QPainter& painter) const {
+void PresentationOverlay::paintSpotlight(QPainter& painter) const {
     QPainterPath dark;
     dark.addRect(rect());
     const double radius = height() * 0.16;
@@ -95,7 +96,7 @@ void WallCover::paintSpotlight(QPainter& painter) const {
     painter.fillPath(dark, QColor(0, 0, 0, 165));
 }
 
-void WallCover::paintEvent(QPaintEvent*) {
+void PresentationOverlay::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     if (isBlack_) return painter.fillRect(rect(), Qt::black);
     painter.setRenderHint(QPainter::Antialiasing);

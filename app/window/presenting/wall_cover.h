@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What lies over the wall: black, a frozen picture, a light around the mouse, and what the teacher
-// draws.
+// What lies over the presentation: black, a frozen picture, a light around the mouse, and what the
+// teacher draws.
 #pragma once
 
 #include <QPixmap>
@@ -15,12 +15,12 @@
 
 namespace lockstep::window {
 
-class WallCover final : public QWidget {
+class PresentationOverlay final : public QWidget {
     Q_OBJECT
 
 public:
-    // Over all of the wall.
-    WallCover(const Look& look, QWidget* wall);
+    // Over all of the presentation.
+    PresentationOverlay(const Look& look, QWidget* audience);
 
     void setBlack(bool black);
     // Shows this picture until it is let go, whatever happens below.
@@ -31,7 +31,7 @@ public:
     // Everything but a circle around the mouse grows dim.
     void setSpotlight(bool on);
     bool hasSpotlight() const { return spotlight_.isActive(); }
-    // Where the mouse is on the wall, from 0 to 1, when it is on another window that shows it.
+    // The mouse position, from 0 to 1, while the mouse is over the presenter view's preview.
     void setPointer(std::function<std::optional<QPointF>()> elsewhere) {
         elsewhere_ = std::move(elsewhere);
     }
@@ -59,7 +59,7 @@ private:
     QPixmap frozen_;
     QTimer spotlight_;  // follows the mouse as long as it is on
     std::function<std::optional<QPointF>()> elsewhere_;
-    std::vector<QPolygonF> strokes_;  // in parts of the wall's size
+    std::vector<QPolygonF> strokes_;  // in parts of the presentation's size
 };
 
 }  // namespace lockstep::window

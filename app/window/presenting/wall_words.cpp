@@ -24,7 +24,8 @@ void addVotes(std::vector<slides::Block>& blocks, const session::Votes& hands) {
 
 }  // namespace
 
-WallWords::WallWords(const StopPlayer& player, Session& session, const Look& look, QWidget* parent)
+PresentationText::PresentationText(const StopPlayer& player, Session& session, const Look& look,
+                                   QWidget* parent)
     : QWidget(parent),
       player_(player),
       session_(session),
@@ -32,17 +33,17 @@ WallWords::WallWords(const StopPlayer& player, Session& session, const Look& loo
       column_(publish::imageDecoder()) {
     setFocusPolicy(Qt::NoFocus);
     connect(&player_, &StopPlayer::stopChanged, this, [this] { page_ = 0; });
-    connect(&player_, &StopPlayer::changed, this, &WallWords::refresh);
+    connect(&player_, &StopPlayer::changed, this, &PresentationText::refresh);
     connect(&look_, &Look::changed, this, qOverload<>(&QWidget::update));
     refresh();
 }
 
-void WallWords::setScale(double scale) {
+void PresentationText::setScale(double scale) {
     scale_ = scale;
     refresh();
 }
 
-void WallWords::refresh() {
+void PresentationText::refresh() {
     slide_ = {};
     if (player_.stop() && !player_.view().isExploring) {
         slide_ = slides::slideOf(*player_.stop());
@@ -58,7 +59,7 @@ void WallWords::refresh() {
     update();
 }
 
-bool WallWords::turnPage(int by) {
+bool PresentationText::turnPage(int by) {
     const int wanted = static_cast<int>(page_) + by;
     if (player_.view().isBlack || wanted < 0 || wanted >= static_cast<int>(pages_.size()))
         return false;
@@ -67,12 +68,12 @@ bool WallWords::turnPage(int by) {
     return true;
 }
 
-void WallWords::resizeEvent(QResizeEvent* event) {
+void PresentationText::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     refresh();
 }
 
-void WallWords::paintEvent(QPaintEvent*) {
+void PresentationText::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.scale(scale_, scale_);
     theme::FigurePainter(painter, look_.theme()).paint(page(), false);

@@ -11,12 +11,12 @@
 
 namespace lockstep::window {
 
-class WallWords final : public QWidget {
+class PresentationText final : public QWidget {
     Q_OBJECT
 
 public:
-    WallWords(const StopPlayer& player, Session& session, const Look& look,
-              QWidget* parent = nullptr);
+    PresentationText(const StopPlayer& player, Session& session, const Look& look,
+                     QWidget* parent = nullptr);
 
     // Screen pixels per slide pixel.
     void setScale(double scale);

@@ -124,9 +124,8 @@ void ProgramActions::buildBar() {
     row->addWidget(status_, 1);
     QWidget* previous = workspace_.addStopButton();
     const auto addButton = [&](const QString& title, const QString& tip, auto work) {
-        auto* button = new QPushButton(title, bar_);
+        auto* button = makeButton(title, "link", bar_);
         button->setToolTip(tip);
-        setRole(button, "link");
         row->addWidget(button);
         QWidget::setTabOrder(std::exchange(previous, button), button);
         connect(button, &QPushButton::clicked, this, work);

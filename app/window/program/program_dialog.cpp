@@ -186,9 +186,8 @@ void ProgramDialog::buildLayout() {
     starters_ = new QPushButton(tr("Copy starter nodes…"), this);
     starters_->setToolTip(tr("Copy small programs in Python and JavaScript for you to edit"));
     cancel_ = new QPushButton(tr("Cancel"), this);
-    start_ = new QPushButton(this);
+    start_ = makeButton({}, "primary", this);
     start_->setObjectName(u"start"_s);
-    setRole(start_, "primary");
     for (QPushButton* button : findChildren<QPushButton*>())
         button->setAutoDefault(false);
     start_->setDefault(true);
@@ -201,16 +200,10 @@ void ProgramDialog::buildLayout() {
     connect(start_, &QPushButton::clicked, this, &ProgramDialog::start);
 
     auto* buttons = rowIn(nullptr, {}, 8);
-    buttons->addWidget(starters_);
-    buttons->addStretch(1);
-    buttons->addWidget(cancel_);
-    buttons->addWidget(start_);
+    addToBox(buttons, {starters_, flexibleSpace, cancel_, start_});
     auto* column = columnIn(this, {24, 20, 24, 20}, 14);
     column->setSizeConstraint(QLayout::SetFixedSize);
-    column->addWidget(form_);
-    column->addWidget(message_);
-    column->addWidget(progress_);
-    column->addLayout(buttons);
+    addToBox(column, {form_, message_, progress_, buttons});
 }
 
 void ProgramDialog::loadValues() {

@@ -86,10 +86,8 @@ QLayout* withSelectButtons(QListWidget* list) {
         QWidget::setTabOrder(std::exchange(previous, button), button);
     }
     buttons->addStretch(1);
-    auto* layout = new QHBoxLayout;
-    layout->setSpacing(8);
-    layout->addWidget(list, 1);
-    layout->addLayout(buttons);
+    auto* layout = rowIn(nullptr, {}, 8);
+    addToBox(layout, {{list, 1}, buttons});
     return layout;
 }
 
@@ -216,23 +214,14 @@ void QuizDialog::buildLayout(const Look& look) {
     // A long title must not stretch the dialog.
     for (QComboBox* box : {course_, lesson_})
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    auto* pathRow = new QHBoxLayout;
-    pathRow->setSpacing(8);
-    pathRow->addWidget(path_, 1);
-    pathRow->addWidget(choosePath);
+    auto* pathRow = rowIn(nullptr, {}, 8);
+    addToBox(pathRow, {{path_, 1}, choosePath});
     path_->setAccessibleName(tr("File"));
     form->addRow(tr("File"), pathRow);
 
     auto* buttons = new QHBoxLayout;
-    buttons->addWidget(progress_, 3);
-    buttons->addStretch(1);
-    buttons->addWidget(cancel);
-    buttons->addWidget(export_);
-    auto* layout = columnIn(this, {24, 20, 24, 20}, 14);
-    layout->addWidget(form_);
-    layout->addWidget(hint_);
-    layout->addWidget(error_);
-    layout->addLayout(buttons);
+    addToBox(buttons, {{progress_, 3}, flexibleSpace, cancel, export_});
+    addToBox(columnIn(this, {24, 20, 24, 20}, 14), {form_, hint_, error_, buttons});
     setTabOrder(path_, choosePath);
     setTabOrder(choosePath, cancel);
     setTabOrder(cancel, export_);

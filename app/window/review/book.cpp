@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/review/book.h"
 
+#include "window/widgets/call_later.h"
+
 namespace lockstep::window {
 
 namespace {
@@ -12,9 +14,7 @@ const QDate firstDay(1970, 1, 1);
 
 ReviewBook::ReviewBook(const LessonShelf& shelf, QObject* parent)
     : QObject(parent), schedule_(shelf) {
-    soon_.setSingleShot(true);
-    soon_.setInterval(settledMilliseconds);
-    connect(&soon_, &QTimer::timeout, this, &ReviewBook::notice);
+    setUpDelay(soon_, settledMilliseconds, this, &ReviewBook::notice);
     // What was answered just before the window closed, or before there was a review.
     soon_.start();
 }

@@ -44,9 +44,7 @@ QWidget* ReviewPage::buildScene(const figures::FigureCatalog& figures) {
     scene_ = new QWidget(this);
     stage_ = new StageView(session_, look_, figures, nullptr, scene_);
     narration_ = new NarrationBar(session_, look_, 1, scene_);
-    auto* column = columnIn(scene_);
-    column->addWidget(stage_, 1);
-    column->addWidget(narration_);
+    addToBox(columnIn(scene_), {{stage_, 1}, narration_});
     stage_->setClickTaker([this](const QString& markId) { return page_->takeClick(markId); });
     return scene_;
 }
@@ -58,8 +56,7 @@ QWidget* ReviewPage::buildColumn() {
     count_ = makeLabel({}, "caps", side);
     title_ = readLabel({}, "title", nullptr, side);
     origin_ = makeLabel({}, "muted", side);
-    next_ = new QPushButton(tr("Done"), side);
-    setRole(next_, "primary");
+    next_ = makeButton(tr("Done"), "primary", side);
     // As a lesson's page has them.
     constexpr QMargins sides(26, 0, 26, 0);
     auto* head = new QHBoxLayout;
@@ -82,17 +79,13 @@ QWidget* ReviewPage::buildColumn() {
     offer->addWidget(choose);
     connect(choose, &QPushButton::clicked, this, &ReviewPage::coursePracticeRequested);
     column->addWidget(practiceOffer_);
-    beliefs_ = new QPushButton(tr("Common misconceptions"), side);
-    setRole(beliefs_, "link");
+    beliefs_ = makeButton(tr("Common misconceptions"), "link", side);
     connect(beliefs_, &QPushButton::clicked, this, &ReviewPage::beliefsAsked);
     practice_ = new QPushButton(tr("Practice now"), side);
     connect(practice_, &QPushButton::clicked, this, &ReviewPage::practice);
     auto* foot = new QHBoxLayout;
     foot->setContentsMargins(sides);
-    foot->addWidget(beliefs_);
-    foot->addStretch(1);
-    foot->addWidget(practice_);
-    foot->addWidget(next_);
+    addToBox(foot, {beliefs_, flexibleSpace, practice_, next_});
     column->addLayout(foot);
     return side;
 }

@@ -25,10 +25,10 @@ namespace {
 constexpr qint64 headBytes = 65'536;
 
 // So many bytes of it; all, if there is no number.
-std::optional<KeptRun> readKeptFile(const QString& path, qint64 most = 0) {
+std::optional<AutosavedRun> readKeptFile(const QString& path, qint64 most = 0) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) return std::nullopt;
-    KeptRun run = readKept(most > 0 ? file.read(most) : file.readAll());
+    AutosavedRun run = readKept(most > 0 ? file.read(most) : file.readAll());
     run.kept = path;
     if (!run.when.isValid()) run.when = QFileInfo(file).lastModified();
     return run;
@@ -44,13 +44,14 @@ QFileInfoList filesOf(const QString& folder, const QString& pattern) {
     return QDir(folder).entryInfoList({pattern}, QDir::Files);
 }
 
-std::vector<KeptRun> runsIn(const QString& folder) {
-    std::vector<KeptRun> runs;
+std::vector<AutosavedRun> runsIn(const QString& folder) {
+    std::vector<AutosavedRun> runs;
     for (const QFileInfo& file : filesOf(folder, u"left-*.lockstep"_s)) {
         if (auto run = readKeptFile(file.filePath(), headBytes)) runs.push_back(std::move(*run));
     }
-    std::sort(runs.begin(), runs.end(),
-              [](const KeptRun& one, const KeptRun& other) { return one.when > other.when; });
+    std::sort(runs.begin(), runs.end(), [](const AutosavedRun& one, const AutosavedRun& other) {
+        return one.when > other.when;
+    });
     return runs;
 }
 
@@ -65,16 +66,16 @@ void removeHalves(const QString& folder) {
 // Removes what is too much, and what the latest run has in it. Another window may do the same.
 void tidy(const QString& folder, const QString& latestFile) {
     removeHalves(folder);
-    const std::optional<KeptRun> latest = readKeptFile(latestFile, headBytes);
-    std::vector<KeptRun> runs = runsIn(folder);
-    std::erase_if(runs, [&](const KeptRun& run) {
+    const std::optional<AutosavedRun> latest = readKeptFile(latestFile, headBytes);
+    std::vector<AutosavedRun> runs = runsIn(folder);
+    std::erase_if(runs, [&](const AutosavedRun& run) {
         const bool isIn = latest && run.kept != latestFile && run.steps <= latest->steps &&
                           areSameByClock(run, *latest);
         return isIn && QFile::remove(run.kept);
     });
     std::vector<session::Autosave::StoredRun> stored;
     stored.reserve(runs.size());
-    for (const KeptRun& run : runs)
+    for (const AutosavedRun& run : runs)
         stored.push_back({run.kept.toStdString(), QFileInfo(run.kept).size(), run.byHand});
     for (const std::string& path : session::Autosave::keysToDelete(std::move(stored)))
         QFile::remove(QString::fromStdString(path));
@@ -108,7 +109,7 @@ bool anythingByHand(const QByteArray& recording) {
 QByteArray inOneWord(const QString& text) { return QUrl::toPercentEncoding(text, "/"); }
 QString fromOneWord(const QByteArray& word) { return QUrl::fromPercentEncoding(word); }
 
-void take(KeptRun& run, const QByteArray& key, const QByteArray& value) {
+void take(AutosavedRun& run, const QByteArray& key, const QByteArray& value) {
     if (key == "topic") run.topic = QString::fromUtf8(value);
     if (key == "seed") run.seed = value.toULongLong();
     if (key == "servers") run.servers = value.toInt();
@@ -125,7 +126,7 @@ void take(KeptRun& run, const QByteArray& key, const QByteArray& value) {
 }
 
 // Of a recording without comments of its own.
-void takeHead(KeptRun& run) {
+void takeHead(AutosavedRun& run) {
     const QByteArray head = run.recording.left(longestHeadline);
     for (const QByteArray& line : head.left(head.indexOf("\n\n")).split('\n')) {
         const QList<QByteArray> words = line.simplified().split(' ');
@@ -140,20 +141,23 @@ void takeHead(KeptRun& run) {
     run.byHand = anythingByHand(run.recording);
 }
 
-QString sayOfRun(const char* text) { return QCoreApplication::translate("KeptRun", text); }
+QString sayOfRun(const char* text) { return QCoreApplication::translate("AutosavedRun", text); }
 
 }  // namespace
 
-KeptRuns::KeptRuns(const QString& folder, QObject* parent) : QObject(parent), folder_(folder) {
+AutosaveStore::AutosaveStore(const QString& folder, QObject* parent)
+    : QObject(parent), folder_(folder) {
     // One after the other, in the order in which they were asked for.
     writer_.setMaxThreadCount(1);
 }
 
-KeptRuns::~KeptRuns() { finish(); }
+AutosaveStore::~AutosaveStore() { finish(); }
 
-QString KeptRuns::openFile(int place) const { return folder_ + u"/open-%1.lockstep"_s.arg(place); }
+QString AutosaveStore::openFile(int place) const {
+    return folder_ + u"/open-%1.lockstep"_s.arg(place);
+}
 
-QString KeptRuns::newFile(const QDateTime& when) {
+QString AutosaveStore::newFile(const QDateTime& when) {
     takePlace();
     const QString place = QFileInfo(open_).completeBaseName().mid(5);
     return folder_ +
@@ -162,7 +166,7 @@ QString KeptRuns::newFile(const QDateTime& when) {
 }
 
 // The first place that no window has, nor has left anything in.
-void KeptRuns::takePlace() {
+void AutosaveStore::takePlace() {
     if (place_) return;
     constexpr int mostPlaces = 1000;
     const FolderLock turn(folder_);
@@ -175,10 +179,10 @@ void KeptRuns::takePlace() {
     }
 }
 
-std::optional<KeptRun> KeptRuns::takeOver() {
+std::optional<AutosavedRun> AutosaveStore::takeOver() {
     takePlace();
     const FolderLock turn(folder_);
-    std::optional<KeptRun> latest;
+    std::optional<AutosavedRun> latest;
     for (const QFileInfo& file : filesOf(folder_, u"open-*.lockstep"_s)) {
         const QString path = file.filePath();
         const auto lock = lockOf(path);
@@ -192,7 +196,7 @@ std::optional<KeptRun> KeptRuns::takeOver() {
     return latest;
 }
 
-void KeptRuns::takeOverOld(const QString& recording, const QString& savedTo) {
+void AutosaveStore::takeOverOld(const QString& recording, const QString& savedTo) {
     takePlace();
     const FolderLock turn(folder_);
     // An empty place looks like that of a window that is gone.
@@ -207,30 +211,31 @@ void KeptRuns::takeOverOld(const QString& recording, const QString& savedTo) {
     }
 }
 
-void KeptRuns::keepOpen(const KeptRun& run, RecordingWriter recording, const QString& earlier) {
+void AutosaveStore::keepOpen(const AutosavedRun& run, RecordingWriter recording,
+                             const QString& earlier) {
     takePlace();
     write(open_, run, std::move(recording), earlier);
 }
 
-QString KeptRuns::add(KeptRun run, RecordingWriter recording, const QString& earlier) {
+QString AutosaveStore::add(AutosavedRun run, RecordingWriter recording, const QString& earlier) {
     run.kept = newFile(run.when);
     write(run.kept, run, std::move(recording), earlier);
     writer_.start([folder = folder_, kept = run.kept] { tidy(folder, kept); });
     return run.kept;
 }
 
-std::vector<KeptRun> KeptRuns::list() {
+std::vector<AutosavedRun> AutosaveStore::list() {
     finish();
     return runsIn(folder_);
 }
 
-std::optional<KeptRun> KeptRuns::load(const QString& kept) {
+std::optional<AutosavedRun> AutosaveStore::load(const QString& kept) {
     finish();
     return readKeptFile(kept);
 }
 
-void KeptRuns::write(const QString& path, KeptRun run, RecordingWriter recording,
-                     const QString& earlier) {
+void AutosaveStore::write(const QString& path, AutosavedRun run, RecordingWriter recording,
+                          const QString& earlier) {
     writer_.start(
         [this, path, run = std::move(run), recording = std::move(recording), earlier]() mutable {
             run.recording = QByteArray::fromStdString(recording ? recording() : std::string());
@@ -250,8 +255,8 @@ void KeptRuns::write(const QString& path, KeptRun run, RecordingWriter recording
         });
 }
 
-KeptRun describe(const Timeline& timeline, const session::RunFile& file) {
-    KeptRun run;
+AutosavedRun describe(const Timeline& timeline, const session::RunFile& file) {
+    AutosavedRun run;
     const Scenario& scenario = timeline.setup().scenario;
     run.topic = QString::fromStdString(scenario.topic);
     run.seed = scenario.seed;
@@ -263,7 +268,7 @@ KeptRun describe(const Timeline& timeline, const session::RunFile& file) {
     return run;
 }
 
-QByteArray writeKept(const KeptRun& run) {
+QByteArray writeKept(const AutosavedRun& run) {
     QByteArray text;
     const auto line = [&](const char* key, const QByteArray& value) {
         if (!value.isEmpty()) text += keptMark.toByteArray() + key + ' ' + value + '\n';
@@ -284,8 +289,8 @@ QByteArray writeKept(const KeptRun& run) {
     return text + run.recording;
 }
 
-KeptRun readKept(const QByteArray& text) {
-    KeptRun run;
+AutosavedRun readKept(const QByteArray& text) {
+    AutosavedRun run;
     qsizetype at = 0;
     while (QByteArrayView(text).sliced(at).startsWith(keptMark)) {
         const qsizetype from = at + keptMark.size();
@@ -300,15 +305,15 @@ KeptRun readKept(const QByteArray& text) {
     return run;
 }
 
-bool areSameByClock(const KeptRun& one, const KeptRun& other) {
+bool areSameByClock(const AutosavedRun& one, const AutosavedRun& other) {
     if (one.byHand || other.byHand) return false;
-    const auto headOf = [](const KeptRun& run) {
+    const auto headOf = [](const AutosavedRun& run) {
         return run.recording.left(run.recording.indexOf("\n\n"));
     };
     return headOf(one) == headOf(other);
 }
 
-QString inWords(const KeptRun& run, const Catalog& catalog) {
+QString inWords(const AutosavedRun& run, const Catalog& catalog) {
     const TopicInterface* topic = catalog.find(run.topic.toStdString());
     QStringList parts;
     if (!run.file.path.empty())

@@ -23,7 +23,7 @@ namespace lockstep::window {
 
 // A run as it is kept from one start to the next: a recording, above which comments say what a list
 // of runs shows. Any such file is a script like others and opens as one.
-struct KeptRun {
+struct AutosavedRun {
     QString kept;  // the file that it is kept in; empty while it is in none
     QByteArray recording;
 
@@ -49,48 +49,48 @@ struct KeptRun {
 using RecordingWriter = std::function<std::string()>;
 
 // All of it but the recording.
-KeptRun describe(const Timeline& timeline, const session::RunFile& file);
+AutosavedRun describe(const Timeline& timeline, const session::RunFile& file);
 
-QByteArray writeKept(const KeptRun& run);
+QByteArray writeKept(const AutosavedRun& run);
 // Never fails: what is not there stays empty. A recording without comments, such as releases up to
 // 0.2 kept, says by its head what it is.
-KeptRun readKept(const QByteArray& text);
+AutosavedRun readKept(const QByteArray& text);
 
 // Two runs that went by the clock from the same start are the same run, one a little longer.
-bool areSameByClock(const KeptRun& one, const KeptRun& other);
+bool areSameByClock(const AutosavedRun& one, const AutosavedRun& other);
 
 // "Raft, 5 servers, step 41 of 120"; a run of a file begins with its name.
-QString inWords(const KeptRun& run, const Catalog& catalog);
+QString inWords(const AutosavedRun& run, const Catalog& catalog);
 // "14:05" of today, else "17 Dec, 14:05".
 QString whenInWords(const QDateTime& when, const QDateTime& now);
 
-class KeptRuns final : public QObject {
+class AutosaveStore final : public QObject {
     Q_OBJECT
 
 public:
-    explicit KeptRuns(const QString& folder, QObject* parent = nullptr);
+    explicit AutosaveStore(const QString& folder, QObject* parent = nullptr);
     // All is written, and the window's place may be taken over from here on.
-    ~KeptRuns() override;
+    ~AutosaveStore() override;
 
     // What the windows had open that are gone, closed or killed, joins the runs that were left. Of
     // the one that was used last it comes back as well; nothing if there was none.
-    std::optional<KeptRun> takeOver();
+    std::optional<AutosavedRun> takeOver();
     // The same for the one run that releases up to 0.2 kept: its recording, and the file that it
     // had been saved to.
     void takeOverOld(const QString& recording, const QString& savedTo);
 
     // What this window has open, in place of what it had. Once that is written, an earlier state of
     // the same run is not needed any more.
-    void keepOpen(const KeptRun& run, RecordingWriter recording, const QString& earlier = {});
+    void keepOpen(const AutosavedRun& run, RecordingWriter recording, const QString& earlier = {});
 
     // A run that was left, in place of an earlier state of it. Returns its file, which is there
     // after finish() at the latest.
-    QString add(KeptRun run, RecordingWriter recording, const QString& earlier = {});
+    QString add(AutosavedRun run, RecordingWriter recording, const QString& earlier = {});
 
     // The runs that were left, the latest first, without their recordings.
-    std::vector<KeptRun> list();
+    std::vector<AutosavedRun> list();
     // With its recording; nothing if it is gone.
-    std::optional<KeptRun> load(const QString& kept);
+    std::optional<AutosavedRun> load(const QString& kept);
 
     // Waits until all is written.
     void finish() { writer_.waitForDone(); }
@@ -103,7 +103,8 @@ private:
     void takePlace();
     QString openFile(int place) const;
     QString newFile(const QDateTime& when);
-    void write(const QString& path, KeptRun run, RecordingWriter recording, const QString& earlier);
+    void write(const QString& path, AutosavedRun run, RecordingWriter recording,
+               const QString& earlier);
 
     QString folder_;
     std::unique_ptr<QLockFile> place_;

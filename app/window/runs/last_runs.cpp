@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/runs/last_runs.h"
 
-#include <QEnterEvent>
 #include <QFile>
-#include <QToolButton>
 #include <algorithm>
 #include <utility>
 
@@ -12,7 +10,6 @@
 #include "window/runs/run_files.h"
 #include "window/stage_view.h"
 #include "window/start_page.h"
-#include "window/widgets/banner.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
@@ -22,34 +19,31 @@ using session::Autosave;
 using session::LeftRun;
 using namespace Qt::StringLiterals;
 
-namespace {
-
-// Long enough to see what has come in place of the run, and to want it back.
-constexpr int offeredMilliseconds = 5000;
-
-}  // namespace
-
-LastRuns::LastRuns(Session& session, const Look& look, Settings& settings, FileActions& files,
-                   LessonPanel& lessons, QWidget& workspace, StartPage& startPage, Banner& banner)
+LastRuns::LastRuns(Session& session, Settings& settings, FileActions& files, LessonPanel& lessons,
+                   QWidget& workspace, StartPage& startPage, Banner& banner)
     : session_(session),
       settings_(settings),
       files_(files),
       lessons_(lessons),
       startPage_(startPage),
       banner_(banner),
-      offer_(new RunOffer(look, workspace.window())),
+      offer_(new Banner(banner.parentWidget())),
       keeper_(session_, Settings::dataFolder() + u"/runs"_s, [&files, &workspace] {
           return RunKeeper::Context{files.openLesson().toStdString(), workspace.isHidden()};
       }) {
     connect(&keeper_, &RunKeeper::left, this, &LastRuns::offerRun);
     connect(&keeper_, &RunKeeper::broughtBack, this, &LastRuns::restored);
     connect(&keeper_, &RunKeeper::failed, &banner_, &Banner::complain);
-    connect(offer_, &RunOffer::accepted, this, &LastRuns::bringBackLast);
+    offer_->setAccessibleName(tr("Autosaved run"));
+    // Queued, because restoring the run hides the button.
+    connect(offer_->button(), &QPushButton::clicked, this, &LastRuns::bringBackLast,
+            Qt::QueuedConnection);
     connect(&startPage_, &StartPage::runAsked, this, &LastRuns::bringBack);
 }
 
-void LastRuns::offerRun(const KeptRun& run) {
-    offer_->offer(inWords(run, session_.catalog()), shortcut_);
+void LastRuns::offerRun(const AutosavedRun& run) {
+    offer_->inform(tr("Your previous run was autosaved: %1.").arg(inWords(run, session_.catalog())),
+                   tr("Restore (%1)").arg(shortcut_));
 }
 
 // What is offered by then is the run that is left for this one.
@@ -65,7 +59,7 @@ void LastRuns::bringBackLast() {
 
 void LastRuns::fillMenu(QMenu& menu) {
     const QDateTime now = QDateTime::currentDateTime();
-    for (const KeptRun& run : keeper_.runs()) {
+    for (const AutosavedRun& run : keeper_.runs()) {
         QAction* action = menu.addAction(withoutKey(inWords(run, session_.catalog())) + u'\t' +
                                          whenInWords(run.when, now));
         connect(action, &QAction::triggered, this, [this, kept = run.kept] { bringBack(kept); });
@@ -84,7 +78,7 @@ void LastRuns::showOnStartPage() {
     startPage_.setRecentFiles(settings_.recentFiles());
     std::vector<StartPage::LastRun> runs;
     const QDateTime now = QDateTime::currentDateTime();
-    for (const KeptRun& run : keeper_.runs()) {
+    for (const AutosavedRun& run : keeper_.runs()) {
         runs.push_back({run.kept, inWords(run, session_.catalog()), whenInWords(run.when, now)});
     }
     startPage_.setLastRuns(runs);
@@ -95,19 +89,19 @@ void LastRuns::begin(const QString& file) {
         restore();
         return;
     }
-    const std::optional<KeptRun> last = takeOver();
+    const std::optional<AutosavedRun> last = takeOver();
     files_.open(file);
     if (last && !last->kept.isEmpty()) offerRun(*last);
 }
 
-std::optional<KeptRun> LastRuns::takeOver() {
+std::optional<AutosavedRun> LastRuns::takeOver() {
     const QString before = Settings::dataFolder() + u"/session.lockstep"_s;
     if (QFile::exists(before)) keeper_.takeOverOld(before, settings_.takeOldRunName());
     return keeper_.takeOver();
 }
 
 bool LastRuns::restore() {
-    const std::optional<KeptRun> last = takeOver();
+    const std::optional<AutosavedRun> last = takeOver();
     if (last && !last->onStartPage) {
         if (isLessonFile(last->lesson)) {
             files_.open(last->lesson);
@@ -132,73 +126,6 @@ bool LastRuns::restore() {
     return session_.hasRun();
 }
 
-RunOffer::RunOffer(const Look& look, QWidget* over)
-    : QFrame(over), look_(look), text_(new QLabel(this)), button_(new QPushButton(this)) {
-    setRole(this, "callout");
-    setAccessibleName(tr("Autosaved run"));
-    text_->setTextFormat(Qt::PlainText);
-    button_->setFocusPolicy(Qt::TabFocus);
-    setRole(button_, "link");
-    auto* close = new QToolButton(this);
-    close->setText(u"✕"_s);
-    close->setAccessibleName(tr("Dismiss"));
-    close->setFocusPolicy(Qt::TabFocus);
-    setRole(close, "link");
-    auto* row = new QHBoxLayout(this);
-    row->addWidget(text_);
-    row->addWidget(button_);
-    row->addWidget(close);
-    hide_.setSingleShot(true);
-    hide_.setInterval(offeredMilliseconds);
-    connect(&hide_, &QTimer::timeout, this, &QWidget::hide);
-    connect(close, &QToolButton::clicked, this, &QWidget::hide);
-    // The run comes back while the button is still at work, which may hide it.
-    connect(button_, &QPushButton::clicked, this, &RunOffer::accepted, Qt::QueuedConnection);
-    connect(&look_, &Look::changed, this, &RunOffer::applyLook);
-    over->installEventFilter(this);
-    applyLook();
-    hide();
-}
-
-void RunOffer::place() {
-    const QWidget* over = parentWidget();
-    // In a narrow window the text gives way to the buttons.
-    text_->setMinimumWidth(1);
-    layout()->activate();
-    resize(std::min(sizeHint().width(), over->width()), sizeHint().height());
-    move((over->width() - width()) / 2, 0);
-    raise();
-}
-
-bool RunOffer::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == parentWidget() && event->type() == QEvent::Resize) place();
-    return QFrame::eventFilter(watched, event);
-}
-
-void RunOffer::applyLook() {
-    layout()->setContentsMargins(look_.pixels(16), look_.pixels(4), look_.pixels(6),
-                                 look_.pixels(4));
-    layout()->setSpacing(look_.pixels(8));
-}
-
-void RunOffer::offer(const QString& run, const QString& key) {
-    text_->setText(tr("Your previous run was autosaved: %1.").arg(run));
-    button_->setText(tr("Restore (%1)").arg(key));
-    place();
-    show();
-    hide_.start();
-}
-
-void RunOffer::enterEvent(QEnterEvent* event) {
-    QFrame::enterEvent(event);
-    hide_.stop();
-}
-
-void RunOffer::leaveEvent(QEvent* event) {
-    QFrame::leaveEvent(event);
-    if (isVisible()) hide_.start();
-}
-
 RunKeeper::RunKeeper(Session& session, const QString& folder, std::function<Context()> context,
                      QObject* parent)
     : QObject(parent),
@@ -211,7 +138,7 @@ RunKeeper::RunKeeper(Session& session, const QString& folder, std::function<Cont
     connect(&session_, &Session::runLeft, this, &RunKeeper::takeLeft);
     connect(&session_, &Session::moved, this, [this] { autosave_.markChanged(); });
     connect(&session_, &Session::runChanged, &soon_, qOverload<>(&QTimer::start));
-    connect(&runs_, &KeptRuns::failed, this, [this](const QString& why) {
+    connect(&runs_, &AutosaveStore::failed, this, [this](const QString& why) {
         // To be tried again.
         autosave_.markChanged();
         if (why != std::exchange(toldFailure_, why)) Q_EMIT failed(why);
@@ -229,7 +156,7 @@ void RunKeeper::keep() {
     soon_.stop();
     const Context context = context_();
     if (!autosave_.beginSave(context)) return;
-    KeptRun run;
+    AutosavedRun run;
     RecordingWriter recording;
     std::string earlier;
     if (opening_.isCatchingUp()) {
@@ -256,7 +183,7 @@ void RunKeeper::keepNow() {
 
 void RunKeeper::takeLeft(const LeftRun& gone) {
     if (!Autosave::isWorthKeeping(gone)) return;
-    KeptRun run = describe(*gone.timeline, gone.file);
+    AutosavedRun run = describe(*gone.timeline, gone.file);
     run.kept = runs_.add(run, script::snapshotSession(*gone.timeline),
                          QString::fromStdString(autosave_.forget(gone.timeline)));
     autosave_.rememberLeft(gone, run.kept.toStdString());
@@ -266,9 +193,9 @@ void RunKeeper::takeLeft(const LeftRun& gone) {
 
 // --- Bringing back ------------------------------------------------------------------------------
 
-std::vector<KeptRun> RunKeeper::runs() {
-    std::vector<KeptRun> runs = runs_.list();
-    std::erase_if(runs, [this](const KeptRun& run) {
+std::vector<AutosavedRun> RunKeeper::runs() {
+    std::vector<AutosavedRun> runs = runs_.list();
+    std::erase_if(runs, [this](const AutosavedRun& run) {
         const auto loaded = autosave_.find(run.kept.toStdString());
         return loaded && loaded->timeline == session_.run().sharedTimeline();
     });
@@ -278,7 +205,7 @@ std::vector<KeptRun> RunKeeper::runs() {
 bool RunKeeper::bringBackLast() {
     QString kept = QString::fromStdString(autosave_.previousKey());
     if (kept.isEmpty()) {
-        const std::vector<KeptRun> stored = runs();
+        const std::vector<AutosavedRun> stored = runs();
         if (stored.empty()) return false;
         kept = stored.front().kept;
     }
@@ -291,7 +218,7 @@ void RunKeeper::bringBack(const QString& kept) {
         session_.run().adopt(loaded->timeline, loaded->file);
         return Q_EMIT broughtBack();
     }
-    const std::optional<KeptRun> run = runs_.load(kept);
+    const std::optional<AutosavedRun> run = runs_.load(kept);
     if (!run) {
         Q_EMIT failed(tr("This run is already open in another window."));
         return;
@@ -301,7 +228,7 @@ void RunKeeper::bringBack(const QString& kept) {
                       [this, run = *run](OpenedRun& opened) { noticeOpened(opened, run); });
 }
 
-void RunKeeper::noticeOpened(OpenedRun& opened, const KeptRun& run) {
+void RunKeeper::noticeOpened(OpenedRun& opened, const AutosavedRun& run) {
     if (!opened.fault.isEmpty()) Q_EMIT failed(opened.fault);
     if (opened.fault.isEmpty() && !opened.remark.isEmpty()) Q_EMIT failed(opened.remark);
     if (!opened.timeline) return;

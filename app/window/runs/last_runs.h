@@ -3,11 +3,8 @@
 // and offers the runs that were left.
 #pragma once
 
-#include <QFrame>
-#include <QLabel>
 #include <QMenu>
 #include <QObject>
-#include <QPushButton>
 #include <QTimer>
 #include <functional>
 #include <memory>
@@ -15,14 +12,13 @@
 #include <vector>
 
 #include "session/autosave.h"
-#include "window/look.h"
 #include "window/runs/kept_runs.h"
 #include "window/runs/run_opening.h"
 #include "window/session.h"
+#include "window/widgets/banner.h"
 
 namespace lockstep::window {
 
-class Banner;
 class LessonPanel;
 class Settings;
 class StartPage;
@@ -39,14 +35,14 @@ public:
               QObject* parent = nullptr);
 
     // What the window had open that was left last, whether it was closed or killed; see
-    // KeptRuns::takeOver. Its run is opened with bringBack().
-    std::optional<KeptRun> takeOver() { return runs_.takeOver(); }
+    // AutosaveStore::takeOver. Its run is opened with bringBack().
+    std::optional<AutosavedRun> takeOver() { return runs_.takeOver(); }
     void takeOverOld(const QString& recording, const QString& savedTo) {
         runs_.takeOverOld(recording, savedTo);
     }
 
     // The runs that were left, the latest first; the one on screen is not among them.
-    std::vector<KeptRun> runs();
+    std::vector<AutosavedRun> runs();
     // Opens one of them. The run on screen is left for it, and kept.
     void bringBack(const QString& kept);
     // The run before this one; done twice, it leads back to this one. False if there is none.
@@ -61,19 +57,19 @@ public:
 
 Q_SIGNALS:
     // A run was left, and is kept.
-    void left(const lockstep::window::KeptRun& run);
+    void left(const lockstep::window::AutosavedRun& run);
     void broughtBack();
     // One line about a run that opens in part, or not at all, or cannot be kept.
     void failed(const QString& why);
 
 private:
     void takeLeft(const session::LeftRun& gone);
-    void noticeOpened(OpenedRun& opened, const KeptRun& run);
+    void noticeOpened(OpenedRun& opened, const AutosavedRun& run);
 
     Session& session_;
-    KeptRuns runs_;
+    AutosaveStore runs_;
     RunOpening opening_;
-    KeptRun coming_;  // whose beginning is on screen
+    AutosavedRun coming_;  // whose beginning is on screen
     session::Autosave autosave_;
     std::function<Context()> context_;
     QString toldFailure_;  // once is enough
@@ -81,44 +77,12 @@ private:
     QTimer soon_;
 };
 
-// Says that the run one has just left was kept, and brings it back. It goes by itself.
-class RunOffer final : public QFrame {
-    Q_OBJECT
-
-public:
-    // Appears at the top center of this widget, which in the main window is the header.
-    RunOffer(const Look& look, QWidget* over);
-
-    // `run` as KeptRun has it in words: "Raft, 5 servers, step 41". `key` does the same.
-    void offer(const QString& run, const QString& key);
-    QString text() const { return text_->text(); }
-    QPushButton* button() { return button_; }
-
-Q_SIGNALS:
-    void accepted();
-
-protected:
-    // Nothing goes away under the mouse.
-    void enterEvent(QEnterEvent* event) override;
-    void leaveEvent(QEvent* event) override;
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
-private:
-    void applyLook();
-    void place();
-
-    const Look& look_;
-    QLabel* text_;
-    QPushButton* button_;
-    QTimer hide_;
-};
-
 class LastRuns final : public QObject {
     Q_OBJECT
 
 public:
-    LastRuns(Session& session, const Look& look, Settings& settings, FileActions& files,
-             LessonPanel& lessons, QWidget& workspace, StartPage& startPage, Banner& banner);
+    LastRuns(Session& session, Settings& settings, FileActions& files, LessonPanel& lessons,
+             QWidget& workspace, StartPage& startPage, Banner& banner);
 
     // The key that restores the previous run, which the offer mentions.
     void setShortcut(const QString& keys) { shortcut_ = keys; }
@@ -135,15 +99,16 @@ public:
     void showOnStartPage();
 
     RunKeeper& keeper() { return keeper_; }
-    RunOffer& offer() { return *offer_; }
+    // The notice that a run was autosaved. The window must add it to a layout.
+    Banner& offer() { return *offer_; }
 
 Q_SIGNALS:
     // A run or lesson is back in the session, and should be shown.
     void restored();
 
 private:
-    void offerRun(const KeptRun& run);
-    std::optional<KeptRun> takeOver();
+    void offerRun(const AutosavedRun& run);
+    std::optional<AutosavedRun> takeOver();
 
     Session& session_;
     Settings& settings_;
@@ -152,7 +117,7 @@ private:
     StartPage& startPage_;
     Banner& banner_;
     QString shortcut_;
-    RunOffer* offer_;
+    Banner* offer_;
     RunKeeper keeper_;
 };
 

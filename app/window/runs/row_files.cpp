@@ -136,8 +136,7 @@ RowsDialog::RowsDialog(const Look& look, const QString& file, const rows::Questi
                       : tr("%1 has %2 columns. Choose the key column and the value column.")
                             .arg(file)
                             .arg(question.columns.size()));
-    auto* lists = new QHBoxLayout;
-    lists->setSpacing(look.pixels(16));
+    auto* lists = rowIn(nullptr, {}, look.pixels(16));
     if (asksTable) {
         tables_ = addList(look, lists, tr("TABLE"), question.tables);
     } else {
@@ -150,13 +149,8 @@ RowsDialog::RowsDialog(const Look& look, const QString& file, const rows::Questi
     load_->setDefault(true);
     auto* cancel = new QPushButton(tr("Cancel"), this);
     auto* buttons = new QHBoxLayout;
-    buttons->addWidget(hint_, 1);
-    buttons->addWidget(cancel);
-    buttons->addWidget(load_);
-    auto* layout = columnIn(this, {24, 20, 24, 20}, 14);
-    layout->addWidget(lead);
-    layout->addLayout(lists, 1);
-    layout->addLayout(buttons);
+    addToBox(buttons, {{hint_, 1}, cancel, load_});
+    addToBox(columnIn(this, {24, 20, 24, 20}, 14), {lead, {lists, 1}, buttons});
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(load_, &QPushButton::clicked, this, &QDialog::accept);
     showWhetherItCanLoad();
@@ -182,10 +176,8 @@ QListWidget* RowsDialog::addList(const Look& look, QLayout* row, const QString& 
     list->setCurrentRow(0);
     connect(list, &QListWidget::currentRowChanged, this, &RowsDialog::showWhetherItCanLoad);
     connect(list, &QListWidget::itemDoubleClicked, this, [this] { load_->click(); });
-    auto* column = new QVBoxLayout;
-    column->setSpacing(6);
-    column->addWidget(label);
-    column->addWidget(list, 1);
+    auto* column = columnIn(nullptr, {}, 6);
+    addToBox(column, {label, {list, 1}});
     static_cast<QHBoxLayout*>(row)->addLayout(column, 1);
     return list;
 }

@@ -2,6 +2,7 @@
 #include "window/widgets/banner.h"
 
 #include "window/widgets/announce.h"
+#include "window/widgets/call_later.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -9,7 +10,10 @@ namespace lockstep::window {
 using namespace Qt::StringLiterals;
 
 Banner::Banner(QWidget* parent)
-    : QFrame(parent), text_(new QLabel(this)), close_(new QToolButton(this)) {
+    : QFrame(parent),
+      text_(new QLabel(this)),
+      action_(makeButton({}, "link", this)),
+      close_(new QToolButton(this)) {
     setAccessibleName(tr("Message"));
     text_->setWordWrap(true);
     text_->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -17,12 +21,9 @@ Banner::Banner(QWidget* parent)
     setRole(close_, "link");
     close_->setText(u"✕"_s);
     close_->setAccessibleName(tr("Dismiss"));
-    auto* layout = rowIn(this, {24, 6, 12, 6}, -1);
-    layout->addWidget(text_, 1);
-    layout->addWidget(close_);
-    hide_.setSingleShot(true);
-    hide_.setInterval(6000);
-    connect(&hide_, &QTimer::timeout, this, &Banner::hide);
+    addToBox(rowIn(this, {24, 6, 12, 6}, -1), {{text_, 1}, action_, close_});
+    action_->setFocusPolicy(Qt::TabFocus);
+    setUpDelay(hide_, 6000, this, [this] { underMouse() ? hide_.start() : hide(); });
     connect(close_, &QToolButton::clicked, this, &Banner::hide);
     hide();
 }
@@ -30,6 +31,7 @@ Banner::Banner(QWidget* parent)
 void Banner::complain(const QString& line) {
     setState(this, "warning");
     text_->setText(line);
+    action_->hide();
     hide_.stop();
     isSeen_ = false;
     update();
@@ -37,8 +39,10 @@ void Banner::complain(const QString& line) {
     announce(*this, line);
 }
 
-void Banner::inform(const QString& line) {
+void Banner::inform(const QString& line, const QString& action) {
     complain(line);
+    action_->setText(action);
+    action_->setVisible(!action.isEmpty());
     setState(this, "lit");
     hide_.start();
 }

@@ -4,6 +4,7 @@
 
 #include <QFrame>
 #include <QLabel>
+#include <QPushButton>
 #include <QTimer>
 #include <QToolButton>
 
@@ -17,8 +18,9 @@ public:
 
     // Stays until it is closed or the screen changes.
     void complain(const QString& line);
-    // Goes by itself.
-    void inform(const QString& line);
+    // Disappears after a few seconds. `action` labels button(), which is hidden without one.
+    void inform(const QString& line, const QString& action = {});
+    QPushButton* button() { return action_; }
     // Call when the screen changes. A message that has not been painted yet is about the new one.
     void dismissIfSeen();
     QString text() const { return text_->text(); }
@@ -28,6 +30,7 @@ protected:
 
 private:
     QLabel* text_;
+    QPushButton* action_;
     QToolButton* close_;
     QTimer hide_;
     bool isSeen_ = false;

@@ -26,4 +26,12 @@ inline void callAfter(int milliseconds, QObject* context, std::function<void()> 
     timer->start(milliseconds);
 }
 
+// Makes `timer` run `work` once, this long after it was last started.
+template <class Context, class Work>
+void setUpDelay(QTimer& timer, int milliseconds, Context* context, Work work) {
+    timer.setSingleShot(true);
+    timer.setInterval(milliseconds);
+    QObject::connect(&timer, &QTimer::timeout, context, std::move(work));
+}
+
 }  // namespace lockstep::window

@@ -82,8 +82,7 @@ QWidget* makeStepper(const Look& look, QSpinBox* field, QWidget* parent) {
     field->installEventFilter(new WheelGuard(field));
     auto* row = rowIn(stepper, {}, 2);
     const auto addButton = [&](const QString& sign, const QString& name, auto slot) {
-        auto* button = new QPushButton(sign, stepper);
-        setRole(button, "step");
+        auto* button = makeButton(sign, "step", stepper);
         button->setAccessibleName(name.arg(field->accessibleName()));
         // The arrow keys do the same in the field.
         button->setFocusPolicy(Qt::NoFocus);
@@ -177,8 +176,7 @@ void DialEditor::buildChoice() {
     const bool fitsOneRow = longest + labels_.label.size() <= charactersPerRow;
     auto* row = new QBoxLayout(fitsOneRow ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     row->setSpacing(4);
-    row->addWidget(label, 1);
-    row->addWidget(choice_);
+    addToBox(row, {{label, 1}, choice_});
     static_cast<QVBoxLayout*>(layout())->addLayout(row);
     connect(choice_, &QComboBox::activated, this, [this](int index) { ask({index, index}); });
 }
@@ -189,8 +187,7 @@ QHBoxLayout* DialEditor::buildText() {
     text_ = new QLineEdit(this);
     text_->setAccessibleName(label->text());
     text_->setAlignment(Qt::AlignRight);
-    row->addWidget(label, 1);
-    row->addWidget(text_);
+    addToBox(row, {{label, 1}, text_});
     static_cast<QVBoxLayout*>(layout())->addLayout(row);
     connect(text_, &QLineEdit::editingFinished, this, &DialEditor::typed);
     // The field is wide enough for both the default and the current value.
@@ -223,15 +220,6 @@ void DialEditor::buildSlider() {
     connect(slider_, &RangeSlider::moved, this,
             [this](DialValue value) { text_->setText(QString::fromStdString(written(value))); });
     connect(slider_, &RangeSlider::chosen, this, &DialEditor::ask);
-}
-
-void DialEditor::keepToOneLine() {
-    for (QLabel* name : findChildren<QLabel*>()) {
-        name->setWordWrap(false);
-        name->setContentsMargins(0, 0, look_.pixels(8), 0);
-    }
-    if (slider_) slider_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    if (toggle_) toggle_->setFixedWidth(toggle_->widthOfOneLine());
 }
 
 std::string DialEditor::written(DialValue value) const { return toText(dial_, value, setup_); }

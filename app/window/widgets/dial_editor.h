@@ -73,8 +73,6 @@ public:
                QWidget* parent);
 
     const DialInfo& dial() const { return dial_; }
-    // As narrow as its name and its field allow, for a row of tools.
-    void keepToOneLine();
     // The setup must live until the next is shown.
     void show(DialValue value, const Setup& setup);
     using QWidget::show;

@@ -41,6 +41,14 @@ QLabel* fillLabel(QLabel* label, const QString& text, const char* role, const ch
     return label;
 }
 
+QPushButton* makeButton(const QString& text, const char* role, QWidget* parent,
+                        const QString& tooltip) {
+    auto* button = new QPushButton(text, parent);
+    if (role) setRole(button, role);
+    button->setToolTip(tooltip);
+    return button;
+}
+
 QScrollArea* makeScrollArea(QWidget* content, QWidget* parent) {
     auto* area = new QScrollArea(parent);
     area->setWidget(content);
@@ -80,6 +88,18 @@ QHBoxLayout* rowIn(QWidget* widget, const QMargins& margins, int gap) {
     layout->setContentsMargins(margins);
     layout->setSpacing(gap);
     return layout;
+}
+
+void addToBox(QBoxLayout* box, std::initializer_list<BoxItem> items) {
+    for (const BoxItem& item : items) {
+        if (auto* widget = qobject_cast<QWidget*>(item.object)) {
+            box->addWidget(widget, item.stretch);
+        } else if (auto* nested = qobject_cast<QLayout*>(item.object)) {
+            box->addLayout(nested, item.stretch);
+        } else {
+            box->addStretch(item.stretch);
+        }
+    }
 }
 
 void clearLayout(QLayout& layout) {

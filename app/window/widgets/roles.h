@@ -5,7 +5,9 @@
 
 #include <QBoxLayout>
 #include <QLabel>
+#include <QPushButton>
 #include <QScrollArea>
+#include <initializer_list>
 
 namespace lockstep::window {
 
@@ -18,6 +20,9 @@ QLabel* makeLabel(const QString& text, const char* role, QWidget* parent);
 // These never interpret the text as markup. `state` may be null.
 QLabel* plainLabel(const QString& text, const char* role, const char* state, QWidget* parent);
 QLabel* fillLabel(QLabel* label, const QString& text, const char* role, const char* state);
+// `role` may be null.
+QPushButton* makeButton(const QString& text, const char* role, QWidget* parent,
+                        const QString& tooltip = {});
 // Scrolls its content up and down, on the ground of what it stands on.
 QScrollArea* makeScrollArea(QWidget* content, QWidget* parent);
 
@@ -31,6 +36,15 @@ QWidget* tabStopBefore(QWidget* widget);
 // The layout of a widget, or of its own if there is none. Below 0 the gap is the style's.
 QVBoxLayout* columnIn(QWidget* widget, const QMargins& margins = {}, int gap = 0);
 QHBoxLayout* rowIn(QWidget* widget, const QMargins& margins = {}, int gap = 0);
+// A widget or a nested layout, and its stretch factor.
+struct BoxItem {
+    constexpr BoxItem(QObject* item, int factor = 0) : object(item), stretch(factor) {}
+
+    QObject* object;
+    int stretch;
+};
+inline constexpr BoxItem flexibleSpace{nullptr, 1};
+void addToBox(QBoxLayout* box, std::initializer_list<BoxItem> items);
 // Its widgets are out of sight at once and gone later: one of them may be what asked for it.
 void clearLayout(QLayout& layout);
 

@@ -29,11 +29,6 @@ QRect ToggleSwitch::wordsRect(int width) const {
     return {side, 0, std::max(20, width - 2 * side - look_.pixels(42)), 0};
 }
 
-int ToggleSwitch::widthOfOneLine() const {
-    return QFontMetrics(look_.words(12.5)).horizontalAdvance(text()) +
-           look_.pixels(framed_ ? 74 : 46);
-}
-
 int ToggleSwitch::heightForWidth(int width) const {
     const auto known = heights_.constFind(width);
     if (known != heights_.constEnd()) return *known;

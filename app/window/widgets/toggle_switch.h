@@ -19,7 +19,6 @@ public:
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
     bool hasHeightForWidth() const override { return true; }
-    int widthOfOneLine() const;
     int heightForWidth(int width) const override;
 
 protected:
