@@ -70,26 +70,4 @@ double heightAt(const std::vector<Point>& path, double x) {
     return height;
 }
 
-std::vector<Point> convexHull(std::vector<Point> points) {
-    if (points.size() < 3) return points;
-    std::sort(points.begin(), points.end(),
-              [](Point a, Point b) { return a.x != b.x ? a.x < b.x : a.y < b.y; });
-    const auto turn = [](Point a, Point b, Point c) {
-        return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
-    };
-    std::vector<Point> hull;
-    // Andrew's monotone chain: one way along the points and back again.
-    for (int pass = 0; pass < 2; ++pass) {
-        const std::size_t base = hull.size();
-        for (const Point& point : points) {
-            while (hull.size() >= base + 2 && turn(hull[hull.size() - 2], hull.back(), point) <= 0)
-                hull.pop_back();
-            hull.push_back(point);
-        }
-        hull.pop_back();
-        std::reverse(points.begin(), points.end());
-    }
-    return hull;
-}
-
 }  // namespace lockstep::drawing

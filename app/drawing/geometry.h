@@ -72,8 +72,4 @@ Point onCircle(Point center, double radius, double degrees);
 // How high a drawn path is where it crosses x; beyond its ends it goes on level. Requires a point.
 double heightAt(const std::vector<Point>& path, double x);
 
-// A closed convex outline around the points, counted clockwise on screen; fewer than three points
-// come back as they are.
-std::vector<Point> convexHull(std::vector<Point> points);
-
 }  // namespace lockstep::drawing

@@ -2,7 +2,6 @@
 #include "drawing/layout.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace lockstep::drawing {
 namespace {
@@ -134,14 +133,6 @@ std::vector<Point> ringPlaces(std::size_t count, const Rect& area) {
         for (Point& place : places)
             place.y = area.y + (place.y - area.y) * area.height / (lowest - area.y);
     return places;
-}
-
-double largestRadius(const std::vector<Point>& centers, double gap) {
-    double nearest = 1e9;
-    for (std::size_t i = 0; i < centers.size(); ++i)
-        for (std::size_t j = i + 1; j < centers.size(); ++j)
-            nearest = std::min(nearest, distance(centers[i], centers[j]));
-    return (nearest - gap) / 2;
 }
 
 std::vector<std::optional<LabelSpot>> placeLabels(const std::vector<LabelWish>& wishes,

@@ -13,9 +13,6 @@ namespace lockstep::drawing {
 // clockwise, at even distances along it.
 std::vector<Point> ringPlaces(std::size_t count, const Rect& area);
 
-// The largest radius at which circles around these centres keep `gap` between each other.
-double largestRadius(const std::vector<Point>& centers, double gap);
-
 struct Disc {
     Point center;
     double radius = 0;

@@ -3,15 +3,11 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numbers>
 
 #include "drawing/text_width.h"
 
 namespace lockstep::drawing {
 namespace {
-
-// Handles of this length make four cubic curves look like a circle.
-constexpr double circleHandle = 0.5522847498;
 
 void addArcPoints(std::vector<Point>& points, const Arc& arc) {
     const int pieces = std::max(2, static_cast<int>(std::ceil(std::abs(arc.sweep) / 6)));
@@ -67,18 +63,6 @@ std::vector<Outline> pathOutlines(const Path& path) {
     return outlines;
 }
 
-Path circlePath(Point center, double radius) {
-    const double handle = radius * circleHandle;
-    const auto at = [&](double x, double y) { return center + Point{x, y}; };
-    Path path;
-    path.moveTo(at(0, -radius));
-    path.curveTo(at(handle, -radius), at(radius, -handle), at(radius, 0));
-    path.curveTo(at(radius, handle), at(handle, radius), at(0, radius));
-    path.curveTo(at(-handle, radius), at(-radius, handle), at(-radius, 0));
-    path.curveTo(at(-radius, -handle), at(-handle, -radius), at(0, -radius));
-    return path.close();
-}
-
 }  // namespace
 
 Path segment(Point from, Point to) { return Path{}.moveTo(from).lineTo(to); }
@@ -128,45 +112,6 @@ Path arrowHead(Point center, Point direction, double length, double width) {
     return polygon({tip, back + across * (width / 2), back - across * (width / 2)});
 }
 
-Path softHull(const std::vector<Point>& points, double margin) {
-    if (points.empty()) return {};
-    std::vector<Point> hull = convexHull(points);
-    if (hull.size() == 1) return circlePath(hull.front(), margin);
-    // Two points have an outline too: there and back again.
-    const std::size_t count = hull.size();
-    Path path;
-    for (std::size_t i = 0; i < count; ++i) {
-        const Point before = hull[(i + count - 1) % count];
-        const Point here = hull[i];
-        const Point after = hull[(i + 1) % count];
-        const auto outwards = [](Point from, Point to) {
-            const Point along = unit(to - from);
-            return Point{along.y, -along.x};
-        };
-        const Point first = outwards(before, here);
-        const Point second = outwards(here, after);
-        double turn = std::atan2(first.x * second.y - first.y * second.x,
-                                 first.x * second.x + first.y * second.y);
-        // Straight back around the end of a line is half a turn, always the outer way.
-        if (turn < -1e-9 || count == 2) turn = std::abs(turn);
-        const int pieces = std::max(1, static_cast<int>(std::ceil(turn / (std::numbers::pi / 2))));
-        const double step = turn / pieces;
-        const double handle = 4.0 / 3 * std::tan(step / 4) * margin;
-        Point normal = first;
-        const Point start = here + normal * margin;
-        path.steps.empty() ? path.moveTo(start) : path.lineTo(start);
-        for (int piece = 0; piece < pieces && turn > 1e-6; ++piece) {
-            const Point next{normal.x * std::cos(step) - normal.y * std::sin(step),
-                             normal.x * std::sin(step) + normal.y * std::cos(step)};
-            const auto tangent = [](Point n) { return Point{-n.y, n.x}; };
-            path.curveTo(here + normal * margin + tangent(normal) * handle,
-                         here + next * margin - tangent(next) * handle, here + next * margin);
-            normal = next;
-        }
-    }
-    return path.close();
-}
-
 std::vector<Outline> outlinesOf(const Shape& shape) {
     return std::visit(
         Overloaded{
@@ -183,24 +128,12 @@ std::vector<Outline> outlinesOf(const Shape& shape) {
         shape);
 }
 
-Style filled(Paint fill) {
-    Style style;
-    style.fill = fill;
-    return style;
-}
+Style filled(Paint fill) { return {fill, {}}; }
 
-Style stroked(Paint stroke, double width, Dash dash) {
-    Style style;
-    style.stroke = stroke;
-    style.width = width;
-    style.dash = dash;
-    return style;
-}
+Style stroked(Paint stroke, double width, Dash dash) { return {{}, stroke, width, dash}; }
 
 Style outlined(Paint fill, Paint stroke, double width, Dash dash) {
-    Style style = stroked(stroke, width, dash);
-    style.fill = fill;
-    return style;
+    return {fill, stroke, width, dash};
 }
 
 Part part(std::string key, Shape shape, Style style) {

@@ -16,8 +16,6 @@ Path checkGlyph(Point center, double radius);
 Path crossGlyph(Point center, double radius);
 // A filled arrow head whose middle lies at `center` and that points along `direction`.
 Path arrowHead(Point center, Point direction, double length, double width);
-// An outline at `margin` around the hull of the points, with round corners. For one point a circle.
-Path softHull(const std::vector<Point>& points, double margin);
 
 // A visitor of shapes, or of any variant, made of a function for each kind.
 template <class... Ts>

@@ -5,7 +5,7 @@ if(NOT TARGET lockstep_kernel)
 endif()
 lockstep_folders_with(LOCKSTEP_FIGURE_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}" CMakeLists.txt)
 
-add_library(lockstep_figures_catalog STATIC cells.cpp caption.cpp catalog.cpp chart.cpp legend.cpp
+add_library(lockstep_figures_catalog STATIC caption.cpp catalog.cpp chart.cpp legend.cpp
   emphasis.cpp graph.cpp panel_layout.cpp view.cpp
   marks.cpp names.cpp packets.cpp plain.cpp
   sequence.cpp sequence_layout.cpp sequence_marks.cpp sequence_reader.cpp)

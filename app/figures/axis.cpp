@@ -41,7 +41,7 @@ void addHorizontalAxis(Mark& mark, const Axis& axis, double y, double left, doub
         const double half = textWidth(label, size::small) / 2;
         mark.add("tick-" + label, segment({x, y}, {x, y + 4}), stroked(Ink::muted, 1));
         if (x - half < left || x + half > right) continue;
-        mark.label("x-" + label, label, {x, y + 13}, size::small, Weight::regular, Ink::muted);
+        addMuted(mark, "x-" + label, label, {x, y + 13});
         left = x + half + 6;
     }
 }
@@ -51,8 +51,7 @@ void addVerticalAxis(Mark& mark, const Axis& axis, double left, double right) {
         const std::string label = tickLabel(axis, value);
         const double y = axis.at(value);
         mark.add("grid-" + label, segment({left, y}, {right, y}), stroked(Ink::line, 1));
-        mark.label("y-" + label, label, {left - 5, y}, size::small, Weight::regular, Ink::muted,
-                   Anchor::end);
+        addMuted(mark, "y-" + label, label, {left - 5, y}, Anchor::end);
     }
 }
 
@@ -69,8 +68,7 @@ void addTimeAxis(Mark& mark, const TimeScale& scale, const Rect& area) {
     const double divisor = inSeconds ? 1e6 : 1e3;
     const std::string title = inSeconds ? "Time (s)" : "Time (ms)";
     const double y = area.bottom() - timeAxisHeight;
-    mark.label("x-title", title, {area.x + 8, y + 13}, size::small, Weight::regular, Ink::muted,
-               Anchor::start);
+    addMuted(mark, "x-title", title, {area.x + 8, y + 13}, Anchor::start);
     const Axis axis{static_cast<double>(scale.first.count()) / divisor,
                     static_cast<double>(scale.last.count()) / divisor, scale.left,
                     scale.left + scale.width};

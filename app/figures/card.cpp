@@ -85,6 +85,14 @@ void addNotes(Mark& mark, const std::vector<Note>& notes, const Rect& area) {
     if (!omitted.empty()) mark.tip = mark.description + omitted;
 }
 
+Mark& addPillNote(Figure& figure, ItemId id, Point center, const Note& note, Phrase description,
+                  Layer layer) {
+    Mark& mark = addMark(figure, std::move(id), Role::note, layer, center, std::move(description));
+    mark.reveals = note.reveals;
+    addPill(mark, "pill", note.text, {}, note.ink);
+    return mark;
+}
+
 void addTotals(Figure& figure, const std::vector<Note>& totals, const Rect& area) {
     // Widths are rounded up, so that a changing number rarely moves its neighbors.
     const auto pitch = [](const Note& total) {
@@ -107,11 +115,9 @@ void addTotals(Figure& figure, const std::vector<Note>& totals, const Rect& area
     for (const Note& total : shown) {
         const double pill = pillSize(total.text).width;
         const bool isSummary = total.reveals.empty();
-        Mark& mark = addMark(figure, {"total", isSummary ? "more" : total.reveals}, Role::note,
-                             Layer::labels, {x + pill / 2, area.center().y},
-                             isSummary ? "Other totals:" + omitted : total.text + '.');
-        mark.reveals = total.reveals;
-        addPill(mark, "pill", total.text, {}, total.ink);
+        addPillNote(figure, {"total", isSummary ? "more" : total.reveals},
+                    {x + pill / 2, area.center().y}, total,
+                    isSummary ? "Other totals:" + omitted : total.text + '.', Layer::labels);
         x += pitch(total);
     }
 }
@@ -131,8 +137,7 @@ Mark& addListCard(Figure& figure, ItemId id, const std::string& title, const Rec
     Mark& mark = addMark(figure, std::move(id), Role::note, Layer::backdrop, {}, title + '.');
     addCard(mark, area, title);
     if (isEmpty || !fact.empty()) {
-        mark.label("none", isEmpty ? "None yet" : "Hidden until you answer", area.center(),
-                   size::small, Weight::regular, Ink::muted)
+        addMuted(mark, "none", isEmpty ? "None yet" : "Hidden until you answer", area.center())
             .standsInFor = isEmpty ? "" : fact;
     }
     return mark;

@@ -26,6 +26,10 @@ inline constexpr double noteLineHeight = 14;
 // not fit go in the mark's tooltip.
 void addNotes(Mark& mark, const std::vector<Note>& notes, const Rect& area);
 
+// A pill that is a mark of its own, and is hidden along with the fact that it reveals.
+Mark& addPillNote(Figure& figure, ItemId id, Point center, const Note& note, Phrase description,
+                  Layer layer = Layer::table);
+
 // A row of pills, the most important first, each with the id {"total", its fact}. Those
 // that do not fit are counted, and listed in a tooltip.
 void addTotals(Figure& figure, const std::vector<Note>& totals, const Rect& area);

@@ -149,6 +149,14 @@ std::string number(double value) {
     return {text, end.ptr};
 }
 
+using CsvRow = std::map<std::size_t, double>;  // by column; the others are empty
+
+std::string csvLine(std::string first, const CsvRow& values, std::size_t columns) {
+    for (std::size_t i = 0; i < columns; ++i)
+        first += ',' + (values.contains(i) ? number(values.at(i)) : std::string());
+    return first + '\n';
+}
+
 // A row a server, a column a gauge.
 std::string csvOfBars(const WorldChart& chart) {
     std::vector<std::string> gauges;
@@ -178,21 +186,15 @@ std::string csvOfBars(const WorldChart& chart) {
 std::string csvOfWorld(const WorldChart& chart) {
     if (chart.across.empty()) return csvOfBars(chart);
     std::string text = table::csvField(chart.across);
-    std::map<double, std::map<std::size_t, double>> rows;
+    std::map<double, CsvRow> rows;
     for (std::size_t i = 0; i < chart.lines.size(); ++i) {
         text += ',' + table::csvField(chart.lines[i].name);
         for (const ChartPoint& point : chart.lines[i].points)
             rows[point.time][i] = point.value;
     }
     text += '\n';
-    for (const auto& [over, values] : rows) {
-        text += number(over);
-        for (std::size_t i = 0; i < chart.lines.size(); ++i) {
-            const auto value = values.find(i);
-            text += ',' + (value == values.end() ? std::string() : number(value->second));
-        }
-        text += '\n';
-    }
+    for (const auto& [over, values] : rows)
+        text += csvLine(number(over), values, chart.lines.size());
     return text;
 }
 
@@ -253,7 +255,7 @@ std::string csvOf(const Timeline& timeline, const ChartSpec& spec) {
     if (spec.ofWorld) return csvOfWorld(spec.ofWorld(timeline.world()));
     std::string text = "time_ms";
     // What changes at a step: the time, and the columns that do.
-    std::map<Step, std::pair<Time, std::map<std::size_t, double>>> rows;
+    std::map<Step, std::pair<Time, CsvRow>> rows;
     const auto sources = sourcesOf(timeline, spec);
     for (std::size_t i = 0; i < sources.size(); ++i) {
         text += ',' + table::csvField(sources[i].name);
@@ -264,14 +266,11 @@ std::string csvOf(const Timeline& timeline, const ChartSpec& spec) {
         }
     }
     text += '\n';
-    std::vector<std::optional<double>> now(sources.size());
+    CsvRow now;
     for (const auto& [step, row] : rows) {
         for (const auto& [column, value] : row.second)
             now[column] = value;
-        text += toMilliseconds(row.first);
-        for (const auto& value : now)
-            text += ',' + (value ? number(*value) : std::string());
-        text += '\n';
+        text += csvLine(toMilliseconds(row.first), now, sources.size());
     }
     return text;
 }

@@ -33,6 +33,10 @@ struct ChartLine {
     bool dots = false;        // of a sweep: its points alone, as they were measured
 };
 
+inline ChartLine chartLine(const std::string& name, unsigned number) {
+    return {name, drawing::Ink::series(number), number};
+}
+
 // A chart of one world: a bar for each line, side by side where they are of one server, or lines
 // over something else than time.
 struct WorldChart {
@@ -58,6 +62,11 @@ struct ChartSpec {
     // Computed from the world at the current step, instead of gauges.
     std::function<WorldChart(const AnyWorld&)> ofWorld = {};
 };
+
+inline ChartSpec worldChart(const char* id, const char* title,
+                            WorldChart (*make)(const AnyWorld&)) {
+    return {.id = id, .title = title, .lines = {}, .ofWorld = make};
+}
 
 struct ChartBand {
     double from = 0;

@@ -2,7 +2,6 @@
 #include "figures/count.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace lockstep::figures {
 namespace {
@@ -112,6 +111,32 @@ void addMeter(Mark& mark, const Meter& meter, const Rect& track, std::string_vie
     const double x = track.x + track.width * std::min(1.0, *meter.tick);
     mark.add("tick", segment({x, track.y - 1}, {x, track.bottom() + 1}), stroked(Ink::text, 1.5))
         .reveals = reveals;
+}
+
+void addHistogramBars(Figure& figure, const std::vector<HistogramBar>& bars, const Rect& area,
+                      std::string_view reveals) {
+    constexpr double textHeight = 18;
+    const double pitch = area.width / static_cast<double>(bars.size());
+    std::size_t largest = 1;
+    for (const HistogramBar& bar : bars)
+        largest = std::max(largest, bar.count);
+    const double scale = (area.height - 2 * textHeight) / static_cast<double>(largest);
+    Point foot{area.x, area.bottom() - textHeight};
+    for (const HistogramBar& bar : bars) {
+        const Role role = bar.description.empty() ? Role::decoration : Role::note;
+        Mark& mark = addMark(figure, bar.id, role, foot, bar.description);
+        mark.reveals = reveals;
+        foot.x += pitch;
+        mark.add("base", segment({}, {pitch, 0}), stroked(Ink::line, 1));
+        if (!bar.label.empty()) addMuted(mark, "number", bar.label, {pitch / 2, 9});
+        if (bar.count == 0) continue;
+        const double height = std::max(2.0, scale * static_cast<double>(bar.count));
+        mark.add("bar", Box{{1, -height, pitch - 2, height}, 2},
+                 outlined(bar.fill, Ink::line, 0.5));
+        if (pitch >= 22 || bar.count == largest)
+            mark.label("count", std::to_string(bar.count), {pitch / 2, -height - 8}, size::small,
+                       Weight::regular, Ink::text);
+    }
 }
 
 }  // namespace lockstep::figures

@@ -57,4 +57,15 @@ struct Meter {
 
 void addMeter(Mark& mark, const Meter& meter, const Rect& track, std::string_view reveals = {});
 
+struct HistogramBar {
+    ItemId id;
+    std::size_t count = 0;
+    std::string label;
+    Paint fill = Ink::request;
+    Phrase description = {};
+};
+// Upright bars that fill the area, each with its count above it and its label below it.
+void addHistogramBars(Figure& figure, const std::vector<HistogramBar>& bars, const Rect& area,
+                      std::string_view reveals = {});
+
 }  // namespace lockstep::figures

@@ -81,4 +81,13 @@ void addTimerRing(Mark& mark, const std::string& key, Point center, double radiu
     mark.add(key, Arc{center, radius}, stroked(ink, 3)).countdown = countdown;
 }
 
+void concealState(Mark& mark, std::string_view fact) {
+    Part neutral =
+        part("neutral", mark.parts.front().shape, outlined(Ink::follower.soft(), Ink::follower, 2));
+    neutral.standsInFor = fact;
+    for (Part& one : mark.parts)
+        if (one.key != "name" && one.reveals.empty()) one.reveals = fact;
+    mark.parts.insert(mark.parts.begin() + 1, std::move(neutral));
+}
+
 }  // namespace lockstep::figures

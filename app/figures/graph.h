@@ -17,6 +17,9 @@ struct GraphNode {
 };
 Mark& addNode(Figure& figure, ItemId id, const GraphNode& node, Phrase description);
 
+// While `fact` is hidden, the node keeps only its name and a neutral outline.
+void concealState(Mark& mark, std::string_view fact);
+
 // The straight line from the rim of one node to the rim of another.
 Flight routeBetween(const GraphNode& from, const GraphNode& to, drawing::Time sent = 0,
                     drawing::Time due = 0);

@@ -2,39 +2,45 @@
 #include "figures/legend.h"
 
 #include "drawing/transform.h"
-#include "figures/cells.h"
+#include "figures/graph.h"
+#include "figures/node_graph.h"
 
 namespace lockstep::figures {
 namespace {
 
 constexpr double legendEdge = 24;
 constexpr double headingHeight = 34;
+constexpr double legendRow = 50;
+constexpr double iconGap = 8;
 constexpr double mostScale = 1.6;
 
-void addEntry(Figure& figure, const ItemId& id, const LegendEntry& entry, Point at,
-              const LegendLook& look) {
-    const Point middle = at + Point{iconWidth / 2, look.rowHeight / 2};
+void addEntry(Figure& figure, const ItemId& id, const LegendEntry& entry, Point at) {
+    const Point middle = at + Point{iconWidth / 2, legendRow / 2};
     Mark& icon = addMark(figure, id.child("icon"), Role::decoration, Layer::nodes, middle);
     entry.icon(icon);
     Mark& text =
-        addMark(figure, id, Role::note, Layer::nodes, {at.x + iconWidth + look.gap, middle.y},
+        addMark(figure, id, Role::note, Layer::nodes, {at.x + iconWidth + iconGap, middle.y},
                 std::string(entry.title) + ": " + entry.words + '.');
     text.write("title", entry.title, {0, -3}, size::body, Weight::semibold, Ink::text);
-    text.write("words", entry.words, {0, look.wordsLine}, size::label, Weight::regular, Ink::muted);
+    text.write("words", entry.words, {0, 14}, size::label, Weight::regular, Ink::muted);
 }
 
 // A section with a heading stands in one column; the last has all that are left over.
-Figure inColumns(const std::vector<LegendSection>& sections, std::size_t columns,
-                 const LegendLook& look) {
+Figure inColumns(const std::vector<LegendSection>& sections, std::size_t columns) {
     Figure figure;
-    std::vector<double> heights(columns, look.top);
+    double columnWidth = 372;
+    for (const LegendSection& section : sections)
+        for (const LegendEntry& entry : section.entries)
+            columnWidth =
+                std::max(columnWidth, iconWidth + iconGap + textWidth(entry.words, size::label));
+    std::vector<double> heights(columns, legendEdge);
     for (std::size_t i = 0; i < sections.size(); ++i) {
         const LegendSection& section = sections[i];
         const std::size_t count = section.entries.size();
         const bool flows = section.title[0] == '\0';
         const std::size_t high = flows ? (count + columns - 1) / columns : count;
         const std::size_t first = flows ? 0 : std::min(i, columns - 1);
-        const double x = legendEdge + look.columnWidth * static_cast<double>(first);
+        const double x = legendEdge + columnWidth * static_cast<double>(first);
         if (!flows) {
             Mark& title =
                 addMark(figure, {"legend", i}, Role::decoration, Layer::nodes, {x, heights[first]});
@@ -43,20 +49,15 @@ Figure inColumns(const std::vector<LegendSection>& sections, std::size_t columns
         }
         for (std::size_t at = 0; at < count; ++at)
             addEntry(figure, {"legend", i, at}, section.entries[at],
-                     {x + look.columnWidth * static_cast<double>(at / high),
-                      heights[first] + look.rowHeight * static_cast<double>(at % high)},
-                     look);
-        heights[first] += look.rowHeight * static_cast<double>(high) + (flows ? 0 : legendEdge / 2);
+                     {x + columnWidth * static_cast<double>(at / high),
+                      heights[first] + legendRow * static_cast<double>(at % high)});
+        heights[first] += legendRow * static_cast<double>(high) + (flows ? 0 : legendEdge / 2);
     }
     const bool flows = sections.front().title[0] == '\0';
     figure.size = {
-        look.columnWidth * static_cast<double>(columns) + legendEdge,
-        *std::max_element(heights.begin(), heights.end()) + (flows ? look.bottom : legendEdge / 2)};
+        columnWidth * static_cast<double>(columns) + legendEdge,
+        *std::max_element(heights.begin(), heights.end()) + (flows ? legendEdge : legendEdge / 2)};
     return figure;
-}
-
-void addTitle(Mark& mark, const char* title, Point at) {
-    mark.write("title", title, at, size::body, Weight::semibold, Ink::text);
 }
 
 }  // namespace
@@ -66,7 +67,7 @@ Figure legendOf(const std::string& topic, const std::vector<LegendSection>& sect
     Figure best;
     double bestScale = 0;
     for (std::size_t columns = 1; columns <= look.mostColumns; ++columns) {
-        Figure figure = inColumns(sections, columns, look);
+        Figure figure = inColumns(sections, columns);
         const double scale =
             std::min(room.width / figure.size.width, room.height / figure.size.height);
         if (scale <= bestScale) continue;
@@ -83,22 +84,36 @@ Figure legendOf(const std::string& topic, const std::vector<LegendSection>& sect
     return result;
 }
 
-Figure legendOfCells(const std::vector<LegendCell>& cells, Size room) {
-    Figure figure;
-    figure.size = {room.width, 48 + 34 * static_cast<double>(cells.size())};
-    figure.title = "Legend";
-    for (std::size_t i = 0; i < cells.size(); ++i) {
-        const LegendCell& cell = cells[i];
-        Mark& mark =
-            addMark(figure, {"legend", i}, Role::note, {24, 24 + 34 * static_cast<double>(i)},
-                    std::string(cell.title) + ": " + cell.words);
-        addCell(mark, "icon", {cell.sign, cell.ink, cell.ground, true}, {0, 0, iconWidth, 26});
-        addTitle(mark, cell.title, {110, 17});
-        const double used = textWidth(cell.title, size::body, Weight::semibold);
-        mark.write("words", elided(cell.words, room.width - 160 - used, size::body),
-                   {122 + used, 17}, size::body, Weight::regular, Ink::muted);
-    }
-    return figure;
+Icon shapeIcon(const Shape& shape, const Style& style, const char* text, Ink ink) {
+    return [=](Mark& mark) {
+        mark.add("shape", shape, style);
+        if (*text != '\0') mark.label("text", text, {}, size::small, Weight::semibold, ink);
+    };
 }
+
+Icon boxIcon(Size box, Ink ink, const char* text, Dash dash) {
+    return shapeIcon(Box{around({}, box), 4}, outlined(ink.soft(), ink, 1.4, dash), text);
+}
+
+Icon lineIcon(Ink ink, double width, Dash dash) {
+    return shapeIcon(segment({-36, 0}, {36, 0}), stroked(ink, width, dash));
+}
+
+Icon pillIcon(const char* text, Ink ink) {
+    return [=](Mark& mark) { addPill(mark, "pill", text, {}, ink); };
+}
+
+Icon timerIcon(Ink ink) {
+    return [=](Mark& mark) {
+        mark.add("track", Circle{{}, 15}, stroked(Ink::line, 3));
+        mark.add("left", Arc{{}, 15, 0, 230}, stroked(ink, 3));
+    };
+}
+
+Icon serverIcon(const char* name, bool isUp) {
+    return [=](Mark& mark) { addServerShape(mark, isUp, 19, name); };
+}
+
+Icon messageIcon(PacketLook look) { return packetIcon(look, inkOfPacket(look), largePacket); }
 
 }  // namespace lockstep::figures

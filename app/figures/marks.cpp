@@ -47,10 +47,32 @@ void addPeople(Mark& mark, Point at) {
     }
 }
 
-std::string shortTime(Duration time) {
+std::string shortTime(Duration time, int digits) {
     const double ms = static_cast<double>(time.count()) / 1000;
-    if (ms >= 1000) return text::decimal(ms / 1000, 1) + " s";
-    return text::decimal(ms, ms < 10 ? 1 : 0) + " ms";
+    if (ms >= 120'000) return text::decimal(ms / 60'000, 1) + " min";
+    if (ms >= 999.5) return text::decimal(ms / 1000, ms < 10'000 ? digits - 1 : 1) + " s";
+    return text::decimal(ms, ms < (digits > 2 ? 100 : 10) ? 1 : 0) + " ms";
+}
+
+Part& addMuted(Mark& mark, std::string key, Phrase text, Point middle, Anchor anchor) {
+    return mark.label(std::move(key), std::move(text), middle, size::small, Weight::regular,
+                      Ink::muted, anchor);
+}
+
+void addVerdictDisc(Mark& mark, Point center, double radius, Ink ink, const std::string& prefix) {
+    const bool isYes = ink == Ink::yes;
+    mark.add(prefix + "disc", Circle{center, radius}, filled(ink));
+    mark.add(prefix + (isYes ? "check" : "cross"),
+             (isYes ? checkGlyph : crossGlyph)(center, radius), stroked(ink.on(), 0.225 * radius));
+}
+
+bool hasEvent(const Events& events, const EventKind& kind) {
+    return std::any_of(events.begin(), events.end(),
+                       [&](const Event& event) { return event.kind == &kind; });
+}
+
+std::string labelOr(const Setup& setup, const std::string& name, const std::string& fallback) {
+    return setup.scenario.labels.contains(name) ? setup.label(name) : fallback;
 }
 
 }  // namespace lockstep::figures

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <algorithm>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,7 @@
 #include "drawing/text_width.h"
 #include "figures/names.h"
 #include "kernel/moment.h"
+#include "kernel/timer.h"
 
 namespace lockstep::figures {
 
@@ -51,6 +53,16 @@ struct StepOf {
     Names names;
 };
 
+// A panel's `draw`, which calls `add(figure, state, area)`. Use std::cref to avoid the copy.
+template <class Add, class State>
+auto drawWith(Add add, const State& state) {
+    return [add, state](Figure& figure, const Rect& area) { add(figure, state, area); };
+}
+
+bool hasEvent(const Events& events, const EventKind& kind);
+// The label that the scenario gives a name, or else the fallback.
+std::string labelOr(const Setup& setup, const std::string& name, const std::string& fallback);
+
 // A mark at a place, to be filled with parts; without a layer it is one of a table.
 Mark markAt(ItemId id, Role role, Layer layer, Point at = {}, Phrase description = {});
 Mark markAt(ItemId id, Role role, Point at, Phrase description = {});
@@ -63,18 +75,22 @@ Mark& addMark(Figure& figure, ItemId id, Role role, Point at, Phrase description
 // Words in small capitals, as headings of a part of the picture.
 Part heading(std::string key, const std::string& text, Point at, Anchor anchor = Anchor::start);
 
+// Small secondary text, placed like Mark::label.
+Part& addMuted(Mark& mark, std::string key, Phrase text, Point middle,
+               Anchor anchor = Anchor::middle);
+// A disc with a check mark for Ink::yes, and otherwise a cross.
+void addVerdictDisc(Mark& mark, Point center, double radius, Ink ink,
+                    const std::string& prefix = {});
+
 // Three heads and their shoulders around a point of the mark, so that it reads as people.
 void addPeople(Mark& mark, Point at);
 
-// "12.5 %"; "–" of nothing.
-template <class Part, class Whole>
-std::string percentOf(Part part, Whole whole) {
-    if (whole == 0) return "–";
-    return text::decimal(100.0 * static_cast<double>(part) / static_cast<double>(whole), 1) + " %";
-}
+// Rounded to about this many digits: "57 ms", "1.5 s", "3 min". The facts have the exact time.
+std::string shortTime(Duration time, int digits = 2);
 
-// A time as there is room for it beside a bar: "57 ms", "1.5 s". The facts have it in full.
-std::string shortTime(Duration time);
+inline Countdown countdownOf(const Timer& timer) {
+    return {timer.started.count(), timer.due.count()};
+}
 
 // Which side of a partition a server is on: A for that of the first server, B for the next.
 template <class Cluster>

@@ -102,6 +102,7 @@ void addTable(Figure& figure, const ValueTable& table, const Rect& area) {
         Mark& mark = addMark(figure, row.id, Role::note, at,
                              row.name + (row.value.empty() ? "" : ": ") + row.value +
                                  (row.highlighted ? ", picked." : "."));
+        if (!row.description.empty()) mark.description = row.description;
         mark.of = row.of;
         mark.lit = row.highlighted;
         painter.draw(mark, row);
@@ -143,7 +144,7 @@ void addOmitted(Figure& figure, std::uint64_t count, const std::string& noun, Po
     Mark& mark = addMark(figure, {"omitted", noun, count}, Role::note, Layer::labels, at,
                          label + " not shown.");
     mark.reveals = reveals;
-    mark.label("count", label, {}, size::small, Weight::regular, Ink::muted, anchor);
+    addMuted(mark, "count", label, {}, anchor);
 }
 
 }  // namespace lockstep::figures

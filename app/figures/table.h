@@ -22,6 +22,7 @@ struct ValueTable {
         std::size_t dots = 0;
         bool highlighted = false;
         ItemId of = {};
+        Phrase description = {};  // by default, the name and the value
     };
 
     std::vector<Row> rows = {};

@@ -38,8 +38,7 @@ Mark& addArrow(Figure& figure, ItemId id, const Flight& route, Traffic traffic) 
                          stroked(ink, isActive ? 2.6 : 1.3, isDashed ? Dash::dashed : Dash::solid));
     if (traffic == Traffic::blocked) {
         const Point middle = between(route.from, route.to, 0.5);
-        mark.add("disc", Circle{middle, 8}, filled(Ink::no));
-        mark.add("cross", crossGlyph(middle, 8), stroked(Ink::no.on(), 1.8));
+        addVerdictDisc(mark, middle, 8, Ink::no);
     } else if (!isDashed) {
         mark.add("head", arrowHead(route.to - direction * (head / 2 + 1), direction, head, head),
                  filled(ink));

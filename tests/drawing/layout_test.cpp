@@ -33,7 +33,9 @@ TEST(RingLayout, TwoServersStandSideBySide) {
 
 TEST(RingLayout, NeighboursKeepTheirDistanceInAFlatArea) {
     const auto places = ringPlaces(9, {0, 0, 520, 200});
-    EXPECT_GT(largestRadius(places, 0) * 2, 85);
+    for (std::size_t i = 0; i < places.size(); ++i)
+        for (std::size_t j = 0; j < i; ++j)
+            EXPECT_GT(distance(places[i], places[j]), 85);
 }
 
 // Packets all over a small ring, as after a broadcast by everybody.

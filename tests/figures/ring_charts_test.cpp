@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "figures/ring/charts.h"
+#include "figures/ring/scene.h"
 #include "kernel/adapter.h"
 #include "ring/topic.h"
 #include "script/action_text.h"

@@ -254,6 +254,10 @@ TEST(MaelstromFigure, TheHistoryKeepsTheWritesThatMakeAReadStale) {
     EXPECT_THAT(textOf(figure, "request/2"), AllOf(HasSubstr("write x=42"), HasSubstr("newer")));
     EXPECT_THAT(textOf(figure, "request/33"), AllOf(HasSubstr("stale"), HasSubstr("41")));
     EXPECT_EQ(findMark(figure, "request/3"), nullptr);
+    int omitted = 33;
+    for (const Mark& mark : figure.marks)
+        omitted -= mark.id.kind() == "request" ? 1 : 0;
+    EXPECT_THAT(everythingIn(figure), HasSubstr(std::to_string(omitted) + " other requests"));
 }
 
 TEST(MaelstromFigure, OnlyAWrongResponseIsRed) {

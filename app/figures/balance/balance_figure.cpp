@@ -64,22 +64,20 @@ Diagram diagram(const Moment& moment, const ViewState&) {
     const Scene scene(moment);
     // Up to twelve servers always get rows.
     const auto rows = static_cast<double>(std::min<std::size_t>(scene.size(), 12));
-    Diagram result{
-        "No requests have arrived yet.",
-        "A load balancer in front of " + text::count(scene.size(), "server") +
-            ". Algorithm: " + policyName(scene.after.settings.policy) + '.',
-        {{"servers",
-          {{Dock::center, {372, std::max(270.0, minServerRow * rows)}, {712, 400}}},
-          [scene](Figure& figure, const Rect& area) { addGraph(figure, scene, area); }}}};
+    Diagram result{"No requests have arrived yet.",
+                   "A load balancer in front of " + text::count(scene.size(), "server") +
+                       ". Algorithm: " + policyName(scene.after.settings.policy) + '.',
+                   {{"servers",
+                     {{Dock::center, {372, std::max(270.0, minServerRow * rows)}, {712, 400}}},
+                     drawWith(addGraph, scene)}}};
     if (auto lookup = lookupPanel(scene)) result.panels.push_back(std::move(*lookup));
     result.panels.push_back(picksPanel(scene));
     result.panels.push_back(totalsPanel(scene));
     if (scene.size() > maxServerRows) {
-        result.panels.push_back(
-            {"spread",
-             {{Dock::right, {200, 110}}},
-             [scene](Figure& figure, const Rect& area) { addSpread(figure, scene, area); },
-             PanelKind::optional});
+        result.panels.push_back({"spread",
+                                 {{Dock::right, {200, 110}}},
+                                 drawWith(addSpread, scene),
+                                 PanelKind::optional});
     }
     return result;
 }
@@ -105,35 +103,25 @@ void emblem(Mark& mark) {
 }
 
 Figure legend(Size room) {
-    const auto request = [](bool isServed) {
-        return [=](Mark& mark) {
-            mark.add("body", Circle{{}, 12},
-                     outlined(isServed ? Ink::request : Ink::panel, Ink::request, 1.6));
-            mark.label("number", "7", {}, size::label, Weight::semibold,
-                       isServed ? Ink::request.on() : Ink::request);
-        };
+    const auto request = [](Ink fill, Ink text) {
+        return shapeIcon(Circle{{}, 12}, outlined(fill, Ink::request, 1.6), "7", text);
     };
-    const auto link = [](Ink ink, Dash dash) {
-        return [=](Mark& mark) {
-            mark.add("line", segment({-36, 0}, {36, 0}), stroked(ink, 1.8, dash));
-        };
-    };
-    const auto packet = [](PacketLook look) { return packetIcon(look, inkOfPacket(look)); };
-    const auto cell = [](Mark& mark) {
-        mark.add("cell", Box{around({}, {18, 18}), 0}, filled(Ink::request));
-    };
+    const Icon cell = shapeIcon(Box{around({}, {18, 18}), 0}, filled(Ink::request));
     return legendOf(
         "Load balancing",
         {{"LINKS",
-          {{"Connection", "one line for each open request", link(Ink::follower, Dash::solid)},
-           {"No connection", "the server has no open requests", link(Ink::muted, Dash::dashed)},
-           {"Out of rotation", "the server gets no new requests", link(Ink::no, Dash::dotted)},
-           {"Request", "on its way to a server", packet(PacketLook::request)},
-           {"Response", "the request succeeded", packet(PacketLook::yes)},
-           {"Error", "failed, timed out, or dropped", packet(PacketLook::no)}}},
+          {{"Connection", "one line for each open request", lineIcon(Ink::follower, 1.8)},
+           {"No connection", "the server has no open requests",
+            lineIcon(Ink::muted, 1.8, Dash::dashed)},
+           {"Out of rotation", "the server gets no new requests",
+            lineIcon(Ink::no, 1.8, Dash::dotted)},
+           {"Request", "on its way to a server", messageIcon(PacketLook::request)},
+           {"Response", "the request succeeded", messageIcon(PacketLook::yes)},
+           {"Error", "failed, timed out, or dropped", messageIcon(PacketLook::no)}}},
          {"SERVERS",
-          {{"In service", "its ring shows the remaining work", request(true)},
-           {"Waiting", "in the server's queue", request(false)},
+          {{"In service", "its ring shows the remaining work",
+            request(Ink::request, Ink::request.on())},
+           {"Waiting", "in the server's queue", request(Ink::panel, Ink::request)},
            {"One of many servers", "darker means more open requests", cell}}}},
         room);
 }

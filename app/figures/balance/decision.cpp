@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "balance/hashing.h"
 #include "balance/pool.h"
@@ -23,37 +22,47 @@ constexpr std::size_t sampledCardRows = 5;  // if there are more servers than th
 constexpr std::int64_t fullyWarm = 1000;
 
 struct PolicyText {
+    const char* name;
     const char* rule;
     const char* reason;  // beside the winner
 };
 
 PolicyText policyText(Policy policy) {
     switch (policy) {
-        case Policy::random: return {"Pick any server at random.", "picked"};
-        case Policy::roundRobin: return {"Pick the server after the previous one.", ""};
+        case Policy::random: return {"Random", "Pick any server at random.", "picked"};
+        case Policy::roundRobin:
+            return {"Round robin", "Pick the server after the previous one.", ""};
         case Policy::weightedRoundRobin:
-            return {"Give each server as many turns in a row as its weight.", "its turn"};
+            return {"Weighted round robin",
+                    "Give each server as many turns in a row as its weight.", "its turn"};
         case Policy::smoothWeightedRoundRobin:
-            return {"Add each server's weight to its score, then pick the highest.", "highest"};
+            return {"Smooth weighted round robin",
+                    "Add each server's weight to its score, then pick the highest.", "highest"};
         case Policy::dynamicWeightedRoundRobin:
-            return {"Faster servers score higher. Pick the highest score.", "highest"};
+            return {"Dynamic weighted round robin",
+                    "Faster servers score higher. Pick the highest score.", "highest"};
         case Policy::leastConnections:
-            return {"Pick the server with the fewest open requests.", "fewest"};
+            return {"Least connections", "Pick the server with the fewest open requests.",
+                    "fewest"};
         case Policy::weightedLeastConnections:
-            return {"Pick the lowest ratio of open requests to weight.", "lowest"};
+            return {"Weighted least connections",
+                    "Pick the lowest ratio of open requests to weight.", "lowest"};
         case Policy::twoChoices:
-            return {"Sample servers at random, then pick the least busy.", "fewest"};
+            return {"Power of two choices", "Sample servers at random, then pick the least busy.",
+                    "fewest"};
         case Policy::ewma:
-            return {"Sample servers. Pick the lowest latency × (open + 1).", "lowest"};
+            return {"Peak EWMA", "Sample servers. Pick the lowest latency × (open + 1).", "lowest"};
         case Policy::sourceHash:
-            return {"Take the client's hash mod the number of servers.", "picked"};
+            return {"Source hash", "Take the client's hash mod the number of servers.", "picked"};
         case Policy::ringHash:
-            return {"Pick the first server after the client's hash on the ring.", "nearest"};
+            return {"Ring hash", "Pick the first server after the client's hash on the ring.",
+                    "nearest"};
         case Policy::boundedHash:
-            return {"Follow the ring to the first server that is not full.", "has room"};
-        case Policy::maglev: return {"Look up the client's hash in a table.", "picked"};
+            return {"Bounded-load hash", "Follow the ring to the first server that is not full.",
+                    "has room"};
+        case Policy::maglev: return {"Maglev", "Look up the client's hash in a table.", "picked"};
     }
-    return {"", ""};
+    return {"", "", ""};
 }
 
 bool countsConnections(Policy policy) {
@@ -354,5 +363,7 @@ Size decisionCardSize(const Scene& scene, Size available) {
 void addDecisionCard(Figure& figure, const Scene& scene, Point corner, Size available) {
     DecisionCard(figure, scene, corner, available).draw();
 }
+
+std::string policyName(core::Policy policy) { return policyText(policy).name; }
 
 }  // namespace lockstep::figures::balance

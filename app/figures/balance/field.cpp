@@ -3,12 +3,12 @@
 // open requests spread over them. Less is drawn of each, and so a thousand are as quick as ten:
 // requests on their way are a shade, and only what this step did flies.
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 #include "drawing/bounds.h"
 #include "figures/balance/scene.h"
 #include "figures/balance/shade.h"
+#include "figures/count.h"
 
 namespace lockstep::figures::balance {
 namespace {
@@ -42,8 +42,8 @@ void addRamp(Mark& mark, const Scene& scene, double right) {
 }
 
 void addHeading(Figure& figure, const Scene& scene) {
-    Mark mark =
-        markAt("headings", Role::note, Layer::labels, {scene.servers.x, scene.servers.y - 8});
+    Mark& mark = addMark(figure, "headings", Role::note, Layer::labels,
+                         {scene.servers.x, scene.servers.y - 8});
     const bool cells = scene.hasCells();
     mark.description = cells
                            ? "Each cell is a server. Its shade shows how many requests it has open."
@@ -62,7 +62,6 @@ void addHeading(Figure& figure, const Scene& scene) {
         break;
     }
     if (cells) addRamp(mark, scene, width);
-    figure.marks.push_back(std::move(mark));
 }
 
 }  // namespace
@@ -87,17 +86,6 @@ void placeField(Scene& scene) {
     const double used = rows() * scene.tile;
     scene.servers.y += std::floor(std::max(0.0, room.height - used) * 0.3);
     scene.servers.height = used;
-}
-
-void addField(Figure& figure, const Scene& scene) {
-    addHeading(figure, scene);
-    if (!scene.picks.empty()) {
-        // The link lies on top of the tiles, where it can be seen.
-        addEdge(figure, {"link", "the pick"}, scene.routeTo(scene.picks.back().server),
-                stroked(Ink::request, 1.6))
-            .layer = Layer::packets;
-    }
-    scene.hasCells() ? addShades(figure, scene) : addTiles(figure, scene);
 }
 
 namespace {
@@ -157,16 +145,6 @@ Mark tileMark(const Scene& scene, ServerId id, const Shade& shade) {
     return mark;
 }
 
-}  // namespace
-
-void addTiles(Figure& figure, const Scene& scene) {
-    const Shade shade(scene.after);
-    for (std::size_t i = 0; i < scene.size(); ++i)
-        figure.marks.push_back(tileMark(scene, serverAt(i), shade));
-}
-
-namespace {
-
 // A thousand of these are written in each step.
 std::string shortly(const Scene& scene, ServerId id) {
     const core::Server& server = scene.after.server(id);
@@ -205,21 +183,20 @@ Mark cellMark(const Scene& scene, ServerId id, const Shade& shade) {
 
 // At the end of a row the name of its last server, as often as there is room for a line.
 void addRowNames(Figure& figure, const Scene& scene) {
-    Mark mark = markAt("rows", Role::decoration, Layer::labels, scene.servers.corner());
+    Mark& mark = addMark(figure, "rows", Role::decoration, Layer::labels, scene.servers.corner());
     const auto every = static_cast<std::size_t>(std::max(1.0, std::ceil(13 / scene.tile)));
     const std::size_t rows = (scene.size() + scene.across - 1) / scene.across;
     for (std::size_t row = 0; row < rows; ++row) {
         const bool isLast = row + 1 == rows;
         if (!isLast && (row % every != 0 || rows - row <= every)) continue;
         const std::size_t end = std::min(scene.size(), (row + 1) * scene.across);
-        mark.label(
-            "row-" + std::to_string(row),
+        addMuted(
+            mark, "row-" + std::to_string(row),
             scene.names.shortened(scene.label(serverAt(end - 1)), rowNameWidth - 6, size::small),
             {scene.tileWide * static_cast<double>(scene.across) + 4,
              scene.tile * (static_cast<double>(row) + 0.5) - 1},
-            size::small, Weight::regular, Ink::muted, Anchor::start);
+            Anchor::start);
     }
-    figure.marks.push_back(std::move(mark));
 }
 
 // Around the cell that was picked, with its name: above all others, so that those need not change.
@@ -248,79 +225,46 @@ void addPicked(Figure& figure, const Scene& scene) {
 
 }  // namespace
 
-void addShades(Figure& figure, const Scene& scene) {
+void addField(Figure& figure, const Scene& scene) {
+    addHeading(figure, scene);
+    if (!scene.picks.empty()) {
+        // The link lies on top of the tiles, where it can be seen.
+        addEdge(figure, {"link", "the pick"}, scene.routeTo(scene.picks.back().server),
+                stroked(Ink::request, 1.6))
+            .layer = Layer::packets;
+    }
     const Shade shade(scene.after);
     figure.marks.reserve(figure.marks.size() + scene.size() + 64);
     for (std::size_t i = 0; i < scene.size(); ++i)
-        figure.marks.push_back(cellMark(scene, serverAt(i), shade));
+        figure.marks.push_back((scene.hasCells() ? cellMark : tileMark)(scene, serverAt(i), shade));
+    if (!scene.hasCells()) return;
     addRowNames(figure, scene);
     addPicked(figure, scene);
 }
 
-namespace {
-
-constexpr double top = 34;     // the heading and the highest number
-constexpr double bottom = 32;  // the numbers below, and who is out
-constexpr std::size_t levels = Shade::most + 1;
-
-struct Spread {
-    explicit Spread(const Scene& scene) {
-        const Shade shade(scene.after);
-        for (std::size_t i = 0; i < scene.size(); ++i) {
-            const ServerId id = serverAt(i);
-            if (!scene.works(id) || !scene.usable(scene.after, id))
-                ++out;
-            else
-                ++count[static_cast<std::size_t>(shade.level(scene.after.server(id).conns))];
-        }
-    }
-    std::array<std::size_t, levels> count{};
-    std::size_t out = 0;
-};
-
-void addBar(Figure& figure, const Rect& area, std::size_t level, std::size_t count,
-            std::size_t most) {
-    const double wide = area.width / static_cast<double>(levels);
-    const double room = area.height - top - bottom;
-    const double high = room * static_cast<double>(count) / static_cast<double>(most);
-    Mark& mark = addMark(figure, {"spread", level}, Role::decoration,
-                         {area.x + wide * static_cast<double>(level), area.y + top + room});
-    const double least = count > 0 ? std::max(1.5, high) : 0;
-    mark.add("bar", Box{{1, -least, wide - 2, least}, 1},
-             outlined(Shade::paint(static_cast<int>(level)), Ink::line, 0.5));
-    if (count > 0)
-        mark.write("count", std::to_string(count), {wide / 2, -least - 4}, size::small,
-                   Weight::regular, count == most ? Ink::text : Ink::muted, Anchor::middle);
-}
-
-}  // namespace
-
 void addSpread(Figure& figure, const Scene& scene, const Rect& area) {
-    const Spread spread(scene);
     const Shade shade(scene.after);
-    const std::size_t most =
-        std::max<std::size_t>(1, *std::max_element(spread.count.begin(), spread.count.end()));
+    std::vector<HistogramBar> bars;
+    for (int level = 0; level <= Shade::most; ++level)
+        bars.push_back({{"spread", level}, 0, "", Shade::paint(level)});
+    std::size_t out = 0;
+    for (std::size_t i = 0; i < scene.size(); ++i) {
+        const ServerId id = serverAt(i);
+        const auto level = static_cast<std::size_t>(shade.level(scene.after.server(id).conns));
+        ++(scene.works(id) && scene.usable(scene.after, id) ? bars[level].count : out);
+    }
+    const double mean = static_cast<double>(shade.open) / static_cast<double>(shade.servers);
+    bars.front().label = "0";
+    if (shade.goesByMean()) bars[Shade::most / 2].label = text::decimal(mean, mean < 10 ? 1 : 0);
+    bars.back().label = std::to_string(shade.full()) + '+';
+
     Mark& mark = addMark(figure, "spread", Role::note, area.corner(),
                          "A histogram of the servers by their number of open requests.");
     mark.add(heading("title", "SERVERS BY OPEN REQUESTS", {0, 10}));
-    const double base = area.height - bottom;
-    mark.add("base", segment({0, base}, {area.width, base}), stroked(Ink::line, 1));
-    const double wide = area.width / static_cast<double>(levels);
-    const auto below = [&](const char* key, const std::string& text, double level) {
-        mark.write(key, text, {wide * (level + 0.5), base + 13}, size::small, Weight::regular,
-                   Ink::muted, Anchor::middle);
-    };
-    below("idle", "0", 0);
-    if (shade.goesByMean()) {
-        const double mean = static_cast<double>(shade.open) / static_cast<double>(shade.servers);
-        below("mean", text::decimal(mean, mean < 10 ? 1 : 0), Shade::most / 2);
-    }
-    below("full", std::to_string(shade.full()) + '+', Shade::most);
-    if (spread.out > 0)
-        mark.write("out", std::to_string(spread.out) + " unavailable", {0, base + 28}, size::small,
+    if (out > 0)
+        mark.write("out", std::to_string(out) + " unavailable", {0, area.height - 4}, size::small,
                    Weight::semibold, Ink::no);
-    for (std::size_t level = 0; level < levels; ++level)
-        addBar(figure, area, level, spread.count[level], most);
+    addHistogramBars(figure, bars, {area.x, area.y + 16, area.width, area.height - 30});
 }
 
 }  // namespace lockstep::figures::balance

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "figures/balance/scene.h"
+#include "figures/card.h"
 
 namespace lockstep::figures::balance {
 namespace {
@@ -105,11 +106,10 @@ private:
         }
         if (!hasPill_) return;
         const Phrase text = openText();
-        Mark& pill =
-            addMark(figure_, {"connections", scene_.name(id_)}, Role::note, Layer::labels,
-                    pointAtX(route, scene_.servers.x - 30), scene_.label(id_) + ": " + text + '.');
-        pill.reveals = "active.SERVER";
-        addPill(pill, "count", text, {});
+        addPillNote(figure_, {"connections", scene_.name(id_)},
+                    pointAtX(route, scene_.servers.x - 30),
+                    {text.text, Ink::muted, "active.SERVER"}, scene_.label(id_) + ": " + text + '.',
+                    Layer::labels);
     }
 
     void addServerNode() {

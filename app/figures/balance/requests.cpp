@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The requests: tokens in each server's tray, and arrows and responses on the links.
 #include <algorithm>
-#include <cmath>
 #include <set>
 
 #include "figures/balance/scene.h"
@@ -62,7 +61,7 @@ void addRequestToken(Figure& figure, const Scene& scene, core::Slot slot, Point 
     const Timer* end = world.ends.find(slot);
     if (isNamed || request.waits || !end || request.ends == core::Request::End::abandon) return;
     mark.add("work", Arc{{}, cell.height * 0.48}, stroked(Ink::request, cell.height / 16))
-        .countdown = Countdown{end->started.count(), end->due.count()};
+        .countdown = countdownOf(*end);
 }
 
 // An arrow keeps its id from the clients' link to the server's, so that it moves on.
@@ -122,7 +121,6 @@ void addForwardedRequests(Figure& figure, const Scene& scene) {
 }
 
 Mark& addResponse(Figure& figure, const Scene& scene, const Gone& gone, Point at) {
-    const bool isDone = gone.fate == Fate::done;
     const bool wentOn = gone.fate == Fate::wentOn;
     const std::string server = wentOn ? scene.label(gone.server) : "";
     const std::string fates[] = {" finished.", " failed.",
@@ -136,10 +134,7 @@ Mark& addResponse(Figure& figure, const Scene& scene, const Gone& gone, Point at
         Role::note, Layer::links, at,
         "Request " + std::to_string(gone.request) + fates[static_cast<std::size_t>(gone.fate)]);
     mark.lit = gone.when == scene.time;
-    const Ink ink = isDone ? Ink::yes : Ink::no;
-    mark.add("body", Circle{{}, responseRadius}, filled(ink));
-    mark.add("sign", isDone ? checkGlyph({}, responseRadius) : crossGlyph({}, responseRadius),
-             stroked(ink.on(), 2));
+    addVerdictDisc(mark, {}, responseRadius, gone.fate == Fate::done ? Ink::yes : Ink::no);
     return mark;
 }
 

@@ -61,14 +61,12 @@ drawing::Time travelIn(const core::World& world) {
 }  // namespace
 
 Scene::Scene(const Moment& moment)
-    : before(moment.before ? moment.before->as<core::World>() : moment.after->as<core::World>()),
-      after(moment.after->as<core::World>()),
+    : StepOf(moment),
       time(moment.time.count()),
       travel(travelIn(after)),
-      panics(core::inPanic(after)),
-      names(*after.setup) {
-    const auto read = [&](const Events& events, drawing::Time when) {
-        for (const Event& event : events) {
+      panics(core::inPanic(after)) {
+    const auto read = [&](const Events& stepEvents, drawing::Time when) {
+        for (const Event& event : stepEvents) {
             if (const auto one = goneIn(event, when)) gone.push_back(*one);
         }
     };
@@ -82,14 +80,13 @@ Scene::Scene(const Moment& moment)
     if (looksBack && first < moment.step) {
         moment.history->visitSteps(
             first, moment.step - 1,
-            [&](Step step, const AnyWorld&, const AnyWorld&, const Events& events) {
-                read(events, moment.history->timeAt(step).count());
+            [&](Step step, const AnyWorld&, const AnyWorld&, const Events& stepEvents) {
+                read(stepEvents, moment.history->timeAt(step).count());
             });
     }
-    if (moment.events) read(*moment.events, time);
+    read(events, time);
     findWentOn(after, gone);
-    if (!moment.events) return;
-    for (const Event& event : *moment.events) {
+    for (const Event& event : events) {
         if (auto pick = pickIn(after, event)) picks.push_back(std::move(*pick));
     }
 }
@@ -132,25 +129,6 @@ Point pointAtX(const Flight& route, double x) {
     return between(route.from, route.to, std::clamp(share, 0.0, 1.0));
 }
 
-std::string policyName(core::Policy policy) {
-    switch (policy) {
-        case core::Policy::random: return "Random";
-        case core::Policy::roundRobin: return "Round robin";
-        case core::Policy::weightedRoundRobin: return "Weighted round robin";
-        case core::Policy::smoothWeightedRoundRobin: return "Smooth weighted round robin";
-        case core::Policy::dynamicWeightedRoundRobin: return "Dynamic weighted round robin";
-        case core::Policy::leastConnections: return "Least connections";
-        case core::Policy::weightedLeastConnections: return "Weighted least connections";
-        case core::Policy::twoChoices: return "Power of two choices";
-        case core::Policy::ewma: return "Peak EWMA";
-        case core::Policy::sourceHash: return "Source hash";
-        case core::Policy::ringHash: return "Ring hash";
-        case core::Policy::boundedHash: return "Bounded-load hash";
-        case core::Policy::maglev: return "Maglev";
-    }
-    return {};
-}
-
 Phrase conditionOf(const core::World& world, ServerId id) {
     const core::Server& server = world.server(id);
     if (!world.up(id)) return revealing("state.SERVER", "crashed");
@@ -183,14 +161,6 @@ Phrase describe(const core::World& world, ServerId id) {
            revealing("picks.SERVER",
                      fmt::format(" Received {}: {} finished, {} failed, {} dropped.", server.picks,
                                  server.finished, server.failed, server.dropped));
-}
-
-// Three digits are enough to see.
-std::string shortDuration(Duration duration) {
-    const double ms = static_cast<double>(duration.count()) / 1000;
-    if (ms >= 10'000) return text::decimal(ms / 1000, 1) + " s";
-    if (ms >= 1000) return text::decimal(ms / 1000, 2) + " s";
-    return text::decimal(ms, ms >= 100 ? 0 : 1) + " ms";
 }
 
 }  // namespace lockstep::figures::balance

@@ -35,17 +35,14 @@ inline constexpr double leastTile = 38;
 inline constexpr double rowNameWidth = 44;
 
 // A few servers each get a row, with a node and a tray of requests. Many become a grid of tiles.
-struct Scene {
+struct Scene : StepOf<core::World> {
     explicit Scene(const Moment& moment);
 
-    const core::World& before;
-    const core::World& after;
     drawing::Time time = 0;
     drawing::Time travel = 0;  // how long a request is drawn on a link; it takes no simulated time
     std::vector<Pick> picks;   // of this step
     std::vector<Gone> gone;
     bool panics = false;
-    Names names;
 
     GraphNode clients;
     GraphNode balancer;
@@ -57,8 +54,6 @@ struct Scene {
     std::size_t across = 1;  // tiles in a row
 
     std::size_t size() const { return after.servers.size(); }
-    const std::string& name(ServerId id) const { return after.setup->name(id); }
-    std::string label(ServerId id) const { return after.setup->label(id); }
     bool isPicked(ServerId id) const;
     // What the policy saw of a server in this step's last pick; null if it did not look.
     const core::Score* score(ServerId id) const;
@@ -94,8 +89,6 @@ void addTraffic(Figure& figure, const Scene& scene);
 
 void placeField(Scene& scene);
 void addField(Figure& figure, const Scene& scene);
-void addTiles(Figure& figure, const Scene& scene);
-void addShades(Figure& figure, const Scene& scene);
 void addSpread(Figure& figure, const Scene& scene, const Rect& area);
 
 Panel picksPanel(const Scene& scene);
@@ -109,6 +102,5 @@ Phrase conditionOf(const core::World& world, ServerId id);
 // Why the load balancer skips a server; empty if it considers the server healthy.
 std::string exclusionOf(const core::World& world, ServerId id);
 Phrase describe(const core::World& world, ServerId id);
-std::string shortDuration(Duration duration);
 
 }  // namespace lockstep::figures::balance

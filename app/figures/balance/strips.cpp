@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The panels below the graph: recent picks, totals, and the part of the ring or of Maglev's table
 // that led to the server.
+#include <fmt/format.h>
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -9,7 +10,6 @@
 #include "balance/hashing.h"
 #include "figures/balance/scene.h"
 #include "figures/card.h"
-#include "figures/cells.h"
 #include "figures/table.h"
 
 namespace lockstep::figures::balance {
@@ -25,7 +25,7 @@ std::vector<Note> totalsOf(const core::World& world, bool isNarrow) {
         const auto time = world.latencies.percentile(percent);
         const std::string title = std::string(fact) + (isNarrow ? ": " : " latency: ");
         if (time && time->count() > 0)
-            totals.push_back({title + shortDuration(*time), Ink::muted, fact});
+            totals.push_back({title + shortTime(*time, 3), Ink::muted, fact});
     };
     if (world.rejected > 0)
         totals.push_back({std::to_string(world.rejected) + " rejected", Ink::no, "rejected"});
@@ -45,25 +45,47 @@ double pickWidth(const Scene& scene) {
     return std::clamp(most + 12, leastWidth, 5 * leastWidth);
 }
 
-std::string nameIn(const Scene& scene, ServerId id, double width) {
-    return scene.names.shortened(scene.label(id), width - cellPadding, size::label,
-                                 Weight::semibold);
+struct StripCell {
+    ItemId id;
+    std::string above;
+    ServerId server;
+    bool isLit = false;
+    Phrase description;
+};
+
+void addStrip(Figure& figure, const Scene& scene, const char* kind, const std::string& title,
+              const std::vector<StripCell>& cells, Point corner, double width) {
+    addMark(figure, {kind, "header"}, Role::decoration, corner)
+        .add(heading("title", title, {0, 12}));
+    Point at = corner + Point{0, 20};
+    for (const StripCell& cell : cells) {
+        Mark& mark = addMark(figure, cell.id, Role::entry, at, cell.description);
+        mark.lit = cell.isLit;
+        const Ink ink = Scene::ink(cell.server);
+        const std::string name = scene.names.shortened(scene.label(cell.server), width - 6,
+                                                       size::label, Weight::semibold);
+        mark.label("top", cell.above, {width / 2, 10}, size::label, Weight::regular, Ink::muted);
+        mark.add("bottom-ground", Box{grown({0, 20, width, 26}, -1.5), 4},
+                 outlined(ink.soft(), ink, 1));
+        mark.label("bottom", name, {width / 2, 33}, size::label, Weight::semibold, Ink::text);
+        if (cell.isLit) mark.add("lit", Box{{0, 19, width, 28}, 5}, stroked(Ink::accent, 2));
+        at.x += width;
+    }
 }
 
-std::vector<StripCell> picksOf(const Scene& scene, std::size_t room, double width) {
+std::vector<StripCell> picksOf(const Scene& scene, std::size_t room) {
     const core::World& world = scene.after;
     std::vector<StripCell> cells;
     const std::size_t kept = std::min(world.picks.size(), room);
     for (std::size_t i = 0; i < kept; ++i) {
         const std::uint64_t number = world.picked - kept + i;
         const ServerId id{world.picks[number % core::picksKept]};
-        StripCell cell;
-        cell.id = {"pick", number + 1};
-        cell.description = "Pick " + std::to_string(number + 1) + " was " + scene.label(id) + '.';
-        cell.top = {std::to_string(number + 1), Ink::muted};
-        cell.bottom = {nameIn(scene, id, width), Ink::text, Scene::ink(id), true};
-        cell.lit = number >= scene.before.picked;
-        cells.push_back(std::move(cell));
+        const std::string above = std::to_string(number + 1);
+        cells.push_back({{"pick", number + 1},
+                         above,
+                         id,
+                         number >= scene.before.picked,
+                         "Pick " + above + " was " + scene.label(id) + '.'});
     }
     return cells;
 }
@@ -71,27 +93,20 @@ std::vector<StripCell> picksOf(const Scene& scene, std::size_t room, double widt
 void addPicks(Figure& figure, const Scene& scene, const Rect& area) {
     const double width = pickWidth(scene);
     const auto room = static_cast<std::size_t>(area.width / width);
-    const std::vector<StripCell> cells = picksOf(scene, room, width);
-    addStrip(figure, "RECENT PICKS", cells, area, width);
+    const std::vector<StripCell> cells = picksOf(scene, room);
+    addStrip(figure, scene, "strip", "RECENT PICKS", cells, area.corner(), width);
     addOmitted(figure, scene.after.picked - cells.size(), "earlier pick",
                {area.right(), area.y + 8});
 }
 
 using core::Policy;
 
-double lookupWidth(const Scene& scene) { return std::max(52.0, pickWidth(scene)); }
-
 bool isRing(Policy policy) { return policy == Policy::ringHash || policy == Policy::boundedHash; }
 
 StripCell cellOf(const Scene& scene, std::size_t number, const std::string& above, ServerId id,
                  bool wins) {
-    StripCell cell;
-    cell.id = {"lookup", number};
-    cell.top = {above, Ink::muted};
-    cell.bottom = {nameIn(scene, id, lookupWidth(scene)), Ink::text, Scene::ink(id), wins};
-    cell.lit = wins;
-    cell.description = scene.label(id) + (above.empty() ? "." : ": " + above + '.');
-    return cell;
+    const std::string description = scene.label(id) + (above.empty() ? "." : ": " + above + '.');
+    return {{"lookup", number}, above, id, wins, description};
 }
 
 // The points from the hash on, to the winner and a few beyond.
@@ -132,30 +147,22 @@ void addLookup(Figure& figure, const Scene& scene, const Rect& area) {
     const Pick& pick = scene.picks.back();
     const bool ring = isRing(scene.after.settings.policy);
     if (ring == scene.after.lookup.value->ring.empty()) return;
-    const double cellWidth = lookupWidth(scene);
+    const double cellWidth = std::max(52.0, pickWidth(scene));
     const auto room = static_cast<std::size_t>(area.width / cellWidth);
     const std::string client = "“" + scene.after.setup->label(pick.client) + "”";
-    const std::size_t header = figure.marks.size();
-    if (ring) {
-        addStrip(figure, "CLOCKWISE FROM THE HASH OF " + client + " →", walked(scene, pick, room),
-                 area, cellWidth);
-    } else {
-        const auto& lookup = *scene.after.lookup.value;
-        addStrip(figure,
-                 "THE HASH OF " + client + " MOD " + std::to_string(lookup.table.size()) + " = " +
-                     std::to_string(core::entryOf(pick.client, lookup)),
-                 entries(scene, pick, room), area, cellWidth);
-    }
-    figure.marks[header].id = {"lookup", "header"};
+    const auto& lookup = *scene.after.lookup.value;
+    const std::string title =
+        ring ? "CLOCKWISE FROM THE HASH OF " + client + " →"
+             : fmt::format("THE HASH OF {} MOD {} = {}", client, lookup.table.size(),
+                           core::entryOf(pick.client, lookup));
+    addStrip(figure, scene, "lookup", title, (ring ? walked : entries)(scene, pick, room),
+             area.corner(), cellWidth);
 }
 
 }  // namespace
 
 Panel picksPanel(const Scene& scene) {
-    return {"picks",
-            {{Dock::bottom, stripSize}},
-            [scene](Figure& figure, const Rect& area) { addPicks(figure, scene, area); },
-            PanelKind::optional};
+    return {"picks", {{Dock::bottom, stripSize}}, drawWith(addPicks, scene), PanelKind::optional};
 }
 
 Panel totalsPanel(const Scene& scene) {
@@ -171,10 +178,8 @@ Panel totalsPanel(const Scene& scene) {
 std::optional<Panel> lookupPanel(const Scene& scene) {
     const Policy policy = scene.after.settings.policy;
     if (!isRing(policy) && policy != Policy::maglev) return std::nullopt;
-    return Panel{"lookup",
-                 {{Dock::bottom, stripSize}},
-                 [scene](Figure& figure, const Rect& area) { addLookup(figure, scene, area); },
-                 PanelKind::optional};
+    return Panel{
+        "lookup", {{Dock::bottom, stripSize}}, drawWith(addLookup, scene), PanelKind::optional};
 }
 
 }  // namespace lockstep::figures::balance

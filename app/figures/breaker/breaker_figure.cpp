@@ -35,21 +35,13 @@ Diagram diagram(const Moment& moment, const ViewState&) {
 // The rates with their thresholds and the state behind them; what waits; and what comes of it for
 // those who ask.
 std::vector<ChartSpec> charts() {
-    const std::vector<std::string> states{"closed", "open", "half-open", "forced open", "disabled"};
-    const std::vector<Ink> inks{Ink::leader, Ink::no, Ink::candidate, Ink::no, Ink::follower};
     return {
-        {"failure-rate",
-         "Failure rate and breaker state",
-         {"failure-rate", "threshold", "slow-rate", "slow-threshold", "refusal"},
-         "state",
-         states,
-         inks},
-        {"threads",
-         "Busy threads, with and without the breaker",
-         {"threads", "threads-without", "thread-limit"},
-         "state",
-         states,
-         inks},
+        withStates({"failure-rate",
+                    "Failure rate and breaker state",
+                    {"failure-rate", "threshold", "slow-rate", "slow-threshold", "refusal"}}),
+        withStates({"threads",
+                    "Busy threads, with and without the breaker",
+                    {"threads", "threads-without", "thread-limit"}}),
         {"passed", "Total calls", {"passed", "rejected", "starved"}},
         {"answers", "Results and errors seen by users", {"answered", "unanswered"}},
     };
@@ -68,6 +60,13 @@ void emblem(Mark& mark) {
 }
 
 }  // namespace
+
+ChartSpec withStates(ChartSpec chart) {
+    chart.band = "state";
+    chart.bandNames = {"closed", "open", "half-open", "forced open", "disabled"};
+    chart.bandInks = {Ink::leader, Ink::no, Ink::candidate, Ink::no, Ink::follower};
+    return chart;
+}
 
 void addTo(FigureCatalog& catalog) {
     catalog.add({.topic = "breaker",

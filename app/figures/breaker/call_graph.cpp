@@ -7,6 +7,7 @@
 #include <span>
 
 #include "figures/breaker/scene.h"
+#include "figures/card.h"
 #include "figures/count.h"
 #include "figures/graph.h"
 #include "figures/node_graph.h"
@@ -34,16 +35,6 @@ double hostWidth(const Scene& scene) {
         name = std::max(name, textWidth(scene.hostLabel(serverAt(i)), size::small, Weight::bold));
     return hostRows(scene.after) > 2 ? std::max(name + 62, 96.0)
                                      : std::max(name + 10, 2 * minNodeRadius);
-}
-
-// While `fact` is hidden, the node keeps only its name and a neutral outline.
-void concealState(Mark& mark, std::string_view fact) {
-    Part neutral =
-        part("neutral", mark.parts.front().shape, outlined(Ink::follower.soft(), Ink::follower, 2));
-    neutral.standsInFor = fact;
-    for (Part& one : mark.parts)
-        if (one.key != "name" && one.reveals.empty()) one.reveals = fact;
-    mark.parts.insert(mark.parts.begin() + 1, std::move(neutral));
 }
 
 class BreakerGraph {
@@ -169,8 +160,9 @@ private:
 
     void addCaller() {
         const std::uint32_t callers = world_.around.callers;
-        GraphNode node{
-            {callerX_, y_}, radius_, scene_.label("caller", callers == 1 ? "Caller" : "Callers")};
+        GraphNode node{{callerX_, y_},
+                       radius_,
+                       labelOr(*world_.setup, "caller", callers == 1 ? "Caller" : "Callers")};
         if (callers > 1) node.state = "× " + std::to_string(callers);
         if (threadLimit() > 0 && world_.calls.size() >= threadLimit()) {
             node.state = revealing("calls", "blocked");
@@ -245,7 +237,8 @@ private:
         const State state = scene_.breaker().state;
         const bool throttles = scene_.throttles();
         const Ink ink = throttles ? Ink::follower : inkOf(state);
-        const std::string name = scene_.label("breaker", throttles ? "Throttle" : "Breaker");
+        const std::string name =
+            labelOr(*world_.setup, "breaker", throttles ? "Throttle" : "Breaker");
         const std::string status = throttles ? "adaptive" : core::stateText(state);
         Mark& mark = addGateBox("gate", gate_.center(), {gate_.width, gate_.height}, ink,
                                 name + revealing("state", ": " + status) + '.');
@@ -372,9 +365,8 @@ private:
         const std::string load =
             fmt::format("{} of {} slots busy", world_.calls.size(), *world_.around.capacity);
         const double x = std::min(hostX_, area_.right() - pillSize(load).width / 2);
-        Mark& note = addMark(figure_, "capacity", Role::note, {x, y_ + node.radius + 16}, load);
-        note.reveals = "calls";
-        addPill(note, "pill", load, {});
+        addPillNote(figure_, "capacity", {x, y_ + node.radius + 16}, {load, Ink::muted, "calls"},
+                    load);
     }
 
     // --- The latest call ----------------------------------------------------

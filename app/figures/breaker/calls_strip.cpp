@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The calls so far, the newest to the right: how each went, why one was refused, and the state in
 // which the breaker was asked.
-#include <algorithm>
 #include <map>
 #include <optional>
 #include <vector>
@@ -176,7 +175,7 @@ void addCalls(Figure& figure, const Scene& scene, const Rect& area) {
 Panel callsPanel(const Scene& scene) {
     return {"calls",
             {{Dock::bottom, {6 * cellWidth, 112}}},
-            [scene](Figure& figure, const Rect& area) { addCalls(figure, scene, area); },
+            drawWith(addCalls, scene),
             PanelKind::optional};
 }
 

@@ -38,13 +38,10 @@ struct Scene {
     // By which its window goes now.
     core::Rules rules() const { return core::windowRules(breaker(), after.rules); }
     core::Tally tally() const { return core::tallyOf(breaker(), after.rules, after.cluster.now); }
-    // The label that the scenario gives a name, or else the fallback.
-    std::string label(const std::string& name, const std::string& fallback) const {
-        return after.setup->scenario.labels.contains(name) ? after.setup->label(name) : fallback;
-    }
     std::string hostLabel(ServerId host) const {
         const std::string& name = after.setup->name(host);
-        return label(name, after.setup->scenario.derivedServers ? "Dependency" : name);
+        return labelOr(*after.setup, name,
+                       after.setup->scenario.derivedServers ? "Dependency" : name);
     }
 };
 
@@ -64,8 +61,8 @@ void addReason(Figure& figure, const Scene& scene, const Rect& area);
 Ink inkOf(State state);
 // Closed and disabled let pass; open and forced open do not.
 bool isOpenLike(State state);
-// Rounded to what one reads at a glance: "850 ms", "4.8 s", "3 min".
-std::string shortTime(lockstep::Duration duration);
+// Colors the chart's background by the breaker's state.
+ChartSpec withStates(ChartSpec chart);
 
 // How a call went, as a sign in a disc: never told by its colour alone.
 enum class Sign : std::uint8_t { waiting, good, bad, slow, refused, starved };

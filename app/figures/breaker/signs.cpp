@@ -20,13 +20,6 @@ Ink inkOf(State state) {
 
 bool isOpenLike(State state) { return state == State::open || state == State::forcedOpen; }
 
-std::string shortTime(lockstep::Duration duration) {
-    const auto microseconds = static_cast<double>(duration.count());
-    if (microseconds < 999'500) return text::decimal(microseconds / 1e3, 0) + " ms";
-    if (microseconds < 120e6) return text::decimal(microseconds / 1e6, 1) + " s";
-    return text::decimal(microseconds / 60e6, 1) + " min";
-}
-
 Ink inkOf(Sign sign) {
     switch (sign) {
         case Sign::waiting: return Ink::request;
@@ -114,11 +107,6 @@ void addThreadBox(Mark& mark) {
     mark.add("free", Box{{4, -11, 22, 22}, 5}, outlined(Ink::ground, Ink::line, 1.4, Dash::dashed));
 }
 
-void addWaitRing(Mark& mark) {
-    mark.add("ground", Circle{{}, 13}, stroked(Ink::line, 3));
-    mark.add("wait", Arc{{}, 13, 0, 230}, stroked(Ink::no, 3));
-}
-
 void addToken(Mark& mark) {
     const Ink inks[] = {Ink::leader, Ink::no, Ink::candidate};
     for (int i = 0; i < 3; ++i)
@@ -137,7 +125,7 @@ Figure legend(Size room) {
               {"Open", "calls are rejected until the wait is over", lever(State::open)},
               {"Half-open", "a few probes test for recovery", lever(State::halfOpen)},
               {"Breaker", "the dot marks its current state", addToken},
-              {"Wait", "when it ends, the next call is a probe", addWaitRing},
+              {"Wait", "when it ends, the next call is a probe", timerIcon(Ink::no)},
               {"Succeeded", "a timely response with no error", sign(Sign::good)},
               {"Failed", "an error, a timeout, or an overloaded host", sign(Sign::bad)},
               {"Slow", "succeeded, but took too long", sign(Sign::slow)},

@@ -8,6 +8,7 @@
 
 #include "breaker/events.h"
 #include "figures/breaker/scene.h"
+#include "figures/graph.h"
 
 namespace lockstep::figures::breaker {
 namespace {
@@ -89,11 +90,8 @@ private:
     // A call after the wait that ended in the same step: it was the probe, and has judged.
     bool wentThroughHalfOpen() const {
         if (!scene_.moment.before) return false;
-        const auto& events = *scene_.moment.events;
         return scene_.was() == State::open && scene_.breaker().state != State::halfOpen &&
-               std::any_of(events.begin(), events.end(), [](const Event& event) {
-                   return event.kind == &core::events.halfOpened;
-               });
+               hasEvent(*scene_.moment.events, core::events.halfOpened);
     }
 
     bool wasTaken(const Way& way) const {
@@ -228,10 +226,7 @@ private:
         const bool down = placeOf(now->first) == closed_;
         const Point from = open_ + Point{-dx - 3, 12};
         const Point to = (down ? half_ : closed_) + Point{dx + 8, 12};
-        const auto& events = *scene_.moment.events;
-        const bool skipsProbe = std::any_of(events.begin(), events.end(), [](const Event& event) {
-            return event.kind == &core::events.closedAgain;
-        });
+        const bool skipsProbe = hasEvent(*scene_.moment.events, core::events.closedAgain);
         addWay({"way", "by-hand"},
                {now->first, now->second, from, between(from, to, 0.3), between(from, to, 0.7), to,
                 between(from, to, 0.5) + Point{0, 15}, Anchor::middle,
@@ -342,12 +337,9 @@ private:
     void addWait(Mark& mark) const {
         const core::Breaker& breaker = scene_.breaker();
         const Point at{capsule_.width / 2 - 18, 0};
-        const double radius = spaced(8, 9);
-        mark.add("wait-ground", Circle{at, radius}, outlined(Ink::ground, Ink::line, 3));
-        mark.add("wait", Arc{at, radius, 0, 360}, stroked(Ink::no, 3)).countdown =
-            Countdown{breaker.openedAt.count(),
-                      std::max(breaker.openedAt.count() + 1,
-                               core::waitEnds(breaker, scene_.after.rules).count())};
+        const drawing::Time opened = breaker.openedAt.count();
+        const drawing::Time end = core::waitEnds(breaker, scene_.after.rules).count();
+        addTimerRing(mark, "wait", at, spaced(8, 9), {opened, std::max(opened + 1, end)}, Ink::no);
     }
 
     // --- Tokens -------------------------------------------------------------

@@ -46,7 +46,7 @@ void addThrottle(Figure& figure, const Scene& scene, const Rect& area) {
 Panel throttlePanel(const Scene& scene) {
     return {"throttle",
             {{Dock::right, {330, throttleHeight}}, {Dock::bottom, {330, throttleHeight}}},
-            [scene](Figure& figure, const Rect& area) { addThrottle(figure, scene, area); },
+            drawWith(addThrottle, scene),
             PanelKind::optional};
 }
 

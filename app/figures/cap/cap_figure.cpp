@@ -35,7 +35,7 @@ Phrase describe(const core::World& world) {
 Panel modelsPanel(const core::World& world, double preferredWidth) {
     return {"models",
             {{Dock::right, {160, 172}, {preferredWidth, 230}}},
-            [&world](Figure& figure, const Rect& area) { addModels(figure, world, area); },
+            drawWith(addModels, std::cref(world)),
             PanelKind::optional};
 }
 
@@ -80,20 +80,19 @@ std::vector<Panel> simulatedPanels(const Moment& moment, const ViewState& state)
     const double width = std::clamp(64 * servers * std::ceil(clients / servers), 360.0, 500.0);
     const double lanes = std::clamp(clients, 2.0, 5.0);
     const auto rows = static_cast<std::size_t>(state.reserved.empty() ? 0 : state.reserved.front());
-    return {
-        {"cluster",
-         {{Dock::center, {width, 232}, {540, 330}}},
-         [&moment, rows](Figure& figure, const Rect& area) {
-             addNetwork(figure, moment, area, rows);
-         }},
-        modelsPanel(world, 170),
-        {"costs",
-         {{Dock::right, {170, 100}}},
-         [&world](Figure& figure, const Rect& area) { addCosts(figure, world, area); },
-         PanelKind::optional},
-        {"history",
-         {{Dock::bottom, {360, 29 + 22 * lanes}, {360, 32 + 34 * lanes}}},
-         [&moment](Figure& figure, const Rect& area) { addHistoryCard(figure, moment, area); }}};
+    return {{"cluster",
+             {{Dock::center, {width, 232}, {540, 330}}},
+             [&moment, rows](Figure& figure, const Rect& area) {
+                 addNetwork(figure, moment, area, rows);
+             }},
+            modelsPanel(world, 170),
+            {"costs",
+             {{Dock::right, {170, 100}}},
+             drawWith(addCosts, std::cref(world)),
+             PanelKind::optional},
+            {"history",
+             {{Dock::bottom, {360, 29 + 22 * lanes}, {360, 32 + 34 * lanes}}},
+             drawWith(addHistoryCard, moment)}};
 }
 
 Diagram capDiagram(const Moment& moment, const ViewState& state) {
@@ -106,10 +105,8 @@ std::function<void(Mark&)> bar(BarLook look, const char* text) {
     return [=](Mark& mark) { addBarShape(mark, look, around({}, {iconWidth, 24}), text); };
 }
 
-std::function<void(Mark&)> packet(PacketLook look) { return packetIcon(look, inkOfPacket(look)); }
-
 Figure capLegend(Size room) {
-    const auto server = [](Mark& mark) { addServerShape(mark, true, 18, "S1"); };
+    const auto server = serverIcon("S1", true);
     const auto client = [](const char* state, Ink ink) {
         return [=](Mark& mark) { addClientShape(mark, {84, 38}, "C1", state, ink); };
     };
@@ -124,9 +121,9 @@ Figure capLegend(Size room) {
            {"Waiting client", "needs a quorum of replies",
             client("1 of 2 replies", Ink::candidate)},
            {"Side", "of a network partition", addSideIcon},
-           {"Request", "a read or a write", packet(PacketLook::request)},
-           {"Response", "a value or an acknowledgment", packet(PacketLook::yes)},
-           {"Repair", "a sync, read repair or hint", packet(PacketLook::row)}}},
+           {"Request", "a read or a write", messageIcon(PacketLook::request)},
+           {"Response", "a value or an acknowledgment", messageIcon(PacketLook::yes)},
+           {"Repair", "a sync, read repair or hint", messageIcon(PacketLook::row)}}},
          {"HISTORY",
           {{"Write", "from the request to the response", bar(BarLook::write, "x=1")},
            {"Read", "with ! if it is stale", bar(BarLook::read, "x: 1")},

@@ -3,4 +3,4 @@ add_library(lockstep_figures_detector STATIC charts.cpp curve.cpp detector_figur
   generals_ladder.cpp heartbeat_graph.cpp lease_graph.cpp
   monitor.cpp score.cpp servers.cpp swim_ring.cpp)
 target_link_libraries(lockstep_figures_detector
-  PUBLIC lockstep_figures_catalog PRIVATE lockstep_detector)
+  PUBLIC lockstep_figures_tables PRIVATE lockstep_detector)

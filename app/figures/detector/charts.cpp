@@ -7,10 +7,6 @@
 namespace lockstep::figures::detector {
 namespace {
 
-ChartLine line(const std::string& name, unsigned number) {
-    return {name, Ink::series(number), number, 0, {}, {}, {}};
-}
-
 double seconds(Duration time) { return static_cast<double>(time.count()) / 1e6; }
 
 // Phi climbs with each silence until a heartbeat comes, or the threshold is reached.
@@ -32,7 +28,7 @@ WorldChart phiChart(const AnyWorld& any) {
     chart.lines.push_back(std::move(limit));
     for (const ServerId id : world.cluster.servers()) {
         if (id == core::watcher) continue;
-        ChartLine one = line(world.setup->name(id), id.index - 1U);
+        ChartLine one = chartLine(world.setup->name(id), id.index - 1U);
         one.server = one.name;
         for (const PhiPoint& point : phiCurve(world, id, from))
             one.points.push_back({seconds(point.time), std::min(point.phi, 1.2 * threshold)});
@@ -68,7 +64,7 @@ WorldChart priceChart(const AnyWorld& any) {
     if (silences.empty()) return chart;
     const Duration longest = std::max(silences.back(), timeoutInForce(world));
     const double step = axisTop(seconds(longest) / 40);
-    ChartLine alarms = line("false alarms", 0);
+    ChartLine alarms = chartLine("false alarms", 0);
     for (double at = 0; at <= seconds(longest) + step; at += step) {
         const auto timeout = Duration(std::llround(at * 1e6));
         const auto late = std::upper_bound(silences.begin(), silences.end(), timeout);
@@ -83,12 +79,9 @@ WorldChart priceChart(const AnyWorld& any) {
 }  // namespace
 
 std::vector<ChartSpec> charts() {
-    ChartSpec phi{"phi", "Phi over time", {}};
-    phi.ofWorld = phiChart;
-    ChartSpec price{"price", "False alarms vs. timeout", {}};
-    price.ofWorld = priceChart;
-    return {
-        phi, price, {"false-alarms", "False alarms", {"false-timeout", "false-phi", "false-swim"}}};
+    return {worldChart("phi", "Phi over time", phiChart),
+            worldChart("price", "False alarms vs. timeout", priceChart),
+            {"false-alarms", "False alarms", {"false-timeout", "false-phi", "false-swim"}}};
 }
 
 }  // namespace lockstep::figures::detector

@@ -24,35 +24,20 @@ Phrase descriptionOf(const World& world) {
     return text;
 }
 
-Diagram generalsDiagram(const Moment& moment, const World& world) {
-    const auto draw = [&moment](Figure& figure, const Rect& area) {
-        addGeneralsLadder(figure, moment, area);
-    };
-    const double height = generalsHeight(world);
-    return {"The generals win only if they both attack.",
-            descriptionOf(world),
-            {{"cluster", {{Dock::center, {410, height}, {440, height + 30}}}, draw}}};
-}
-
-Diagram leaseDiagram(const Moment& moment, const World& world) {
-    const auto draw = [&moment](Figure& figure, const Rect& area) {
-        addLeaseGraph(figure, moment, area);
-    };
-    return {"No client holds the lease yet.",
-            descriptionOf(world),
-            {{"cluster", {{Dock::center, {410, 350}, {440, 400}}}, draw}}};
-}
-
 Diagram detectorDiagram(const Moment& moment, const ViewState&) {
     const World& world = moment.after->as<World>();
-    if (world.isGenerals()) return generalsDiagram(moment, world);
-    if (world.isLease()) return leaseDiagram(moment, world);
-    const auto graph = [&moment, &world](Figure& figure, const Rect& area) {
-        (world.isSwim() ? addSwimRing : addHeartbeatGraph)(figure, moment, area);
+    const auto withOnePanel = [&](const char* caption, auto* add, double height,
+                                  double extra) -> Diagram {
+        const Placement place{Dock::center, {410, height}, {440, height + extra}};
+        return {caption, descriptionOf(world), {{"cluster", {place}, drawWith(add, moment)}}};
     };
-    const auto score = [&world](Figure& figure, const Rect& area) {
-        addScore(figure, world, area);
-    };
+    if (world.isGenerals())
+        return withOnePanel("The generals win only if they both attack.", addGeneralsLadder,
+                            generalsHeight(world), 30);
+    if (world.isLease())
+        return withOnePanel("No client holds the lease yet.", addLeaseGraph, 350, 50);
+    const auto graph = drawWith(world.isSwim() ? addSwimRing : addHeartbeatGraph, moment);
+    const auto score = drawWith(addScore, std::cref(world));
     if (world.isSwim()) {
         const Size minimum = world.cluster.size() <= 4   ? Size{400, 300}
                              : world.cluster.size() <= 6 ? Size{400, 330}
@@ -86,17 +71,12 @@ Diagram detectorDiagram(const Moment& moment, const ViewState&) {
 }
 
 Figure detectorLegend(Size room) {
-    const auto down = [](Mark& mark) { addServerShape(mark, false, 17, "S2"); };
+    const auto down = serverIcon("S2", false);
     const auto paused = [](Mark& mark) {
         addServerShape(mark, true, 17, "S2");
         addPauseSign(mark, {14, -14});
     };
-    const auto heart = [](const Style& style) {
-        return [style](Mark& mark) { mark.add("heart", heartShape({}, 10), style); };
-    };
-    const auto pill = [](const char* text, Ink ink) {
-        return [text, ink](Mark& mark) { addPill(mark, "pill", text, {}, ink); };
-    };
+    const auto heart = [](const Style& style) { return shapeIcon(heartShape({}, 10), style); };
     const auto curve = [](Mark& mark) {
         Path path;
         path.moveTo({-34, 10})
@@ -105,10 +85,6 @@ Figure detectorLegend(Size room) {
             .lineTo({34, 9});
         mark.add("curve", path, stroked(Ink::accent, 2));
         mark.add("threshold", segment({-36, -14}, {36, -14}), stroked(Ink::no, 1.4, Dash::dashed));
-    };
-    const auto lease = [](Mark& mark) {
-        addServerShape(mark, true, 15, "S1");
-        mark.add("left", Arc{{}, 19, 0, 250}, stroked(Ink::accent, 3));
     };
     return legendOf(
         "failure detection",
@@ -120,14 +96,15 @@ Figure detectorLegend(Size room) {
           {{"Missed heartbeat", "it was due, but did not arrive",
             heart(stroked(Ink::no, 1.3, Dash::dashed))},
            {"Phi", "rises until the next heartbeat", curve},
-           {"Suspected", "in SWIM, it can still refute this", pill("suspects S2", Ink::candidate)},
-           {"Declared dead", "it did not refute the suspicion", pill("S2 is dead", Ink::no)}}},
+           {"Suspected", "in SWIM, it can still refute this",
+            pillIcon("suspects S2", Ink::candidate)},
+           {"Declared dead", "it did not refute the suspicion", pillIcon("S2 is dead", Ink::no)}}},
          {"GENERALS AND LEASES",
           {{"Open question", "a general cannot tell if its message arrived",
-            pill("Did B get it?", Ink::candidate)},
-           {"Lease", "the ring shows the time until it expires", lease},
+            pillIcon("Did B get it?", Ink::candidate)},
+           {"Lease", "the ring shows the time until it expires", timerIcon(Ink::accent)},
            {"Stale write", "its token is lower than one already seen",
-            pill("token 1 < 2", Ink::no)}}}},
+            pillIcon("token 1 < 2", Ink::no)}}}},
         room);
 }
 

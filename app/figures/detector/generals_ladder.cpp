@@ -154,7 +154,7 @@ private:
         const bool isFirst = id == core::commander;
         const std::string other =
             shortLabel(step_, isFirst ? core::recipientOf(1) : core::commander);
-        std::vector<CardLine> lines;
+        std::vector<Note> lines;
         if (isFirst || general.received > 0) {
             lines.push_back({"The plan: attack at dawn", Ink::text});
         } else {
@@ -181,8 +181,7 @@ private:
                                      : fmt::format("Rule: attack if message {} arrives", required);
         const double y = card.bottom() - knowledgePitch - 3;
         mark.add("divider", segment({card.x, y}, {card.right(), y}), stroked(Ink::line, 1));
-        mark.label("rule", rule, {card.x + 10, y + 10}, size::small, Weight::regular, Ink::muted,
-                   Anchor::start);
+        addMuted(mark, "rule", rule, {card.x + 10, y + 10}, Anchor::start);
         mark.description += ' ' + rule + '.';
     }
 
@@ -196,8 +195,8 @@ private:
             Mark& mark = addMark(figure_, "dawn", Role::note, place, text + '.');
             addPill(mark, "text", text, {});
             if (!dawn.running) return;
-            addTimerRing(mark, "left", {pillSize(text).width / 2 + 12, 0}, 6,
-                         {dawn.started.count(), dawn.due.count()}, Ink::candidate);
+            addTimerRing(mark, "left", {pillSize(text).width / 2 + 12, 0}, 6, countdownOf(dawn),
+                         Ink::candidate);
             return;
         }
         const bool agree = campaign_.generals[0].decision == campaign_.generals[1].decision;
@@ -208,10 +207,10 @@ private:
                                                  : agree  ? "attacks and wins"
                                                           : "attacks alone and loses");
             const double side = id == core::commander ? -1 : 1;
-            Mark& mark = addMark(figure_, {"decision", step_.name(id)}, Role::note,
-                                 place + Point{side * (cardWidth_ + cardGap) / 2, 0}, text + '.');
-            mark.reveals = "SERVER.decision";
-            addPill(mark, "text", text, {}, !attacks ? Ink::muted : agree ? Ink::yes : Ink::no);
+            const Ink ink = !attacks ? Ink::muted : agree ? Ink::yes : Ink::no;
+            addPillNote(figure_, {"decision", step_.name(id)},
+                        place + Point{side * (cardWidth_ + cardGap) / 2, 0},
+                        {text, ink, "SERVER.decision"}, text + '.');
         }
     }
 

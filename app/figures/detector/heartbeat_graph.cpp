@@ -68,12 +68,9 @@ private:
         const double halfWidth = pillSize(text).width / 2;
         const double x =
             std::min(std::max(node.center.x, box.x + halfWidth), box.right() - halfWidth);
-        Mark& mark =
-            addMark(figure_, {"note", node.name}, Role::note,
-                    {x, node.center.y + node.extent.center().y}, node.label + ": " + text + '.');
-        mark.of = {"server", node.name};
-        mark.reveals = "SERVER.process";
-        addPill(mark, "note", text, {}, ink);
+        addPillNote(figure_, {"note", node.name}, {x, node.center.y + node.extent.center().y},
+                    {text, ink, "SERVER.process"}, node.label + ": " + text + '.')
+            .of = {"server", node.name};
     }
 
     void addMonitor(const NodeGraph::Node& node) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Leases: the lock service and storage above their clients, each with a card of its own state.
+#include "figures/count.h"
 #include "figures/detector/scene.h"
 
 namespace lockstep::figures::detector {
@@ -16,7 +17,7 @@ constexpr double unusedNoteHeight = 18;
 void addLockCard(Figure& figure, const Step& step, const Rect& card, Point node) {
     const core::LockService& lock = step.after.lock;
     const Duration left = std::max(lock.expiry.due - step.after.cluster.now, Duration{});
-    std::vector<CardLine> lines{{"No client holds the lease", Ink::text}};
+    std::vector<Note> lines{{"No client holds the lease", Ink::text}};
     if (lock.holder) {
         lines = {{fmt::format("Holder: {}, token {}", shortLabel(step, *lock.holder), lock.token),
                   Ink::text, "holder"},
@@ -27,19 +28,15 @@ void addLockCard(Figure& figure, const Step& step, const Rect& card, Point node)
     Mark& mark = addTextCard(figure, "lease", card, "Lock service", lines);
     mark.of = {"server", step.name(core::lockServer)};
     mark.lit = lock != step.before.lock;
-    Rect bar{card.x + 10, card.bottom() - 17, card.width - 20, 8};
-    mark.add("track", Box{bar, 4}, filled(Ink::line));
-    if (left == Duration{}) return;
-    bar.width *= static_cast<double>(left.count()) /
-                 static_cast<double>((lock.expiry.due - lock.expiry.started).count());
-    mark.add("left", Box{bar, 4}, filled(Ink::accent));
-    if (!step.after.acts(core::lockServer)) return;
+    const Duration term = std::max(lock.expiry.due - lock.expiry.started, Duration(1));
+    const double share = static_cast<double>(left.count()) / static_cast<double>(term.count());
+    addMeter(mark, {share, Ink::accent}, {card.x + 10, card.bottom() - 17, card.width - 20, 8});
+    if (left == Duration{} || !step.after.acts(core::lockServer)) return;
     addTimerRing(addMark(figure, "countdown", Role::decoration, Layer::nodes, node), "left", {},
-                 leaseNodeRadius + 4, {lock.expiry.started.count(), lock.expiry.due.count()},
-                 Ink::accent);
+                 leaseNodeRadius + 4, countdownOf(lock.expiry), Ink::accent);
 }
 
-CardLine lineOf(const Step& step, const core::StoredWrite& write) {
+Note lineOf(const Step& step, const core::StoredWrite& write) {
     const std::string client = shortLabel(step, write.client);
     if (write.token >= write.highestBefore)
         return {fmt::format("{}, token {}: accepted", client, write.token), Ink::yes};
@@ -50,7 +47,7 @@ CardLine lineOf(const Step& step, const core::StoredWrite& write) {
 
 void addStorageCard(Figure& figure, const Step& step, const Rect& card) {
     const core::Storage& storage = step.after.storage;
-    std::vector<CardLine> lines;
+    std::vector<Note> lines;
     if (step.after.flaws.has(core::Flaw::noFencing)) {
         lines.push_back({"Tokens are not checked", Ink::candidate});
     } else if (storage.writer) {
@@ -70,7 +67,7 @@ void addStorageCard(Figure& figure, const Step& step, const Rect& card) {
     mark.lit = storage != step.before.storage;
 }
 
-CardLine lineOf(core::ClientStatus status) {
+Note lineOf(core::ClientStatus status) {
     switch (status) {
         case core::ClientStatus::idle: break;
         case core::ClientStatus::requesting: return {"Requesting the lease", Ink::muted};
@@ -82,10 +79,10 @@ CardLine lineOf(core::ClientStatus status) {
     return {"Idle", Ink::muted};
 }
 
-std::vector<CardLine> clientLines(const World& world, ServerId id) {
+std::vector<Note> clientLines(const World& world, ServerId id) {
     if (!world.cluster.up(id)) return {{"Crashed; its state is lost", Ink::down}};
     const core::Client& client = world.at(id).client;
-    const CardLine checked{"Lease was valid when checked", Ink::text};
+    const Note checked{"Lease was valid when checked", Ink::text};
     if (client.write.running)
         return {checked,
                 {fmt::format("About to write with token {}", client.writeToken), Ink::candidate}};
@@ -93,7 +90,7 @@ std::vector<CardLine> clientLines(const World& world, ServerId id) {
     if (client.status == core::ClientStatus::writing) return {checked, lineOf(client.status)};
     // A paused client does not notice time passing.
     const lockstep::Time now = world.paused(id) ? world.at(id).pause.started : world.cluster.now;
-    CardLine lease{"No lease", Ink::text};
+    Note lease{"No lease", Ink::text};
     if (client.hasLeaseAt(now)) {
         lease.text =
             fmt::format("Token {}, {} left", client.token, shortTime(client.lease.due - now));

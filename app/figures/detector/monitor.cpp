@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "detector/phi.h"
+#include "figures/axis.h"
 #include "figures/detector/scene.h"
 
 namespace lockstep::figures::detector {
@@ -20,29 +21,21 @@ constexpr double phiHeadroom = 1.15;  // the curve is cut off at this multiple o
 constexpr std::size_t maxHearts = 60;
 
 // The part of the run that the lanes show. It starts to scroll when "now" reaches its right end.
-struct TimeAxis {
+struct TimeAxis : TimeScale {
     TimeAxis(const World& world, double leftEdge, double rightEdge)
-        : left(leftEdge), right(rightEdge) {
+        : TimeScale{{}, {}, leftEdge, rightEdge - leftEdge}, right(rightEdge) {
         const Duration interval = world.settings.interval;
         const Duration past =
             std::clamp(timeoutInForce(world), 3 * interval, 30 * interval) + interval * 23 / 10;
-        from = std::max(world.cluster.now - past, lockstep::Time{});
-        span = past + interval / 4;
+        first = std::max(world.cluster.now - past, lockstep::Time{});
+        last = first + past + interval / 4;
     }
 
-    double widthOf(Duration length) const {
-        return (right - left) * static_cast<double>(length.count()) /
-               static_cast<double>(span.count());
-    }
-    double xOf(lockstep::Time time) const {
-        return std::clamp(left + widthOf(time - from), left, right);
-    }
-    bool shows(lockstep::Time time) const { return time >= from && time <= from + span; }
+    double widthOf(Duration length) const { return x(first + length) - left; }
+    double xOf(lockstep::Time time) const { return std::clamp(x(time), left, right); }
+    bool shows(lockstep::Time time) const { return time >= first && time <= last; }
 
-    double left;
     double right;
-    lockstep::Time from{};
-    Duration span{};
 };
 
 class MonitorCard {
@@ -114,24 +107,22 @@ private:
     }
 
     void addAxis() {
-        constexpr double tickSpacing = 48;
         const double y = rows_.card.bottom() - Rows::axisHeight + 3;
         Mark& mark = addMark(figure_, {"axis", detectorName()}, Role::decoration, Layer::links);
-        mark.add("line", segment({axis_.left, y}, {axis_.right, y}), stroked(Ink::line, 1));
         const double now = axis_.xOf(world_.cluster.now);
+        const auto inSeconds = [](Duration time) {
+            return static_cast<double>(time.count()) / 1e6;
+        };
+        const Axis ticks{inSeconds(axis_.first), inSeconds(axis_.last), axis_.left, axis_.right,
+                         " s"};
+        addHorizontalAxis(mark, ticks, y, rows_.card.x, rows_.card.right());
+        // The word "now" replaces the labels near it.
+        std::erase_if(mark.parts, [&](const Part& one) {
+            const auto* label = std::get_if<Text>(&one.shape);
+            return label && std::abs(label->at.x - now) < textWidth(*label) / 2 + 16;
+        });
         mark.add("now-tick", segment({now, y - 5}, {now, y + 4}), stroked(Ink::accent, 2));
         mark.label("now", "now", {now, y + 13}, size::small, Weight::bold, Ink::accent);
-
-        const Duration step(std::llround(axisTop(tickSpacing / axis_.widthOf(Duration(1)))));
-        for (auto i = (axis_.from + step - Duration(1)) / step; axis_.shows(i * step); ++i) {
-            const double x = axis_.xOf(i * step);
-            const std::string key = "tick-" + std::to_string(i);
-            const std::string text = i == 0 ? "0" : toText(i * step);
-            const double halfWidth = textWidth(text, size::small) / 2;
-            mark.add(key, segment({x, y}, {x, y + 4}), stroked(Ink::muted, 1));
-            if (std::abs(x - now) < halfWidth + 16 || halfWidth > tickSpacing / 2 - 1) continue;
-            mark.label(key + "-text", text, {x, y + 13}, size::small, Weight::regular, Ink::muted);
-        }
     }
 
     void addLane(ServerId id) {
@@ -188,13 +179,11 @@ private:
         mark.lit = doubt.suspects != step_.before.watch(id).by(detector_).suspects;
         addPill(mark, "verdict", verdict, {}, ink);
         if (!doubt.patience.running) return;
-        addTimerRing(mark, "patience", {halfWidth + 11, 0}, 5.5,
-                     {doubt.patience.started.count(), doubt.patience.due.count()}, ink);
+        addTimerRing(mark, "patience", {halfWidth + 11, 0}, 5.5, countdownOf(doubt.patience), ink);
         const char* const note = "timer is running";
         const double room = inner_.right() - mark.place.x - halfWidth - 23;
         if (!hasHeads_ || isPhi_ || textWidth(note, size::small) > room) return;
-        mark.label("patience-text", note, {halfWidth + 23, 0}, size::small, Weight::regular,
-                   Ink::muted, Anchor::start);
+        addMuted(mark, "patience-text", note, {halfWidth + 23, 0}, Anchor::start);
     }
 
     // The received heartbeats, from the latest back, and dashed ones where one was due.
@@ -208,7 +197,7 @@ private:
         for (std::size_t i = count; i > 0 && count - i < maxHearts; --i) {
             const lockstep::Time at = watch.heard[i - 1].at;
             const std::string key = "beat-" + std::to_string(i);
-            const auto firstShown = std::max<std::int64_t>(1, (axis_.from - at) / interval);
+            const auto firstShown = std::max<std::int64_t>(1, (axis_.first - at) / interval);
             for (auto missed = firstShown; at + missed * interval < gapEnd; ++missed) {
                 const lockstep::Time due = at + missed * interval;
                 const bool isUnderCross = !isPhi_ && doubt.suspects && i == count &&
@@ -218,7 +207,7 @@ private:
                          heartShape({axis_.xOf(due), y}, heart_),
                          outlined(Ink::panel, Ink::no, 1.2, Dash::dashed));
             }
-            if (at < axis_.from) break;
+            if (at < axis_.first) break;
             mark.add(key, heartShape({axis_.xOf(at), y}, heart_), filled(Ink::request));
             gapEnd = at - interval / 2;  // a late heartbeat is not a missed one
         }
@@ -261,24 +250,22 @@ private:
         }
         const lockstep::Time expiry = std::min(watch.last() + timeout, world_.cluster.now);
         if (isSuspected && axis_.shows(expiry)) {
-            const Point at{axis_.xOf(expiry), track.center().y};
-            mark.add("expired", Circle{at, 8}, filled(Ink::no));
-            mark.add("cross", crossGlyph(at, 8), stroked(Ink::no.on(), 1.8));
+            addVerdictDisc(mark, {axis_.xOf(expiry), track.center().y}, 8, Ink::no, "expired-");
         }
 
         const std::size_t count = watch.heard.size();
         for (std::size_t i = count; i > 1 && count - i < maxHearts; --i) {
             const core::Hearing& end = watch.heard[i - 1];
             const Duration gap = end.at - watch.heard[i - 2].at;
-            if (end.at < axis_.from) break;
+            if (end.at < axis_.first) break;
             if (gap <= timeout || end.readLate) continue;
             const std::string key = "gap-" + std::to_string(i);
             const Box box = boxOf(end.at - gap, end.at);
             mark.add(key, box, outlined(Ink::no.soft(), Ink::no, 1));
             addNote(key + "-text", shortTime(gap - timeout) + " too late", box, Ink::no);
         }
-        if (count > 0 && watch.last() > axis_.from)
-            addNote("beats", "heartbeats received", boxOf(axis_.from, watch.last()), Ink::request);
+        if (count > 0 && watch.last() > axis_.first)
+            addNote("beats", "heartbeats received", boxOf(axis_.first, watch.last()), Ink::request);
     }
 
     void addPhiCurve(Mark& mark, ServerId id, double top, double ground) const {
@@ -294,7 +281,7 @@ private:
 
     void addPhiArea(Mark& mark, ServerId id, double limit, double ground) const {
         const double threshold = core::thresholdOf(world_.settings);
-        const std::vector<PhiPoint> curve = phiCurve(world_, id, axis_.from);
+        const std::vector<PhiPoint> curve = phiCurve(world_, id, axis_.first);
         if (curve.empty()) return;
         Path line;
         for (const PhiPoint& point : curve) {

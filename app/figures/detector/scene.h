@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "detector/topic.h"
+#include "figures/card.h"
 #include "figures/chart.h"
 #include "figures/graph.h"
 #include "figures/node_graph.h"
@@ -56,13 +57,8 @@ void addPauseSign(Mark& mark, Point at);
 Path heartShape(Point center, double radius);
 
 // A card with a title and a few lines of text. The title and lines are also its description.
-struct CardLine {
-    std::string text;
-    Ink ink;
-    std::string_view reveals = {};
-};
 Mark& addTextCard(Figure& figure, ItemId id, const Rect& rect, const Phrase& title,
-                  const std::vector<CardLine>& lines);
+                  const std::vector<Note>& lines);
 // A server's label, shortened to fit in a line of such a card.
 std::string shortLabel(const Step& step, ServerId id);
 

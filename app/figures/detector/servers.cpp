@@ -90,18 +90,17 @@ void addServer(Figure& figure, const Step& step, ServerId id, Point center, doub
     mark.lit = step.before.cluster.up(id) != isUp || step.before.paused(id) != isPaused;
     if (!isPaused) return;
     const Timer& pause = step.after.at(id).pause;
-    addTimerRing(mark, "pause", {}, radius + 4, {pause.started.count(), pause.due.count()},
-                 Ink::candidate);
+    addTimerRing(mark, "pause", {}, radius + 4, countdownOf(pause), Ink::candidate);
     addPauseSign(mark, onCircle({}, radius, 45));
 }
 
 Mark& addTextCard(Figure& figure, ItemId id, const Rect& rect, const Phrase& title,
-                  const std::vector<CardLine>& lines) {
+                  const std::vector<Note>& lines) {
     constexpr double linePitch = 18;
     Mark& mark = addMark(figure, std::move(id), Role::note, Point{}, title + '.');
     addCard(mark, rect, title);
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        const CardLine& line = lines[i];
+        const Note& line = lines[i];
         const double y = rect.y + cardTitleHeight + (static_cast<double>(i) + 0.5) * linePitch;
         const bool fits = textWidth(line.text, size::label, Weight::medium) <= rect.width - 16;
         mark.label("line-" + std::to_string(i), line.text, {rect.x + 10, y},
@@ -110,8 +109,7 @@ Mark& addTextCard(Figure& figure, ItemId id, const Rect& rect, const Phrase& tit
         const std::string sentence =
             ' ' + line.text +
             (std::ispunct(static_cast<unsigned char>(line.text.back())) ? "" : ".");
-        mark.description +=
-            line.reveals.empty() ? Phrase(sentence) : revealing(line.reveals, sentence);
+        mark.description += revealing(line.reveals, sentence);
     }
     return mark;
 }

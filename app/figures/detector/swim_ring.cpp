@@ -64,25 +64,24 @@ std::vector<Belief> beliefsOf(const Step& step, ServerId id, bool isCrowded) {
 // Returns the rectangle that messages must keep clear of.
 Rect addBeliefs(Figure& figure, const Step& step, ServerId id, Point first, bool isCrowded) {
     if (!step.after.cluster.up(id)) return {};
-    Mark mark = markAt({"opinions", step.name(id)}, Role::note, first, step.label(id));
+    Mark& mark = addMark(figure, {"opinions", step.name(id)}, Role::note, first, step.label(id));
     mark.of = {"server", step.name(id)};
     const std::vector<Belief> beliefs = beliefsOf(step, id, isCrowded);
     Point at;
     std::size_t row = 0;
     for (const Belief& belief : beliefs) {
         const std::string clause = ", " + belief.fullText;
-        mark.description += belief.fact.empty() ? Phrase(clause) : revealing(belief.fact, clause);
+        mark.description += revealing(belief.fact, clause);
         if (++row > beliefRows(isCrowded)) continue;
         addPill(mark, belief.key, belief.text, at, belief.ink, belief.fact);
         if (row == beliefRows(isCrowded) && row < beliefs.size()) {
-            mark.label("more", '+' + std::to_string(beliefs.size() - row),
-                       at + Point{pillSize(belief.text).width / 2 + 8, 0}, size::small,
-                       Weight::regular, Ink::muted)
+            addMuted(mark, "more", '+' + std::to_string(beliefs.size() - row),
+                     at + Point{pillSize(belief.text).width / 2 + 8, 0})
                 .reveals = beliefFact;
         }
         if (belief.timer) {
             addTimerRing(mark, "left", at + Point{pillSize(belief.text).width / 2 + 10, 0}, 5.5,
-                         {belief.timer->started.count(), belief.timer->due.count()}, belief.ink);
+                         countdownOf(*belief.timer), belief.ink);
             for (auto part = mark.parts.end() - 2; part != mark.parts.end(); ++part)
                 part->reveals = belief.fact;
         }
@@ -98,7 +97,6 @@ Rect addBeliefs(Figure& figure, const Step& step, ServerId id, Point first, bool
         for (auto part = mark.parts.end() - 2; part != mark.parts.end(); ++part)
             part->standsInFor = beliefFact;
     }
-    figure.marks.push_back(std::move(mark));
     return bounds;
 }
 

@@ -17,8 +17,7 @@ WorldChart costs(const AnyWorld& any, Part core::Cost::*part, const char* unit) 
     chart.unit = unit;
     chart.across = "replicas";
     chart.here = static_cast<double>(world.cluster.size());
-    chart.lines = {{"flooding", Ink::series(0), 0, 0, {}, {}, {}},
-                   {"gossip", Ink::series(1), 1, 0, {}, {}, {}}};
+    chart.lines = {chartLine("flooding", 0), chartLine("gossip", 1)};
     for (const std::uint16_t size : sizes) {
         const core::Cost flood = core::costOf(world, core::Spread::flood, size);
         const core::Cost gossip = core::costOf(world, core::Spread::gossip, size);

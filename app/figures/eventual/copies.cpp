@@ -208,8 +208,7 @@ private:
         mark.label("value", elided(value.empty() ? "–" : value, room, size::title, Weight::bold),
                    {middle.x, plate.y + 17}, size::title, Weight::bold,
                    value.empty() ? Ink::muted : Ink::text);
-        mark.label("parts", metadataOf(id, room), {middle.x, plate.bottom() - 10}, size::small,
-                   Weight::regular, Ink::muted);
+        addMuted(mark, "parts", metadataOf(id, room), {middle.x, plate.bottom() - 10});
     }
 
     // What a merge compares: "S1: 3, S2: 1" or "timestamp 2, by S1".
@@ -241,7 +240,7 @@ private:
     void addItems(Mark& mark, ServerId id, const Rect& plate) {
         const std::vector<Chip> chips = chipsOf(step_, id);
         if (chips.empty()) {
-            mark.label("none", "empty", plate.center(), size::small, Weight::regular, Ink::muted);
+            addMuted(mark, "none", "empty", plate.center());
             return;
         }
         const auto rows = static_cast<std::size_t>((plate.height - 6) / (chipHeight + chipGap));

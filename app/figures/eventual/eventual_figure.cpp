@@ -71,26 +71,18 @@ Diagram eventualDiagram(const Moment& moment, const ViewState&) {
     const auto& world = moment.after->as<core::World>();
     const bool isField = world.cluster.size() > mostCopies;
     std::vector<Panel> panels{
-        {"status",
-         {{Dock::top, {300, 22}}},
-         [&world](Figure& figure, const Rect& area) { addStatus(figure, world, area); }},
-        {"cluster",
-         {clusterPlacement(world)},
-         [&moment, isField](Figure& figure, const Rect& area) {
-             isField ? addField(figure, moment, area) : addCopies(figure, moment, area);
-         }}};
+        {"status", {{Dock::top, {300, 22}}}, drawWith(addStatus, std::cref(world))},
+        {"cluster", {clusterPlacement(world)}, drawWith(isField ? addField : addCopies, moment)}};
     if (isField) {
-        panels.push_back(
-            {"waves",
-             {{Dock::bottom, {300, 84}, {300, 118}}},
-             [&world](Figure& figure, const Rect& area) { addWaves(figure, world, area); },
-             PanelKind::optional});
+        panels.push_back({"waves",
+                          {{Dock::bottom, {300, 84}, {300, 118}}},
+                          drawWith(addWaves, std::cref(world)),
+                          PanelKind::optional});
     }
-    panels.push_back(
-        {"messages",
-         {{Dock::bottom, {330, 18}}},
-         [&world](Figure& figure, const Rect& area) { addMessageCount(figure, world, area); },
-         PanelKind::optional});
+    panels.push_back({"messages",
+                      {{Dock::bottom, {330, 18}}},
+                      drawWith(addMessageCount, std::cref(world)),
+                      PanelKind::optional});
     return {"The replicas start in the same state, with no updates.", descriptionOf(world),
             std::move(panels)};
 }
@@ -99,34 +91,25 @@ Figure eventualLegend(Size room) {
     const auto chip = [](const char* word, ChipLook look) {
         return [=](Mark& mark) { addChip(mark, "word", word, look, {}); };
     };
-    const auto packet = [](PacketLook look) {
-        return packetIcon(look, inkOfPacket(look), largePacket);
-    };
-    const auto down = [](Mark& mark) { addServerShape(mark, false, 19, "S2"); };
-    const auto cell = [](bool full) {
-        return [=](Mark& mark) {
-            mark.add("cell", Box{around({}, {26, 26}), 4},
-                     full ? outlined(Ink::request.soft(), Ink::request, 1)
-                          : outlined(Ink::panel, Ink::line, 1));
-            if (full) mark.label("wave", "3", {}, size::small, Weight::semibold, Ink::text);
-        };
-    };
+    const Icon reached = boxIcon({26, 26}, Ink::request, "3");
+    const Icon unreached =
+        shapeIcon(Box{around({}, {26, 26}), 4}, outlined(Ink::panel, Ink::line, 1));
     return legendOf(
         "Eventual consistency",
         {{"REPLICAS",
           {{"Item", "in a set, or a word in a list", chip("milk", ChipLook::here)},
            {"New", "added in this step", chip("milk", ChipLook::fresh)},
            {"Tombstone", "records that an item was removed", chip("milk", ChipLook::removed)},
-           {"Down", "keeps its data, but receives nothing", down}}},
+           {"Down", "keeps its data, but receives nothing", serverIcon("S2", false)}}},
          {"MESSAGES",
-          {{"State", "a replica's full state", packet(PacketLook::row)},
-           {"Update", "a single change, forwarded", packet(PacketLook::request)},
+          {{"State", "a replica's full state", messageIcon(PacketLook::row)},
+           {"Update", "a single change, forwarded", messageIcon(PacketLook::request)},
            {"Lost", "dropped by the network", addLostIcon},
            {"Cut", "drops messages in this direction", addCutIcon},
            {"Partition", "no messages cross between groups", addSideIcon}}},
          {"LARGE CLUSTERS",
-          {{"Reached", "received the latest update in round 3", cell(true)},
-           {"Not reached", "has not received the latest update", cell(false)}}}},
+          {{"Reached", "received the latest update in round 3", reached},
+           {"Not reached", "has not received the latest update", unreached}}}},
         room);
 }
 

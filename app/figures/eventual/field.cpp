@@ -4,13 +4,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 #include <map>
 
 #include "base/text.h"
 #include "eventual/links.h"
 #include "figures/eventual/scene.h"
 #include "figures/packet_traffic.h"
+#include "figures/table.h"
 
 namespace lockstep::figures::eventual {
 namespace {
@@ -122,7 +122,7 @@ private:
                 ? fmt::format("Each replica shows the {unit} in which the update arrived.",
                               fmt::arg("unit", waveUnit(world_)))
                 : "Each cell is a replica. Darker cells were reached earlier.";
-        mark.label("key", key, {0, 26}, size::small, Weight::regular, Ink::muted);
+        addMuted(mark, "key", key, {0, 26});
     }
 
     // The first wave darkest.
@@ -194,40 +194,27 @@ Phrase reachedText(const core::World& world) {
 }
 
 void addWaves(Figure& figure, const core::World& world, const Rect& area) {
-    const auto reached = serversByWave(world);
+    auto reached = serversByWave(world);
     const std::uint32_t last = reached.rbegin()->first;
     const std::string unit = waveUnit(world);
     const std::string title = "Replicas newly reached in each " + unit;
     Mark& head = addMark(figure, "waves", Role::note, area.corner(), title + '.');
     head.write("title", title, {0, 14}, size::label, Weight::semibold, Ink::text);
-    const double base = area.height - 18;
-    head.add("base", segment({0, base}, {area.width, base}), stroked(Ink::line, 1));
     const double wide = std::clamp(area.width / (last + 1.0), 16.0, 54.0);
     const auto shown = static_cast<std::uint32_t>(area.width / wide + 0.01);
     const std::uint32_t first = last + 1 > shown ? last + 1 - shown : 0;
-    if (first > 0) {
-        head.write("earlier", text::grouped(first) + " earlier " + unit + (first == 1 ? "" : "s"),
-                   {area.width, 14}, size::small, Weight::regular, Ink::muted, Anchor::end)
-            .reveals = "reached";
-    }
-    std::size_t most = 1;
-    for (const auto& [wave, count] : reached)
-        most = std::max(most, count);
-    for (const auto& [wave, count] : reached) {
-        if (wave < first || count == 0) continue;
-        const double high = std::max(2.0, (base - 38) * double(count) / double(most));
-        Mark& mark = addMark(figure, {"wave", wave}, Role::note,
-                             {area.x + wide * (wave - first), area.y + base},
-                             fmt::format("The update reached {} in {} {}.",
-                                         text::count(count, "replica"), unit, wave));
-        mark.reveals = "reached";
-        mark.add("bar", Box{{2, -high, wide - 4, high}, 2}, filled(Ink::request));
-        if (wide >= 22 || count == most)
-            mark.write("count", std::to_string(count), {wide / 2, -high - 4}, size::small,
-                       Weight::semibold, Ink::text, Anchor::middle);
-        mark.write("number", std::to_string(wave), {wide / 2, 14}, size::small, Weight::regular,
-                   Ink::muted, Anchor::middle);
-    }
+    addOmitted(figure, first, "earlier " + unit, {area.right(), area.y + 10}, Anchor::end,
+               "reached");
+    std::vector<HistogramBar> bars;
+    for (std::uint32_t wave = first; wave <= last; ++wave)
+        bars.push_back({{"wave", wave},
+                        reached[wave],
+                        std::to_string(wave),
+                        Ink::request,
+                        fmt::format("The update reached {} in {} {}.",
+                                    text::count(reached[wave], "replica"), unit, wave)});
+    addHistogramBars(figure, bars,
+                     {area.x, area.y + 20, wide * (last + 1 - first), area.height - 20}, "reached");
 }
 
 void addField(Figure& figure, const Moment& moment, const Rect& area) {

@@ -8,5 +8,5 @@ add_library(lockstep_figures_maelstrom STATIC
   step_panel.cpp
   traffic.cpp)
 target_link_libraries(lockstep_figures_maelstrom
-  PUBLIC lockstep_figures_catalog
+  PUBLIC lockstep_figures_tables
   PRIVATE lockstep_maelstrom)

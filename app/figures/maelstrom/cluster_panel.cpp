@@ -106,14 +106,12 @@ Rect addPlate(Mark& mark, const Phrase& status, std::vector<StateRow> rows, cons
                      filled(Ink::lit))
                 .reveals = stateFact;
         }
-        mark.label("member" + key, rows[i].name, {-width / 2, y}, size::small, Weight::regular,
-                   Ink::muted, Anchor::start);
+        addMuted(mark, "member" + key, rows[i].name, {-width / 2, y}, Anchor::start);
         mark.label("value" + key, revealing(stateFact, rows[i].value, "?"), {width / 2, y},
                    size::small, Weight::semibold, Ink::text, Anchor::end);
     }
     if (omitted == 0) return plate;
-    mark.label("more", '+' + std::to_string(omitted), {-20, plate.y - 7}, size::small,
-               Weight::regular, Ink::muted, Anchor::end);
+    addMuted(mark, "more", '+' + std::to_string(omitted), {-20, plate.y - 7}, Anchor::end);
     return plate;
 }
 
@@ -129,12 +127,7 @@ void addNodeWithState(Figure& figure, const Scene& scene, ClusterLayout& layout,
     if (!world.nodes[id.index].isReady) node.ink = Ink::muted;
     if (world.hasFailed() && world.failedNode == id) node.ink = Ink::no;
     Mark& mark = addNode(figure, {"server", server.name}, node, label);
-    for (Part& piece : mark.parts) {
-        if (piece.key != "name") piece.reveals = statusFact;
-    }
-    Part blank = part("blank", Circle{{}, layout.radius}, outlined(Ink::panel, Ink::muted, 2));
-    blank.standsInFor = statusFact;
-    mark.parts.insert(mark.parts.begin(), std::move(blank));
+    concealState(mark, statusFact);
     mark.lit = status != statusOf(scene.before, id) ||
                (world.activity.number != scene.before.activity.number && world.activity.node == id);
     if (mark.lit) {
@@ -192,14 +185,13 @@ void addClient(Figure& figure, const Scene& scene, const ClusterLayout& layout, 
     addCard(mark, card, {}, mark.lit);
     const std::string name = clientLabel(scene, request);
     if (!layout.hasClientCards) {
-        mark.label("client", elided(name, card.width - 2, size::small), {}, size::small,
-                   Weight::regular, Ink::muted);
+        addMuted(mark, "client", elided(name, card.width - 2, size::small), {});
         return;
     }
     const double x = card.x + boxPadding;
     const double width = card.width - 2 * boxPadding;
-    mark.label("client", elided("client " + name, width, size::small), {x, -textLine}, size::small,
-               Weight::regular, Ink::muted, Anchor::start);
+    addMuted(mark, "client", elided("client " + name, width, size::small), {x, -textLine},
+             Anchor::start);
     mark.label("request", fittedRequest(scene.after, request, width), {x, 0}, size::small,
                Weight::regular, Ink::text, Anchor::start);
     addOutcome(mark, scene.after, index, {x, textLine}, width);
@@ -249,7 +241,7 @@ void addService(Figure& figure, const Scene& scene, const std::string& name,
     mark.tip = mark.description + revealing(stateFact, values);
     mark.add("body", Box{node.plate, 6}, outlined(Ink::accent.soft(), Ink::accent, 2));
     mark.label("name", name, {0, -7}, size::label, Weight::bold, Ink::text);
-    mark.label("keys", count, {0, 8}, size::small, Weight::regular, Ink::muted);
+    addMuted(mark, "keys", count, {0, 8});
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "figures/maelstrom/scene.h"
+#include "figures/table.h"
 
 namespace lockstep::figures::maelstrom {
 namespace {
@@ -112,6 +113,8 @@ public:
           evidence_(evidenceIn(scene.after)),
           rows_(chooseRows(scene, evidence_,
                            static_cast<std::size_t>((area.height - historyHeader) / historyRow))) {
+        // The last line counts the requests that are left out.
+        if (rows_.size() < requests_.size()) rows_ = chooseRows(scene, evidence_, rows_.size() - 1);
         for (const ServerId id : scene.after.cluster.servers())
             requestX_ = std::max(requestX_, nodeX + textWidth(scene.label(id), size::small) + 10);
         requestX_ = std::min(requestX_, area.width * 0.4);
@@ -138,11 +141,14 @@ public:
         header.add("rule", segment({0, historyHeader - 2}, {area_.width, historyHeader - 2}),
                    stroked(Ink::line, 1));
         if (rows_.empty()) {
-            header.label("empty", "No requests yet.", {0, historyHeader + historyRow / 2},
-                         size::small, Weight::regular, Ink::muted, Anchor::start);
+            addMuted(header, "empty", "No requests yet.", {0, historyHeader + historyRow / 2},
+                     Anchor::start);
         }
         for (std::size_t row = 0; row < rows_.size(); ++row)
             addRow(figure, row);
+        const double y = historyHeader + historyRow * (static_cast<double>(rows_.size()) + 0.5);
+        addOmitted(figure, requests_.size() - rows_.size(), "other request", {area_.x, area_.y + y},
+                   Anchor::start);
     }
 
 private:

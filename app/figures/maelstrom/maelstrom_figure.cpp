@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The diagram of Maelstrom nodes: the cluster, the current step and the clients' history.
 #include <algorithm>
-#include <functional>
 
 #include "base/message.h"
 #include "figures/graph.h"
@@ -39,23 +38,6 @@ std::vector<double> measureServices(const AnyWorld& world) {
     return {static_cast<double>(servicesUsed(world.as<protocol::World>()).size())};
 }
 
-std::function<void(Mark&)> pillIcon(const char* text, Ink ink) {
-    return [=](Mark& mark) { addPill(mark, "pill", text, {}, ink); };
-}
-
-std::function<void(Mark&)> messageIcon(PacketLook look) {
-    return packetIcon(look, inkOfPacket(look), largePacket);
-}
-
-void addChangeIcon(Mark& mark) {
-    mark.add("changed", Box{around({}, {56, 16}), 4}, filled(Ink::lit));
-    mark.label("value", "value 7", {}, size::small, Weight::semibold, Ink::text);
-}
-
-void addNeighborIcon(Mark& mark) {
-    mark.add("line", segment({-36, 0}, {36, 0}), stroked(Ink::line, 3.5));
-}
-
 void addOverlapIcon(Mark& mark) {
     mark.add("first", Box{{-26, -12, 32, 10}, 1}, filled(Ink::request));
     mark.add("second", Box{{-6, 2, 32, 10}, 1}, outlined(Ink::request.soft(), Ink::request, 1));
@@ -65,14 +47,13 @@ Figure maelstromLegend(Size room) {
     return legendOf(
         "Maelstrom nodes",
         {{"CLUSTER",
-          {{"Node", "with its last state line below it",
-            [](Mark& mark) { addServerShape(mark, true, 19, "n0"); }},
-           {"Down", "crashed, and its memory is lost",
-            [](Mark& mark) { addServerShape(mark, false, 19, "n1"); }},
-           {"Changed", "a value that this step changed", addChangeIcon},
+          {{"Node", "with its last state line below it", serverIcon("n0", true)},
+           {"Down", "crashed, and its memory is lost", serverIcon("n1", false)},
+           {"Changed", "a value that this step changed",
+            shapeIcon(Box{around({}, {56, 16}), 4}, filled(Ink::lit), "value 7")},
            {"Client", "its latest request and the response", pillIcon("client c1", Ink::muted)},
            {"Service", "a key-value store that nodes can call", pillIcon("lin-kv", Ink::accent)},
-           {"Neighbors", "suggested by the broadcast topology", addNeighborIcon},
+           {"Neighbors", "suggested by the broadcast topology", lineIcon(Ink::line, 3.5)},
            {"Overlap", "the order of requests and responses", addOverlapIcon}}},
          {"MESSAGES",
           {{"Message", "in flight, labeled with its type", messageIcon(PacketLook::request)},

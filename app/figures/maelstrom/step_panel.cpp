@@ -142,18 +142,17 @@ public:
         title.label("title", section_.title, {}, size::small, Weight::bold, Ink::text,
                     Anchor::start);
         if (shares.size() < section_.lines.size()) {
-            title.label("count",
-                        text::message(isLog_ ? "last {shown} of {all} lines" : "{shown} of {all}",
-                                      {{"shown", shares.size()}, {"all", section_.lines.size()}}),
-                        {width_, 0}, size::small, Weight::regular, Ink::muted, Anchor::end);
+            addMuted(title, "count",
+                     text::message(isLog_ ? "last {shown} of {all} lines" : "{shown} of {all}",
+                                   {{"shown", shares.size()}, {"all", section_.lines.size()}}),
+                     {width_, 0}, Anchor::end);
         }
         Mark& mark = addMark(figure, {"step", section_.key}, Role::note, Layer::nodes,
                              corner + Point{0, sectionTitleHeight + textLine / 2});
         mark.reveals = section_.fact;
         mark.description = fullText();
         if (entries_.empty()) {
-            mark.label("empty", section_.ifEmpty, {}, size::small, Weight::regular, Ink::muted,
-                       Anchor::start);
+            addMuted(mark, "empty", section_.ifEmpty, {}, Anchor::start);
         }
         double y = 0;
         for (std::size_t i = 0; i < shares.size(); ++i) {
@@ -204,8 +203,7 @@ private:
     void addEntry(Mark& mark, const StepEntry& entry, std::size_t maxLines, double& y) const {
         const auto nextKey = [&] { return std::to_string(mark.parts.size()); };
         if (!entry.prefix.empty()) {
-            mark.label(nextKey(), entry.prefix, {0, y}, size::small, Weight::regular, Ink::muted,
-                       Anchor::start);
+            addMuted(mark, nextKey(), entry.prefix, {0, y}, Anchor::start);
         }
         const char* instead = "?";
         for (std::string& line : linesOf(entry, maxLines)) {
@@ -294,7 +292,7 @@ Panel stepPanel(const Scene& scene) {
     return {"step",
             {{Dock::right, {minStepWidth, height + 3 * textLine}, {340, height + 10 * textLine}},
              {Dock::bottom, {minStepWidth, height}, {340, height + 6 * textLine}}},
-            [scene](Figure& figure, const Rect& area) { drawStep(figure, scene, area); },
+            drawWith(drawStep, scene),
             world.hasFailed() ? PanelKind::essential : PanelKind::optional};
 }
 

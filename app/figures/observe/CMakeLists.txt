@@ -2,4 +2,4 @@
 add_library(lockstep_figures_observe STATIC alerts.cpp faults.cpp log.cpp metrics.cpp
   observe_figure.cpp overview.cpp service_graph.cpp trace_rows.cpp waterfall.cpp)
 target_link_libraries(lockstep_figures_observe
-  PUBLIC lockstep_figures_catalog PRIVATE lockstep_observe)
+  PUBLIC lockstep_figures_tables PRIVATE lockstep_observe)

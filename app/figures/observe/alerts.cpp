@@ -179,8 +179,7 @@ void addScore(Figure& figure, const shop::World& world, const Rect& area) {
                          bool isBad) {
         const Phrase shown = score.incidents == 0 ? "–" : revealing(fact, value, "?");
         mark.label(fact, shown, {x, y}, size::title, Weight::bold, isBad ? Ink::no : Ink::text);
-        mark.label(std::string(fact) + "-label", label, {x, y + 19}, size::small, Weight::regular,
-                   Ink::muted);
+        addMuted(mark, std::string(fact) + "-label", label, {x, y + 19});
         mark.description += " " + shown + (' ' + label + '.');
         x += area.width / 3;
     };

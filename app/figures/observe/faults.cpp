@@ -3,6 +3,7 @@
 // panel of their own, which a lesson leaves out when the learner has to find them.
 #include <fmt/format.h>
 
+#include "figures/card.h"
 #include "figures/observe/scene.h"
 
 namespace lockstep::figures::observe {
@@ -19,10 +20,8 @@ void addFaults(Figure& figure, const shop::World& world, const Rect& area) {
     if (faults.empty()) return;
     const std::string all = "Injected faults: " + text::join(faults, ", ");
     const bool fits = pillSize(all).width <= area.width;
-    Mark& mark = addMark(figure, "faults", Role::note, area.center(), all + '.');
-    mark.reveals = blameFact;
-    addPill(mark, "list", fits ? all : text::count(faults.size(), "injected fault"), {},
-            Ink::candidate);
+    const std::string shown = fits ? all : text::count(faults.size(), "injected fault");
+    addPillNote(figure, "faults", area.center(), {shown, Ink::candidate, blameFact}, all + '.');
 }
 
 }  // namespace lockstep::figures::observe

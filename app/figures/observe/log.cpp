@@ -6,13 +6,6 @@
 #include "observe/trace.h"
 
 namespace lockstep::figures::observe {
-namespace {
-
-std::string stampText(Duration since) {
-    return since.count() < 0 ? "−" + shortTime(-since) : shortTime(since);
-}
-
-}  // namespace
 
 void addLog(Figure& figure, const shop::World& world, shop::RequestNumber request,
             const Rect& area) {
@@ -28,7 +21,8 @@ void addLog(Figure& figure, const shop::World& world, shop::RequestNumber reques
     for (auto line = lines.begin(); line != lines.end(); ++line, x += pitch) {
         const shop::Span& span = world.span(line->span);
         const std::string name = world.setup->label(span.service);
-        const std::string stamp = stampText(line->stamp - world.request(request).began);
+        const Duration since = line->stamp - world.request(request).began;
+        const std::string stamp = since < Duration{} ? signedTime(since) : spanTime(since);
         const bool isEarly = std::any_of(line, lines.end(), [&](const shop::LogLine& later) {
             return later.span == span.parent;
         });

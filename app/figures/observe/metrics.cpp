@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The latency histogram, with the true 95th percentile and the estimate from its buckets.
 #include "figures/observe/scene.h"
+#include "figures/table.h"
 
 namespace lockstep::figures::observe {
 namespace {
@@ -35,40 +36,27 @@ void addPercentile(Figure& figure, const shop::Service& service, const Rect& lin
 void addHistogram(Figure& figure, const shop::World& world, const Rect& area) {
     constexpr double padding = 10;
     constexpr double footerHeight = 26;
-    constexpr double countWidth = 38;
-    constexpr double maxPitch = 56;
     const auto& buckets = world.services[0].shown.buckets();
     addCard(addMark(figure, "metrics", Role::decoration, Layer::backdrop), area,
             "Requests per latency bucket");
     std::uint64_t maxCount = 1;
-    double rangeWidth = 0;
+    for (const auto& bucket : buckets)
+        maxCount = std::max(maxCount, bucket.count);
+    ValueTable table{.noun = "bucket"};
     Duration lower{};
     for (const auto& bucket : buckets) {
-        maxCount = std::max(maxCount, bucket.count);
-        rangeWidth = std::max(rangeWidth, textWidth(bucketRange(lower, bucket.bound), size::small));
-        lower = bucket.bound;
-    }
-    const double left = padding + rangeWidth + 8;
-    const double width = area.width - left - countWidth - padding;
-    const double pitch = std::min(maxPitch, (area.height - cardTitleHeight - footerHeight) /
-                                                static_cast<double>(buckets.size()));
-    double y = area.y + cardTitleHeight + 2 + pitch / 2;
-    lower = {};
-    for (const auto& bucket : buckets) {
         const std::string range = bucketRange(lower, bucket.bound);
-        Mark& mark = addMark(figure, {"bucket", bucket.bound.count()}, Role::note, {area.x, y},
-                             text::count(bucket.count, "request") + " took " + range + '.');
-        mark.label("bound", range, {left - 8, 0}, size::small, Weight::regular, Ink::text,
-                   Anchor::end);
-        Rect bar{left, -pitch * 0.36, width, pitch * 0.72};
-        mark.add("room", Box{bar, 3}, stroked(Ink::line, 1));
-        bar.width *= static_cast<double>(bucket.count) / static_cast<double>(maxCount);
-        if (bucket.count > 0) mark.add("bar", Box{bar, 3}, filled(Ink::follower));
-        mark.label("count", std::to_string(bucket.count), {left + width + 6, 0}, size::small,
-                   Weight::semibold, Ink::text, Anchor::start);
-        y += pitch;
+        const double share = static_cast<double>(bucket.count) / static_cast<double>(maxCount);
+        table.rows.push_back(
+            {{"bucket", bucket.bound.count()}, range, std::to_string(bucket.count)});
+        table.rows.back().meter = Meter{share, Ink::follower};
+        table.rows.back().description =
+            text::count(bucket.count, "request") + " took " + range + '.';
         lower = bucket.bound;
     }
+    addTable(figure, table,
+             {area.x + 4, area.y + cardTitleHeight + 2, area.width - 8,
+              area.height - cardTitleHeight - footerHeight});
     addPercentile(
         figure, world.services[0],
         {area.x + padding, area.bottom() - footerHeight, area.width - 2 * padding, footerHeight});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/legend.h"
 #include "figures/observe/scene.h"
+#include "figures/table.h"
 #include "observe/skew.h"
 
 namespace lockstep::figures::observe {
@@ -61,9 +62,6 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
     const auto essentialIf = [](bool is) {
         return is ? PanelKind::essential : PanelKind::optional;
     };
-    const auto drawWith = [&world](auto* add) {
-        return [&world, add](Figure& figure, const Rect& area) { add(figure, world, area); };
-    };
     const auto drawGraph = [&moment, request, aboutTrace](Figure& figure, const Rect& area) {
         addServiceGraph(figure, moment, request, aboutTrace, area);
     };
@@ -73,29 +71,34 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
     trace.placements = {{Dock::center, {340, 152}, {600, 200}}};
     trace.kind = essentialIf(aboutTrace);
     const auto buckets = static_cast<double>(world.services[0].shown.buckets().size());
-    const double bars = 50 + 14 * buckets;
+    const double bars = 50 + minTableRow * buckets;
     return {
         {"services", {{Dock::top, {372, 160}, {680, 224}}}, drawGraph, essentialIf(!aboutClocks)},
         std::move(trace),
         {"histogram",
-         {{Dock::right, {240, bars}, {250, bars + 8 * buckets}},
-          {Dock::center, {340, bars}, {600, bars + 16 * buckets}}},
-         drawWith(addHistogram),
+         {{Dock::right, {240, bars}, {250, bars + 6 * buckets}},
+          {Dock::center, {340, bars}, {600, bars + 14 * buckets}}},
+         drawWith(addHistogram, std::cref(world)),
          essentialIf(aboutBuckets)},
         {"alerts",
          {{Dock::right, {270, 88}}, {Dock::center, {340, 88}, {600, 112}}},
-         drawWith(addAlerts),
+         drawWith(addAlerts, std::cref(world)),
          essentialIf(aboutAlerts)},
         {"budget",
          {{Dock::right, {240, 46}}, {Dock::bottom, {340, 46}, {600, 64}}},
-         drawWith(addBudget),
+         drawWith(addBudget, std::cref(world)),
          PanelKind::optional},
-        aboutAlerts ? Panel{"score", {{Dock::bottom, {340, 72}, {600, 84}}}, drawWith(addScore)}
+        aboutAlerts ? Panel{"score",
+                            {{Dock::bottom, {340, 72}, {600, 84}}},
+                            drawWith(addScore, std::cref(world))}
                     : Panel{"log",
                             {{Dock::bottom, {340, 72}}, {Dock::center, {340, 72}}},
                             drawLog,
                             essentialIf(aboutClocks)},
-        {"faults", {{Dock::bottom, {340, 18}}}, drawWith(addFaults), PanelKind::optional}};
+        {"faults",
+         {{Dock::bottom, {340, 18}}},
+         drawWith(addFaults, std::cref(world)),
+         PanelKind::optional}};
 }
 
 Diagram diagram(const Moment& moment, const ViewState& view) {
@@ -134,10 +137,9 @@ Figure legend(Size room) {
             [](Mark& mark) {
                 mark.label("shift", "+40 ms", {}, size::small, Weight::semibold, Ink::candidate);
             }},
-           {"Request", "carries the traceparent header",
-            packetIcon(PacketLook::request, Ink::request)},
-           {"Response", "the caller continues", packetIcon(PacketLook::yes, Ink::yes)},
-           {"Error", "the caller fails as well", packetIcon(PacketLook::no, Ink::no)}}}},
+           {"Request", "carries the traceparent header", messageIcon(PacketLook::request)},
+           {"Response", "the caller continues", messageIcon(PacketLook::yes)},
+           {"Error", "the caller fails as well", messageIcon(PacketLook::no)}}}},
         room, {.mostColumns = 2});
 }
 

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "figures/observe/scene.h"
+#include "figures/table.h"
 
 namespace lockstep::figures::observe {
 namespace {
@@ -64,10 +65,8 @@ void addServiceTable(Figure& figure, const Step& step, const Rect& area) {
     const auto baseline = [](std::size_t row) {
         return 12 + tableRowHeight * static_cast<double>(row + 1);
     };
-    if (shown < totals.size()) {
-        head.write("more", "and " + text::count(totals.size() - shown, "more service"),
-                   {0, baseline(shown)}, size::small, Weight::regular, Ink::muted);
-    }
+    addOmitted(figure, totals.size() - shown, "more service",
+               {area.x, area.y + baseline(shown) - 4}, Anchor::start);
     for (std::size_t i = 0; i < shown; ++i) {
         const ServiceTotals& service = totals[i];
         const std::string& name = step.name(service.id);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <cmath>
 
+#include "figures/axis.h"
+#include "figures/card.h"
 #include "figures/observe/trace_rows.h"
 #include "kernel/characters.h"
 #include "observe/trace.h"
@@ -210,10 +212,8 @@ private:
     void addNow() {
         if (!request_.open) return;
         const double top = area_.y + headHeight;
-        Mark& mark = addMark(figure_, "now", Role::decoration, Layer::links,
-                             {xOf(trace_[request_.firstSpan].ended), top});
-        mark.add("line", segment({}, {0, area_.bottom() - 14 - top}), stroked(Ink::accent, 1.4));
-        mark.label("label", "now", {0, -7}, size::small, Weight::semibold, Ink::accent);
+        addNowLine(figure_, "now", {xOf(trace_[request_.firstSpan].ended), top + 2},
+                   area_.bottom() - 16 - top);
     }
 
     // Fills the parts of a bar that are on the critical path. Returns the longest of them.
@@ -245,13 +245,12 @@ private:
     // Writes the first label that fits between two times.
     void addBarLabel(Mark& mark, const std::string& key, lockstep::Time from, lockstep::Time to,
                      const std::vector<std::string>& labels, Ink ink, std::string_view fact) const {
-        for (const std::string& label : labels) {
-            if (textWidth(label, size::small, Weight::semibold) > xOf(to) - xOf(from) - 6) continue;
-            mark.label(key, revealing(fact, label), {(xOf(from) + xOf(to)) / 2, 0}, size::small,
-                       Weight::semibold, ink)
-                .reveals = criticalFact;
-            return;
-        }
+        const std::string label =
+            firstThatFits(labels, xOf(to) - xOf(from) - 6, size::small, Weight::semibold);
+        if (label.empty()) return;
+        mark.label(key, revealing(fact, label), {(xOf(from) + xOf(to)) / 2, 0}, size::small,
+                   Weight::semibold, ink)
+            .reveals = criticalFact;
     }
 
     // Says inside a bar what the span was doing: its own work, or waiting for a child.
@@ -418,8 +417,7 @@ std::string spanTime(Duration time) {
     const double seconds = static_cast<double>(time.count()) / 1e6;
     if (time > Duration{} && time < std::chrono::milliseconds(1))
         return std::to_string(time.count()) + " µs";
-    if (seconds < 1000) return shortTime(time);
-    if (seconds < 7200) return text::decimal(seconds / 60, 0) + " min";
+    if (seconds < 7200) return shortTime(time);
     if (seconds < 172'800) return text::decimal(seconds / 3600, 1) + " h";
     return text::decimal(seconds / 86'400, 1) + " days";
 }

@@ -35,28 +35,21 @@ Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
     if (world.dials.multi) diagram.panels.push_back(slotsPanel(moment, extent));
     diagram.panels.push_back(phasesPanel(moment, extent, attempts));
     // The first row of the slot table also shows what is chosen.
-    diagram.panels.push_back(
-        {"observer",
-         {{Dock::bottom, {360, 26}, {360, 30}}},
-         [moment](Figure& figure, const Rect& area) { addObserver(figure, moment, area); },
-         world.dials.multi ? PanelKind::optional : PanelKind::essential});
+    diagram.panels.push_back({"observer",
+                              {{Dock::bottom, {360, 26}, {360, 30}}},
+                              drawWith(addObserver, moment),
+                              world.dials.multi ? PanelKind::optional : PanelKind::essential});
     diagram.panels.push_back(ballotsPanel(moment, attempts));
     return diagram;
 }
 
 // Two of three have accepted.
 void emblem(Mark& mark) {
-    const Point acceptors[] = {{-38, 0}, {0, 0}, {38, 0}};
-    mark.add("majority", softHull({acceptors[0], acceptors[1]}, 21),
+    mark.add("majority", Box{{-59, -21, 80, 42}, 21},
              outlined(Ink::yes.soft(), Ink::yes, 2, Dash::dashed));
-    for (int i = 0; i < 3; ++i) {
-        const std::string key = std::to_string(i);
-        const bool accepted = i < 2;
-        mark.add("acceptor" + key, Circle{acceptors[i], 14},
-                 accepted ? filled(Ink::yes) : outlined(Ink::follower.soft(), Ink::follower, 2.4));
-        if (accepted)
-            mark.add("check" + key, checkGlyph(acceptors[i], 14), stroked(Ink::yes.on(), 3));
-    }
+    addVerdictDisc(mark, {-38, 0}, 14, Ink::yes, "first-");
+    addVerdictDisc(mark, {}, 14, Ink::yes, "second-");
+    mark.add("third", Circle{{38, 0}, 14}, outlined(Ink::follower.soft(), Ink::follower, 2.4));
 }
 
 }  // namespace
@@ -126,8 +119,7 @@ void addAnswerArrow(Mark& mark) { addArrow(mark, Dash::dashed, -1); }
 
 void addRefusal(Mark& mark) {
     mark.add("way", segment({34, -6}, {-22, 5}), stroked(Ink::series(0), 1.8, Dash::dashed));
-    mark.add("disc", Circle{{-27, 6}, 6}, filled(Ink::no));
-    mark.add("cross", crossGlyph({-27, 6}, 6), stroked(Ink::no.on(), 1.6));
+    addVerdictDisc(mark, {-27, 6}, 6, Ink::no);
 }
 
 void addLost(Mark& mark) {
@@ -158,19 +150,6 @@ void addQuorumIcon(Mark& mark) {
     mark.add("missing", Circle{{8, 0}, 5}, stroked(Ink::muted, 1.3));
 }
 
-void addObserverMark(Mark& mark) {
-    mark.add("bar", Box{around({}, {78, 28}), 7}, outlined(Ink::leader.soft(), Ink::leader, 1.6));
-    mark.write("words", "x is chosen", {0, 4}, size::small, Weight::semibold, Ink::leader,
-               Anchor::middle);
-}
-
-void addGap(Mark& mark) {
-    mark.add("cell", Box{around({}, {48, 24}), 5},
-             outlined(Ink::candidate.soft(), Ink::candidate, 1.6, Dash::dashed));
-    mark.write("words", "gap", {0, 4}, size::small, Weight::semibold, Ink::candidate,
-               Anchor::middle);
-}
-
 void addExecuted(Mark& mark) {
     mark.add("cell", Box{around({-14, 0}, {40, 24}), 5},
              outlined(Ink::leader.soft(), Ink::leader, 1.6));
@@ -196,12 +175,14 @@ Figure legend(Size room) {
               {"Reply", "Promise or Accepted", packet(PacketLook::yes)},
               {"Reject", "a higher ballot was promised", packet(PacketLook::no)},
               {"Lost", "the message never arrived", addLost},
-              {"Observer", "sees what no single server knows", addObserverMark}}},
+              {"Observer", "sees what no single server knows",
+               boxIcon({78, 28}, Ink::leader, "x is chosen")}}},
             {"SEQUENCE DIAGRAM AND LOG",
              {{"Request", "delivered to an acceptor", addRequestArrow},
               {"Reply", "delivered to a proposer or learner", addAnswerArrow},
               {"Reject", "delivered to a proposer", addRefusal},
-              {"Gap", "an undecided slot before a chosen one", addGap},
+              {"Gap", "an undecided slot before a chosen one",
+               boxIcon({48, 24}, Ink::candidate, "gap", Dash::dashed)},
               {"Executed", "every slot up to this line", addExecuted}}},
         },
         room);

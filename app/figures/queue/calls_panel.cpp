@@ -154,8 +154,7 @@ private:
             Mark& mark = addMark(figure_, {"response", event.fields[0].value, stage},
                                  Role::decoration, Layer::packets, middle + offset);
             mark.flight = Flight{route.to + offset, mark.place, figure_.time, figure_.time};
-            mark.add("disc", Circle{{}, 8}, filled(Ink::yes));
-            mark.add("check", checkGlyph({}, 8), stroked(Ink::yes.on(), 1.8));
+            addVerdictDisc(mark, {}, 8, Ink::yes);
         }
     }
 

@@ -23,8 +23,8 @@ void addDeadLetterQueue(Figure& figure, const Step& step, const Rect& box, doubl
     mark.label("title", "Dead-letter queue", {tray.x + 10, tray.y + 17}, size::label, Weight::bold,
                Ink::text, Anchor::start);
     if (const auto& receives = world.settings.receives) {
-        mark.label("rule", "after " + text::count(*receives, "attempt"), {tray.x + 10, tray.y + 34},
-                   size::small, Weight::regular, Ink::muted, Anchor::start);
+        addMuted(mark, "rule", "after " + text::count(*receives, "attempt"),
+                 {tray.x + 10, tray.y + 34}, Anchor::start);
     }
     std::vector<Token> tokens;
     const std::size_t wanted = std::min<std::size_t>(queue.dead, maxTokens);

@@ -38,10 +38,6 @@ Figure queueLegend(Size room) {
             addTokenShape(mark, {{}, text, {}, ink, isDashed, key}, largeToken);
         };
     };
-    const auto ring = [](Mark& mark) {
-        mark.add("track", Circle{{}, 15}, stroked(Ink::line, 3));
-        mark.add("left", Arc{{}, 15, 0, 250}, stroked(Ink::candidate, 3));
-    };
     return legendOf(
         "Message queues",
         {{"CALLS",
@@ -49,7 +45,8 @@ Figure queueLegend(Size room) {
            {"Blocked thread", "waiting for the next service", token("7", Ink::candidate, true)}}},
          {"MESSAGES",
           {{"Message", "numbered in the order it was sent", token("8", Ink::request)},
-           {"Visibility timeout", "when it expires, the message is redelivered", ring},
+           {"Visibility timeout", "when it expires, the message is redelivered",
+            timerIcon(Ink::candidate)},
            {"No longer held", "acknowledged early, or timed out", token("8", Ink::request, true)},
            {"Poison message", "fails on every attempt", token("7!", Ink::no)},
            {"Message with a key", "the key selects the partition",

@@ -223,8 +223,7 @@ private:
         const core::Line& line = queue_.lines[partition];
         const std::size_t capacity = rows == 1 ? world_.settings.limit.value_or(0) : 0;
         if (line.waiting == 0 && capacity == 0) {
-            mark.label("empty", "empty", tray.center() + Point{0, rows > 1 ? 7.0 : 0.0},
-                       size::small, Weight::regular, Ink::muted)
+            addMuted(mark, "empty", "empty", tray.center() + Point{0, rows > 1 ? 7.0 : 0.0})
                 .reveals = "waiting";
         }
         const Rect cells{tray.x + 3, tray.y + title, tray.width - 6, tray.height - title - 2};
@@ -295,7 +294,7 @@ private:
         Token token = queuedToken(number, "is hidden until it is acknowledged or times out");
         token.text = revealing("SERVER.message", token.text.text, "?");
         if (hidden) {
-            const Countdown timeout{hidden->until.started.count(), hidden->until.due.count()};
+            const Countdown timeout = countdownOf(hidden->until);
             if (ring > 0) addTimerRing(mark, "visibility", center, ring, timeout, Ink::candidate);
             if (ring == 0) token.timer = timeout;
         } else {
@@ -333,7 +332,7 @@ private:
         mark.lit = step_.before.queue.consumers[id.index].message != consumer.message;
         if (consumer.next.running && !consumer.acknowledges) {
             mark.add("work", Arc{{}, node.radius}, stroked(Ink::request, 5)).countdown =
-                Countdown{consumer.next.started.count(), consumer.next.due.count()};
+                countdownOf(consumer.next);
         }
         addLink(id, {{box_.right(), node.center.y}, node.center - Point{node.radius, 0}});
     }
@@ -363,8 +362,7 @@ private:
             Mark& ack = addMark(figure_, {"ack", name, acknowledged}, Role::decoration,
                                 Layer::packets, route.from + Point{4, 0});
             ack.flight = Flight{route.to, ack.place, figure_.time, figure_.time};
-            ack.add("disc", Circle{{}, 9}, filled(Ink::yes));
-            ack.add("check", checkGlyph({}, 9), stroked(Ink::yes.on(), 1.9));
+            addVerdictDisc(ack, {}, 9, Ink::yes);
         }
 
         const double offset = tokenHeight() / 2 + 12;
@@ -373,10 +371,8 @@ private:
                                    double y, Ink ink, std::string_view reveals = {}) {
             const std::string text = firstThatFitsPill(texts, distance(route.from, route.to));
             if (text.empty() || (y != 0 && !hasRoomAround)) return;
-            Mark& mark = addMark(figure_, {kind, name}, Role::note, Layer::labels,
-                                 middle + Point{0, y}, step_.label(id) + ": " + text + '.');
-            mark.reveals = reveals;
-            addPill(mark, "pill", text, {}, ink);
+            addPillNote(figure_, {kind, name}, middle + Point{0, y}, {text, ink, reveals},
+                        step_.label(id) + ": " + text + '.', Layer::labels);
         };
         if (isAckMissing) {
             addStatus("status", {"no acknowledgment", "no ack"}, hasRoomAround ? -offset : 0,
@@ -405,8 +401,7 @@ private:
                    Weight::semibold, Ink::text);
         const std::string service = shortTime(world_.settings.service);
         const bool isShort = textWidth(service + " each", size::small) <= 2 * radius_ + 10;
-        mark.label("service", isShort ? service + " each" : service, {0, -8}, size::small,
-                   Weight::regular, Ink::muted);
+        addMuted(mark, "service", isShort ? service + " each" : service, {0, -8});
         if (consumers_ == rows_) return;
         std::size_t busy = 0;
         for (std::size_t i = shownConsumers(); i < consumers_; ++i)

@@ -65,10 +65,10 @@ void drawLog(Figure& figure, const Moment& moment, const Rect& area) {
     const auto shown = std::count_if(
         log.begin(), log.end(), [](const LogEntry& entry) { return entry.id.kind() == "done"; });
     const auto earlier = static_cast<std::int64_t>(world.queue.done) - shown;
-    card.label("order",
-               earlier > 0 ? revealing("done", fmt::format("{} earlier", earlier))
-                           : Phrase("oldest first"),
-               {area.x + 10, y + 8}, size::small, Weight::regular, Ink::muted, Anchor::start);
+    addMuted(card, "order",
+             earlier > 0 ? revealing("done", fmt::format("{} earlier", earlier))
+                         : Phrase("oldest first"),
+             {area.x + 10, y + 8}, Anchor::start);
     for (std::size_t i = 0; i < log.size(); ++i) {
         const LogEntry& entry = log[i];
         Token token =
@@ -82,8 +82,8 @@ void drawLog(Figure& figure, const Moment& moment, const Rect& area) {
         mark.reveals = entry.verdict.reveals;
         mark.label("verdict", entry.verdict.text, {half + 5, -7}, size::small, Weight::bold,
                    entry.verdict.ink, Anchor::start);
-        mark.label("consumer", entry.consumer.empty() ? "unprocessed" : "by " + entry.consumer,
-                   {half + 5, 7}, size::small, Weight::regular, Ink::muted, Anchor::start);
+        addMuted(mark, "consumer", entry.consumer.empty() ? "unprocessed" : "by " + entry.consumer,
+                 {half + 5, 7}, Anchor::start);
     }
 }
 
@@ -139,7 +139,7 @@ std::optional<Note> waitNote(const core::World& world, const core::Answers& answ
 Panel logPanel(const Moment& moment) {
     return {"log",
             {{Dock::bottom, {415, 44}, {415, 48}}},
-            [moment](Figure& figure, const Rect& area) { drawLog(figure, moment, area); },
+            drawWith(drawLog, moment),
             PanelKind::optional};
 }
 

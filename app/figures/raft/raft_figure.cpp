@@ -184,10 +184,6 @@ std::function<void(Mark&)> server(Look look, const char* name) {
     return [=](Mark& mark) { addServerShape(mark, look, 19, name, "a word too long to fit"); };
 }
 
-std::function<void(Mark&)> packet(PacketLook look) {
-    return packetIcon(look, inkOfPacket(look), largePacket);
-}
-
 std::function<void(Mark&)> cell(bool committed, bool lit) {
     return [=](Mark& mark) { addCell(mark, {2, "x=7", committed, lit, 1}, {-24, -13, 48, 26}); };
 }
@@ -196,11 +192,6 @@ void addVotes(Mark& mark) {
     const Vote votes[] = {Vote::granted, Vote::coming, Vote::denied, Vote::open};
     for (int i = 0; i < 4; ++i)
         addVote(mark, std::to_string(i), votes[i], {votePitch * (i - 1.5), 0});
-}
-
-void addTimer(Mark& mark) {
-    mark.add("ground", Circle{{}, 17}, stroked(Ink::line, 3));
-    mark.add("arc", Arc{{}, 17, 0, 230}, stroked(Ink::follower, 3));
 }
 
 void addProgressMarks(Mark& mark) {
@@ -230,12 +221,12 @@ Figure legend(Size room) {
               {"Candidate", "requests votes", server(Look::candidate, "S2")},
               {"Leader", "accepts and replicates commands", server(Look::leader, "S3")},
               {"Down", "its term, vote, and log stay on disk", server(Look::down, "S4")},
-              {"Timer", "time until an election or heartbeat", addTimer},
+              {"Timer", "time until an election or heartbeat", timerIcon(Ink::follower)},
               {"Votes", "granted, in flight, denied, no reply", addVotes}}},
             {"MESSAGES",
-             {{"Request", "RequestVote or AppendEntries", packet(PacketLook::request)},
-              {"Accepted", "vote granted or entries stored", packet(PacketLook::yes)},
-              {"Rejected", "vote denied or entries rejected", packet(PacketLook::no)},
+             {{"Request", "RequestVote or AppendEntries", messageIcon(PacketLook::request)},
+              {"Accepted", "vote granted or entries stored", messageIcon(PacketLook::yes)},
+              {"Rejected", "vote denied or entries rejected", messageIcon(PacketLook::no)},
               {"Lost", "dropped by the network", addLostIcon},
               {"Cut link", "drops messages in this direction", addCutIcon},
               {"Partition", "no messages cross between groups", addSideIcon}}},

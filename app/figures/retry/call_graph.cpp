@@ -120,15 +120,15 @@ private:
         const ItemId id = layer == 0 ? ItemId("client") : ItemId("layer", layer + 1);
         Mark& mark = addNode(figure_, id, node, node.name + ": " + node.state + '.');
         if (!scene_.hasOneClient() || settings_.layers > 1 || !latest_ || !latest_->retry) return;
-        addTimerRing(mark, "backoff", {}, radius_ + 3.5,
-                     {latest_->retry->started.count(), latest_->retry->due.count()},
+        addTimerRing(mark, "backoff", {}, radius_ + 3.5, countdownOf(*latest_->retry),
                      Ink::candidate);
     }
 
     // One dot per client. Its ring runs out with its backoff.
     void addClientGroup() {
         const Size card{2 * clientHalfWidth_, 2 * radius_};
-        const std::string title = scene_.label("client", text::count(settings_.clients, "client"));
+        const std::string title =
+            labelOr(*world_.setup, "client", text::count(settings_.clients, "client"));
         Mark& mark = addMark(figure_, "client", Role::node, Layer::nodes, centerOf(0), title + '.');
         mark.add("body", Box{around({}, card), 12},
                  outlined(Ink::follower.soft(), Ink::follower, 2));
@@ -150,8 +150,8 @@ private:
                 mark.add(key, Circle{center, 0.38 * pitch},
                          outlined(Ink::panel, Ink::follower, 1.2));
             } else if (const auto& retry = call->second.retry) {
-                addTimerRing(mark, key + "-backoff", center, 0.33 * pitch,
-                             {retry->started.count(), retry->due.count()}, Ink::candidate);
+                addTimerRing(mark, key + "-backoff", center, 0.33 * pitch, countdownOf(*retry),
+                             Ink::candidate);
             } else {
                 addResult(mark, key, call->second.attempts.rbegin()->second.result, center,
                           0.38 * pitch);
@@ -185,8 +185,8 @@ private:
             addNode(figure_, {"server", world_.setup->name(serverAt(0))}, node,
                     node.name + (returnedError && !isFailing ? ": " : " is ") + node.state + '.');
         if (world_.served.running)
-            addTimerRing(mark, "service", {}, radius_ + 3.5,
-                         {world_.served.started.count(), world_.served.due.count()}, Ink::request);
+            addTimerRing(mark, "service", {}, radius_ + 3.5, countdownOf(world_.served),
+                         Ink::request);
     }
 
     // --- The queue ----------------------------------------------------------
@@ -420,10 +420,10 @@ private:
         const bool hasDuplicates = world_.doneAgain > 0;
         const bool isNamed = world_.setup->scenario.labels.contains("effects");
         if (isNamed || settings_.keys || (!settings_.arrivals && world_.done != world_.succeeded))
-            notes.push_back(
-                {"effects",
-                 fmt::format("{}: {}", scene_.label("effects", "executions"), world_.done),
-                 "effects", hasDuplicates ? Ink::no : Ink::text});
+            notes.push_back({"effects",
+                             fmt::format("{}: {}", labelOr(*world_.setup, "effects", "executions"),
+                                         world_.done),
+                             "effects", hasDuplicates ? Ink::no : Ink::text});
         if (world_.wasted > 0) {
             notes.push_back(
                 {"wasted", text::grouped(world_.wasted) + " answered too late", "wasted", Ink::no});

@@ -36,13 +36,8 @@ Figure legend(Size room) {
     const auto icon = [](Result result) {
         return [result](Mark& mark) { addResult(mark, "result", result, {}, 11); };
     };
-    const auto backoff = [](Mark& mark) {
-        addPill(mark, "wait", "wait 100 ms", {}, Ink::candidate);
-    };
-    const auto abandoned = [](Mark& mark) {
-        mark.add("card", Box{around({}, {9, 26}), 2},
-                 outlined(Ink::no.soft(), Ink::no, 1, Dash::dashed));
-    };
+    const Icon backoff = pillIcon("wait 100 ms", Ink::candidate);
+    const Icon abandoned = boxIcon({9, 26}, Ink::no, "", Dash::dashed);
     return legendOf("retries",
                     {{"",
                       {{"Pending", "the attempt has no response yet", icon(Result::pending)},
@@ -88,10 +83,7 @@ void emblem(Mark& mark) {
             wait.moveTo({from, low - 10}).curveTo({from, high}, {x, high}, {x, low - 10});
             mark.add("wait" + key, wait, stroked(Ink::muted, 2.2));
         }
-        const Ink ink = i == 3 ? Ink::yes : Ink::no;
-        mark.add("answer" + key, Circle{{x, low}, 10}, filled(ink));
-        mark.add("sign" + key, i == 3 ? checkGlyph({x, low}, 10) : crossGlyph({x, low}, 10),
-                 stroked(ink.on(), 2.4));
+        addVerdictDisc(mark, {x, low}, 10, i == 3 ? Ink::yes : Ink::no, key);
     }
 }
 

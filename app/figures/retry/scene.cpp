@@ -101,16 +101,13 @@ void addTimers(Scene& scene) {
 
 }  // namespace
 
-std::string Scene::label(const std::string& name, const std::string& fallback) const {
-    return world.setup->scenario.labels.contains(name) ? world.setup->label(name) : fallback;
-}
-
 std::string Scene::layerLabel(std::uint32_t layer) const {
-    if (layer == 0) return label("client", hasOneClient() ? "Client" : "Clients");
+    if (layer == 0) return labelOr(*world.setup, "client", hasOneClient() ? "Client" : "Clients");
     const std::string number = std::to_string(layer + 1);
-    if (layer < world.settings.layers) return label("layer" + number, "Layer " + number);
+    if (layer < world.settings.layers)
+        return labelOr(*world.setup, "layer" + number, "Layer " + number);
     const std::string& name = world.setup->name(serverAt(0));
-    return label(name, world.setup->scenario.derivedServers ? "Service" : name);
+    return labelOr(*world.setup, name, world.setup->scenario.derivedServers ? "Service" : name);
 }
 
 Scene sceneOf(const Moment& moment) {

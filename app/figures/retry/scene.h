@@ -57,8 +57,6 @@ struct Scene {
     Traffic responses = {};
 
     bool hasOneClient() const { return world.settings.clients == 1 && !world.settings.arrivals; }
-    // The label that the scenario gives a name, or else the fallback.
-    std::string label(const std::string& name, const std::string& fallback) const;
     // Layer 0 is the client, and the one below the last layer is the server. Scenarios can label
     // them as `client`, `layer2` and so on, and by the server's name.
     std::string layerLabel(std::uint32_t layer) const;

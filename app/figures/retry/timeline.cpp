@@ -331,8 +331,7 @@ private:
         Mark& lane = addMark(figure_, {"lane", "server"}, Role::decoration, Layer::links);
         lane.label("name", serverLabel(), {area_.x + 8, ground - 23}, size::label, Weight::bold,
                    Ink::text, Anchor::start);
-        lane.label("unit", "attempts", {area_.x + 8, ground - 9}, size::small, Weight::regular,
-                   Ink::muted, Anchor::start);
+        addMuted(lane, "unit", "attempts", {area_.x + 8, ground - 9}, Anchor::start);
         Mark& mark = addMark(
             figure_, "crowd", Role::note, {0, ground},
             revealing("peak", "The tallest spike has " + text::count(tallest, "attempt") + '.'));

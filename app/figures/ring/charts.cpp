@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/ring/charts.h"
-
+// Who has how many keys, how virtual nodes even out the shares, and how many keys a join moves.
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 
 #include "figures/ring/scene.h"
 #include "ring/placement.h"
@@ -19,10 +17,6 @@ constexpr std::size_t mostKeys = 2000;
 constexpr std::size_t mostScores = 200'000;
 
 const protocol::World& worldOf(const AnyWorld& world) { return world.as<protocol::World>(); }
-
-ChartLine line(const std::string& name, unsigned number) {
-    return {name, Ink::series(number), number, 0, {}, {}, {}};
-}
 
 struct Share {
     std::string server;
@@ -48,7 +42,7 @@ std::vector<Share> sharesOf(const protocol::World& world) {
 }
 
 ChartLine bar(const std::string& server, const char* gauge, double value) {
-    ChartLine one = line(server + ' ' + gauge, 0);
+    ChartLine one = chartLine(server + ' ' + gauge, 0);
     one.now = value;
     one.server = server;
     one.gauge = gauge;
@@ -69,7 +63,7 @@ WorldChart shareChart(const AnyWorld& any) {
     std::sort(shares.begin(), shares.end(),
               [](const Share& a, const Share& b) { return a.keys > b.keys; });
     chart.across = "Server rank (most keys first)";
-    chart.lines = {line("actual share", 0), line("fair share", 1)};
+    chart.lines = {chartLine("actual share", 0), chartLine("fair share", 1)};
     for (std::size_t i = 0; i < shares.size(); ++i) {
         const auto rank = static_cast<double>(i + 1);
         chart.lines[0].points.push_back({rank, shares[i].keys});
@@ -98,7 +92,8 @@ WorldChart spreadChart(const AnyWorld& any) {
     WorldChart chart;
     chart.across = "Virtual nodes per server";
     chart.logarithmic = true;
-    chart.lines = {line("max / mean", 0), line("std. dev. / mean", 1), line("theory: 1/√v", 2)};
+    chart.lines = {chartLine("max / mean", 0), chartLine("std. dev. / mean", 1),
+                   chartLine("theory: 1/√v", 2)};
     auto servers = protocol::serversOf(world);
     for (auto& server : servers)
         server.weight = 1;
@@ -161,8 +156,8 @@ WorldChart movedChart(const AnyWorld& any) {
     chart.unit = "% of keys";
     chart.across = "Servers before the join (N)";
     chart.logarithmic = true;
-    chart.lines = {line(scheme, 0), line("mod N", 1), line("theory: 1/(N+1)", 2),
-                   line("theory: N/(N+1)", 3)};
+    chart.lines = {chartLine(scheme, 0), chartLine("mod N", 1), chartLine("theory: 1/(N+1)", 2),
+                   chartLine("theory: N/(N+1)", 3)};
     for (const std::size_t count : {1U, 2U, 3U, 4U, 5U, 7U, 10U, 15U, 20U, 30U, 50U}) {
         if (shown.scheme == protocol::Scheme::rendezvous && count * mostKeys > mostScores / 2)
             break;
@@ -179,16 +174,9 @@ WorldChart movedChart(const AnyWorld& any) {
 }  // namespace
 
 std::vector<ChartSpec> charts() {
-    const auto spec = [](const char* id, const char* title, auto ofWorld) {
-        ChartSpec chart;
-        chart.id = id;
-        chart.title = title;
-        chart.ofWorld = ofWorld;
-        return chart;
-    };
-    return {spec("share", "Share of keys per server", shareChart),
-            spec("spread", "Load imbalance vs. virtual nodes", spreadChart),
-            spec("moved", "Keys moved when a server joins", movedChart)};
+    return {worldChart("share", "Share of keys per server", shareChart),
+            worldChart("spread", "Load imbalance vs. virtual nodes", spreadChart),
+            worldChart("moved", "Keys moved when a server joins", movedChart)};
 }
 
 }  // namespace lockstep::figures::ring

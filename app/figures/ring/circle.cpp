@@ -109,7 +109,8 @@ void addServerNames(Mark& mark, const Scene& scene, std::vector<Sector> sectors)
 
 void addBand(Figure& figure, const Scene& scene) {
     const auto sectors = sectorsOf(scene.placement(), mostSectors);
-    Mark band = markAt("ring", Role::decoration, Layer::nodes, scene.center, describe(scene.after));
+    Mark& band = addMark(figure, "ring", Role::decoration, Layer::nodes, scene.center,
+                         describe(scene.after));
     const double inner = scene.radius - bandHalf;
     const double outer = scene.radius + bandHalf;
     if (sectors.empty()) band.add("line", Circle{{}, scene.radius}, stroked(Ink::line, 1.5));
@@ -135,14 +136,13 @@ void addBand(Figure& figure, const Scene& scene) {
         band.add("unowned", Circle{{}, scene.radius}, stroked(Ink::line, 2 * bandHalf))
             .standsInFor = "owner.KEY";
     }
-    figure.marks.push_back(std::move(band));
 }
 
 // Each virtual node: a tick across the band, where its server's arc ends.
 void addTicks(Figure& figure, const Scene& scene) {
     const auto& points = scene.placement().ring.points();
     if (points.empty() || points.size() > mostTicks) return;
-    Mark mark = markAt("points", Role::decoration, Layer::nodes, scene.center);
+    Mark& mark = addMark(figure, "points", Role::decoration, Layer::nodes, scene.center);
     std::vector<Rect> taken;
     for (std::size_t i = 0; i < points.size(); ++i) {
         const double degrees = degreesOf(points[i].position);
@@ -165,7 +165,6 @@ void addTicks(Figure& figure, const Scene& scene) {
         }
         mark.add(std::move(label)).standsInFor = "owner.KEY";
     }
-    figure.marks.push_back(std::move(mark));
 }
 
 // The stretches that have another owner than before the step, outside the band.

@@ -34,7 +34,8 @@ void addDots(Figure& figure, const Scene& scene) {
         const auto owner = scene.placement().owners[key];
         const std::string name = keys.names.name(key);
         const bool isMoved = moved.count(key) != 0;
-        Mark mark = markAt({"key", name}, Role::entry, isMoved ? Layer::packets : Layer::table);
+        Mark& mark =
+            addMark(figure, {"key", name}, Role::entry, isMoved ? Layer::packets : Layer::table);
         mark.lit = isMoved;
         const double degrees = scene.degreesOf(keys.hashes[key]);
         // Keys that would lie on each other stand in rows, one further in than the other.
@@ -59,7 +60,6 @@ void addDots(Figure& figure, const Scene& scene) {
                 .standsInFor = "owner.KEY";
         }
         mark.description = describeKey(scene, name, owner);
-        figure.marks.push_back(std::move(mark));
     }
 }
 
@@ -144,8 +144,8 @@ void addDensity(Figure& figure, const Scene& scene) {
         for (protocol::KeyIndex key = 0; key < keys.size(); ++key)
             if (scene.placement().owners[key] == scene.picked) ++picked[binOf(key)];
     const double most = *std::max_element(all.begin(), all.end());
-    Mark mark = markAt("density", Role::decoration, scene.center,
-                       "Histogram of the hashes of " + counted(keys.size(), "key") + '.');
+    Mark& mark = addMark(figure, "density", Role::decoration, scene.center,
+                         "Histogram of the hashes of " + counted(keys.size(), "key") + '.');
     const double outer = scene.radius - bandHalf - 4;
     const auto bar = [&](const char* what, std::size_t bin, double count, Ink ink) {
         if (count <= 0) return;
@@ -160,7 +160,6 @@ void addDensity(Figure& figure, const Scene& scene) {
         bar("picked", bin, picked[bin], scene.ink(scene.picked));
         bar("moved", bin, moved[bin], Ink::text);
     }
-    figure.marks.push_back(std::move(mark));
 }
 
 }  // namespace

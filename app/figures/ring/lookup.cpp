@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "figures/ring/scene.h"
 #include "ring/lookup.h"

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
+#include "figures/count.h"
 #include "figures/legend.h"
-#include "figures/ring/charts.h"
 #include "figures/ring/scene.h"
 
 namespace lockstep::figures::ring {
@@ -144,17 +144,12 @@ void addHoldersIcon(Mark& mark) {
 }
 
 void addGainIcon(Mark& mark) {
-    mark.add("ground", Box{{-36, -5, 72, 10}, 3}, filled(Ink::panel));
-    mark.add("bar", Box{{-36, -5, 34, 10}, 3}, filled(Ink::series(0)));
+    addMeter(mark, {0.47, Ink::series(0)}, {-36, -5, 72, 10});
     mark.add("came", Box{{-14, -5, 12, 10}, 2}, outlined(Ink::series(1), Ink::text, 1.4));
     mark.add("lost", Box{{-2, -5, 14, 10}, 2}, stroked(Ink::text, 1, Dash::dashed));
 }
 
-void addShareIcon(Mark& mark) {
-    mark.add("ground", Box{{-36, -5, 72, 10}, 3}, filled(Ink::panel));
-    mark.add("bar", Box{{-36, -5, 48, 10}, 3}, filled(Ink::series(0)));
-    mark.add("fair", segment({2, -8}, {2, 8}), stroked(Ink::text, 1.5));
-}
+void addShareIcon(Mark& mark) { addMeter(mark, {0.67, Ink::series(0), 0.53}, {-36, -5, 72, 10}); }
 
 Figure legend(Size room) {
     return legendOf(

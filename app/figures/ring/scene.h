@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "figures/card.h"
+#include "figures/chart.h"
 #include "figures/count.h"
 #include "figures/panel.h"
 #include "ring/world.h"
@@ -85,6 +86,7 @@ void addLookup(Figure& figure, const Scene& scene);
 void addZero(Figure& figure, const Scene& scene);
 // The steps of the lookup as lines of text.
 void addRoute(Figure& figure, const Scene& scene, const Rect& area);
+std::vector<ChartSpec> charts();
 Panel sharesPanel(const Scene& scene);
 // The route of a lookup, or else what the last change moved.
 Panel detailsPanel(const Scene& scene);

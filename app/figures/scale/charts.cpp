@@ -5,10 +5,6 @@
 namespace lockstep::figures::scale {
 namespace {
 
-ChartLine line(const std::string& name, unsigned number) {
-    return {name, Ink::series(number), number, 0, {}, {}, {}};
-}
-
 // The measurements as points, and the law's curve through them.
 WorldChart lawChart(const AnyWorld& any) {
     const World& world = any.as<World>();
@@ -17,7 +13,7 @@ WorldChart lawChart(const AnyWorld& any) {
     chart.across = world.points.empty() ? "Workers" : "Load";
     const auto points = core::pointsOf(world);
     if (points.empty()) return chart;
-    ChartLine measured = line("measured", 1);
+    ChartLine measured = chartLine("measured", 1);
     measured.dots = true;
     double most = 1;
     for (const core::Measured& point : points) {
@@ -27,7 +23,7 @@ WorldChart lawChart(const AnyWorld& any) {
     measured.now = points.back().throughput;
     chart.lines.push_back(std::move(measured));
     if (!world.fitted.value) return chart;
-    ChartLine law = line("fitted USL", 0);
+    ChartLine law = chartLine("fitted USL", 0);
     constexpr int steps = 120;
     for (int i = 0; i <= steps; ++i) {
         const double load = 1 + (most - 1) * i / steps;
@@ -46,7 +42,7 @@ WorldChart waitChart(const AnyWorld& any) {
     chart.unit = "s";
     chart.across = "Utilization (%)";
     ChartLine wait =
-        line(isErlang(world) ? "predicted (Erlang C)" : "with exponential service times", 0);
+        chartLine(isErlang(world) ? "predicted (Erlang C)" : "with exponential service times", 0);
     for (int percent = 0; percent <= 95; percent += 5)
         wait.points.push_back({double(percent), waitWhenBusy(world, percent / 100.0)});
     const auto busy = core::averagesOf(world).busy;
@@ -62,8 +58,8 @@ WorldChart percentileChart(const AnyWorld& any) {
     WorldChart chart;
     chart.unit = "ms";
     chart.across = "Percentile";
-    ChartLine measured = line("measured", 0);
-    ChartLine truth = line("corrected", 1);
+    ChartLine measured = chartLine("measured", 0);
+    ChartLine truth = chartLine("corrected", 1);
     for (const double percent :
          {10.0, 20.0, 30.0, 40.0, 50.0, 60.0, 70.0, 80.0, 90.0, 95.0, 99.0}) {
         const auto one = core::measuredTime(world, percent);
@@ -78,18 +74,12 @@ WorldChart percentileChart(const AnyWorld& any) {
     return chart;
 }
 
-ChartSpec ofWorld(const char* id, const char* title, WorldChart (*chart)(const AnyWorld&)) {
-    ChartSpec spec{id, title, {}};
-    spec.ofWorld = chart;
-    return spec;
-}
-
 }  // namespace
 
 std::vector<ChartSpec> charts() {
-    return {ofWorld("law", "Throughput vs. load", lawChart),
-            ofWorld("waits", "Mean wait vs. utilization", waitChart),
-            ofWorld("percentiles", "Latency percentiles", percentileChart),
+    return {worldChart("law", "Throughput vs. load", lawChart),
+            worldChart("waits", "Mean wait vs. utilization", waitChart),
+            worldChart("percentiles", "Latency percentiles", percentileChart),
             {"queue", "Waiting jobs and busy workers", {"working", "waiting"}}};
 }
 

@@ -58,13 +58,11 @@ void Plot::note(const ItemId& id, Point value, const std::string& words) {
         .label("words", words, {12, down}, size::body, Weight::bold, Ink::text, Anchor::end);
 }
 
-void Plot::name(const ItemId& id, Point value, const std::string& name, Ink ink,
-                std::string_view reveals) {
+void Plot::name(const ItemId& id, Point value, const std::string& name, Ink ink) {
     const double width = textWidth(name, size::small, Weight::semibold);
     Point place = at(value.x, value.y) - Point{12, 10};
     place = {std::max(place.x, plot_.x + width + 4), std::max(place.y, plot_.y + 7)};
     Mark& mark = addMark(figure_, id.child("name"), Role::decoration, Layer::labels, place);
-    mark.reveals = reveals;
     mark.label("name", name, {}, size::small, Weight::semibold, ink, Anchor::end);
 }
 

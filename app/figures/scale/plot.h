@@ -31,8 +31,7 @@ public:
     // Words that end at a point: below it, or above it at the top and at the foot.
     void note(const ItemId& id, Point value, const std::string& words);
     // Names a curve or a dot, above and to the left of one of its points.
-    void name(const ItemId& id, Point value, const std::string& name, Ink ink,
-              std::string_view reveals = {});
+    void name(const ItemId& id, Point value, const std::string& name, Ink ink);
     // A vertical line at the highest point of a curve.
     void peak(double x);
 

@@ -3,8 +3,6 @@
 // so it slides from each place to the next.
 #include <fmt/format.h>
 
-#include <cmath>
-
 #include "figures/count.h"
 #include "figures/scale/scene.h"
 
@@ -176,8 +174,7 @@ private:
         done.role = Role::note;
         const Phrase label = revealing("finished", count);
         const double overhang = textWidth(count, size::small) / 2 - done_.radius;
-        done.label("count", label, {-std::max(0.0, overhang), done_.radius + 11}, size::small,
-                   Weight::regular, Ink::muted);
+        addMuted(done, "count", label, {-std::max(0.0, overhang), done_.radius + 11});
     }
 
     void addWorkerCaptions() {
@@ -223,7 +220,7 @@ private:
         if (const Timer* end = world_.ends.find(number)) {
             mark.add("left", Arc{{}, grid_.radius},
                      stroked(isStalled() ? Ink::no : Ink::leader, std::min(5.0, grid_.radius / 4)))
-                .countdown = Countdown{end->started.count(), end->due.count()};
+                .countdown = countdownOf(*end);
         }
         // A worker that is idle while jobs wait is the cause of avoidable delay.
         if (isIdle && world_.waiting > 0) mark.parts.front().style.fill = Ink::lit;
@@ -241,7 +238,7 @@ private:
         Mark& mark = addMark(figure_, {"slot", index + 1}, Role::decoration, Layer::links);
         mark.add("box", Box{box, 4}, outlined(Ink::ground, Ink::muted, 1.2, Dash::dashed));
         if (grid_.radius < 26 && box.height >= size::small + 2)
-            mark.label("idle", "idle", box.center(), size::small, Weight::regular, Ink::muted);
+            addMuted(mark, "idle", "idle", box.center());
     }
 
     // The job that this step finished slides into the "Done" node.
@@ -254,8 +251,7 @@ private:
         Mark& mark = addMark(figure_, {"job", number}, Role::entry, Layer::front,
                              onCircle(done_.center, done_.radius, -45),
                              fmt::format("Job {} has finished.", number));
-        mark.add("box", Box{around({}, {18, 18}), 9}, filled(Ink::yes));
-        mark.add("check", checkGlyph({}, 8), stroked(Ink::yes.on(), 1.9));
+        addVerdictDisc(mark, {}, 9, Ink::yes);
     }
 
     void addJob(const core::Job& job, const Rect& box) {

@@ -35,10 +35,6 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     const Step step(moment);
     const World& world = step.after;
     Diagram diagram{"No jobs have arrived yet.", descriptionOf(world), {}};
-    const auto drawWith = [](auto* add, const auto& state) {
-        return
-            [add, state = &state](Figure& figure, const Rect& area) { add(figure, *state, area); };
-    };
     if (showsSplitJob(world)) {
         diagram.panels.push_back(
             {"workers", {{Dock::center, {372, 310}, {700, 430}}}, drawWith(addSplitJob, moment)});
@@ -48,20 +44,19 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     const bool hasJobs = !hasPoints || world.arrived > 0;
     if (hasJobs) {
         diagram.panels.push_back(
-            {"workers", {queueGraphPlacement(world)}, [step](Figure& figure, const Rect& area) {
-                 addQueueGraph(figure, step, area);
-             }});
+            {"workers", {queueGraphPlacement(world)}, drawWith(addQueueGraph, step)});
     }
     if (hasJobs || onlyCurve(world)) {
         diagram.panels.push_back({"metrics",
                                   {{hasJobs ? Dock::bottom : Dock::top, {372, metricCardHeight}}},
-                                  drawWith(addTiles, world),
+                                  drawWith(addTiles, std::cref(world)),
                                   hasJobs ? PanelKind::optional : PanelKind::essential});
     }
     if (hasCurve(world)) {
         std::vector<Placement> placements{{Dock::center, {372, 150}, {620, 220}}};
         if (hasJobs) placements.push_back({Dock::right, {230, 170}, {250, 220}});
-        diagram.panels.push_back({"curve", std::move(placements), drawWith(addCurve, world),
+        diagram.panels.push_back({"curve", std::move(placements),
+                                  drawWith(addCurve, std::cref(world)),
                                   hasPoints ? PanelKind::essential : PanelKind::optional});
     }
     if (hasJobs) {
@@ -74,38 +69,23 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
 }
 
 Figure scaleLegend(Size room) {
-    const auto job = [](Ink ink) {
-        return [=](Mark& mark) {
-            mark.add("box", Box{around({}, {34, 22}), 4}, outlined(ink.soft(), ink, 1.4));
-            mark.label("number", "12", {}, size::small, Weight::semibold, Ink::text);
-        };
-    };
-    const auto busy = [](Mark& mark) {
-        mark.add("body", Circle{{}, 17}, outlined(Ink::leader.soft(), Ink::leader, 1.6));
-        mark.add("left", Arc{{}, 17, 0, 230}, stroked(Ink::leader, 4));
-    };
-    const auto idle = [](Mark& mark) {
-        mark.add("body", Circle{{}, 17}, outlined(Ink::panel, Ink::follower, 1.6, Dash::dashed));
-    };
+    const auto job = [](Ink ink) { return boxIcon({34, 22}, ink, "12"); };
+    const Icon idle =
+        shapeIcon(Circle{{}, 15}, outlined(Ink::panel, Ink::muted, 1.6, Dash::dashed));
     const auto dots = [](Mark& mark) {
         for (const Point at : {Point{-24, 10}, {-8, 0}, {8, -6}, {24, -8}})
             mark.add("dot-" + text::decimal(at.x), Circle{at, 4.2},
                      outlined(Ink::candidate.soft(), Ink::candidate, 1.8));
     };
-    const auto curve = [](Mark& mark) {
-        Path path;
-        path.moveTo({-34, 14}).curveTo({-14, -6}, {6, -10}, {34, -6});
-        mark.add("curve", path, stroked(Ink::accent, 2.2));
-    };
-    const auto task = [](Style style) {
-        return [=](Mark& mark) { mark.add("box", Box{around({}, {56, 22}), 5}, style); };
-    };
+    const Icon curve = shapeIcon(Path{}.moveTo({-34, 14}).curveTo({-14, -6}, {6, -10}, {34, -6}),
+                                 stroked(Ink::accent, 2.2));
+    const auto task = [](Style style) { return shapeIcon(Box{around({}, {56, 22}), 5}, style); };
     return legendOf(
         "scalability",
         {{"JOBS",
           {{"Job", "waiting in a queue or in service", job(Ink::request)},
            {"Delayed job", "arrived over ten service times ago", job(Ink::no)},
-           {"Busy worker", "the ring shows the remaining time", busy},
+           {"Busy worker", "the ring shows the remaining time", timerIcon(Ink::leader)},
            {"Idle worker", "has no job", idle}}},
          {"A SPLIT JOB",
           {{"Serial part", "only one worker can run it", task(taskStyle(core::Phase::serial))},

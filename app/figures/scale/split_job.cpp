@@ -177,8 +177,7 @@ private:
         mark.add("card", Box{around({}, card), 10}, outlined(Ink::panel, Ink::follower, 1.8));
         mark.label("title", world_.setup->label("Job"), {0, -8}, size::body, Weight::bold,
                    Ink::text);
-        mark.label("work", timeLabel(job_.work) + " of work", {0, 9}, size::small, Weight::regular,
-                   Ink::muted);
+        addMuted(mark, "work", timeLabel(job_.work) + " of work", {0, 9});
     }
 
     void addHeading(const char* id, const LaneGroup& group, std::uint32_t workers) {

@@ -71,9 +71,7 @@ void addJobCard(Figure& figure, const World& world, const core::SplitJob& job, c
                    {middle, y + 27}, size::small, Weight::regular, ink);
         y += rowHeight;
         if (schedule.phase <= phase || job.timeSpent() == Duration{}) continue;
-        const Point corner{box.right() - 2, box.y + 3};
-        mark.add(key + "-done", Circle{corner, 8}, outlined(Ink::yes, Ink::panel, 1.4));
-        mark.add(key + "-check", checkGlyph(corner, 7), stroked(Ink::yes.on(), 1.8));
+        addVerdictDisc(mark, {box.right() - 2, box.y + 3}, 7.5, Ink::yes, key);
     }
 }
 

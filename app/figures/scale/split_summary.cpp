@@ -95,8 +95,7 @@ void addBreakdown(Figure& figure, const core::SplitJob& job, const Rect& area) {
     };
     for (const PhaseTime& one : phases) {
         addRow(keyOf(one.phase), one.title, one.time, inkOf(one.phase));
-        mark.label(keyOf(one.phase) + "-reason", one.reason, {padding, y + 16}, size::small,
-                   Weight::regular, Ink::muted, Anchor::start);
+        addMuted(mark, keyOf(one.phase) + "-reason", one.reason, {padding, y + 16}, Anchor::start);
         y += rowHeight;
     }
     mark.add("rule", segment({padding, y - 8}, {card.width - padding, y - 8}),

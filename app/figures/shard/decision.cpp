@@ -233,7 +233,7 @@ void addDecisionLines(Mark& mark, const std::vector<DecisionLine>& lines, const 
             addResult(mark, "result-" + key, line,
                       {right + gap, y - pitch / 2 + 1.5, resultWidth, pitch - 3}, textSize);
             const std::string result = ' ' + line.result.text;
-            mark.description += line.fact.empty() ? Phrase(result) : revealing(line.fact, result);
+            mark.description += revealing(line.fact, result);
         }
         mark.description += '.';
     }
@@ -270,10 +270,9 @@ void addDecision(Figure& figure, const Scene& scene) {
     const Decision decision = decisionOf(scene);
     const Rect& card = scene.decision;
     Mark& mark = addMark(figure, "decision", Role::note, Point{}, decision.titles.front() + ':');
-    mark.lit = std::any_of(scene.events.begin(), scene.events.end(), [](const Event& event) {
-        return event.kind == &core::events.requestSent || event.kind == &core::events.scanBegan ||
-               event.kind == &core::events.pairDecided;
-    });
+    mark.lit = hasEvent(scene.events, core::events.requestSent) ||
+               hasEvent(scene.events, core::events.scanBegan) ||
+               hasEvent(scene.events, core::events.pairDecided);
     const Style style =
         outlined(mark.lit ? Ink::lit : Ink::panel, mark.lit ? Ink::candidate : Ink::follower, 1.4);
     mark.add("card", Box{card, 8}, style);
@@ -291,7 +290,7 @@ void addDecision(Figure& figure, const Scene& scene) {
 
     const double padding = card.width < 240 ? 5 : 10;
     const double width = card.width - 2 * padding;
-    const std::string title = firstThatFits(decision.titles, width, Weight::bold);
+    const std::string title = fittedText(decision.titles, width, Weight::bold);
     const bool isRoomy = textWidth(title, size::label, Weight::bold) <= width;
     mark.label("title", title, {card.x + padding, card.y + 13}, isRoomy ? size::label : size::small,
                Weight::bold, Ink::text, Anchor::start);

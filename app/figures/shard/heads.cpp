@@ -16,7 +16,7 @@ void addHeadNote(Figure& figure, const Scene& scene, ItemId id, ServerId head, c
                          scene.label(head) + ": " + status.texts.front() + '.');
     mark.of = {"server", scene.name(head)};
     mark.reveals = status.fact;
-    addPill(mark, "note", firstThatFits(status.texts, scene.widthOf(head) - 12), {}, status.ink);
+    addPill(mark, "note", fittedText(status.texts, scene.widthOf(head) - 12), {}, status.ink);
 }
 
 void addHead(Figure& figure, const Scene& scene, ServerId id, const std::string& role,

@@ -10,29 +10,21 @@ namespace {
 // With more links than this, only the node that decides shows its own.
 constexpr std::size_t maxIdleLinks = 12;
 
+template <class... Kinds>
+bool isOneOf(const core::Message& message) {
+    return (std::holds_alternative<Kinds>(message) || ...);
+}
+
 PacketLook lookOf(const core::Message& message) {
-    if (std::holds_alternative<core::Moved>(message) || std::holds_alternative<core::Ask>(message))
-        return PacketLook::redirect;
-    if (std::holds_alternative<core::MoveRow>(message) ||
-        std::holds_alternative<core::Copy>(message))
-        return PacketLook::row;
+    if (isOneOf<core::Moved, core::Ask>(message)) return PacketLook::redirect;
+    if (isOneOf<core::MoveRow, core::Copy>(message)) return PacketLook::row;
     if (std::holds_alternative<core::Beat>(message)) return PacketLook::beat;
-    if (std::holds_alternative<core::TryAgain>(message) ||
-        std::holds_alternative<core::Abort>(message))
-        return PacketLook::no;
+    if (isOneOf<core::TryAgain, core::Abort>(message)) return PacketLook::no;
     if (const auto* vote = std::get_if<core::Vote>(&message))
         return vote->yes ? PacketLook::yes : PacketLook::no;
-    const bool asks = std::holds_alternative<core::Request>(message) ||
-                      std::holds_alternative<core::Where>(message) ||
-                      std::holds_alternative<core::Import>(message) ||
-                      std::holds_alternative<core::HandOver>(message) ||
-                      std::holds_alternative<core::News>(message) ||
-                      std::holds_alternative<core::Scan>(message) ||
-                      std::holds_alternative<core::Prepare>(message) ||
-                      std::holds_alternative<core::Commit>(message) ||
-                      std::holds_alternative<core::Inquire>(message) ||
-                      std::holds_alternative<core::Propose>(message) ||
-                      std::holds_alternative<core::Join>(message);
+    const bool asks =
+        isOneOf<core::Request, core::Where, core::Import, core::HandOver, core::News, core::Scan,
+                core::Prepare, core::Commit, core::Inquire, core::Propose, core::Join>(message);
     return asks ? PacketLook::request : PacketLook::yes;
 }
 

@@ -68,8 +68,8 @@ std::vector<Rect> columnsOf(const Rect& area, std::size_t count, double gap);
 Ink inkOf(const core::World& world, ServerId shard);
 
 // The first text that fits at the small size, or else the last, shortened.
-std::string firstThatFits(const std::vector<std::string>& texts, double width,
-                          Weight weight = Weight::medium);
+std::string fittedText(const std::vector<std::string>& texts, double width,
+                       Weight weight = Weight::medium);
 
 // The parts of the diagram.
 void addDecision(Figure& figure, const Scene& scene);

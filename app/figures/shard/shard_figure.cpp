@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The sharding diagram: its panels and legend.
+#include "figures/card.h"
 #include "figures/legend.h"
 #include "figures/shard/scene.h"
 
@@ -8,10 +9,8 @@ namespace {
 
 Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     const core::World& world = moment.after->as<core::World>();
-    const auto cluster = [&moment](Figure& figure, const Rect& area) {
-        addCluster(figure, moment, area);
-    };
-    const auto load = [&world](Figure& figure, const Rect& area) { addLoad(figure, world, area); };
+    const auto cluster = drawWith(addCluster, moment);
+    const auto load = drawWith(addLoad, std::cref(world));
     return {"No requests yet. Each shard owns part of the key space.",
             describe(world),
             {{"cluster", {{Dock::center, minimumSize(world), {650, 350}}}, cluster},
@@ -32,8 +31,6 @@ void emblem(Mark& mark) {
     mark.add("end", arrowHead({36, -16}, {1, 0}, 12, 12), filled(Ink::request));
 }
 
-std::function<void(Mark&)> packet(PacketLook look) { return packetIcon(look, inkOfPacket(look)); }
-
 std::function<void(Mark&)> row(RowLook look) {
     return [look](Mark& mark) {
         addRowShape(mark, look, Ink::series(0), around({}, {iconWidth, 20}), "x=1");
@@ -47,7 +44,6 @@ void addWay(Mark& mark) {
 
 Figure legend(Size room) {
     const auto primary = [](Mark& mark) { addPrimaryBadge(mark, {}); };
-    const auto stale = [](Mark& mark) { addPill(mark, "note", "stale", {}, Ink::candidate); };
     return legendOf(
         "shards",
         {{"",
@@ -59,19 +55,20 @@ Figure legend(Size room) {
                row(RowLook::arriving)},
               {"Locked row", "its transaction is waiting for a decision", row(RowLook::locked)},
               {"Move", "from the source shard to the target shard", addWay},
-              {"Stale routing table", "it names the wrong server for some keys", stale},
+              {"Stale routing table", "it names the wrong server for some keys",
+               pillIcon("stale", Ink::candidate)},
               {"Primary", "the replica that serves its shard's requests", primary},
-              {"Request", "a read, a write or a command", packet(PacketLook::request)},
-              {"Reply", "a result, an acknowledgment or a yes vote", packet(PacketLook::yes)},
-              {"Rejection", "try again, abort or a no vote", packet(PacketLook::no)},
+              {"Request", "a read, a write or a command", messageIcon(PacketLook::request)},
+              {"Reply", "a result, an acknowledgment or a yes vote", messageIcon(PacketLook::yes)},
+              {"Rejection", "try again, abort or a no vote", messageIcon(PacketLook::no)},
               {"Redirect", "MOVED is permanent, and ASK is temporary",
-               packet(PacketLook::redirect)},
+               messageIcon(PacketLook::redirect)},
               {"Row in flight", "moving to a shard, or being replicated",
                packetIcon(PacketLook::row, Ink::series(0))},
               {"Heartbeat", "a primary tells its followers that it is up",
-               packet(PacketLook::beat)},
+               messageIcon(PacketLook::beat)},
           }}},
-        room, denseLegend);
+        room, {.mostColumns = 2});
 }
 
 }  // namespace
@@ -84,10 +81,9 @@ std::vector<Rect> columnsOf(const Rect& area, std::size_t count, double gap) {
     return columns;
 }
 
-std::string firstThatFits(const std::vector<std::string>& texts, double width, Weight weight) {
-    for (const std::string& text : texts)
-        if (textWidth(text, size::small, weight) <= width) return text;
-    return elided(texts.back(), width, size::small, weight);
+std::string fittedText(const std::vector<std::string>& texts, double width, Weight weight) {
+    const std::string text = firstThatFits(texts, width, size::small, weight);
+    return text.empty() ? elided(texts.back(), width, size::small, weight) : text;
 }
 
 Ink inkOf(const core::World& world, ServerId shard) {

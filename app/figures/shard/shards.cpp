@@ -2,6 +2,7 @@
 // The shards: a node for each server, above a table with the shard's key range and its rows.
 #include <algorithm>
 
+#include "figures/count.h"
 #include "figures/shard/scene.h"
 
 namespace lockstep::figures::shard {
@@ -71,9 +72,9 @@ std::vector<std::string> headerOf(const Scene& scene, const ShardTable& table) {
     if (scene.hasReplicas()) {
         const std::string label = scene.label(replica.id);
         if (textWidth(owned.back(), size::small, Weight::semibold) > room)
-            return {"Shard", firstThatFits({label}, room, Weight::semibold)};
-        return {firstThatFits({"Shard " + label, label}, room, Weight::semibold),
-                firstThatFits(owned, room, Weight::semibold)};
+            return {"Shard", fittedText({label}, room, Weight::semibold)};
+        return {fittedText({"Shard " + label, label}, room, Weight::semibold),
+                fittedText(owned, room, Weight::semibold)};
     }
     const auto lines = wrapped(owned.front(), room, size::small, Weight::semibold, 4);
     const bool fits =
@@ -130,7 +131,7 @@ double addFooter(Figure& figure, const Scene& scene, const core::Shard& shard, c
     const core::Shard* primary = core::primaryOf(scene.after, shard.id);
     if (shard.view() && primary->view() && primary->view()->epoch > 1) {
         const std::string epoch = std::to_string(shard.view()->epoch);
-        lines.push_back(firstThatFits({"epoch " + epoch, 'e' + epoch}, room, Weight::semibold));
+        lines.push_back(fittedText({"epoch " + epoch, 'e' + epoch}, room, Weight::semibold));
     }
     if (lines.empty()) return 0;
 
@@ -264,10 +265,9 @@ void addRows(Figure& figure, const Scene& scene, const core::Shard& shard, const
     Mark& mark = addMark(figure, {"more", scene.name(shard.server)}, Role::note, corner,
                          scene.label(shard.server) + " holds " + text::count(total, "row") + '.');
     mark.reveals = "rows.SERVER";
-    mark.label(
-        "more",
-        firstThatFits({more + text::noun(total - rows.size(), " more row"), more}, area.width),
-        {area.width / 2, height / 2}, size::small, Weight::medium, Ink::muted);
+    mark.label("more",
+               fittedText({more + text::noun(total - rows.size(), " more row"), more}, area.width),
+               {area.width / 2, height / 2}, size::small, Weight::medium, Ink::muted);
 }
 
 void addMove(Figure& figure, const Scene& scene, const core::Shard& shard,
@@ -359,7 +359,7 @@ void addShards(Figure& figure, const Scene& scene) {
 
 void addLoad(Figure& figure, const core::World& world, const Rect& area) {
     constexpr double barHeight = 10;
-    constexpr double maxTickWidth = 18;
+    constexpr double maxRequestWidth = 18;
     std::vector<std::uint32_t> counts(world.shards.size() / world.dials.replicas);
     for (std::size_t i = 0; i < world.shards.size(); ++i)
         counts[i / world.dials.replicas] += world.shards[i].requests;
@@ -372,20 +372,11 @@ void addLoad(Figure& figure, const core::World& world, const Rect& area) {
         Mark& mark = addMark(figure, {"load", world.setup->name(id)}, Role::note,
                              columns[i].corner(), revealing("requests.SERVER", full + '.'));
         const double width = columns[i].width;
-        mark.add("track", Box{{0, 0, width, barHeight}, 3}, outlined(Ink::panel, Ink::line, 1));
-
-        // One block for each request while they can be told apart, and otherwise one bar.
-        const double tick = std::min(maxTickWidth, width / most);
-        const std::uint32_t blocks = tick >= 5 ? counts[i] : 1;
-        const double blockWidth = tick >= 5 ? tick - 1.5 : tick * counts[i];
-        for (std::uint32_t block = 0; block < blocks; ++block) {
-            mark.add("request-" + std::to_string(block),
-                     Box{{tick * block, 0, blockWidth, barHeight}, 2}, filled(inkOf(world, id)))
-                .reveals = "requests.SERVER";
-        }
+        const double share = counts[i] / std::max<double>(most, width / maxRequestWidth);
+        addMeter(mark, {share, inkOf(world, id)}, {0, 0, width, barHeight}, "requests.SERVER");
         // A partition can move the tables, so the text names its shard.
         const std::string name = world.setup->label(id) + ": ";
-        const std::string shown = firstThatFits(
+        const std::string shown = fittedText(
             {full, name + count, name + std::to_string(counts[i]), std::to_string(counts[i])},
             width);
         mark.label("count", revealing("requests.SERVER", shown, "? requests"),

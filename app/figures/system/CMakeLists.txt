@@ -8,4 +8,4 @@ add_library(lockstep_figures_system STATIC
   system_figure.cpp)
 target_link_libraries(lockstep_figures_system
   PUBLIC lockstep_figures_tables
-  PRIVATE lockstep_system lockstep_figures_breaker)
+  PRIVATE lockstep_system lockstep_figures_balance lockstep_figures_breaker)

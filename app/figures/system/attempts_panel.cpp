@@ -112,7 +112,7 @@ void drawAttempts(Figure& figure, const Moment& moment, const Rect& area) {
 Panel attemptsPanel(const Moment& moment) {
     return {"attempts",
             {{Dock::bottom, {410, cardTitleHeight + maxCallRows * callRowHeight + 6}}},
-            [moment](Figure& figure, const Rect& area) { drawAttempts(figure, moment, area); },
+            drawWith(drawAttempts, moment),
             PanelKind::optional};
 }
 

@@ -5,6 +5,7 @@
 
 #include "balance/health.h"
 #include "drawing/bounds.h"
+#include "figures/balance/scene.h"
 #include "figures/breaker/scene.h"
 #include "figures/system/scene.h"
 #include "system/night.h"
@@ -29,24 +30,6 @@ std::vector<Stage> stagesOf(const core::World& world) {
 
 std::size_t serverColumns(const core::World& world) {
     return (world.pool.servers.size() + maxServersPerColumn - 1) / maxServersPerColumn;
-}
-
-std::string policyName(balance::Policy policy) {
-    constexpr const char* names[] = {"random",
-                                     "round robin",
-                                     "weighted round robin",
-                                     "smooth weighted round robin",
-                                     "dynamic weighted round robin",
-                                     "least connections",
-                                     "weighted least connections",
-                                     "power of two choices",
-                                     "Peak EWMA",
-                                     "source hash",
-                                     "ring hash",
-                                     "bounded-load hash",
-                                     "Maglev"};
-    static_assert(std::size(names) == static_cast<std::size_t>(balance::Policy::maglev) + 1);
-    return names[static_cast<std::size_t>(policy)];
 }
 
 // What the breaker bases its next decision on. Its own clock only advances when it is used.
@@ -153,8 +136,7 @@ private:
     bool isLoaded() const { return world_.clients.settings.arrivals.has_value(); }
     bool isOpen() const {
         const breaker::State state = breaker::shownBreaker(world_.guard).state;
-        return world_.settings.guarded &&
-               (state == breaker::State::open || state == breaker::State::forcedOpen);
+        return world_.settings.guarded && figures::breaker::isOpenLike(state);
     }
 
     void addStageLink(std::size_t to) {
@@ -177,8 +159,7 @@ private:
         Phrase description = label + '.';
         for (const Note& note : notes) {
             const std::string sentence = ' ' + note.text + '.';
-            description +=
-                note.reveals.empty() ? Phrase(sentence) : revealing(note.reveals, sentence);
+            description += revealing(note.reveals, sentence);
         }
         Mark& mark = addNode(figure_, id, {center, radius_, "", {}, ink}, std::move(description));
         const auto lines = wrapped(label, columnWidth_ - 4, size::label, Weight::semibold, 4);
@@ -253,7 +234,7 @@ private:
             const auto call = world_.clients.calls[slot].number;
             tokens.push_back(callToken(call, fmt::format("Call {} is backing off.", call)));
             tokens.back().ink = Ink::candidate;
-            tokens.back().timer = Countdown{timer.started.count(), timer.due.count()};
+            tokens.back().timer = countdownOf(timer);
         }
         const double width = std::min(1.9 * columnWidth_, 150.0);
         const Rect tray{center.x - width / 2, std::max(area_.y, center.y - radius_ - 88), width,
@@ -294,7 +275,7 @@ private:
     }
 
     void addBalancer(Point center) {
-        std::vector<Note> notes{{policyName(world_.pool.settings.policy)}};
+        std::vector<Note> notes{{figures::balance::policyName(world_.pool.settings.policy)}};
         if (isLoaded()) {
             notes.push_back({text::count(world_.load.at(world_.cluster.now), "request") + "/s",
                              Ink::text, "load"});

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "balance/events.h"
+#include "figures/breaker/scene.h"
 #include "figures/legend.h"
 #include "figures/system/scene.h"
 #include "system/events.h"
@@ -45,55 +46,46 @@ Phrase descriptionOf(const core::World& world) {
 
 Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
     const Scene scene = sceneOf(moment);
-    const auto drawWith = [&scene](auto* add) {
-        return [scene, add](Figure& figure, const Rect& area) { add(figure, scene, area); };
-    };
     std::vector<Panel> panels{requestsPanel(scene)};
     if (scene.world.hasShards()) {
         panels.push_back(ordersPanel(scene));
         panels.push_back({"dashboard",
                           {{Dock::bottom, {700, 76}, {700, 88}}},
-                          drawWith(addDashboard),
+                          drawWith(addDashboard, scene),
                           PanelKind::optional});
     } else if (!scene.world.clients.settings.arrivals) {
         panels.push_back(attemptsPanel(moment));
     } else {
         panels.push_back(
-            {"load", {{Dock::bottom, {350, 86}}}, drawWith(addLoad), PanelKind::optional});
+            {"load", {{Dock::bottom, {350, 86}}}, drawWith(addLoad, scene), PanelKind::optional});
     }
     return {"No calls have been made yet.", descriptionOf(scene.world), std::move(panels)};
 }
 
 Figure legend(Size room) {
-    return legendOfCells(
-        {{"7", Ink::request, Ink::request, "Call 7", "its request at a server, or its order"},
-         {"7", Ink::candidate, Ink::candidate, "Backing off", "waiting for its next attempt"},
-         {"×", Ink::no, Ink::no, "Abandoned request", "its client has given up"},
-         {"closed", Ink::leader, Ink::leader, "Closed breaker", "attempts pass"},
-         {"open", Ink::no, Ink::no, "Open breaker", "attempts are rejected immediately"},
-         {"half-open", Ink::candidate, Ink::candidate, "Half-open breaker", "a few probes pass"},
-         {"7!", Ink::no, Ink::no, "Poison message", "no consumer can process this order"},
-         {"D1", Ink::leader, Ink::leader, "Primary", "accepts writes for its shard"}},
-        room);
+    constexpr Size token{28, 22};
+    return legendOf(
+        "the whole system",
+        {{"",
+          {{"Call 7", "its request at a server, or its order", boxIcon(token, Ink::request, "7")},
+           {"Backing off", "waiting for its next attempt", boxIcon(token, Ink::candidate, "7")},
+           {"Abandoned request", "its client has given up", boxIcon(token, Ink::no, "×")},
+           {"Closed breaker", "attempts pass", pillIcon("closed", Ink::leader)},
+           {"Open breaker", "attempts are rejected immediately", pillIcon("open", Ink::no)},
+           {"Half-open breaker", "a few probes pass", pillIcon("half-open", Ink::candidate)},
+           {"Poison message", "no consumer can process this order", boxIcon(token, Ink::no, "7!")},
+           {"Primary", "accepts writes for its shard", boxIcon(token, Ink::leader, "D1")}}}},
+        room, {.mostColumns = 2});
 }
 
 // Offered load against goodput against retries, on one scale; and what the breaker makes of it.
 std::vector<ChartSpec> charts() {
-    const std::vector<std::string> names{"closed", "open", "half-open", "forced open", "disabled"};
-    const std::vector<Ink> inks{Ink::leader, Ink::no, Ink::candidate, Ink::no, Ink::leader};
-    return {{"load",
-             "Load, goodput, and retries",
-             {"load", "calls-rate", "goodput-rate", "retries-rate"},
-             "state",
-             names,
-             inks},
+    return {figures::breaker::withStates({"load",
+                                          "Load, goodput, and retries",
+                                          {"load", "calls-rate", "goodput-rate", "retries-rate"}}),
             {"queue", "Requests waiting at each server", {"queue"}},
-            {"failure-rate",
-             "Failure rate at the breaker",
-             {"failure-rate", "threshold"},
-             "state",
-             names,
-             inks},
+            figures::breaker::withStates(
+                {"failure-rate", "Failure rate at the breaker", {"failure-rate", "threshold"}}),
             {"latency", "Latency at the servers", {"p50", "p99"}},
             {"open", "Calls in progress", {"open"}},
             {"amplification", "Requests per call", {"amplification"}},
