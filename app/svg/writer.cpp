@@ -2,9 +2,9 @@
 #include "svg/writer.h"
 
 #include <algorithm>
-
 #include <cmath>
 #include <cstdint>
+
 #include "base/text.h"
 #include "drawing/dashes.h"
 #include "drawing/hatch.h"

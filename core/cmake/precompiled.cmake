@@ -57,6 +57,11 @@ function(lockstep_share_headers target)
     set(exceptions -fexceptions)
     string(APPEND name _exceptions)
   endif()
+  # The supervisor would need a set of its own. The other two do not use the
+  # kernel, whose names clash with those of the drawing module.
+  if(target MATCHES "^lockstep(-supervisor|_stage|_svg)$")
+    return()
+  endif()
   if(NOT TARGET ${name})
     file(CONFIGURE OUTPUT ${name}.cpp CONTENT "")
     add_library(${name} OBJECT "${PROJECT_BINARY_DIR}/${name}.cpp")
