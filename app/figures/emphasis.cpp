@@ -173,6 +173,13 @@ const Mark* findItem(const Figure& figure, const std::string& item) {
     if (item.empty()) return nullptr;
     for (const char* kind : {"", "server/", "link/", "packet/"})
         if (const Mark* mark = findMark(figure, kind + item)) return mark;
+    // The partition stands for the links that it cuts.
+    const std::string link = item.starts_with("link/") ? item.substr(5) : item;
+    for (auto dash = link.find('-'); dash != std::string::npos; dash = link.find('-', dash + 1)) {
+        if (findMark(figure, "server/" + link.substr(0, dash)) &&
+            findMark(figure, "server/" + link.substr(dash + 1)))
+            return findMark(figure, "partition/1");
+    }
     return nullptr;
 }
 

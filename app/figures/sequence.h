@@ -93,7 +93,8 @@ struct Sequence {
     std::vector<std::size_t> rows;      // the lanes to draw, from the top
     std::vector<SequenceEvent> events;  // in order; a part of the run is enough
     std::vector<SequenceMessage> messages;
-    EventNumber eventCount = 0;  // in the whole run
+    EventNumber eventCount = 0;        // in the whole run
+    std::size_t unlistedMessages = 0;  // in flight
 
     // The diagram shrinks as far as this scale if all listed events then fit. Otherwise it shows
     // the last or the first ones, and counts the others.

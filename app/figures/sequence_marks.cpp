@@ -378,8 +378,12 @@ private:
         };
         if (const EventNumber count = layout_.first - 1; count > 0)
             add({"earlier", count}, "← " + text::count(count, "earlier event"), Anchor::start);
-        if (const std::size_t count = layout_.omittedMessages; count > 0)
-            add({"omitted", count}, "and " + text::count(count, "message"), Anchor::start);
+        if (const std::size_t count = layout_.omittedMessages + sequence_.unlistedMessages;
+            count > 0)
+            add({"omitted", count},
+                layout_.first > 1 ? "and " + text::count(count, "message")
+                                  : text::count(count, "other message") + " in flight",
+                Anchor::start);
         if (const EventNumber count = sequence_.eventCount - layout_.last; count > 0) {
             add({"later", count}, text::count(count, "later event") + " →", Anchor::end);
         } else {

@@ -178,8 +178,14 @@ private:
         for (const drawing::Mark& mark : figure.marks)
             if (!items.empty() && mark.role != drawing::Role::decoration)
                 keys.push_back(mark.id.key());
-        for (const Reference& item : items)
-            lookFor(item, "item", figures::findItem(figure, item.name) != nullptr, keys);
+        // Lessons for 0.4.0 may name items of these kinds that are now summarized or renamed.
+        const std::vector<std::string> changed{"attempt", "decision",     "held",
+                                               "ladder",  "more-packets", "request",
+                                               "status",  "thread",       "total"};
+        for (const Reference& item : items) {
+            if (strict_ || !isAmong(changed, item.name.substr(0, item.name.find('/'))))
+                lookFor(item, "item", figures::findItem(figure, item.name) != nullptr, keys);
+        }
 
         for (const auto* facts : {&wanted.hiddenFacts, &wanted.shownFacts}) {
             for (const Reference& fact : *facts) {

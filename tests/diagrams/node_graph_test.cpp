@@ -29,6 +29,13 @@ TEST(NodeGraph, NodesReturnToTheirPlacesAfterHealing) {
         EXPECT_EQ(healed.mark(id).place, start.mark(id).place) << id;
 }
 
+TEST(NodeGraph, HighlightingALinkAcrossAPartitionHighlightsThePartition) {
+    const ScriptedPicture picture("topic raft\npartition S1 | S2 S3 S4 S5");
+    EXPECT_EQ(figures::findItem(picture.figure, "S1-S2"), &picture.mark("partition/1"));
+    EXPECT_EQ(figures::findItem(picture.figure, "S2-S3"), &picture.mark("link/S2-S3"));
+    EXPECT_EQ(figures::findItem(picture.figure, "S1-S9"), nullptr);
+}
+
 TEST(NodeGraph, ABlockedMessageTravelsToThePartition) {
     const ScriptedPicture picture("topic raft\npartition S1 | S2 S3 S4 S5\ntimeout S1");
     const drawing::Flight flight = picture.mark("packet/1").flight.value_or(drawing::Flight());

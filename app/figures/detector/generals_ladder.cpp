@@ -51,6 +51,8 @@ public:
                  "proposes the attack");
         for (std::uint32_t number = 1; number <= count_; ++number)
             addMessage(sequence, number);
+        for (const auto& packet : world_.cluster.packets)
+            if (!numberOf(packet)) ++sequence.unlistedMessages;
         sequence.columns = sequence.eventCount;
         sequence.minScale = 0;
         sequence.headRadius = generalRadius;
