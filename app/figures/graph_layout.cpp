@@ -255,11 +255,6 @@ void layOut(NodeGraph& graph) { GraphLayout(graph, false).run(); }
 
 bool tryLayOut(NodeGraph& graph) { return GraphLayout(graph, false).place({graph.spacing}); }
 
-bool tryTightLayOut(NodeGraph& graph) {
-    GraphLayout layout(graph, false);
-    return layout.place({minLinkLength}) || layout.place({minLinkLength, true, true});
-}
-
 void separateGroups(NodeGraph& graph) {
     GraphLayout layout(graph, true);
     if (layout.isPartitioned()) layout.run();

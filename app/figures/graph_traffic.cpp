@@ -106,6 +106,8 @@ void customizeShape(Mark& mark, const GraphMessage& message) {
         std::erase_if(mark.parts, [](const Part& one) { return one.key == "trail"; });
     for (Part& one : mark.parts) {
         one.reveals = message.reveals;
+        // An outline keeps overlapping messages from merging into one shape.
+        if (one.key == "head" && !one.style.stroke) one.style.stroke = Ink::ground;
         if (message.head && one.key == "head") one.shape = *message.head;
     }
     if (message.reveals.empty()) return;

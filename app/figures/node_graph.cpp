@@ -106,7 +106,10 @@ private:
             const double shift = (group.box.width - space.width) / 2 - 6;
             if (shift < 0) continue;
             const Point top{group.box.center().x, group.box.y + 13};
-            const auto spot = reserve(space, {top, top - Point{shift, 0}, top + Point{shift, 0}});
+            std::vector spots{top, top - Point{shift, 0}, top + Point{shift, 0}};
+            // Messages pass the middle on their way up to the partition.
+            if (graph_.areGroupsStacked) std::swap(spots.front(), spots.back());
+            const auto spot = reserve(space, std::move(spots));
             if (!spot) continue;
             mark.label("title", title, *spot, size::small, Weight::semibold, Ink::muted);
             return;

@@ -89,8 +89,6 @@ NodeGraph graphOf(const World& world, const Rect& area, double radius) {
 void layOut(NodeGraph& graph);
 // The same, but only if the nodes fit with the preferred spacing.
 bool tryLayOut(NodeGraph& graph);
-// Or with the shortest links, in a grid if a ring does not fit.
-bool tryTightLayOut(NodeGraph& graph);
 // For nodes that the topic has placed: moves them only if there is a partition. Nodes in rows keep
 // their height, and nodes in columns their horizontal position.
 void separateGroups(NodeGraph& graph);

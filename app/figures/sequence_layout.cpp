@@ -52,6 +52,12 @@ SequenceLayout layOutLanes(const Sequence& sequence, Size space, double scale) {
     };
     layout.isCompact = pitchWith(twoLineMargin) < minTwoLinePitch;
     layout.pitch = pitchWith(layout.isCompact ? oneLineMargin : twoLineMargin);
+    // Taller labels also go outside, where they cover no arrows, if the lanes can spare the room.
+    for (const SequenceEvent& event : sequence.events) {
+        if (event.labels.size() < 2) continue;
+        const double margin = sizeOfLines(event.labels).height + sequence.eventRadius + 4;
+        if (pitchWith(margin) >= margin) layout.pitch = std::min(layout.pitch, pitchWith(margin));
+    }
     layout.laneY.resize(sequence.lanes.size());
     double y = SequenceLayout::headerHeight + (height - gaps * layout.pitch) / 2;
     double name = 0;

@@ -261,8 +261,13 @@ private:
         const auto& before = step_.before.history;
         mark.lit = place > before.size() || before.at(place).outcome != one.outcome;
         const double height = std::min(pitch_ - 4, showsAll_ ? 25.0 : 32.0);
+        // The client's next operation covers the rest of one that never got a response.
+        double end = right;
+        for (std::size_t j = i + 1; one.until == 0 && j < places_.size(); ++j)
+            if (history_.at(places_[j]).client == one.client) end = std::min(end, xOf(begins_[j]));
         addBarShape(mark, lookOf(place), {0, -height / 2, right - left, height},
-                    fittingWords(one, right - left));
+                    fittingWords(one, end - left));
+        std::get<Text>(mark.parts.back().shape).at.x = (end - left) / 2;
         bars_.back().bottom = at.y + height / 2;
         bars_.back().isDrawn = true;
     }

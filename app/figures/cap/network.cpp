@@ -270,9 +270,11 @@ private:
         const std::string skew =
             isRight ? "correct"
                     : shortTime(std::chrono::abs(error)) + (error.count() > 0 ? " fast" : " slow");
-        mark.label("clock", firstFitting({"clock: " + skew, skew}, rect.width - 4),
-                   {0, rect.bottom() - 11}, size::small, Weight::medium,
-                   isRight ? Ink::muted : Ink::candidate);
+        mark.label(
+            "clock",
+            firstFitting({"clock: " + skew, skew, isRight ? "ok" : "skewed"}, rect.width - 4),
+            {0, rect.bottom() - 11}, size::small, Weight::medium,
+            isRight ? Ink::muted : Ink::candidate);
         mark.description += " Its clock is " + skew + '.';
         const core::Rows& rows = world_.at(id).copy.rows;
         if (!showsTimestamps() || rows.size() != 1 || rows.front().versions.size() != 1) return;

@@ -84,7 +84,7 @@ void addKey(Figure& figure, const ClockKey& key, const Rect& area) {
 
 ClockKey lamportKey(const model::World& world, const std::optional<Receipt>& receipt) {
     if (world.flaws.has(model::Flaw::wallClockOrder))
-        return {"lamport", "In each circle", {"the physical time of the event, in ms"}};
+        return {"lamport", "In each circle", {"physical time in ms, while the flaw is on"}};
     return {"lamport",
             "Lamport clock",
             {"the number in each circle"},

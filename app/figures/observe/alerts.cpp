@@ -112,7 +112,8 @@ void addAlertState(Figure& figure, const char* id, const GraphNode& place,
 void addAlerts(Figure& figure, const shop::World& world, const Rect& area) {
     constexpr double gap = 6;
     constexpr double pillColumn = 92;
-    const std::string rule = ruleText(world.alerting, area.width > 440);
+    std::string rule = ruleText(world.alerting, area.width > 440);
+    if (area.width > 460) rule += " (checked every " + toText(shop::evaluationInterval) + ')';
     addCard(addMark(figure, "rule", Role::note, Layer::backdrop, {}, rule + '.'), area, rule);
     const Rect body{area.x + alertPadding, area.y + cardTitleHeight + 2,
                     area.width - 2 * alertPadding, area.height - cardTitleHeight - 2 - gap};

@@ -7,7 +7,6 @@
 #include <algorithm>
 
 #include "figures/paxos/scene.h"
-#include "figures/table.h"
 
 namespace lockstep::figures::paxos {
 namespace {
@@ -142,16 +141,12 @@ void addStateCards(Sequence& sequence, const protocol::World& world, bool isWide
 // The key to the colors, with the latest ballot on the right.
 void addBallotKey(Figure& figure, const protocol::World& world,
                   const std::vector<Attempt>& attempts, const Rect& area) {
-    constexpr double countWidth = 104;
     double x = area.right();
     for (auto attempt = attempts.rbegin(); attempt != attempts.rend(); ++attempt) {
         const std::string title = "Ballot " + protocol::ballotText(attempt->ballot);
         const Phrase text = title + " · " + shortLineOf(world, *attempt);
         x -= textWidth(text.text, size::small, Weight::medium);
-        const auto remaining = attempts.rend() - attempt;
-        if (x < area.x + (remaining > 1 ? countWidth : 0))
-            return addOmitted(figure, remaining, "earlier ballot", {area.x, area.bottom() - 7},
-                              Anchor::start);
+        if (x < area.x) return;
         addMark(figure, attemptId(attempt->ballot, attempt->slot), Role::note,
                 {x, area.bottom() - 7}, title + progressOf(world, *attempt) + '.')
             .label("title", text, {}, size::small, Weight::medium, inkOf(world, attempt->ballot),

@@ -56,6 +56,9 @@ public:
                         Weight::semibold, Ink::text, Anchor::start);
         }
         const std::size_t first = attempts.size() - std::min(attempts.size(), rows_);
+        if (first > 0)
+            addMuted(frame, "latest", "Latest " + std::to_string(rows_),
+                     {stripPadding + 2, stripHeader / 2 - 1}, Anchor::start);
         for (std::size_t row = 0; row < rows_; ++row) {
             const Point place{area_.x, area_.y + stripHeader + pitch_ * static_cast<double>(row)};
             if (first + row < attempts.size())

@@ -30,8 +30,8 @@ void placeServers(Scene& scene, const Rect& area, bool reservesChips) {
         // Neighbors leave room for a message between them, and large servers also for its label.
         graph.spacing = radius > 32 ? 3 * radius : 44;
         // The roles matter more than the spacing within partition groups.
-        return tryLayOut(graph) ||
-               (radius == roleRadius && scene.after.cluster.partitioned && tryTightLayOut(graph));
+        if (radius == roleRadius && scene.after.cluster.partitioned) graph.spacing = 22;
+        return tryLayOut(graph);
     };
     const double largest = std::min(area.height / 6, std::max(roleRadius, area.width / 10 - 10));
     auto radius = static_cast<int>(std::clamp(largest, minRadius, maxRadius));

@@ -225,9 +225,15 @@ private:
         return mark;
     }
 
+    // A stall makes a task's bar longer than its work.
+    std::string workLabel(Duration work, Extent extent) const {
+        const bool isStalled = extent.right - extent.left > scale_.x(work) - scale_.left + 4;
+        return timeLabel(work) + (isStalled ? " + stall" : "");
+    }
+
     void addSerialTask(Mark& mark, Extent extent, double height) const {
         addTask(mark, "serial", extent, height, taskStyle(Phase::serial),
-                {"serial: " + timeLabel(serialWork(job_)), "serial"});
+                {"serial: " + workLabel(serialWork(job_), extent), "serial"});
     }
 
     void addLane(const LaneGroup& group, std::uint32_t lane) {
@@ -243,9 +249,11 @@ private:
         } else {
             addTask(mark, "idle", serial, height, idleStyle(), {"idle"});
         }
-        const std::string time = timeLabel((job_.work - serialWork(job_)) / schedule.workers);
-        addTask(mark, "piece", extentOf(job_, Phase::parallel, scale_), height,
-                taskStyle(Phase::parallel), {"parallel: " + time, time});
+        const Extent piece = extentOf(job_, Phase::parallel, scale_);
+        const std::string time =
+            workLabel((job_.work - serialWork(job_)) / schedule.workers, piece);
+        addTask(mark, "piece", piece, height, taskStyle(Phase::parallel),
+                {"parallel: " + time, time});
         const std::uint32_t rounds =
             core::roundsDone(schedule) + (schedule.phase == Phase::exchange ? 1 : 0);
         addTasks(
