@@ -22,9 +22,14 @@ bool isFree(const Rect& label, const KeepClear& clear) {
 // One label that has its place already, at each of the moments.
 using Placed = std::vector<Rect>;
 
-bool meetsAnother(const std::vector<Placed>& placed, const Rect& label, std::size_t moment) {
+// `step` is how far the label has moved since the previous moment. Fast labels could otherwise
+// pass through each other between two moments.
+bool meetsAnother(const std::vector<Placed>& placed, const Rect& label, std::size_t moment,
+                  Point step) {
     return std::any_of(placed.begin(), placed.end(), [&](const Placed& other) {
-        return overlap(grown(label, 1), other[std::min(moment, other.size() - 1)]);
+        const std::size_t now = std::min(moment, other.size() - 1);
+        const Rect before = moved(other[now > 0 ? now - 1 : 0], step);
+        return overlap(grown(label, 1), united(other[now], before));
     });
 }
 
@@ -146,7 +151,8 @@ std::vector<std::optional<LabelSpot>> placeLabels(const std::vector<LabelWish>& 
             if (result[i]) break;
             result[i] = firstThatFits(wish, [&](std::size_t moment, Point spot) {
                 const Rect label = around(wish.anchors[moment] + spot, wish.size);
-                return isFree(label, clear) && !meetsAnother(placed, label, moment) &&
+                const Point step = wish.anchors[moment] - wish.anchors[moment > 0 ? moment - 1 : 0];
+                return isFree(label, clear) && !meetsAnother(placed, label, moment, step) &&
                        (gap <= 0 || !meetsAnchor(anchors[moment], i, label, gap));
             });
         }

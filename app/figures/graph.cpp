@@ -34,8 +34,9 @@ Mark& addNode(Figure& figure, ItemId id, const GraphNode& node, Phrase descripti
     }
     if (node.isDown) {
         const Point corner = onCircle({}, radius, 45);
-        mark.add("badge", Circle{corner, 8}, filled(Ink::down));
-        mark.add("cross", crossGlyph(corner, 8), stroked(Ink::down.on(), 1.8));
+        const double badge = std::min(8.0, 0.42 * radius);
+        mark.add("badge", Circle{corner, badge}, filled(Ink::down));
+        mark.add("cross", crossGlyph(corner, badge), stroked(Ink::down.on(), 1.8));
     }
     return mark;
 }

@@ -76,7 +76,8 @@ public:
         constexpr int maxShrinks = 120;
         for (int shrinks = 0; shrinks < maxShrinks; ++shrinks) {
             const double scale = std::pow(0.96, shrinks);
-            if (place({tight, false, false, scale}) || place({tight, false, true, scale})) return;
+            if (place({tight, false, false, scale})) return;
+            if ((isPartitioned() || scale < 0.8) && place({tight, false, true, scale})) return;
         }
     }
 

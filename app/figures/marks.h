@@ -92,16 +92,4 @@ inline Countdown countdownOf(const Timer& timer) {
     return {timer.started.count(), timer.due.count()};
 }
 
-// Which side of a partition a server is on: A for that of the first server, B for the next.
-template <class Cluster>
-char sideOf(const Cluster& cluster, ServerId server) {
-    std::vector<std::uint8_t> seen;
-    for (const auto& machine : cluster.machines) {
-        if (machine.group == cluster.machine(server).group) break;
-        if (std::find(seen.begin(), seen.end(), machine.group) == seen.end())
-            seen.push_back(machine.group);
-    }
-    return static_cast<char>('A' + seen.size() % 26);
-}
-
 }  // namespace lockstep::figures

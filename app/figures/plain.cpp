@@ -168,16 +168,13 @@ Diagram plainDiagram(const Moment& moment, const ViewState&) {
 }  // namespace
 
 TopicFigures plainFigures(std::string topic) {
-    const auto server = [](bool up) {
-        return [up](Mark& mark) { addServerShape(mark, up, 19, up ? "S1" : "S2"); };
-    };
     TopicFigures figures{topic};
     figures.diagram = plainDiagram;
-    figures.legend = [topic = std::move(topic), server](Size room) {
+    figures.legend = [topic = std::move(topic)](Size room) {
         return legendOf(topic,
                         {{"",
-                          {{"Server", "with its state shown below", server(true)},
-                           {"Down", "the server has crashed", server(false)},
+                          {{"Server", "with its state shown below", serverIcon("S1", true)},
+                           {"Down", "the server has crashed", serverIcon("S2", false)},
                            {"Message", "in flight", packetIcon(PacketLook::request, Ink::request)},
                            {"Lost", "dropped by the network", addLostIcon},
                            {"Cut link", "blocks messages in this direction", addCutIcon},

@@ -7,9 +7,7 @@
 namespace lockstep::figures {
 
 void Sequence::addLane(SequenceLane lane) {
-    const auto peer = std::find_if(rows.rbegin(), rows.rend(),
-                                   [&](std::size_t row) { return lanes[row].group == lane.group; });
-    rows.insert(peer == rows.rend() ? rows.end() : peer.base(), lanes.size());
+    rows.push_back(lanes.size());
     lanes.push_back(std::move(lane));
 }
 

@@ -38,7 +38,7 @@ struct SequenceLane {
     SequenceLines card = {};
     // Replaces the standard head.
     std::function<void(Figure&, Point center, double radius)> drawHead = {};
-    int group = 0;  // in a partition; the lanes of a group are drawn together
+    int group = 0;  // see groupLanes()
 };
 
 struct SequenceEvent {
@@ -112,6 +112,15 @@ struct Sequence {
     std::string_view cutFact;       // what the verdict reveals
 
     void addLane(SequenceLane lane);
+    // Moves the lanes of each partition group together. Each lane must be a server.
+    void groupLanes(const auto& cluster) {
+        for (const std::size_t row : rows)
+            lanes[row].group = cluster.machines[row].group;
+        std::stable_sort(rows.begin(), rows.end(),
+                         [&](auto a, auto b) { return lanes[a].group < lanes[b].group; });
+        for (SequenceEvent& event : events)
+            if (event.kind == SequenceEvent::Kind::global) event.lane = rows.front();
+    }
     // Highlights what happened before an event and what it led to.
     void focusOn(EventNumber number);
     bool violatesCut(const SequenceMessage& message) const;

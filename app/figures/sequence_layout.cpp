@@ -71,7 +71,9 @@ SequenceLayout layOutLanes(const Sequence& sequence, Size space, double scale) {
         notes = std::max(notes, sizeOfLines(lane.notes).width);
         card = std::max(card, sizeOfLines(layout.fitted(lane.card)).width);
     }
-    const double radius = std::min(sequence.headRadius, layout.pitch / 2 - (notes > 0 ? 7 : 3));
+    const bool isGrouped = !sequence.rows.empty() && sequence.lanes[sequence.rows.back()].group > 0;
+    const double radius =
+        std::min(sequence.headRadius, layout.pitch / 2 - (notes > 0 || isGrouped ? 7 : 3));
     const bool namesFit = radius >= 11 && name * size::small <= 2 * radius - 7;
     const double maxName = std::max(150.0, layout.size.width * 0.3);
     layout.headRadius = namesFit ? radius : 0;
@@ -365,6 +367,19 @@ SequenceLines SequenceLayout::fitted(SequenceLines lines) const {
     for (; isCompact && lines.size() > 1; lines.erase(lines.begin() + 1))
         lines[0].text += " " + lines[1].text;
     return lines;
+}
+
+Point SequenceLayout::undecidedEnd(const Arrow& arrow) const {
+    const std::size_t lane = arrow.message->to;
+    double x = nodes[arrow.to.value_or(0)].center.x;
+    double gap = 14;
+    for (const Arrow& other : arrows) {
+        if (!other.to || other.message->endedAt > 0 || other.message->to != lane) continue;
+        x = std::max(x, nodes[*other.to].center.x);
+        if (&other > &arrow) gap += 15;
+    }
+    const double towardSender = laneY[arrow.message->from] - laneY[lane];
+    return {x, laneY[lane] + std::copysign(std::min(gap, 0.55 * pitch), towardSender)};
 }
 
 Size sizeOfLines(const SequenceLines& lines) {

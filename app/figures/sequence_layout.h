@@ -57,6 +57,8 @@ struct SequenceLayout {
 
     // The same text, on one line if the layout is compact.
     SequenceLines fitted(SequenceLines lines) const;
+    // Messages without an arrival time end one above another, so that none seems to arrive first.
+    Point undecidedEnd(const Arrow& arrow) const;
 };
 
 // Includes padding.

@@ -254,10 +254,7 @@ private:
         const bool isViolation = sequence_.violatesCut(message);
         ArrowCurve curve = curveOf(arrow);
         if (isLost && !end->isLoss) curve.to = curve.at(0.55);
-        const double nearEnd =
-            std::max(0.7, 1 - 18 / std::max(1.0, std::abs(curve.to.y - curve.from.y)));
-        if (isFlying && !isMoving) curve.to = curve.at(nearEnd);
-
+        if (isFlying && !isMoving) curve.to = layout_.undecidedEnd(arrow);
         const Ink ink = isViolation ? Ink::no : causalInk(message.causality, message.ink);
         const bool isPlanned = message.status == Status::planned;
         const bool isDashed =

@@ -50,7 +50,7 @@ bool isHidden(const Event* event, const lesson::View& view) {
 }
 
 Narration narrateInLesson(const Timeline& timeline, const lesson::View& view) {
-    if (view.isAsking) return {"Waiting for your answer.", "The narration is hidden until then."};
+    if (view.isAsking) return {"The narration is hidden.", "It returns after the question."};
     if (timeline.step() == 0 && timeline.currentBreaks().empty())
         return {"This is the initial state.", "No steps have been taken yet."};
     Narration narration = narrate(timeline, Citations::omit);

@@ -129,8 +129,7 @@ void MainWindow::build() {
         {session_, *lessonPanel_, *presenting_, *banner_, [this] { return author_->isEditing(); }},
         centre);
     layout->addWidget(liveLesson_);
-    // At the bottom, it does not move the setting or menu that has just replaced the run.
-    layout->addWidget(&lastRuns_->offer());
+    workspace_->addNotice(lastRuns_->offer());
     auto* catchingUp = new CatchingUpNote(look_, pages_);
     catchingUp->follow(files_->opening());
     catchingUp->follow(lastRuns_->keeper().opening());

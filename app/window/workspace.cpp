@@ -350,4 +350,8 @@ void Workspace::paintEvent(QPaintEvent*) {
     QPainter(this).fillRect(rect(), look_.color(Ink::ground));
 }
 
+void Workspace::addNotice(QWidget& notice) {
+    static_cast<QBoxLayout*>(pictures_->parentWidget()->layout())->insertWidget(1, &notice);
+}
+
 }  // namespace lockstep::window

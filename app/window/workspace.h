@@ -121,6 +121,8 @@ public:
     NarrationBar& narration() { return *narration_; }
     TimelineStrip& strip() { return *strip_; }
     TransportBar& transport() { return *transport_; }
+    // Puts it above the diagram, where it neither covers nor moves a control.
+    void addNotice(QWidget& notice);
     FailureBar& failure() { return *failure_; }
     StatusLine& status() { return *status_; }
     ActionBar& actionBar() { return *actionBar_; }

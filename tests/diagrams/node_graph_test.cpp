@@ -36,6 +36,16 @@ TEST(NodeGraph, HighlightingALinkAcrossAPartitionHighlightsThePartition) {
     EXPECT_EQ(figures::findItem(picture.figure, "S1-S9"), nullptr);
 }
 
+TEST(NodeGraph, ARaftRejectionNamesAStaleTerm) {
+    const ScriptedPicture picture(
+        "topic raft\nservers 3\ntimeout S1\nsettle\nrequest S1 x=1\ntimeout S2\ndeliver append "
+        "S1->S2");
+    EXPECT_TRUE(std::any_of(
+        picture.figure.marks.begin(), picture.figure.marks.end(), [](const drawing::Mark& mark) {
+            return mark.description.text.find("stale term") != std::string::npos;
+        }));
+}
+
 TEST(NodeGraph, ABlockedMessageTravelsToThePartition) {
     const ScriptedPicture picture("topic raft\npartition S1 | S2 S3 S4 S5\ntimeout S1");
     const drawing::Flight flight = picture.mark("packet/1").flight.value_or(drawing::Flight());

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Nobody moves while a page of a lesson plays: logs grow into room that is there, and a network
-// that heals makes nobody larger.
+// Nodes keep their places while a lesson page plays, unless the partition changes.
 #include <gtest/gtest.h>
 
 #include <map>
@@ -30,10 +29,14 @@ protected:
         if (keepsPlaces) room = spaceNeeded(topic, run);
         std::map<std::string, std::pair<drawing::Point, std::size_t>> places;
         std::map<std::string, Step> moved;
+        std::string partition;
         for (Step step = from; step <= run.stepCount(); ++step) {
             run.seek(step);
             // A client that is sent to another server has to move.
             if (step > 0 && usesVerb(run, step, "home")) places.clear();
+            run.world().visitFacts(Glob("partition"), [&](std::string_view, const Value& now) {
+                if (std::exchange(partition, now.text()) != now.text()) places.clear();
+            });
             const drawing::Figure figure = buildFigure(
                 topic, run.moment(), {.size = {780, 560}, .caption = false, .state = {room}});
             for (const drawing::Mark& mark : figure.marks) {

@@ -120,7 +120,7 @@ TEST(JsonLines, ToldOneObjectALine) {
     EXPECT_THAT(lines[0],
                 StartsWith(R"({"step":1,"time_ms":0,"action":"timeout S3","events":[{"id":)"
                            R"("raft.election_started","text":"S3 starts)"));
-    EXPECT_THAT(lines[0], HasSubstr(R"("at":"core/topics/raft/election.cpp:)"));
+    EXPECT_THAT(lines[0], HasSubstr(R"("at":"core/topics/raft/narration.cpp:)"));
     EXPECT_THAT(lines[0], HasSubstr(R"("changed":{"messages":"1 2","S3.role":"candidate",)"
                                     R"("S3.term":"1","S3.voted":"S3","S3.votes":"S3",)"
                                     R"("message.1":"request-vote S3->S1",)"

@@ -70,7 +70,7 @@ TEST_F(NarrationTest, ABrokenPromiseGoesBeforeAllElse) {
         ASSERT_EQ(run.act(line), "") << line;
     const session::Narration narration = session::narrate(run.timeline());
     EXPECT_TRUE(narration.breaksPromise);
-    EXPECT_EQ(session::firstViolation(run.timeline()).value().step, run.timeline().step());
+    EXPECT_EQ(session::firstViolation(run.timeline()).value().step, 8U) << "S2 forgot its vote";
     EXPECT_THAT(narration.what, ::testing::StartsWith("Invariant violated. "));
     EXPECT_THAT(narration.why, ::testing::StartsWith("Expected: "));
     EXPECT_FALSE(narration.why.empty());

@@ -220,7 +220,9 @@ TEST_F(Starting, ARunThatWasLeftIsOfferedAtOnceAndOneKeyBringsItBack) {
     settle();
     const QWidget& notice = window->lastRuns().offer();
     EXPECT_GE(notice.mapToGlobal(QPoint()).y(),
-              workspace().mapToGlobal(QPoint(0, workspace().height())).y());
+              workspace().actionBar().mapToGlobal(QPoint(0, workspace().actionBar().height())).y());
+    EXPECT_LE(notice.mapToGlobal(QPoint(0, notice.height())).y(),
+              workspace().stage().mapToGlobal(QPoint()).y());
     const QString said = window->lastRuns().offer().text();
     EXPECT_TRUE(said.startsWith(u"Your previous run was autosaved: Raft, 5 servers, step "_s))
         << said.toStdString();

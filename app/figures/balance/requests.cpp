@@ -55,7 +55,9 @@ void addRequestToken(Figure& figure, const Scene& scene, core::Slot slot, Point 
     mark.add("body", Box{around({}, {width, 2 * radius}), radius},
              outlined(request.waits ? Ink::panel : Ink::request, Ink::request, 1.4));
     const Phrase text = isNamed ? revealing("open", clientOf(world, request), number) : number;
-    if (radius > 8 && textWidth(text.text, size::small, Weight::semibold) <= width - 3)
+    // All digits are measured alike, so that no token is blank between numbered ones.
+    const std::string measured = isNamed ? text.text : std::string(number.size(), '2');
+    if (radius > 8 && textWidth(measured, size::small, Weight::semibold) <= width - 3)
         mark.label("number", text, {}, size::small, Weight::semibold,
                    request.waits ? Ink::request : Ink::request.on());
     const Timer* end = world.ends.find(slot);

@@ -42,6 +42,7 @@ public:
         std::sort(sequence.events.begin(), sequence.events.end(),
                   [](const auto& a, const auto& b) { return a.number < b.number; });
         addPendingMessages();
+        sequence.groupLanes(world_.cluster);
         if (const auto hovered = eventOf(world_, state.hovered))
             sequence.focusOn(numberOf(*hovered));
         if (!world_.cut) return;
@@ -95,7 +96,6 @@ private:
         lane.description = label + " has " + text::count(process.events.size(), "event") + '.';
         lane.tip = step_.label(id) + timestampsTip(world_, process.stamps);
         lane.isDown = !world_.cluster.up(id);
-        lane.group = world_.cluster.machine(id).group;
         lane.action = label + "'s timeline. Select it to add an event.";
         if (clocks_.physical) {
             const Phrase reading =

@@ -27,18 +27,27 @@ Slot slotOf(const Message& message, const World& world) {
         message);
 }
 
+Rung rungOf(const Message& message, const Attempt& attempt, const Acceptor& acceptor) {
+    if (std::holds_alternative<Prepare>(message)) return Rung::prepare;
+    if (std::holds_alternative<Promise>(message)) return Rung::promise;
+    if (std::holds_alternative<Accept>(message)) return Rung::accept;
+    if (!std::holds_alternative<Nack>(message)) return Rung::accepted;
+    // A nack answers the last that this acceptor was asked.
+    const bool asked = attempt.of(Rung::accept)[acceptor.number].delivery == Delivery::arrived;
+    return asked ? Rung::accepted : Rung::promise;
+}
+
 // Follows the messages through the steps.
 class Reader {
 public:
     explicit Reader(const World& now) : now_(now) {}
 
-    void step(Step step, const World& before, const World& after, const Events& events,
-              bool isLast) {
+    void step(const World& before, const World& after, const Events& events, bool isLast) {
         for (const auto& packet : before.cluster.packets) {
             if (!after.cluster.find(packet.id)) end(packet, isLost(events, packet.id), isLast);
         }
         for (const auto& packet : after.cluster.packets) {
-            if (packet.id >= before.cluster.nextMessage) send(step, packet);
+            if (packet.id >= before.cluster.nextMessage) send(packet);
         }
         for (const Proposer& proposer : after.proposers)
             count(before, proposer);
@@ -51,8 +60,8 @@ public:
         return std::move(attempts_);
     }
 
-    void send(Step step, const Packet<Message>& packet) {
-        Attempt& attempt = at(step, packet.body);
+    void send(const Packet<Message>& packet) {
+        Attempt& attempt = at(packet.body);
         if (Leg* leg = legOf(attempt, packet)) {
             if (leg->delivery != Delivery::arrived) leg->delivery = Delivery::flying;
             leg->refused = std::holds_alternative<Nack>(packet.body);
@@ -75,7 +84,7 @@ private:
     }
 
     void end(const Packet<Message>& packet, bool lost, bool lit) {
-        Attempt& attempt = at(0, packet.body);
+        Attempt& attempt = at(packet.body);
         Leg* leg = legOf(attempt, packet);
         if (!leg) return;
         if (!lost) leg->delivery = Delivery::arrived;
@@ -98,7 +107,7 @@ private:
         }
     }
 
-    Attempt& at(Step step, const Message& message) {
+    Attempt& at(const Message& message) {
         const Ballot ballot = ballotOf(message);
         const Slot slot = slotOf(message, now_);
         for (auto it = attempts_.rbegin(); it != attempts_.rend(); ++it) {
@@ -107,7 +116,6 @@ private:
         Attempt fresh;
         fresh.ballot = ballot;
         fresh.slot = slot;
-        fresh.began = step;
         for (auto& legs : fresh.legs)
             legs.resize(now_.acceptors.size());
         fresh.learns.assign(now_.acceptors.size(), std::vector<Leg>(now_.learners.size()));
@@ -124,7 +132,7 @@ private:
         }
         const Acceptor* acceptor = isRequest(packet.body) ? to : from;
         if (!acceptor) return nullptr;
-        const Rung rung = rungOf(packet.body, attempt, now_, acceptor->server);
+        const Rung rung = rungOf(packet.body, attempt, *acceptor);
         return &attempt.of(rung)[acceptor->number];
     }
 
@@ -139,17 +147,6 @@ bool Attempt::has(Rung rung) const {
                        [](const Leg& leg) { return leg.delivery != Delivery::absent; });
 }
 
-Rung rungOf(const Message& message, const Attempt& attempt, const World& world, ServerId acceptor) {
-    if (std::holds_alternative<Prepare>(message)) return Rung::prepare;
-    if (std::holds_alternative<Promise>(message)) return Rung::promise;
-    if (std::holds_alternative<Accept>(message)) return Rung::accept;
-    if (!std::holds_alternative<Nack>(message)) return Rung::accepted;
-    // A nack answers the last that this acceptor was asked.
-    const Acceptor* one = world.acceptorOn(acceptor);
-    const bool asked = one && attempt.of(Rung::accept)[one->number].delivery == Delivery::arrived;
-    return asked ? Rung::accepted : Rung::promise;
-}
-
 std::vector<Attempt> attemptsOf(const Moment& moment) {
     const auto& now = moment.after->as<World>();
     Reader reader(now);
@@ -158,12 +155,11 @@ std::vector<Attempt> attemptsOf(const Moment& moment) {
         moment.history->visitSteps(
             first, moment.step,
             [&](Step step, const AnyWorld& before, const AnyWorld& after, const Events& events) {
-                reader.step(step, before.as<World>(), after.as<World>(), events,
-                            step == moment.step);
+                reader.step(before.as<World>(), after.as<World>(), events, step == moment.step);
             });
     } else {
         for (const auto& packet : now.cluster.packets)
-            reader.send(0, packet);
+            reader.send(packet);
     }
     return reader.take();
 }

@@ -36,7 +36,6 @@ struct Attempt {
     int promises = 0;                      // counted by the proposer
     int accepts = 0;
     bool abandoned = false;
-    Step began = 0;
 
     std::vector<Leg>& of(Rung rung) { return legs[static_cast<std::size_t>(rung)]; }
     const std::vector<Leg>& of(Rung rung) const { return legs[static_cast<std::size_t>(rung)]; }
@@ -45,9 +44,5 @@ struct Attempt {
 
 // The last attempts, in the order in which they began.
 std::vector<Attempt> attemptsOf(const Moment& moment);
-
-// Which rung a message stands on; `learn` stands beside `accepted`.
-Rung rungOf(const protocol::Message& message, const Attempt& attempt, const protocol::World& world,
-            ServerId acceptor);
 
 }  // namespace lockstep::figures::paxos

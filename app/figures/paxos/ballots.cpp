@@ -96,9 +96,6 @@ void styleLanes(Sequence& sequence, const AnyWorld& any) {
         addRole(world.proposerOn(server));
         addRole(world.acceptorOn(server));
         addRole(world.learnerOn(server));
-        if (world.cluster.partitioned)
-            lane.notes.push_back(
-                {fmt::format("side {}", sideOf(world.cluster, server)), Ink::muted});
         if (world.dials.together) lane.notes.push_back({text::join(roles, " "), Ink::muted});
         if (const int slow = world.cluster.machine(server).slow; slow > 1)
             lane.notes.push_back({fmt::format("slow ×{}", slow), Ink::muted});
@@ -169,6 +166,7 @@ Panel ballotsPanel(const Moment& moment, const SharedAttempts& attempts) {
         style.isDetailed = false;
         const Step count = std::min(moment.step, eventsToList(area.width));
         Sequence sequence = readSequence(moment, moment.step - count + 1, moment.step, style);
+        sequence.groupLanes(world.cluster);
         if (moment.step <= textbookEvents) sequence.minScale = 0;
         // The cluster panel has the same cards.
         if (!findMark(figure, sequence.lanes.front().id.key()))

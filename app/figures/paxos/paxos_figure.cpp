@@ -96,17 +96,7 @@ void addTo(FigureCatalog& catalog) {
 
 namespace {
 
-std::function<void(Mark&)> head(Look look, const char* name, bool up = true) {
-    return [=](Mark& mark) {
-        const Ink ink = look == Look::proposer ? Ink::series(0) : Ink::follower;
-        addHeadShape(mark, look, up ? ink : Ink::down, up, name);
-    };
-}
-
-std::function<void(Mark&)> packet(PacketLook look) {
-    const Ink ink = look == PacketLook::no ? Ink::no : Ink::series(0);
-    return packetIcon(look, ink, packetSize);
-}
+Icon packet(PacketLook look) { return packetIcon(look, Ink::series(0), largePacket); }
 
 void addArrow(Mark& mark, Dash dash, double way) {
     const Ink ink = Ink::series(0);
@@ -120,12 +110,6 @@ void addAnswerArrow(Mark& mark) { addArrow(mark, Dash::dashed, -1); }
 void addRefusal(Mark& mark) {
     mark.add("way", segment({34, -6}, {-22, 5}), stroked(Ink::series(0), 1.8, Dash::dashed));
     addVerdictDisc(mark, {-27, 6}, 6, Ink::no);
-}
-
-void addLost(Mark& mark) {
-    mark.add("way", segment({-34, -6}, {8, 2}), stroked(Ink::no, 1.4, Dash::dashed));
-    mark.add("disc", Circle{{8, 2}, 6}, outlined(Ink::ground, Ink::no, 1.4));
-    mark.add("cross", crossGlyph({8, 2}, 6.5), stroked(Ink::no, 1.7));
 }
 
 void addBallots(Mark& mark) {
@@ -163,18 +147,20 @@ Figure legend(Size room) {
         "Paxos",
         {
             {"SERVERS",
-             {{"Proposer", "tries to get a value chosen", head(Look::proposer, "P1")},
-              {"Acceptor", "promises ballots and accepts values", head(Look::acceptor, "A1")},
-              {"Learner", "finds out which value is chosen", head(Look::learner, "L1")},
-              {"Down", "an acceptor keeps its state on disk", head(Look::acceptor, "A2", false)},
+             {{"Proposer", "tries to get a value chosen",
+               shapeIcon(hexagon({}, 22), outlined(Ink::series(0).soft(), Ink::series(0), 2),
+                         "P1")},
+              {"Acceptor", "promises ballots and accepts values", serverIcon("A1", true)},
+              {"Learner", "finds out which value is chosen", serverIcon("L1", true)},
+              {"Down", "an acceptor keeps its state on disk", serverIcon("A2", false)},
               {"Acceptor state", "promised ballot and accepted value", addFoot},
               {"Quorum", "replies received and still needed", addQuorumIcon}}},
             {"MESSAGES",
              {{"Ballots", "a round and a proposer, such as 1.P2", addBallots},
               {"Request", "Prepare or Accept", packet(PacketLook::request)},
               {"Reply", "Promise or Accepted", packet(PacketLook::yes)},
-              {"Reject", "a higher ballot was promised", packet(PacketLook::no)},
-              {"Lost", "the message never arrived", addLost},
+              {"Reject", "a higher ballot was promised", messageIcon(PacketLook::no)},
+              {"Lost", "the message never arrived", addLostIcon},
               {"Observer", "sees what no single server knows",
                boxIcon({78, 28}, Ink::leader, "x is chosen")}}},
             {"SEQUENCE DIAGRAM AND LOG",

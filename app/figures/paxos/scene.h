@@ -29,8 +29,6 @@ double cellWidthFor(const protocol::World& world);
 
 using SharedAttempts = std::shared_ptr<const std::vector<Attempt>>;
 
-inline constexpr double headRadius = 20;
-
 // Ballots differ in ink, and are always written as well.
 Ink inkOf(const protocol::World& world, const protocol::Ballot& ballot);
 
@@ -39,11 +37,6 @@ void addObserver(Figure& figure, const StepOf<protocol::World>& step, const Rect
 Panel slotsPanel(const Moment& moment, const Extent& reserved);
 Panel phasesPanel(const Moment& moment, const Extent& extent, const SharedAttempts& attempts);
 Panel ballotsPanel(const Moment& moment, const SharedAttempts& attempts);
-
-// The looks that picture and legend share.
-enum class Look { proposer, acceptor, learner };
-void addHeadShape(Mark& mark, Look look, Ink ink, bool up, const std::string& name);
-inline constexpr PacketSize packetSize{48, {15, 12}, 7, 1.8};
 
 Figure legend(Size room);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the Paxos panels and the legend share: colors, messages, servers and the observer's bar.
+// The colors of ballots and messages, and the observer's bar.
 #include <algorithm>
 
 #include "figures/paxos/scene.h"
@@ -16,17 +16,6 @@ Ink messageInk(const protocol::World& world, const protocol::Message& message) {
     return std::holds_alternative<protocol::Nack>(message)
                ? Ink::no
                : inkOf(world, protocol::ballotOf(message));
-}
-
-void addHeadShape(Mark& mark, Look look, Ink ink, bool up, const std::string& name) {
-    const Style style = outlined(ink.soft(), ink, up ? 2.2 : 1.6, up ? Dash::solid : Dash::dashed);
-    if (look == Look::proposer)
-        mark.add("body", hexagon({}, headRadius + 2), style);
-    else
-        mark.add("body", Circle{{}, headRadius}, style);
-    const bool fits = textWidth(name, size::body, Weight::bold) < 2 * headRadius - 4;
-    mark.label("name", name, {0, 0}, fits ? size::body : size::small, Weight::bold,
-               up ? Ink::text : Ink::down);
 }
 
 namespace {

@@ -43,6 +43,11 @@ const char* callName(const Message& message) {
         message);
 }
 
+// Only a failed consistency check names a conflict.
+std::string rejectionReason(const AppendReply& reply) {
+    return reply.conflictIndex == 0 ? "stale term" : "no match at " + std::to_string(reply.index);
+}
+
 std::vector<std::string> fieldsOf(const World& world, const Message& message) {
     using Fields = std::vector<std::string>;
     Fields fields = std::visit(
@@ -61,8 +66,8 @@ std::vector<std::string> fieldsOf(const World& world, const Message& message) {
                                      entries, "commit index " + std::to_string(m.leaderCommit)};
                    },
                    [](const AppendReply& m) {
-                       return Fields{(m.success ? "matches up to " : "no match at ") +
-                                     std::to_string(m.index)};
+                       return Fields{m.success ? "matches up to " + std::to_string(m.index)
+                                               : rejectionReason(m)};
                    },
                    [](const InstallSnapshot& m) {
                        return Fields{"last included index " +
@@ -161,7 +166,7 @@ std::string labelOf(const World& world, const Message& message) {
                        std::to_string(m.prevLogIndex + static_cast<Index>(m.entries.size()));
             },
             [](const AppendReply& m) -> std::string {
-                if (!m.success) return "no match at " + std::to_string(m.index);
+                if (!m.success) return rejectionReason(m);
                 return m.index == 0 ? "ack" : "ack up to " + std::to_string(m.index);
             },
             [](const InstallSnapshot& m) {

@@ -70,6 +70,7 @@ void FailureBar::refresh() {
     const bool isHere = session_.timeline().step() == step_;
     QString where =
         isHere ? tr("is violated in this step.") : tr("is violated at step %1.").arg(step_);
+    if (!isHere) where += tr(" At that step:");
     if (step_ == 0) where = tr("is violated in the starting state.");
     text_->setText(
         u"<b>%1</b> %2 %3"_s.arg(QString::fromUtf8(promise.title).toHtmlEscaped(), where,
