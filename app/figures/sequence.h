@@ -104,7 +104,9 @@ struct Sequence {
     double columns = 0;
     double eventRadius = 0;  // above 0, events are circles rather than dots and boxes
     double headRadius = 20;
-    double minPitch = 18;  // the diagram shrinks to keep its lanes this far apart
+    double minHeadWidth = 0;  // for notes that appear later, so that the lanes do not move
+    double labelHeight = 0;   // kept free outside the outer lanes, if they can spare it
+    double minPitch = 18;     // the diagram shrinks to keep its lanes this far apart
 
     EventNumber focus = 0;          // see focusOn()
     std::vector<EventNumber> cut;   // for each lane, the last event inside; empty without a cut

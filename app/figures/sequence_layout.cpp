@@ -52,16 +52,12 @@ SequenceLayout layOutLanes(const Sequence& sequence, Size space, double scale) {
     };
     layout.isCompact = pitchWith(twoLineMargin) < minTwoLinePitch;
     layout.pitch = pitchWith(layout.isCompact ? oneLineMargin : twoLineMargin);
-    // Taller labels also go outside, where they cover no arrows, if the lanes can spare the room.
-    for (const SequenceEvent& event : sequence.events) {
-        if (event.labels.size() < 2) continue;
-        const double margin = sizeOfLines(event.labels).height + sequence.eventRadius + 4;
-        if (pitchWith(margin) >= margin) layout.pitch = std::min(layout.pitch, pitchWith(margin));
-    }
+    if (const double pitch = pitchWith(sequence.labelHeight); pitch >= sequence.labelHeight - 8)
+        layout.pitch = std::min(layout.pitch, pitch);
     layout.laneY.resize(sequence.lanes.size());
     double y = SequenceLayout::headerHeight + (height - gaps * layout.pitch) / 2;
     double name = 0;
-    double notes = 0;
+    double notes = sequence.minHeadWidth;
     double card = 0;
     for (const std::size_t row : sequence.rows) {
         const SequenceLane& lane = sequence.lanes[row];

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "drawing/bounds.h"
+#include "drawing/motion.h"
 #include "figures/view.h"
 #include "support/lab.h"
 
@@ -166,7 +167,7 @@ TEST(DetectorPicture, StaysInItsRoomWhateverTheSize) {
                 const auto figure = buildFigure(drawn(), lab.timeline().moment(), {size});
                 const drawing::Rect page{-0.5, -0.5, size.width + 1, size.height + 1};
                 for (const drawing::Mark& mark : figure.marks)
-                    EXPECT_TRUE(drawing::contains(page, drawing::boundsOf(mark)))
+                    EXPECT_TRUE(drawing::contains(page, drawing::boundsOf(at(mark, figure.time))))
                         << protocol << ' ' << servers << ' ' << mark.id.key() << ' ' << size.width;
             }
         }

@@ -40,7 +40,9 @@ protected:
             const drawing::Figure figure = buildFigure(
                 topic, run.moment(), {.size = {780, 560}, .caption = false, .state = {room}});
             for (const drawing::Mark& mark : figure.marks) {
-                if (mark.role != drawing::Role::node) continue;
+                // A sequence diagram beside the graph shrinks to keep a short run complete.
+                if (mark.role != drawing::Role::node || mark.id.key().ends_with("/sequence"))
+                    continue;
                 const auto [place, isNew] = places.try_emplace(mark.id.key(), mark.place, step);
                 const drawing::Point away = place->second.first - mark.place;
                 if (std::abs(away.x) + std::abs(away.y) > 0.6)

@@ -72,6 +72,7 @@ private:
         if (isShort && world_.processes.size() <= 9) sequence.minPitch = 54;
         hasLabels_ = sequence.minPitch > 50 || pitch >= stampsPitch;
         if (pitch >= 112 && column >= 70) textSize_ = size::body;
+        if (clocks_.vector && clocks_.hybrid) sequence.labelHeight = 3 * textSize_ + 30;
     }
 
     EventNumber numberOf(EventId id) const { return world_.has(id) ? world_.event(id).place : 0; }

@@ -84,6 +84,7 @@ void styleEvent(SequenceEvent& event, const AnyWorld& earlier, const AnyWorld& l
 
 void styleLanes(Sequence& sequence, const AnyWorld& any) {
     const auto& world = any.as<protocol::World>();
+    sequence.minHeadWidth = 70;
     for (const ServerId server : world.cluster.servers()) {
         SequenceLane& lane = sequence.lanes[server.index];
         std::vector<std::string> roles;
