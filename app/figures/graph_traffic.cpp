@@ -206,7 +206,7 @@ private:
 
         const Ink ink = message.ink ? message.ink : inkOfPacket(message.look);
         Mark mark = markAt(message.id, Role::decoration, Layer::packets, route.to);
-        PacketSize size = largePacket;
+        PacketSize size;
         size.trail = std::min(size.trail, distance(origin, route.from));
         addPacketShape(mark, message.look, ink, along, size);
         customizeShape(mark, message);

@@ -3,7 +3,6 @@
 
 #include "drawing/transform.h"
 #include "figures/graph.h"
-#include "figures/node_graph.h"
 
 namespace lockstep::figures {
 namespace {
@@ -111,9 +110,12 @@ Icon timerIcon(Ink ink) {
 }
 
 Icon serverIcon(const char* name, bool isUp) {
-    return [=](Mark& mark) { addServerShape(mark, isUp, 19, name); };
+    return [=](Mark& mark) {
+        Figure scratch;
+        mark.parts = addNode(scratch, {}, {{}, 19, name, {}, Ink::follower, !isUp}, {}).parts;
+    };
 }
 
-Icon messageIcon(PacketLook look) { return packetIcon(look, inkOfPacket(look), largePacket); }
+Icon messageIcon(PacketLook look) { return packetIcon(look, inkOfPacket(look)); }
 
 }  // namespace lockstep::figures

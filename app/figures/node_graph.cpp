@@ -231,15 +231,6 @@ void drawGraph(Figure& figure, const NodeGraph& graph, GraphTraffic traffic,
         figure.marks.push_back(moved(mark, graph.area.corner() * (1 - graph.scale)));
 }
 
-void addServerShape(Mark& mark, bool up, double radius, const std::string& name,
-                    const Names& names) {
-    mark.add("body", Circle{{}, radius},
-             up ? outlined(Ink::follower.soft(), Ink::follower, 2.5)
-                : outlined(Ink::down.soft(), Ink::down, 1.6, Dash::dashed));
-    mark.label("name", names.shortened(name, 2 * radius - 8, size::heading, Weight::bold), {},
-               size::heading, Weight::bold, up ? Ink::text : Ink::down);
-}
-
 void addSideBox(Figure& figure, std::size_t index, const Rect& box,
                 const std::vector<std::string>& members) {
     const std::string letter =
@@ -247,8 +238,7 @@ void addSideBox(Figure& figure, std::size_t index, const Rect& box,
     Mark& mark =
         addMark(figure, {"side", letter}, Role::decoration, Layer::backdrop, {},
                 fmt::format("Side {} of the partition: {}.", letter, text::join(members, " ")));
-    mark.add("ground", Box{box, 12}, filled(Ink::follower.soft())).style.opacity = 0.35;
-    mark.add("box", Box{box, 12}, stroked(Ink::line, 1.2));
+    mark.add("box", Box{box, 12}, outlined(Ink::panel, Ink::line, 1.2));
 }
 
 void addZigzag(Mark& mark, Point from, Point to) {
@@ -273,7 +263,7 @@ void addCutIcon(Mark& mark) {
 void addLostIcon(Mark& mark) { mark.parts = lostMark(0, {{-36, 0}, {}}, {}).parts; }
 
 void addSideIcon(Mark& mark) {
-    const Style box = outlined(Ink::follower.soft(), Ink::line, 1.2);
+    const Style box = outlined(Ink::panel, Ink::line, 1.2);
     mark.add("left", Box{{-36, -17, 26, 34}, 6}, box);
     mark.add("right", Box{{10, -17, 26, 34}, 6}, box);
     addZigzag(mark, {0, -17}, {0, 17});

@@ -146,10 +146,6 @@ void drawGraph(Figure& figure, const NodeGraph& graph, GraphTraffic traffic,
 // A label for GraphTraffic::labels.
 Label labelBeside(const NodeGraph::Node& node, const std::string& text);
 
-// A server with no particular role.
-void addServerShape(Mark& mark, bool up, double radius, const std::string& name,
-                    const Names& names = Names({}));
-
 // The box of the nth partition group, and the line between two groups.
 void addSideBox(Figure& figure, std::size_t index, const Rect& box,
                 const std::vector<std::string>& members);

@@ -105,7 +105,7 @@ void addPacketShape(Mark& mark, PacketLook look, Ink ink, Point direction,
     Part& trail = mark.add("trail", segment({}, {}), stroked(ink, 3));
     trail.style.opacity = 0.35;
     trail.trail = packet.trail;
-    const double radius = packet.radius;
+    constexpr double radius = 8.5;
     switch (look) {
         case PacketLook::request:
             mark.add("head", arrowHead({}, direction, packet.arrow.width, packet.arrow.height),
@@ -116,7 +116,7 @@ void addPacketShape(Mark& mark, PacketLook look, Ink ink, Point direction,
             mark.add("head", Circle{{}, radius}, filled(ink));
             mark.add("sign",
                      look == PacketLook::yes ? checkGlyph({}, radius) : crossGlyph({}, radius),
-                     stroked(ink.on(), packet.stroke));
+                     stroked(ink.on(), 2));
             break;
         case PacketLook::redirect:
             mark.add("head", polygon({{0, -9}, {9, 0}, {0, 9}, {-9, 0}}), filled(ink));
@@ -131,9 +131,9 @@ void addPacketShape(Mark& mark, PacketLook look, Ink ink, Point direction,
     }
 }
 
-std::function<void(Mark&)> packetIcon(PacketLook look, Ink ink, const PacketSize& packet) {
+std::function<void(Mark&)> packetIcon(PacketLook look, Ink ink) {
     return [=](Mark& mark) {
-        addPacketShape(mark, look, ink, {1, 0}, packet);
+        addPacketShape(mark, look, ink, {1, 0});
         mark.parts.front().shape = segment({-34, 0}, {});
         mark.parts.front().trail = 0;
     };

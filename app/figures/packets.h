@@ -16,19 +16,15 @@ namespace lockstep::figures {
 enum class PacketLook { request, yes, no, redirect, row, beat };
 
 struct PacketSize {
-    double trail = 48;
-    Size arrow{16, 13};
-    double radius = 8;
-    double stroke = 1.9;  // of the sign in a round head
+    double trail = 72;
+    Size arrow{17, 14};
 };
-
-inline constexpr PacketSize largePacket{72, {17, 14}, 8.5, 2};
 
 Ink inkOfPacket(PacketLook look);
 void addPacketShape(Mark& mark, PacketLook look, Ink ink, Point direction,
                     const PacketSize& packet = {});
 // The same standing still, for a legend.
-std::function<void(Mark&)> packetIcon(PacketLook look, Ink ink, const PacketSize& packet = {});
+std::function<void(Mark&)> packetIcon(PacketLook look, Ink ink);
 
 // The id of the message whose loss the event tells of.
 std::optional<MessageId> lostIn(const Event& event);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/graph.h"
 #include "figures/legend.h"
 #include "figures/node_graph.h"
 
@@ -101,12 +102,12 @@ void addServer(Figure& figure, const Moment& moment, const NodeGraph::Node& serv
     const ServerId id = server.server;
     const Facts facts = factsOf(*moment.after, id);
     const Facts were = factsOf(*moment.before, id);
-    Mark mark = markAt({"server", server.name}, Role::node, Layer::nodes, server.center,
-                       sentenceOf(server.name, server.machine.up, facts));
+    const GraphNode node{server.center, serverRadius,      server.label, {},
+                         Ink::follower, !server.machine.up};
+    Mark& mark = addNode(figure, {"server", server.name}, node,
+                         sentenceOf(server.name, server.machine.up, facts));
     mark.lit = facts != were || moment.before->up(id) != server.machine.up;
-    if (mark.lit) mark.add("halo", Circle{{}, server.radius + 4}, filled(Ink::lit));
-    addServerShape(mark, server.machine.up, serverRadius, server.name,
-                   Names(moment.after->setup()));
+    if (mark.lit) mark.add("halo", Circle{{}, serverRadius + 5}, stroked(Ink::lit, 8));
     const Rect plate = server.plate;
     if (!facts.empty()) mark.add("card", Box{plate, 7}, outlined(Ink::panel, Ink::line, 1));
     mark.tip = server.name + (server.machine.up ? "" : " (down)");
@@ -125,7 +126,6 @@ void addServer(Figure& figure, const Moment& moment, const NodeGraph::Node& serv
                    : server.machine.up ? Ink::text
                                        : Ink::down);
     }
-    figure.marks.push_back(std::move(mark));
 }
 
 // The facts that belong to no server, on one line.
@@ -175,7 +175,7 @@ TopicFigures plainFigures(std::string topic) {
                         {{"",
                           {{"Server", "with its state shown below", serverIcon("S1", true)},
                            {"Down", "the server has crashed", serverIcon("S2", false)},
-                           {"Message", "in flight", packetIcon(PacketLook::request, Ink::request)},
+                           {"Message", "in flight", messageIcon(PacketLook::request)},
                            {"Lost", "dropped by the network", addLostIcon},
                            {"Cut link", "blocks messages in this direction", addCutIcon},
                            {"Partition", "no messages cross between sides", addSideIcon}}}},

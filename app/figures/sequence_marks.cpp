@@ -5,6 +5,7 @@
 #include <set>
 
 #include "drawing/transform.h"
+#include "figures/graph.h"
 #include "figures/node_graph.h"
 #include "figures/packets.h"
 #include "figures/sequence_layout.h"
@@ -225,7 +226,10 @@ private:
         if (!receiver) to.y -= offLane;
         ArrowCurve curve{sender && sender->lane == message.from ? edgeOf(*sender, to) : from,
                          receiver ? edgeOf(*receiver, from) : to};
-        if (message.status != Status::delivered) return curve;
+        const bool isUndecided = receiver && message.status == Status::inFlight &&
+                                 message.packet > 0 && message.due <= message.sent;
+        if (isUndecided) curve.to = layout_.undecidedEnd(arrow);
+        if (message.status != Status::delivered && !isUndecided) return curve;
         if (message.from == message.to) return {curve.from, curve.to, {0, 16}};
         // An arrow through an event would look like two messages.
         for (const double bulge : {0, -20, 20, -40, 40, -70, 70}) {
@@ -254,7 +258,6 @@ private:
         const bool isViolation = sequence_.violatesCut(message);
         ArrowCurve curve = curveOf(arrow);
         if (isLost && !end->isLoss) curve.to = curve.at(0.55);
-        if (isFlying && !isMoving) curve.to = layout_.undecidedEnd(arrow);
         const Ink ink = isViolation ? Ink::no : causalInk(message.causality, message.ink);
         const bool isPlanned = message.status == Status::planned;
         const bool isDashed =

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Servers around a ring; a question mark at one points to whom it suspects.
-#include "drawing/layout.h"
+#include "figures/graph.h"
 #include "figures/legend.h"
 #include "figures/node_graph.h"
 #include "ping/topic.h"
@@ -20,10 +20,10 @@ void addServer(Figure& figure, const Step& step, const NodeGraph& graph,
                ServerId id) {
     const NodeGraph::Node& server = graph.nodes[id.index];
     const bool isUp = server.machine.up;
-    Mark& mark =
-        addMark(figure, {"server", server.name}, Role::node, Layer::nodes,
-                server.center, server.name + (isUp ? " is up." : " is down."));
-    addServerShape(mark, isUp, 26, server.name);
+    GraphNode node{server.center, 26, server.label};
+    node.isDown = !isUp;
+    Mark& mark = addNode(figure, {"server", server.name}, node,
+                         server.name + (isUp ? " is up." : " is down."));
     const ServerSet suspects = step.after.at(id).suspects;
     mark.lit = step.before.cluster.up(id) != isUp ||
                step.before.at(id).suspects != suspects;
@@ -60,7 +60,7 @@ Diagram pingDiagram(const Moment& moment, const ViewState&) {
 }
 
 Figure pingLegend(Size room) {
-    const auto down = [](Mark& mark) { addServerShape(mark, false, 19, "S2"); };
+    const auto down = serverIcon("S2", false);
     const auto doubt = [](Mark& mark) { addDoubt(mark, "doubt", {}); };
     const auto beat =
         packetIcon(PacketLook::beat, inkOfPacket(PacketLook::beat));

@@ -158,6 +158,18 @@ TEST(TextbookSequence, KeepsEveryTimestampAtEverySize) {
     }
 }
 
+TEST(TextbookSequence, ALostClockMessageEndsInACross) {
+    for (const char* commands : {"send A B\ndrop 1", "loss 100%\nsend A B\nsettle"}) {
+        testing::Lab lab("topic clocks\nservers A B");
+        lab.plays(commands);
+        lab.plays("event B");
+        const Figure figure = panelsOf(lab.timeline(), screens[1], {});
+        const Mark* arrow = findMark(figure, "message/1");
+        ASSERT_NE(arrow, nullptr) << commands;
+        EXPECT_EQ(arrow->parts.back().key, "cross");
+    }
+}
+
 TEST(TextbookSequence, TheGeneralsShowEveryPlannedMessage) {
     for (int count = 1; count <= 6; ++count) {
         testing::Lab lab(

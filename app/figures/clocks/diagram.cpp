@@ -10,6 +10,8 @@
 #include "figures/clocks/gestures.h"
 #include "figures/clocks/log_overview.h"
 #include "figures/clocks/process_labels.h"
+#include "figures/node_graph.h"
+#include "figures/recent.h"
 #include "figures/sequence.h"
 
 namespace lockstep::figures::clocks {
@@ -22,9 +24,9 @@ using time::World;
 
 class ClockSequence {
 public:
-    ClockSequence(const StepOf<World>& step, const ShownClocks& clocks, const ViewState& state,
+    ClockSequence(const Moment& moment, const ShownClocks& clocks, const ViewState& state,
                   const Rect& area)
-        : step_(step), world_(step.after), clocks_(clocks) {
+        : step_(moment), world_(step_.after), clocks_(clocks) {
         chooseSizes(state, area);
         const EventNumber total = world_.eventCount;
         const EventNumber count = std::min(total, eventsToList(area.width));
@@ -42,6 +44,7 @@ public:
         std::sort(sequence.events.begin(), sequence.events.end(),
                   [](const auto& a, const auto& b) { return a.number < b.number; });
         addPendingMessages();
+        if (!isImportedLog(moment)) addLostMessages(moment, 3 * eventsToList(area.width));
         sequence.groupLanes(world_.cluster);
         if (const auto hovered = eventOf(world_, state.hovered))
             sequence.focusOn(numberOf(*hovered));
@@ -139,6 +142,23 @@ private:
         return sequence.messages.back();
     }
 
+    // The world forgets a lost message, so it comes from the recent steps.
+    void addLostMessages(const Moment& moment, Step lookBack) {
+        const auto add = [&](const Event& event, Step, const World& before, const World& after) {
+            const auto id = lostIn(event);
+            if (!id) return;
+            const GraphMessage ends = messageIn(event);
+            const auto* packet = before.cluster.find(*id);
+            const auto latest =
+                static_cast<std::uint32_t>(after.processes[ends.from].events.size());
+            const EventId sent = packet ? packet->body.sent : EventId{serverAt(ends.from), latest};
+            SequenceMessage& message = addMessage(*id, sent, serverAt(ends.to), Status::lost);
+            message.endedAt = message.sentAt;
+            message.description = "A message from " + eventLabel(world_, sent) + " was lost.";
+        };
+        visitRecentEvents<World>(moment, lookBack, add);
+    }
+
     void addPendingMessages() {
         constexpr std::size_t maxLabeled = 6;
         for (const auto& packet : world_.cluster.packets) {
@@ -170,7 +190,7 @@ private:
         }
     }
 
-    const StepOf<World>& step_;
+    StepOf<World> step_;
     const World& world_;
     ShownClocks clocks_;
     bool hasLabels_ = true;
@@ -195,7 +215,7 @@ void drawDiagram(Figure& figure, const Moment& moment, const ViewState& state, c
     const ShownClocks clocks = shownClocks(figure, step.after);
     const auto drawIn = [&](const Rect& rect) {
         const SequenceExtent shown =
-            drawSequence(figure, ClockSequence(step, clocks, state, rect).sequence, rect);
+            drawSequence(figure, ClockSequence(moment, clocks, state, rect).sequence, rect);
         // The window scrolls the diagram like a table that begins at this column.
         addMark(figure, {"cell", "time", shown.first}, Role::decoration, Layer::table)
             .add("area", Box{rect, 0}, filled(Ink::none));

@@ -73,7 +73,7 @@ Diagram detectorDiagram(const Moment& moment, const ViewState&) {
 Figure detectorLegend(Size room) {
     const auto down = serverIcon("S2", false);
     const auto paused = [](Mark& mark) {
-        addServerShape(mark, true, 17, "S2");
+        serverIcon("S2", true)(mark);
         addPauseSign(mark, {14, -14});
     };
     const auto heart = [](const Style& style) { return shapeIcon(heartShape({}, 10), style); };

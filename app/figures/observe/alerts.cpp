@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "figures/count.h"
 #include "figures/observe/scene.h"
 
 namespace lockstep::figures::observe {
@@ -162,12 +163,10 @@ void addBudget(Figure& figure, const shop::World& world, const Rect& panel) {
             area.width > 360 ? "30-day error budget for a " + objective + " SLO" : "Error budget");
     mark.label("left", label, {area.right() - alertPadding, area.y + cardTitleHeight / 2 + 2},
                size::label, Weight::bold, Ink::text, Anchor::end);
-    Rect bar{area.x + alertPadding, area.y + cardTitleHeight + 3, area.width - 2 * alertPadding,
-             area.height - cardTitleHeight - 3 - alertPadding};
+    const Rect bar{area.x + alertPadding, area.y + cardTitleHeight + 3,
+                   area.width - 2 * alertPadding, area.height - cardTitleHeight - 3 - alertPadding};
     mark.add("unknown", Box{bar, 3}, stroked(Ink::muted, 1, Dash::dashed)).standsInFor = "budget";
-    mark.add("spent", Box{bar, 3}, outlined(Ink::no.soft(), Ink::no, 1)).reveals = "budget";
-    bar.width *= left;
-    if (left > 0) mark.add("bar", Box{bar, 3}, outlined(Ink::yes, Ink::yes, 1)).reveals = "budget";
+    addMeter(mark, {left, Ink::yes}, bar, "budget");
 }
 
 void addScore(Figure& figure, const shop::World& world, const Rect& area) {

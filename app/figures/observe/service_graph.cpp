@@ -212,7 +212,7 @@ private:
         const PacketLook look = isRequest                     ? PacketLook::request
                                 : ended.bad > endedBefore.bad ? PacketLook::no
                                                               : PacketLook::yes;
-        addPacketShape(mark, look, inkOfPacket(look), direction, largePacket);
+        addPacketShape(mark, look, inkOfPacket(look), direction);
     }
 
     void decorateCall(std::size_t from, std::size_t to, Mark& link) const {

@@ -96,7 +96,7 @@ void addTo(FigureCatalog& catalog) {
 
 namespace {
 
-Icon packet(PacketLook look) { return packetIcon(look, Ink::series(0), largePacket); }
+Icon packet(PacketLook look) { return packetIcon(look, Ink::series(0)); }
 
 void addArrow(Mark& mark, Dash dash, double way) {
     const Ink ink = Ink::series(0);

@@ -297,7 +297,7 @@ private:
                                  Layer::packets, place);
             mark.flight = {lane.from, place, figure_.time, figure_.time};
             if (isRequest) {
-                addPacketShape(mark, PacketLook::request, Ink::request, direction, largePacket);
+                addPacketShape(mark, PacketLook::request, Ink::request, direction);
             } else {
                 addResult(mark, "head", traffic.result, {}, 8);
             }
