@@ -28,7 +28,8 @@
  */
 
 const SLIDE_MS = 220;
-const JUMP_MS = 900; // for a message that takes no simulated time
+const JUMP_MS = 900; // for a message that takes no simulated time, or anything that moves far
+const FAR_PIXELS = 100;
 
 /** @param {number} share */
 const clamp = (share) => Math.min(1, Math.max(0, share));
@@ -284,6 +285,12 @@ export class FigurePlayer {
                 transition?.appear(mark);
             } else if (transition && !changesSides(id, before, this.#marks)) {
                 if (was.place.join() !== mark.place.join()) mark.slidesFrom = was.place;
+                const moved = Math.hypot(
+                    was.place[0] - mark.place[0],
+                    was.place[1] - mark.place[1],
+                );
+                if (moved > FAR_PIXELS && !mark.element.hasAttribute('data-f'))
+                    transition.duration = JUMP_MS;
                 transition.morph(
                     removed,
                     mark.parts.filter((part) => !part.parentNode),

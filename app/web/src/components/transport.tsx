@@ -3,7 +3,8 @@
 import { useEffect } from 'preact/hooks';
 import type { Command, Stage } from '../protocol';
 import { useStore } from '../store';
-import { Icon, IconButton } from './icon';
+import { Cached } from './cached';
+import { Icon, IconButton, type IconName } from './icon';
 
 /** Long text is cut off until it has the focus. While the run plays, it is not read aloud. */
 export function Narration({ stage }: { stage: Stage }) {
@@ -50,32 +51,26 @@ export function Transport({ stage }: { stage: Stage }) {
             removeEventListener('keydown', onKeyDown);
         };
     }, [send]);
+    const control = (icon: IconName, label: string, command: Command, isDisabled = false) => (
+        <Cached by={[icon, isDisabled]}>
+            <IconButton
+                icon={icon}
+                label={label}
+                isDisabled={isDisabled}
+                onClick={() => {
+                    send(command);
+                }}
+            />
+        </Cached>
+    );
     const position = `Step ${stage.step} · ${stage.time}`;
     return (
         <div class="transport" role="group" aria-label="Playback">
-            <IconButton
-                icon="start"
-                label="Go to start"
-                isDisabled={stage.step === 0}
-                onClick={() => {
-                    send({ call: 'seek', step: 0 });
-                }}
-            />
-            <IconButton
-                icon="back"
-                label="Step back"
-                isDisabled={stage.step === 0}
-                onClick={() => {
-                    send({ call: 'stepBack' });
-                }}
-            />
-            <IconButton
-                icon={stage.isPlaying ? 'pause' : 'play'}
-                label={stage.isPlaying ? 'Pause' : 'Play'}
-                onClick={() => {
-                    send({ call: 'play' });
-                }}
-            />
+            {control('start', 'Go to start', { call: 'seek', step: 0 }, stage.step === 0)}
+            {control('back', 'Step back', { call: 'stepBack' }, stage.step === 0)}
+            {control(stage.isPlaying ? 'pause' : 'play', stage.isPlaying ? 'Pause' : 'Play', {
+                call: 'play',
+            })}
             <button
                 type="button"
                 class="accent"
@@ -110,25 +105,13 @@ export function Transport({ stage }: { stage: Stage }) {
                 <span class="position">{position}</span>
             </div>
             <div class="speed" role="group" aria-label="Speed" title={stage.speedMeaning}>
-                <IconButton
-                    icon="minus"
-                    label="Slower"
-                    onClick={() => {
-                        send({ call: 'slower' });
-                    }}
-                />
+                {control('minus', 'Slower', { call: 'slower' })}
                 <span aria-live="polite">
                     Speed
                     <br />
                     {stage.speed}×
                 </span>
-                <IconButton
-                    icon="plus"
-                    label="Faster"
-                    onClick={() => {
-                        send({ call: 'faster' });
-                    }}
-                />
+                {control('plus', 'Faster', { call: 'faster' })}
             </div>
         </div>
     );

@@ -59,8 +59,13 @@ function Rules({ rules, isPlaying }: { rules: Rule[]; isPlaying: boolean }) {
     const list = useRef<HTMLDivElement>(null);
     const active = rules.findIndex((rule) => rule.lines.some((line) => line.active));
     useEffect(() => {
-        // During playback, the active rule changes too often to follow.
-        if (!isPlaying) scrollPanelTo(list.current?.children[active]);
+        // During playback or rapid stepping, the active rule changes too often to follow.
+        const timer = setTimeout(() => {
+            if (!isPlaying) scrollPanelTo(list.current?.children[active]);
+        }, 120);
+        return () => {
+            clearTimeout(timer);
+        };
     }, [active, isPlaying]);
     return (
         <div ref={list} class={isPlaying ? 'rules playing' : 'rules'}>
