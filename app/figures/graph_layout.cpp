@@ -77,7 +77,8 @@ public:
         for (int shrinks = 0; shrinks < maxShrinks; ++shrinks) {
             const double scale = std::pow(0.96, shrinks);
             if (place({tight, false, false, scale})) return;
-            if ((isPartitioned() || scale < 0.8) && place({tight, false, true, scale})) return;
+            if (!isPartitioned() && place({tight / 4, false, false, scale})) return;
+            if (place({tight, false, true, scale})) return;
         }
     }
 

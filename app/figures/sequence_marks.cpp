@@ -232,7 +232,7 @@ private:
         if (message.status != Status::delivered && !isUndecided) return curve;
         if (message.from == message.to) return {curve.from, curve.to, {0, 16}};
         // An arrow through an event would look like two messages.
-        for (const double bulge : {0, -20, 20, -40, 40, -70, 70}) {
+        for (const double bulge : {0, -20, 20, -40, 40, -70, 70, -100, 100}) {
             const ArrowCurve bent{curve.from, curve.to, {bulge, 0}};
             if (std::abs(bulge) > std::max(40.0, (to.x - from.x) / 3)) break;
             const auto isHit = [&](const Node& node) {
@@ -242,7 +242,9 @@ private:
                 if (!point) return false;
                 const double slope = node.isBox ? 1 : std::abs(unit(to - from).y);
                 return std::abs(point->x - node.center.x) * slope <
-                       node.size.width / 2 + (node.isBox ? -2 : 2);
+                       node.size.width / 2 + (node.isBox    ? -2
+                                              : isUndecided ? 7
+                                                            : 2);
             };
             if (std::none_of(layout_.nodes.begin(), layout_.nodes.end(), isHit)) return bent;
         }
