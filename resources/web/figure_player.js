@@ -251,6 +251,8 @@ export class FigurePlayer {
     #marks = new Map();
     /** @type {Transition | null} */
     #transition = null;
+    #shownAt = -Infinity;
+    #rapidSteps = 0;
     #picture;
 
     /** @param {Element} picture The <svg> element, whose children the player owns. */
@@ -275,7 +277,11 @@ export class FigurePlayer {
                 was?.template === template ? was : instantiate(template, time, was),
             );
         }
-        const transition = animates ? new Transition() : null;
+        // In fast playback, marks would stay half faded, so after a few steps each is shown at once.
+        this.#rapidSteps =
+            performance.now() - this.#shownAt < SLIDE_MS / 2 ? this.#rapidSteps + 1 : 0;
+        this.#shownAt = performance.now();
+        const transition = animates && this.#rapidSteps <= 4 ? new Transition() : null;
         for (const [id, mark] of this.#marks) {
             const was = before.get(id);
             if (was === mark) continue;

@@ -86,6 +86,16 @@ test('a run survives a reload, and its link opens at the same step', async ({ pa
     await expect(diagram(page)).toHaveAttribute('aria-label', description);
 });
 
+test('a reload keeps what was done during playback', async ({ page }) => {
+    await page.goto('#/sandbox/raft');
+    await button(page, 'Play').click();
+    await button(page, 'Partition the network').click();
+    await expect(page).not.toHaveURL(/sandbox\/raft/);
+    await expect(button(page, 'Pause')).toBeVisible();
+    await page.reload();
+    await expect(page.locator('[data-i="side/B"]')).toBeVisible();
+});
+
 test('a playing run continues after an action and after a canceled menu', async ({ page }) => {
     await page.goto('#/sandbox/raft');
     await button(page, 'Play').click();

@@ -14,7 +14,8 @@ import { FlawsDialog } from './flaws';
 import { SidePanel } from './panels';
 import { downloadRun } from './run_file';
 
-// Writing a link replays the whole run, so it waits for a pause, and long runs wait for Share.
+// Writing a link replays the whole run, so longer runs wait for a pause, or for Share.
+const MAX_STEPS_WHILE_PLAYING = 2000;
 const MAX_STEPS_IN_ADDRESS_BAR = 20_000;
 const LINK_DELAY_MS = 700;
 
@@ -34,21 +35,26 @@ function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): boolean {
     // Once a run has been too large for a link, it is not written again until it is shorter.
     const [maxSteps, setMaxSteps] = useState(MAX_STEPS_IN_ADDRESS_BAR);
     const { isPlaying, steps } = view.stage;
+    const isDue =
+        !view.isUnchanged &&
+        steps <= Math.min(maxSteps, isPlaying ? MAX_STEPS_WHILE_PLAYING : Infinity);
+    const pausedView = isPlaying ? null : view;
     useLayoutEffect(() => {
-        if (view.isUnchanged || isPlaying || steps > maxSteps) return;
+        if (!isDue) return;
         let isCurrent = true;
         const update = async () => {
-            if (store.view !== view) return;
-            const link = await linkTo(view, store);
-            if (!link) setMaxSteps(steps - 1);
+            const latest = store.view;
+            if (latest.kind !== 'sandbox' || (pausedView && pausedView !== latest)) return;
+            const link = await linkTo(latest, store);
+            if (!link) setMaxSteps(latest.stage.steps - 1);
             else if (isCurrent) showInAddressBar(isEmbedded ? links.embedded(link) : link);
         };
-        const timer = setTimeout(() => void update(), LINK_DELAY_MS);
+        const timer = (pausedView ? setTimeout : setInterval)(() => void update(), LINK_DELAY_MS);
         return () => {
             isCurrent = false;
             clearTimeout(timer);
         };
-    }, [store, view, isEmbedded, isPlaying, steps, maxSteps]);
+    }, [store, pausedView, isEmbedded, isDue]);
     return steps <= maxSteps;
 }
 
@@ -106,9 +112,11 @@ function ShareDialog({ view, link, onClose }: ShareDialogProps) {
 function Actions({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean }) {
     const { send } = useStore();
     const [opened, setOpened] = useState<'scenarios' | 'more' | 'flaws' | null>(null);
-    const close = () => {
-        setOpened(null);
+
+    const open = (dialog: typeof opened) => () => {
+        setOpened(dialog);
     };
+    const close = open(null);
     const { flaws } = view;
     const openScenario = (index: number) => {
         const link = links.sandbox(view.topic, index);
@@ -122,9 +130,7 @@ function Actions({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean 
                     class="scenario accent"
                     title="Choose a scenario"
                     aria-haspopup="dialog"
-                    onClick={() => {
-                        setOpened('scenarios');
-                    }}
+                    onClick={open('scenarios')}
                 >
                     {view.scenarios[view.scenario ?? -1]?.name ?? 'Scenarios'}
                     <Icon name="down" />
@@ -145,13 +151,7 @@ function Actions({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean 
                         {label}
                     </button>
                 ))}
-            <button
-                type="button"
-                aria-haspopup="dialog"
-                onClick={() => {
-                    setOpened('more');
-                }}
-            >
+            <button type="button" aria-haspopup="dialog" onClick={open('more')}>
                 <span class="wide-only">More</span>
                 <span class="narrow-only">Actions</span>
             </button>
@@ -160,9 +160,7 @@ function Actions({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean 
                     type="button"
                     class={flaws.list.some((flaw) => flaw.isOn) ? 'wrong' : ''}
                     aria-haspopup="dialog"
-                    onClick={() => {
-                        setOpened('flaws');
-                    }}
+                    onClick={open('flaws')}
                 >
                     {flaws.label}
                 </button>
