@@ -16,6 +16,7 @@ using MessageState = GraphMessage::State;
 
 constexpr double messageRadius = 9;
 constexpr std::size_t maxMessageLabels = 16;  // more would hide the graph
+constexpr std::size_t maxTrails = 60;
 constexpr std::size_t closeSpots = 12;
 
 // Three rounds of positions around an item. Those behind a moving item come first.
@@ -125,7 +126,8 @@ public:
         for (Label& label : traffic_.labels)
             keepInGroup(label.wish);
         omitExcess();
-        for (const GraphMessage& message : traffic_.messages) {
+        for (GraphMessage& message : traffic_.messages) {
+            if (traffic_.messages.size() > maxTrails) message.hasTrail = false;
             ++queues_[queueKey(message)].length;
             // The label goes with the message that travels longest.
             const GraphMessage*& carrier = labelCarriers_[labelKey(message)];
@@ -228,9 +230,12 @@ private:
         figure_.marks.push_back(std::move(mark));
     }
 
-    // Shows where a message is going, and makes a broadcast read as one fan.
+    // Shows where a message is going if no plain link does.
     void tintRoute(const GraphMessage& message, Ink ink) {
-        if (traffic_.messages.size() > maxMessageLabels) return;
+        if (traffic_.messages.size() > maxMessageLabels || message.from == message.to) return;
+        const auto [a, b] = std::minmax(message.from, message.to);
+        const bool hasLink = !graph_.linkKind || graph_.linkKind(a, b) != LinkKind::none;
+        if (hasLink && !graph_.decorateLink && !graph_.isSeparated(a, b)) return;
         if (!tinted_.emplace(message.from, message.to).second) return;
         Style style = stroked(ink, 1.5);
         style.opacity = 0.3;

@@ -356,7 +356,7 @@ private:
         if (message && label.isFilled) {
             mark.add("plate", Box{rect, 5}, filled(message->ink));
         } else {
-            mark.add("plate", Box{grown(rect, -1), 5}, filled(Ink::ground)).style.opacity = 0.85;
+            mark.add("plate", Box{grown(rect, -1), 0}, filled(Ink::ground)).style.opacity = 0.85;
         }
         const bool hasBadge = message && message->isRejection;
         addLines(mark, label.lines, {hasBadge ? SequenceLayout::badgeWidth / 2 : 0, 0});

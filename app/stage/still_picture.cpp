@@ -40,7 +40,8 @@ QRegion StillPicture::spoiledRegion(const QSize& size) const {
     QRegion region;
     for (const drawing::Rect& part : spoiled_)
         region += deviceRect(place_, part) & whole;
-    return region;
+    // A mark is painted again for each rectangle that it touches, so many become one.
+    return region.rectCount() > 8 ? region.boundingRect() : region;
 }
 
 void StillPicture::repaint(const QRegion& region, const std::vector<Shown>& shown,

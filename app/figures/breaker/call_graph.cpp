@@ -148,7 +148,7 @@ private:
         for (Mark& mark : std::span(figure_.marks).subspan(first)) {
             mark.role = Role::decoration;
             mark.description = {};
-            if (mark.flight || mark.id.kind() == "route") mark.reveals = "last";
+            if (mark.flight) mark.reveals = "last";
         }
     }
 

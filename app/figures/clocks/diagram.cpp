@@ -29,7 +29,10 @@ public:
         : step_(moment), world_(step_.after), clocks_(clocks) {
         chooseSizes(state, area);
         const EventNumber total = world_.eventCount;
-        const EventNumber count = std::min(total, eventsToList(area.width));
+        const double pitch = total < 1000 ? 36 : 80;  // large timestamps are wide
+        const auto fitting = static_cast<EventNumber>(std::clamp(area.width / pitch, 24.0, 64.0));
+        const EventNumber count = std::min(total, fitting);
+        sequence.columns = std::min(sequence.columns, fitting + 1.0);
         sequence.eventCount = total;
         sequence.showsFirst =
             state.firstColumn > 0 && state.firstColumn <= total && total > textbookEvents;
@@ -44,7 +47,8 @@ public:
         std::sort(sequence.events.begin(), sequence.events.end(),
                   [](const auto& a, const auto& b) { return a.number < b.number; });
         addPendingMessages();
-        if (!isImportedLog(moment)) addLostMessages(moment, 3 * eventsToList(area.width));
+        if (!isImportedLog(moment) && moment.after->messagesSent() > 0)
+            addLostMessages(moment, 4 * fitting);
         sequence.groupLanes(world_.cluster);
         if (const auto hovered = eventOf(world_, state.hovered))
             sequence.focusOn(numberOf(*hovered));

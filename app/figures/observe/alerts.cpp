@@ -20,11 +20,6 @@ std::string windowText(Duration window) {
                                                    : toText(window);
 }
 
-std::string delayText(Duration delay) {
-    using std::chrono::minutes;
-    return delay < minutes(2) ? shortTime(delay) : windowText(std::chrono::round<minutes>(delay));
-}
-
 std::string ruleText(const shop::AlertSettings& alert, bool isWide) {
     if (alert.rule == shop::AlertRule::burnRate)
         return isWide ? "Page if both windows of a pair exceed the limit"
@@ -186,7 +181,7 @@ void addScore(Figure& figure, const shop::World& world, const Rect& area) {
     add("score.found", fmt::format("{} of {}", score.found, score.incidents), "incidents detected",
         score.found < score.incidents);
     add("score.false", std::to_string(score.falsePages), "false alarms", score.falsePages > 0);
-    add("score.delay", score.found == 0 ? "–" : delayText(score.delay), "detection time", false);
+    add("score.delay", score.found == 0 ? "–" : shortTime(score.delay), "detection time", false);
 }
 
 }  // namespace lockstep::figures::observe
