@@ -89,11 +89,13 @@ test('a run survives a reload, and its link opens at the same step', async ({ pa
 test('a reload keeps what was done during playback', async ({ page }) => {
     await page.goto('#/sandbox/raft');
     await button(page, 'Play').click();
-    await button(page, 'Partition the network').click();
+    await button(page, 'Choose a node or message').click();
+    await page.getByRole('dialog').getByRole('button', { name: /^S2\b/ }).first().click();
+    await button(page, 'Crash').click();
     await expect(page).not.toHaveURL(/sandbox\/raft/);
     await expect(button(page, 'Pause')).toBeVisible();
     await page.reload();
-    await expect(page.locator('[data-i="side/B"]')).toBeVisible();
+    await expect(page.locator('[data-i="server/S2"]')).toContainText('down');
 });
 
 test('a playing run continues after an action and after a canceled menu', async ({ page }) => {
