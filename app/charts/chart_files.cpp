@@ -63,9 +63,9 @@ QByteArray toSvg(const figures::Chart& chart, const theme::Theme& theme, const C
     QBuffer buffer(&bytes);
     QSvgGenerator generator;
     generator.setOutputDevice(&buffer);
-    // Qt 6.4 writes both as they are, and an & would end the file for its readers.
-    generator.setTitle(QString::fromStdString(chart.title).toHtmlEscaped());
-    generator.setDescription(descriptionOf(chart).toHtmlEscaped());
+    // Qt 6.11 escapes these two and Qt 6.4 does not, so they are filled in afterward.
+    generator.setTitle(QStringLiteral("?"));
+    generator.setDescription(QStringLiteral("?"));
     generator.setSize(sizeOf(file).toSize());
     generator.setViewBox(QRectF({}, sizeOf(file)));
     // As many dots to the inch as the screen's pixels, so that words keep their size.
@@ -73,7 +73,10 @@ QByteArray toSvg(const figures::Chart& chart, const theme::Theme& theme, const C
     QPainter painter(&generator);
     paint(painter, chart, theme, file, QRectF({}, sizeOf(file)));
     painter.end();
-    return bytes;
+    return QByteArray(bytes)
+        .replace("<title>?",
+                 "<title>" + QString::fromStdString(chart.title).toHtmlEscaped().toUtf8())
+        .replace("<desc>?", "<desc>" + descriptionOf(chart).toHtmlEscaped().toUtf8());
 }
 
 QByteArray toPdf(const figures::Chart& chart, const theme::Theme& theme, const ChartFile& file) {
