@@ -53,6 +53,7 @@ void StillPicture::repaint(const QRegion& region, const std::vector<Shown>& show
         painter.fillRect(part, theme.color(drawing::Ink::ground));
         painter.setTransform(place_);
         theme::FigurePainter brush(painter, theme);
+        brush.setGlyphCache(glyphs_);
         for (const Shown& one : shown)
             if (one.isStill && part.intersects(deviceRect(place_, one.bounds)))
                 brush.paint(*one.mark);

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "stage/shown.h"
+#include "theme/glyph_cache.h"
 #include "theme/theme.h"
 
 namespace lockstep::stage {
@@ -28,6 +29,7 @@ private:
     QRegion spoiledRegion(const QSize& size) const;
     void repaint(const QRegion& region, const std::vector<Shown>& shown, const theme::Theme& theme);
 
+    theme::GlyphCache glyphs_;
     QPixmap picture_;
     QTransform place_;
     bool isSpoiled_ = true;  // all of it

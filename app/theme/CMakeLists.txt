@@ -10,6 +10,7 @@ add_library(lockstep_theme STATIC
     bitmaps.cpp
     figure_painter.cpp
     fonts.cpp
+    glyph_cache.cpp
     style_sheet.cpp
     theme.cpp)
 target_link_libraries(lockstep_theme PUBLIC lockstep_palette lockstep_qt

@@ -8,6 +8,7 @@
 #include "drawing/motion.h"
 #include "drawing/shapes.h"
 #include "theme/bitmaps.h"
+#include "theme/glyph_cache.h"
 
 namespace lockstep::theme {
 
@@ -175,11 +176,15 @@ void FigurePainter::paintText(const Text& text, const Style& style) {
     painter_.save();
     painter_.translate(toQt(text.at));
     painter_.scale(scale, scale);
-    painter_.setFont(font);
-    painter_.setPen(theme_.color(style.fill));
-    for (const Run& run : runsOf(text, font))
-        painter_.drawText(QPointF(run.x, 0), run.words);
-    painter_.restore();
+        painter_.setPen(theme_.color(style.fill));
+    if (glyphs_ && text.spacing == 0) {
+        glyphs_->paint(painter_, text, font);
+    } else {
+        painter_.setFont(font);
+        for (const Run& run : runsOf(text, font))
+            painter_.drawText(QPointF(run.x, 0), run.words);
+    }
+painter_.restore();
 }
 
 void FigurePainter::paintPattern(const Part& part) {

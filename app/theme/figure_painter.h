@@ -11,6 +11,8 @@
 
 namespace lockstep::theme {
 
+class GlyphCache;
+
 class FigurePainter {
 public:
     // Both must outlive this.
@@ -18,6 +20,8 @@ public:
 
     // Words as outlines instead of letters, for files that must not depend on fonts.
     void setOutlines(bool outlines) { outlines_ = outlines; }
+    // For the screen only, because files need text rather than glyphs.
+    void setGlyphCache(GlyphCache& cache) { glyphs_ = &cache; }
 
     // Everything, lowest layer first; the ground too unless it is to shine through.
     void paint(const drawing::Figure& figure, bool withGround);
@@ -30,6 +34,7 @@ private:
 
     QPainter& painter_;
     const Theme& theme_;
+    GlyphCache* glyphs_ = nullptr;
     bool outlines_ = false;
 };
 
