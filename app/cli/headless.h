@@ -6,6 +6,7 @@
 #include <QString>
 #include <chrono>
 #include <cstdio>
+#include <string>
 
 #include "cli/console.h"
 #include "platform/platform.h"
@@ -31,8 +32,9 @@ private:
 
     [[maybe_unused]] bool isPrepared_ = prepare();
     int count_ = 1;
-    char name_[9] = "lockstep";
-    char* names_[2] = {name_, nullptr};
+    // Qt 6.11 finds the program's folder, which has the MP4 encoder, through this argument.
+    std::string path_ = platform::executablePath().string();
+    char* names_[2] = {path_.data(), nullptr};
     QApplication application_;
 };
 

@@ -6,6 +6,7 @@
 #include <QFile>
 #include <QSignalSpy>
 #include <QTemporaryDir>
+#include <QTimeZone>
 #include <QTest>
 
 #include "window/runs/last_runs.h"
@@ -313,7 +314,7 @@ TEST(AutosavedRunText, WhatIsWrittenIsReadAgain) {
     run.step = 1;
     run.steps = 4;
     run.byHand = true;
-    run.when = QDateTime(QDate(2026, 3, 5), QTime(14, 30, 1, 250), Qt::UTC);
+    run.when = QDateTime(QDate(2026, 3, 5), QTime(14, 30, 1, 250), QTimeZone::utc());
     run.file = {"/a folder/two\nlines & more.lockstep", "0123"};
     run.lesson = u"raft/election"_s;
     run.inLesson = true;
