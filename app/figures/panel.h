@@ -43,6 +43,8 @@ struct Diagram {
     std::vector<Panel> panels;
 };
 
+struct Controls;
+
 // What a topic may know about how it is being viewed.
 struct ViewState {
     // The space to reserve for later steps, from TopicFigures::measure, so that nothing shifts.
@@ -51,6 +53,8 @@ struct ViewState {
     std::uint32_t firstColumn = 0;
     drawing::ItemId hovered = {};  // by the mouse or the keyboard focus
     std::string selectedServer = {};
+    // Where panels add their controls. Null if the diagram cannot be touched, as in an export.
+    Controls* controls = nullptr;
 };
 
 }  // namespace lockstep::figures

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a topic provides for Set up, which edits a script header where its state is drawn. Every
+// member is optional: without any, the user can still add, rename and remove nodes.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "figures/controls.h"
+#include "figures/panel.h"
+#include "kernel/moment.h"
+
+namespace lockstep::figures {
+
+// Why no run of the protocol reaches a state.
+struct StateProblem {
+    std::string title;  // "S4 and S5 violate Log Matching"
+    std::string explanation;
+    std::vector<drawing::ItemId> items = {};  // to mark in the diagram
+    Edit fix = {};                            // its summary labels a button
+};
+
+// The question behind "Can this happen?".
+struct ReachTarget {
+    Scenario start;
+    std::string expression;  // as for `lockstep explore --reach`
+};
+
+struct TopicEditor {
+    // The starting state with its controls. ViewState::controls is never null here.
+    std::function<Diagram(const Moment&, const ViewState&)> diagram = {};
+    std::string hint = "Click a node to rename or remove it.";
+    // By default, the invariants that the starting state violates.
+    std::function<std::vector<StateProblem>(const AnyWorld&)> problems = {};
+    // Writes a world's state into a header that has no `given` lines, for "Current step".
+    std::function<void(const AnyWorld&, Scenario&)> capture = {};
+    std::function<ReachTarget(const AnyWorld&)> target = {};
+    // Replace the functions of the same names in figures/header_edits.h.
+    std::function<void(Scenario&)> addNode = {};
+    std::function<void(Scenario&, const std::string& name)> removeNode = {};
+};
+
+}  // namespace lockstep::figures

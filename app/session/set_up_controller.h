@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Set up: edits a draft of the script header, and leaves the run alone until the user starts it.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "figures/catalog.h"
+#include "session/notifier.h"
+#include "session/reach_search.h"
+
+namespace lockstep::session {
+
+struct Simulation;
+
+struct SetUpView {
+    std::string hint;
+    std::vector<std::string> examples;  // "Empty state", "Current step" and the sandbox's scenarios
+    bool canUndo = false;
+    bool canRedo = false;
+    std::size_t problems = 0;  // the diagram marks and explains them
+    std::string status;        // for the header: "1 invariant violated"
+    bool canAsk = false;       // "Can this happen?"
+    bool isSearching = false;
+    std::optional<ReachAnswer> answer;  // until the next edit
+};
+
+class SetUpController {
+public:
+    explicit SetUpController(Simulation& simulation);
+    SetUpController(const SetUpController&) = delete;
+    SetUpController& operator=(const SetUpController&) = delete;
+    ~SetUpController();
+
+    // False for imported runs, and while a lesson does not let the learner act.
+    bool canOpen(const figures::TopicFigures& topic) const;
+    // The topic must stay alive. Set up closes by itself if the run is replaced.
+    void open(const figures::TopicFigures& topic);
+    bool isOpen() const;
+
+    // Everything below requires isOpen().
+    SetUpView view() const;
+    // The draft at step 0, for saving, sharing and exporting.
+    const std::shared_ptr<Timeline>& draft() const;
+    void startFrom(std::size_t example);
+    void undo();
+    void redo();
+    void cancel();
+    void runFromHere();
+
+    // Returns a question for the front end to pass to answerReach() in the background, or nothing
+    // if the answer is already in the view. An edit ends the search.
+    std::optional<ReachQuestion> ask();
+    void finishSearch(ReachAnswer answer);
+    // Cancels the search, or dismisses its answer.
+    void cancelSearch();
+    // Closes Set up and opens the run that was found. Opening Set up again restores the draft.
+    void showFoundRun();
+
+    Notifier<SetUpController> changed;
+};
+
+}  // namespace lockstep::session
