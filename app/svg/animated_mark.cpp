@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "svg/animated_mark.h"
 
+#include <string_view>
+#include <unordered_map>
+
 #include "svg/xml.h"
 
 namespace lockstep::exporting {
@@ -29,7 +32,8 @@ std::string animatedPart(const drawing::Part& part, SvgParts& parts) {
 
 }  // namespace
 
-std::string animatedMark(const drawing::Mark& mark, SvgParts& parts) {
+std::string animatedMark(const drawing::Mark& mark, SvgParts& parts,
+                         const drawing::Mark* previous) {
     std::string group = "<g" + attribute("data-i", escaped(mark.id.key()));
     if (mark.flight) {
         group += attribute("data-f", svgPoint(mark.flight->from) + ' ' + svgPoint(mark.flight->to) +
@@ -43,8 +47,17 @@ std::string animatedMark(const drawing::Mark& mark, SvgParts& parts) {
     group += ">";
     if (!mark.description.empty())
         group += "<title data-k=\"title\">" + escaped(mark.description.text) + "</title>";
-    for (const drawing::Part& part : mark.parts)
-        group += animatedPart(part, parts);
+    std::unordered_map<std::string_view, const drawing::Part*> known;
+    if (previous) {
+        for (const drawing::Part& part : previous->parts)
+            known[part.key] = &part;
+    }
+    for (const drawing::Part& part : mark.parts) {
+        const auto found = known.extract(part.key);
+        const bool isSame = found && *found.mapped() == part && parts.isOneElement(part);
+        group += isSame ? "<g" + attribute("data-k", escaped(part.key)) + "/>"
+                        : animatedPart(part, parts);
+    }
     return group + "</g>\n";
 }
 

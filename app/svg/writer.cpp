@@ -17,6 +17,8 @@ namespace {
 
 using namespace drawing;
 
+constexpr double invisibleOpacity = 0.004;
+
 std::string pathData(const Path& path) {
     std::string data;
     for (const PathStep& step : path.steps)
@@ -122,7 +124,7 @@ std::string SvgParts::styleOf(const Part& part) const {
 }
 
 std::string SvgParts::elementOf(const Part& part, const std::string& more) {
-    if (part.style.opacity <= 0.004) return {};
+    if (part.style.opacity <= invisibleOpacity) return {};
     if (part.bitmap) return imageElement(part, more);
     const std::string attributes = styleOf(part) + more;
     const Text* text = std::get_if<Text>(&part.shape);
@@ -135,6 +137,12 @@ std::string SvgParts::elementOf(const Part& part, const std::string& more) {
     lines.style = stroked(Ink::series(part.style.fill.ink.number), patternWidth);
     lines.style.opacity = patternOpacity * part.style.opacity;
     return element + shapeOf(lines.shape, styleOf(lines));
+}
+
+bool SvgParts::isOneElement(const Part& part) const {
+    const Arc* arc = std::get_if<Arc>(&part.shape);
+    return part.style.opacity > invisibleOpacity && (!arc || arc->sweep != 0) &&
+           palette_.pattern(part.style.fill.ink) == Pattern::plain;
 }
 
 std::string SvgParts::shapeOf(const Shape& shape, const std::string& attributes) const {

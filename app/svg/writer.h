@@ -36,6 +36,7 @@ public:
     // One element, or two if a pattern lies over it; nothing for what is not seen. `more` are
     // attributes of the first.
     std::string elementOf(const drawing::Part& part, const std::string& more = {});
+    bool isOneElement(const drawing::Part& part) const;
     // How it is painted, as attributes.
     std::string styleOf(const drawing::Part& part) const;
 

@@ -33,6 +33,10 @@ lockstep_enable_exceptions(lockstep_web)
 add_executable(engine EXCLUDE_FROM_ALL engine/main.cpp)
 target_link_libraries(engine PRIVATE lockstep_web)
 if(EMSCRIPTEN)
+  # Every step spends most of its time in these. Everything else is optimized for size.
+  foreach(library base drawing figures_catalog figures_tables palette svg)
+    target_compile_options(lockstep_${library} PRIVATE -O2)
+  endforeach()
   target_link_options(engine PRIVATE --no-entry "-Wl,--compress-relocations"
     -sALLOW_MEMORY_GROWTH -sSTACK_SIZE=8MB -sINITIAL_MEMORY=64MB -sALLOW_TABLE_GROWTH
     -sMODULARIZE "-sENVIRONMENT=web,worker" -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM

@@ -35,10 +35,14 @@ function(lockstep_optimise level)
 endfunction()
 
 # Cleanup code for exceptions is a seventh of the optimizer's work, and few
-# modules use them. A module that throws or catches enables them. The
-# browser keeps them everywhere, because its engine catches at the top level.
+# modules use them. A module that throws or catches enables them. The browser's
+# engine catches at the top level, so there exceptions pass through the other
+# modules without cleanup.
 function(lockstep_disable_exceptions)
-  if(NOT EMSCRIPTEN)
+  if(EMSCRIPTEN)
+    add_compile_options(
+      $<$<NOT:$<BOOL:$<TARGET_PROPERTY:HAS_EXCEPTIONS>>>:-fignore-exceptions>)
+  else()
     add_compile_options(-fno-exceptions)
   endif()
 endfunction()
@@ -46,7 +50,7 @@ endfunction()
 # lockstep_enable_exceptions(TARGET [SOURCE...]), by default for all its sources.
 function(lockstep_enable_exceptions target)
   if(EMSCRIPTEN)
-    return()
+    set_target_properties(${target} PROPERTIES HAS_EXCEPTIONS ON)
   elseif(ARGN)
     set_source_files_properties(${ARGN} PROPERTIES
       COMPILE_OPTIONS -fexceptions SKIP_PRECOMPILE_HEADERS ON)

@@ -20,7 +20,8 @@
  * @property {SVGElement} template
  * @property {SVGElement} element
  * @property {Flight} flight A mark that stands still has a flight of no length.
- * @property {SVGElement[]} parts The copy of each of the template's parts.
+ * @property {SVGElement[]} originals The template's parts.
+ * @property {SVGElement[]} parts The copy of each of them.
  * @property {SVGElement[]} timedParts Its trails and timers.
  * @property {number} time The time that it was last drawn for.
  * @property {Point} place
@@ -96,29 +97,51 @@ function draw(mark, time, slid) {
     }
     mark.place = mark.slidesFrom ? between(mark.slidesFrom, place, slid) : place;
     mark.time = time;
-    setIfChanged(mark.element, 'transform', `translate(${mark.place.join(' ')})`);
+    // The browser paints each transformed element as a separate chunk, even if it has not moved.
+    if (mark.place[0] === 0 && mark.place[1] === 0) mark.element.removeAttribute('transform');
+    else setIfChanged(mark.element, 'transform', `translate(${mark.place.join(' ')})`);
+}
+
+/**
+ * Turns a copy of one part into a copy of another. Returns false if they are too different.
+ * @type {(copy: SVGElement, from: SVGElement, to: SVGElement) => boolean}
+ */
+function patch(copy, from, to) {
+    const names = to.getAttributeNames();
+    if (from.tagName !== to.tagName || from.getAttributeNames().join() !== names.join())
+        return false;
+    for (const name of names) setIfChanged(copy, name, to.getAttribute(name) ?? '');
+    if (from.textContent === to.textContent) return true;
+    if (copy.firstChild) copy.firstChild.nodeValue = to.textContent;
+    else copy.textContent = to.textContent;
+    return true;
 }
 
 /**
  * Takes over the element of the mark's previous version and the parts that have not changed,
- * because styling and laying out new elements is most of the cost of a step.
- * @type {(template: SVGElement, time: number, was: ShownMark | undefined) => ShownMark}
+ * because styling and laying out new elements is most of the cost of a step. Changed parts are
+ * also updated in place, unless a transition needs both versions.
+ * @type {(template: SVGElement, time: number, was: ShownMark | undefined, slides: boolean) => ShownMark}
  */
-function instantiate(template, time, was) {
+function instantiate(template, time, was, slides) {
     const element = was?.element ?? /** @type {SVGElement} */ (template.cloneNode());
     for (const name of was ? ['data-f', 'data-p', 'data-o'] : []) {
         const value = template.getAttribute(name);
         if (value === null) element.removeAttribute(name);
         else setIfChanged(element, name, value);
     }
-    const previous = was ? partsOf(was.template) : [];
-    let next = 0;
-    const parts = partsOf(template).map((part) => {
-        // A few parts may have been removed before this one.
-        const skipped = previous.slice(next, next + 8).findIndex((old) => old.isEqualNode(part));
-        const kept = skipped < 0 ? undefined : was?.parts[next + skipped];
-        next += skipped + 1;
-        return kept ?? /** @type {SVGElement} */ (part.cloneNode(true));
+    const unused = new Map(was?.originals.map((part, at) => [part.getAttribute('data-k'), at]));
+    const originals = partsOf(template);
+    const parts = originals.map((part) => {
+        const key = part.getAttribute('data-k');
+        const at = unused.get(key) ?? -1;
+        unused.delete(key);
+        const [old, copy] = [was?.originals[at], was?.parts[at]];
+        const isReused =
+            old &&
+            copy &&
+            (old === part || old.isEqualNode(part) || (!slides && patch(copy, old, part)));
+        return isReused ? copy : /** @type {SVGElement} */ (part.cloneNode(true));
     });
     const numbers = numbersIn(element.getAttribute('data-f') ?? element.getAttribute('data-p'));
     const [x = 0, y = 0, toX = x, toY = y, sent = 0, due = 0] = numbers;
@@ -128,6 +151,7 @@ function instantiate(template, time, was) {
         template,
         element,
         flight,
+        originals,
         parts,
         timedParts: parts.filter(isTimed),
         time: NaN,
@@ -266,6 +290,11 @@ export class FigurePlayer {
      */
     show(templates, time, animates) {
         this.#endTransition();
+        // In fast playback, marks would stay half faded, so after a few steps each is shown at once.
+        this.#rapidSteps =
+            performance.now() - this.#shownAt < SLIDE_MS / 2 ? this.#rapidSteps + 1 : 0;
+        this.#shownAt = performance.now();
+        const transition = animates && this.#rapidSteps <= 4 ? new Transition() : null;
         const before = this.#marks;
         this.#marks = new Map();
         for (const template of templates) {
@@ -274,14 +303,9 @@ export class FigurePlayer {
             const was = before.get(id);
             this.#marks.set(
                 id,
-                was?.template === template ? was : instantiate(template, time, was),
+                was?.template === template ? was : instantiate(template, time, was, !!transition),
             );
         }
-        // In fast playback, marks would stay half faded, so after a few steps each is shown at once.
-        this.#rapidSteps =
-            performance.now() - this.#shownAt < SLIDE_MS / 2 ? this.#rapidSteps + 1 : 0;
-        this.#shownAt = performance.now();
-        const transition = animates && this.#rapidSteps <= 4 ? new Transition() : null;
         for (const [id, mark] of this.#marks) {
             const was = before.get(id);
             if (was === mark) continue;

@@ -44,10 +44,14 @@ Json marksOf(const drawing::Figure& figure, theme::Palette palette,
     Json marks = Json::array();
     for (const std::size_t index : drawing::paintingOrder(figure)) {
         const drawing::Mark& mark = figure.marks[index];
-        const auto found = known.find(mark.id.key());
-        const bool isSame = found != known.end() && *found->second.first == mark;
-        marks.push_back(isSame ? Json(found->second.second)
-                               : Json(exporting::animatedMark(mark, parts)));
+        const auto found = known.extract(mark.id.key());
+        if (!found) {
+            marks.push_back(exporting::animatedMark(mark, parts));
+            continue;
+        }
+        const auto [was, at] = found.mapped();
+        marks.push_back(
+            *was == mark ? Json(at) : Json::array({at, exporting::animatedMark(mark, parts, was)}));
     }
     return marks;
 }

@@ -12,7 +12,7 @@
 namespace lockstep::web {
 
 // The markup of a figure's marks, in painting order. A mark that is the same as in the previous
-// figure is given by its position there.
+// figure is given by its position there, and a changed one by that and its changed parts.
 Json marksOf(const drawing::Figure& figure, theme::Palette palette,
              const drawing::Figure& previous = {});
 

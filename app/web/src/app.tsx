@@ -15,6 +15,8 @@ import { SandboxScreen } from './sandbox/sandbox';
 import { type Store, StoreContext, useStore } from './store';
 
 const NOTICE_MS = 7000;
+// Preact skips an element that is the same object as before.
+const runFileOpener = <RunFileOpener />;
 
 function Notice() {
     const store = useStore();
@@ -143,7 +145,7 @@ export function App({ store }: { store: Store }) {
         <StoreContext.Provider value={store}>
             {current && <Content key={current.visit} route={current.route} />}
             {store.menu && <ActionMenu menu={store.menu} />}
-            {!isEmbedded && <RunFileOpener />}
+            {!isEmbedded && runFileOpener}
             <Notice />
         </StoreContext.Provider>
     );

@@ -41,8 +41,8 @@ export interface Figure {
     description: string;
     slides: boolean;
     takesGestures: boolean;
-    /** Markup, or the position of an unchanged mark in the previous figure. */
-    marks: (string | number)[];
+    /** A new mark's markup, an unchanged mark's previous position, or both for a changed mark. */
+    marks: (string | number | [number, string])[];
     items: { id: string; label: string }[];
     panels: { name: string; label: string; isShown: boolean }[];
 }

@@ -24,3 +24,15 @@ export class Cached extends Component<{ by: unknown; children: ComponentChildren
         return this.props.children;
     }
 }
+
+/**
+ * A box whose contents are laid out without the rest of the page. It takes two elements, because
+ * browsers always lay out a flex item together with its container.
+ */
+export function Contained(props: { class: string; children: ComponentChildren }) {
+    return (
+        <div class={props.class}>
+            <div class="contained">{props.children}</div>
+        </div>
+    );
+}

@@ -20,6 +20,21 @@ function parseMarks(markup: string[]): SVGElement[] {
     return [...parser.children].filter((mark) => mark instanceof SVGElement);
 }
 
+/** In a changed mark, an empty group stands for the previous version's part with the same key. */
+function updateMarks(previous: SVGElement[], marks: Figure['marks']): SVGElement[] {
+    const fresh = parseMarks(marks.flat().filter((mark) => typeof mark === 'string')).reverse();
+    return marks.flatMap((mark) => {
+        const element = typeof mark === 'number' ? previous[mark] : fresh.pop();
+        if (typeof mark !== 'object' || !element) return element ?? [];
+        const parts = new Map<string | null, Element>();
+        for (let part = previous[mark[0]]?.firstElementChild; part; part = part.nextElementSibling)
+            parts.set(part.getAttribute('data-k'), part);
+        for (const group of element.querySelectorAll('g'))
+            group.replaceWith(parts.get(group.getAttribute('data-k')) ?? '');
+        return element;
+    });
+}
+
 export function Emblem({ marks }: { marks: string[] }) {
     const ref = useRef<SVGSVGElement>(null);
     useLayoutEffect(() => {
@@ -37,12 +52,7 @@ function connect(picture: SVGSVGElement, onFigure: (figure: Figure) => void): Di
         update({ time, figure }) {
             if (figure ?? !prefersStill.matches) shownTime = time;
             if (!figure) return;
-            const fresh = parseMarks(
-                figure.marks.filter((mark) => typeof mark === 'string'),
-            ).reverse();
-            templates = figure.marks.flatMap(
-                (mark) => (typeof mark === 'number' ? templates[mark] : fresh.pop()) ?? [],
-            );
+            templates = updateMarks(templates, figure.marks);
             const viewBox = `0 0 ${figure.width} ${figure.height}`;
             const animates =
                 figure.slides &&

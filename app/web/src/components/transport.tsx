@@ -3,29 +3,31 @@
 import { useEffect } from 'preact/hooks';
 import type { Command, Stage } from '../protocol';
 import { useStore } from '../store';
-import { Cached } from './cached';
+import { Cached, Contained } from './cached';
 import { Icon, IconButton, type IconName } from './icon';
 
 /** Long text is cut off until it has the focus. While the run plays, it is not read aloud. */
 export function Narration({ stage }: { stage: Stage }) {
     return (
-        <div
-            class="narration"
-            style={{ '--ink': `var(--${stage.ink})` }}
-            tabIndex={0}
-            role="log"
-            aria-label="Narration"
-            aria-live={stage.isPlaying ? 'off' : 'polite'}
-            aria-atomic="true"
-        >
-            <strong>{stage.what}</strong>{' '}
-            {stage.why && (
-                <>
-                    <span>{stage.why}</span>
-                    <i aria-hidden="true">More</i>
-                </>
-            )}
-        </div>
+        <Contained class="narration-box">
+            <div
+                class="narration"
+                style={{ '--ink': `var(--${stage.ink})` }}
+                tabIndex={0}
+                role="log"
+                aria-label="Narration"
+                aria-live={stage.isPlaying ? 'off' : 'polite'}
+                aria-atomic="true"
+            >
+                <strong>{stage.what}</strong>{' '}
+                {stage.why && (
+                    <>
+                        <span>{stage.why}</span>
+                        <i aria-hidden="true">More</i>
+                    </>
+                )}
+            </div>
+        </Contained>
     );
 }
 
@@ -52,36 +54,36 @@ export function Transport({ stage }: { stage: Stage }) {
         };
     }, [send]);
     const control = (icon: IconName, label: string, command: Command, isDisabled = false) => (
-        <Cached by={[icon, isDisabled]}>
-            <IconButton
-                icon={icon}
-                label={label}
-                isDisabled={isDisabled}
-                onClick={() => {
-                    send(command);
-                }}
-            />
-        </Cached>
+        <IconButton
+            icon={icon}
+            label={label}
+            isDisabled={isDisabled}
+            onClick={() => {
+                send(command);
+            }}
+        />
     );
     const position = `Step ${stage.step} · ${stage.time}`;
     return (
         <div class="transport" role="group" aria-label="Playback">
-            {control('start', 'Go to start', { call: 'seek', step: 0 }, stage.step === 0)}
-            {control('back', 'Step back', { call: 'stepBack' }, stage.step === 0)}
-            {control(stage.isPlaying ? 'pause' : 'play', stage.isPlaying ? 'Pause' : 'Play', {
-                call: 'play',
-            })}
-            <button
-                type="button"
-                class="accent"
-                onClick={() => {
-                    send({ call: 'step' });
-                }}
-            >
-                Step
-                <Icon name="forward" />
-            </button>
-            <div class="timeline">
+            <Cached by={[stage.step === 0, stage.isPlaying]}>
+                {control('start', 'Go to start', { call: 'seek', step: 0 }, stage.step === 0)}
+                {control('back', 'Step back', { call: 'stepBack' }, stage.step === 0)}
+                {control(stage.isPlaying ? 'pause' : 'play', stage.isPlaying ? 'Pause' : 'Play', {
+                    call: 'play',
+                })}
+                <button
+                    type="button"
+                    class="accent"
+                    onClick={() => {
+                        send({ call: 'step' });
+                    }}
+                >
+                    Step
+                    <Icon name="forward" />
+                </button>
+            </Cached>
+            <Contained class="timeline">
                 <div class="track">
                     <input
                         type="range"
@@ -103,16 +105,18 @@ export function Transport({ stage }: { stage: Stage }) {
                     ))}
                 </div>
                 <span class="position">{position}</span>
-            </div>
-            <div class="speed" role="group" aria-label="Speed" title={stage.speedMeaning}>
-                {control('minus', 'Slower', { call: 'slower' })}
-                <span aria-live="polite">
-                    Speed
-                    <br />
-                    {stage.speed}×
-                </span>
-                {control('plus', 'Faster', { call: 'faster' })}
-            </div>
+            </Contained>
+            <Cached by={stage.speed}>
+                <div class="speed" role="group" aria-label="Speed" title={stage.speedMeaning}>
+                    {control('minus', 'Slower', { call: 'slower' })}
+                    <span aria-live="polite">
+                        Speed
+                        <br />
+                        {stage.speed}×
+                    </span>
+                    {control('plus', 'Faster', { call: 'faster' })}
+                </div>
+            </Cached>
         </div>
     );
 }

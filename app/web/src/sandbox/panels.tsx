@@ -257,32 +257,34 @@ export function SidePanel({ view, isOpen, onOpenChange }: SidePanelProps) {
                     ))}
                 </div>
             </Cached>
-            <div
-                key={view.tab}
-                id="panel"
-                role="tabpanel"
-                aria-labelledby={`tab-${view.tab}`}
-                tabIndex={0}
-            >
-                {view.rules && <Rules rules={view.rules} isPlaying={view.stage.isPlaying} />}
-                {view.settings && <SettingsPanel settings={view.settings} />}
-                {view.invariants && (
-                    <Invariants
-                        invariants={view.invariants}
-                        canRestore={view.status.canRestore ?? false}
-                        isOpen={isOpen}
-                    />
-                )}
-                {view.charts && (
-                    <div class="charts padded">
-                        {view.charts.length === 0 && (
-                            <p class="muted">Play the run to collect data.</p>
-                        )}
-                        {view.charts.map((chart) => (
-                            <ChartView key={chart.title} chart={chart} />
-                        ))}
-                    </div>
-                )}
+            <div class="panel-box">
+                <div
+                    key={view.tab}
+                    id="panel"
+                    role="tabpanel"
+                    aria-labelledby={`tab-${view.tab}`}
+                    tabIndex={0}
+                >
+                    {view.rules && <Rules rules={view.rules} isPlaying={view.stage.isPlaying} />}
+                    {view.settings && <SettingsPanel settings={view.settings} />}
+                    {view.invariants && (
+                        <Invariants
+                            invariants={view.invariants}
+                            canRestore={view.status.canRestore ?? false}
+                            isOpen={isOpen}
+                        />
+                    )}
+                    {view.charts && (
+                        <div class="charts padded">
+                            {view.charts.length === 0 && (
+                                <p class="muted">Play the run to collect data.</p>
+                            )}
+                            {view.charts.map((chart) => (
+                                <ChartView key={chart.title} chart={chart} />
+                            ))}
+                        </div>
+                    )}
+                </div>
             </div>
         </section>
     );
