@@ -41,8 +41,10 @@ TEST(StartingState, RaftServersMustHaveAppliedTheSameEntries) {
     expectAtStart("raft", {"snapshot=5:4", "log=1,2 commit=2", "log=1,3 commit=2"}, safety);
     expectAtStart("raft", {"snapshot=3:1", "snapshot=3:2"}, safety);
     expectAtStart("raft", {"snapshot=3:1", "log=1,2 commit=2"}, safety);
-    expectAtStart("raft", {"snapshot=3:3", "snapshot=1:1 log=3,3 commit=3", "log=1,2 commit=1"},
-                  "none");
+    expectAtStart(
+        "raft", {"snapshot=3:3", "snapshot=1:1 log=3,3 commit=3", "log=1,2 commit=1", "log=1,3,3"},
+        "none");
+    expectAtStart("raft", {"log=1 commit=1", "log=1"}, "leader-completeness");
 }
 
 TEST(StartingState, PaxosCannotAcceptAnotherValueAfterOneIsChosen) {

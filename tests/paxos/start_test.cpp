@@ -37,9 +37,20 @@ TEST(PaxosStart, GivenSetsTheRegisters) {
     EXPECT_EQ(lab.fact("P1.ballot"), "3.P1");
 }
 
+std::string violatedBy(const std::vector<std::string>& givens) {
+    return Lab({.givens = givens}).fact("broken");
+}
+
+TEST(PaxosStart, ImpossibleStatesAreReported) {
+    EXPECT_EQ(violatedBy({"A1 promised=1.P1 accepted=2.P1=x"}), "promises-never-fall");
+    EXPECT_EQ(violatedBy({"A1 accepted=2.P1=x", "A2 promised=none", "A3 promised=1.P2"}),
+              "promises-never-fall");
+    EXPECT_EQ(violatedBy({"A1 accepted=1.P1=x", "A2 accepted=1.P1=y"}), "agreement");
+    EXPECT_EQ(violatedBy({"A1 accepted=1.P1=x", "A2 accepted=2.P2=y", "A3 promised=1.P1"}),
+              "chosen-stays");
+}
+
 TEST(PaxosStart, WrongGivensAreNamed) {
-    EXPECT_THAT(faultOf({.givens = {"A1 promised=1.P1 accepted=2.P1=x"}}),
-                HasSubstr("below ballot 2.P1"));
     EXPECT_THAT(faultOf({.givens = {"A1 promised=two"}}), HasSubstr("such as 2.P1"));
     EXPECT_THAT(faultOf({.givens = {"A1 promised=0.P1"}}), HasSubstr("not a ballot"));
     EXPECT_THAT(faultOf({.givens = {"A1 promised=2.P7"}}), HasSubstr("no proposer P7"));
@@ -48,8 +59,6 @@ TEST(PaxosStart, WrongGivensAreNamed) {
     EXPECT_THAT(faultOf({.givens = {"A1 accepted.3=1.P1=x"}}), HasSubstr("multi"));
     EXPECT_THAT(faultOf({.givens = {"A1 learned=x"}}), HasSubstr("A1 does not accept 'learned'"));
     EXPECT_THAT(faultOf({.givens = {"P1 promised=1.P1"}}), HasSubstr("P1 does not accept"));
-    EXPECT_THAT(faultOf({.givens = {"A1 accepted=1.P1=x", "A2 accepted=1.P1=y"}}),
-                HasSubstr("two values"));
     EXPECT_THAT(faultOf({.givens = {"A9 promised=1.P1"}}), HasSubstr("'A9'"));
 }
 
@@ -66,10 +75,11 @@ TEST(PaxosStart, HostileSlotsAreRefused) {
 
 // What a learner is given must be chosen.
 TEST(PaxosStart, WhatIsLearnedMustBeChosen) {
-    EXPECT_THAT(faultOf({.givens = {"L1 learned=x"}}), HasSubstr("cannot have learned x"));
-    EXPECT_THAT(faultOf({.givens = {"A1 accepted=1.P1=x", "L1 learned=x"}}), HasSubstr("quorum"));
-    EXPECT_EQ(faultOf({.givens = {"L1 learned=x", "A1 accepted=1.P1=x", "A2 accepted=1.P1=x"}}),
-              "");
+    EXPECT_EQ(violatedBy({"L1 learned=x"}), "learns-chosen");
+    EXPECT_EQ(violatedBy({"A1 accepted=1.P1=x", "L1 learned=x"}), "learns-chosen");
+    EXPECT_EQ(violatedBy({"L1 learned=x", "A1 accepted=1.P1=x", "A2 accepted=1.P1=x"}), "none");
+    // A2 can have accepted ballot 1.P1 first.
+    EXPECT_EQ(violatedBy({"L1 learned=x", "A1 accepted=1.P1=x", "A2 accepted=2.P2=x"}), "none");
 }
 
 TEST(PaxosStart, WrongHeadsAreNamed) {

@@ -146,7 +146,7 @@ TEST(RaftSnapshot, AGivenOneMustBeAnIndexAndATerm) {
 // A log that goes on after a given snapshot may not fall below its term.
 TEST(RaftSnapshot, AGivenLogGoesOnFromIt) {
     Lab lab({.servers = 3, .givens = {"S1 snapshot=3:4 log=2"}});
-    EXPECT_NE(lab.fault(), "");
+    EXPECT_EQ(lab.fact("broken"), "terms-never-fall");
 }
 
 }  // namespace

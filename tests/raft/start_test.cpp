@@ -27,15 +27,39 @@ TEST(RaftStart, WithoutATermTheLogsLastTermHolds) {
     EXPECT_EQ(lab.fact("S1.term"), "4");
 }
 
+TEST(RaftStart, AGivenLeaderReplicatesFromItsNextIndex) {
+    Lab lab(
+        {.servers = 3, .givens = {"S1 next.S2=1 role=leader log=1:x=7,2:noop", "S3 role=down"}});
+    EXPECT_EQ(lab.fact("S1.next.S2"), "1");
+    EXPECT_EQ(lab.fact("S1.next.S3"), "3");
+    lab.plays("run 1 s");
+    EXPECT_EQ(lab.fact("S2.kv.x"), "7");
+    EXPECT_EQ(lab.fact("S3.log"), "none");
+    EXPECT_FALSE(lab.happened("raft.election_started"));
+    EXPECT_FALSE(lab.happened("raft.backed_up"));
+}
+
+TEST(RaftStart, AGivenLeadersTermCannotElectAnother) {
+    Lab lab({.servers = 3, .givens = {"S1 role=leader"}});
+    lab.plays("crash S1\ntimeout S3\nsettle");
+    EXPECT_EQ(lab.fact("leaders"), "none");
+}
+
+TEST(RaftStart, AGivenCandidateHasRequestedVotes) {
+    Lab lab({.servers = 3, .givens = {"S2 role=candidate log=1"}});
+    lab.settle();
+    EXPECT_EQ(lab.fact("leaders"), "S2");
+    EXPECT_EQ(lab.fact("S2.term"), "2");
+}
+
 TEST(RaftStart, WrongGivensAreNamed) {
-    EXPECT_THAT(faultOf({.givens = {"S1 term=3 log=1,4"}}),
-                HasSubstr("below its log's last term 4"));
-    EXPECT_THAT(faultOf({.givens = {"S1 log=2,1"}}), HasSubstr("nondecreasing order"));
+    EXPECT_THAT(faultOf({.givens = {"S1 next.S2=1"}}), HasSubstr("role=leader"));
+    EXPECT_THAT(faultOf({.givens = {"S1 role=leader next.S7=1"}}), HasSubstr("no follower 'S7'"));
     EXPECT_THAT(faultOf({.givens = {"S1 log=1, commit=5"}}), HasSubstr("comma"));
-    EXPECT_THAT(faultOf({.givens = {"S1 log=1,1 commit=5"}}), HasSubstr("the log ends at index 2"));
+    EXPECT_THAT(faultOf({.givens = {"S1 log=1:x"}}), HasSubstr("1:x=7"));
     EXPECT_THAT(faultOf({.givens = {"S1 log=0"}}), HasSubstr("terms"));
     EXPECT_THAT(faultOf({.givens = {"S1 voted=S9"}}), HasSubstr("'S9'"));
-    EXPECT_THAT(faultOf({.givens = {"S1 role=leader"}}), HasSubstr("'role'"));
+    EXPECT_THAT(faultOf({.givens = {"S1 rank=leader"}}), HasSubstr("'rank'"));
     EXPECT_THAT(faultOf({.givens = {"S9 term=1"}}), HasSubstr("'S9'"));
     EXPECT_THAT(faultOf({.givens = {"S1 term=-1"}}), HasSubstr("number"));
 }

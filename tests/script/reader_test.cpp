@@ -148,7 +148,7 @@ INSTANTIATE_TEST_SUITE_P(
         Wrong{"given S1", "2:1: given needs"}, Wrong{"given S9 term=1", "2:7: S9"},
         Wrong{"given S1 term", "2:10: NAME=VALUE"}, Wrong{"given S1 term = 1", "2:10: NAME=VALUE"},
         Wrong{"given S1 trm=1", "2:10: trm"}, Wrong{"given S1 term=x", "2:15: "},
-        Wrong{"given S1 term=1 log=1,2", "2:10: below its log"},
+        Wrong{"given S1 role=king", "2:15: role must be"},
         Wrong{"note \"open", "2:6: unterminated string"}));
 
 INSTANTIATE_TEST_SUITE_P(

@@ -5,6 +5,9 @@ add_library(lockstep_figures_paxos STATIC
     cluster_layout.cpp
     cluster_network.cpp
     cluster_nodes.cpp
+    draft.cpp
+    draft_diagram.cpp
+    draft_nodes.cpp
     paxos_figure.cpp
     phases.cpp
     shapes.cpp

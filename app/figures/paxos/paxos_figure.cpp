@@ -5,6 +5,7 @@
 
 #include "figures/legend.h"
 #include "figures/paxos/cluster.h"
+#include "figures/paxos/draft.h"
 
 namespace lockstep::figures::paxos {
 namespace {
@@ -91,6 +92,7 @@ void addTo(FigureCatalog& catalog) {
           acceptedFact, acceptedInSlotFact, learnedFact, learnedInSlotFact,
           countFact(Reply::promise), countFact(Reply::acceptance)})
         topic.stateFacts.emplace_back(fact);
+    topic.editor = editor();
     catalog.add(std::move(topic));
 }
 

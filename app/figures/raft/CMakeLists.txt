@@ -1,5 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 add_library(lockstep_figures_raft STATIC
+    draft.cpp
+    draft_diagram.cpp
+    draft_logs.cpp
+    draft_problems.cpp
     log_grid.cpp
     log_table.cpp
     raft_figure.cpp

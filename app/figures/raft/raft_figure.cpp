@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "figures/legend.h"
+#include "figures/raft/draft.h"
 #include "figures/raft/scene.h"
 
 namespace lockstep::figures::raft {
@@ -175,6 +176,7 @@ void addTo(FigureCatalog& catalog) {
          {roleFact, termFact, votedFact, logFact, termsFact, commitFact, appliedFact, storeFact,
           snapshotFact, configFact, matchFact, nextFact})
         topic.stateFacts.emplace_back(fact);
+    topic.editor = editor();
     catalog.add(std::move(topic));
 }
 

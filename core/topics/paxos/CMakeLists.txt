@@ -11,6 +11,7 @@ add_library(lockstep_paxos STATIC
   narration.cpp
   outbox.cpp
   paxos.cpp
+  problems.cpp
   proposer.cpp
   start.cpp
   text.cpp

@@ -1,19 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "paxos/paxos.h"
+#include "paxos/problems.h"
 #include "paxos/text.h"
 
 namespace lockstep::paxos {
 namespace {
-
-// The claims, in the order of their table.
-enum Claim {
-    agreement,
-    validity,
-    promisesNeverFall,
-    chosenStays,
-    learnsChosen,
-    executedStays,
-};
 
 // A role or a ballot, for a sentence.
 template <class T>
@@ -180,6 +171,8 @@ void Paxos::check(const World& before, const World& after, Verdicts& verdicts) {
         for (Slot slot = 1; slot <= observed.last(); ++slot) {
             checkSlot(after, slot, verdicts);
         }
+        for (const Problem& one : findProblems(after, unknownsAtStart(after)))
+            verdicts.broken(one.invariant, one.explanation);
     } else {
         checkPromises(before, after, verdicts);
         checkProposers(before, after, verdicts);

@@ -7,6 +7,7 @@
 #include "kernel/number.h"
 #include "kernel/settings_play.h"
 #include "paxos/paxos.h"
+#include "paxos/problems.h"
 #include "paxos/text.h"
 
 namespace lockstep::paxos {
@@ -62,14 +63,6 @@ void checkQuorums(const World& world, std::vector<Fault>& faults) {
 }
 // [quorums]
 
-// What somebody is said to have learned: it must be chosen there.
-struct Learned {
-    Place place;
-    std::string who;
-    Slot slot = 1;
-    Symbol value = Symbol::none;
-};
-
 struct SlotRange {
     Slot first = 1;
     Slot last = 1;
@@ -93,9 +86,8 @@ std::optional<SlotRange> readSlots(std::string_view text) {
 // what follows from it.
 class GivenReader {
 public:
-    GivenReader(World& world, const Given& given, std::vector<Learned>& learned,
-                std::vector<Fault>& faults)
-        : world_(world), given_(given), learned_(learned), faults_(faults) {}
+    GivenReader(World& world, const Given& given, std::vector<Fault>& faults)
+        : world_(world), given_(given), faults_(faults) {}
 
     void read() {
         const ServerId server = *world_.setup->find(given_.server);
@@ -107,7 +99,6 @@ public:
         if (all || letter == 'L') learner_ = world_.learnerOn(server);
         for (const Setting& setting : given_.settings)
             read(setting);
-        if (acceptor_) checkPromise();
     }
 
 private:
@@ -142,9 +133,9 @@ private:
     }
 
     void readPromised(const Setting& setting, std::string& why) {
+        if (setting.value == "none") return;
         const auto ballot = readBallot(setting.value, world_, why);
         if (!ballot) return;
-        promisedPlace_ = setting.place;
         acceptor_->promised = *ballot;
         world_.noteUsed(*ballot);
     }
@@ -156,28 +147,10 @@ private:
         world_.noteUsed(vote->ballot);
         world_.ghosts.noteProposed(vote->value);
         for (Slot slot = slots.first; slot <= slots.last; ++slot) {
-            if (clashes(slot, *vote)) {
-                why = text::message(
-                    "ballot {ballot} has two values in slot {slot}; a ballot "
-                    "can propose only one value per slot",
-                    {{"ballot", ballotText(vote->ballot)}, {"slot", slot}});
-                return;
-            }
             acceptor_->accepted.set(slot, *vote);
             countVote(world_.ghosts.observer, {slot, vote->ballot, vote->value},
                       acceptor_->server, world_.quorum2());
         }
-        highest_ = std::max(highest_, vote->ballot);
-    }
-
-    // Whether another acceptor has another value of the ballot in a slot.
-    bool clashes(Slot slot, const Vote& vote) const {
-        const auto differs = [&](const Acceptor& other) {
-            const Vote& theirs = other.accepted[slot];
-            return theirs.ballot == vote.ballot && theirs.value != vote.value;
-        };
-        return std::any_of(world_.acceptors.begin(), world_.acceptors.end(),
-                           differs);
     }
 
     void readLearned(const Setting& setting, SlotRange slots) {
@@ -186,7 +159,6 @@ private:
         for (Slot slot = slots.first; slot <= slots.last; ++slot) {
             if (learner_) learn(*learner_, slot, value);
             if (proposer_) learn(proposer_->known, slot, value);
-            learned_.push_back({setting.place, given_.server, slot, value});
         }
     }
 
@@ -208,53 +180,64 @@ private:
         }
     }
 
-    void checkPromise() {
-        if (promisedPlace_.line == 0 && acceptor_->promised.none()) {
-            acceptor_->promised = highest_;
-        }
-        if (!world_.below(acceptor_->promised, highest_)) return;
-        wrong(promisedPlace_,
-              text::message("{server} has promised ballot {promised}, below "
-                            "ballot {accepted}, which it has accepted; set "
-                            "promised= to at least that ballot",
-                            {{"server", given_.server},
-                             {"promised", ballotText(acceptor_->promised)},
-                             {"accepted", ballotText(highest_)}}));
-    }
-
     void wrong(Place place, std::string message) {
         faults_.push_back({place, std::move(message)});
     }
 
     World& world_;
     const Given& given_;
-    std::vector<Learned>& learned_;
     std::vector<Fault>& faults_;
     Proposer* proposer_ = nullptr;
     Acceptor* acceptor_ = nullptr;
     Learner* learner_ = nullptr;
-    Ballot highest_;
-    Place promisedPlace_;
 };
 
-void readGivens(World& world, std::vector<Fault>& faults) {
-    std::vector<Learned> learned;
-    for (const Given& given : world.setup->scenario.givens)
-        GivenReader(world, given, learned, faults).read();
-    for (const Learned& one : learned) {
-        if (world.ghosts.observer.learned(one.slot) == one.value) continue;
-        const std::string value(world.setup->symbols.text(one.value));
-        faults.push_back(
-            {one.place,
-             text::message(
-                 "{server} cannot have learned {value} in slot {slot}; a "
-                 "quorum of acceptors must have accepted it in the same ballot",
-                 {{"server", one.who}, {"value", value}, {"slot", one.slot}})});
-        return;
+// A learned value shows that a quorum accepted it in one ballot, even if some
+// of those acceptors have since accepted it again in a higher one.
+void observeLearned(World& world, const Learner& learner) {
+    for (Slot slot = 1; slot <= learner.tallies.last(); ++slot) {
+        const Symbol value = learner.learned(slot);
+        const Ballot ballot = possibleChoice(world, slot, value);
+        for (const Acceptor& acceptor : world.acceptors) {
+            if (ballot.none() || acceptor.accepted[slot].ballot < ballot)
+                continue;
+            countVote(world.ghosts.observer, {slot, ballot, value},
+                      acceptor.server, world.quorum2());
+        }
     }
 }
 
+// Accepts impossible states, which findProblems() reports.
+void readGivens(World& world, std::vector<Fault>& faults) {
+    for (const Given& given : world.setup->scenario.givens)
+        GivenReader(world, given, faults).read();
+    for (ServerId server : unknownsAtStart(world).promises) {
+        Acceptor& acceptor = *world.acceptorOn(server);
+        for (Slot slot = 1; slot <= acceptor.accepted.last(); ++slot) {
+            acceptor.promised =
+                std::max(acceptor.promised, acceptor.accepted[slot].ballot);
+        }
+    }
+    for (const Learner& learner : world.learners)
+        observeLearned(world, learner);
+    for (const Proposer& proposer : world.proposers)
+        observeLearned(world, proposer.known);
+}
+
 }  // namespace
+
+Unknowns unknownsAtStart(const World& world) {
+    Unknowns unknowns;
+    for (const Acceptor& acceptor : world.acceptors)
+        unknowns.promises.insert(acceptor.server);
+    for (const Given& given : world.setup->scenario.givens) {
+        for (const Setting& setting : given.settings) {
+            if (setting.name.starts_with("promised"))
+                unknowns.promises.erase(*world.setup->find(given.server));
+        }
+    }
+    return unknowns;
+}
 
 // The dials call for P1 P2 A1 A2 A3 L1; or with `together` for S1, S2, S3 with
 // a role of each kind on them.

@@ -14,6 +14,7 @@ add_library(lockstep_raft STATIC
   invariants.cpp
   membership.cpp
   narration.cpp
+  problems.cpp
   quorum.cpp
   raft.cpp
   replication.cpp

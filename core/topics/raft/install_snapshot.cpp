@@ -15,7 +15,7 @@ namespace lockstep::raft {
 // last entry it replaces, and the configuration at that index (§7).
 void takeSnapshot(Server& node, Outbox& out) {
     const Index last = node.lastApplied;
-    if (last == node.log.snapshotIndex()) {
+    if (!node.log.stores(last)) {
         out.say(events.snapshotRefused,
                 "{server} does not take a snapshot. It has not applied any "
                 "entries after index {index}.",

@@ -2,24 +2,11 @@
 #include <algorithm>
 
 #include "raft/outbox.h"
+#include "raft/problems.h"
 #include "raft/raft.h"
 
 namespace lockstep::raft {
 namespace {
-
-// The claims, in the order of their table.
-enum Claim {
-    electionSafety,
-    leaderAppendOnly,
-    logMatching,
-    leaderCompleteness,
-    stateMachineSafety,
-    termsNeverFall,
-    commitNeverFalls,
-    oneVoteATerm,
-    commandsOnce,
-    linearizableReads,
-};
 
 // Election Safety: at most one leader is elected in a term.
 void checkElection(const World& before, const World& after,
@@ -249,42 +236,17 @@ void checkServer(const World& before, const World& after, ServerId id,
     }
 }
 
-// Whether two logs certainly differ at an index that both reach. Inside a
-// snapshot, an entry's term is known only to be at most the snapshot's.
-bool differAt(const Log& a, const Log& b, Index index) {
-    if (index < a.snapshotIndex()) return b.termAt(index) > a.snapshotTerm();
-    if (index < b.snapshotIndex()) return a.termAt(index) > b.snapshotTerm();
-    if (a.stores(index) && b.stores(index)) return a[index] != b[index];
-    return a.termAt(index) != b.termAt(index);
-}
-
-void checkWholeLogs(const Server& a, const Server& b, Verdicts& verdicts) {
-    const Index last = std::min(a.log.lastIndex(), b.log.lastIndex());
-    Index index = std::min(a.log.snapshotIndex(), b.log.snapshotIndex());
-    while (index <= last && !differAt(a.log, b.log, index))
-        ++index;
-    if (index <= std::min(a.lastApplied, b.lastApplied)) {
-        verdicts.broken(
-            stateMachineSafety,
-            "{a} and {b} have applied different entries at index {index}.",
-            a.id, b.id, index);
-    }
-    index = std::max({index, a.log.snapshotIndex(), b.log.snapshotIndex()});
-    for (; index <= last; ++index) {
-        if (a.log.termAt(index) == b.log.termAt(index))
-            return reportMismatch(a, b, index, verdicts);
-    }
-}
-
 // The checks above look only at what a step changed, so a starting state needs
 // its own.
 void checkStart(const World& world, Verdicts& verdicts) {
-    for (const Server& server : world.servers) {
-        for (const Server& other : world.servers) {
-            if (server.id < other.id) checkWholeLogs(server, other, verdicts);
-        }
-        checkMachine(world, Server{}, server, verdicts);
+    for (const Problem& problem : findProblems(world, unknownsAtStart(world))) {
+        // Scripts often give each server the term of its last entry, as a
+        // figure of logs suggests. Only Set up points that out.
+        if (problem.kind != Problem::Kind::termWithoutMajority)
+            verdicts.broken(problem.invariant, problem.explanation);
     }
+    for (const Server& server : world.servers)
+        checkMachine(world, Server{}, server, verdicts);
 }
 
 }  // namespace

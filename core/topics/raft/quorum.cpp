@@ -31,7 +31,9 @@ Index onMajority(const Server& node, ServerSet members, const Outbox& out) {
 
 Index highestOnQuorum(const Server& node, const Outbox& out) {
     const Configuration& configuration = node.configuration;
-    const Index stored = onMajority(node, configuration.members(), out);
+    // In an impossible state, matchIndex can be beyond the leader's log.
+    const Index stored = std::min(
+        onMajority(node, configuration.members(), out), node.log.lastIndex());
     if (!configuration.joint()) return stored;
     return std::min(stored, onMajority(node, configuration.old(), out));
 }

@@ -30,8 +30,7 @@ struct Raft : DeclaredTopic<Raft, World> {
     // Names the servers that may join later: the next numbers, up to S9.
     static void prepare(Scenario& scenario, std::vector<Fault>& faults);
     // Sets the servers up as the scenario's head says: empty, or as `given`:
-    // term=8 voted=S2 snapshot=3:1 log=1,1,4 commit=2. Everybody starts as a
-    // follower.
+    // term=8 voted=S2 snapshot=3:1 log=1,1,4 commit=2 role=leader next.S2=1.
     static void start(World& world, std::vector<Fault>& faults);
 
     static void receive(World& world, const Packet<Message>& packet,

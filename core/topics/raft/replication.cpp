@@ -15,11 +15,19 @@
 namespace lockstep::raft {
 namespace {
 
+// Only an impossible starting state or a flaw puts nextIndex out of range.
+Progress& progressOf(Server& leader, ServerId follower) {
+    Progress& peer = leader.peers[follower.index];
+    peer.nextIndex = std::min(std::max(peer.nextIndex, peer.matchIndex + 1),
+                              leader.log.lastIndex() + 1);
+    return peer;
+}
+
 // [send-append]
 // Sends the entries starting at nextIndex. The request includes the index and
 // term of the preceding entry, for the follower's consistency check (§5.3).
 void sendAppend(Server& node, ServerId follower, Outbox& out) {
-    Progress& peer = node.peers[follower.index];
+    Progress& peer = progressOf(node, follower);
     if (peer.nextIndex <= node.log.snapshotIndex()) {
         sendSnapshot(node, follower, out);
         return;
@@ -103,7 +111,7 @@ void backUp(Server& node, const AppendReply& reply, ServerId follower,
     Progress& peer = node.peers[follower.index];
     const Index back = out.dials.backsUpFast() ? afterConflict(node.log, reply)
                                                : peer.nextIndex - 1;
-    peer.nextIndex = std::clamp(back, peer.matchIndex + 1, peer.nextIndex);
+    peer.nextIndex = std::clamp(back, peer.matchIndex + 1, peer.nextIndex - 1);
     out.say(events.backedUp,
             "{server} lowers nextIndex to {index} for {follower}. It is "
             "searching for the last entry on which the two logs agree [§5.3].",
@@ -313,6 +321,8 @@ void followLeader(Server& node, ServerId leader, Outbox& out) {
                 node.id, leader, node.currentTerm);
         becomeFollower(node, out);
     }
+    // A second leader of this term may be about to hear of new members.
+    if (node.role == Role::leader) node.peers.resize(out.clusterSize());
     node.knownLeader = leader;
     out.restart(node.electionTimer, out.electionTimeout());
 }
@@ -390,7 +400,7 @@ void advanceCommit(Server& node, Outbox& out) {
 // [commit-rule]
 
 bool committedInOwnTerm(const Server& node) {
-    return node.log.termAt(node.commitIndex) == node.currentTerm;
+    return node.log.has(node.commitIndex, node.currentTerm);
 }
 
 void openTerm(Server& node, Outbox& out) {
@@ -406,7 +416,8 @@ void openTerm(Server& node, Outbox& out) {
 // [apply]
 void applyCommitted(Server& node, Outbox& out) {
     const bool heedSerials = !out.has(Flaw::appliesTwice);
-    while (node.lastApplied < node.commitIndex) {
+    const Index last = std::min(node.commitIndex, node.log.lastIndex());
+    while (node.lastApplied < last) {
         ++node.lastApplied;
         const Entry& entry = node.log[node.lastApplied];
         sayIfExecutedAgain(node, entry, out);

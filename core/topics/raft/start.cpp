@@ -6,6 +6,7 @@
 
 #include "raft/install_snapshot.h"
 #include "raft/outbox.h"
+#include "raft/problems.h"
 #include "raft/raft.h"
 #include "raft/replication.h"
 
@@ -15,7 +16,19 @@ namespace {
 constexpr std::uint32_t highestGiven = 1'000'000;
 constexpr std::size_t longestGiven = 10'000;
 
-// Reads one `given` line into its server.
+// Options are read in this order, wherever they are written: the log continues
+// the snapshot, and a leader's progress depends on its role and its log.
+enum class GivenStage : std::uint8_t { snapshot, state, progress };
+
+GivenStage stageOf(std::string_view option) {
+    if (option == "snapshot") return GivenStage::snapshot;
+    return option.starts_with("next.") || option.starts_with("match.")
+               ? GivenStage::progress
+               : GivenStage::state;
+}
+
+// Reads one `given` line into its server. It accepts impossible states, which
+// findProblems() reports.
 class GivenReader {
 public:
     GivenReader(World& world, const Given& given, std::vector<Fault>& faults)
@@ -24,16 +37,14 @@ public:
           node_(world.server(*world.setup->find(given.server))),
           faults_(faults) {}
 
-    void read() {
-        // The log goes on where the snapshot ends, wherever that stands.
-        for (const bool snapshot : {true, false}) {
-            for (const Setting& setting : given_.settings) {
-                if ((setting.name == "snapshot") != snapshot) continue;
-                const std::string why = read(setting);
-                if (!why.empty()) wrong(setting.valuePlace, why);
-            }
+    void read(GivenStage stage) {
+        for (const Setting& setting : given_.settings) {
+            if (stageOf(setting.name) != stage) continue;
+            const std::string why = stage == GivenStage::progress
+                                        ? readProgress(setting)
+                                        : read(setting);
+            if (!why.empty()) wrong(setting.valuePlace, why);
         }
-        finish();
     }
 
 private:
@@ -45,10 +56,47 @@ private:
         if (setting.name == "voted") return readVoted(text);
         if (setting.name == "commit") return readCommit(setting);
         if (setting.name == "snapshot") return readSnapshot(text);
+        if (setting.name == "role") return readRole(text);
         wrong(setting.place,
               text::message("unknown option '{option}' for given; use term=, "
-                            "voted=, snapshot=, log= or commit=",
+                            "voted=, snapshot=, log=, commit=, role=, "
+                            "next.SERVER= or match.SERVER=",
                             {{"option", setting.name}}));
+        return {};
+    }
+
+    std::string readRole(const std::string& role) {
+        node_.role = role == "leader"      ? Role::leader
+                     : role == "candidate" ? Role::candidate
+                                           : Role::follower;
+        world_.cluster.machine(node_.id).up = role != "down";
+        if (node_.role != Role::follower || role == "follower" ||
+            role == "down")
+            return {};
+        return text::message(
+            "role must be follower, candidate, leader or down, not '{value}'",
+            {{"value", role}});
+    }
+
+    std::string readProgress(const Setting& setting) {
+        if (node_.role != Role::leader)
+            return "only a leader has nextIndex and matchIndex; add "
+                   "role=leader";
+        const auto name = setting.name.substr(setting.name.find('.') + 1);
+        const auto id = world_.setup->find(name);
+        if (!id || id->index >= node_.peers.size() || id == node_.id) {
+            return text::message("{leader} has no follower '{name}'",
+                                 {{"leader", given_.server}, {"name", name}});
+        }
+        const auto index = readNumber(setting.value, highestGiven);
+        if (!index) {
+            return text::message(
+                "{option} must be an index of the log, not '{value}'",
+                {{"option", setting.name}, {"value", setting.value}});
+        }
+        Progress& peer = node_.peers[id->index];
+        const bool isNext = setting.name.starts_with("next");
+        (isNext ? peer.nextIndex : peer.matchIndex) = *index;
         return {};
     }
 
@@ -60,7 +108,6 @@ private:
                 {{"value", setting.value}});
         }
         node_.currentTerm = *term;
-        termPlace_ = setting.place;
         return {};
     }
 
@@ -83,16 +130,28 @@ private:
         return {};
     }
 
+    // "4", "4:x=7" or "4:noop".
+    std::optional<Entry> readEntry(std::string_view text) {
+        const std::size_t colon = text.find(':');
+        const auto term = readNumber(text.substr(0, colon), highestGiven);
+        if (term.value_or(0) == 0) return std::nullopt;
+        if (colon == std::string_view::npos) return Entry{*term};
+        const std::string_view command = text.substr(colon + 1);
+        if (command == "noop") return Entry{*term, Symbol::none, true};
+        const std::size_t equals = std::min(command.find('='), command.size());
+        if (equals == 0 || equals + 1 >= command.size()) return std::nullopt;
+        return Entry{*term, world_.setup->symbols.intern(command)};
+    }
+
     std::string readLog(std::string_view rest) {
         while (!rest.empty() && rest != "none") {
             const std::size_t comma = std::min(rest.find(','), rest.size());
-            const auto term = readNumber(rest.substr(0, comma), highestGiven);
-            if (term.value_or(0) < std::max(node_.log.lastTerm(), Term{1}) ||
-                node_.log.lastIndex() >= longestGiven) {
-                return "log must list the entries' terms in nondecreasing "
-                       "order, such as 1,1,4";
+            const auto entry = readEntry(rest.substr(0, comma));
+            if (!entry || node_.log.lastIndex() >= longestGiven) {
+                return "log must list the terms of up to 10000 entries, such "
+                       "as 1,1,4, or with commands, 1:x=7,2:noop";
             }
-            node_.log.append({*term, Symbol::none, false});
+            node_.log.append(*entry);
             if (comma + 1 == rest.size()) {
                 return "log ends with a comma; remove it, as in 1,1,4";
             }
@@ -120,30 +179,7 @@ private:
                 {{"value", setting.value}});
         }
         node_.commitIndex = std::max(*commit, node_.log.snapshotIndex());
-        commitPlace_ = setting.valuePlace;
         return {};
-    }
-
-    void finish() {
-        const Term last = node_.log.lastTerm();
-        if (!termPlace_) node_.currentTerm = last;
-        if (node_.currentTerm < last) {
-            wrong(
-                *termPlace_,
-                text::message("{server}'s term {term} is below its log's last "
-                              "term {lastTerm}; give it at least that term",
-                              {{"server", given_.server},
-                               {"term", node_.currentTerm},
-                               {"lastTerm", last}}));
-        }
-        if (node_.commitIndex > node_.log.lastIndex()) {
-            wrong(
-                commitPlace_,
-                text::message(
-                    "commit is {commit}, but the log ends at index {lastIndex}",
-                    {{"commit", node_.commitIndex},
-                     {"lastIndex", node_.log.lastIndex()}}));
-        }
     }
 
     void wrong(Place place, std::string message) {
@@ -154,11 +190,101 @@ private:
     const Given& given_;
     Server& node_;
     std::vector<Fault>& faults_;
-    std::optional<Place> termPlace_;
-    Place commitPlace_;
 };
 
+void readGivens(World& world, GivenStage stage, std::vector<Fault>& faults) {
+    for (const Given& given : world.setup->scenario.givens)
+        GivenReader(world, given, faults).read(stage);
+}
+
+void fillInDefaults(const World& world, Server& node) {
+    if (!isGiven(world, node.id, "term")) {
+        node.currentTerm = node.log.lastTerm();
+        if (node.role == Role::candidate ||
+            (node.role == Role::leader && node.currentTerm == 0))
+            ++node.currentTerm;
+    }
+    if (node.role == Role::follower) return;
+    if (!isGiven(world, node.id, "voted")) node.votedFor = node.id;
+    node.votesGranted.insert(node.id);
+    if (node.role != Role::leader) return;
+    Progress fresh;
+    fresh.nextIndex = node.log.lastIndex() + 1;
+    node.peers.assign(world.servers.size(), fresh);
+}
+
+// Fills in the votes that a leader needs, or its term could elect a second one.
+// Servers that have already reached the term are used first.
+void fillInVoters(World& world, Server& leader, const Unknowns& unknowns) {
+    const Term term = leader.currentTerm;
+    int missing = static_cast<int>(world.servers.size() / 2 + 1);
+    for (Server& node : world.servers) {
+        if (unknowns.terms.contains(node.id) && node.currentTerm < term &&
+            leader.peers[node.id.index].matchIndex > 0) {
+            node.currentTerm = term;
+            node.votedFor.reset();
+        }
+        if (canHaveVoted(node, leader, {})) --missing;
+    }
+    for (const bool raisesTerm : {false, true}) {
+        for (Server& node : world.servers) {
+            const bool isFree =
+                raisesTerm ? node.currentTerm < term
+                           : node.currentTerm == term && !node.votedFor;
+            if (missing <= 0 || !isFree || node.id == leader.id ||
+                !canHaveVoted(node, leader, unknowns))
+                continue;
+            node.currentTerm = term;
+            node.votedFor = leader.id;
+            --missing;
+        }
+    }
+}
+
+void startInRole(World& world, Server& node) {
+    Outbox out(world, node.id, Playing{});
+    applyCommitted(node, out);
+    remember(world, node, Role::follower, node.currentTerm, 0);
+    if (!world.up(node.id)) return Raft::crash(world, node.id, Playing{});
+    if (node.role == Role::leader) {
+        for (Server& other : world.servers) {
+            if (other.currentTerm != node.currentTerm) continue;
+            if (other.votedFor == node.id) node.votesGranted.insert(other.id);
+        }
+        node.knownLeader = node.id;
+        node.heartbeatTimer = world.cluster.after({});
+        return;
+    }
+    out.restart(node.electionTimer, out.electionTimeout());
+    if (node.role != Role::candidate) return;
+    for (ServerId other : followersOf(node)) {
+        out.send(other, RequestVote{node.currentTerm, node.log.lastIndex(),
+                                    node.log.lastTerm(), false, false});
+    }
+}
+
 }  // namespace
+
+bool isGiven(const World& world, ServerId server, std::string_view option) {
+    for (const Given& given : world.setup->scenario.givens) {
+        if (given.server != world.setup->name(server)) continue;
+        for (const Setting& setting : given.settings)
+            if (setting.name == option) return true;
+    }
+    return false;
+}
+
+Unknowns unknownsAtStart(const World& world) {
+    Unknowns unknowns;
+    for (const Server& node : world.servers) {
+        if (node.role == Role::leader) unknowns.highestTerm = Raft::era(world);
+        if (node.role != Role::follower || isGiven(world, node.id, "voted"))
+            continue;
+        unknowns.votes.insert(node.id);
+        if (!isGiven(world, node.id, "term")) unknowns.terms.insert(node.id);
+    }
+    return unknowns;
+}
 
 void Raft::prepare(Scenario& scenario, std::vector<Fault>&) {
     const auto& servers = scenario.servers;
@@ -184,16 +310,17 @@ void Raft::start(World& world, std::vector<Fault>& faults) {
         node.founding = all;
         node.configuration = all;
     }
-    for (const Given& given : world.setup->scenario.givens) {
-        GivenReader(world, given, faults).read();
-    }
+    readGivens(world, GivenStage::snapshot, faults);
+    readGivens(world, GivenStage::state, faults);
+    for (Server& node : world.servers)
+        fillInDefaults(world, node);
+    readGivens(world, GivenStage::progress, faults);
     if (!faults.empty()) return;
-    for (Server& node : world.servers) {
-        Outbox out(world, node.id, Playing{});
-        applyCommitted(node, out);
-        remember(world, node, node.role, node.currentTerm, 0);
-        out.restart(node.electionTimer, out.electionTimeout());
-    }
+    const Unknowns unknowns = unknownsAtStart(world);
+    for (Server& node : world.servers)
+        if (node.role == Role::leader) fillInVoters(world, node, unknowns);
+    for (Server& node : world.servers)
+        startInRole(world, node);
 }
 
 }  // namespace lockstep::raft

@@ -93,6 +93,9 @@ DeclaredDial<World> clockDial() {
             [](World& world, DialValue value) {
                 world.dials.clockRates[static_cast<std::size_t>(value.low)] =
                     static_cast<std::int32_t>(value.high);
+            },
+            [](const World& world, ServerId id) -> std::optional<std::int64_t> {
+                return world.dials.clockRates[id.index];
             }};
 }
 
@@ -102,7 +105,8 @@ std::vector<DeclaredDial<World>> dials() {
     return {
         Dial("election-timeout", &Dials::electionTimeout, upToAMinute,
              "How long a server waits to hear from a leader before it starts "
-             "an election. Each wait is random within this range."),
+             "an election. Each wait is random within this range.")
+            .overridable(DialTarget::Kind::server),
         Dial("heartbeat", &Dials::heartbeat, upToAMinute,
              "How often the leader sends heartbeats to its followers."),
         Dial("noop", &Dials::noop, "off on",
@@ -277,8 +281,16 @@ std::vector<GivenSpec> givens() {
         {"snapshot=3:1",
          "The index and term of the last entry in its snapshot."},
         {"log=1,1,4",
-         "The terms of its log entries, starting after the snapshot."},
+         "The terms of its log entries, starting after the snapshot. An entry "
+         "can have a command: log=1:x=7,2:noop."},
         {"commit=2", "Its commit index."},
+        {"role=leader",
+         "Its role: follower, candidate, leader or down. The votes that a "
+         "leader needs are filled in where terms and votes are not given."},
+        {"next.S2=1",
+         "A leader's nextIndex for S2. The default is one past its last "
+         "entry."},
+        {"match.S2=1", "A leader's matchIndex for S2. The default is 0."},
     };
 }
 

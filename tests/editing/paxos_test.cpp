@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Paxos in Set up, used through the controllers.
+#include <gmock/gmock.h>
+
+#include "driver.h"
+
+namespace lockstep::testing {
+namespace {
+
+using ::testing::HasSubstr;
+
+void pickInCell(Driver& user, const std::string& cell, const std::string& value) {
+    user.click(cell);
+    user.press(value);
+}
+
+TEST(PaxosSetUp, ADuelNeedsOnlyTheMouse) {
+    Driver user("topic paxos");
+    user.openSetUp();
+    pickInCell(user, "value/A1/1", "x");
+    pickInCell(user, "value/A3/1", "y");
+    pickInCell(user, "promised/A1", "3.P1");
+    pickInCell(user, "promised/A2", "3.P1");
+    EXPECT_EQ(user.fact("A1.accepted"), "1.P1=x");
+    EXPECT_EQ(user.fact("A3.accepted"), "2.P2=y");
+    EXPECT_EQ(user.textOf("chosen/1"), "none");
+    EXPECT_EQ(user.setUp.view().problems, 0U);
+
+    Driver later(user.header() + "crash A1\npropose P2 z\nsettle");
+    EXPECT_EQ(later.fact("A2.accepted"), "3.P2=y");
+    EXPECT_EQ(later.fact("L1.learned"), "y");
+}
+
+TEST(PaxosSetUp, ExplainsAndFixesAValueThatIgnoresTheChosenOne) {
+    Driver user("topic paxos\ngiven A1 accepted=1.P1=x\ngiven A2 accepted=1.P1=x");
+    user.openSetUp();
+    EXPECT_EQ(user.textOf("chosen/1"), "x");
+    pickInCell(user, "value/A3/1", "y");
+    EXPECT_THAT(user.textOf("problem"), HasSubstr("had to adopt x"));
+    user.click("problem/fix");
+    EXPECT_EQ(user.fact("A3.accepted"), "2.P2=x");
+    EXPECT_FALSE(user.has("problem"));
+}
+
+TEST(PaxosSetUp, EditsOneSlotOfARange) {
+    Driver user("topic paxos\nmulti on\ngiven A1 accepted.1..4=1.P1=a");
+    user.openSetUp();
+    EXPECT_EQ(user.type("ballot/A1/2", "3.2"), "");
+    EXPECT_EQ(user.fact("A1.accepted"), "1=1.P1=a 2=3.P2=a 3=1.P1=a 4=1.P1=a");
+    user.click("count/proposers/less");
+    EXPECT_EQ(user.fact("A1.accepted"), "1=1.P1=a 3=1.P1=a 4=1.P1=a");
+    pickInCell(user, "multi", "Single value");
+    EXPECT_EQ(user.fact("A1.accepted"), "1.P1=a");
+    EXPECT_THAT(user.type("promised/A2", "2.P2"), HasSubstr("The last proposer is P1"));
+}
+
+TEST(PaxosNodes, TheOthersKeepTheirStateWhenOneIsRemoved) {
+    Driver user("topic paxos\ngiven A1 accepted=1.P1=x\ngiven A3 accepted=2.P2=y");
+    for (const char* node : {"server/P1", "server/A2"}) {
+        user.openMenu(node);
+        user.press("Remove");
+    }
+    user.click("add-node");
+    EXPECT_EQ(user.fact("A1.accepted"), "none");
+    EXPECT_EQ(user.fact("A2.accepted"), "2.P1=y");
+    EXPECT_EQ(user.fact("A3.accepted"), "none");
+}
+
+TEST(PaxosSetUp, CapturesTheCurrentStep) {
+    const std::string source = "topic paxos\npropose P1 x\nsettle\ncrash A3\npropose P2 y\nsettle";
+    Driver user(source);
+    user.openSetUp();
+    user.setUp.startFrom(1);
+    const Driver original(source);
+    const Driver saved(user.header());
+    for (const char* fact :
+         {"chosen", "A1.promised", "A3.accepted", "L1.learned", "P2.highest", "broken"})
+        EXPECT_EQ(saved.fact(fact), original.fact(fact)) << fact;
+}
+
+}  // namespace
+}  // namespace lockstep::testing
