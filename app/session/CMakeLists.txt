@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The state behind any front end: the run, playback, lesson flow and autosave. No Qt.
 add_library(lockstep_session STATIC
+    action_form.cpp
     autosave.cpp
     comparison_run.cpp
     contrast_text.cpp
@@ -15,7 +16,9 @@ add_library(lockstep_session STATIC
     lesson_status.cpp
     mend.cpp
     narration.cpp
+    own_settings.cpp
     page_screens.cpp
+    partition_form.cpp
     playback.cpp
     progress_archive.cpp
     review_schedule.cpp
@@ -31,7 +34,17 @@ add_library(lockstep_session STATIC
     task_text.cpp
     timed_replay.cpp
     violation_search.cpp
+    # Direct manipulation
+    diagram_drag.cpp
+    diagram_scene.cpp
+    form_input.cpp
+    graph_gestures.cpp
+    node_edits.cpp
+    partition_gestures.cpp
+    run_editor.cpp
+    scene_builder.cpp
     # The controllers
+    diagram_controller.cpp
     lesson_controller.cpp
     page_controller.cpp
     practice_controller.cpp
@@ -39,6 +52,7 @@ add_library(lockstep_session STATIC
     question_round.cpp
     review_controller.cpp
     sandbox_controller.cpp
+    set_up_controller.cpp
     task_state.cpp)
 target_link_libraries(lockstep_session
-    PUBLIC lockstep_lesson lockstep_practice lockstep_drawing PRIVATE lockstep_io)
+    PUBLIC lockstep_lesson lockstep_practice lockstep_figures_overlays PRIVATE lockstep_io)

@@ -2,26 +2,17 @@
 #include "session/goal_controls.h"
 
 #include <algorithm>
-#include <map>
 
 #include "base/message.h"
-#include "base/text.h"
-#include "kernel/words.h"
+#include "kernel/timeline_copy.h"
 #include "lesson/sandbox.h"
 #include "script/text.h"
+#include "session/goal_checklist.h"
+#include "session/timed_replay.h"
 
 namespace lockstep::session {
 
 namespace {
-
-// The names of a verb's arguments as its help shows them: "S", "KEY=VALUE".
-std::vector<std::string> argumentNames(const VerbSpec& verb) {
-    std::optional<Fault> ignored;
-    std::vector<std::string> names;
-    for (const Word& word : splitWords(verb.arguments, ignored))
-        names.push_back(word.text);
-    return names;
-}
 
 // A menu label such as "Read…" without its ellipsis, so that it can be used in a sentence.
 std::string withoutEllipsis(std::string_view label) {
@@ -29,26 +20,23 @@ std::string withoutEllipsis(std::string_view label) {
     return std::string(label.substr(0, label.find_last_not_of(' ') + 1));
 }
 
-// Records a script line's arguments under their names.
-void noteArguments(std::string_view line, const TopicInfo& topic,
-                   std::map<std::string, std::string>& latest) {
-    std::optional<Fault> ignored;
-    const std::vector<Word> words = splitWords(line, ignored);
-    for (const VerbSpec& verb : topic.verbs) {
-        if (words.empty() || !words.front().is(verb.name)) continue;
-        const std::vector<std::string> names = argumentNames(verb);
-        const std::size_t count = std::min({names.size(), verb.shape.size(), words.size() - 1});
-        for (std::size_t at = 0; at < count && verb.shape[at] != Argument::options; ++at) {
-            const Argument kind = verb.shape[at];
-            const bool takesRest = kind == Argument::words || kind == Argument::duration;
-            const std::string value =
-                takesRest ? joinedWords(words, at + 1) : std::string(words[at + 1].raw);
-            latest[names[at]] = value;
-            // After "write x=1", a read should default to x.
-            if (kind == Argument::keyValue)
-                latest[names[at].substr(0, names[at].find('='))] = value.substr(0, value.find('='));
-        }
-    }
+// Tries the line on a copy of the run, and lets its messages arrive.
+FormGuide::Effect effectOnGoal(const lesson::Goal& goal, const Timeline& run,
+                               const std::string& line) {
+    using Effect = FormGuide::Effect;
+    // Copying a longer run would delay the form noticeably.
+    constexpr Step maxStepsToCopy = 5000;
+    constexpr std::chrono::milliseconds limit{200};
+    if (run.step() > maxStepsToCopy) return Effect::none;
+    std::vector<Fault> errors;
+    const auto copy = Timeline::start(run.topic(), run.setup().scenario, errors);
+    if (!copy || !copySteps(run, run.step(), *copy)) return Effect::none;
+    copy->wait(run.time());
+    const GoalChecklist checklist(goal, *copy);
+    replayCommands(line + "\nsettle", *copy, limit);
+    const GoalStatus status = checklist.status();
+    if (status.failure()) return Effect::fails;
+    return status.metCount() == status.rows.size() ? Effect::reaches : Effect::none;
 }
 
 }  // namespace
@@ -87,27 +75,25 @@ std::string actionLabel(const TopicInfo& topic, Verb verb) {
     return {};
 }
 
-std::string suggestArguments(const lesson::Lesson& lesson, lesson::PieceKey goal,
-                             const Offer& offer, const TopicInfo& topic) {
-    if (!isTopicVerb(offer.action.verb)) return {};
-    std::map<std::string, std::string> latest;
-    for (std::size_t number = 0; number <= goal.first; ++number) {
+FormGuide guideForGoal(const lesson::Lesson& lesson, lesson::PieceKey key, const Timeline& run) {
+    const auto& goal = std::get<lesson::Goal>(lesson.pages[key.first].pieces[key.second]);
+    FormGuide guide{lesson::plainText(goal.text)};
+    for (const std::string_view line : script::linesOf(goal.solution.text))
+        guide.solution.emplace_back(line);
+    for (std::size_t number = 0; number <= key.first; ++number) {
         const std::vector<lesson::Piece>& pieces = lesson.pages[number].pieces;
-        for (std::size_t at = 0; at < (number == goal.first ? goal.second : pieces.size()); ++at) {
+        for (std::size_t at = 0; at < (number == key.first ? key.second : pieces.size()); ++at) {
             const auto* play = std::get_if<lesson::Play>(&pieces[at]);
             if (!play) continue;
             for (const std::string_view line : script::linesOf(play->script.text))
-                noteArguments(line, topic, latest);
+                guide.story.emplace_back(line);
         }
     }
-    const auto names = argumentNames(topic.verbs[topicVerbIndex(offer.action.verb)]);
-    std::vector<std::string> values;
-    for (const std::size_t open : offer.open) {
-        const auto found = open < names.size() ? latest.find(names[open]) : latest.end();
-        if (found == latest.end()) break;
-        values.push_back(found->second);
-    }
-    return text::join(values, " ");
+    std::reverse(guide.story.begin(), guide.story.end());
+    guide.effectOf = [&goal, &run](const std::string& line) {
+        return effectOnGoal(goal, run, line);
+    };
+    return guide;
 }
 
 std::string toolLabel(const lesson::Tool& tool, const Timeline& timeline) {

@@ -9,6 +9,7 @@
 #include "kernel/timeline.h"
 #include "lesson/outline.h"
 #include "lesson/tools.h"
+#include "session/action_form.h"
 
 namespace lockstep::session {
 
@@ -17,10 +18,8 @@ std::vector<lesson::Tool> toolsForGoal(const lesson::Goal& goal, const TopicInfo
 // The label from the topic's sandbox file, or the verb's own.
 std::string actionLabel(const TopicInfo& topic, Verb verb);
 
-// A default for the arguments that an offer leaves open: what the lesson's story used most recently
-// before this goal, such as its key. Solutions are not read. Empty if the story has nothing.
-std::string suggestArguments(const lesson::Lesson& lesson, lesson::PieceKey goal,
-                             const Offer& offer, const TopicInfo& topic);
+// Requires the key of a goal. The result refers to the lesson and the run.
+FormGuide guideForGoal(const lesson::Lesson& lesson, lesson::PieceKey key, const Timeline& run);
 
 // The label of a tool's button. A setting has none.
 std::string toolLabel(const lesson::Tool& tool, const Timeline& timeline);

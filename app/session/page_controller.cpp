@@ -28,6 +28,7 @@ PageController::PageController(Simulation& simulation, std::function<bool()> ani
     : simulation_(simulation), animates_(std::move(animates)) {
     simulation_.run.moved.subscribe(lifetime_, [this](Move) { noticeMove(); });
     simulation_.run.acted.subscribe(lifetime_, [this] { toolEnd_.reset(); });
+    simulation_.diagram.aboutToInteract.subscribe(lifetime_, [this] { finishTool(); });
     // This also restarts an outcome for a learner who left in the middle of it and has returned.
     simulation_.flow.changed.subscribe(lifetime_, [this] {
         if (!isBusy_ && isWatching() && isHere()) simulation_.playback.playRecording(*watched());
@@ -51,6 +52,10 @@ void PageController::open(PageOwner& owner, std::shared_ptr<const ShelfLesson> l
     guardSeconds_ = 0;
     ++screenId_;
     changed.notify(Change::page);
+    simulation_.diagram.formGuide = [this, alive = std::weak_ptr(alive_)] {
+        if (alive.expired() || screen() != Screen::goal || !isHere()) return FormGuide{};
+        return guideForGoal(lesson_->lesson, taskKey(), simulation_.run.timeline());
+    };
 
     const Catalog& catalog = simulation_.run.catalog();
     std::vector<Fault> faults;
@@ -347,6 +352,7 @@ void PageController::noticeMove() {
     task_->checkGoal();
     const bool isDecided = isReachedNow || (!hadFailed && task_->hasFailed());
     if (isDecided && !toolEnd_) simulation_.playback.pause();
+    if (isReachedNow) simulation_.run.keepSteps();
     if (isReachedNow) owner_->saveProgress();
     changed.notify(Change::task);
 }

@@ -7,12 +7,27 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "session/goal_controls.h"
 
 namespace lockstep::session {
 namespace {
 
 // Longer menus are unusable. Any link or message can still be clicked in the diagram.
 constexpr std::size_t maxLinksOrMessages = 40;
+
+// Not a verb: lists the actions whose buttons act without asking for their optional arguments.
+constexpr const char* withOptions = "with-options";
+
+std::vector<Offer> offersWithOptions(const TopicInfo& topic) {
+    std::vector<Offer> offers;
+    for (std::uint16_t i = 0; i < topic.verbs.size(); ++i) {
+        const VerbSpec& verb = topic.verbs[i];
+        if (verb.unlisted || verb.shape.empty() || verb.shape.back() != Argument::optionalWord)
+            continue;
+        offers.push_back({actionLabel(topic, topicVerb(i)) + "…", topicAction(i), {0}});
+    }
+    return offers;
+}
 
 std::vector<SandboxAction> allActions(const TopicInfo& topic) {
     std::vector<SandboxAction> actions;
@@ -26,6 +41,8 @@ std::vector<SandboxAction> allActions(const TopicInfo& topic) {
     const auto add = [&](const char* verb, const char* label, const char* tooltip) {
         actions.push_back({verb, label, tooltip, false, true});
     };
+    if (!offersWithOptions(topic).empty())
+        add(withOptions, "Action with options", "Asks for an action's optional details first.");
     if (topic.machines) {
         add("crash", "Crash a server", "Crashes a server, or restarts one that is down.");
         actions.back().isMain = true;
@@ -36,7 +53,8 @@ std::vector<SandboxAction> allActions(const TopicInfo& topic) {
             "Makes a server 10 times slower, or restores its normal speed.");
     if (!topic.network) return actions;
     actions.push_back({"partition", "Partition the network",
-                       "Splits the servers into two groups that cannot communicate.", true, false});
+                       "Lets you split the servers into groups that cannot communicate.", true,
+                       false});
     actions.push_back({"heal", "Heal the network", "Reconnects all servers.", false, false});
     add("cut", "Cut a link", "Blocks all messages between two servers.");
     add("deliver", "Deliver a message now", "Delivers a message that is in flight.");
@@ -63,8 +81,7 @@ std::optional<Verb> verbNamed(const std::string& name, const TopicInfo& topic) {
 std::vector<Offer> serverOffers(Verb verb, const Timeline& timeline) {
     const AnyWorld& world = timeline.world();
     std::vector<Offer> offers;
-    for (std::size_t i = 0; i < world.serverCount(); ++i) {
-        const ServerId server{static_cast<std::uint16_t>(i)};
+    for (const ServerId server : serversInUse(world, timeline.topic().info())) {
         const std::string name = timeline.setup().label(server);
         for (Offer& offer : offersAtServer(world, timeline.topic().info(), server)) {
             const Action& action = offer.action;
@@ -126,9 +143,9 @@ Offer untargetedOffer(const SandboxAction& action, Verb verb, const Timeline& ti
     result.label = action.label;
     if (verb != Verb::partition) return result;
     if (action.alsoHeals && result.refusal.empty()) return {"Heal the network", result.action};
-    const std::optional<Action> split = partitionInHalf(timeline);
-    if (!split) return {action.label, {}, {}, "there is only one server"};
-    return {action.label, *split, {}, timeline.world().refusal(*split)};
+    result = partitionOffer(timeline.world());
+    result.label = action.label;
+    return result;
 }
 
 std::vector<SandboxAction> mainActionsFirst(const lesson::Sandbox& content,
@@ -167,6 +184,7 @@ std::vector<SandboxAction> listActions(const lesson::Sandbox& content, const Top
 }
 
 std::vector<Offer> offersFor(const SandboxAction& action, const Timeline& timeline) {
+    if (action.verb == withOptions) return offersWithOptions(timeline.topic().info());
     const std::optional<Verb> verb = verbNamed(action.verb, timeline.topic().info());
     if (!verb) return {};
     if (!action.needsTarget) return {untargetedOffer(action, *verb, timeline)};
@@ -174,15 +192,6 @@ std::vector<Offer> offersFor(const SandboxAction& action, const Timeline& timeli
     const auto isRefused = [](const Offer& offer) { return !offer.refusal.empty(); };
     if (!std::all_of(offers.begin(), offers.end(), isRefused)) std::erase_if(offers, isRefused);
     return offers;
-}
-
-std::optional<Action> partitionInHalf(const Timeline& timeline) {
-    const std::size_t count = timeline.world().serverCount();
-    if (!timeline.topic().info().network || count < 2) return std::nullopt;
-    std::vector<std::vector<ServerId>> sides(2);
-    for (std::size_t i = 0; i < count; ++i)
-        sides[i < count / 2 ? 0 : 1].push_back({static_cast<std::uint16_t>(i)});
-    return partition(sides, timeline.setup());
 }
 
 std::string describeFlaws(FlawSet flaws) {

@@ -31,9 +31,6 @@ std::vector<SandboxAction> listActions(const lesson::Sandbox& content, const Top
 // name; if none is possible, the refused ones say why. Any other action has one offer.
 std::vector<Offer> offersFor(const SandboxAction& action, const Timeline& timeline);
 
-// Separates the first half of the servers from the rest. Requires a network and two servers.
-std::optional<Action> partitionInHalf(const Timeline& timeline);
-
 // The label of the flaws button: "Break a rule" or "2 rules broken".
 std::string describeFlaws(FlawSet flaws);
 

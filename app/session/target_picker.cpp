@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/target_picker.h"
 
-#include <algorithm>
-
 #include "base/message.h"
-#include "base/text.h"
 #include "session/goal_controls.h"
 #include "session/item_menu.h"
 
@@ -27,7 +24,7 @@ TargetPicker serverPicker(const std::string& question, const Timeline& run,
                           const std::function<std::string(ServerId)>& refusalAt,
                           const std::function<TargetPicker(ServerId)>& next) {
     TargetPicker picker{question};
-    for (ServerId id{0}; id.index < run.world().serverCount(); ++id.index) {
+    for (const ServerId id : serversInUse(run.world(), run.topic().info())) {
         const drawing::ItemId item("server", run.setup().name(id));
         picker.choices.push_back(
             {run.setup().label(id), item, refusalAt(id), [next, id] { return next(id); }});
@@ -66,26 +63,6 @@ TargetPicker linkPicker(const Timeline& run) {
         "Choose one end of the link", run, [](ServerId) { return ""; }, otherEnd);
 }
 
-TargetPicker partitionPicker(const std::vector<std::string>& side, const Timeline& run) {
-    const auto refusalAt = [&](ServerId id) {
-        if (std::count(side.begin(), side.end(), run.setup().name(id)) > 0)
-            return "already selected";
-        return side.size() + 1 == run.world().serverCount() ? "the other side needs a server" : "";
-    };
-    const auto add = [side, &run](ServerId id) {
-        std::vector<std::string> larger = side;
-        larger.push_back(run.setup().name(id));
-        return partitionPicker(larger, run);
-    };
-    TargetPicker picker = serverPicker("Choose a server to isolate", run, refusalAt, add);
-    if (const auto action = isolate(side, run)) {
-        picker.question =
-            text::message("Selected: {servers}. Add more?", {{"servers", text::join(side, ", ")}});
-        picker.offer = Offer{"Partition", *action};
-    }
-    return picker;
-}
-
 }  // namespace
 
 TargetPicker pickerFor(const Offer& offer, const Timeline& timeline) {
@@ -107,13 +84,15 @@ TargetPicker pickerFor(const lesson::Tool& tool, const Timeline& timeline) {
     const AnyWorld& world = timeline.world();
     const Verb verb = tool.verb;
     const Action bare{verb, {}, {}, 0, 0};
-    if (tool.asksWord) return {{}, {}, Offer{{}, bare, {0}}};
-    const auto offerAt = [&timeline, &topic, verb](ServerId id) {
+    const bool asksWord = tool.asksWord;
+    const auto offerAt = [&timeline, &topic, verb, asksWord](ServerId id) {
         const AnyWorld& now = timeline.world();
-        Action action{verb, id, {}, 0, 0};
-        if (isTopicVerb(verb)) return listedOffer(offersAtServer(now, topic, id), action);
-        if (verb == Verb::slow) action.n = now.slowness(id) == 1 ? 10 : 1;
-        return Offer{{}, action, {}, now.refusal(action)};
+        const Action action{verb, id, {}, verb == Verb::slow ? 1U : 0U, 0};
+        Offer offer = isTopicVerb(verb) ? listedOffer(offersAtServer(now, topic, id), action)
+                                        : Offer{{}, action, {}, now.refusal(action)};
+        // Every server gets the same form, which does not reveal which of them is slow.
+        if (verb == Verb::slow || asksWord) offer.open = {1};
+        return offer;
     };
     switch (verb) {
         case Verb::crash:
@@ -128,12 +107,14 @@ TargetPicker pickerFor(const lesson::Tool& tool, const Timeline& timeline) {
         case Verb::heal:
         case Verb::healBoth:
         case Verb::healAll: return {{}, {}, healOffer(timeline)};
-        case Verb::partition: return partitionPicker({}, timeline);
+        case Verb::partition: return {{}, {}, partitionOffer(world)};
         default: break;
     }
     const VerbSpec& spec = topic.verbs[topicVerbIndex(verb)];
     if (spec.shape.empty() || spec.shape.front() != Argument::server || spec.introduces)
-        return {{}, {}, listedOffer(offersAtWorld(world, topic), bare)};
+        return {{},
+                {},
+                asksWord ? Offer{{}, bare, {0}} : listedOffer(offersAtWorld(world, topic), bare)};
     return offerPicker(
         text::message("Choose a node for “{action}”", {{"action", actionLabel(topic, verb)}}),
         timeline, offerAt);

@@ -25,7 +25,7 @@ struct TargetPicker {
 
     std::string question = {};
     std::vector<Choice> choices = {};
-    // The action so far. It may be refused, or have arguments left to type.
+    // The result, for DiagramController::perform(). It may be refused or have open arguments.
     std::optional<Offer> offer = {};
 
     bool isDone() const { return offer && choices.empty(); }

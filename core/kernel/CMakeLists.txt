@@ -9,9 +9,12 @@ add_library(lockstep_kernel STATIC
   event.cpp
   fact.cpp
   glob.cpp
+  input.cpp
   logarithm.cpp
   network_dials.cpp
   offers.cpp
+  override_text.cpp
+  overrides.cpp
   overview.cpp
   setup.cpp
   short_text.cpp
@@ -22,6 +25,7 @@ add_library(lockstep_kernel STATIC
   time.cpp
   timeline.cpp
   timeline_copy.cpp
+  timeline_edits.cpp
   timeline_facts.cpp
   topic.cpp
   unicode.cpp

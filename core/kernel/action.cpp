@@ -21,7 +21,8 @@ void eachOption(std::string_view options, Visit visit) {
 VerbSpec verbSpec(const char* name, const std::vector<VerbArgument>& arguments,
                   const char* label, const char* summary) {
     VerbSpec verb{name, {}, {}, label, summary};
-    for (const auto& [what, kind] : arguments) {
+    verb.declared = arguments;
+    for (const auto& [what, kind, inputs] : arguments) {
         const bool isOptional =
             kind == Argument::optionalWord || kind == Argument::options;
         if (!verb.arguments.empty()) verb.arguments += ' ';

@@ -12,6 +12,9 @@
 
 namespace lockstep {
 
+class AnyWorld;
+class Inputs;
+
 using MessageId = std::uint32_t;
 
 // What an action does. The words below serve every topic; a topic's own verbs
@@ -109,6 +112,9 @@ enum class Argument : std::uint8_t {
 struct VerbArgument {
     const char* name;
     Argument kind;
+    // Declares its controls in a form (input.h). A server, a duration and
+    // KEY=VALUE have suitable ones by default.
+    void (*inputs)(Inputs&) = nullptr;
 };
 
 // A topic's verb: how it is written and what it means, for menus and help.
@@ -123,6 +129,9 @@ struct VerbSpec {
     // Its first argument names a server that need not be there yet: add S6.
     bool introduces = false;
     bool unlisted = false;  // scripts can say it, but no menu has it
+    std::vector<VerbArgument> declared = {};
+    // For a verb taken from another topic: the world that its inputs read.
+    const void* (*partOf)(const AnyWorld&) = nullptr;
 };
 
 VerbSpec verbSpec(const char* name, const std::vector<VerbArgument>& arguments,

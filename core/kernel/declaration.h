@@ -9,6 +9,7 @@
 #include "kernel/declared_dial.h"
 #include "kernel/declared_fact.h"
 #include "kernel/declared_message.h"
+#include "kernel/input.h"
 #include "kernel/network_dials.h"
 #include "kernel/network_events.h"
 #include "kernel/outbox.h"
@@ -213,6 +214,10 @@ struct DeclaredTopic {
     }
     static DialValue dial(const World& world, std::size_t index) {
         return declared().dials[index].valueIn(world);
+    }
+    static std::optional<std::int64_t> dialAt(const World& world,
+                                              std::size_t index, ServerId id) {
+        return declared().dials[index].valueAt(world, id);
     }
     static std::string dialRefusal(const World&, std::size_t index,
                                    DialValue value) {

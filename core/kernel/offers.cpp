@@ -27,6 +27,8 @@ std::string refusalAtServer(const AnyWorld& world, const VerbSpec& verb,
     if (second == Argument::number) action.n = 1;
     if (second == Argument::duration)
         action.n = fieldOf(world.setup().symbols.intern("1 s"));
+    if (verb.shape.back() == Argument::words && second == Argument::number)
+        action.m = fieldOf(world.setup().symbols.intern("x"));
     std::string why = world.refusal(action);
     if (second != Argument::server) return why;
     for (std::uint16_t i = 0; i < world.serverCount() && !why.empty(); ++i) {
@@ -63,6 +65,15 @@ bool startsAtServer(const VerbSpec& verb) {
 }
 
 }  // namespace
+
+std::vector<ServerId> serversInUse(const AnyWorld& world,
+                                   const TopicInfo& topic) {
+    std::vector<ServerId> servers;
+    for (ServerId id{0}; id.index < world.serverCount(); ++id.index)
+        if (!topic.isUnused || !topic.isUnused(world, id))
+            servers.push_back(id);
+    return servers;
+}
 
 std::vector<Offer> offersAtServer(const AnyWorld& world, const TopicInfo& topic,
                                   ServerId server) {
@@ -144,6 +155,7 @@ std::vector<Offer> offersAtMessage(const AnyWorld& world, MessageId message) {
 
 std::vector<Offer> offersByServer(const Offer& offer, const AnyWorld& world,
                                   const TopicInfo& topic) {
+    if (!isTopicVerb(offer.action.verb)) return {};
     if (offer.open != std::vector<std::size_t>{1}) return {};
     const auto& shape = topic.verbs[topicVerbIndex(offer.action.verb)].shape;
     if (shape != std::vector{Argument::server, Argument::server}) return {};
@@ -156,6 +168,13 @@ std::vector<Offer> offersByServer(const Offer& offer, const AnyWorld& world,
             {world.setup().name({i}), action, {}, world.refusal(action)});
     }
     return offers;
+}
+
+Offer partitionOffer(const AnyWorld& world) {
+    return {"Partition the network…",
+            {Verb::partition, {}, {}, 0, 0},
+            {0},
+            world.serverCount() < 2 ? "there is only one server" : ""};
 }
 
 Action partition(const std::vector<std::vector<ServerId>>& groups,

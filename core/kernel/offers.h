@@ -18,6 +18,10 @@ struct Offer {
     std::string refusal = {};  // why not now; empty if possible
 };
 
+// The servers that a menu may list.
+std::vector<ServerId> serversInUse(const AnyWorld& world,
+                                   const TopicInfo& topic);
+
 std::vector<Offer> offersAtServer(const AnyWorld& world, const TopicInfo& topic,
                                   ServerId server);
 // What concerns no one server: the topic's verbs without one, and healing.
@@ -30,6 +34,9 @@ std::vector<Offer> offersAtMessage(const AnyWorld& world, MessageId message);
 // is, labelled with its name. Empty for any other offer.
 std::vector<Offer> offersByServer(const Offer& offer, const AnyWorld& world,
                                   const TopicInfo& topic);
+
+// A partition whose sides are left open.
+Offer partitionOffer(const AnyWorld& world);
 
 // The action that parts these groups of servers from each other.
 Action partition(const std::vector<std::vector<ServerId>>& groups,

@@ -100,6 +100,28 @@ void checkDials(const TopicInfo& topic, const Setup& setup,
 
 }  // namespace
 
+void setOverride(Overrides& overrides, DialValue value) {
+    std::optional<DurationRange> range;
+    setFromDial(range, value);
+    overrides.set(value.target, range);
+}
+
+void sayOverride(const DialInfo& dial, DialValue value, Symbols& symbols,
+                 const Playing& playing) {
+    const Symbol name = symbols.intern(dial.name);
+    const Symbol range =
+        symbols.intern(value.isSet() ? toText(dial, value) : "the default");
+    if (value.target.kind == DialTarget::Kind::link) {
+        say(playing, network::dialTurned,
+            "The “{dial}” setting is now {value} between {from} and {to}.",
+            name, range, value.target.a, value.target.b);
+    } else {
+        say(playing, network::dialTurned,
+            "The “{dial}” setting is now {value} for {server}.", name, range,
+            value.target.a);
+    }
+}
+
 int flawIndex(const TopicInfo& topic, std::string_view name) {
     for (std::size_t i = 0; i < topic.flaws.size(); ++i) {
         if (topic.flaws[i].name == name) return static_cast<int>(i);
@@ -159,7 +181,8 @@ void checkScenario(const TopicInfo& topic, const Setup& setup,
     }
     for (const Given& given : scenario.givens) {
         const auto server = setup.find(given.server);
-        if (!server || server->index >= setup.serverCount()) {
+        if (!server ||
+            (server->index >= setup.serverCount() && !topic.sparesTakeGivens)) {
             faults.push_back(
                 {given.place, text::message("unknown server '{name}'; use a "
                                             "server declared in the header",

@@ -101,6 +101,10 @@ public:
     // value for each.
     virtual void visitGauges(const GaugeSink& sink) const = 0;
     virtual DialValue dial(std::size_t index) const = 0;
+    // One server's DialValue::high. Requires a setting that isOfServer().
+    virtual std::optional<std::int64_t> dialAt(std::size_t index,
+                                               ServerId server) const = 0;
+    virtual const Overrides& overrides() const = 0;
     virtual FlawSet flaws() const = 0;
     // Colours the timeline: the highest term, ballot or the like.
     virtual std::uint32_t era() const = 0;
@@ -171,6 +175,8 @@ struct TopicInfo {
     std::vector<GaugeSpec> gauges = {};
     std::vector<Correction> corrections = {};
     std::vector<GivenSpec> givens = {};
+    // What is valid in a starting state, but probably a mistake.
+    std::vector<std::string> (*warnings)(const AnyWorld&) = nullptr;
     // What else whoever writes a script has to know, a paragraph each.
     std::vector<const char*> notes = {};
     // What of the words that serve every topic makes sense in this one.
@@ -178,10 +184,17 @@ struct TopicInfo {
     bool machines = true;  // crash, restart, slow
     bool slows = false;    // slow, where there is no crash and restart
     bool disks = false;    // restart S1 empty; follows from a wipe()
+    bool sparesTakeGivens = false;
+    // True for a server that only a higher setting would put to use.
+    bool (*isUnused)(const AnyWorld&, ServerId) = nullptr;
 };
 
 // Its facts, and those that every topic has: step, clock, messages, links.
 std::vector<FactSpec> allFacts(const TopicInfo& topic);
+
+// The values of a setting that single servers or links have been given.
+std::vector<DialValue> ownValues(const TopicInfo& topic, const AnyWorld& world,
+                                 std::size_t dial);
 
 // A topic behind one interface.
 class TopicInterface {

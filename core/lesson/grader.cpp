@@ -271,8 +271,11 @@ std::vector<Target> targetsOf(const Ask& ask, const Timeline& run) {
     const std::size_t count =
         std::clamp(run.world().serverCount(), setup.serverCount(),
                    setup.serverCount() + setup.scenario.spares.size());
-    for (std::uint16_t i = 0; i < count; ++i)
+    const auto isUnused = run.topic().info().isUnused;
+    for (std::uint16_t i = 0; i < count; ++i) {
+        if (isUnused && isUnused(run.world(), {i})) continue;
         targets.push_back({setup.name({i}), "server/" + setup.name({i})});
+    }
     return targets;
 }
 

@@ -93,13 +93,15 @@ private:
                  *verb,
                  0,
                  {},
-                 words.size() > 1 && mayTakeWord(*verb)});
+                 givesOptionalWord(*verb, words.size() - 1)});
         }
     }
 
-    bool mayTakeWord(Verb verb) const {
-        return isTopicVerb(verb) && topic_.verbs[topicVerbIndex(verb)].shape ==
-                                        std::vector{Argument::optionalWord};
+    bool givesOptionalWord(Verb verb, std::size_t arguments) const {
+        if (!isTopicVerb(verb) || arguments == 0) return false;
+        const auto& shape = topic_.verbs[topicVerbIndex(verb)].shape;
+        return arguments == shape.size() &&
+               shape.back() == Argument::optionalWord;
     }
 
     std::optional<Verb> verbOf(std::string_view word) const {

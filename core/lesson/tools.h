@@ -24,7 +24,7 @@ struct Tool {
     Verb verb{};            // of an action
     std::size_t index = 0;  // of a dial or flaw, in the topic's table
     Duration time{};        // that passes
-    bool asksWord = false;  // for its one argument, which could be left out
+    bool asksWord = false;  // for its last argument, which is optional
 
     bool operator==(const Tool&) const = default;
 };

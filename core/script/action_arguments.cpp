@@ -9,15 +9,10 @@
 
 namespace lockstep {
 
-bool ActionReader::readTopicVerb(const VerbSpec& verb, std::size_t given) {
+bool ActionReader::readTopicVerb(const VerbSpec& verb) {
     bool firstServer = true;
     bool firstField = true;
-    for (std::size_t i = 0; i < verb.shape.size(); ++i) {
-        const Argument argument = verb.shape[i];
-        if (i < given) {
-            (argument == Argument::server ? firstServer : firstField) = false;
-            continue;
-        }
+    for (const Argument argument : verb.shape) {
         if (argument == Argument::options) {
             return readOptions(verb, firstField ? action().n : action().m);
         }

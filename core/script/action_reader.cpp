@@ -37,16 +37,6 @@ std::optional<WrittenAction> ActionReader::read() {
     return written_;
 }
 
-std::optional<Action> ActionReader::readOpen(const Offer& offer) {
-    action() = offer.action;
-    next_ = 1;
-    const VerbSpec& verb = topic_.verbs[topicVerbIndex(offer.action.verb)];
-    if (!readTopicVerb(verb, offer.open.front()) || !readEnd()) {
-        return std::nullopt;
-    }
-    return action();
-}
-
 bool ActionReader::readVerb() {
     const std::string name = withPlainDashes(words_[0].text);
     next_ = 1;

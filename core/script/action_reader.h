@@ -32,15 +32,13 @@ public:
         : words_(words), topic_(topic), setup_(setup), fault_(fault) {}
 
     std::optional<WrittenAction> read();
-    // The arguments that an offer leaves open; they follow its verb.
-    std::optional<Action> readOpen(const Offer& offer);
 
 private:
     bool readVerb();
     bool readDialVerb(std::string_view name);
     bool readCommonVerb(Verb verb);
     // Without the first arguments, if so many are given already.
-    bool readTopicVerb(const VerbSpec& verb, std::size_t given = 0);
+    bool readTopicVerb(const VerbSpec& verb);
     bool readField(Argument argument, std::uint32_t& field);
     bool readDuration(std::uint32_t& field);
     bool readOptions(const VerbSpec& verb, std::uint32_t& field);

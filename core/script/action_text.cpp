@@ -186,6 +186,9 @@ std::string toText(const Action& action, const TopicInfo& topic,
 OfferText toText(const Offer& offer, const TopicInfo& topic,
                  const Setup& setup) {
     if (offer.open.empty()) return {toText(offer.action, topic, setup), {}};
+    if (offer.action.verb == Verb::partition) return {"partition", "SIDES"};
+    if (offer.action.verb == Verb::slow)
+        return {"slow " + quotedWord(setup.name(offer.action.a)), "xN"};
     const VerbSpec& verb = topic.verbs[topicVerbIndex(offer.action.verb)];
     OfferText text{topicVerbText(verb, offer.open.front(), offer.action, setup),
                    {}};
@@ -196,21 +199,6 @@ OfferText toText(const Offer& offer, const TopicInfo& topic,
         text.open += (text.open.empty() ? "" : " ") + name;
     }
     return text;
-}
-
-std::optional<Action> fillIn(const Offer& offer, std::string_view typed,
-                             const TopicInfo& topic, const Setup& setup,
-                             Fault& fault) {
-    std::optional<Fault> unclosed;
-    auto words = splitWords(typed, unclosed);
-    if (unclosed) {
-        fault = *unclosed;
-        return std::nullopt;
-    }
-    // Faults name the verb, which stands before them.
-    const VerbSpec& verb = topic.verbs[topicVerbIndex(offer.action.verb)];
-    words.insert(words.begin(), Word{verb.name, verb.name});
-    return ActionReader(words, topic, setup, fault).readOpen(offer);
 }
 
 }  // namespace lockstep

@@ -57,10 +57,4 @@ struct OfferText {
 OfferText toText(const Offer& offer, const TopicInfo& topic,
                  const Setup& setup);
 
-// The action of an offer, its open arguments read from what the user types:
-// "x=7". Nothing, and a fault with the column in it, if they cannot be.
-std::optional<Action> fillIn(const Offer& offer, std::string_view typed,
-                             const TopicInfo& topic, const Setup& setup,
-                             Fault& fault);
-
 }  // namespace lockstep

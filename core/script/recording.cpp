@@ -264,7 +264,8 @@ std::string writeHead(const Scenario& scenario) {
     for (const Given& given : scenario.givens) {
         text += "given " + quotedWord(given.server);
         for (const Setting& setting : given.settings) {
-            text += ' ' + setting.name + '=' + script::quoted(setting.value);
+            text += ' ' + asWord(setting.name) + '=' +
+                    script::quoted(setting.value);
         }
         text += '\n';
     }

@@ -105,8 +105,10 @@ protected:
     // The line of the action, or the fault.
     std::string filledIn(const Offer& offer, std::string_view typed) {
         Fault fault;
-        const auto action = fillIn(offer, typed, topic().info(), timeline_->setup(), fault);
-        return action ? toText(*action, topic().info(), timeline_->setup())
+        const std::string given = text(offer).given + ' ';
+        const auto action =
+            parseAction(given + std::string(typed), topic().info(), timeline_->setup(), fault);
+        return action ? toText(action->action, topic().info(), timeline_->setup())
                       : std::to_string(fault.place.column) + ": " + fault.message;
     }
 };
@@ -132,11 +134,11 @@ TEST_F(Offers, WhatIsOpenIsFilledInByTyping) {
     EXPECT_EQ(filledIn(request, "\"x=a b\""), "request S2 \"x=a b\"");
     EXPECT_EQ(filledIn(request, "x=7 serial=3 client=C1"), "request S2 x=7 client=C1 serial=3");
     EXPECT_EQ(filledIn(request, "x"),
-              "1: 'x' is not in the form KEY=VALUE; for example, write x=7");
-    EXPECT_EQ(filledIn(request, "x=1 y").substr(0, 41),
-              "5: 'y' is not a valid option for request;");
-    EXPECT_EQ(filledIn(request, "").substr(0, 34), "1: request is missing an argument;");
-    EXPECT_EQ(filledIn(request, "\"x=1").substr(0, 22), "1: unterminated string");
+              "12: 'x' is not in the form KEY=VALUE; for example, write x=7");
+    EXPECT_EQ(filledIn(request, "x=1 y").substr(0, 42),
+              "16: 'y' is not a valid option for request;");
+    EXPECT_EQ(filledIn(request, "").substr(0, 34), "9: request is missing an argument;");
+    EXPECT_EQ(filledIn(request, "\"x=1").substr(0, 23), "12: unterminated string");
 }
 
 TEST_F(Offers, AnotherServerIsAnOfferForEach) {

@@ -15,7 +15,7 @@ TEST(AnOpenOffer, IsGreyOnlyIfNothingThatIsFilledInWouldDo) {
         std::vector<Fault> faults;
         const auto world = topic->start(scenario, faults);
         ASSERT_TRUE(world);
-        std::vector<std::string> typed{"1", "2", "1 s", "x", "x=1", "x 1", "5 %"};
+        std::vector<std::string> typed{"1", "2", "1 s", "x", "x=1", "x 1", "1 x", "5 %"};
         for (std::uint16_t i = 0; i < world->serverCount(); ++i)
             typed.push_back(world->setup().name({i}));
         for (std::uint16_t i = 0; i < world->serverCount(); ++i) {
@@ -23,8 +23,10 @@ TEST(AnOpenOffer, IsGreyOnlyIfNothingThatIsFilledInWouldDo) {
                 if (offer.open.empty() || offer.refusal.empty()) continue;
                 for (const std::string& text : typed) {
                     Fault fault;
-                    const auto action = fillIn(offer, text, topic->info(), world->setup(), fault);
-                    EXPECT_FALSE(action && world->refusal(*action).empty())
+                    const auto action =
+                        parseAction(toText(offer, topic->info(), world->setup()).given + ' ' + text,
+                                    topic->info(), world->setup(), fault);
+                    EXPECT_FALSE(action && world->refusal(action->action).empty())
                         << scenario.topic << ", " << offer.label << ' ' << text << ": "
                         << offer.refusal;
                 }

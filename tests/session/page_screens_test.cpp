@@ -259,8 +259,13 @@ TEST_F(PageScreensTest, ArgumentsDefaultToThoseOfTheStory) {
     goToGoal();
     const TopicInfo& topic = run_->topic().info();
     std::vector<std::string> suggestions;
-    for (const Offer& offer : offersAtServer(run_->world(), topic, {0}))
-        suggestions.push_back(suggestArguments(lesson_, {0, *screens_->task()}, offer, topic));
+    const FormGuide guide = guideForGoal(lesson_, {0, *screens_->task()}, *run_);
+    for (const Offer& offer : offersAtServer(run_->world(), topic, {0})) {
+        const auto form = responseTo(offer, *run_, guide).form;
+        if (!form) continue;
+        suggestions.push_back(form->fields[0].value);
+        if (form->fields.size() > 1) suggestions.back() += '=' + form->fields[1].value;
+    }
     EXPECT_THAT(suggestions, ::testing::IsSupersetOf({"price=3", "price"}));
 }
 

@@ -137,7 +137,7 @@ TEST_F(SandboxContent, ActionsOfferOnlyPossibleTargets) {
 }
 
 TEST_F(SandboxContent, ThePartitionButtonHealsUnlessHealingHasItsOwn) {
-    ASSERT_EQ(run.act(*session::partitionInHalf(run.timeline())), "");
+    ASSERT_EQ(run.act("partition P1 P2 A1 | A2 A3 L1"), "");
     lesson::Sandbox content;
     content.actions.push_back({{"partition", {}}, "Split"});
     sandbox.define("paxos", content);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/target_picker.h"
 
-#include "session/item_menu.h"
+#include "session/action_form.h"
 #include "session/running.h"
 
 namespace lockstep::testing {
@@ -24,11 +24,15 @@ TEST_F(TargetPickerTest, OnlyACrashedServerCanBeRestarted) {
         EXPECT_EQ(choice.refusal.empty(), choice.item.key() == "server/S2");
 }
 
-TEST_F(TargetPickerTest, ChoosingASlowServerRestoresItsSpeed) {
-    for (const bool isSlow : {true, false}) {
-        ASSERT_EQ(run.act(open(Verb::slow).choices.at(0).next().offer.value().action), "");
-        EXPECT_EQ(run.timeline().world().slowness({0}) > 1, isSlow);
+TEST_F(TargetPickerTest, ASlowServerLooksLikeTheOthersAndCanBeRestored) {
+    ASSERT_EQ(run.act("slow S2 x10"), "");
+    for (const auto& choice : open(Verb::slow).choices) {
+        const auto form = session::responseTo(choice.next().offer.value(), run.timeline()).form;
+        ASSERT_TRUE(form);
+        EXPECT_EQ(form->fields.at(0).value, "10");
+        ASSERT_EQ(run.act(form->submit({"1"}, 0).actions.at(0)), "");
     }
+    EXPECT_EQ(run.timeline().world().slowness({1}), 1);
 }
 
 TEST_F(TargetPickerTest, ALinkNeedsTwoDifferentServers) {
@@ -40,14 +44,11 @@ TEST_F(TargetPickerTest, ALinkNeedsTwoDifferentServers) {
 }
 
 TEST_F(TargetPickerTest, APartitionLeavesAServerOnEachSide) {
-    auto picker = open(Verb::partition);
-    EXPECT_FALSE(picker.offer);
-    for (std::size_t server = 0; server < 4; ++server)
-        picker = picker.choices.at(server).next();
-    for (const auto& choice : picker.choices)
-        EXPECT_NE(choice.refusal, "");
-    EXPECT_TRUE(picker.offer.value().action ==
-                session::isolate({"S1", "S2", "S3", "S4"}, run.timeline()));
+    const auto form = session::responseTo(open(Verb::partition).offer.value(), run.timeline()).form;
+    ASSERT_TRUE(form);
+    EXPECT_NE(form->submit({"2", "2", "2", "2", "2"}, 0).error, "");
+    EXPECT_EQ(form->submit({"1", "2", "1", "1", "2"}, 0).actions.at(0),
+              "partition S1 S3 S4 | S2 S5");
 }
 
 TEST_F(TargetPickerTest, ListsTheMessagesInFlight) {

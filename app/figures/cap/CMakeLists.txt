@@ -2,13 +2,16 @@
 add_library(lockstep_figures_cap STATIC
   cap_figure.cpp
   clients.cpp
+  editor.cpp
+  history_editor.cpp
   imported.cpp
   lanes.cpp
   messages.cpp
   models.cpp
   network.cpp
   overview.cpp
-  points.cpp)
+  points.cpp
+  replica_editor.cpp)
 target_link_libraries(lockstep_figures_cap
   PUBLIC lockstep_figures_tables
   PRIVATE lockstep_cap)

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "cap/topic.h"
+#include "figures/cap/editor.h"
 #include "figures/cap/imported.h"
 #include "figures/cap/scene.h"
 #include "figures/graph.h"
@@ -97,7 +98,10 @@ std::vector<Panel> simulatedPanels(const Moment& moment, const ViewState& state)
 
 Diagram capDiagram(const Moment& moment, const ViewState& state) {
     const auto& world = moment.after->as<core::World>();
-    return {"No requests yet. Select a client to write or read.", describe(world),
+    return {world.history.size() == 0
+                ? "No requests yet. Select a client to write or read."
+                : "Select a client to continue this history with a write or a read.",
+            describe(world),
             isRecorded(world) ? recordedPanels(moment) : simulatedPanels(moment, state)};
 }
 
@@ -174,6 +178,7 @@ void addTo(FigureCatalog& catalog) {
                beginsWith(moment, core::CapVerb::initial) ||
                beginsWith(moment, core::CapVerb::nemesis);
     };
+    figures.editor = editor();
     catalog.add(std::move(figures));
 }
 

@@ -52,6 +52,8 @@ public:
           area_(area),
           showsAll_(history_.size() == 0 || !showsPartOnly(history_)),
           places_(shownOf(history_)) {
+        // Leaves room for the lanes of given values, which no client wrote.
+        if (!world_.setup->scenario.givens.empty()) nameWidth_ += 8;
         for (const core::Client& client : world_.clients) {
             const double width = textWidth(step.label(client.self), size::label, Weight::semibold);
             nameWidth_ = std::clamp(width + 14, nameWidth_, std::max(nameWidth_, area.width / 3));

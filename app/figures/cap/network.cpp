@@ -278,6 +278,7 @@ private:
         mark.description += " Its clock is " + skew + '.';
         const core::Rows& rows = world_.at(id).copy.rows;
         if (!showsTimestamps() || rows.size() != 1 || rows.front().versions.size() != 1) return;
+        if (rows.front().versions.front().stamp.clock == core::Stamp::beforeRun) return;
         const std::string time = shortTime(Duration(rows.front().versions.front().stamp.clock));
         mark.label("timestamp", firstFitting({"timestamp: " + time, "at " + time}, rect.width - 4),
                    {0, rect.bottom() - 11 - noteHeight}, size::small, Weight::medium, Ink::text)

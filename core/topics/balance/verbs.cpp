@@ -107,16 +107,45 @@ void startClients(World& world) {
     }
 }
 
+constexpr std::uint32_t maxBurst = 100'000;
+
+void askForRequest(Inputs& in) {
+    const auto& open = in.world<World>().requests;
+    Input& request = in.choice("Request");
+    for (std::size_t i = 0; i < open.size(); ++i) {
+        if (open[i].number != 0)
+            request.values.push_back(std::to_string(open[i].number));
+    }
+}
+
 const std::vector<VerbArgument> nothing;
-const std::vector<VerbArgument> ofNumber{{"N", Argument::number}};
+const std::vector<VerbArgument> ofNumber{
+    {"N", Argument::number, askForRequest}};
 const std::vector<VerbArgument> ofServer{{"S", Argument::server}};
-const std::vector<VerbArgument> ofServerNumber{{"S", Argument::server},
-                                               {"N", Argument::number}};
+const std::vector<VerbArgument> ofWeight{
+    {"S", Argument::server},
+    {"N", Argument::number, [](Inputs& in) {
+         in.number(
+             "Weight", 1, heaviest,
+             static_cast<double>(in.world<World>().server(in.actor()).weight));
+     }}};
+const std::vector<VerbArgument> ofSpeed{
+    {"S", Argument::server},
+    {"N", Argument::number, [](Inputs& in) {
+         in.number("Speed", 1, highestSpeed,
+                   in.world<World>().server(in.actor()).speed, "×");
+     }}};
+const std::vector<VerbArgument> ofBurst{
+    {"N", Argument::number,
+     [](Inputs& in) { in.number("Requests", 1, maxBurst, 10); }}};
+const std::vector<VerbArgument> ofClient{
+    {"N", Argument::number, [](Inputs& in) { in.id("Client"); }}};
 
 const std::vector<DeclaredVerb<World>> verbsOfRequests{
     {BalanceVerb::request,
      "request",
-     {{"KEY", Argument::optionalWord}},
+     {{"KEY", Argument::optionalWord,
+       [](Inputs& in) { in.key("Client", "c1").isOptional = true; }}},
      "Send a request",
      "Sends one request. The optional key identifies the client.",
      [](World& world, const Action& action, const Playing& playing) {
@@ -131,10 +160,10 @@ const std::vector<DeclaredVerb<World>> verbsOfRequests{
      "Makes request N fail.", end<Ending::fail>, notOpen},
     {BalanceVerb::abandon, "abandon", ofNumber, "Time out request…",
      "Makes request N time out at its server.", end<Ending::abandon>, notOpen},
-    {BalanceVerb::burst, "burst", ofNumber, "Send a burst…",
+    {BalanceVerb::burst, "burst", ofBurst, "Send a burst…",
      "Sends N requests at the same time.", burst,
      [](const World&, const Action& action) -> std::string {
-         if (action.n >= 1 && action.n <= 100'000) return {};
+         if (action.n >= 1 && action.n <= maxBurst) return {};
          return "a burst must have from 1 to 100000 requests";
      }},
 };
@@ -147,7 +176,7 @@ const std::vector<DeclaredVerb<World>> verbsOfServers{
     {BalanceVerb::up, "up", ofServer, "Add to pool",
      "Returns the server to the pool, with slow start if that is enabled.",
      takeIn, isSo<&Server::down, false>},
-    {BalanceVerb::weight, "weight", ofServerNumber, "Set weight…",
+    {BalanceVerb::weight, "weight", ofWeight, "Set weight…",
      "Sets the server's weight to N.",
      [](World& world, const Action& action, const Playing& playing) {
          Server& server = world.server(action.a);
@@ -161,7 +190,7 @@ const std::vector<DeclaredVerb<World>> verbsOfServers{
          return text::message("the weight must be from 1 to {max}",
                               {{"max", heaviest}});
      }},
-    {BalanceVerb::speed, "speed", ofServerNumber, "Set speed…",
+    {BalanceVerb::speed, "speed", ofSpeed, "Set speed…",
      "Sets the server's speed to N times the default.",
      [](World& world, const Action& action, const Playing& playing) {
          world.server(action.a).speed = action.n;
@@ -198,7 +227,7 @@ const std::vector<DeclaredVerb<World>> verbsOfClock{
                     ? ""
                     : "no request is scheduled; set arrivals first";
      }},
-    {BalanceVerb::send, "send", ofNumber, "Send from client…",
+    {BalanceVerb::send, "send", ofClient, "Send from client…",
      "Makes closed-loop client N send its next request immediately.",
      [](World& world, const Action& action, const Playing& playing) {
          world.thinking.remove(action.n);

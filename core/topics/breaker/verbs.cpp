@@ -140,9 +140,36 @@ std::string isSo(const World& world, const Action& action) {
            (up ? " is already up" : " is already down");
 }
 
-const std::vector<VerbArgument> ofHost{{"HOST", Argument::optionalWord}};
-const std::vector<VerbArgument> ofBreaker{{"BREAKER", Argument::optionalWord}};
-const std::vector<VerbArgument> ofCall{{"N", Argument::number}};
+void addOpenCalls(const Inputs& in, Input& input) {
+    for (const Call& call : in.world<World>().calls)
+        input.values.push_back(std::to_string(call.number));
+}
+
+void askForHost(Inputs& in) { in.server("Host").optional("Next in turn"); }
+
+void askForHostOrCall(Inputs& in) {
+    const bool hasCalls = !in.world<World>().calls.empty();
+    addOpenCalls(in, in.server(hasCalls ? "Host or call in progress" : "Host")
+                         .optional("Next in turn"));
+}
+
+void askForBreaker(Inputs& in) {
+    const auto& world = in.world<World>();
+    Input& input = in.choice("Breaker").optional("All breakers");
+    for (std::size_t i = 0; i < world.guards.size(); ++i)
+        input.values.push_back(nameOf(world, i));
+}
+
+const std::vector<VerbArgument> ofHosts{
+    {"HOST", Argument::optionalWord,
+     [](Inputs& in) { in.server("Host").optional("All hosts"); }}};
+const std::vector<VerbArgument> ofHost{
+    {"HOST", Argument::optionalWord, askForHost}};
+const std::vector<VerbArgument> ofBreaker{
+    {"BREAKER", Argument::optionalWord, askForBreaker}};
+const std::vector<VerbArgument> ofCall{{"N", Argument::number, [](Inputs& in) {
+                                            addOpenCalls(in, in.choice("Call"));
+                                        }}};
 
 const std::vector<DeclaredVerb<World>> verbsOfCalls{
     {BreakerVerb::succeed, "succeed", ofHost, "Successful call",
@@ -150,7 +177,7 @@ const std::vector<DeclaredVerb<World>> verbsOfCalls{
      noHost},
     {BreakerVerb::fail,
      "fail",
-     {{"HOST|N", Argument::optionalWord}},
+     {{"HOST|N", Argument::optionalWord, askForHostOrCall}},
      "Failed call",
      "Makes a call that fails immediately, or fails call N, which is in "
      "progress.",
@@ -229,11 +256,11 @@ const std::vector<DeclaredVerb<World>> verbsOfOthers{
     {BreakerVerb::reopen, "reopen", ofBreaker, "Reopen now",
      "Reopens a half-open breaker without waiting for its probes to finish.",
      turnBreakers<reopen, State::halfOpen>, noBreaker<State::halfOpen>},
-    {BreakerVerb::down, "down", ofHost, "Stop the dependency",
+    {BreakerVerb::down, "down", ofHosts, "Stop the dependency",
      "Stops the dependency or one of its hosts, so that calls to it fail "
      "immediately.",
      turnHosts<false>, isSo<false>},
-    {BreakerVerb::up, "up", ofHost, "Start the dependency",
+    {BreakerVerb::up, "up", ofHosts, "Start the dependency",
      "Restarts the dependency or one of its hosts.", turnHosts<true>,
      isSo<true>},
 };

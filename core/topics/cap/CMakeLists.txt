@@ -10,6 +10,8 @@ add_library(lockstep_cap STATIC
   explanation_search.cpp
   facts.cpp
   flaw_narration.cpp
+  given.cpp
+  given_text.cpp
   history.cpp
   import_verbs.cpp
   initial_value.cpp
@@ -37,6 +39,7 @@ add_library(lockstep_cap STATIC
   topic.cpp
   value_table.cpp
   verbs.cpp
+  verdict.cpp
   views.cpp
   zones.cpp)
 target_link_libraries(lockstep_cap

@@ -12,7 +12,10 @@ using Broken = const Breach&;
 // nothing about the system that produced it.
 void historyFits(const World& before, const World& after, Broken broken) {
     const History& history = after.history;
-    if (!history.isViolated() || before.history.isViolated()) return;
+    const bool isGiven =
+        &before == &after && !after.setup->scenario.givens.empty();
+    if (!history.isViolated() || (before.history.isViolated() && !isGiven))
+        return;
     const Operation& one = history.at(history.misfit);
     const bool isPromised = std::all_of(
         history.offending.begin(), history.offending.end(),

@@ -120,12 +120,6 @@ bool asksFirst(const World& world) {
 
 // --- The beginning and the end of an operation.
 
-// Quorums that overlap, of servers that kept what they had written.
-bool promisesOneOrder(const World& world) {
-    return world.settings.mode == Mode::linearizable &&
-           world.quorumsOverlap() && !world.settings.handoff && !world.diskLost;
-}
-
 Client& begin(World& world, Operation operation, Outbox& out) {
     Client& client = world.client(out.self());
     operation.client = client.name;
@@ -272,6 +266,11 @@ bool isAwaited(const Client& client, Phase phase, std::uint32_t asked,
 }
 
 }  // namespace
+
+bool promisesOneOrder(const World& world) {
+    return world.settings.mode == Mode::linearizable &&
+           world.quorumsOverlap() && !world.settings.handoff && !world.diskLost;
+}
 
 void write(World& world, ServerId id, Symbol key, Symbol value,
            const Playing& playing) {

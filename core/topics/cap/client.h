@@ -5,6 +5,9 @@
 
 namespace lockstep::cap {
 
+// Whether the settings guarantee linearizability, and no disk has been lost.
+bool promisesOneOrder(const World& world);
+
 // A client begins an operation. Requires that it waits for none.
 void write(World& world, ServerId client, Symbol key, Symbol value,
            const Playing& playing);

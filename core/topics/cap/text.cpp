@@ -20,7 +20,7 @@ std::int64_t clockOf(const World& world, ServerId server) {
 // [clock]
 
 std::string textOf(const World&, const Stamp& stamp) {
-    const std::string when = stamp.clock == 0
+    const std::string when = stamp.isCounted()
                                  ? std::to_string(stamp.count)
                                  : toMilliseconds(Duration(stamp.clock));
     return when + ".C" + std::to_string(stamp.client + 1);

@@ -6,6 +6,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "cap/events.h"
+#include "cap/given.h"
 #include "cap/jepsen.h"
 #include "catalog/catalog.h"
 #include "explorer/explorer.h"
@@ -83,6 +84,10 @@ DeclaredDial<World> offsetDial() {
                 if (world.servers.empty())
                     world.servers.resize(world.setup->serverCount());
                 if (world.isServer(id)) world.at(id).offset = value.high;
+            },
+            [](const World& world, ServerId id) -> std::optional<std::int64_t> {
+                if (!world.isServer(id)) return std::nullopt;
+                return world.at(id).offset;
             }};
 }
 
@@ -267,11 +272,6 @@ void Topic::prepare(Scenario& scenario, std::vector<Fault>& faults) {
 
 void Topic::start(World& world, std::vector<Fault>& faults) {
     const Scenario& scenario = world.setup->scenario;
-    for (const Given& given : scenario.givens) {
-        faults.push_back({given.place,
-                          "the cap topic does not support 'given'; use a write "
-                          "to set a value"});
-    }
     const std::size_t servers = scenario.servers.size();
     world.servers.resize(servers);
     for (const ServerId id : world.allServers()) {
@@ -289,6 +289,14 @@ void Topic::start(World& world, std::vector<Fault>& faults) {
             world.setup->symbols.intern(world.setup->name(client.self));
         world.clients.push_back(client);
     }
+    for (const Given& given : scenario.givens) {
+        const ServerId id = *world.setup->find(given.server);
+        if (!world.isServer(id) || world.isReplica(id)) continue;
+        faults.push_back(
+            {given.place, "only a replica can have a given value"});
+    }
+    const GivenState state = readGivens(*world.setup, faults);
+    if (faults.empty()) applyGivens(state, world);
 }
 
 void Topic::receive(World& world, const Packet<Message>& packet,
@@ -393,6 +401,8 @@ Declaration<World> Topic::declare() {
     about.protocol = protocol;
     about.corrections = correctedRules();
     about.notes = notes;
+    about.givens = givenSpecs();
+    about.sparesTakeGivens = true;
     return {about,
             verbs(),
             dials(),

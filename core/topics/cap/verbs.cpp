@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <algorithm>
+
 #include "base/message.h"
 #include "cap/events.h"
 #include "cap/reported.h"
@@ -110,6 +112,85 @@ std::string cannotHear(const World& world, const Action& action) {
     return why;
 }
 
+// --- Forms.
+
+void askForKey(Inputs& in) {
+    const auto& world = in.world<World>();
+    InputValues keys;
+    for (const Server& server : world.servers) {
+        for (const Row& row : server.copy.rows)
+            keys.emplace_back(world.setup->symbols.text(row.key));
+    }
+    in.key("Key", keys.empty() ? "x" : keys.front(), keys);
+}
+
+// A new value each time shows which write a read has seen.
+Input& askForValue(Inputs& in, const char* label) {
+    const auto& world = in.world<World>();
+    std::uint64_t highest = 0;
+    for (std::uint32_t i = 1; i <= world.history.size(); ++i) {
+        const auto value = world.setup->symbols.text(world.history.at(i).value);
+        highest =
+            std::max<std::uint64_t>(highest, readNumber(value).value_or(0));
+    }
+    return in.text(label, std::to_string(highest + 1)).after("=");
+}
+
+void askForHome(Inputs& in) {
+    const auto& world = in.world<World>();
+    InputValues& servers = in.server("Local server").values;
+    if (!world.isServer(in.actor()))
+        std::erase(servers, world.setup->name(world.client(in.actor()).home));
+}
+
+void askForClient(Inputs& in) {
+    const auto& world = in.world<World>();
+    Input& client = in.choice("Client", world.setup->scenario.spares);
+    for (std::uint32_t i = 1; i <= world.history.size(); ++i) {
+        const Operation& one = world.history.at(i);
+        if (one.isWaiting())
+            client.values.emplace_back(world.setup->symbols.text(one.client));
+    }
+}
+
+void askForRequest(Inputs& in) {
+    in.choice("Operation", {"write", "read", "cas", "append"});
+    askForKey(in);
+    in.text("Expected value (cas only)", "1").after("=").prefixFor =
+        [](const InputValues& values) {
+            return values[1] == "cas" ? "=" : nullptr;
+        };
+    askForValue(in, "Value to write").after(",").prefixFor =
+        [](const InputValues& values) -> const char* {
+        if (values[1] == "read") return nullptr;
+        return values[1] == "cas" ? "," : "=";
+    };
+}
+
+// A script gives the value of a successful read in place of "ok".
+void askForResponse(Inputs& in) {
+    const auto& world = in.world<World>();
+    InputValues readers;
+    for (std::uint32_t i = 1; i <= world.history.size(); ++i) {
+        const Operation& one = world.history.at(i);
+        if (one.isWaiting() && !one.changes())
+            readers.emplace_back(world.setup->symbols.text(one.client));
+    }
+    const auto hasValue = [readers](const InputValues& values) {
+        return values[1] == "ok" &&
+               std::count(readers.begin(), readers.end(), values[0]) > 0;
+    };
+    in.choice("Result", {"ok", "failed", "refused", "unknown"}).prefixFor =
+        [hasValue](const InputValues& values) {
+            return hasValue(values) ? nullptr : " ";
+        };
+    if (readers.empty()) return;
+    in.text("Value read", "none").prefixFor =
+        [hasValue](const InputValues& values) {
+            return hasValue(values) ? " " : nullptr;
+        };
+}
+
 using Arguments = std::vector<VerbArgument>;
 const Arguments ofClient{{"C1", Argument::server}};
 
@@ -117,21 +198,26 @@ std::vector<DeclaredVerb<World>> whatClientsDo() {
     return {
         {CapVerb::write,
          "write",
-         {{"C1", Argument::server}, {"KEY=VALUE", Argument::keyValue}},
+         {{"C1", Argument::server},
+          {"KEY=VALUE", Argument::keyValue,
+           [](Inputs& in) {
+               askForKey(in);
+               askForValue(in, "Value");
+           }}},
          "Write…",
          "The client writes a value to a key.",
          playWrite,
          cannotAsk},
         {CapVerb::read,
          "read",
-         {{"C1", Argument::server}, {"KEY", Argument::word}},
+         {{"C1", Argument::server}, {"KEY", Argument::word, askForKey}},
          "Read…",
          "The client reads the value of a key.",
          playRead,
          cannotAsk},
         {CapVerb::home,
          "home",
-         {{"C1", Argument::server}, {"S3", Argument::server}},
+         {{"C1", Argument::server}, {"S3", Argument::server, askForHome}},
          "Switch server…",
          "Changes the client's local server, which supplies its timestamps and "
          "handles its requests in local mode.",
@@ -164,7 +250,8 @@ std::vector<DeclaredVerb<World>> verbs() {
     all.push_back(
         {CapVerb::asked,
          "asked",
-         {{"C1", Argument::word}, {"write x=4", Argument::words}},
+         {{"C1", Argument::word, askForClient},
+          {"write x=4", Argument::words, askForRequest}},
          "Record a request…",
          "Adds a request from another system to the history: write x=4, read "
          "x, cas x=1,2 or append x=4.",
@@ -176,7 +263,8 @@ std::vector<DeclaredVerb<World>> verbs() {
     all.push_back(
         {CapVerb::heard,
          "heard",
-         {{"C1", Argument::word}, {"ok", Argument::words}},
+         {{"C1", Argument::word, askForClient},
+          {"ok", Argument::words, askForResponse}},
          "Record a response…",
          "Adds the response to a recorded request: ok, the value read, none, "
          "failed (a cas did not match), refused (it was not executed) or "

@@ -23,11 +23,14 @@ inline constexpr std::size_t mostClients = 16;
 // Which of two versions is the newer one: by a clock, then by a count, then by
 // the client who wrote it, and when.
 struct Stamp {
+    static constexpr std::int64_t beforeRun = -1;  // a given version's clock
+
     std::int64_t clock = 0;  // microseconds; 0 where versions are only counted
     std::uint32_t count = 0;
     std::uint16_t client = 0;  // from 0: C1 is 0
     std::uint32_t write = 0;   // its place in the history
 
+    bool isCounted() const { return clock == 0 || clock == beforeRun; }
     auto operator<=>(const Stamp&) const = default;
 };
 

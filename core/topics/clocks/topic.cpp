@@ -8,10 +8,12 @@
 #include "clocks/cut.h"
 #include "clocks/events.h"
 #include "clocks/happen.h"
+#include "clocks/history_text.h"
 #include "clocks/log.h"
 #include "clocks/shiviz.h"
 #include "explorer/explorer.h"
 #include "kernel/number.h"
+#include "kernel/words.h"
 
 namespace lockstep::clocks {
 namespace {
@@ -102,6 +104,7 @@ std::string cannotSend(const World& world, const Action& action) {
 std::string readGiven(World& world, Process& process, const Setting& setting) {
     const std::string_view text = setting.value;
     constexpr std::uint32_t most = 1'000'000'000;
+    if (isHistoryOption(setting.name)) return {};
     if (setting.name == "clock") {
         const auto shown = parseDuration(std::string(text) + " ms");
         if (!shown) return "clock must be a time in ms, such as 5";
@@ -133,7 +136,7 @@ std::string readGiven(World& world, Process& process, const Setting& setting) {
     }
     return text::message(
         "unknown option '{option}' for given; use clock=, lamport=, vector=, "
-        "or hybrid=",
+        "hybrid=, events=, pending=, times=, or columns=",
         {{"option", setting.name}});
 }
 
@@ -158,8 +161,28 @@ DeclaredDial<World> driftDial() {
                 world.processes.resize(world.cluster.size());
                 setClock(world, id, world.at(id).clockAt(world.cluster.now));
                 world.at(id).rate = value.high;
+            },
+            [](const World& world, ServerId id) -> std::optional<std::int64_t> {
+                return world.at(id).rate;
             }};
 }
+
+const std::vector<GivenSpec> givenOptions{
+    {"clock=5", "The initial reading of its physical clock, in ms."},
+    {"lamport=3", "The initial value of its Lamport clock."},
+    {"vector=3,0,1", "Its initial vector clock, with one entry per process."},
+    {"hybrid=10.4",
+     "Its initial hybrid logical clock: a time in ms and a counter."},
+    {"events=local,send:m1,receive:m2",
+     "The events that have already happened, in order. An event can also be "
+     "broadcast:m1, or a combination such as receive:m1+send:m2."},
+    {"pending=m3", "The messages that are still in transit to it."},
+    {"times=5,-,20",
+     "Its physical clock at each event, in ms. A dash leaves the clock "
+     "unchanged."},
+    {"columns=1,2,5",
+     "Where its events are drawn. This does not affect their timestamps."},
+};
 
 const std::vector<ProtocolRule> protocol{
     {"Happened before",
@@ -192,6 +215,23 @@ const std::vector<ProtocolRule> protocol{
      "clocks.cut_consistent"},
 };
 
+void askForClock(Inputs& in) {
+    const auto& world = in.world<World>();
+    const Time shown = world.at(in.actor()).clockAt(world.cluster.now);
+    in.duration("Clock reading", static_cast<double>(shown.count()) / 1000,
+                "ms");
+}
+
+void askForCut(Inputs& in) {
+    const auto& world = in.world<World>();
+    for (ServerId id{0}; id.index < world.processes.size(); ++id.index) {
+        const auto all = static_cast<double>(world.at(id).events.size());
+        in.number("Events of " + world.setup->label(id), 0, all,
+                  world.cut ? (*world.cut)[id.index] : all)
+            .after(' ' + asWord(world.setup->name(id)) + '=');
+    }
+}
+
 using Arguments = std::vector<VerbArgument>;
 const Arguments ofProcess{{"A", Argument::server}};
 
@@ -205,7 +245,8 @@ std::vector<DeclaredVerb<World>> verbs() {
          isDown},
         {ClockVerb::send,
          "send",
-         {{"A", Argument::server}, {"B", Argument::server}},
+         {{"A", Argument::server},
+          {"B", Argument::server, [](Inputs& in) { in.server("Receiver"); }}},
          "Send a message…",
          "Sends a message from one process to another.",
          [](World& world, const Action& action, const Playing& playing) {
@@ -220,13 +261,13 @@ std::vector<DeclaredVerb<World>> verbs() {
          isDown},
         {ClockVerb::clock,
          "clock",
-         {{"A", Argument::server}, {"7 ms", Argument::duration}},
+         {{"A", Argument::server}, {"7 ms", Argument::duration, askForClock}},
          "Set the physical clock…",
          "Sets the process's physical clock forward or back.",
          playClock},
         {ClockVerb::snapshot,
          "snapshot",
-         {{"A=2 B=5 C=0", Argument::words}},
+         {{"A=2 B=5 C=0", Argument::words, askForCut}},
          "Draw a cut…",
          "Draws a cut after the given number of events in each process, and "
          "checks whether it is consistent.",
@@ -265,6 +306,7 @@ void Topic::start(World& world, std::vector<Fault>& faults) {
             if (!why.empty()) faults.push_back({setting.valuePlace, why});
         }
     }
+    applyHistory(world, readHistory(world.setup->scenario, faults));
 }
 
 void Topic::receive(World& world, const Packet<Letter>& packet,
@@ -307,14 +349,7 @@ Declaration<World> Topic::declare() {
     about.eventKinds = eventsIn(events);
     about.eventKinds.push_back(&network::inferred);
     about.protocol = protocol;
-    about.givens = {
-        {"clock=5", "The initial reading of its physical clock, in ms."},
-        {"lamport=3", "The initial value of its Lamport clock."},
-        {"vector=3,0,1",
-         "Its initial vector clock, with one entry per process."},
-        {"hybrid=10.4",
-         "Its initial hybrid logical clock: a time in ms and a counter."},
-    };
+    about.givens = givenOptions;
     about.notes = {
         "The events of process A are named A-1, A-2, and so on. Each is a "
         "local event, a send, or a receive. Facts such as order.A-1.B-2 and "

@@ -213,7 +213,9 @@ std::vector<DeclaredVerb<World>> detectorVerbs() {
     return {
         {DetectorVerb::pause,
          "pause",
-         {{"S", Argument::server}, {"3 s", Argument::duration}},
+         {{"S", Argument::server},
+          {"3 s", Argument::duration,
+           [](Inputs& in) { in.duration("Duration", 3, "s"); }}},
          "Pause…",
          "The server stops running without crashing, as in a long garbage "
          "collection.",
@@ -244,7 +246,9 @@ std::vector<DeclaredVerb<World>> detectorVerbs() {
          playAtServer<goOnProbing>, cannotProbe},
         {bury,
          "bury",
-         {{"S", Argument::server}, {"OTHER", Argument::server}},
+         {{"S", Argument::server},
+          {"OTHER", Argument::server,
+           [](Inputs& in) { in.server("Suspected member"); }}},
          "Declare a member dead",
          "The SWIM member declares a suspected member dead, as if the "
          "suspicion had timed out.",

@@ -10,6 +10,7 @@
 #include "catalog/catalog.h"
 #include "eventual/edit.h"
 #include "eventual/events.h"
+#include "eventual/inputs.h"
 #include "eventual/spread.h"
 #include "explorer/explorer.h"
 #include "kernel/number.h"
@@ -69,8 +70,6 @@ std::string isOtherwise(const World& world, const Action& action,
         fmt::arg("verb", verb), fmt::arg("type", nameOf(type)),
         fmt::arg("needed", nameOf(*types.begin())));
 }
-
-constexpr std::uint32_t mostAtOnce = 1'000'000;
 
 // What stands behind increment S1; one if nothing does.
 std::optional<std::uint32_t> amountOf(const World& world,
@@ -146,7 +145,7 @@ void playClock(World& world, const Action& action, const Playing& playing) {
 
 std::vector<DeclaredVerb<World>> verbs() {
     const VerbArgument server{"S", Argument::server};
-    const VerbArgument amount{"N", Argument::optionalWord};
+    const VerbArgument amount{"N", Argument::optionalWord, askForAmount};
     return {
         {EventualVerb::increment,
          "increment",
@@ -170,7 +169,7 @@ std::vector<DeclaredVerb<World>> verbs() {
          cannotCount},
         {EventualVerb::add,
          "add",
-         {server, {"WORD", Argument::word}},
+         {server, {"WORD", Argument::word, askForNewItem}},
          "Add…",
          "The replica adds an item to its set or list.",
          [](World& world, const Action& action, const Playing& playing) {
@@ -179,7 +178,7 @@ std::vector<DeclaredVerb<World>> verbs() {
          cannotEditSet},
         {EventualVerb::remove,
          "remove",
-         {server, {"WORD", Argument::word}},
+         {server, {"WORD", Argument::word, askForItem}},
          "Remove…",
          "The replica removes an item from its set or list.",
          [](World& world, const Action& action, const Playing& playing) {
@@ -188,7 +187,7 @@ std::vector<DeclaredVerb<World>> verbs() {
          cannotEditSet},
         {EventualVerb::write,
          "write",
-         {server, {"VALUE", Argument::word}},
+         {server, {"VALUE", Argument::word, askForValue}},
          "Write…",
          "The replica writes a new value to its register.",
          [](World& world, const Action& action, const Playing& playing) {
@@ -197,7 +196,9 @@ std::vector<DeclaredVerb<World>> verbs() {
          cannotWrite},
         {EventualVerb::insert,
          "insert",
-         {server, {"N", Argument::number}, {"TEXT", Argument::words}},
+         {server,
+          {"N", Argument::number, askForPosition},
+          {"TEXT", Argument::words, askForText}},
          "Insert…",
          "The replica inserts text into its list, after the first N words.",
          [](World& world, const Action& action, const Playing& playing) {
@@ -206,7 +207,7 @@ std::vector<DeclaredVerb<World>> verbs() {
          cannotInsert},
         {EventualVerb::sync,
          "sync",
-         {server, {"OTHER", Argument::server}},
+         {server, {"OTHER", Argument::server, askForReceiver}},
          "Send state to…",
          "The replica sends its full state to another replica.",
          [](World& world, const Action& action, const Playing& playing) {
@@ -223,7 +224,7 @@ std::vector<DeclaredVerb<World>> verbs() {
          }},
         {EventualVerb::clock,
          "clock",
-         {server, {"7 ms", Argument::duration}},
+         {server, {"7 ms", Argument::duration, askForClock}},
          "Set the clock…",
          "Moves the replica's wall clock forward or backward to this time.",
          playClock},

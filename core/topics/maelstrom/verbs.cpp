@@ -100,6 +100,13 @@ std::string whyNoClientTimer(const World& world, const Action&) {
     return isClientTimerActive(world) && matches ? "" : "none is scheduled";
 }
 
+void askForNewValue(Inputs& in) {
+    const auto& world = in.world<World>();
+    const std::size_t unused = world.clients.requests.size() + 1;
+    in.text("Value",
+            isCounter(world.settings.workload) ? "1" : std::to_string(unused));
+}
+
 std::vector<DeclaredVerb<World>> requestVerbs() {
     const VerbArgument node{"S", Argument::server};
     const auto request = [](NodeVerb verb,
@@ -110,26 +117,43 @@ std::vector<DeclaredVerb<World>> requestVerbs() {
                                    whyNotThisRequest);
     };
     return {
-        request(NodeVerb::echo, {node, {"TEXT", Argument::word}}, "Send echo",
+        request(NodeVerb::echo,
+                {node,
+                 {"TEXT", Argument::word,
+                  [](Inputs& in) { in.text("Text", "hello"); }}},
+                "Send echo",
                 "A client asks the node to return the text (echo)."),
         request(NodeVerb::generate, {node}, "Generate an id",
                 "A client asks the node for a new id (unique-ids)."),
-        request(NodeVerb::broadcast, {node, {"VALUE", Argument::word}},
+        request(NodeVerb::broadcast,
+                {node, {"VALUE", Argument::word, askForNewValue}},
                 "Broadcast a value",
                 "A client asks the node to spread a value (broadcast)."),
-        request(NodeVerb::add, {node, {"VALUE", Argument::word}}, "Add a value",
+        request(NodeVerb::add,
+                {node, {"VALUE", Argument::word, askForNewValue}},
+                "Add a value",
                 "A client adds an element to the set, or an integer to the "
                 "counter."),
-        request(NodeVerb::read, {node, {"KEY", Argument::optionalWord}}, "Read",
+        request(NodeVerb::read,
+                {node,
+                 {"KEY", Argument::optionalWord,
+                  [](Inputs& in) { in.key("Key", "x"); }}},
+                "Read",
                 "A client reads from the node. In lin-kv, the default key is "
                 "0."),
         request(NodeVerb::write, {node, {"KEY=VALUE", Argument::keyValue}},
                 "Write", "A client writes a value (lin-kv)."),
-        request(
-            NodeVerb::cas,
-            {node, {"KEY=FROM", Argument::keyValue}, {"TO", Argument::word}},
-            "Compare and set",
-            "A client sets the key to TO if its value is FROM (lin-kv)."),
+        request(NodeVerb::cas,
+                {node,
+                 {"KEY=FROM", Argument::keyValue,
+                  [](Inputs& in) {
+                      in.key("Key", "x");
+                      in.text("Expected value", "1").after("=");
+                  }},
+                 {"TO", Argument::word,
+                  [](Inputs& in) { in.text("New value", "2"); }}},
+                "Compare and set",
+                "A client sets the key to TO if its value is FROM (lin-kv)."),
         {NodeVerb::request,
          "request",
          {node},

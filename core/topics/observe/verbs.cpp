@@ -61,7 +61,10 @@ void playTryOut(World& world, const Action&, const Playing& playing) {
 }
 
 const std::vector<VerbArgument> nothing;
-const std::vector<VerbArgument> number{{"N", Argument::number}};
+const std::vector<VerbArgument> ofCall{
+    {"N", Argument::number, [](Inputs& in) { in.id("Call"); }}};
+const std::vector<VerbArgument> ofSpan{
+    {"N", Argument::number, [](Inputs& in) { in.id("Span"); }}};
 
 }  // namespace
 
@@ -84,26 +87,26 @@ std::vector<DeclaredVerb<World>> verbs() {
              startArrivals(world);
          },
          cannotArrive},
-        {ShopVerb::work, "work", number, "Finish processing…",
+        {ShopVerb::work, "work", ofCall, "Finish processing…",
          "The service that is handling call N finishes its current step.",
          [](World& world, const Action& action, const Playing& playing) {
              goOn(world, requests::slotOf(world.visits, action.n), playing);
          },
          notDue<&World::work>},
-        {ShopVerb::giveUp, "give-up", number, "Time out…",
+        {ShopVerb::giveUp, "give-up", ofCall, "Time out…",
          "The service that is handling call N times out waiting for a "
          "response.",
          [](World& world, const Action& action, const Playing& playing) {
              giveUp(world, requests::slotOf(world.visits, action.n), playing);
          },
          notDue<&World::timeouts>},
-        {ShopVerb::begin, "begin", number, "Start a recorded span…",
+        {ShopVerb::begin, "begin", ofSpan, "Start a recorded span…",
          "Recorded span N starts.",
          [](World& world, const Action& action, const Playing& playing) {
              beginRecorded(world, action.n - 1, playing);
          },
          notRecorded<&World::begins>},
-        {ShopVerb::end, "end", number, "End a recorded span…",
+        {ShopVerb::end, "end", ofSpan, "End a recorded span…",
          "Recorded span N ends.",
          [](World& world, const Action& action, const Playing& playing) {
              endRecorded(world, action.n - 1, playing);

@@ -5,6 +5,7 @@
 #include "paxos/events.h"
 #include "paxos/outbox.h"
 #include "paxos/paxos.h"
+#include "paxos/text.h"
 
 namespace lockstep::paxos {
 namespace {
@@ -74,15 +75,40 @@ std::string cannotSend(const World& world, const Action& action) {
                          {{"server", world.setup->name(action.a)}});
 }
 
+// Each proposer has its own default, so that two of them compete.
+void askForValue(Inputs& in) {
+    constexpr std::string_view letters = "xyzuvw";
+    const Proposer* proposer = in.world<World>().proposerOn(in.actor());
+    const std::size_t number = proposer ? proposer->number : 0;
+    in.text("Value", letters.substr(number % letters.size(), 1));
+}
+
+void askForProposal(Inputs& in) {
+    const auto& world = in.world<World>();
+    in.number("Round", 1, highestRound, 1);
+    Input& proposer = in.choice("Proposer").after(".");
+    for (const Proposer& one : world.proposers)
+        proposer.values.push_back(textOf(world, one));
+    in.text("Value (accept only)", "x").after("=").prefixFor =
+        [](const InputValues& values) {
+            return values[0] == "accept" ? "=" : nullptr;
+        };
+}
+
 }  // namespace
 
 std::vector<DeclaredVerb<World>> verbs() {
     using Arguments = std::vector<VerbArgument>;
     const Arguments ofProposer{{"P", Argument::server}};
-    const Arguments ofValue{{"P", Argument::server}, {"VALUE", Argument::word}};
-    const Arguments ofMessage{{"prepare|accept", Argument::word},
-                              {"BALLOT[=VALUE]", Argument::word},
-                              {"A", Argument::server}};
+    const Arguments ofValue{{"P", Argument::server},
+                            {"VALUE", Argument::word, askForValue}};
+    const Arguments ofMessage{
+        {"prepare|accept", Argument::word,
+         [](Inputs& in) {
+             in.choice("Request", {"prepare", "accept"});
+         }},
+        {"BALLOT[=VALUE]", Argument::word, askForProposal},
+        {"A", Argument::server, [](Inputs& in) { in.server("Acceptor"); }}};
     return {
         {PaxosVerb::propose, "propose", ofValue, "Propose a value…",
          "Asks a proposer to get a value chosen, as a client would.",

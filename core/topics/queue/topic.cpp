@@ -239,6 +239,12 @@ Declaration<World> Topic::declare() {
     TopicInfo about{"queue", "Message queues", "Fundamentals",
                     "Producers send work to consumers through a queue instead "
                     "of waiting for synchronous calls."};
+    about.isUnused = [](const AnyWorld& any, ServerId id) {
+        const auto& world = any.as<World>();
+        return !(world.runsQueue() && id.index < world.settings.consumers) &&
+               !(world.runsCalls() && id.index < world.settings.stages) &&
+               world.queue.consumers[id.index].message == 0;
+    };
     about.usualServers = 3;
     about.mostServers = static_cast<int>(mostConsumers);
     about.network = false;

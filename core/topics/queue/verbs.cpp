@@ -123,6 +123,31 @@ std::string cannotGiveUp(const World& world, const Action& action) {
                : "";
 }
 
+const std::vector<VerbArgument> ofMessage{
+    {"N", Argument::number,
+     [](Inputs& in) { in.id("Message", in.world<World>().asked); }}};
+const std::vector<VerbArgument> ofCall{
+    {"N", Argument::number,
+     [](Inputs& in) { in.id("Call", in.world<World>().asked); }}};
+// A message can be poisoned before it is sent.
+const std::vector<VerbArgument> ofAnyMessage{
+    {"N", Argument::number, [](Inputs& in) {
+         const auto& world = in.world<World>();
+         Number next = world.asked + 1;
+         while (world.isPoisoned(next))
+             ++next;
+         in.number("Message number", 1, mostNumber, next);
+     }}};
+const std::vector<VerbArgument> ofPoisoned{
+    {"N", Argument::number, [](Inputs& in) {
+         Input& message = in.choice("Message");
+         for (const Number one : in.world<World>().poisoned)
+             message.values.push_back(std::to_string(one));
+     }}};
+const std::vector<VerbArgument> ofKey{
+    {"KEY", Argument::optionalWord,
+     [](Inputs& in) { in.key("Key", "k1").isOptional = true; }}};
+
 }  // namespace
 
 void startArrivals(World& world) {
@@ -131,22 +156,18 @@ void startArrivals(World& world) {
 }
 
 std::vector<DeclaredVerb<World>> verbs() {
-    const std::vector<VerbArgument> message{{"N", Argument::number}};
     const std::vector<VerbArgument> consumer{{"W", Argument::server}};
     return {
-        {QueueVerb::publish,
-         "publish",
-         {{"KEY", Argument::optionalWord}},
-         "Send a message",
+        {QueueVerb::publish, "publish", ofKey, "Send a message",
          "Sends a request as a message to the queue, as a call to the first "
          "service, or as both, depending on the style setting.",
          [](World& world, const Action& action, const Playing& playing) {
              ask(world, symbolOf(action.n), false, playing);
          }},
-        {QueueVerb::poison, "poison", message, "Poison a message…",
+        {QueueVerb::poison, "poison", ofAnyMessage, "Poison a message…",
          "Makes every attempt to process message or call N fail.", poison,
          cannotPoison},
-        {QueueVerb::cure, "cure", message, "Fix a poison message…",
+        {QueueVerb::cure, "cure", ofPoisoned, "Fix a poison message…",
          "Fixes the bug that makes message or call N fail.", cure, cannotCure},
         {QueueVerb::redrive,
          "redrive",
@@ -173,7 +194,7 @@ std::vector<DeclaredVerb<World>> verbs() {
              acknowledge(world, action.a, playing);
          },
          cannotAcknowledge},
-        {QueueVerb::show, "expire", message, "Expire a visibility timeout…",
+        {QueueVerb::show, "expire", ofMessage, "Expire a visibility timeout…",
          "Makes an in-flight message available for redelivery.",
          [](World& world, const Action& action, const Playing& playing) {
              show(world, action.n, playing);
@@ -183,7 +204,8 @@ std::vector<DeclaredVerb<World>> verbs() {
                         ? ""
                         : "that message is not in flight";
          }},
-        {QueueVerb::turnAway, "leave", message, "Time out a blocked producer…",
+        {QueueVerb::turnAway, "leave", ofMessage,
+         "Time out a blocked producer…",
          "Makes the producer of message N stop waiting for room in the queue.",
          [](World& world, const Action& action, const Playing& playing) {
              turnAway(world, action.n, playing);
@@ -193,14 +215,14 @@ std::vector<DeclaredVerb<World>> verbs() {
                         ? ""
                         : "the producer of that message is not blocked";
          }},
-        {QueueVerb::callOn, "call-on", message, "Advance a call…",
+        {QueueVerb::callOn, "call-on", ofCall, "Advance a call…",
          "Makes the service that is processing call N finish, and then call "
          "the next service or respond.",
          [](World& world, const Action& action, const Playing& playing) {
              callOn(world, callOf(world, action), playing);
          },
          cannotCallOn},
-        {QueueVerb::giveUp, "give-up", message, "Time out a call…",
+        {QueueVerb::giveUp, "give-up", ofCall, "Time out a call…",
          "Makes the client stop waiting for a response to call N.",
          [](World& world, const Action& action, const Playing& playing) {
              giveUp(world, callOf(world, action), playing);

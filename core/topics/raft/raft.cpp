@@ -184,18 +184,59 @@ std::string cannotRequest(const World& world, const Action& action) {
            "as client=C1 serial=3";
 }
 
+void askForSession(Inputs& in) {
+    in.text("Session client", "C1").optional().after(" client=");
+    in.number("Serial number", 1, 1'000'000, 1).prefixFor =
+        [](const InputValues& values) {
+            const std::string& client = values[values.size() - 2];
+            return client.empty() ? nullptr : " serial=";
+        };
+}
+
+// A new server, or one that does not vote.
+void askForNewcomer(Inputs& in) {
+    const auto& world = in.world<World>();
+    const Server* leader = leaderOf(world);
+    Input& name = in.newName();
+    for (const Server& server : world.servers) {
+        if (leader && !leader->configuration.voters().contains(server.id))
+            name.values.push_back(world.setup->name(server.id));
+    }
+}
+
+// `joining` servers have been named already.
+template <std::size_t joining>
+void askForJointChange(Inputs& in) {
+    const auto& world = in.world<World>();
+    const auto& spares = world.setup->scenario.spares;
+    const std::size_t next =
+        world.servers.size() - world.setup->serverCount() + joining;
+    Input& added = in.choice("Also add").optional("None").after(" with=");
+    if (next < spares.size()) added.values.push_back(spares[next]);
+    in.server("Also remove").optional("None").after(" without=");
+}
+
 using Arguments = std::vector<VerbArgument>;
 const Arguments ofServer{{"S", Argument::server}};
-const Arguments ofTwo{{"S", Argument::server}, {"T", Argument::server}};
-const Arguments ofKey{{"S", Argument::server}, {"KEY", Argument::word}};
-const Arguments ofCommand{{"S", Argument::server},
-                          {"KEY=VALUE", Argument::keyValue},
-                          {"client=C1 serial=3", Argument::options}};
-const Arguments ofChange{{"S", Argument::server},
-                         {"with=S5,S6 without=S1", Argument::options}};
-const Arguments ofNewcomer{
+const Arguments ofTwo{
     {"S", Argument::server},
-    {"learner with=S5,S6 without=S1", Argument::options}};
+    {"T", Argument::server, [](Inputs& in) { in.server("New leader"); }}};
+const Arguments ofKey{
+    {"S", Argument::server},
+    {"KEY", Argument::word, [](Inputs& in) { in.key("Key", "x"); }}};
+const Arguments ofCommand{
+    {"S", Argument::server},
+    {"KEY=VALUE", Argument::keyValue},
+    {"client=C1 serial=3", Argument::options, askForSession}};
+const Arguments ofChange{
+    {"S", Argument::server},
+    {"with=S5,S6 without=S1", Argument::options, askForJointChange<0>}};
+const Arguments ofNewcomer{
+    {"S", Argument::server, askForNewcomer},
+    {"learner with=S5,S6 without=S1", Argument::options, [](Inputs& in) {
+         in.toggle("Non-voting learner", "learner");
+         askForJointChange<1>(in);
+     }}};
 
 }  // namespace
 

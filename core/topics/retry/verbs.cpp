@@ -115,9 +115,24 @@ void callAll(World& world, const Action&, const Playing& playing) {
         startCall(world, playing);
 }
 
+void askForCall(Inputs& in) { in.id("Call", in.world<World>().made); }
+
+void askForAttempt(Inputs& in) {
+    const auto& world = in.world<World>();
+    std::uint32_t highest = 0;
+    for (Slot slot = 0; slot < world.attempts.size(); ++slot)
+        highest = std::max<std::uint32_t>(highest, world.attempts[slot].number);
+    Input& attempt = in.choice("Attempt");
+    for (std::uint32_t i = 1; i <= highest; ++i)
+        attempt.values.push_back(std::to_string(i));
+}
+
 const std::vector<VerbArgument> nothing;
-const std::vector<VerbArgument> ofCall{{"N", Argument::optionalWord}};
-const std::vector<VerbArgument> number{{"N", Argument::number}};
+const std::vector<VerbArgument> ofCall{
+    {"N", Argument::optionalWord, [](Inputs& in) {
+         in.id("Call", in.world<World>().made).optional("All calls");
+     }}};
+const std::vector<VerbArgument> number{{"N", Argument::number, askForCall}};
 
 std::vector<DeclaredVerb<World>> verbsOfClock() {
     return {
@@ -139,7 +154,8 @@ std::vector<DeclaredVerb<World>> verbsOfClock() {
          notDue<&World::retries>},
         {RetryVerb::timeOut,
          "time-out",
-         {{"N", Argument::number}, {"M", Argument::number}},
+         {{"N", Argument::number, askForCall},
+          {"M", Argument::number, askForAttempt}},
          "Time out an attempt…",
          "The client stops waiting for attempt M of call N.",
          [](World& world, const Action& action, const Playing& playing) {
@@ -193,7 +209,10 @@ std::vector<DeclaredVerb<World>> verbs() {
          answerAll<Answer::lost>, noAnswer},
         {RetryVerb::pushBack,
          "push-back",
-         {{"MS", Argument::number}},
+         {{"MS", Argument::number,
+           [](Inputs& in) {
+               in.number("Retry after", 0, 3'600'000, 1000, "ms");
+           }}},
          "Push back…",
          "Pending attempts fail, and the service tells the clients to retry "
          "after MS milliseconds.",

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/message.h"
+#include "kernel/number.h"
 #include "ring/change.h"
 #include "ring/lookup.h"
+#include "ring/positions.h"
 #include "ring/topic.h"
 
 namespace lockstep::ring {
@@ -66,7 +68,11 @@ std::string refusalToReweigh(const World& world, const Action& action) {
                              {{"max", mostWeight}, {"weight", weight}});
     }
     std::vector<Server> servers = serversOf(world);
-    servers[memberNamed(world, symbolOf(action.n))].weight = weight;
+    Server& server = servers[memberNamed(world, symbolOf(action.n))];
+    if (server.layout.isComplete && world.dials.scheme == Scheme::ring)
+        return "a weight has no effect on a server whose points were all "
+               "placed by hand";
+    server.weight = weight;
     return tooMuch(planOf(world), servers, world.placement->keys->size());
 }
 
@@ -75,6 +81,88 @@ std::string longKey(const World& world, const Action& action) {
     if (size <= longestKey) return {};
     return text::message("a key can have at most {max} bytes, not {size}",
                          {{"max", longestKey}, {"size", size}});
+}
+
+constexpr const char* noRing =
+    "this scheme has no ring, so its servers have no positions";
+
+PointLayout layoutIn(const World& world, const Action& action,
+                     std::string& error) {
+    if (action.verb == topicAction(RingVerb::add).verb) return {};
+    return readLayout(world.setup->symbols.text(symbolOf(action.m)),
+                      world.placement->plan.points, error);
+}
+
+std::string refusalToAddAt(const World& world, const Action& action) {
+    if (!usesRing(world.dials.scheme)) return noRing;
+    std::string error = refusalToAdd(world, action);
+    layoutIn(world, action, error);
+    return error;
+}
+
+void playAdd(World& world, const Action& action, const Playing& playing) {
+    std::string error;
+    dropTrace(world, playing);
+    add(world, symbolOf(action.n), layoutIn(world, action, error), playing);
+}
+
+// "40" or "40 point=2"
+PointLayout::Pin destinationIn(const World& world, const Action& action,
+                               std::string& error) {
+    constexpr std::string_view option = " point=";
+    const auto words = world.setup->symbols.text(symbolOf(action.m));
+    const std::size_t end = words.find(option);
+    const auto number = readNumber(end == std::string_view::npos
+                                       ? "0"
+                                       : words.substr(end + option.size()));
+    if (!number) error = "point must be a whole number, such as point=2";
+    return {number.value_or(0),
+            readPosition(words.substr(0, end), world.placement->plan.points,
+                         error)};
+}
+
+std::string refusalToMove(const World& world, const Action& action) {
+    if (!usesRing(world.dials.scheme)) return noRing;
+    std::string error = nobodyNamed(world, action);
+    const std::uint32_t number = destinationIn(world, action, error).number;
+    const ServerIndex server = memberNamed(world, symbolOf(action.n));
+    if (!error.empty() ||
+        number < positionsOf(world.placement->ring, server).size())
+        return error;
+    return text::message(
+        "{server} has no point {number}; points are numbered from 0",
+        {{"server", wordOf(world, action)}, {"number", number}});
+}
+
+void playMove(World& world, const Action& action, const Playing& playing) {
+    std::string error;
+    dropTrace(world, playing);
+    movePoint(world, symbolOf(action.n), destinationIn(world, action, error),
+              playing);
+}
+
+// The diagram offers these two verbs on the ring itself.
+DeclaredVerb<World> addAtVerb() {
+    return DeclaredVerb<World>(
+               RingVerb::addAt, "add-at",
+               {{"SERVER", Argument::word}, {"POSITIONS", Argument::word}},
+               "Add a server at a position…",
+               "Adds a server with points at the given positions, such as "
+               "10,50. With 10,auto, its other virtual nodes are hashed.",
+               playAdd, refusalToAddAt)
+        .introducing()
+        .unlisted();
+}
+
+DeclaredVerb<World> moveVerb() {
+    return DeclaredVerb<World>(
+               RingVerb::move, "move",
+               {{"SERVER", Argument::word},
+                {"POSITION [point=2]", Argument::words}},
+               "Move a point…",
+               "Moves one of a server's points, by default point 0.", playMove,
+               refusalToMove)
+        .unlisted();
 }
 
 // What a verb does with its word: a server's name or a key.
@@ -90,10 +178,37 @@ void playChange(World& world, const Action& action, const Playing& playing) {
     change(world, symbolOf(action.n), playing);
 }
 
-const std::vector<VerbArgument> ofServer{{"SERVER", Argument::word}};
-const std::vector<VerbArgument> ofWeight{{"SERVER", Argument::word},
-                                         {"N", Argument::number}};
-const std::vector<VerbArgument> ofKey{{"KEY", Argument::word}};
+InputValues memberNamesOf(const World& world) {
+    InputValues names;
+    for (const Member& member : world.members)
+        names.emplace_back(world.setup->symbols.text(member.name));
+    return names;
+}
+
+void askForMember(Inputs& in) {
+    in.choice("Server", memberNamesOf(in.world<World>()));
+}
+
+void askForKey(Inputs& in) {
+    constexpr KeyIndex maxSuggestions = 8;
+    const KeyNames& names = in.world<World>().placement->keys->names;
+    InputValues keys;
+    for (KeyIndex i = 0; i < names.size() && i < maxSuggestions; ++i)
+        keys.push_back(names.name(i));
+    in.key("Key", keys.empty() ? "k1" : keys.front(), keys);
+}
+
+const std::vector<VerbArgument> ofNewServer{
+    {"SERVER", Argument::word, [](Inputs& in) {
+         in.newName().otherNames = memberNamesOf(in.world<World>());
+     }}};
+const std::vector<VerbArgument> ofServer{
+    {"SERVER", Argument::word, askForMember}};
+const std::vector<VerbArgument> ofWeight{
+    {"SERVER", Argument::word, askForMember},
+    {"N", Argument::number,
+     [](Inputs& in) { in.number("Weight", 1, mostWeight, 1); }}};
+const std::vector<VerbArgument> ofKey{{"KEY", Argument::word, askForKey}};
 const std::vector<VerbArgument> ofNothing;
 
 }  // namespace
@@ -121,10 +236,12 @@ std::string tooMuch(const Plan& plan, const std::vector<Server>& servers,
 
 std::vector<DeclaredVerb<World>> verbs() {
     return {
+        addAtVerb(),
+        moveVerb(),
         DeclaredVerb<World>(
-            RingVerb::add, "add", ofServer, "Add a server…",
+            RingVerb::add, "add", ofNewServer, "Add a server…",
             "Adds a server with weight 1, which takes over some of the keys.",
-            playChange<add>, refusalToAdd)
+            playAdd, refusalToAdd)
             .introducing(),
         {RingVerb::remove, "remove", ofServer, "Remove a server…",
          "Removes a server and reassigns its keys to the others.",

@@ -99,7 +99,24 @@ std::string cannotSplit(const World& world, const Action&) {
 }
 
 const std::vector<VerbArgument> nothing;
-const std::vector<VerbArgument> ofNumber{{"N", Argument::number}};
+const std::vector<VerbArgument> ofWorker{
+    {"N", Argument::number, [](Inputs& in) { in.id("Worker"); }}};
+const std::vector<VerbArgument> ofClient{
+    {"N", Argument::number, [](Inputs& in) { in.id("Client"); }}};
+const std::vector<VerbArgument> ofRange{
+    {"1..32", Argument::word, [](Inputs& in) {
+         in.number("Fewest workers", 1, mostWorkers, 1);
+         in.number("Most workers", 1, mostWorkers, 32).after("..");
+     }}};
+const std::vector<VerbArgument> ofPoints{
+    {"1:955 2:1878", Argument::words, [](Inputs& in) {
+         const auto load =
+             static_cast<double>(in.world<World>().points.size() + 1);
+         in.number("Load", 1, 1e6, load).decimals = 2;
+         in.number("Throughput", 0, 1e9, 100 * load, "jobs/s")
+             .after(":")
+             .decimals = 2;
+     }}};
 
 }  // namespace
 
@@ -110,13 +127,9 @@ std::vector<DeclaredVerb<World>> verbs() {
          [](World& world, const Action&, const Playing& playing) {
              arrive(world, 0, playing);
          }},
-        {ScaleVerb::sweep,
-         "sweep",
-         {{"1..32", Argument::word}},
-         "Sweep worker counts…",
+        {ScaleVerb::sweep, "sweep", ofRange, "Sweep worker counts…",
          "Measures the throughput for each number of workers in the range.",
-         sweep,
-         cannotSweep},
+         sweep, cannotSweep},
         {ScaleVerb::stall,
          "stall",
          {{"1 s", Argument::duration}},
@@ -143,10 +156,7 @@ std::vector<DeclaredVerb<World>> verbs() {
                  "The measurements are reset. Jobs that are already waiting or "
                  "in service are not affected.");
          }},
-        {ScaleVerb::points,
-         "points",
-         {{"1:955 2:1878", Argument::words}},
-         "Add measurements…",
+        {ScaleVerb::points, "points", ofPoints, "Add measurements…",
          "Adds load:throughput pairs from a load test, and fits the Universal "
          "Scalability Law to them.",
          givePoints,
@@ -167,13 +177,13 @@ std::vector<DeclaredVerb<World>> verbs() {
                         : "there are no open-loop arrivals; set arrivals to a "
                           "rate first";
          }},
-        {ScaleVerb::finish, "finish", ofNumber, "Finish a job now…",
+        {ScaleVerb::finish, "finish", ofWorker, "Finish a job now…",
          "Makes worker N finish its job immediately.",
          [](World& world, const Action& action, const Playing& playing) {
              finish(world, action.n - 1, playing);
          },
          isNotAtWork},
-        {ScaleVerb::send, "send", ofNumber, "Send a client's next job…",
+        {ScaleVerb::send, "send", ofClient, "Send a client's next job…",
          "Makes closed-loop client N send its next job immediately.",
          [](World& world, const Action& action, const Playing& playing) {
              sendNext(world, action.n, playing);

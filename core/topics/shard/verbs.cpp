@@ -202,23 +202,59 @@ std::string refusal(const World& world, const Action& action) {
     return whyNot(world, symbolOf(action.n));
 }
 
+void askForKey(Inputs& in) { in.key("Key", "foo", in.factWords("keys.*")); }
+
+void askForPlace(Inputs& in) {
+    const bool hasSlots = in.world<World>().dials.scheme == Scheme::slots;
+    in.key(hasSlots ? "Key or slot" : "Key", "foo", in.factWords("keys.*"));
+}
+
 using Verb = DeclaredVerb<World>;
-const std::vector<VerbArgument> ofKey{{"KEY", Argument::word}};
-const std::vector<VerbArgument> ofHotKey{{"KEY", Argument::word},
-                                         {"N", Argument::number}};
-const std::vector<VerbArgument> ofRow{{"KEY", Argument::word},
-                                      {"VALUE", Argument::word}};
-const std::vector<VerbArgument> ofRows{{"KEY=VALUE", Argument::keyValue},
-                                       {"KEY=VALUE", Argument::keyValue}};
-const std::vector<VerbArgument> ofRange{{"FROM", Argument::word},
-                                        {"TO", Argument::word}};
-const std::vector<VerbArgument> ofPlace{{"SLOT", Argument::word},
-                                        {"FROM", Argument::server},
-                                        {"TO", Argument::server}};
+const std::vector<VerbArgument> ofKey{{"KEY", Argument::word, askForKey}};
+const std::vector<VerbArgument> ofHotKey{
+    {"KEY", Argument::word, askForKey},
+    {"N", Argument::number,
+     [](Inputs& in) { in.number("Reads", 1, largestBurst, 20); }}};
+const std::vector<VerbArgument> ofSalt{
+    {"KEY", Argument::word, askForKey},
+    {"N", Argument::number,
+     [](Inputs& in) { in.number("Salted keys", 1, mostCopies, 3); }}};
+const std::vector<VerbArgument> ofRangeStart{
+    {"KEY", Argument::word, [](Inputs& in) {
+         Input& key = in.choice("Range that starts at");
+         for (const Piece& piece :
+              in.world<World>().router.directory.pieces()) {
+             if (!piece.first.key.empty())
+                 key.values.push_back(piece.first.key);
+         }
+     }}};
+const std::vector<VerbArgument> ofRow{
+    {"KEY", Argument::word, askForKey},
+    {"VALUE", Argument::word, [](Inputs& in) { in.text("Value", "1"); }}};
+const std::vector<VerbArgument> ofRows{
+    {"KEY=VALUE", Argument::keyValue,
+     [](Inputs& in) {
+         in.key("First key", "foo");
+         in.text("First value", "1").after("=");
+     }},
+    {"KEY=VALUE", Argument::keyValue, [](Inputs& in) {
+         in.key("Second key", "bar");
+         in.text("Second value", "2").after("=");
+     }}};
+const std::vector<VerbArgument> ofRange{
+    {"FROM", Argument::word, [](Inputs& in) { in.key("From key", "a"); }},
+    {"TO", Argument::word, [](Inputs& in) { in.key("To key", "z"); }}};
+const std::vector<VerbArgument> ofPlace{
+    {"SLOT", Argument::word, askForPlace},
+    {"FROM", Argument::server,
+     [](Inputs& in) { in.choice("From shard", in.factWords("shards")); }},
+    {"TO", Argument::server,
+     [](Inputs& in) { in.choice("To shard", in.factWords("shards")); }}};
 const std::vector<VerbArgument> ofClient{{"CLIENT", Argument::server}};
 const std::vector<VerbArgument> ofShard{{"SHARD", Argument::server}};
 const std::vector<VerbArgument> ofServer{{"SERVER", Argument::server}};
-const std::vector<VerbArgument> ofRequest{{"REQUEST", Argument::number}};
+const std::vector<VerbArgument> ofRequest{
+    {"REQUEST", Argument::number, [](Inputs& in) { in.id("Request"); }}};
 
 // What clients and the router are asked for.
 std::vector<Verb> requests() {
@@ -252,7 +288,7 @@ std::vector<Verb> requests() {
         {ShardVerb::burst, "burst", ofHotKey, "Send a burst of reads…",
          "The clients take turns sending N reads of the same key, all at once.",
          burst, refusalToBurst},
-        {ShardVerb::salt, "salt", ofHotKey, "Salt a hot key…",
+        {ShardVerb::salt, "salt", ofSalt, "Salt a hot key…",
          "Stores the row under N salted keys: KEY#1, KEY#2, and so on. Each "
          "write updates all of them, and reads rotate among them.",
          [](World& world, const Action& action, const Playing& playing) {
@@ -300,7 +336,8 @@ std::vector<Verb> operations() {
          "Splits a key range in two at the given key. Both parts stay on the "
          "same shard.",
          operate<split>, refusal<refusalToSplit>},
-        {ShardVerb::merge, "merge", ofKey, "Merge with the previous range…",
+        {ShardVerb::merge, "merge", ofRangeStart,
+         "Merge with the previous range…",
          "Merges the range that contains the key with the previous range. Both "
          "must be on the same shard.",
          operate<merge>, refusal<refusalToMerge>},

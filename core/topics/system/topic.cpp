@@ -284,6 +284,10 @@ Declaration<World> Topic::declare() {
                     "An online store combines retries, a circuit breaker, a "
                     "load balancer, a message queue, and a sharded database.",
                     "state"};
+    about.isUnused = [](const AnyWorld& any, ServerId id) {
+        const auto& world = any.as<World>();
+        return world.data.clientOn(id) && !isOnDuty(world, id);
+    };
     about.usualServers = 3;
     about.mostServers = 20;
     about.network = false;

@@ -120,6 +120,9 @@ void addVerbs(Verbs& verbs, DeclaredVerb<World>::Play play, const Names& names,
         DeclaredVerb<World> verb(verbs.size(), "", {}, "", "", play, whyNot);
         verb.spec = there[placeOf(there, name)];
         verb.spec.name = nameInWhole<Part>(verb.spec.name).data();
+        verb.spec.partOf = [](const AnyWorld& world) -> const void* {
+            return &(world.as<World>().*Where);
+        };
         verbs.push_back(verb);
     }
 }

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Asks for the open arguments of an action, with one control for each input that its verb declares.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "figures/form.h"
+#include "kernel/offers.h"
+#include "kernel/timeline.h"
+
+namespace lockstep::session {
+
+// How a goal affects the defaults of a form.
+struct FormGuide {
+    enum class Effect : std::uint8_t { none, reaches, fails };
+
+    // A value from the solution is a default only if the goal's text states it.
+    std::string text = {};
+    std::vector<std::string> solution = {};
+    std::vector<std::string> story = {};  // the script lines before the goal, latest first
+    std::function<Effect(const std::string& line)> effectOf = {};
+};
+
+// An error if the offer is refused, a form if it has open arguments, and otherwise its action.
+figures::Response responseTo(const Offer& offer, const Timeline& timeline,
+                             const FormGuide& guide = {});
+
+// What to enter in an action's form to get that action.
+figures::FormValues formValuesFor(const Action& action, const Timeline& timeline);
+
+// Asks which side of a partition each node is on, starting from the current sides.
+figures::Form partitionForm(const Timeline& timeline);
+// The side of each node in use, counting from 1.
+figures::FormValues partitionSides(const AnyWorld& world, const TopicInfo& topic);
+
+}  // namespace lockstep::session

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gmock/gmock.h>
+
+#include "editing/driver.h"
+#include "session/timed_replay.h"
+
+namespace lockstep::testing {
+namespace {
+
+using ::testing::HasSubstr;
+
+// Operations such as "1wx1" (C1 writes x = 1), one after the other.
+std::string capHistory(const std::vector<std::string>& operations) {
+    std::string script = "topic cap\nmode local\nclients 4\ngiven C1 initial.x=0 initial.y=0\n";
+    for (std::size_t i = 0; i < operations.size(); ++i) {
+        const std::string& one = operations[i];
+        script += "given C" + one.substr(0, 1) + (one[1] == 'w' ? " op=write" : " op=read") +
+                  " key=" + one[2] + " value=" + one[3] + " from=" + std::to_string(4 * i) +
+                  " to=" + std::to_string(4 * i + 4) + '\n';
+    }
+    return script;
+}
+
+std::string markedBars(Driver& user) {
+    std::string bars;
+    for (char bar = '1'; user.has(std::string("bar/") + bar); ++bar) {
+        const auto& parts = findMark(user.figure(), std::string("bar/") + bar)->parts;
+        if (parts.back().key.starts_with("offending")) bars += bar;
+    }
+    return bars;
+}
+
+TEST(CapEditor, ADrawnStaleReadIsJudgedAndBecomesLegalOnceItOverlaps) {
+    using drawing::Point;
+    Driver user("topic cap\nmode local");
+    user.openSetUp();
+    ASSERT_EQ(user.type("initial/x", "0"), "");
+    const Point first = user.centerOf("lane/C1");
+    const Point second = user.centerOf("lane/C2");
+    user.dragAlong({first - Point{180, 0}, first - Point{60, 0}});
+    user.dragAlong({second, second + Point{120, 0}});
+    user.click("bar/2");
+    user.fill("Operation", "Read");
+    user.fill("Value", "0");
+    ASSERT_EQ(user.submit(), "");
+    EXPECT_EQ(user.fact("history"), "initial write x=0 ok; C1 write x=1 ok; C2 read x 0");
+    EXPECT_EQ(user.fact("linearizable"), "no");
+    EXPECT_EQ(markedBars(user), "12");
+    user.click("model/sequential");
+    EXPECT_EQ(markedBars(user), "");
+    EXPECT_EQ(user.textOf("bar/2"), "read x: 0 1");
+
+    user.dragAlong({second + Point{8, 0}, second - Point{120, 0}});
+    EXPECT_EQ(user.fact("linearizable"), "yes");
+    user.setUp.undo();
+    user.dragTo("bar/2", first + Point{60, 0});
+    EXPECT_EQ(user.fact("read-your-writes"), "no");
+    user.click("bar/2");
+    user.press("Delete");
+    EXPECT_FALSE(user.has("bar/2"));
+}
+
+TEST(CapEditor, MarksOnlyTheOperationsThatViolateEachModel) {
+    const struct {
+        std::vector<std::string> operations;
+        std::string model;
+        std::string bars;
+    } cases[] = {
+        {{"1wx1", "2wx2", "3rx2", "3rx1", "4rx1", "4rx2", "1wy1"}, "sequential", "123456"},
+        {{"1wx1", "2wx2", "3rx2", "3rx1", "4rx1", "4rx2"}, "causal", ""},
+        {{"1wx1", "2rx1", "2wx2", "3rx2", "3rx1", "4rx1", "4rx2"}, "causal", "12345"},
+        {{"1wx1", "2wy1", "3rx1", "1ry0", "2rx0"}, "sequential", "1245"},
+        {{"1wx1", "3wy1", "2rx1", "2rx0"}, "monotonic-reads", "134"},
+        {{"1wx1", "1wy1", "2ry1", "2rx0"}, "monotonic-writes", "1234"},
+        {{"1wx1", "2rx7"}, "linearizable", "2"},
+    };
+    for (const auto& one : cases) {
+        Driver user(capHistory(one.operations));
+        user.openSetUp();
+        user.click("model/" + one.model);
+        EXPECT_EQ(markedBars(user), one.bars) << user.header() << user.textOf("verdict");
+        EXPECT_EQ(user.fact(one.model), one.bars.empty() ? "yes" : "no");
+    }
+}
+
+TEST(CapEditor, TheRunContinuesFromTheReplicasValues) {
+    for (const std::string mode : {"linearizable", "quorum"}) {
+        Driver user("topic cap\nread-quorum 3\nmode " + mode);
+        user.openSetUp();
+        ASSERT_EQ(user.type("value/S1/x", "New York"), "");
+        ASSERT_EQ(user.type("value/S2/x", "Oslo"), "");
+        ASSERT_EQ(user.type("version/S1/x", "7"), "");
+        const Driver reader(user.header() + "read C1 x\nsettle");
+        EXPECT_EQ(reader.fact("C1.answer"), "New York");
+        EXPECT_EQ(reader.fact("linearizable"), "yes");
+        EXPECT_EQ(Driver(user.header() + "write C1 x=1\nsettle").fact("S1.kv.x"), "1");
+    }
+}
+
+TEST(CapEditor, RemovingAClientKeepsTheOthersOperationsAndNames) {
+    Driver user(capHistory({"1wx1", "2wx2"}));
+    user.openSetUp();
+    ASSERT_EQ(user.type("client/C2", "Bob"), "");
+    user.click("client/C1");
+    user.press("Remove the client");
+    EXPECT_EQ(user.textOf("client/C1"), "Bob");
+    EXPECT_THAT(user.fact("history"), ::testing::EndsWith("y=0 ok; C1 write x=2 ok"));
+    user.click("add-client");
+    user.click("append/C4");
+    EXPECT_EQ(user.fact("S1.kv.x"), "3");
+}
+
+TEST(CapEditor, CapturesTheCurrentStep) {
+    const std::string script =
+        "topic cap\nmode local\nwrite C1 x=1\nwrite C2 y=2\nsettle\nread C2 x\nsettle";
+    Driver user(script);
+    user.openSetUp();
+    user.setUp.startFrom(1);
+    for (const char* fact : {"history", "linearizable", "S1.kv.x", "S2.kv.x", "S2.kv.y"})
+        EXPECT_EQ(user.fact(fact), Driver(script).fact(fact)) << fact;
+}
+
+TEST(CapEditor, AGivenViolationCountsOnlyWhereTheModeRulesItOut) {
+    const std::string history = "given C1 value=1 from=0 to=1\ngiven C2 op=read from=1 to=2";
+    EXPECT_EQ(Driver("topic cap\n" + history).fact("broken"), "linearizable");
+    EXPECT_EQ(Driver("topic cap\nmode local\n" + history).fact("broken"), "none");
+}
+
+TEST(CapEditor, ReportsInvalidGivenLines) {
+    const Catalog catalog = allTopics();
+    const auto errorOf = [&](const std::string& lines) {
+        return session::replayScript("topic cap\n" + lines, catalog, std::chrono::seconds(10))
+            .error.message;
+    };
+    EXPECT_THAT(errorOf("given S1 x=1"), HasSubstr("kv.KEY"));
+    EXPECT_THAT(errorOf("given C1 value=1"), HasSubstr("from=0 to=4"));
+    EXPECT_THAT(errorOf("given C1 to=1"), HasSubstr("needs a value"));
+    EXPECT_THAT(errorOf("given C1 value=1 to=4\ngiven C1 value=2 from=3 to=5"),
+                HasSubstr("one operation at a time"));
+    EXPECT_THAT(errorOf("replicas 2\ngiven S3 kv.x=1"), HasSubstr("only a replica"));
+}
+
+}  // namespace
+}  // namespace lockstep::testing
