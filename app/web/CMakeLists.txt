@@ -7,10 +7,11 @@ target_link_libraries(lockstep_suspend_data PUBLIC lockstep_lesson)
 target_include_directories(lockstep_suspend_data PUBLIC ..)
 
 add_library(lockstep_web STATIC EXCLUDE_FROM_ALL
-    engine/action_menu.cpp
     engine/comparison_screen.cpp
     engine/coursework.cpp
+    engine/diagram_input.cpp
     engine/engine.cpp
+    engine/forms.cpp
     engine/lesson_page.cpp
     engine/lesson_screen.cpp
     engine/library.cpp
@@ -20,6 +21,7 @@ add_library(lockstep_web STATIC EXCLUDE_FROM_ALL
     engine/sandbox_screen.cpp
     engine/scorm_session.cpp
     engine/scripts.cpp
+    engine/set_up.cpp
     engine/settings.cpp
     engine/stage.cpp
     engine/task_cards.cpp)

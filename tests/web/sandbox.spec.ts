@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { readFileSync } from 'node:fs';
-import { deflateSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
+import { diagram, linkTo, position, server } from './support/diagram';
 import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
 import { root } from './support/programs';
 
-const linkTo = (script: string) => `#/run/${deflateSync(script).toString('base64url')}`;
-const diagram = (page: Page) => page.locator('.canvas > svg');
-const server = (page: Page, name: string) => page.locator(`[data-i="server/${name}"]`);
-const position = (page: Page) => page.locator('.position');
 const tab = (page: Page, name: string) => page.getByRole('tab', { name });
 
 test.use(reducedMotion);
@@ -114,7 +110,11 @@ test('a message can be dropped with the keyboard alone', async ({ page }) => {
     await page.goto(linkTo('topic raft\nservers 3\ntimeout S1\n'));
     await expect(page.locator('[data-f][data-i^="packet/"]:not([data-o])')).toHaveCount(2);
     await button(page, 'Choose a node or message').press('Enter');
-    await page.getByRole('dialog').getByRole('button').last().press('Enter');
+    await page
+        .getByRole('dialog')
+        .getByRole('button', { name: /RequestVote/ })
+        .last()
+        .press('Enter');
     await button(page, 'Drop').press('Enter');
     await expect(page.locator('[data-f][data-i^="packet/"]:not([data-o])')).toHaveCount(1);
 });

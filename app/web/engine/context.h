@@ -44,7 +44,6 @@ struct Context {
 
     // These go into the next reply.
     std::string notice;
-    Json menu;
     bool hasSaved = false;
 
     void tell(const std::string& message) {

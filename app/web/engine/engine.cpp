@@ -5,10 +5,12 @@
 #include "kernel/characters.h"
 #include "session/progress_archive.h"
 #include "web/engine/coursework.h"
+#include "web/engine/forms.h"
 #include "web/engine/lesson_screen.h"
 #include "web/engine/review_screen.h"
 #include "web/engine/sandbox_screen.h"
 #include "web/engine/scripts.h"
+#include "web/engine/set_up.h"
 
 namespace lockstep::web {
 
@@ -51,6 +53,9 @@ Engine::Engine() {
     queries_["transcript"] = [this](const Json& request) -> Json {
         return transcriptOf(request.at("script"), context_.catalog);
     };
+    queries_["answerReach"] = [this](const Json& request) {
+        return searchForState(request, context_.catalog, reporter_);
+    };
     queries_["findViolation"] = [this](const Json& request) {
         return searchForViolation(request, context_.catalog, reporter_);
     };
@@ -78,11 +83,6 @@ void Engine::addSetupQueries() {
             stage->preferPanel(request.at("name"));
         return Json();
     };
-    queries_["hover"] = [this](const Json& request) {
-        for (Stage* stage : screen_ ? screen_->stages() : std::vector<Stage*>())
-            stage->hover(request.at("id"));
-        return Json();
-    };
 }
 
 void Engine::addOpenCommands() {
@@ -106,7 +106,7 @@ void Engine::addOpenCommands() {
     commands_["openSandbox"] = [this](const Json& request) {
         auto sandbox = std::make_unique<SandboxScreen>(context_);
         error_ = request.contains("script")
-                     ? sandbox->openScript(request.at("script"))
+                     ? sandbox->openScript(request.at("script"), request.value("isSetUp", false))
                      : sandbox->openTopic(request.at("topic"), request.at("scenario"));
         if (error_.empty()) screen_ = std::move(sandbox);
     };
@@ -150,6 +150,12 @@ void Engine::redrawDiagrams() {
         stage->redraw();
 }
 
+Stage* Engine::findStage(std::size_t slot) {
+    for (Stage* stage : screen_ ? screen_->stages() : std::vector<Stage*>())
+        if (stage->slot() == slot) return stage;
+    return nullptr;
+}
+
 bool Engine::dispatch(const Json& request, Json& reply) {
     const std::string name = request.at("call");
     if (name == "tick") return screen_ && screen_->tick(request.at("seconds"));
@@ -162,6 +168,16 @@ bool Engine::dispatch(const Json& request, Json& reply) {
     if (screen_ && screen_->commands.contains(name)) {
         screen_->commands.at(name)(request);
         return true;
+    }
+    // An event can arrive just after its diagram has closed.
+    Stage* stage = findStage(request.value("slot", 0U));
+    if (input_.commands.contains(name)) {
+        if (stage) input_.commands.at(name)(*stage, request);
+        return true;
+    }
+    if (input_.queries.contains(name)) {
+        reply["result"] = stage ? input_.queries.at(name)(*stage, request) : Json();
+        return false;
     }
     const bool isOfScreen = screen_ && screen_->queries.contains(name);
     reply["result"] = (isOfScreen ? screen_->queries : queries_).at(name)(request);
@@ -177,6 +193,9 @@ void Engine::addDiagrams(Json& reply) {
         diagram["slot"] = stage->slot();
         diagram["time"] = stage->run.shownTime().count();
         diagram["figure"] = stage->takeFigure();
+        diagram["rings"] = stage->takeRings();
+        const session::OpenForm* form = stage->diagram.form();
+        if (form && reply.contains("view")) reply["form"] = formJson(*form);
     }
 }
 
@@ -194,7 +213,6 @@ std::string Engine::call(const char* request, const Reporter& reporter) {
         reply = {{"failure", failure.what()}};
     }
     reply["notice"] = std::exchange(context_.notice, {});
-    reply["menu"] = std::exchange(context_.menu, {});
     reply["hasSaved"] = std::exchange(context_.hasSaved, false);
     return reply.dump(-1, ' ', false, Json::error_handler_t::replace);
 }

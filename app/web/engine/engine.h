@@ -4,6 +4,7 @@
 
 #include <memory>
 
+#include "web/engine/diagram_input.h"
 #include "web/engine/library.h"
 #include "web/engine/scorm_session.h"
 #include "web/engine/scripts.h"
@@ -25,6 +26,8 @@ private:
     void addRunFileRequests();
     // Returns true if the view has changed.
     bool dispatch(const Json& request, Json& reply);
+    // Null if the screen has no such diagram.
+    Stage* findStage(std::size_t slot);
     void addDiagrams(Json& reply);
     void redrawDiagrams();
     std::string openLesson(const Json& request);
@@ -36,6 +39,7 @@ private:
     std::shared_ptr<OpenedRun> runFile_;  // kept so that the browser's Back button returns to it
     Commands commands_;
     Queries queries_;
+    DiagramRequests input_ = diagramRequests();
     Reporter reporter_;
     std::string error_;  // why the last screen could not be opened
 };

@@ -2,7 +2,7 @@
 #include "web/engine/lesson_page.h"
 
 #include <utility>
-#include "session/goal_controls.h"
+#include "web/engine/forms.h"
 #include "web/engine/rich_text.h"
 #include "web/engine/settings.h"
 #include "web/engine/task_cards.h"
@@ -18,13 +18,9 @@ using PageScreen = session::PageScreens::Screen;
 LessonPage::LessonPage(Context& shared)
     : context(shared),
       stage_(shared, 0),
-      page_(stage_, [&shared] { return !shared.reducesMotion; }),
-      menu_(shared, stage_, [this](const Offer& offer) {
-          return session::suggestArguments(page_.lesson()->lesson, page_.taskKey(), offer,
-                                           stage_.topic());
-      }) {
+      page_(stage_, [&shared] { return !shared.reducesMotion; }) {
     stage_.addCommands(commands);
-    menu_.addCommands(commands);
+    stage_.takesClick = [this](const std::string& item) { return takeClick(item); };
     addSettingCommands(*this, context, stage_);
     addTaskCommands();
     addFlowCommands();
@@ -40,15 +36,13 @@ LessonPage::LessonPage(Context& shared)
 void LessonPage::addTaskCommands() {
     commands["pick"] = [this](const Json& request) { page_.pick(request.at("index")); };
     commands["type"] = [this](const Json& request) { page_.type(request.at("text")); };
-    commands["clickItem"] = [this](const Json& request) { clickItem(request.at("id")); };
     commands["hint"] = [this](const Json&) { page_.showHint(); };
     commands["reveal"] = [this](const Json&) { page_.reveal(); };
     commands["tryAgain"] = [this](const Json&) { page_.tryAgain(); };
     commands["note"] = [this](const Json& request) { page_.setNote(request.at("text")); };
     commands["tool"] = [this](const Json& request) {
         const lesson::Tool tool = page_.task().tools().at(request.at("index"));
-        if (const auto picker = page_.useTool(tool))
-            tool.verb == Verb::partition ? menu_.openPartition() : menu_.open(*picker);
+        if (const auto picker = page_.useTool(tool)) askForTarget(stage_, *picker);
     };
     commands["rewind"] = [this](const Json&) { page_.rewind(); };
     for (const char* name : {"typeSetting", "slideSetting"}) {
@@ -115,12 +109,13 @@ bool LessonPage::tick(double seconds) {
     return page_.tick(seconds) || hasMoved;
 }
 
-void LessonPage::clickItem(const std::string& markId) {
-    if (page_.screen() == PageScreen::goal) return menu_.openItem(markId);
+bool LessonPage::takeClick(const std::string& markId) {
+    if (page_.screen() == PageScreen::goal || stage_.flow.hasLeft()) return false;
     const drawing::Mark* mark = drawing::findMark(stage_.figure(), markId);
-    if (!mark || page_.pickItem(markId) || page_.pickItem(mark->of.key())) return;
     // A touch screen has no tooltips.
-    context.tell((mark->tip.empty() ? mark->description : mark->tip).text);
+    if (mark && !page_.pickItem(markId) && !page_.pickItem(mark->of.key()))
+        context.tell((mark->tip.empty() ? mark->description : mark->tip).text);
+    return true;
 }
 
 Json LessonPage::pageView() {

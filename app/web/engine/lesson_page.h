@@ -5,7 +5,6 @@
 #include <memory>
 
 #include "session/page_controller.h"
-#include "web/engine/action_menu.h"
 #include "web/engine/comparison_screen.h"
 
 namespace lockstep::web {
@@ -28,11 +27,10 @@ private:
     void addTaskCommands();
     void addFlowCommands();
     void showChange(session::PageController::Change change);
-    void clickItem(const std::string& markId);
+    bool takeClick(const std::string& markId);
 
     Stage stage_;
     session::PageController page_;
-    ActionMenu menu_;
     std::unique_ptr<ComparisonScreen> comparison_;
 };
 

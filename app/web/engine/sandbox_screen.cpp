@@ -10,6 +10,7 @@
 #include "session/mend.h"
 #include "session/narration.h"
 #include "session/violation_search.h"
+#include "web/engine/forms.h"
 #include "web/engine/sandbox_panels.h"
 #include "web/engine/scripts.h"
 #include "web/engine/settings.h"
@@ -17,9 +18,8 @@
 namespace lockstep::web {
 
 SandboxScreen::SandboxScreen(Context& context)
-    : context_(context), stage_(context, 0), menu_(context, stage_) {
+    : context_(context), stage_(context, 0), setUp_(stage_, commands) {
     stage_.addCommands(commands);
-    menu_.addCommands(commands);
     addSettingCommands(*this, context, stage_);
     addRunCommands();
     stage_.run.replaced.subscribe([this] {
@@ -32,13 +32,12 @@ SandboxScreen::SandboxScreen(Context& context)
         if (opened_) opened_->isChanged = true;
     });
     commands["tab"] = [this](const Json& request) { tab_ = request.at("name"); };
-    commands["clickItem"] = [this](const Json& request) { menu_.openItem(request.at("id")); };
     commands["action"] = [this](const Json& request) {
-        menu_.openAction(stage_.sandbox.view().buttons.at(request.at("index")).action);
+        askForTarget(stage_, stage_.sandbox.view().buttons.at(request.at("index")).action);
     };
     queries["searchOptions"] = [this](const Json&) { return searchOptions(); };
     queries["script"] = [this](const Json&) -> Json {
-        return script::writeSession(stage_.timeline());
+        return script::writeSession(stage_.shownTimeline());
     };
 }
 
@@ -100,10 +99,11 @@ std::string SandboxScreen::openTopic(const std::string& id, std::size_t scenario
     return error;
 }
 
-std::string SandboxScreen::openScript(const std::string& source) {
+std::string SandboxScreen::openScript(const std::string& source, bool isSetUp) {
     std::string error;
     if (auto timeline = playUntrusted(source, context_.catalog, error))
         openRun(std::make_shared<OpenedRun>(OpenedRun{std::move(timeline)}));
+    if (error.empty() && isSetUp) setUp_.open();
     return error;
 }
 
@@ -176,6 +176,7 @@ Json SandboxScreen::view() {
         {"hasCharts", !figures::chartsOf(stage_.topic(), stage_.topicFigures().charts).empty()},
         {"tab", tab_}};
     addControls(view);
+    setUp_.addTo(view);
     if (const auto scenario = stage_.sandbox.scenario()) view["scenario"] = *scenario;
     if (tab_ == "rules") view["activeLines"] = activeRuleLines(stage_);
     if (tab_ == "settings") view["settings"] = settingsPanel(stage_, settings_);

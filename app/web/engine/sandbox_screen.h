@@ -2,8 +2,8 @@
 #pragma once
 
 #include "session/sandbox_settings.h"
-#include "web/engine/action_menu.h"
 #include "web/engine/scripts.h"
+#include "web/engine/set_up.h"
 
 namespace lockstep::web {
 
@@ -13,7 +13,7 @@ public:
 
     // These return an error message, which is empty on success. One must succeed before any use.
     std::string openTopic(const std::string& id, std::size_t scenario);
-    std::string openScript(const std::string& source);
+    std::string openScript(const std::string& source, bool isSetUp);
     // This can take the place of either.
     void openRun(std::shared_ptr<OpenedRun> opened);
 
@@ -30,7 +30,7 @@ private:
 
     Context& context_;
     Stage stage_;
-    ActionMenu menu_;
+    SetUpMode setUp_;
     std::vector<std::string> sentControls_;
     session::SettingList settings_;
     std::shared_ptr<OpenedRun> opened_;  // null once another run has replaced it

@@ -1,36 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "web/engine/settings.h"
 
-#include <algorithm>
+#include <memory>
+#include <string>
 
+#include "session/own_settings.h"
 #include "session/setting_scale.h"
-#include "session/task_text.h"
 
 namespace lockstep::web {
 
 namespace {
 
-bool hasSlider(const DialInfo& dial) {
-    const bool isNumeric = dial.kind == DialKind::range || dial.kind == DialKind::duration ||
-                           dial.kind == DialKind::percent || dial.kind == DialKind::number ||
-                           dial.kind == DialKind::decimal;
-    return isNumeric && dial.least.low >= 0 && dial.least.low < dial.most.low;
-}
+// JavaScript cannot hold DialValue::unset, and no slider has negative values.
+constexpr std::int64_t unsetStop = -1;
 
-// The other end of a range keeps its value, unless the moved end passes it.
-DialValue movedValue(const Json& request, const Stage& stage) {
-    const std::size_t index = request.at("dial");
-    const DialInfo& dial = stage.topic().dials.at(index);
-    const std::int64_t moved = session::sliderValue(dial, request.at("position"));
-    const DialValue now = stage.timeline().world().dial(index);
-    if (dial.kind != DialKind::range) return {moved, moved};
-    return request.at("handle") == 0 ? DialValue{moved, std::max(moved, now.high)}
-                                     : DialValue{std::min(moved, now.low), moved};
-}
+Json stopJson(std::int64_t stop) { return stop == DialValue::unset ? unsetStop : stop; }
 
 }  // namespace
 
-Json settingJson(std::size_t dial, const session::SettingText& text, const Timeline& timeline) {
+Json settingJson(std::size_t dial, const session::SettingText& text, const Timeline& timeline, bool inGoal) {
     const DialInfo& info = timeline.topic().info().dials[dial];
     const DialValue value = timeline.world().dial(dial);
     Json choices = Json::array();
@@ -39,44 +27,43 @@ Json settingJson(std::size_t dial, const session::SettingText& text, const Timel
                            {"label", text.choices[i].label},
                            {"description", text.choices[i].description}});
     }
-    Json positions = Json::array();
-    if (hasSlider(info)) {
-        positions.push_back(value.isSet() ? session::sliderPosition(info, value.low) : 0.0);
-        if (info.kind == DialKind::range)
-            positions.push_back(session::sliderPosition(info, value.high));
+    Json stops = Json::array();
+    Json handles = Json::array();
+    if (session::hasSlider(info)) {
+        for (const std::int64_t stop : session::sliderStops(timeline, dial))
+            stops.push_back(stopJson(stop));
+        handles.push_back(stopJson(value.low));
+        if (info.kind == DialKind::range) handles.push_back(stopJson(value.high));
     }
-    const std::int64_t values = info.most.low - info.least.low;
     return {{"dial", dial},
             {"label", text.label},
             {"help", text.tooltip},
             {"value", toText(info, value, &timeline.setup())},
+            {"ownValues", inGoal ? std::string() : session::describeOwnValues(timeline, dial)},
             {"choices", choices},
-            {"positions", positions},
-            {"notches",
-             info.kind == DialKind::number ? std::clamp<std::int64_t>(2 * values, 1, 100) : 100}};
+            {"stops", stops},
+            {"handles", handles}};
 }
 
 void addSettingCommands(Screen& screen, Context& context, Stage& stage) {
-    const auto change = [&context, &stage](std::size_t dial, DialValue value) {
-        if (value == stage.timeline().world().dial(dial)) return;
-        context.tell(stage.sandbox.changeSetting(dial, value));
+    const auto error = std::make_shared<std::string>();
+    screen.commands["typeSetting"] = [&context, &stage, error](const Json& request) {
+        const std::size_t index = request.at("dial");
+        if (index >= stage.topic().dials.size()) return;
+        *error = stage.sandbox.typeSetting(index, request.at("text"));
+        context.tell(*error);
     };
-    screen.commands["typeSetting"] = [&context, &stage, change](const Json& request) {
+    screen.queries["settingError"] = [error](const Json&) -> Json { return *error; };
+    screen.commands["slideSetting"] = [&context, &stage](const Json& request) {
         const std::size_t index = request.at("dial");
         const DialInfo& dial = stage.topic().dials.at(index);
-        std::string typed = request.at("text");
-        if (dial.kind != DialKind::text) typed = session::withDecimalPoint(typed);
-        std::string error;
-        const auto value = parseDial(dial, typed, error, &stage.timeline().setup());
-        value ? change(index, *value) : context.tell(error);
+        const std::int64_t stop = request.at("stop");
+        const DialValue value =
+            session::withHandleAt(dial, stage.timeline().world().dial(index),
+                                  request.at("handle") == 1, stop == unsetStop ? DialValue::unset : stop);
+        context.tell(stage.sandbox.dragSetting(index, value));
     };
-    screen.commands["slideSetting"] = [&stage, change](const Json& request) {
-        change(request.at("dial"), movedValue(request, stage));
-    };
-    screen.queries["sliderText"] = [&stage](const Json& request) -> Json {
-        return toText(stage.topic().dials.at(request.at("dial")), movedValue(request, stage),
-                      &stage.timeline().setup());
-    };
+    screen.commands["releaseSlider"] = [&stage](const Json&) { stage.sandbox.endDrag(); };
 }
 
 }  // namespace lockstep::web

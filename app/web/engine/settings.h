@@ -7,9 +7,10 @@
 
 namespace lockstep::web {
 
-Json settingJson(std::size_t dial, const session::SettingText& text, const Timeline& timeline);
+// A goal leaves out the values of single servers, which the learner may have to find.
+Json settingJson(std::size_t dial, const session::SettingText& text, const Timeline& timeline, bool inGoal = false);
 
-// Adds the command that changes a setting, and the query that labels a slider while it moves.
+// Adds the commands that change a setting, and a query for the error in the last typed value.
 void addSettingCommands(Screen& screen, Context& context, Stage& stage);
 
 }  // namespace lockstep::web

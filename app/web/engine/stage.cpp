@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <unordered_map>
 
+#include "drawing/bounds.h"
+#include "drawing/shapes.h"
 #include "kernel/short_text.h"
 #include "session/narration.h"
 #include "session/sandbox_settings.h"
@@ -17,19 +19,34 @@ namespace {
 // Optional panels are left out rather than making any text smaller than this, in pixels.
 constexpr double smallestText = 10.5;
 
-// The items that have actions, for choosing one by touch or keyboard.
-Json itemsOf(const drawing::Figure& figure) {
-    using drawing::Role;
-    Json items = Json::array();
-    for (const drawing::Mark& mark : figure.marks) {
-        const bool hasActions =
-            mark.role == Role::node || mark.role == Role::packet || mark.role == Role::event;
-        if (!hasActions || !mark.of.empty() || mark.description.empty()) continue;
-        Json& item = items.emplace_back();
-        item["id"] = mark.id.key();
-        item["label"] = mark.description.text;
+// Follows a link, circles a round mark, and frames any other. It moves with the mark.
+drawing::Mark ringAround(const drawing::Mark& mark, bool isFocus) {
+    constexpr double gap = 3;
+    constexpr double linkWidth = 8;
+    drawing::Mark ring;
+    ring.id = drawing::ItemId(isFocus ? "focus-ring" : "hover-ring");
+    ring.place = mark.place;
+    ring.flight = mark.flight;
+    drawing::Style style = drawing::stroked(drawing::Ink::accent, isFocus ? 2.5 : 2);
+    style.opacity = isFocus ? 1 : 0.5;
+    drawing::Rect bounds;
+    drawing::Circle largest;
+    for (const drawing::Part& part : mark.parts) {
+        if (mark.role == drawing::Role::link && std::holds_alternative<drawing::Path>(part.shape)) {
+            style.width = linkWidth;
+            style.opacity /= 2;
+            ring.add("ring", part.shape, style);
+            return ring;
+        }
+        bounds = united(bounds, boundsOf(part));
+        const auto* circle = std::get_if<drawing::Circle>(&part.shape);
+        if (circle && circle->radius > largest.radius) largest = *circle;
     }
-    return items;
+    if (3 * largest.radius > std::max(bounds.width, bounds.height))
+        ring.add("ring", drawing::Circle{largest.center, largest.radius + gap}, style);
+    else
+        ring.add("ring", drawing::Box{grown(bounds, gap - 1), 2 * gap}, style);
+    return ring;
 }
 
 }  // namespace
@@ -64,9 +81,10 @@ Stage::Stage(Context& context, std::size_t slot)
         slides_ = move == session::Move::step || flow.isOpen();
     });
     flow.viewChanged.subscribe([this] { isStale_ = slides_ = true; });
+    diagram.figureChanged.subscribe([this] { invalidate(); });
     run.replaced.subscribe([this] {
         highlights_.clear();
-        hovered_ = {};
+        pointedEvent_ = {};
         if (flow.isOpen() || pacedTopic_ != &topic()) preferredPanel_.clear();
         if (std::exchange(pacedTopic_, &topic()) != &topic())
             playback.setSpeed(topicFigures().pace);
@@ -77,6 +95,7 @@ void Stage::addCommands(Commands& commands) {
     commands["play"] = [this](const Json&) { playback.toggle(); };
     commands["step"] = [this](const Json&) { run.step(); };
     commands["stepBack"] = [this](const Json&) { run.back(); };
+    commands["undo"] = [this](const Json&) { diagram.undo(); };
     commands["seek"] = [this](const Json& request) { run.goTo(request.at("step").get<Step>()); };
     commands["faster"] = [this](const Json&) { playback.faster(); };
     commands["slower"] = [this](const Json&) { playback.slower(); };
@@ -101,6 +120,7 @@ Json Stage::view() const {
             {"flawedSteps", session::flawedSteps(timeline())},
             {"time", toShortText(timeline().time())},
             {"canStep", run.canStep()},
+            {"canUndo", diagram.canUndo()},
             {"isPlaying", playback.isPlaying()},
             {"speed", session::speedText(playback.speed())},
             {"speedMeaning", session::speedMeaning(playback.speed())}};
@@ -111,19 +131,43 @@ void Stage::highlight(std::vector<std::string> items) {
     highlights_ = std::move(items);
 }
 
-drawing::ItemId Stage::itemOf(const std::string& markId) const {
-    const drawing::Mark* mark = drawing::findMark(figure_, markId);
-    if (!mark || (mark->role == drawing::Role::decoration && mark->of.empty())) return {};
-    return mark->of.empty() ? mark->id : mark->of;
+void Stage::pointAt(const std::string& item) {
+    const drawing::Mark* mark = drawing::findMark(*figure_, item);
+    const bool isEvent = mark && mark->role == drawing::Role::event;
+    const drawing::ItemId event = isEvent ? mark->id : drawing::ItemId();
+    if (std::exchange(pointedEvent_, event) != event) invalidate();
 }
 
-void Stage::hover(const std::string& markId) {
-    const drawing::ItemId item = itemOf(markId);
-    if (topicFigures().act && std::exchange(hovered_, item) != item) invalidate();
+void Stage::hover(const std::string& item, bool hasRing) {
+    hovered_ = item;
+    hasHoverRing_ = hasRing;
+    pointAt(item);
+}
+
+void Stage::focus(const std::string& item) {
+    focused_ = item;
+    pointAt(item);
+}
+
+Json Stage::takeRings() {
+    std::vector<drawing::Mark> rings;
+    const auto add = [&](const std::string& item, bool isFocus) {
+        if (const auto* mark = item.empty() ? nullptr : drawing::findMark(*figure_, item))
+            rings.push_back(ringAround(*mark, isFocus));
+    };
+    if (hasHoverRing_) add(hovered_, false);
+    add(focused_, true);
+    if (rings == rings_) return nullptr;
+    rings_ = std::move(rings);
+    exporting::SvgParts parts(context_.palette, {});
+    Json markup = Json::array();
+    for (const drawing::Mark& ring : rings_)
+        markup.push_back(exporting::animatedMark(ring, parts));
+    return markup;
 }
 
 void Stage::redraw() {
-    figure_ = {};
+    figure_ = std::make_shared<drawing::Figure>();
     invalidate();
 }
 
@@ -133,9 +177,9 @@ void Stage::preferPanel(std::string name) {
 }
 
 // The panels that the lesson asks for, or else all of them.
-std::vector<std::string> Stage::panelNames(const figures::Diagram& diagram) const {
+std::vector<std::string> Stage::panelNames(const figures::Diagram& drawn) const {
     std::vector<std::string> all;
-    for (const figures::Panel& panel : diagram.panels)
+    for (const figures::Panel& panel : drawn.panels)
         all.push_back(panel.name);
     std::vector<std::string> wanted;
     for (const lesson::Reference& panel : flow.view().panels)
@@ -158,7 +202,7 @@ figures::View Stage::figureView(drawing::Size pixels) const {
         reserved_ = page ? figures::spaceNeeded(topicFigures(), *page) : std::vector<double>();
     }
     view.state.reserved = reserved_;
-    view.state.hovered = hovered_;
+    view.state.hovered = pointedEvent_;
     slides::applyLessonView(view, flow.view(), topic());
     view.highlights.insert(view.highlights.end(), highlights_.begin(), highlights_.end());
     if (preferredPanel_.empty()) return view;
@@ -175,10 +219,10 @@ drawing::Figure Stage::buildFigure(drawing::Size pixels) const {
     return figures::buildFigure(topicFigures(), timeline().moment(), figureView(pixels));
 }
 
-Json Stage::panelsJson(const figures::Diagram& diagram, const figures::View& view) const {
-    const std::vector<std::string> shown = figures::panelsShown(diagram, view);
+Json Stage::panelsJson(const figures::Diagram& drawn, const figures::View& view) const {
+    const std::vector<std::string> shown = figures::panelsShown(drawn, view);
     Json panels = Json::array();
-    for (const std::string& name : panelNames(diagram)) {
+    for (const std::string& name : panelNames(drawn)) {
         panels.push_back({{"name", name},
                           {"label", session::labelFromName(name)},
                           {"isShown", std::count(shown.begin(), shown.end(), name) > 0}});
@@ -190,25 +234,21 @@ Json Stage::takeFigure() {
     const drawing::Size pixels = context_.viewports[slot_];
     if (!isStale_ || !run.hasTimeline() || pixels.width < 1 || pixels.height < 1) return nullptr;
     isStale_ = false;
-    // The list of panels comes from the diagram that is drawn, so that it is described only once.
     const figures::View view = figureView(pixels);
-    Json panels;
+    // The list of panels comes from the diagram that is drawn, so that it is described only once.
     figures::TopicFigures listed = topicFigures();
-    listed.diagram = [&](const Moment& moment, const figures::ViewState& state) {
-        figures::Diagram diagram = topicFigures().diagram(moment, state);
-        panels = panelsJson(diagram, view);
-        return diagram;
+    listed.diagram = [this, view](const Moment& moment, const figures::ViewState& state) {
+        figures::Diagram drawn = topicFigures().diagram(moment, state);
+        panels_ = panelsJson(drawn, view);
+        return drawn;
     };
-    const drawing::Figure previous =
-        std::exchange(figure_, figures::buildFigure(listed, timeline().moment(), view));
-    return {{"width", figure_.size.width},
-            {"height", figure_.size.height},
-            {"description", figure_.description.text},
-            {"slides", std::exchange(slides_, false)},
-            {"takesGestures", topicFigures().act != nullptr},
-            {"marks", marksOf(figure_, context_.palette, previous)},
-            {"items", itemsOf(figure_)},
-            {"panels", std::move(panels)}};
+    const auto previous = std::exchange(figure_, diagram.build(listed, view));
+    return {{"width", figure_->size.width},
+            {"height", figure_->size.height},
+            {"description", figure_->description.text},
+            {"slides", std::exchange(slides_, false) && !diagram.isDragging()},
+            {"marks", marksOf(*figure_, context_.palette, *previous)},
+            {"panels", setUp.isOpen() ? Json::array() : panels_}};
 }
 
 }  // namespace lockstep::web

@@ -2,6 +2,7 @@
 // One run with its playback and its diagram.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -22,6 +23,7 @@ public:
     Stage(Context& context, std::size_t slot);
 
     const Timeline& timeline() const { return run.timeline(); }
+    const Timeline& shownTimeline() const { return setUp.isOpen() ? *setUp.draft() : timeline(); }
     const TopicInfo& topic() const { return timeline().topic().info(); }
     const figures::TopicFigures& topicFigures() const { return *context_.figures.find(topic().id); }
     std::size_t slot() const { return slot_; }
@@ -34,8 +36,9 @@ public:
     Json view() const;
 
     void highlight(std::vector<std::string> items);
-    // A space-time diagram highlights what happened before the event under the pointer.
-    void hover(const std::string& markId);
+    void hover(const std::string& item, bool hasRing);
+    std::string hoveredItem() const { return hovered_; }
+    void focus(const std::string& item);
     // Shows this panel even if the others then do not fit.
     void preferPanel(std::string name);
     void invalidate() { isStale_ = true; }
@@ -43,25 +46,35 @@ public:
     void redraw();
     // The figure if it has changed since the last call, or null.
     Json takeFigure();
-    const drawing::Figure& figure() const { return figure_; }
-    // The item that a mark stands for. Empty if there is no such mark.
-    drawing::ItemId itemOf(const std::string& markId) const;
+    // The same for the markup of the hover and focus rings.
+    Json takeRings();
+    const drawing::Figure& figure() const { return *figure_; }
     drawing::Figure buildFigure(drawing::Size pixels) const;
 
+    // Gets each click first, and returns true to keep it from the diagram.
+    std::function<bool(const std::string& item)> takesClick;
+
 private:
+    // A space-time diagram highlights what happened before the event that the user points at.
+    void pointAt(const std::string& item);
     figures::View figureView(drawing::Size pixels) const;
-    std::vector<std::string> panelNames(const figures::Diagram& diagram) const;
-    Json panelsJson(const figures::Diagram& diagram, const figures::View& view) const;
+    std::vector<std::string> panelNames(const figures::Diagram& drawn) const;
+    Json panelsJson(const figures::Diagram& drawn, const figures::View& view) const;
 
     Context& context_;
     std::size_t slot_;
-    drawing::Figure figure_;
+    std::shared_ptr<const drawing::Figure> figure_ = std::make_shared<drawing::Figure>();
     std::vector<std::string> highlights_;
-    drawing::ItemId hovered_;
+    std::string hovered_;
+    std::string focused_;
+    drawing::ItemId pointedEvent_;
+    std::vector<drawing::Mark> rings_;
+    Json panels_ = Json::array();
     std::string preferredPanel_;
     const TopicInfo* pacedTopic_ = nullptr;
     mutable session::LessonFlow::PlayedPage measuredPage_;
     mutable std::vector<double> reserved_;
+    bool hasHoverRing_ = false;
     bool isStale_ = true;
     bool slides_ = false;  // the next figure is animated from the previous one
 };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { useEffect, useLayoutEffect, useReducer, useState } from 'preact/hooks';
-import { ActionMenu } from './components/action_menu';
+import { FormView } from './components/form';
 import { caseClass } from './components/letter_case';
 import { Header, Problem, Title } from './components/shell';
 import { LessonScreen } from './lesson/lesson';
@@ -144,7 +144,7 @@ export function App({ store }: { store: Store }) {
     return (
         <StoreContext.Provider value={store}>
             {current && <Content key={current.visit} route={current.route} />}
-            {store.menu && <ActionMenu menu={store.menu} />}
+            {store.form && <FormView key={store.form.id} form={store.form} />}
             {!isEmbedded && runFileOpener}
             <Notice />
         </StoreContext.Provider>

@@ -12,6 +12,7 @@ import './styles/base.css';
 import './styles/library.css';
 import './styles/player.css';
 import './styles/sandbox.css';
+import './styles/editing.css';
 
 function addPublished(store: Store, engine: Engine, { files, courses = [] }: Published) {
     const folder = '/lessons';

@@ -40,10 +40,8 @@ export interface Figure {
     height: number;
     description: string;
     slides: boolean;
-    takesGestures: boolean;
     /** A new mark's markup, an unchanged mark's previous position, or both for a changed mark. */
     marks: (string | number | [number, string])[];
-    items: { id: string; label: string }[];
     panels: { name: string; label: string; isShown: boolean }[];
 }
 
@@ -51,6 +49,8 @@ export interface DiagramUpdate {
     slot: number;
     time: number;
     figure: Figure | null;
+    /** The markup of the hover and focus rings, if they have changed. */
+    rings: string[] | null;
 }
 
 export interface Stage {
@@ -62,16 +62,49 @@ export interface Stage {
     flawedSteps: number[];
     time: string;
     canStep: boolean;
+    canUndo: boolean;
     isPlaying: boolean;
     speed: string;
     speedMeaning: string;
 }
 
-export type Menu = { title: string } & (
-    | { kind: 'list'; entries: { label: string; refusal: string }[] }
-    | { kind: 'prompt'; label: string; text: string; error: string }
-    | { kind: 'partition'; servers: { name: string; label: string }[] }
-);
+/** In the figure's coordinates. `slop` is how far from a mark still counts as touching it. */
+export interface Pointer {
+    x: number;
+    y: number;
+    slop: number;
+}
+
+export interface Item {
+    id: string;
+    label: string;
+}
+
+export interface FormField {
+    label: string;
+    kind: 'text' | 'number' | 'choice' | 'toggle' | 'slider';
+    value: string;
+    choices: { value: string; label: string }[];
+    min: number;
+    max: number;
+    decimals: number;
+    unit: string;
+}
+
+export interface Form {
+    /** Stays the same while only the values and the error change. */
+    id: number;
+    title: string;
+    style: 'popup' | 'inPlace' | 'live';
+    fields: FormField[];
+    buttons: { label: string; refusal: string; startsGroup: boolean }[];
+    details: [string, string][];
+    /** Empty if there is nothing to submit. */
+    submitLabel: string;
+    error: string;
+    /** The item's x, y, width and height in the figure. */
+    anchor?: [number, number, number, number];
+}
 
 export interface Setting {
     dial: number;
@@ -79,8 +112,10 @@ export interface Setting {
     help: string;
     value: string;
     choices: { value: string; label: string; description: string }[];
-    positions: number[];
-    notches: number;
+    ownValues: string;
+    /** The values that the slider offers, and the one or two that it is at. */
+    stops: number[];
+    handles: number[];
 }
 
 // --- Lessons
@@ -272,6 +307,29 @@ export interface Chart {
 
 export type Tab = 'rules' | 'settings' | 'invariants' | 'charts';
 
+export interface ReachQuestion {
+    header: string;
+    expression: string;
+}
+
+export interface ReachAnswer {
+    verdict: 'yes' | 'no' | 'notFound';
+    title: string;
+    explanation: string;
+    script: string;
+}
+
+export interface SetUp {
+    hint: string;
+    examples: string[];
+    canUndo: boolean;
+    canRedo: boolean;
+    canAsk: boolean;
+    /** Present while the page should be searching for its answer. */
+    question?: ReachQuestion;
+    answer?: ReachAnswer;
+}
+
 export interface SandboxView {
     kind: 'sandbox';
     topic: string;
@@ -292,6 +350,8 @@ export interface SandboxView {
         canSearch: boolean;
     };
     status: { text: string; isViolated: boolean; canRestore?: boolean };
+    canSetUp: boolean;
+    setUp?: SetUp;
     branches: string[];
     branch: number;
     hasRules: boolean;
@@ -398,36 +458,40 @@ export interface Misconception {
 export type View =
     LessonView | ReviewView | PracticeView | SandboxView | { kind: 'none'; error: string };
 
-interface SliderMove {
-    dial: number;
-    handle: number;
-    position: number;
-}
-
 export type Command =
     | { call: 'close' | 'play' | 'step' | 'stepBack' | 'faster' | 'slower' | 'restoreRules' }
     | { call: 'primary' | 'secondary' | 'skip' | 'back' | 'return' | 'replay' | 'rewind' }
     | { call: 'hint' | 'reveal' | 'tryAgain' | 'showReport' | 'lastPage' | 'practice' }
     | { call: 'playComparison' | 'closeComparison' | 'openRunFile' }
-    | { call: 'pick' | 'tool' | 'choose' | 'action' | 'flaw' | 'branch'; index: number }
-    | { call: 'type' | 'note' | 'submitPrompt' | 'seed'; text: string }
+    | {
+          call: 'pick' | 'tool' | 'pressButton' | 'startFrom' | 'action' | 'flaw' | 'branch';
+          index: number;
+      }
+    | { call: 'type' | 'note' | 'seed'; text: string }
     | { call: 'openLesson'; id: string; page?: number; atEnd?: boolean; bookmark?: unknown }
-    | { call: 'closeMenu' }
+    | { call: 'closeForm' | 'submitForm' | 'cancelDrag' | 'undo' | 'redo' }
+    | { call: 'setField'; form: number; index: number; value: string; isDragging: boolean }
+    | { call: 'submitAndMove'; direction: number }
+    | { call: 'openSetUp' | 'cancelSetUp' | 'runFromHere' }
+    | { call: 'ask' | 'cancelSearch' | 'showFoundRun' }
+    | ({ call: 'finishSearch' } & ReachAnswer)
     | { call: 'openReview'; isPractice: boolean }
     | { call: 'openPractice'; course: string; seed: number }
-    | ({ call: 'openSandbox' } & ({ topic: string; scenario: number } | { script: string }))
+    | ({ call: 'openSandbox' } & (
+          { topic: string; scenario: number } | { script: string; isSetUp: boolean }
+      ))
     | ({ call: 'openTask' } & Task)
     | { call: 'tick'; seconds: number }
     | { call: 'seek'; step: number }
     | { call: 'seekComparison'; frame: number }
-    | { call: 'clickItem'; id: string }
-    | { call: 'drag'; from: string; to: string; path: [number, number][] }
+    | { call: 'clickItem' | 'itemMenu' | 'renameItem'; id: string }
+    | ({ call: 'release' | 'menuAt' } & Pointer)
     | { call: 'link'; scheme: string; target: string }
-    | { call: 'isolate'; servers: string[] }
     | { call: 'tab'; name: Tab }
     | { call: 'servers'; count: number }
     | { call: 'typeSetting'; dial: number; text: string }
-    | ({ call: 'slideSetting' } & SliderMove);
+    | { call: 'releaseSlider' }
+    | { call: 'slideSetting'; dial: number; handle: number; stop: number };
 
 type Nothing = Record<string, never>;
 
@@ -438,7 +502,13 @@ export interface Queries {
     look: [{ theme: string; reducesMotion: boolean; isPhone: boolean }, Record<string, string>];
     resize: [{ slot: number; width: number; height: number }, null];
     panel: [{ name: string }, null];
-    hover: [{ id: string }, null];
+    /** Without `at`, the pointer has left the diagram. */
+    hover: [{ slot: number; at?: Pointer }, { cursor: string; hint: string } | null];
+    press: [Pointer, { canDrag: boolean; item: string }];
+    /** The result is true once the press has become a drag. */
+    move: [Pointer, boolean];
+    items: [Nothing, Item[]];
+    focus: [{ id: string }, null];
     addPublished: [{ folder: string; files: string[]; courses: string[] }, string[]];
     overview: [
         { isPackage: boolean },
@@ -470,7 +540,7 @@ export interface Queries {
     reviewEnd: [{ nextDate: string }, { title: string; detail: string }];
     exportProgress: [Nothing, { name: string; text: string }];
     importProgress: [{ text: string }, { succeeded: boolean; message: string }];
-    sliderText: [SliderMove, string];
+    settingError: [object, string];
     script: [Nothing, string];
     /** The result is an error message, which is empty on success. */
     loadRunFile: [{ path: string; name: string }, string];
@@ -478,6 +548,7 @@ export interface Queries {
     /** The result is null for a topic that cannot be searched. */
     searchOptions: [Nothing, SearchOptions | null];
     findViolation: [ViolationSearch, ViolationResult];
+    answerReach: [ReachQuestion, ReachAnswer];
 }
 
 export interface Reply {
@@ -487,6 +558,7 @@ export interface Reply {
     diagrams?: DiagramUpdate[];
     isAnimating?: boolean;
     notice: string;
-    menu: Menu | null;
+    /** It comes with every view while a form is open. */
+    form?: Form;
     hasSaved: boolean;
 }

@@ -9,6 +9,9 @@ const MAX_SCRIPT_BYTES = 1_000_000;
 const DAMAGED = 'This link is damaged or incomplete. Check that you copied all of it.';
 const TOO_LARGE = `This link is too large. A link can have at most ${MAX_LINK_LENGTH.toLocaleString('en-US')} characters and 1 MB of script.`;
 
+/** After a run's link, this opens its starting state in Set up. */
+export const SET_UP = '?setup';
+
 export type Route =
     | { page: 'learn' | 'topics' | 'glossary' | 'misconceptions' }
     | { page: 'course' | 'summary'; topic: string }
@@ -38,11 +41,12 @@ export const links = {
 };
 
 /** Returns null if the run is too long for a link. */
-export async function runLink(script: string): Promise<string | null> {
+export async function runLink(script: string, suffix = ''): Promise<string | null> {
     const bytes = new TextEncoder().encode(script);
     if (bytes.length > MAX_SCRIPT_BYTES) return null;
     const packed = toBase64(await transform(bytes, new CompressionStream('deflate')));
-    const link = '#/run/' + packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+    const link =
+        '#/run/' + packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '') + suffix;
     return links.embedded(link).length <= MAX_LINK_LENGTH ? link : null;
 }
 
@@ -105,7 +109,11 @@ async function parse(fragment: string): Promise<Route> {
         case 'file':
             return screen({ call: 'openRunFile' });
         case 'run':
-            return screen({ call: 'openSandbox', script: await unpackScript(name) });
+            return screen({
+                call: 'openSandbox',
+                script: await unpackScript(name),
+                isSetUp: `?${query ?? ''}` === SET_UP,
+            });
         default:
             throw new SyntaxError(page);
     }

@@ -3,7 +3,7 @@
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Engine } from './engine';
-import type { Command, DiagramUpdate, Menu, Queries, Reply, View } from './protocol';
+import type { Command, DiagramUpdate, Form, Queries, Reply, View } from './protocol';
 import type { ScormStorage } from './scorm';
 import {
     BrowserStorage,
@@ -14,6 +14,7 @@ import {
 } from './storage';
 
 export interface DiagramListener {
+    picture: SVGSVGElement;
     update(update: DiagramUpdate): void;
     /** Returns true if it needs another frame. */
     paint(now: number): boolean;
@@ -50,7 +51,7 @@ function completeView(next: View, previous: View): View {
 
 export class Store {
     view: View = { kind: 'none', error: '' };
-    menu: Menu | null = null;
+    form: Form | null = null;
     notice: { text: string } | null = null;
     theme = readPreference('theme') || 'auto';
     /** Changes whenever the results of the library's queries may have changed. */
@@ -89,7 +90,6 @@ export class Store {
     }
 
     readonly send = (command: Command): void => {
-        this.menu = null;
         // The sandbox does not use progress.
         if (this.view.kind !== 'sandbox' || command.call.startsWith('open')) this.storage.pull();
         this.call({ ...command });
@@ -130,10 +130,6 @@ export class Store {
         this.onChange();
     }
 
-    closeMenu(): void {
-        if (this.menu) this.send({ call: 'closeMenu' });
-    }
-
     refresh(): void {
         ++this.revision;
         this.onChange();
@@ -172,7 +168,7 @@ export class Store {
         }
         if (reply.hasSaved) this.storage.push(request.call === 'note');
         if (reply.view) this.view = completeView(reply.view, this.view);
-        if (reply.menu) this.menu = reply.menu;
+        if (reply.view) this.form = reply.form ?? null;
         if (reply.notice) this.notice = { text: reply.notice };
         for (const update of reply.diagrams ?? []) this.diagrams.get(update.slot)?.update(update);
         this.isAnimating = reply.isAnimating ?? false;
@@ -180,7 +176,7 @@ export class Store {
             this.lastFrameTime = performance.now();
             this.frame = requestAnimationFrame(this.animate);
         }
-        if (reply.view ?? reply.menu ?? reply.notice) this.onChange();
+        if (reply.view ?? reply.notice) this.onChange();
         return reply;
     }
 

@@ -1,30 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Searches for an invariant violation without blocking the page, which cancels it by terminating it.
+// Runs one search without blocking the page, which cancels it by terminating the worker.
 import { Engine } from './engine';
-import type { ViolationResult, ViolationSearch } from './protocol';
 
 export interface WorkerRequest {
     code: WebAssembly.Module;
-    search: ViolationSearch;
+    request: object;
 }
-export type WorkerReply = { progress: string } | { result: ViolationResult };
+export type WorkerReply = { progress: string } | { result: unknown } | { error: string };
 
 function reply(message: WorkerReply) {
     postMessage(message);
 }
 
-async function run({ code, search }: WorkerRequest) {
+async function run({ code, request }: WorkerRequest) {
     const engine = await Engine.start(code);
-    const { result } = engine.call({ call: 'findViolation', ...search }, (progress) => {
+    const { result } = engine.call(request, (progress) => {
         reply({ progress });
     });
-    reply({ result: result as ViolationResult });
+    reply({ result });
 }
 
 addEventListener('message', (event: MessageEvent<WorkerRequest>) => {
     run(event.data).catch(() => {
-        reply({
-            result: { message: 'The search ran out of memory. Lower the limits and try again.' },
-        });
+        reply({ error: 'The search ran out of memory. Try a smaller search.' });
     });
 });

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { Component, type ComponentChildren } from 'preact';
 
-function isSame(a: unknown, b: unknown): boolean {
+export function isSame(a: unknown, b: unknown): boolean {
     if (a === b) return true;
     if (!(a instanceof Object && b instanceof Object)) return false;
     const keys = Object.keys(a);

@@ -2,16 +2,13 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { FigurePlayer } from '../../../../resources/web/figure_player.js';
-import type { Figure } from '../protocol';
+import type { Figure, Item } from '../protocol';
 import { type DiagramListener, prefersStill, useStore } from '../store';
+import { isSame } from './cached';
+import { useDiagramKeyboard } from './diagram_keyboard';
+import { DiagramPointer } from './diagram_pointer';
 import { Dialog, MenuEntry } from './dialog';
 import { IconButton } from './icon';
-
-type Point = [number, number];
-
-// How far a finger may land from a node or message, and how far it moves before it is dragging.
-const TOUCH_RADIUS = 22;
-const DRAG_DISTANCE = 12;
 
 /** The markup comes from the engine's SVG writer, which escapes all text. */
 function parseMarks(markup: string[]): SVGElement[] {
@@ -44,13 +41,20 @@ export function Emblem({ marks }: { marks: string[] }) {
     return <svg ref={ref} class="emblem" viewBox="-68 -45 136 90" aria-hidden="true" />;
 }
 
-function connect(picture: SVGSVGElement, onFigure: (figure: Figure) => void): DiagramListener {
+function connect(
+    picture: SVGSVGElement,
+    overlay: SVGSVGElement,
+    onFigure: (figure: Figure) => void,
+): DiagramListener {
     const player = new FigurePlayer(picture);
+    const ringPlayer = new FigurePlayer(overlay);
     let templates: SVGElement[] = [];
     let shownTime = 0;
     return {
-        update({ time, figure }) {
+        picture,
+        update({ time, figure, rings }) {
             if (figure ?? !prefersStill.matches) shownTime = time;
+            if (rings) ringPlayer.show(parseMarks(rings), shownTime, false);
             if (!figure) return;
             templates = updateMarks(templates, figure.marks);
             const viewBox = `0 0 ${figure.width} ${figure.height}`;
@@ -59,33 +63,16 @@ function connect(picture: SVGSVGElement, onFigure: (figure: Figure) => void): Di
                 picture.getAttribute('viewBox') === viewBox &&
                 !prefersStill.matches;
             if (picture.getAttribute('viewBox') !== viewBox)
-                picture.setAttribute('viewBox', viewBox);
+                for (const svg of [picture, overlay]) svg.setAttribute('viewBox', viewBox);
+            picture.setAttribute('aria-label', figure.description);
             player.show(templates, time, animates);
             onFigure(figure);
         },
-        paint: (now) => player.paint(shownTime, now),
+        paint(now) {
+            ringPlayer.paint(shownTime, now);
+            return player.paint(shownTime, now);
+        },
     };
-}
-
-/** The mark under the pointer, unless a node or message is close enough to be what was meant. */
-function markAt(
-    picture: SVGSVGElement,
-    figure: Figure | null,
-    { clientX: x, clientY: y }: MouseEvent,
-): string {
-    const items = new Set(figure?.items.map((item) => item.id));
-    const direct =
-        document.elementFromPoint(x, y)?.closest('[data-i]')?.getAttribute('data-i') ?? '';
-    if (items.has(direct)) return direct;
-    let nearest = { id: direct, distance: TOUCH_RADIUS };
-    for (const mark of picture.children) {
-        const id = mark.getAttribute('data-i') ?? '';
-        const origin =
-            items.has(id) && mark instanceof SVGGraphicsElement ? mark.getScreenCTM() : null;
-        const distance = origin ? Math.hypot(origin.e - x, origin.f - y) : Infinity;
-        if (distance < nearest.distance) nearest = { id, distance };
-    }
-    return nearest.id;
 }
 
 interface DiagramProps {
@@ -100,15 +87,19 @@ export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps
     const store = useStore();
     const picture = useRef<SVGSVGElement>(null);
     const canvas = useRef<HTMLDivElement>(null);
-    const gesture = useRef<{ from: string; path: Point[] } | null>(null);
-    const [figure, setFigure] = useState<Figure | null>(null);
-    const [trace, setTrace] = useState<Point[]>([]);
+    const overlay = useRef<SVGSVGElement>(null);
+    const { focused, handlers } = useDiagramKeyboard();
+    const [panels, setPanels] = useState<Figure['panels']>([]);
+    const [hint, setHint] = useState('');
     const [isEnlarged, setEnlarged] = useState(false);
-    const [isListOpen, setListOpen] = useState(false);
+    const [items, setItems] = useState<Item[] | null>(null);
 
     useLayoutEffect(() => {
-        if (!picture.current || !canvas.current) return;
-        const listener = connect(picture.current, setFigure);
+        if (!picture.current || !overlay.current || !canvas.current) return;
+        const listener = connect(picture.current, overlay.current, (figure) => {
+            setPanels((shown) => (isSame(shown, figure.panels) ? shown : figure.panels));
+        });
+        const pointer = new DiagramPointer(store, picture.current, slot, setHint);
         store.diagrams.set(slot, listener);
         const observer = new ResizeObserver(([entry]) => {
             if (entry)
@@ -121,13 +112,14 @@ export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps
         observer.observe(canvas.current);
         return () => {
             observer.disconnect();
+            pointer.disconnect();
             if (store.diagrams.get(slot) === listener) store.diagrams.delete(slot);
         };
     }, [store, slot]);
 
     useEffect(() => {
         const shrink = (event: KeyboardEvent) => {
-            if (event.key === 'Escape') setEnlarged(false);
+            if (event.key === 'Escape' && !document.querySelector('dialog')) setEnlarged(false);
         };
         addEventListener('keydown', shrink);
         return () => {
@@ -135,50 +127,12 @@ export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps
         };
     }, []);
 
-    const idAt = (event: MouseEvent) =>
-        picture.current ? markAt(picture.current, figure, event) : '';
-    const pointOf = (event: MouseEvent): Point => {
-        const { x, y } = new DOMPoint(event.clientX, event.clientY).matrixTransform(
-            picture.current?.getScreenCTM()?.inverse(),
-        );
-        return [x, y];
-    };
-    const takesDrags = hasActions && figure?.takesGestures;
-    const onPointerDown = (event: PointerEvent) => {
-        // A moving message is picked where it was when the finger came down.
-        gesture.current = { from: idAt(event), path: [pointOf(event)] };
-    };
-    const onPointerMove = (event: PointerEvent) => {
-        const path = gesture.current?.path;
-        if (takesDrags && path?.[0] && event.buttons) {
-            const point = pointOf(event);
-            path.push(point);
-            if (Math.hypot(point[0] - path[0][0], point[1] - path[0][1]) > DRAG_DISTANCE)
-                setTrace([...path]);
-        } else if (figure?.takesGestures) {
-            store.query('hover', { id: idAt(event) });
-        }
-    };
-    const onPointerUp = (event: PointerEvent) => {
-        if (trace.length === 0 || !gesture.current) return;
-        store.send({ call: 'drag', ...gesture.current, to: idAt(event) });
-        gesture.current = null;
-        setTrace([]);
-    };
-    const onClick = () => {
-        const id = gesture.current?.from;
-        gesture.current = null;
-        if (!id || slot !== 0) return;
-        store.query('hover', { id });
-        store.send({ call: 'clickItem', id });
-    };
-
-    const hidesPanels = figure?.panels.some((panel) => !panel.isShown);
+    const hidesPanels = panels.some((panel) => !panel.isShown);
     return (
         <div class={`diagram ${isEnlarged ? 'enlarged' : ''}`}>
             {hidesPanels && (
                 <div class="panel-tabs" role="group" aria-label="Diagram panels">
-                    {figure?.panels.map(({ name, label, isShown }) => (
+                    {panels.map(({ name, label, isShown }) => (
                         <button
                             type="button"
                             key={name}
@@ -194,29 +148,31 @@ export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps
             <div class="viewport" tabIndex={isEnlarged ? 0 : undefined}>
                 <div
                     ref={canvas}
-                    class={`canvas ${takesDrags ? 'takes-drags' : ''} ${hasActions ? 'has-actions' : ''}`}
+                    class="canvas"
+                    {...(hasActions && {
+                        role: 'application',
+                        tabIndex: 0,
+                        'aria-label':
+                            'Diagram. Tab moves through its items, Enter acts, and Escape leaves them.',
+                        'aria-activedescendant': focused ? `item-${focused.index}` : undefined,
+                        ...handlers,
+                    })}
                 >
-                    <svg
-                        ref={picture}
-                        role="img"
-                        aria-label={figure?.description ?? 'Diagram'}
-                        onPointerDown={onPointerDown}
-                        onPointerMove={onPointerMove}
-                        onPointerUp={onPointerUp}
-                        onPointerLeave={() => {
-                            setTrace([]);
-                        }}
-                        onClick={onClick}
-                    />
-                    {figure && trace.length > 0 && (
-                        <svg
-                            class="trace"
-                            viewBox={`0 0 ${figure.width} ${figure.height}`}
-                            aria-hidden="true"
+                    <svg ref={picture} role="img" aria-label="Diagram" />
+                    <div class="rings" aria-hidden="true">
+                        <svg ref={overlay} />
+                    </div>
+                    {focused && (
+                        <span
+                            key={focused.id}
+                            id={`item-${focused.index}`}
+                            class="unseen"
+                            role="button"
                         >
-                            <polyline points={trace.join(' ')} />
-                        </svg>
+                            {focused.label}
+                        </span>
                     )}
+                    {hint && <p class="pointer-hint">{hint}</p>}
                 </div>
             </div>
             <div class="caption">
@@ -226,7 +182,7 @@ export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps
                         icon="list"
                         label="Choose a node or message"
                         onClick={() => {
-                            setListOpen(true);
+                            setItems(store.query('items', {}));
                         }}
                     />
                 )}
@@ -238,20 +194,20 @@ export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps
                     }}
                 />
             </div>
-            {isListOpen && (
+            {items && (
                 <Dialog
                     title="Choose a node or message"
                     isPopup
                     onClose={() => {
-                        setListOpen(false);
+                        setItems(null);
                     }}
                 >
-                    {figure?.items.map(({ id, label }) => (
+                    {items.map(({ id, label }) => (
                         <MenuEntry
                             key={id}
                             label={label}
                             onClick={() => {
-                                setListOpen(false);
+                                setItems(null);
                                 store.send({ call: 'clickItem', id });
                             }}
                         />

@@ -13,14 +13,35 @@ addEventListener(
 );
 addEventListener('keydown', () => (lastClick = null), true);
 
-function placeNear(dialog: HTMLElement, opener: Element | null) {
+function placeNear(dialog: HTMLElement, opener: Element | null, anchor?: DOMRect) {
     const margin = 12;
     const control = opener?.getBoundingClientRect();
-    const { x, y } = lastClick ?? { x: control?.left ?? 0, y: control?.bottom ?? 0 };
+    // A popup stays clear of its item, unless the item is as large as a link or a whole panel.
+    const beside =
+        anchor && (anchor.width < dialog.offsetWidth || !lastClick)
+            ? {
+                  x:
+                      anchor.right + dialog.offsetWidth + 2 * margin < innerWidth
+                          ? anchor.right
+                          : anchor.left - dialog.offsetWidth - 2 * margin,
+                  y: anchor.top - margin,
+              }
+            : null;
+    const { x, y } = beside ?? lastClick ?? { x: control?.left ?? 0, y: control?.bottom ?? 0 };
     const fit = (wanted: number, room: number) =>
         `${Math.max(margin, Math.min(wanted + margin, room - margin))}px`;
     dialog.style.setProperty('--x', fit(x, innerWidth - dialog.offsetWidth));
     dialog.style.setProperty('--y', fit(y, innerHeight - dialog.offsetHeight));
+}
+
+function moveInMenu(event: KeyboardEvent) {
+    const move = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
+    if (move === 0 || !(event.currentTarget instanceof Element)) return;
+    const entries = [...event.currentTarget.querySelectorAll<HTMLElement>('.entry:not(:disabled)')];
+    const at = entries.findIndex((entry) => entry === event.target);
+    if (at < 0) return;
+    event.preventDefault();
+    entries.at((at + move) % entries.length)?.focus();
 }
 
 interface DialogProps {
@@ -29,6 +50,8 @@ interface DialogProps {
     /** A popup opens beside the pointer. On a phone, every dialog is a sheet at the bottom. */
     isPopup?: boolean;
     isNarrow?: boolean;
+    /** The item that a popup belongs to. */
+    anchor?: DOMRect | undefined;
     children: ComponentChildren;
 }
 
@@ -37,6 +60,7 @@ export function Dialog({
     onClose,
     isPopup = false,
     isNarrow = false,
+    anchor,
     children,
 }: DialogProps) {
     const ref = useRef<HTMLDialogElement>(null);
@@ -46,8 +70,10 @@ export function Dialog({
         if (!dialog) return;
         const opener = document.activeElement;
         dialog.showModal();
-        if (isPopup) placeNear(dialog, opener);
-        dialog.querySelector<HTMLElement>('.dialog-body :is(input, button):enabled')?.focus();
+        if (isPopup) placeNear(dialog, opener, anchor);
+        dialog
+            .querySelector<HTMLElement>('.dialog-body :is(input, select, button):enabled')
+            ?.focus();
         return () => {
             dialog.close();
         };
@@ -58,6 +84,7 @@ export function Dialog({
             class={isPopup ? 'popup' : isNarrow ? 'narrow' : ''}
             aria-labelledby={titleId}
             onCancel={onClose}
+            onKeyDown={moveInMenu}
             onMouseDown={(event) => {
                 if (event.target === ref.current) onClose();
             }}

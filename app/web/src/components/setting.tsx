@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-import { useId, useState } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Setting } from '../protocol';
 import { useStore } from '../store';
 
@@ -8,17 +8,49 @@ interface TextSettingProps {
     value: string;
     describedBy?: string;
     onCommit: (text: string) => void;
+    /** Called after onCommit. */
+    isRejected?: () => boolean;
+}
+
+/** Cancels the click that the current press would lead to. */
+function cancelClick() {
+    const done = new AbortController();
+    const listener = (event: Event) => {
+        done.abort();
+        if (event.type !== 'click') return;
+        event.preventDefault();
+        event.stopPropagation();
+    };
+    for (const type of ['click', 'pointerdown', 'keydown'])
+        window.addEventListener(type, listener, { capture: true, signal: done.signal });
 }
 
 /** Shows the value that is in effect, except while the user is editing it. */
-export function TextSetting({ id, value, describedBy, onCommit }: TextSettingProps) {
+export function TextSetting({ id, value, describedBy, onCommit, isRejected }: TextSettingProps) {
     const [draft, setDraft] = useState<string | null>(null);
     const commit = () => {
         if (draft !== null) onCommit(draft.trim());
         setDraft(null);
     };
+    const field = useRef<HTMLInputElement>(null);
+    // A click elsewhere submits the value. If the value is rejected, so is the click, which would
+    // otherwise run an action with the old setting.
+    useLayoutEffect(() => {
+        const onPress = (event: Event) => {
+            if (event.target === field.current) return;
+            commit();
+            if (!isRejected?.()) return;
+            event.stopPropagation();
+            cancelClick();
+        };
+        if (draft !== null) document.addEventListener('pointerdown', onPress, true);
+        return () => {
+            document.removeEventListener('pointerdown', onPress, true);
+        };
+    });
     return (
         <input
+            ref={field}
             id={id}
             value={draft ?? value}
             aria-describedby={describedBy}
@@ -41,23 +73,21 @@ export function TextSetting({ id, value, describedBy, onCommit }: TextSettingPro
 export function SettingEditor({ setting }: { setting: Setting }) {
     const store = useStore();
     const id = useId();
-    // A slider keeps the notch where it was left, although its value is rounded.
-    const [slid, setSlid] = useState<{
-        handle: number;
-        notch: number;
-        text: string;
-        isMoving: boolean;
-    } | null>(null);
-    const { dial, label, value, choices, positions, notches } = setting;
+    // The stops can change with the value, so a drag keeps those that it started with.
+    const [dragStops, setDragStops] = useState<number[] | null>(null);
+    const stops = dragStops ?? setting.stops;
+    const { dial, label, value, choices, handles } = setting;
     const type = (text: string) => {
         store.send({ call: 'typeSetting', dial, text });
     };
-    const slide = (handle: number, notch: number, isMoving: boolean) => {
-        const move = { dial, handle, position: notch / notches };
-        setSlid({ handle, notch, isMoving, text: store.query('sliderText', move) });
-        if (!isMoving) store.send({ call: 'slideSetting', ...move });
+    const slide = (handle: number, stop: number | undefined) => {
+        setDragStops(stops);
+        if (stop !== undefined) store.send({ call: 'slideSetting', dial, handle, stop });
     };
-    const shown = slid?.isMoving ? slid.text : value;
+    const release = () => {
+        setDragStops(null);
+        store.send({ call: 'releaseSlider' });
+    };
     const description = choices.find((choice) => choice.value === value)?.description;
     return (
         <div class="setting">
@@ -90,34 +120,36 @@ export function SettingEditor({ setting }: { setting: Setting }) {
                         ))}
                     </select>
                 ) : (
-                    <TextSetting id={id} value={shown} describedBy={`${id}-help`} onCommit={type} />
+                    <TextSetting
+                        id={id}
+                        value={value}
+                        describedBy={`${id}-help`}
+                        onCommit={type}
+                        isRejected={() => store.query('settingError', {}) !== ''}
+                    />
                 )}
             </div>
             <div class="row nowrap">
-                {positions.map((position, handle) => (
+                {handles.map((stop, handle) => (
                     <label key={handle} class="row nowrap grow muted small">
-                        {positions.length > 1 && (handle === 0 ? 'Min' : 'Max')}
+                        {handles.length > 1 && (handle === 0 ? 'Min' : 'Max')}
                         <input
                             type="range"
-                            aria-label={`${label} (${positions.length === 1 ? 'slider' : handle === 0 ? 'minimum' : 'maximum'})`}
-                            aria-valuetext={shown}
+                            aria-label={`${label} (${handles.length === 1 ? 'slider' : handle === 0 ? 'minimum' : 'maximum'})`}
+                            aria-valuetext={value}
                             min={0}
-                            max={notches}
-                            value={
-                                slid?.handle === handle && slid.text === shown
-                                    ? slid.notch
-                                    : Math.round(position * notches)
-                            }
+                            max={stops.length - 1}
+                            value={stops.filter((other) => other <= stop).length - 1}
                             onInput={(event) => {
-                                slide(handle, event.currentTarget.valueAsNumber, true);
+                                slide(handle, stops[event.currentTarget.valueAsNumber]);
                             }}
-                            onChange={(event) => {
-                                slide(handle, event.currentTarget.valueAsNumber, false);
-                            }}
+                            onChange={release}
+                            onPointerUp={release}
                         />
                     </label>
                 ))}
             </div>
+            {setting.ownValues && <p class="small">{setting.ownValues}</p>}
             <p id={`${id}-help`} class="muted small">
                 {description?.length ? description : setting.help}
             </p>

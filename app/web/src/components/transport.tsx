@@ -4,6 +4,7 @@ import { useEffect } from 'preact/hooks';
 import type { Command, Stage } from '../protocol';
 import { useStore } from '../store';
 import { Cached, Contained } from './cached';
+import { HistoryButton } from './command_button';
 import { Icon, IconButton, type IconName } from './icon';
 
 /** Long text is cut off until it has the focus. While the run plays, it is not read aloud. */
@@ -66,7 +67,7 @@ export function Transport({ stage }: { stage: Stage }) {
     const position = `Step ${stage.step} · ${stage.time}`;
     return (
         <div class="transport" role="group" aria-label="Playback">
-            <Cached by={[stage.step === 0, stage.isPlaying]}>
+            <Cached by={[stage.step === 0, stage.isPlaying, stage.canUndo]}>
                 {control('start', 'Go to start', { call: 'seek', step: 0 }, stage.step === 0)}
                 {control('back', 'Step back', { call: 'stepBack' }, stage.step === 0)}
                 {control(stage.isPlaying ? 'pause' : 'play', stage.isPlaying ? 'Pause' : 'Play', {
@@ -82,6 +83,7 @@ export function Transport({ stage }: { stage: Stage }) {
                     Step
                     <Icon name="forward" />
                 </button>
+                <HistoryButton call="undo" isEnabled={stage.canUndo} />
             </Cached>
             <Contained class="timeline">
                 <div class="track">

@@ -167,7 +167,7 @@ export function LessonPage({ page }: { page: Page }) {
                 </div>
                 {stage && (
                     <section class="stage" aria-label="Simulation">
-                        <Diagram hasActions={page.goal !== undefined}>
+                        <Diagram hasActions={isInteractive}>
                             <Narration stage={stage} />
                             <span class="narrow-only">
                                 <IconButton

@@ -1,23 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // "Break a rule" and "Find the failure".
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { startWorker } from '../assets';
 import { Dialog } from '../components/dialog';
 import type { SandboxView, SearchOptions, ViolationResult } from '../protocol';
 import { navigate, runLink } from '../routes';
 import { useStore } from '../store';
-import type { WorkerReply, WorkerRequest } from '../worker';
+import { searchInBackground } from './background_search';
 
 function FailureSearch({ defaults }: { defaults: SearchOptions }) {
     const store = useStore();
     const [options, setOptions] = useState(defaults);
     const [progress, setProgress] = useState<string | null>(null);
     const [message, setMessage] = useState('');
-    const worker = useRef<Worker | null>(null);
-    useEffect(() => () => worker.current?.terminate(), []);
+    const cancel = useRef<(() => void) | null>(null);
+    useEffect(() => () => cancel.current?.(), []);
 
     const finish = async ({ message, script }: ViolationResult) => {
-        worker.current?.terminate();
+        cancel.current?.();
         setProgress(null);
         setMessage(message);
         const link = script && (await runLink(script));
@@ -25,19 +24,11 @@ function FailureSearch({ defaults }: { defaults: SearchOptions }) {
     };
     const start = () => {
         setMessage('');
-        setProgress('Starting…');
-        worker.current = startWorker();
-        worker.current.onmessage = ({ data }: MessageEvent<WorkerReply>) => {
-            if ('progress' in data) setProgress(data.progress);
-            else void finish(data.result);
-        };
-        worker.current.onerror = () =>
-            void finish({ message: 'The search could not start. Reload the page and try again.' });
-        const request: WorkerRequest = {
-            code: store.code,
-            search: { script: options.script, limits: options.limits },
-        };
-        worker.current.postMessage(request);
+        cancel.current = searchInBackground(store.code, 'findViolation', options, {
+            onProgress: setProgress,
+            onResult: (result) => void finish(result),
+            onError: (message) => void finish({ message }),
+        });
     };
     const setLimit = (kind: string, count: number) => {
         setOptions({

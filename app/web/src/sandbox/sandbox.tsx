@@ -8,11 +8,12 @@ import { CopyField } from '../components/share';
 import { Header } from '../components/shell';
 import { Narration, Transport } from '../components/transport';
 import type { SandboxView } from '../protocol';
-import { absolute, links, navigate, runLink, showInAddressBar } from '../routes';
+import { absolute, links, navigate, runLink, SET_UP, showInAddressBar } from '../routes';
 import { type Store, useStore } from '../store';
 import { FlawsDialog } from './flaws';
 import { SidePanel } from './panels';
 import { downloadRun } from './run_file';
+import { ModeSwitch, SetUpFooter, SetUpTools } from './set_up';
 
 // Writing a link replays the whole run, so longer runs wait for a pause, or for Share.
 const MAX_STEPS_WHILE_PLAYING = 2000;
@@ -23,7 +24,7 @@ async function linkTo(view: SandboxView, store: Store): Promise<string | null> {
     const isAtStart = view.isUnchanged && view.stage.step === 0;
     return isAtStart
         ? links.sandbox(view.topic, view.scenario)
-        : runLink(store.query('script', {}));
+        : runLink(store.query('script', {}), view.setUp ? SET_UP : '');
 }
 
 /**
@@ -34,9 +35,10 @@ function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): boolean {
     const store = useStore();
     // Once a run has been too large for a link, it is not written again until it is shorter.
     const [maxSteps, setMaxSteps] = useState(MAX_STEPS_IN_ADDRESS_BAR);
-    const { isPlaying, steps } = view.stage;
+    const { isPlaying, steps } = view.setUp ? { isPlaying: false, steps: 0 } : view.stage;
+    // After Cancel or Undo, the address bar may still hold what was discarded.
     const isDue =
-        !view.isUnchanged &&
+        (!view.isUnchanged || location.hash.includes('/run/')) &&
         steps <= Math.min(maxSteps, isPlaying ? MAX_STEPS_WHILE_PLAYING : Infinity);
     const pausedView = isPlaying ? null : view;
     useLayoutEffect(() => {
@@ -89,8 +91,10 @@ function ShareDialog({ view, link, onClose }: ShareDialogProps) {
                 {link && frame ? (
                     <>
                         <p>
-                            The link contains the whole run, and opens at the current step. Nothing
-                            is uploaded.
+                            {view.setUp
+                                ? 'The link contains this starting state, and opens in Set up.'
+                                : 'The link contains the whole run, and opens at the current step.'}{' '}
+                            Nothing is uploaded.
                         </p>
                         <CopyField label="Link" text={absolute(link)} />
                         <CopyField label="HTML to embed it in a page" text={frame} />
@@ -123,7 +127,7 @@ function Actions({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean 
         navigate(isEmbedded ? links.embedded(link) : link);
     };
     return (
-        <div class="actions" role="group" aria-label="Actions">
+        <>
             {view.scenarios.length > 0 && (
                 <button
                     type="button"
@@ -211,7 +215,7 @@ function Actions({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean 
                 </Dialog>
             )}
             {opened === 'flaws' && <FlawsDialog flaws={flaws} onClose={close} />}
-        </div>
+        </>
     );
 }
 
@@ -233,11 +237,12 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
         store.send({ call: 'tab', name: 'invariants' });
         document.getElementById('tab-invariants')?.focus();
     };
-    const status = (
+    const status = view.status.text && (
         <button
             type="button"
             class={`status quiet ${view.status.isViolated ? 'wrong' : 'right'}`}
             aria-label={view.status.text}
+            disabled={view.setUp !== undefined}
             onClick={showInvariants}
         >
             <span class="badge">
@@ -266,6 +271,7 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
                         view.fileName,
                         view.title,
                         view.status,
+                        !view.setUp,
                         store.revision,
                         store.storage.problem,
                         store.platform?.summary,
@@ -286,20 +292,45 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
                     <DownloadButton view={view} kind="link" />
                 </p>
             )}
-            <main class="sandbox">
+            <main class={view.setUp ? 'sandbox set-up' : 'sandbox'}>
                 <h1 class="unseen">{view.title} sandbox</h1>
                 <section class="stage" aria-label="Simulation">
                     <Cached
-                        by={[view.actions, view.flaws, view.scenario, view.branches, view.branch]}
+                        by={[
+                            view.actions,
+                            view.flaws,
+                            view.scenario,
+                            view.branches,
+                            view.branch,
+                            view.canSetUp,
+                            view.setUp,
+                        ]}
                     >
-                        <Actions view={view} isEmbedded={isEmbedded} />
+                        <div class="actions" role="group" aria-label="Actions">
+                            {view.canSetUp && <ModeSwitch isSetUp={view.setUp !== undefined} />}
+                            {view.setUp ? (
+                                <SetUpTools setUp={view.setUp} />
+                            ) : (
+                                <Actions view={view} isEmbedded={isEmbedded} />
+                            )}
+                        </div>
                     </Cached>
                     <Diagram hasActions>
-                        <Narration stage={view.stage} />
+                        {view.setUp ? (
+                            <p class="muted small grow">{view.setUp.hint}</p>
+                        ) : (
+                            <Narration stage={view.stage} />
+                        )}
                     </Diagram>
-                    <Transport stage={view.stage} />
+                    {view.setUp ? (
+                        <SetUpFooter setUp={view.setUp} />
+                    ) : (
+                        <Transport stage={view.stage} />
+                    )}
                 </section>
-                <SidePanel view={view} isOpen={isPanelOpen} onOpenChange={setPanelOpen} />
+                {!view.setUp && (
+                    <SidePanel view={view} isOpen={isPanelOpen} onOpenChange={setPanelOpen} />
+                )}
             </main>
             {shared && (
                 <ShareDialog

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The JSON of the open form, and the menus that ask for an action's target.
+#pragma once
+
+#include "session/target_picker.h"
+#include "web/engine/stage.h"
+
+namespace lockstep::web {
+
+Json formJson(const session::OpenForm& open);
+
+// These act at once if there is nothing to choose.
+void askForTarget(Stage& stage, const session::TargetPicker& picker);
+void askForTarget(Stage& stage, const session::SandboxAction& action);
+
+}  // namespace lockstep::web

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "web/engine/set_up.h"
+
+namespace lockstep::web {
+
+namespace {
+
+constexpr std::array reachVerdicts{"yes", "no", "notFound"};
+
+Json reachAnswerJson(const session::ReachAnswer& answer) {
+    return {{"verdict", reachVerdicts.at(static_cast<std::size_t>(answer.verdict))},
+            {"title", answer.title},
+            {"explanation", answer.explanation},
+            {"script", answer.script}};
+}
+
+session::ReachAnswer readReachAnswer(const Json& json) {
+    using Verdict = session::ReachAnswer::Verdict;
+    session::ReachAnswer answer{Verdict::notFound, json.at("title"), json.at("explanation"),
+                                json.at("script")};
+    for (std::size_t i = 0; i < reachVerdicts.size(); ++i)
+        if (json.at("verdict") == reachVerdicts[i]) answer.verdict = static_cast<Verdict>(i);
+    return answer;
+}
+
+}  // namespace
+
+SetUpMode::SetUpMode(Stage& stage, Commands& commands) : stage_(stage) {
+    session::SetUpController& setUp = stage.setUp;
+    commands["openSetUp"] = [this](const Json&) { open(); };
+    commands["cancelSetUp"] = [&setUp](const Json&) { setUp.cancel(); };
+    commands["runFromHere"] = [&setUp](const Json&) { setUp.runFromHere(); };
+    commands["startFrom"] = [&setUp](const Json& request) { setUp.startFrom(request.at("index")); };
+    commands["redo"] = [&setUp](const Json&) { setUp.redo(); };
+    commands["ask"] = [this](const Json&) { question_ = stage_.setUp.ask(); };
+    commands["finishSearch"] = [&setUp](const Json& request) {
+        setUp.finishSearch(readReachAnswer(request));
+    };
+    commands["cancelSearch"] = [&setUp](const Json&) { setUp.cancelSearch(); };
+    commands["showFoundRun"] = [&setUp](const Json&) { setUp.showFoundRun(); };
+}
+
+void SetUpMode::open() {
+    if (stage_.setUp.canOpen(stage_.topicFigures())) stage_.setUp.open(stage_.topicFigures());
+}
+
+void SetUpMode::addTo(Json& view) const {
+    view["canSetUp"] = stage_.setUp.isOpen() || stage_.setUp.canOpen(stage_.topicFigures());
+    if (!stage_.setUp.isOpen()) return;
+    const session::SetUpView shown = stage_.setUp.view();
+    Json json{{"hint", shown.hint},
+              {"examples", shown.examples},
+              {"canUndo", shown.canUndo},
+              {"canRedo", shown.canRedo},
+              {"canAsk", shown.canAsk}};
+    if (shown.isSearching && question_)
+        json["question"] = {{"header", question_->header}, {"expression", question_->expression}};
+    if (shown.answer) json["answer"] = reachAnswerJson(*shown.answer);
+    view["setUp"] = std::move(json);
+    view["status"] = {{"text", shown.status}, {"isViolated", shown.problems > 0}};
+    view["isUnchanged"] = view["isAsOpened"] = false;
+}
+
+Json searchForState(const Json& question, const Catalog& catalog,
+                    const std::function<void(const std::string&)>& reportProgress) {
+    // The page cancels by terminating the worker.
+    const auto progress = [&](const std::string& line) {
+        reportProgress(line);
+        return true;
+    };
+    return reachAnswerJson(session::answerReach({question.at("header"), question.at("expression")},
+                                                catalog, progress));
+}
+
+}  // namespace lockstep::web

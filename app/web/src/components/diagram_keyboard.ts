@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Moves the keyboard's focus through the diagram's items. The engine draws the focus ring.
+import { useRef, useState } from 'preact/hooks';
+import type { Item } from '../protocol';
+import { useStore } from '../store';
+
+const itemCommands: Partial<Record<string, 'clickItem' | 'itemMenu' | 'renameItem'>> = {
+    Enter: 'clickItem',
+    ContextMenu: 'itemMenu',
+    F2: 'renameItem',
+};
+
+export function useDiagramKeyboard() {
+    const store = useStore();
+    const [focused, setFocused] = useState<(Item & { index: number }) | null>(null);
+    // After Escape, Tab skips the remaining items.
+    const isLeaving = useRef(false);
+
+    const focus = (item?: Item, index = 0) => {
+        if (item ?? focused) store.query('focus', { id: item?.id ?? '' });
+        setFocused(item ? { ...item, index } : null);
+        return item !== undefined;
+    };
+    /** Returns false at either end, unless it wraps around. */
+    const move = (by: number, wraps: boolean) => {
+        const items = store.query('items', {});
+        const at = items.findIndex(({ id }) => id === focused?.id);
+        // If the item has disappeared, the next one has taken its place.
+        const next = at >= 0 ? at + by : (focused?.index ?? 0) + Math.min(by, 0);
+        const index = wraps ? (next + items.length) % items.length : next;
+        return focus(items[index], index);
+    };
+    const onKeyDown = (event: KeyboardEvent) => {
+        const { key, shiftKey } = event;
+        const call = itemCommands[key === 'F10' && shiftKey ? 'ContextMenu' : key];
+        if (key === 'Escape') {
+            isLeaving.current = true;
+            focus();
+        } else if (key === 'Tab') {
+            if (!isLeaving.current && move(shiftKey ? -1 : 1, false)) event.preventDefault();
+        } else if (key === 'ArrowDown' || key === 'ArrowUp') {
+            event.preventDefault();
+            isLeaving.current = false;
+            move(key === 'ArrowUp' ? -1 : 1, true);
+        } else if (call) {
+            event.preventDefault();
+            store.send(focused ? { call, id: focused.id } : { call: 'itemMenu', id: '' });
+        }
+    };
+    const reset = () => {
+        isLeaving.current = false;
+        // The focus comes back to the item when its form closes.
+        if (!store.form) focus();
+    };
+    return { focused, handlers: { onKeyDown, onBlur: reset, onPointerDown: reset } };
+}

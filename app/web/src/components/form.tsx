@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The form that the engine has open: a menu, a popup with fields, or one field on top of its item.
+import { Fragment } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Form, FormField } from '../protocol';
+import { useStore } from '../store';
+import { pointerAt, toScreen } from './diagram_pointer';
+import { Dialog, MenuEntry } from './dialog';
+import { ChoiceButtons, Field, StepButton, TextInput } from './form_field';
+import { IconButton } from './icon';
+import { caseClass } from './letter_case';
+
+const MARGIN = 6;
+const FIELD = { numberWidth: 52, textWidth: 132, maxWidth: 260, height: 36, maxHeight: 48 };
+
+const clamp = (value: number, min: number, max: number) => Math.max(min, Math.min(value, max));
+
+function FormError({ error }: { error: string }) {
+    return error ? (
+        <p class={`bad small ${caseClass(error)}`} role="alert">
+            {error}
+        </p>
+    ) : null;
+}
+
+/** Centers the field on its item, and puts the buttons below it, or above it if they do not fit. */
+function placeOver(anchor: DOMRect, input: HTMLElement, tools: HTMLElement, isNumber: boolean) {
+    const width = clamp(
+        anchor.width,
+        isNumber ? FIELD.numberWidth : FIELD.textWidth,
+        FIELD.maxWidth,
+    );
+    const height = clamp(anchor.height, FIELD.height, FIELD.maxHeight);
+    const leftFor = (size: number) =>
+        `${clamp(anchor.x + (anchor.width - size) / 2, MARGIN, innerWidth - size - MARGIN)}px`;
+    const top = clamp(anchor.y + (anchor.height - height) / 2, MARGIN, innerHeight - height);
+    Object.assign(input.style, {
+        left: leftFor(width),
+        top: `${top}px`,
+        width: `${width}px`,
+        height: `${height}px`,
+    });
+    const below = top + height + MARGIN;
+    tools.style.left = leftFor(tools.offsetWidth);
+    tools.style.top = `${below + tools.offsetHeight < innerHeight ? below : top - MARGIN - tools.offsetHeight}px`;
+}
+
+function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor: DOMRect }) {
+    const store = useStore();
+    const { send } = store;
+    const ref = useRef<HTMLDialogElement>(null);
+    const tools = useRef<HTMLDivElement>(null);
+    const isPressedOutside = useRef(false);
+    const isNumber = field.kind === 'number';
+    useLayoutEffect(() => {
+        const dialog = ref.current;
+        dialog?.showModal();
+        // The buttons are enough for a number, and an on-screen keyboard would cover them.
+        if (isNumber && matchMedia('(pointer: coarse)').matches) tools.current?.focus();
+        return () => dialog?.close();
+    }, [isNumber]);
+    useLayoutEffect(() => {
+        const input = ref.current?.querySelector('input');
+        if (input && tools.current) placeOver(anchor, input, tools.current, isNumber);
+    });
+    const props = {
+        field: { ...field, label: field.label || form.title },
+        onChange: (value: string) => {
+            send({ call: 'setField', form: form.id, index: 0, value, isDragging: false });
+        },
+    };
+    const onKeyDown = (event: KeyboardEvent) => {
+        if (!(event.target instanceof HTMLInputElement) || event.isComposing) return;
+        if (event.key === 'Enter') send({ call: 'submitForm' });
+        else if (event.key === 'Tab')
+            send({ call: 'submitAndMove', direction: event.shiftKey ? -1 : 1 });
+        else if (event.key === 'ArrowDown') tools.current?.querySelector('button')?.focus();
+        else return;
+        event.preventDefault();
+    };
+    const onClick = (event: MouseEvent) => {
+        if (event.target !== ref.current || !isPressedOutside.current) return;
+        send({ call: form.error ? 'closeForm' : 'submitForm' });
+        // As in a spreadsheet, the same click opens another cell.
+        const picture = store.diagrams.get(0)?.picture;
+        if (store.form || !picture) return;
+        const at = pointerAt(picture, event);
+        if (store.query('hover', { slot: 0, at })?.cursor !== 'text') return;
+        store.query('press', at);
+        send({ call: 'release', ...at });
+    };
+    return (
+        <dialog
+            ref={ref}
+            class="in-place"
+            aria-label={form.title || field.label}
+            onKeyDown={onKeyDown}
+            onClick={onClick}
+            onPointerDown={(event) => {
+                isPressedOutside.current = event.target === ref.current;
+            }}
+            onCancel={() => {
+                send({ call: 'closeForm' });
+            }}
+        >
+            <TextInput {...props} />
+            <div ref={tools} class="chips" tabIndex={-1}>
+                <FormError error={form.error} />
+                {field.choices.length > 0 && <ChoiceButtons {...props} kind="chips" />}
+                {form.buttons.map(({ label, refusal }, index) => (
+                    <button
+                        type="button"
+                        key={index}
+                        disabled={refusal !== ''}
+                        title={refusal}
+                        onClick={() => {
+                            send({ call: 'pressButton', index });
+                        }}
+                    >
+                        {label}
+                    </button>
+                ))}
+                <span class="stepper">
+                    {isNumber && <StepButton {...props} by={-1} />}
+                    {isNumber && <StepButton {...props} by={1} />}
+                    <IconButton
+                        icon="check"
+                        label="Done"
+                        onClick={() => {
+                            send({ call: 'submitForm' });
+                        }}
+                    />
+                </span>
+            </div>
+        </dialog>
+    );
+}
+
+export function FormView({ form }: { form: Form }) {
+    const store = useStore();
+    const { send } = store;
+    const picture = store.diagrams.get(0)?.picture;
+    const anchor = picture && form.anchor && toScreen(picture, form.anchor);
+    const [first] = form.fields;
+    if (form.style === 'inPlace' && anchor && (first?.kind === 'text' || first?.kind === 'number'))
+        return <InPlace form={form} field={first} anchor={anchor} />;
+    const isLive = form.style === 'live';
+    const close = () => {
+        // Leaving a field applies what was typed in it.
+        if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur();
+        send({ call: 'closeForm' });
+    };
+    return (
+        <Dialog title={form.title} isPopup anchor={anchor} onClose={close}>
+            <form
+                class={`form stack ${first ? '' : 'menu'}`}
+                onSubmit={(event) => {
+                    event.preventDefault();
+                    if (!isLive) send({ call: 'submitForm' });
+                }}
+            >
+                {form.details.length > 0 && (
+                    <dl>
+                        {form.details.map(([name, value], index) => (
+                            <Fragment key={index}>
+                                <dt hidden={!name}>{name}</dt>
+                                <dd>{value}</dd>
+                            </Fragment>
+                        ))}
+                    </dl>
+                )}
+                {form.fields.map((field, index) => (
+                    <Field
+                        key={index}
+                        field={field}
+                        isLive={isLive}
+                        onChange={(value, isDragging = false) => {
+                            send({ call: 'setField', form: form.id, index, value, isDragging });
+                        }}
+                    />
+                ))}
+                <FormError error={form.error} />
+                {form.submitLabel && !isLive && <button class="primary">{form.submitLabel}</button>}
+                {form.buttons.length > 0 && (
+                    <div>
+                        {form.buttons.map(({ label, refusal, startsGroup }, index) => (
+                            <Fragment key={index}>
+                                {(index > 0
+                                    ? startsGroup
+                                    : form.fields.length + form.details.length > 0) && <hr />}
+                                <MenuEntry
+                                    label={label}
+                                    detail={refusal}
+                                    isDisabled={refusal !== ''}
+                                    onClick={() => {
+                                        send({ call: 'pressButton', index });
+                                    }}
+                                />
+                            </Fragment>
+                        ))}
+                    </div>
+                )}
+            </form>
+        </Dialog>
+    );
+}
