@@ -52,7 +52,7 @@ void PageController::open(PageOwner& owner, std::shared_ptr<const ShelfLesson> l
     guardSeconds_ = 0;
     ++screenId_;
     changed.notify(Change::page);
-    simulation_.diagram.formGuide = [this, alive = std::weak_ptr(alive_)] {
+    simulation_.diagram.formGuide = [this, alive = std::weak_ptr(lifetime_.token)] {
         if (alive.expired() || screen() != Screen::goal || !isHere()) return FormGuide{};
         return guideForGoal(lesson_->lesson, taskKey(), simulation_.run.timeline());
     };

@@ -176,7 +176,6 @@ private:
     std::size_t comparisonsShown_ = 0;
     double guardSeconds_ = 0;
     bool isBusy_ = false;
-    std::shared_ptr<char> alive_ = std::make_shared<char>();  // the diagram may outlive the page
     Lifetime lifetime_;
 };
 

@@ -123,14 +123,14 @@ std::string cannotGiveUp(const World& world, const Action& action) {
                : "";
 }
 
-const std::vector<VerbArgument> ofMessage{
+const std::vector<VerbArgument> takesMessage{
     {"N", Argument::number,
      [](Inputs& in) { in.id("Message", in.world<World>().asked); }}};
-const std::vector<VerbArgument> ofCall{
+const std::vector<VerbArgument> takesCall{
     {"N", Argument::number,
      [](Inputs& in) { in.id("Call", in.world<World>().asked); }}};
 // A message can be poisoned before it is sent.
-const std::vector<VerbArgument> ofAnyMessage{
+const std::vector<VerbArgument> takesAnyMessage{
     {"N", Argument::number, [](Inputs& in) {
          const auto& world = in.world<World>();
          Number next = world.asked + 1;
@@ -138,13 +138,13 @@ const std::vector<VerbArgument> ofAnyMessage{
              ++next;
          in.number("Message number", 1, mostNumber, next);
      }}};
-const std::vector<VerbArgument> ofPoisoned{
+const std::vector<VerbArgument> takesPoisoned{
     {"N", Argument::number, [](Inputs& in) {
          Input& message = in.choice("Message");
          for (const Number one : in.world<World>().poisoned)
              message.values.push_back(std::to_string(one));
      }}};
-const std::vector<VerbArgument> ofKey{
+const std::vector<VerbArgument> takesKey{
     {"KEY", Argument::optionalWord,
      [](Inputs& in) { in.key("Key", "k1").isOptional = true; }}};
 
@@ -158,16 +158,16 @@ void startArrivals(World& world) {
 std::vector<DeclaredVerb<World>> verbs() {
     const std::vector<VerbArgument> consumer{{"W", Argument::server}};
     return {
-        {QueueVerb::publish, "publish", ofKey, "Send a message",
+        {QueueVerb::publish, "publish", takesKey, "Send a message",
          "Sends a request as a message to the queue, as a call to the first "
          "service, or as both, depending on the style setting.",
          [](World& world, const Action& action, const Playing& playing) {
              ask(world, symbolOf(action.n), false, playing);
          }},
-        {QueueVerb::poison, "poison", ofAnyMessage, "Poison a message…",
+        {QueueVerb::poison, "poison", takesAnyMessage, "Poison a message…",
          "Makes every attempt to process message or call N fail.", poison,
          cannotPoison},
-        {QueueVerb::cure, "cure", ofPoisoned, "Fix a poison message…",
+        {QueueVerb::cure, "cure", takesPoisoned, "Fix a poison message…",
          "Fixes the bug that makes message or call N fail.", cure, cannotCure},
         {QueueVerb::redrive,
          "redrive",
@@ -194,7 +194,8 @@ std::vector<DeclaredVerb<World>> verbs() {
              acknowledge(world, action.a, playing);
          },
          cannotAcknowledge},
-        {QueueVerb::show, "expire", ofMessage, "Expire a visibility timeout…",
+        {QueueVerb::show, "expire", takesMessage,
+         "Expire a visibility timeout…",
          "Makes an in-flight message available for redelivery.",
          [](World& world, const Action& action, const Playing& playing) {
              show(world, action.n, playing);
@@ -204,7 +205,7 @@ std::vector<DeclaredVerb<World>> verbs() {
                         ? ""
                         : "that message is not in flight";
          }},
-        {QueueVerb::turnAway, "leave", ofMessage,
+        {QueueVerb::turnAway, "leave", takesMessage,
          "Time out a blocked producer…",
          "Makes the producer of message N stop waiting for room in the queue.",
          [](World& world, const Action& action, const Playing& playing) {
@@ -215,14 +216,14 @@ std::vector<DeclaredVerb<World>> verbs() {
                         ? ""
                         : "the producer of that message is not blocked";
          }},
-        {QueueVerb::callOn, "call-on", ofCall, "Advance a call…",
+        {QueueVerb::callOn, "call-on", takesCall, "Advance a call…",
          "Makes the service that is processing call N finish, and then call "
          "the next service or respond.",
          [](World& world, const Action& action, const Playing& playing) {
              callOn(world, callOf(world, action), playing);
          },
          cannotCallOn},
-        {QueueVerb::giveUp, "give-up", ofCall, "Time out a call…",
+        {QueueVerb::giveUp, "give-up", takesCall, "Time out a call…",
          "Makes the client stop waiting for a response to call N.",
          [](World& world, const Action& action, const Playing& playing) {
              giveUp(world, callOf(world, action), playing);
