@@ -6,12 +6,16 @@ endif()
 lockstep_folders_with(LOCKSTEP_FIGURE_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}" CMakeLists.txt)
 
 add_library(lockstep_figures_catalog STATIC caption.cpp catalog.cpp chart.cpp legend.cpp
-  emphasis.cpp graph.cpp panel_layout.cpp view.cpp
-  marks.cpp names.cpp packets.cpp plain.cpp
+  emphasis.cpp graph.cpp header_edits.cpp panel_layout.cpp view.cpp
+  marks.cpp names.cpp packets.cpp plain.cpp widgets.cpp
   sequence.cpp sequence_layout.cpp sequence_marks.cpp sequence_reader.cpp)
 target_sources(lockstep_figures_catalog PRIVATE graph_layout.cpp graph_traffic.cpp node_graph.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
   PRIVATE lockstep_table)
+
+# What the controllers draw on top of a figure.
+add_library(lockstep_figures_overlays STATIC drag_marks.cpp free_spot.cpp problem_card.cpp)
+target_link_libraries(lockstep_figures_overlays PUBLIC lockstep_figures_catalog)
 
 add_library(lockstep_figures_tables STATIC axis.cpp card.cpp count.cpp table.cpp tokens.cpp)
 target_link_libraries(lockstep_figures_tables PUBLIC lockstep_figures_catalog)

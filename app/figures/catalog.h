@@ -3,31 +3,17 @@
 // lockstep::figures::<topic>::addTo(catalog) for each.
 #pragma once
 
-#include <cstdint>
 #include <functional>
 #include <string>
 #include <vector>
 
 #include "drawing/figure.h"
 #include "figures/chart.h"
+#include "figures/editor.h"
 #include "figures/panel.h"
 #include "kernel/moment.h"
 
 namespace lockstep::figures {
-
-// What was done to a diagram through time, with the mouse or by key.
-struct Gesture {
-    enum class Kind : std::uint8_t {
-        click,  // on a mark
-        pull,   // from a mark to another
-        line,   // drawn across the diagram, along the path
-        cut,    // behind an event
-    };
-    Kind kind{};
-    drawing::ItemId mark = {};
-    drawing::ItemId to = {};
-    std::vector<drawing::Point> path = {};
-};
 
 struct TopicFigures {
     std::string topic;
@@ -43,9 +29,6 @@ struct TopicFigures {
     // The topic in a few shapes without a word, to be recognised on a card: 120 wide and 76 high
     // around the mark's place.
     std::function<void(drawing::Mark&)> emblem = {};
-    // Only of a diagram through time: the action that a gesture in it means, in the words of the
-    // script language. Empty: what it means in every picture.
-    std::function<std::string(const AnyWorld&, const drawing::Figure&, const Gesture&)> act = {};
     // How fast it is played at first: simulated seconds for each one that passes here.
     double pace = 0.01;
     // Whether the run replays data from another program rather than a simulation. The window then
@@ -54,6 +37,7 @@ struct TopicFigures {
     // Facts that parts reveal as plain state, such as a server's role. Unlike results, they stay
     // visible during a question unless it hides them by name.
     std::vector<std::string> stateFacts = {};
+    TopicEditor editor = {};
 };
 
 // Whether the run's first step uses one of a topic's verbs.

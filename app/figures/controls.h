@@ -47,6 +47,9 @@ struct Control {
     std::function<void(Form&)> extendMenu = {};
     // Enter opens the menu instead, because the click depends on the pointer's position.
     bool needsPosition = false;
+    // The in-place form that Tab opens here, if a click does something else.
+    std::function<Form()> tabForm = {};
+    drawing::ItemId destination = {};  // highlighted during a drag
 };
 
 struct Controls {
@@ -58,6 +61,8 @@ struct Controls {
     double scale = 1;  // set by buildFigure()
     // False in a goal, where buttons that would change the script header are not drawn.
     bool canChangeHeader = true;
+    // A free area for the card that explains problems in Set up. By default, the card gets a strip.
+    drawing::Rect problemArea = {};
 
     Control& operator[](const drawing::ItemId& item) { return items[item.key()]; }
 };

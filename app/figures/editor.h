@@ -19,12 +19,15 @@ struct StateProblem {
     std::string explanation;
     std::vector<drawing::ItemId> items = {};  // to mark in the diagram
     Edit fix = {};                            // its summary labels a button
+    bool isWarning = false;                   // the state is possible, but probably a mistake
 };
 
 // The question behind "Can this happen?".
 struct ReachTarget {
     Scenario start;
     std::string expression;  // as for `lockstep explore --reach`
+    // A run that reaches the state, if the topic can construct one without a search.
+    std::string script = {};
 };
 
 struct TopicEditor {
@@ -39,6 +42,9 @@ struct TopicEditor {
     // Replace the functions of the same names in figures/header_edits.h.
     std::function<void(Scenario&)> addNode = {};
     std::function<void(Scenario&, const std::string& name)> removeNode = {};
+    std::string addLabel = "Add a server";
+    // The setting that adds and removes nodes, if one can do so during a run.
+    std::string countSetting = {};
 };
 
 }  // namespace lockstep::figures

@@ -6,6 +6,7 @@
 #include "drawing/spoilers.h"
 #include "drawing/transform.h"
 #include "figures/caption.h"
+#include "figures/controls.h"
 #include "figures/panel_layout.h"
 #include "kernel/timeline.h"
 
@@ -85,6 +86,10 @@ public:
 
 private:
     drawing::Figure draw(const PanelLayout& layout) const {
+        if (Controls* controls = view_.state.controls) {
+            controls->areas.clear();  // of an earlier layout
+            controls->scale = layout.scale;
+        }
         drawing::Figure figure;
         figure.size = {view_.size.width / layout.scale, view_.size.height / layout.scale};
         figure.time = moment_.time.count();

@@ -16,6 +16,7 @@
 
 namespace lockstep::session {
 
+struct FormGuide;
 struct Simulation;
 
 struct OpenForm {
@@ -24,6 +25,7 @@ struct OpenForm {
     std::optional<drawing::Rect> anchor;
     std::string error;
     std::size_t id = 0;  // stays the same while only the values and the error change
+    std::string item = {};
 };
 
 // Points are in the figure's coordinates, and items are the keys of marks.
@@ -46,7 +48,7 @@ public:
                                                  figures::View view);
     // The marks of that figure that the keyboard can reach, in order.
     std::vector<const drawing::Mark*> focusableMarks() const;
-    // False while a lesson does not let the learner act.
+    // False while a lesson's question is open.
     bool isInteractive() const;
 
     // --- The pointer. `slop` is how far from a mark still counts, which is more for a finger.
@@ -65,11 +67,17 @@ public:
     void openMenu(const std::string& item, std::optional<drawing::Point> at = {},
                   const std::vector<std::string>& selectedServers = {});
     void rename(const std::string& item);
+    // A cell has an in-place form, which typing on it or Tab opens.
+    bool isCell(const std::string& item) const;
+    void editCell(const std::string& item);
 
     // --- Buttons outside the diagram.
     // Acts, first asking for any open arguments. For a partition, it asks for the sides.
     void perform(const Offer& offer);
     void respond(const figures::Response& response);
+    // Takes back the last edit, including a change to the header. Without one, it steps back.
+    void undo();
+    bool canUndo() const;
 
     // --- The form. Null if none is open.
     const OpenForm* form() const;
@@ -83,6 +91,25 @@ public:
 
     Notifier<DiagramController> figureChanged;  // without a move of the run; call build() again
     Notifier<DiagramController> formChanged;
+    Notifier<DiagramController> aboutToInteract;  // before a click, drag or menu reads the run
+    std::function<FormGuide()> formGuide;         // may be empty
+
+private:
+    struct State;
+
+    void beginInteraction();
+    void resumeIfIdle();
+    void noticeChange(bool isReplaced);
+    // `item` is empty for a form that belongs to a point or to a button.
+    void respondAt(const figures::Response& response, const std::string& item,
+                   std::optional<drawing::Rect> anchor);
+    void clearPreview();
+    void dismissForm();
+    // Returns false after an error, which the form then shows.
+    bool commitForm(bool isDragging = false);
+
+    Simulation& simulation_;
+    std::unique_ptr<State> state_;
 };
 
 }  // namespace lockstep::session

@@ -2,70 +2,175 @@
 #include "session/item_menu.h"
 
 #include <algorithm>
-#include <cctype>
-#include <iterator>
-#include <sstream>
+#include <utility>
 
 #include "base/message.h"
 #include "base/text.h"
-#include "script/action_text.h"
+#include "figures/header_edits.h"
+#include "figures/packets.h"
+#include "session/node_edits.h"
+#include "session/own_settings.h"
+#include "session/sandbox_settings.h"
 
 namespace lockstep::session {
-
 namespace {
 
-std::string messageTitle(MessageId id, const Timeline& timeline) {
-    const Setup& setup = timeline.setup();
-    std::string title;
-    timeline.world().visitMessages([&](const MessageView& message) {
-        if (message.id != id) return;
-        title = text::message("{kind}, {from} → {to}", {{"kind", message.kind},
-                                                        {"from", setup.name(message.from)},
-                                                        {"to", setup.name(message.to)}});
-        for (const auto& [name, value] : message.fields)
-            title += '\n' + name + ' ' + value;
-    });
-    return title;
-}
+class MenuBuilder {
+public:
+    MenuBuilder(const DiagramScene& scene, const MenuContext& context)
+        : scene_(scene), context_(context), timeline_(*scene.timeline), world_(timeline_.world()) {}
 
-// Describes one argument, given the name or example that the help shows for it.
-std::string describeArgument(Argument kind, const std::string& name) {
-    if (kind == Argument::duration)
-        return text::message("duration, such as {example}", {{"example", name}});
-    if (kind == Argument::server) return "server";
-    if (name == "MS") return "time in ms";
-    if (name == "N" || name == "M") return "number";
-    const bool isExample = std::any_of(name.begin(), name.end(), [](unsigned char c) {
-        return std::islower(c) || std::isdigit(c);
-    });
-    if (isExample && name.find('|') == std::string::npos)
-        return text::message("for example, {example}", {{"example", name}});
-    std::string description;
-    for (const unsigned char c : name)
-        description += c == '|' ? " or " : std::string(1, static_cast<char>(std::tolower(c)));
-    return description;
-}
-
-std::string placeholderFor(const VerbSpec& verb, const Offer& offer) {
-    std::string arguments = verb.arguments;
-    std::erase_if(arguments, [](char c) { return c == '[' || c == ']'; });
-    std::istringstream stream(arguments);
-    std::vector<std::string> names(std::istream_iterator<std::string>(stream), {});
-    names.resize(std::max(names.size(), verb.shape.size()));
-    std::vector<std::string> descriptions;
-    for (const std::size_t open : offer.open) {
-        // The last argument can span several words, as in "3 s".
-        const auto first = names.begin() + static_cast<std::ptrdiff_t>(open);
-        const std::vector<std::string> words(
-            first, open + 1 == verb.shape.size() ? names.end() : first + 1);
-        descriptions.push_back(describeArgument(verb.shape[open], text::join(words, " ")));
+    figures::Form build(const drawing::Mark& mark, const figures::Control& control) {
+        using Kind = MarkMeaning::Kind;
+        const MarkMeaning meaning = meaningOf(mark.id, world_.setup());
+        const bool isBackground = !hasMenu(scene_, mark);
+        const bool isNode = mark.id.kind() == "server";
+        const std::string name(mark.id.name());
+        menu_.title = isNode ? world_.setup().label(name) : "Actions";
+        if (isNode && !scene_.isSetUp) addState(mark);
+        if (isBackground) {
+            addBackground();
+        } else if (meaning.kind == Kind::server && (isNode || !scene_.isSetUp)) {
+            addServer(meaning.a);
+        } else if (meaning.kind == Kind::link) {
+            addLink(meaning.a, meaning.b);
+        } else if (meaning.kind == Kind::message && !scene_.isSetUp) {
+            addMessage(meaning.message);
+        }
+        if (control.extendMenu) control.extendMenu(menu_);
+        if (isNode && scene_.controls.canChangeHeader) {
+            startsGroup_ = true;
+            add("Rename", figures::showForm(figures::renameForm(world_.setup().scenario, name)));
+            const figures::Edit removal = removeNodeEdit(scene_, name);
+            if (!removal.isEmpty() || !removal.error.empty()) add("Remove", {removal});
+        }
+        return std::move(menu_);
     }
-    std::string placeholder = text::join(descriptions, ", ");
-    if (!placeholder.empty())
-        placeholder[0] =
-            static_cast<char>(std::toupper(static_cast<unsigned char>(placeholder[0])));
-    return placeholder;
-}
+
+private:
+    void addButton(figures::Form::Button button) {
+        button.startsGroup = std::exchange(startsGroup_, false) && !menu_.buttons.empty();
+        menu_.buttons.push_back(std::move(button));
+    }
+
+    void add(const std::string& label, const figures::Response& response) {
+        addButton({label, [response] { return response; }, response.edit.error});
+    }
+
+    figures::Form::Button buttonFor(Offer offer) const {
+        // Finding the slow server can be the task.
+        if (context_.isLesson && offer.action.verb == Verb::slow) offer.refusal.clear();
+        return {offer.label, [respond = context_.respond, offer] { return respond(offer); },
+                offer.refusal};
+    }
+
+    void addOffers(const std::vector<Offer>& offers) {
+        for (const Offer& offer : offers)
+            addButton(buttonFor(offer));
+    }
+
+    // The facts that the topic calls plain state, such as "SERVER.role" and "queue.SERVER".
+    void addState(const drawing::Mark& mark) {
+        constexpr std::size_t maxFacts = 4;
+        constexpr std::size_t maxLength = 32;
+        const std::string node = quotedPart(mark.id.name());
+        for (const std::string& fact : scene_.topic->stateFacts) {
+            if (scene_.hidesFacts || context_.isLesson || menu_.details.size() == maxFacts) break;
+            if (std::count(fact.begin(), fact.end(), '.') != 1) continue;
+            const bool endsWithNode = fact.ends_with(".SERVER");
+            const std::size_t dot = fact.find('.');
+            const std::string name = endsWithNode ? fact.substr(0, dot) : fact.substr(dot + 1);
+            if (name.front() < 'a' || (!endsWithNode && fact.front() >= 'a')) continue;
+            world_.visitFacts(Glob(endsWithNode ? name + '.' + node : node + '.' + name),
+                              [&](std::string_view, const Value& value) {
+                                  if (value.text().size() > maxLength) return;
+                                  menu_.details.emplace_back(labelFromName(name),
+                                                             world_.setup().label(value.text()));
+                              });
+        }
+        if (menu_.details.empty() && !mark.description.empty())
+            menu_.details.emplace_back("", mark.description.text);
+    }
+
+    void addServer(ServerId server) {
+        if (server.index >= world_.serverCount()) return;
+        menu_.title = world_.setup().label(server);
+        if (!scene_.isSetUp) addOffers(offersAtServer(world_, timeline_.topic().info(), server));
+        if (auto form = serverSettingsForm(timeline_, server, scene_.isSetUp))
+            add("Settings…", figures::showForm(std::move(*form)));
+        if (!scene_.hasNetwork()) return;
+        // A server outside the selection stands for itself alone.
+        const std::string& name = world_.setup().name(server);
+        const auto& selected = context_.selectedServers;
+        addIsolation(std::count(selected.begin(), selected.end(), name) > 0
+                         ? selected
+                         : std::vector<std::string>{name});
+        if (healRefusal(timeline_).empty())
+            addButton(buttonFor({"Heal the network", healOffer(timeline_).action}));
+    }
+
+    void addIsolation(std::vector<std::string> side) {
+        startsGroup_ = true;
+        const auto action = isolate(side, timeline_);
+        if (!action) return;
+        for (std::string& name : side)
+            name = world_.setup().label(name);
+        addButton(buttonFor(
+            {text::message("Isolate {servers}", {{"servers", text::join(side, ", ")}}), *action}));
+    }
+
+    void addLink(ServerId a, ServerId b) {
+        menu_.title = text::message("Link {from} – {to}", {{"from", world_.setup().label(a)},
+                                                           {"to", world_.setup().label(b)}});
+        if (scene_.hasNetwork()) addOffers(offersAtLink(world_, a, b));
+        if (auto form = linkSettingsForm(timeline_, a, b, scene_.isSetUp))
+            add("Latency…", figures::showForm(std::move(*form)));
+    }
+
+    void addMessage(MessageId id) {
+        world_.visitMessages([&](const MessageView& message) {
+            if (message.id != id) return;
+            const figures::MessageWords words = figures::wordsOf(message, world_.setup());
+            menu_.title =
+                text::message("{kind}, {from} → {to}",
+                              {{"kind", scene_.hidesFacts ? "Message" : labelFromName(words.kind)},
+                               {"from", words.from},
+                               {"to", words.to}});
+            if (scene_.hidesFacts) return;
+            for (const auto& [name, value] : message.fields)
+                menu_.details.emplace_back(labelFromName(name), world_.setup().label(value));
+        });
+        addOffers(offersAtMessage(world_, id));
+    }
+
+    void addBackground() {
+        const TopicInfo& topic = timeline_.topic().info();
+        if (!scene_.isSetUp) addOffers(offersAtWorld(world_, topic));
+        if (scene_.hasNetwork()) {
+            addIsolation(context_.selectedServers);
+            addButton(buttonFor(partitionOffer(world_)));
+        }
+        if (!scene_.isSetUp && topic.machines) {
+            figures::Form servers{"Crash a server"};
+            for (const ServerId server : serversInUse(world_, topic)) {
+                const Action crash{Verb::crash, server, {}, 0, 0};
+                servers.buttons.push_back(
+                    buttonFor({world_.setup().label(server), crash, {}, world_.refusal(crash)}));
+            }
+            add("Crash a server…", figures::showForm(std::move(servers)));
+        }
+        const bool isListed = !scene_.isSetUp && joiningVerb(scene_);
+        if (scene_.controls.canChangeHeader && !isListed && hasVariableNodes(scene_))
+            add(scene_.topic->editor.addLabel, {addNodeEdit(scene_)});
+    }
+
+    const DiagramScene& scene_;
+    const MenuContext& context_;
+    const Timeline& timeline_;
+    const AnyWorld& world_;
+    figures::Form menu_;
+    bool startsGroup_ = false;
+};
 
 }  // namespace
 
@@ -82,41 +187,39 @@ MarkMeaning meaningOf(const drawing::ItemId& item, const Setup& setup) {
     return {};
 }
 
-std::optional<ItemMenu> menuFor(const drawing::ItemId& item,
-                                const std::vector<std::string>& selectedServers,
-                                const Timeline& timeline) {
-    const AnyWorld& world = timeline.world();
-    const Setup& setup = timeline.setup();
-    const MarkMeaning meaning = meaningOf(item, setup);
-    std::vector<std::string> side = selectedServers;
-    ItemMenu menu;
-    switch (meaning.kind) {
-        case MarkMeaning::Kind::server:
-            menu.title = setup.name(meaning.a);
-            menu.offers = offersAtServer(world, timeline.topic().info(), meaning.a);
-            // A server outside the selection stands for itself alone.
-            if (std::count(side.begin(), side.end(), menu.title) == 0) side = {menu.title};
-            break;
-        case MarkMeaning::Kind::link:
-            menu.title = text::message("Link {from} – {to}", {{"from", setup.name(meaning.a)},
-                                                              {"to", setup.name(meaning.b)}});
-            menu.offers = offersAtLink(world, meaning.a, meaning.b);
-            break;
-        case MarkMeaning::Kind::message:
-            menu.title = messageTitle(meaning.message, timeline);
-            menu.offers = offersAtMessage(world, meaning.message);
-            break;
+drawing::Mark markWithKey(const DiagramScene& scene, const std::string& key) {
+    constexpr std::size_t maxLinkedServers = 64;
+    drawing::Mark mark;
+    if (key.empty()) return mark;
+    if (const drawing::Mark* drawn = findMark(scene.figure, key)) return scene.ownerOf(*drawn);
+    const auto consider = [&](const drawing::ItemId& id) {
+        if (id.key() == key) mark.id = id;
+    };
+    const AnyWorld& world = scene.timeline->world();
+    for (std::uint16_t a = 0; a < world.serverCount(); ++a) {
+        consider({"server", world.setup().name({a})});
+        for (std::uint16_t b = 0; b < a && a < maxLinkedServers; ++b)
+            consider(drawing::ItemId::link(world.setup().name({b}), world.setup().name({a})));
+    }
+    world.visitMessages([&](const MessageView& message) { consider({"packet", message.id}); });
+    return mark;
+}
+
+bool hasMenu(const DiagramScene& scene, const drawing::Mark& mark) {
+    const figures::Control* control = scene.ownControl(mark);
+    if (mark.id.kind() == "server" || (control && control->extendMenu)) return true;
+    switch (meaningOf(mark.id, scene.timeline->setup()).kind) {
+        case MarkMeaning::Kind::server: return !scene.isSetUp;
+        case MarkMeaning::Kind::link: return scene.timeline->topic().info().network;
+        case MarkMeaning::Kind::message: return scene.hasNetwork();
         case MarkMeaning::Kind::nothing: break;
     }
-    if (menu.offers.empty() && selectedServers.empty()) return std::nullopt;
-    if (side.empty() || !timeline.topic().info().network) return menu;
-    if (const auto action = isolate(side, timeline)) {
-        menu.networkOffers.push_back(
-            {text::message("Isolate {servers}", {{"servers", text::join(side, ", ")}}), *action});
-    }
-    menu.networkOffers.push_back(
-        {"Heal the network", {Verb::healAll, {}, {}, 0, 0}, {}, healRefusal(timeline)});
-    return menu;
+    return false;
+}
+
+figures::Form menuFor(const DiagramScene& scene, const drawing::Mark& mark,
+                      const figures::Control& control, const MenuContext& context) {
+    return MenuBuilder(scene, context).build(mark, control);
 }
 
 std::optional<Action> isolate(const std::vector<std::string>& servers, const Timeline& timeline) {
@@ -140,23 +243,6 @@ Offer healOffer(const Timeline& timeline) {
     std::string reason = healRefusal(timeline);
     if (!reason.empty()) reason = text::message("Nothing to heal: {reason}.", {{"reason", reason}});
     return {{}, {Verb::healAll, {}, {}, 0, 0}, {}, reason};
-}
-
-Prompt promptFor(const Offer& offer, const Timeline& timeline) {
-    constexpr std::string_view ellipsis = "…";
-    const TopicInfo& topic = timeline.topic().info();
-    const OfferText line = toText(offer, topic, timeline.setup());
-    const VerbSpec& verb = topic.verbs[topicVerbIndex(offer.action.verb)];
-    Prompt prompt{verb.label, placeholderFor(verb, offer), {}};
-    if (prompt.title.ends_with(ellipsis))
-        prompt.title.resize(prompt.title.size() - ellipsis.size());
-    // What follows the script's verb says who acts.
-    if (const std::size_t space = line.given.find(' '); space != std::string::npos)
-        prompt.title = line.given.substr(space + 1) + ": " + prompt.title;
-    if (line.open == "KEY=VALUE") prompt.suggestion = "x=1";
-    if (line.open == "KEY") prompt.suggestion = "x";
-    if (line.open == "VALUE") prompt.suggestion = "z";
-    return prompt;
 }
 
 }  // namespace lockstep::session

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The actions for a server, link or message in the diagram, and the prompt for their arguments.
+// The menus of the diagram's servers, links, messages and background.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "drawing/item_id.h"
 #include "kernel/offers.h"
-#include "kernel/timeline.h"
+#include "session/diagram_scene.h"
 
 namespace lockstep::session {
 
@@ -22,15 +22,18 @@ struct MarkMeaning {
 };
 MarkMeaning meaningOf(const drawing::ItemId& item, const Setup& setup);
 
-struct ItemMenu {
-    std::string title;  // a message's has a line for each field
-    std::vector<Offer> offers;
-    std::vector<Offer> networkOffers;  // to isolate the server or the selection, and to heal
+// The mark with this key. For a server, link or message that is not drawn, it has only an id.
+drawing::Mark markWithKey(const DiagramScene& scene, const std::string& key);
+
+struct MenuContext {
+    std::vector<std::string> selectedServers;
+    std::function<figures::Response(const Offer&)> respond;
+    bool isLesson = false;  // the menu must not give an answer away
 };
-// Returns nothing if there are no actions.
-std::optional<ItemMenu> menuFor(const drawing::ItemId& item,
-                                const std::vector<std::string>& selectedServers,
-                                const Timeline& timeline);
+bool hasMenu(const DiagramScene& scene, const drawing::Mark& mark);
+// Any mark without a menu of its own gets that of the background.
+figures::Form menuFor(const DiagramScene& scene, const drawing::Mark& mark,
+                      const figures::Control& control, const MenuContext& context);
 
 // Separates these servers from all others. Returns nothing if either side would be empty.
 std::optional<Action> isolate(const std::vector<std::string>& servers, const Timeline& timeline);
@@ -38,13 +41,5 @@ std::optional<Action> isolate(const std::vector<std::string>& servers, const Tim
 std::string healRefusal(const Timeline& timeline);
 // Its refusal is a whole sentence, for the status line.
 Offer healOffer(const Timeline& timeline);
-
-struct Prompt {
-    std::string title;        // "S1: Send a request"
-    std::string placeholder;  // "Key, number"
-    std::string suggestion;   // so that Enter alone does something sensible; may be empty
-};
-// Requires an offer with open arguments.
-Prompt promptFor(const Offer& offer, const Timeline& timeline);
 
 }  // namespace lockstep::session

@@ -11,13 +11,13 @@ namespace lockstep::session {
 LessonFlow::LessonFlow(Run& run) : run_(run) {
     run_.setGate([this] { return holdsBack(); });
     run_.replacing.subscribe([this](const Timeline* next, LeftRun::Why why) {
-        markLeft();
+        setLeft(true);
         notifyRunLeft(next, why);
     });
     run_.aboutToAct.subscribe([this] { preservePageTime(); });
     run_.acted.subscribe([this] {
         if (showsPage()) touched_ = true;
-        if (!learnerActs_) markLeft();
+        if (!learnerActs_) setLeft(true);
     });
 }
 
@@ -58,7 +58,7 @@ void LessonFlow::returnToPage() {
 
 void LessonFlow::resumeOwnRun() {
     if (!ownRun_) return;
-    markLeft();
+    setLeft(true);
     goTo(Position(*ownRun_));
 }
 
@@ -112,10 +112,8 @@ void LessonFlow::goTo(const Position& position) {
     run_.exchange(position.timeline, position.file);
 }
 
-void LessonFlow::markLeft() {
-    if (!isOnPage()) return;
-    left_ = true;
-    changed.notify();
+void LessonFlow::setLeft(bool left) {
+    if (isOpen() && std::exchange(left_, left) != left) changed.notify();
 }
 
 void LessonFlow::notifyRunLeft(const Timeline* next, LeftRun::Why why) {

@@ -30,6 +30,7 @@ public:
     bool isOpen() const { return page_.timeline != nullptr; }
     bool hasLeft() const { return isOpen() && left_; }
     bool isOnPage() const { return isOpen() && !left_; }
+    bool showsPage() const { return isOpen() && run_.sharedTimeline() == page_.timeline; }
     // The run on screen is about another topic, so the lesson's text does not belong beside it.
     bool isOffTopic() const {
         return isOpen() && &run_.timeline().topic() != &page_.timeline->topic();
@@ -41,6 +42,11 @@ public:
     // On a page with a task, acting does not count as leaving.
     void setLearnerActs(bool expected) { learnerActs_ = expected; }
     void returnToPage();
+    // Leaves the page without changing the run, or takes that back.
+    void setLeft(bool left);
+    // A presenter can act at any stop, and can change the script header.
+    void presentDuring(const Lifetime& lifetime) { presenter_ = lifetime.token; }
+    bool isPresenting() const { return !presenter_.expired(); }
     bool hasOwnRun() const { return ownRun_.has_value(); }
     void resumeOwnRun();
     // False for a page's run in which the learner has not acted, since the lesson can recreate it.
@@ -80,10 +86,8 @@ private:
         Step step = 0;
     };
 
-    bool showsPage() const { return isOpen() && run_.sharedTimeline() == page_.timeline; }
     Position currentPosition() const;
     void goTo(const Position& position);
-    void markLeft();
     void notifyRunLeft(const Timeline* next, LeftRun::Why why);
     void preservePageTime();
     bool holdsBack();
@@ -98,6 +102,7 @@ private:
     bool learnerActs_ = false;
     bool questionWaits_ = false;
     bool sandboxOpen_ = false;
+    std::weak_ptr<void> presenter_;
     lesson::View view_;
     mutable std::function<PlayedPage()> playAhead_;  // empty once it has been called
     mutable PlayedPage ahead_;

@@ -28,9 +28,18 @@ PresentationController::PresentationController(Simulation& simulation, Presentat
     : run_(simulation.run),
       playback_(simulation.playback),
       flow_(simulation.flow),
+      setUp_(simulation.setUp),
       presentation_(std::move(presentation)),
       animates_(std::move(animates)) {
     run_.moved.subscribe(lifetime_, [this](Move) { noticeMove(); });
+    flow_.presentDuring(lifetime_);
+    setUp_.changed.subscribe(lifetime_, [this] {
+        if (setUp_.isOpen()) view_.isMoving = false;
+        noticeMove();
+    });
+    run_.replacing.subscribe(lifetime_, [this](const Timeline*, LeftRun::Why why) {
+        isRestarting_ = why == LeftRun::Why::restarted;
+    });
     run_.replaced.subscribe(lifetime_, [this] { noticeRun(); });
     if (!hasStops()) return;
     const bool isOnScreen = run_.sharedTimeline() == presentation_.stops.front().run;
@@ -123,6 +132,7 @@ RunPosition PresentationController::startFor(const Stop& to, const Stop* previou
 }
 
 void PresentationController::enter(int number, bool inMotion) {
+    if (setUp_.isOpen()) setUp_.cancel();
     const Stop* previous = stop();
     playback_.pause();
     setNumber(number);
@@ -139,6 +149,7 @@ void PresentationController::enter(int number, bool inMotion) {
     } else if (lesson::positionOf(*to.run) != start) {
         run_.change([&](Timeline& run) { lesson::moveTo(run, start); });
     }
+    flow_.setLeft(false);
     // What the stop highlights has not happened yet.
     lesson::View view = to.view;
     view.emphasis = {};
@@ -174,8 +185,9 @@ void PresentationController::noticeMove() {
     const RunPosition here = lesson::positionOf(run_.timeline());
     if (view_.isMoving && here.branch == stop()->at.branch && here.step <= stop()->at.step) return;
     view_.isMoving = false;
-    view_.isExploring = stop() && here != stop()->at;
-    if (view_.isExploring || !stop()) findNote();
+    view_.isExploring =
+        stop() && (here != stop()->at || stop()->run != run_.sharedTimeline() || setUp_.isOpen());
+    if ((view_.isExploring || !stop()) && !setUp_.isOpen()) findNote();
     viewChanged.notify();
 }
 
@@ -195,6 +207,10 @@ void PresentationController::findNote() {
 
 // The stops no longer apply once the presenter has opened an unrelated run.
 void PresentationController::noticeRun() {
+    if (std::exchange(isRestarting_, false)) {
+        view_.isMoving = false;
+        return;
+    }
     for (const Stop& known : presentation_.stops)
         if (known.run == run_.sharedTimeline()) return;
     presentation_.stops.clear();

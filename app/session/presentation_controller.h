@@ -101,6 +101,7 @@ private:
     Run& run_;
     Playback& playback_;
     LessonFlow& flow_;
+    SetUpController& setUp_;
     Presentation presentation_;
     std::function<bool()> animates_;
     PresentationView view_;
@@ -108,6 +109,7 @@ private:
     std::optional<std::chrono::steady_clock::time_point> started_;
     std::map<int, Votes> votesByQuestion_;
     Votes* votes_ = nullptr;
+    bool isRestarting_ = false;  // the next run is an experiment with the current one
     Lifetime lifetime_;
 };
 

@@ -2,6 +2,7 @@
 // Set up: edits a draft of the script header, and leaves the run alone until the user starts it.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -35,7 +36,7 @@ public:
 
     // False for imported runs, and while a lesson does not let the learner act.
     bool canOpen(const figures::TopicFigures& topic) const;
-    // The topic must stay alive. Set up closes by itself if the run is replaced.
+    // Set up closes by itself if the run is replaced.
     void open(const figures::TopicFigures& topic);
     bool isOpen() const;
 
@@ -46,6 +47,7 @@ public:
     void startFrom(std::size_t example);
     void undo();
     void redo();
+    // Opening Set up again restores the draft, or offers it as an example if the run has changed.
     void cancel();
     void runFromHere();
 
@@ -58,7 +60,26 @@ public:
     // Closes Set up and opens the run that was found. Opening Set up again restores the draft.
     void showFoundRun();
 
+    // --- For the diagram.
+    // Returns an error message, which is empty on success.
+    std::string apply(const figures::Edit& edit);
+    // The draft as it would be after an edit. Null after an error.
+    std::shared_ptr<Timeline> preview(const figures::Edit& edit, std::string& error) const;
+    const std::vector<figures::StateProblem>& problems() const;
+    std::size_t shownProblem() const;
+    void showProblem(std::size_t index);
+
     Notifier<SetUpController> changed;
+
+private:
+    struct State;
+
+    void show(std::shared_ptr<Timeline> timeline);
+    void showVersion(std::size_t index);
+    void closeWith(std::shared_ptr<Timeline> timeline);
+
+    Simulation& simulation_;
+    std::unique_ptr<State> state_;
 };
 
 }  // namespace lockstep::session

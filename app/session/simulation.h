@@ -2,7 +2,9 @@
 // What every controller acts on. A front end has one for each diagram that it shows.
 #pragma once
 
+#include "session/diagram_controller.h"
 #include "session/sandbox_controller.h"
+#include "session/set_up_controller.h"
 
 namespace lockstep::session {
 
@@ -13,6 +15,8 @@ struct Simulation {
     Playback playback{run};
     LessonFlow flow{run};
     SandboxController sandbox{run, playback, flow};
+    SetUpController setUp{*this};
+    DiagramController diagram{*this};
 };
 
 }  // namespace lockstep::session

@@ -137,7 +137,8 @@ void addTo(FigureCatalog& catalog) {
                  .legend = eventualLegend,
                  .charts = charts(),
                  .emblem = emblem,
-                 .stateFacts = {"SERVER.value", "SERVER.state", "SERVER.seen"}});
+                 .stateFacts = {"SERVER.value", "SERVER.state", "SERVER.seen"},
+                 .editor = {.addLabel = "Add a replica"}});
 }
 
 }  // namespace lockstep::figures::eventual

@@ -108,7 +108,8 @@ void addTo(FigureCatalog& catalog) {
                  .emblem = emblem,
                  .pace = 0.5,
                  .stateFacts = {"waiting", "in-flight", "blocked", "dead", "calls.waiting",
-                                "SERVER.message", "SERVER.threads"}});
+                                "SERVER.message", "SERVER.threads"},
+                 .editor = {.addLabel = "Add a consumer", .countSetting = "consumers"}});
 }
 
 }  // namespace lockstep::figures::queue

@@ -107,7 +107,8 @@ void addTo(FigureCatalog& catalog) {
                  .emblem = emblem,
                  .stateFacts = {"cached.CLIENT.KEY", "slot.KEY", "value.KEY", "rows.SERVER",
                                 "role.SERVER", "epoch.SERVER", "held.SERVER", "state.SERVER",
-                                "moving", "open", "scan.waits"}});
+                                "moving", "open", "scan.waits"},
+                 .editor = {.addLabel = "Add a shard"}});
 }
 
 }  // namespace lockstep::figures::shard

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/free_spot.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+#include "drawing/bounds.h"
+#include "figures/marks.h"
+
+namespace lockstep::figures {
+namespace {
+
+constexpr double spotMargin = 3;
+
+bool pathTouches(const Path& path, bool isFilled, const Rect& spot) {
+    Rect bounds;
+    Point from;
+    for (const PathStep& step : path.steps) {
+        if (step.verb == drawing::Verb::close) continue;
+        const Rect end = around(step.to, {1, 1});
+        bounds = united(bounds, end);
+        if (step.verb != drawing::Verb::move && overlap(united(around(from, {1, 1}), end), spot)) {
+            if (step.verb == drawing::Verb::curve) return true;
+            const int samples = static_cast<int>(std::min(distance(from, step.to) / 4, 500.0)) + 1;
+            for (int i = 0; i <= samples; ++i)
+                if (contains(spot, between(from, step.to, 1.0 * i / samples))) return true;
+        }
+        from = step.to;
+    }
+    return isFilled && overlap(bounds, spot);
+}
+
+bool partTouches(const Part& one, const Rect& spot) {
+    if (const auto* label = std::get_if<Text>(&one.shape)) {
+        // Measuring text is the slow part.
+        if (std::abs(label->at.y - spot.center().y) > label->size + spot.height / 2) return false;
+    } else if (const auto* circle = std::get_if<Circle>(&one.shape)) {
+        return distanceToRect(circle->center, spot) < circle->radius + one.style.width / 2;
+    } else if (const auto* arc = std::get_if<Arc>(&one.shape)) {
+        return distanceToRect(arc->center, spot) < arc->radius + one.style.width / 2;
+    } else if (const auto* path = std::get_if<Path>(&one.shape)) {
+        return pathTouches(*path, static_cast<bool>(one.style.fill), spot);
+    }
+    return overlap(boundsOf(one), spot);
+}
+
+}  // namespace
+
+bool isSpotFree(const Figure& figure, const Rect& spot) {
+    if (!contains(Rect{0, 0, figure.size.width, figure.size.height}, spot)) return false;
+    for (const Mark& mark : figure.marks) {
+        if (mark.flight || mark.layer == Layer::packets) continue;
+        const Rect local = moved(grown(spot, spotMargin), mark.place * -1);
+        for (const Part& one : mark.parts) {
+            if (!partTouches(one, local) || one.key == "halo") continue;
+            if (mark.id.kind() != "side" || !contains(boundsOf(one), local)) return false;
+        }
+    }
+    return true;
+}
+
+Rect findFreeSpot(const Figure& figure, Size size, const Rect& nodes) {
+    constexpr int pitch = 12;
+    constexpr double gap = 30;  // for the labels that come and go around nodes
+    const Point ideal{nodes.center().x, nodes.bottom() + gap + size.height / 2};
+    Rect best;
+    double bestCost = std::numeric_limits<double>::infinity();
+    const auto consider = [&](Point center) {
+        const Rect spot = around(center, size);
+        const double cost = distance(center, ideal) + (overlap(spot, nodes) ? 300 : 0);
+        // The extra margin keeps small changes from pushing the button away.
+        if (cost >= bestCost || !isSpotFree(figure, grown(spot, 2))) return;
+        best = spot;
+        bestCost = cost;
+    };
+    consider(ideal);
+    for (const double inset : {3.0, 22.0}) {
+        const Point edge{size.width / 2 + inset, size.height / 2 + inset};
+        consider({ideal.x, figure.size.height - edge.y});
+        for (int x = 0; x < figure.size.width; x += pitch) {
+            for (const double y : {ideal.y, figure.size.height - edge.y, edge.y})
+                consider({edge.x + x, y});
+        }
+        for (int y = 0; y < figure.size.height; y += pitch) {
+            for (const double x : {edge.x, figure.size.width - edge.x})
+                consider({x, figure.size.height - edge.y - y});
+        }
+    }
+    return best;
+}
+
+}  // namespace lockstep::figures

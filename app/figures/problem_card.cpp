@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/problem_card.h"
+
+#include <algorithm>
+
+#include "base/message.h"
+#include "drawing/bounds.h"
+#include "drawing/transform.h"
+#include "figures/emphasis.h"
+#include "figures/widgets.h"
+
+namespace lockstep::figures {
+namespace {
+
+constexpr double problemPadding = 11;
+constexpr double problemLinePitch = 16;
+constexpr double problemButtonHeight = 24;
+constexpr double problemPagerWidth = 100;
+constexpr double problemPointerSize = 7;
+
+// Returns the card's rectangle, which is no taller than its contents.
+Rect addProblemText(Mark& mark, Rect card, const StateProblem& problem, bool hasButtons) {
+    constexpr double iconWidth = 22;
+    const double width = card.width - 2 * problemPadding;
+    const double footer = hasButtons ? problemButtonHeight + 13 : 8;
+    const auto maxLines =
+        static_cast<std::size_t>(std::max(2.0, (card.height - footer - 10) / problemLinePitch));
+    const auto title =
+        wrapped(problem.title, width - iconWidth, size::body, Weight::bold, maxLines > 2 ? 2 : 1);
+    const bool isLong =
+        wrapped(problem.explanation, width, size::label, Weight::regular, maxLines).size() >
+        maxLines - title.size();
+    const double textSize = isLong ? size::small : size::label;
+    const auto lines =
+        wrapped(problem.explanation, width, textSize, Weight::regular, maxLines - title.size());
+    card.height = static_cast<double>(title.size() + lines.size()) * problemLinePitch + footer + 10;
+
+    const Ink ink = problem.isWarning ? Ink::candidate : Ink::no;
+    mark.add("card", Box{card, 9}, outlined(Ink::panel, ink, 1.4));
+    Point pen = card.corner() + Point{problemPadding, 15};
+    mark.add("icon", Circle{pen + Point{8, 0}, 8}, filled(ink));
+    mark.label("icon-text", "!", pen + Point{8, 0}, size::small, Weight::bold, ink.on());
+    for (std::size_t i = 0; i < title.size(); ++i, pen.y += problemLinePitch) {
+        mark.label("title" + std::to_string(i), title[i], pen + Point{iconWidth, 0}, size::body,
+                   Weight::bold, ink, Anchor::start);
+    }
+    pen.y += 3;
+    for (std::size_t i = 0; i < lines.size(); ++i, pen.y += problemLinePitch) {
+        mark.label("text" + std::to_string(i), lines[i], pen, textSize, Weight::regular, Ink::text,
+                   Anchor::start);
+    }
+    return card;
+}
+
+void addProblemPointer(Mark& mark, const Rect& card, Point item) {
+    constexpr double side = problemPointerSize;
+    if (item.y > card.y || item.x < card.x + 3 * side || item.x > card.right() - 3 * side) return;
+    const Point base{item.x, card.y};
+    Path tip = segment(base - Point{side, 0}, base - Point{0, side});
+    tip.lineTo(base + Point{side, 0});
+    mark.add("opening", Box{around(base, {2 * side - 1, 3})}, filled(Ink::panel));
+    mark.add("pointer", tip, mark.parts.front().style);
+}
+
+void addProblemPager(Figure& figure, Controls& controls, const Rect& row, std::size_t shown,
+                     std::size_t count, const std::function<void(std::size_t)>& show) {
+    const Point middle{row.right() - problemPagerWidth / 2, row.center().y};
+    addMuted(addMark(figure, {"problem", "number"}, Role::decoration, middle), "text",
+             text::message("{number} of {count}", {{"number", shown + 1}, {"count", count}}), {});
+    for (const bool isNext : {false, true}) {
+        const Point center =
+            middle + Point{(problemPagerWidth - row.height) / 2, 0} * (isNext ? 1 : -1);
+        const Widget arrow{{"problem", isNext ? "next" : "previous"},
+                           around(center, {row.height, row.height}),
+                           isNext ? "›" : "‹"};
+        const std::size_t index = (shown + (isNext ? 1 : count - 1)) % count;
+        Widgets(figure, &controls).button(arrow, {}).click = [show, index](Point) {
+            show(index);
+            return Response{};
+        };
+        figure.marks.back().description = isNext ? "Next problem" : "Previous problem";
+    }
+}
+
+}  // namespace
+
+double problemCardHeight(double width) { return width < 600 ? 104 : 88; }
+
+void addProblemCard(Figure& figure, Controls& controls, const Rect& area, double scale,
+                    const std::vector<StateProblem>& problems, std::size_t shown,
+                    const std::function<void(std::size_t)>& show) {
+    const StateProblem& problem = problems[shown];
+    Rect items;
+    for (const ItemId& item : problem.items) {
+        if (const Mark* mark = findMark(figure, item.key())) items = united(items, boundsOf(*mark));
+        addHighlight(figure, item.key());
+    }
+    const bool hasFix = !problem.fix.isEmpty();
+    const bool hasPager = problems.size() > 1;
+    const Rect space{area.x / scale, area.y / scale, area.width / scale, area.height / scale};
+    Figure overlay;
+    Mark& mark = addMark(overlay, "problem", Role::note, Layer::front, {},
+                         problem.title + ". " + problem.explanation);
+    Rect card = addProblemText(mark, space, problem, hasFix || hasPager);
+    // The arrows stay under the pointer from one problem to the next.
+    for (const StateProblem& other : problems) {
+        Mark scratch;
+        if (hasPager) card = united(card, addProblemText(scratch, space, other, true));
+    }
+    mark.parts.front().shape = Box{card, 9};
+    if (!items.isEmpty()) addProblemPointer(mark, card, items.center() * (1 / scale));
+
+    // A small card may not have room for the whole explanation.
+    Form details{problem.title};
+    details.details.emplace_back("", problem.explanation);
+    if (hasFix) details.buttons.push_back(editButton(problem.fix));
+    controls[mark.id].click = [response = showForm(details)](Point) { return response; };
+
+    const Rect row{card.x + problemPadding, card.bottom() - problemButtonHeight - 8,
+                   card.width - 2 * problemPadding, problemButtonHeight};
+    if (hasFix) {
+        const double maxWidth = row.width - (hasPager ? problemPagerWidth + 6 : 0);
+        const bool fits = Widgets::buttonWidth(problem.fix.summary) <= maxWidth;
+        const std::string label = fits ? problem.fix.summary : "Fix…";
+        const Rect button{row.x, row.y, Widgets::buttonWidth(label), row.height};
+        Widgets(overlay, &controls)
+            .button({{"problem", "fix"}, button, label},
+                    fits ? Response{problem.fix} : showForm(details));
+    }
+    if (hasPager) addProblemPager(overlay, controls, row, shown, problems.size(), show);
+    overlay = scaled(std::move(overlay), scale);
+    for (Mark& one : overlay.marks) {
+        one.layer = Layer::front;
+        figure.marks.push_back(std::move(one));
+    }
+}
+
+}  // namespace lockstep::figures

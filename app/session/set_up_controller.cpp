@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/set_up_controller.h"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <utility>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "lesson/run.h"
+#include "script/reader.h"
+#include "script/recording.h"
+#include "session/simulation.h"
+#include "session/timed_replay.h"
+
+namespace lockstep::session {
+namespace {
+
+// A topic's draft, which outlives Set up.
+struct DraftHistory {
+    std::vector<Scenario> versions;
+    std::size_t current = 0;
+    std::string runHeader;             // of the run that it belongs to
+    std::optional<Scenario> previous;  // the last edited draft of another run
+};
+
+struct DraftExample {
+    std::string name;
+    std::function<void(Scenario&)> change;
+};
+
+std::shared_ptr<Timeline> startDraft(const Run& run, const Scenario& header, std::string& error) {
+    std::vector<Fault> errors;
+    std::shared_ptr<Timeline> timeline = Timeline::start(run.timeline().topic(), header, errors);
+    if (!timeline) error = errors.front().message;
+    return timeline;
+}
+
+std::vector<figures::StateProblem> violatedInvariants(const Timeline& draft) {
+    std::vector<figures::StateProblem> problems;
+    for (const Break& violation : draft.currentBreaks()) {
+        const InvariantSpec& invariant =
+            draft.topic().info().invariants[static_cast<std::size_t>(violation.invariant)];
+        problems.push_back(
+            {text::message("Invariant violated: {title}", {{"title", invariant.title}}),
+             violation.explanation});
+    }
+    return problems;
+}
+
+bool isViolation(const figures::StateProblem& problem) { return !problem.isWarning; }
+
+}  // namespace
+
+struct SetUpController::State {
+    std::vector<DraftExample> examples(const Simulation& simulation) const;
+
+    figures::TopicEditor editor;
+    std::map<std::string, DraftHistory> histories;
+    DraftHistory* history = nullptr;
+    std::shared_ptr<Timeline> draft;  // null while Set up is closed
+    std::vector<figures::StateProblem> problems;
+    std::size_t shownProblem = 0;
+    bool wasOnPage = false;
+    bool isSearching = false;
+    std::optional<ReachAnswer> answer;
+};
+
+std::vector<DraftExample> SetUpController::State::examples(const Simulation& simulation) const {
+    const Run& run = simulation.run;
+    std::vector<DraftExample> list{
+        {"Empty state", [](Scenario& header) { header.givens.clear(); }}};
+    list.push_back(
+        {editor.capture ? "Current step" : "Current run", [this, &run](Scenario& header) {
+             header = run.presentScenario();
+             if (!editor.capture) return;
+             header.givens.clear();
+             editor.capture(run.timeline().world(), header);
+         }});
+    for (const lesson::Sandbox::Example& example : simulation.sandbox.content().scenarios) {
+        list.push_back({example.name, [this, &run, &example](Scenario& header) {
+                            std::vector<Fault> errors;
+                            const auto played =
+                                lesson::playScript(example.script, run.catalog(), errors);
+                            if (!played) return;
+                            header = played->setup().scenario;
+                            // A scenario that starts empty is about the state that it reaches.
+                            if (editor.capture && header.givens.empty())
+                                editor.capture(played->world(), header);
+                        }});
+    }
+    if (history->previous)
+        list.push_back(
+            {"Previous draft", [this](Scenario& header) { header = *history->previous; }});
+    return list;
+}
+
+SetUpController::SetUpController(Simulation& simulation)
+    : simulation_(simulation), state_(std::make_unique<State>()) {
+    simulation.run.replaced.subscribe([this] { cancel(); });
+    simulation.flow.changed.subscribe([this] {
+        if (simulation_.flow.isOnPage()) cancel();
+    });
+}
+
+SetUpController::~SetUpController() = default;
+
+bool SetUpController::canOpen(const figures::TopicFigures& topic) const {
+    return simulation_.diagram.isInteractive() &&
+           !(topic.isImported && topic.isImported(simulation_.run.timeline().moment()));
+}
+
+void SetUpController::open(const figures::TopicFigures& topic) {
+    if (isOpen() || !canOpen(topic)) return;
+    const Run& run = simulation_.run;
+    simulation_.playback.pause();
+    state_->wasOnPage = simulation_.flow.isOnPage();
+    simulation_.flow.setLeft(true);
+    state_->editor = topic.editor;
+    DraftHistory& history = state_->histories[topic.topic];
+    state_->history = &history;
+    const Scenario header = run.presentScenario();
+    if (std::exchange(history.runHeader, script::writeHead(header)) != script::writeHead(header)) {
+        if (history.current > 0) {
+            history.previous = history.versions[history.current];
+            run.tell("To continue your last setup, start from the example “Previous draft”.");
+        }
+        // A setting that was changed during the run may not be valid at its start.
+        std::string error;
+        history.versions.assign(
+            1, startDraft(run, header, error) ? header : run.timeline().setup().scenario);
+        history.current = 0;
+    }
+    showVersion(history.current);
+}
+
+bool SetUpController::isOpen() const { return state_->draft != nullptr; }
+
+const std::shared_ptr<Timeline>& SetUpController::draft() const { return state_->draft; }
+
+SetUpView SetUpController::view() const {
+    const State& state = *state_;
+    SetUpView view;
+    if (!isOpen()) return view;
+    view.hint = state.editor.hint;
+    for (const DraftExample& example : state.examples(simulation_))
+        view.examples.push_back(example.name);
+    view.canUndo = state.history->current > 0;
+    view.canRedo = state.history->current + 1 < state.history->versions.size();
+    view.problems = state.problems.size();
+    const auto violations =
+        std::count_if(state.problems.begin(), state.problems.end(), isViolation);
+    // Several problems can violate the same invariant.
+    view.status = violations == 1     ? "1 invariant violated"
+                  : violations > 1    ? text::count(violations, "violation")
+                  : view.problems > 0 ? text::count(view.problems, "warning")
+                                      : "No problems found";
+    view.canAsk = state.editor.target != nullptr;
+    view.isSearching = state.isSearching;
+    view.answer = state.answer;
+    return view;
+}
+
+// --- Editing ------------------------------------------------------------------------------------
+
+std::shared_ptr<Timeline> SetUpController::preview(const figures::Edit& edit,
+                                                   std::string& error) const {
+    error = edit.actions.empty() ? edit.error : "Choose “Run from here” before you use an action.";
+    if (!error.empty()) return nullptr;
+    Scenario header = draft()->setup().scenario;
+    if (edit.change) edit.change(header);
+    return startDraft(simulation_.run, header, error);
+}
+
+std::string SetUpController::apply(const figures::Edit& edit) {
+    std::string error;
+    std::shared_ptr<Timeline> next = preview(edit, error);
+    if (!next) return error;
+    const std::string source = script::writeHead(next->setup().scenario);
+    if (source == script::writeHead(draft()->setup().scenario)) return {};
+    // A draft that could not be opened again after saving is refused now.
+    std::vector<Fault> errors;
+    if (!script::readHead(source, simulation_.run.catalog(), errors)) return errors.front().message;
+    DraftHistory& history = *state_->history;
+    history.versions.resize(++history.current);
+    history.versions.push_back(next->setup().scenario);
+    show(std::move(next));
+    return {};
+}
+
+void SetUpController::show(std::shared_ptr<Timeline> timeline) {
+    State& state = *state_;
+    const auto known = std::exchange(state.problems, state.editor.problems
+                                                         ? state.editor.problems(timeline->world())
+                                                         : violatedInvariants(*timeline));
+    // The card explains what this edit has caused.
+    const auto isNew = [&](const figures::StateProblem& problem) {
+        return std::none_of(known.begin(), known.end(),
+                            [&](const auto& old) { return old.items == problem.items; });
+    };
+    const auto first = std::find_if(state.problems.begin(), state.problems.end(), isNew);
+    state.draft = std::move(timeline);
+    state.isSearching = false;
+    state.answer.reset();
+    showProblem(static_cast<std::size_t>(first - state.problems.begin()));
+}
+
+void SetUpController::showVersion(std::size_t index) {
+    std::string error;  // none, since every version has started before
+    state_->history->current = index;
+    show(startDraft(simulation_.run, state_->history->versions[index], error));
+}
+
+const std::vector<figures::StateProblem>& SetUpController::problems() const {
+    return state_->problems;
+}
+
+std::size_t SetUpController::shownProblem() const { return state_->shownProblem; }
+
+void SetUpController::showProblem(std::size_t index) {
+    state_->shownProblem = index < state_->problems.size() ? index : 0;
+    changed.notify();
+}
+
+void SetUpController::startFrom(std::size_t example) {
+    const std::vector<DraftExample> examples = state_->examples(simulation_);
+    if (example < examples.size()) simulation_.run.tell(apply({{}, examples[example].change}));
+}
+
+void SetUpController::undo() {
+    if (view().canUndo) showVersion(state_->history->current - 1);
+}
+
+void SetUpController::redo() {
+    if (view().canRedo) showVersion(state_->history->current + 1);
+}
+
+// --- Closing ------------------------------------------------------------------------------------
+
+void SetUpController::cancel() {
+    if (!isOpen()) return;
+    const bool isUnused =
+        state_->history->current > 0 &&
+        script::writeHead(draft()->setup().scenario) != state_->history->runHeader;
+    state_->draft.reset();
+    state_->isSearching = false;
+    if (std::exchange(state_->wasOnPage, false) && simulation_.flow.showsPage())
+        simulation_.flow.setLeft(false);
+    changed.notify();
+    if (isUnused) simulation_.run.tell("Your draft is kept in Set up until you close Lockstep.");
+}
+
+void SetUpController::closeWith(std::shared_ptr<Timeline> timeline) {
+    state_->draft.reset();
+    state_->isSearching = false;
+    simulation_.run.adopt(std::move(timeline), {}, LeftRun::Why::restarted);
+    state_->history->runHeader = script::writeHead(simulation_.run.presentScenario());
+    changed.notify();
+}
+
+void SetUpController::runFromHere() {
+    closeWith(draft());
+    if (simulation_.run.canStep()) simulation_.playback.play();
+}
+
+// --- "Can this happen?" -------------------------------------------------------------------------
+
+std::optional<ReachQuestion> SetUpController::ask() {
+    State& state = *state_;
+    if (!state.editor.target) return std::nullopt;
+    std::optional<ReachQuestion> question;
+    state.answer.reset();
+    const auto violation = std::find_if(state.problems.begin(), state.problems.end(), isViolation);
+    // The invariants are proven only for the protocol without flaws.
+    if (violation != state.problems.end() && draft()->world().flaws() == FlawSet()) {
+        state.shownProblem = static_cast<std::size_t>(violation - state.problems.begin());
+        state.answer = ReachAnswer{ReachAnswer::Verdict::no, "No, this cannot happen",
+                                   violation->title + ". " + violation->explanation};
+    } else if (const auto target = state.editor.target(draft()->world()); target.script.empty()) {
+        question = ReachQuestion{script::writeHead(target.start), target.expression};
+    } else {
+        state.answer = ReachAnswer{ReachAnswer::Verdict::yes, "Yes, this can happen",
+                                   "Step through a run that reaches this state.", target.script};
+    }
+    state.isSearching = question.has_value();
+    changed.notify();
+    return question;
+}
+
+void SetUpController::finishSearch(ReachAnswer answer) {
+    if (!std::exchange(state_->isSearching, false)) return;
+    state_->answer = std::move(answer);
+    changed.notify();
+}
+
+void SetUpController::cancelSearch() {
+    state_->isSearching = false;
+    state_->answer.reset();
+    changed.notify();
+}
+
+void SetUpController::showFoundRun() {
+    constexpr std::chrono::seconds timeLimit{20};
+    if (!state_->answer || state_->answer->script.empty()) return;
+    const Replay replay =
+        replayScript(state_->answer->script, simulation_.run.catalog(), timeLimit);
+    if (!replay.timeline)
+        return simulation_.run.tell("Could not open the run. " + replay.error.message);
+    replay.timeline->seek(0);
+    closeWith(replay.timeline);
+}
+
+}  // namespace lockstep::session
