@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "kernel/setup.h"
+#include "kernel/words.h"
 #include "kernel/short_text.h"
 
 namespace lockstep {
@@ -55,13 +56,30 @@ private:
     bool isInAside_ = false;
 };
 
+// Labels a name, or each name in a partition's groups: "S1 S2 | S3".
+std::string withLabels(const std::string& value, const Setup& setup) {
+    if (value.find(" | ") == std::string::npos) return setup.label(value);
+    std::optional<Fault> ignored;
+    std::vector<std::string> groups(1);
+    for (const Word& word : splitWords(value, ignored)) {
+        if (word.is("|")) {
+            groups.emplace_back();
+            continue;
+        }
+        if (!setup.find(word.text)) return setup.label(value);
+        if (!groups.back().empty()) groups.back() += ", ";
+        groups.back() += setup.label(word.text);
+    }
+    return text::join(groups, " | ");
+}
+
 // A field as a sentence shows it, with the scenario's labels.
 std::string labelOf(const Field& field, const Setup& setup) {
     using enum Field::Kind;
     if (setup.scenario.labels.empty() || field.kind == number)
         return toText(field, setup);
     if (field.kind != servers || field.value == 0)
-        return setup.label(toText(field, setup));
+        return withLabels(toText(field, setup), setup);
     std::vector<std::string> labels;
     for (ServerId id : ServerSet(static_cast<std::uint64_t>(field.value)))
         labels.push_back(setup.label(id));

@@ -129,9 +129,9 @@ std::vector<Offer> offersAtWorld(const AnyWorld& world,
 std::vector<Offer> offersAtLink(const AnyWorld& world, ServerId from,
                                 ServerId to) {
     const std::string there =
-        world.setup().name(from) + " → " + world.setup().name(to);
+        world.setup().label(from) + " → " + world.setup().label(to);
     const std::string back =
-        world.setup().name(to) + " → " + world.setup().name(from);
+        world.setup().label(to) + " → " + world.setup().label(from);
     const bool whole = world.reaches(from, to) && world.reaches(to, from);
     return {
         offer(world, "Cut both ways", {Verb::cutBoth, from, to, 0, 0}),
