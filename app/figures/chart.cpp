@@ -44,7 +44,7 @@ std::vector<Source> sourcesOf(const Timeline& timeline, const ChartSpec& spec) {
         }
         const bool only = spec.lines.size() == 1;
         for (std::uint16_t i = 0; i < timeline.world().serverCount(); ++i) {
-            const std::string server = timeline.setup().name({i});
+            const std::string server = timeline.setup().label({i});
             sources.push_back({*gauge, {i}, only ? server : server + ' ' + known.title, server});
         }
     }

@@ -156,7 +156,7 @@ Diagram plainDiagram(const Moment& moment, const ViewState&) {
     std::vector<std::string> sentences;
     for (std::size_t i = 0; i < world.serverCount(); ++i) {
         const ServerId id = serverAt(i);
-        sentences.push_back(sentenceOf(world.setup().name(id), world.up(id), factsOf(world, id)));
+        sentences.push_back(sentenceOf(world.setup().label(id), world.up(id), factsOf(world, id)));
     }
     Diagram diagram{"Nothing has happened yet.", text::join(sentences, " "), {}};
     if (const Facts facts = factsOfAll(world); !facts.empty())

@@ -5,8 +5,8 @@
 
 #include "base/text.h"
 #include "kernel/setup.h"
-#include "kernel/words.h"
 #include "kernel/short_text.h"
+#include "kernel/words.h"
 
 namespace lockstep {
 namespace {

@@ -28,7 +28,7 @@ WorldChart phiChart(const AnyWorld& any) {
     chart.lines.push_back(std::move(limit));
     for (const ServerId id : world.cluster.servers()) {
         if (id == core::watcher) continue;
-        ChartLine one = chartLine(world.setup->name(id), id.index - 1U);
+        ChartLine one = chartLine(world.setup->label(id), id.index - 1U);
         one.server = one.name;
         for (const PhiPoint& point : phiCurve(world, id, from))
             one.points.push_back({seconds(point.time), std::min(point.phi, 1.2 * threshold)});
