@@ -33,6 +33,7 @@ struct Form;
 struct Response {
     Edit edit = {};
     std::shared_ptr<const Form> form = {};
+    std::uint32_t firstColumn = 0;  // unless 0, the new ViewState::firstColumn, to turn a page
 };
 
 struct FormField {
@@ -75,6 +76,7 @@ struct Form {
         std::function<Response()> press;
         std::string refusal = {};  // why it is disabled
         bool startsGroup = false;
+        char key = 0;  // a capital letter that presses it while its item has the focus
     };
 
     std::string title;

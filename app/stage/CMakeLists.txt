@@ -3,6 +3,7 @@
 add_library(lockstep_stage STATIC
     accessible_stage.cpp
     accessible_stage.h
+    input_handler.h
     marks_layer.cpp
     marks_layer.h
     overlay_layer.cpp

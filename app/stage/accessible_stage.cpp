@@ -28,7 +28,15 @@ public:
     int childCount() const override { return 0; }
     int indexOfChild(const QAccessibleInterface*) const override { return -1; }
     QRect rect() const override { return stage_.globalRectOf(id_); }
-    QAccessible::Role role() const override { return QAccessible::ListItem; }
+    QAccessible::Role role() const override {
+        // A mark of another role can have the focus only if it is a control.
+        using drawing::Role;
+        const drawing::Mark* shown = mark();
+        const Role kind = shown ? shown->role : Role::node;
+        const bool isControl =
+            kind == Role::entry || kind == Role::note || kind == Role::decoration;
+        return isControl ? QAccessible::Button : QAccessible::ListItem;
+    }
 
     QString text(QAccessible::Text kind) const override {
         const drawing::Mark* shown = mark();
@@ -55,16 +63,21 @@ public:
             return static_cast<QAccessibleActionInterface*>(this);
         return nullptr;
     }
-    QStringList actionNames() const override { return {pressAction(), setFocusAction()}; }
+    QStringList actionNames() const override {
+        return {pressAction(), showMenuAction(), setFocusAction()};
+    }
     void doAction(const QString& action) override {
         if (action == setFocusAction()) {
             stage_.setFocus();
             stage_.setFocusedMark(id_);
         } else if (action == pressAction()) {
-            stage_.activate(id_, rect().center());
+            stage_.activate(id_);
+        } else if (action == showMenuAction()) {
+            stage_.requestMenu(id_);
         }
     }
     QStringList keyBindingsForAction(const QString& action) const override {
+        if (action == showMenuAction()) return {u"Menu"_s};
         return action == pressAction() ? QStringList{u"Return"_s} : QStringList();
     }
 

@@ -3,24 +3,10 @@
 
 #include <QPainter>
 #include <QPainterPath>
-#include <cmath>
 
 namespace lockstep::stage {
 
-namespace {
-
 using drawing::Ink;
-
-// The line through both ends, as far as the rectangle reaches.
-QLineF extended(QLineF line, const QRectF& rect) {
-    const double length = line.length();
-    if (length < 1) return line;
-    const double reach = std::hypot(rect.width(), rect.height()) / length;
-    const QPointF along(line.dx(), line.dy());
-    return QLineF(line.p1() - along * reach, line.p2() + along * reach);
-}
-
-}  // namespace
 
 OverlayLayer::OverlayLayer() : theme_(theme::makeTheme(theme::Kind::light)) { setZValue(1); }
 
@@ -46,13 +32,15 @@ void OverlayLayer::paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWi
     if (overlay_.hovered) {
         QColor pale = accent;
         pale.setAlphaF(0.45F);
-        paintRing(*painter, *overlay_.hovered, 4, QPen(pale, 2));
+        paintRing(*painter, *overlay_.hovered, overlay_.hovered->isRound ? 4 : 2, QPen(pale, 2));
     }
     for (const RingShape& ring : overlay_.selected)
         paintRing(*painter, ring, 2, QPen(accent, 2.5));
     if (overlay_.focused) {
-        paintRing(*painter, *overlay_.focused, 7, QPen(theme_.color(Ink::ground), 5));
-        paintRing(*painter, *overlay_.focused, 7, QPen(accent, 2.5));
+        // Cells are too close together for a wide ring.
+        const double margin = overlay_.focused->isRound ? 7 : 3;
+        paintRing(*painter, *overlay_.focused, margin, QPen(theme_.color(Ink::ground), 5));
+        paintRing(*painter, *overlay_.focused, margin, QPen(accent, 2.5));
     }
     paintHighlight(*painter);
     if (overlay_.band) {
@@ -62,8 +50,8 @@ void OverlayLayer::paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWi
         painter->setBrush(fill);
         painter->drawRoundedRect(*overlay_.band, 3, 3);
     }
-    paintCut(*painter);
-    paintPull(*painter);
+    painter->setPen(QPen(accent, 3, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter->drawPolyline(overlay_.stroke);
 }
 
 void OverlayLayer::paintRing(QPainter& painter, const RingShape& ring, double margin,
@@ -94,31 +82,6 @@ void OverlayLayer::paintHighlight(QPainter& painter) const {
     paintRing(painter, *overlay_.highlighted, 6, QPen(color, 3));
     color.setAlphaF(static_cast<float>(0.8 * (1 - overlay_.pulse)));
     paintRing(painter, *overlay_.highlighted, 6 + 16 * overlay_.pulse, QPen(color, 3));
-}
-
-void OverlayLayer::paintPull(QPainter& painter) const {
-    if (!overlay_.pulled) return;
-    painter.setPen(QPen(theme_.color(Ink::request), 3, Qt::DashLine, Qt::RoundCap));
-    painter.drawLine(*overlay_.pulled);
-    painter.setBrush(theme_.color(Ink::request));
-    painter.drawEllipse(overlay_.pulled->p2(), 5, 5);
-}
-
-void OverlayLayer::paintCut(QPainter& painter) const {
-    const QColor color = theme_.color(Ink::no);
-    if (!overlay_.drawn.isEmpty()) {
-        painter.setBrush(Qt::NoBrush);
-        painter.setPen(
-            QPen(theme_.color(Ink::accent), 3, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-        painter.drawPolyline(overlay_.drawn);
-    }
-    if (!overlay_.cut) return;
-    QColor pale = color;
-    pale.setAlphaF(0.4F);
-    painter.setPen(QPen(pale, 1.5, Qt::DashLine));
-    painter.drawLine(extended(*overlay_.cut, QRectF(QPointF(), size_)));
-    painter.setPen(QPen(color, 3, Qt::SolidLine, Qt::RoundCap));
-    painter.drawLine(*overlay_.cut);
 }
 
 }  // namespace lockstep::stage

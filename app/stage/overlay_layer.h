@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the hand and the lesson lay over the figure: rings around marks, the rectangle of a
-// selection, the line of a partition. All in the view's own pixels.
+// selection, a line being drawn. All in the view's own pixels.
 #pragma once
 
 #include <QGraphicsItem>
-#include <QLineF>
 #include <QList>
 #include <QPolygonF>
 #include <QRectF>
@@ -28,9 +27,7 @@ struct Overlay {
     std::optional<RingShape> highlighted;
     double pulse = 0;  // 0 to 1, again and again
     std::optional<QRectF> band;
-    std::optional<QLineF> cut;
-    QPolygonF drawn;               // through a diagram
-    std::optional<QLineF> pulled;  // from one thing to another
+    QPolygonF stroke;
 };
 
 class OverlayLayer : public QGraphicsItem {
@@ -47,8 +44,6 @@ public:
 private:
     void paintRing(QPainter& painter, const RingShape& ring, double margin, const QPen& pen) const;
     void paintHighlight(QPainter& painter) const;
-    void paintCut(QPainter& painter) const;
-    void paintPull(QPainter& painter) const;
 
     theme::Theme theme_;
     Overlay overlay_;

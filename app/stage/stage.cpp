@@ -3,7 +3,6 @@
 #include "stage/stage.h"
 
 #include <QGraphicsScene>
-#include <QGuiApplication>
 #include <QPainter>
 #include <algorithm>
 #include <cmath>
@@ -22,16 +21,12 @@ using namespace drawing;
 
 constexpr int frameMilliseconds = 16;
 constexpr int idleMilliseconds = 300;
+constexpr int longPressMilliseconds = 500;
 constexpr double pulseMilliseconds = 1000;
 // What is pointed at has been found by then: the ring stands still, and goes with the next step.
 constexpr qint64 pointingMilliseconds = 2000;
 constexpr double leastZoom = 0.2;
 constexpr double mostZoom = 12;
-
-bool isTouchable(const Mark& mark) {
-    return mark.role == Role::node || mark.role == Role::event || mark.role == Role::packet ||
-           mark.role == Role::link;
-}
 
 // A server's ring runs around the largest circle about its place, a message's with a way drawn
 // around its head, anything else's, a card's too, around its bounds.
@@ -107,6 +102,7 @@ Stage::Stage(QWidget* parent)
     setMouseTracking(true);
     viewport()->setMouseTracking(true);
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
+    viewport()->setAttribute(Qt::WA_AcceptTouchEvents);
     viewport()->grabGesture(Qt::PinchGesture);
     setAccessibleName(tr("Diagram"));
     setTheme(theme::makeTheme(theme::Kind::light));
@@ -120,6 +116,9 @@ Stage::Stage(QWidget* parent)
     frames_.setInterval(frameMilliseconds);
     connect(&frames_, &QTimer::timeout, this, &Stage::tick);
     pulse_.start();
+    longPress_.setSingleShot(true);
+    longPress_.setInterval(longPressMilliseconds);
+    connect(&longPress_, &QTimer::timeout, this, &Stage::holdPress);
     idle_.setSingleShot(true);
     idle_.setInterval(idleMilliseconds);
     connect(&idle_, &QTimer::timeout, this,
@@ -133,8 +132,6 @@ void Stage::show(std::shared_ptr<const Figure> figure, bool tween) {
     const bool sameSize = old && figure && old->size == figure->size;
     marks_->show(std::move(figure), tween && !reducedMotion_ && isVisible());
     if (pulse_.elapsed() >= pointingMilliseconds) highlighted_.clear();
-    // The release of a button may have gone elsewhere, and no move told of it.
-    if (QGuiApplication::mouseButtons() == Qt::NoButton) drag_ = Drag::none;
     // Servers that are no more cannot stay chosen.
     const auto isGone = [this](const QString& id) { return !markNamed(id); };
     if (selection_.removeIf(isGone) > 0) Q_EMIT selectionChanged();
@@ -239,6 +236,7 @@ void Stage::place(double zoom, QPointF origin) {
     origin_ = QPointF(std::round(origin.x()), std::round(origin.y()));
     marks_->setPlace(zoom_, origin_);
     updateOverlay();
+    Q_EMIT placed();
 }
 
 void Stage::zoomBy(double factor, QPointF around) {
@@ -273,15 +271,14 @@ void Stage::setSelection(const QStringList& markIds) {
 
 void Stage::clearSelection() { setSelection({}); }
 
-void Stage::setKnife(bool out) {
-    if (out == knife_) return;
-    knife_ = out;
-    viewport()->setCursor(out ? Qt::CrossCursor : Qt::ArrowCursor);
+void Stage::setInputHandler(InputHandler* handler) {
+    handler_ = handler;
+    press_.reset();
 }
 
-void Stage::setDiagram(bool diagram, bool pulls) {
-    isDiagram_ = diagram;
-    pulls_ = diagram && pulls;
+void Stage::setStroke(std::vector<Point> path) {
+    stroke_ = std::move(path);
+    updateOverlay();
 }
 
 QString Stage::focusedMark() const { return focused_; }
@@ -303,12 +300,20 @@ QRect Stage::globalRectOf(const QString& markId) const {
     return {viewport()->mapToGlobal(rect.topLeft()), rect.size()};
 }
 
+QRect Stage::toGlobal(const Rect& rect) const {
+    const QRectF shown(QPointF(rect.x, rect.y) * zoom_ + origin_,
+                       QSizeF(rect.width, rect.height) * zoom_);
+    return shown.toRect().translated(viewport()->mapToGlobal(QPoint()));
+}
+
 std::vector<const Mark*> Stage::touchableMarks() const {
     std::vector<const Mark*> marks;
     if (!marks_->figure()) return marks;
+    if (auto listed = handler_ ? handler_->focusableMarks() : std::nullopt)
+        return std::move(*listed);
     for (const Role role : {Role::node, Role::event, Role::packet, Role::link})
         for (const Mark& mark : marks_->figure()->marks)
-            if (mark.role == role && isTouchable(mark)) marks.push_back(&mark);
+            if (mark.role == role) marks.push_back(&mark);
     return marks;
 }
 
@@ -335,13 +340,6 @@ Point Stage::toFigure(QPointF viewPosition) const {
     return {point.x(), point.y()};
 }
 
-const Mark* Stage::markUnder(QPoint viewPosition) const {
-    const Figure* figure = marks_->figure();
-    if (!figure) return nullptr;
-    constexpr double fingerWidth = 6;
-    return markAt(*figure, toFigure(viewPosition), time(), fingerWidth / zoom_);
-}
-
 void Stage::placeResetButton() {
     constexpr int margin = 12;
     resetZoom_->setVisible(!fitted_);
@@ -361,16 +359,17 @@ void Stage::updateOverlay() {
     for (const QString& id : selection_)
         if (const auto ring = ringOf(id)) overlay.selected.append(*ring);
     if (hasFocus()) overlay.focused = ringOf(focused_);
-    const Mark* hovered = markNamed(hovered_);
-    if (hovered && hovered->role != Role::link && drag_ == Drag::none)
-        overlay.hovered = ringOf(hovered_);
+    const Mark* hovered = markNamed(hovered_.markId);
+    const bool isDragging = press_ && press_->hasMoved;
+    if (hovered && hovered->role != Role::link && hovered_.cursor != Qt::ArrowCursor && !isDragging)
+        overlay.hovered = ringOf(hovered_.markId);
     overlay.highlighted = ringOf(highlighted_);
     overlay.pulse =
         isPulsing() ? std::fmod(static_cast<double>(pulse_.elapsed()) / pulseMilliseconds, 1.0) : 1;
-    if (drag_ == Drag::select) overlay.band = QRectF(QRect(pressed_, last_).normalized());
-    if (drag_ == Drag::knife) overlay.cut = QLineF(pressed_, last_);
-    if (drag_ == Drag::line) overlay.drawn = line_;
-    if (drag_ == Drag::pull) overlay.pulled = QLineF(pressed_, last_);
+    if (isDragging && press_->drag == Drag::select)
+        overlay.band = QRectF(QRect(press_->from, press_->last).normalized());
+    for (const Point& point : stroke_)
+        overlay.stroke.append(QPointF(point.x, point.y) * zoom_ + origin_);
     overlay_->setOverlay(overlay);
     overlay_->setViewSize(viewport()->size());
     ownScene_->setSceneRect(viewport()->rect());

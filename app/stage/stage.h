@@ -5,13 +5,15 @@
 
 #include <QElapsedTimer>
 #include <QGraphicsView>
-#include <QPolygonF>
 #include <QPushButton>
 #include <QStringList>
 #include <QTimer>
 #include <memory>
+#include <optional>
+#include <vector>
 
 #include "drawing/figure.h"
+#include "stage/input_handler.h"
 #include "theme/theme.h"
 
 namespace lockstep::stage {
@@ -65,13 +67,10 @@ public:
     void setSelection(const QStringList& markIds);
     void clearSelection();
 
-    // With the knife out a drag draws the line of a partition; without, Alt and a drag does.
-    void setKnife(bool out);
-    bool hasKnife() const { return knife_; }
-
-    // In a diagram through time a drag draws a line across it. With `pulls` one from a thing to
-    // another means these two.
-    void setDiagram(bool diagram, bool pulls = false);
+    // The handler must stay alive until it is replaced. It may be null.
+    void setInputHandler(InputHandler* handler);
+    // Draws a line over the figure, through these points of it.
+    void setStroke(std::vector<drawing::Point> path);
 
     // With a table longer than its room the wheel over it scrolls it instead of zooming.
     void setTableScrolls(bool scrolls) { tableScrolls_ = scrolls; }
@@ -83,28 +82,26 @@ public:
 
     // Around the mark, in global coordinates: where to open a menu asked for by key.
     QRect globalRectOf(const QString& markId) const;
+    QRect toGlobal(const drawing::Rect& rect) const;
 
     // The marks that can be touched, in reading order, for screen readers and the keyboard.
     std::vector<const drawing::Mark*> touchableMarks() const;
-    // Does what a click on the mark does.
-    void activate(const QString& markId, QPoint at) { Q_EMIT activated(markId, at); }
+    // These do what Enter and the Menu key do on a mark.
+    void activate(const QString& markId) { Q_EMIT activated(markId, {}); }
+    void requestMenu(const QString& markId) { Q_EMIT contextRequested(markId, {}); }
 
 Q_SIGNALS:
-    // A click, or Enter on the focused mark.
-    void activated(const QString& markId, const QPoint& globalPosition);
-    // A right click or the menu key. The id is empty on the ground.
-    void contextRequested(const QString& markId, const QPoint& globalPosition);
-    void groundClicked();
+    // A click or a tap at a point of the figure, or Enter, which has no point.
+    void activated(const QString& markId, std::optional<lockstep::drawing::Point> at);
+    // A right click, a long press or the Menu key. The id is empty for the background.
+    void contextRequested(const QString& markId, std::optional<lockstep::drawing::Point> at);
+    void groundClicked(lockstep::drawing::Point at);
+    void hintChanged(const QString& hint);
+    // The figure has been replaced, zoomed or moved.
+    void placed();
     void hovered(const QString& markId);
     void selectionChanged();
     void focusedMarkChanged(const QString& markId);
-    // A drawn line has these servers' names on its two sides; neither list is empty.
-    void linePartition(const QStringList& oneSide, const QStringList& otherSide);
-    // A line across a diagram, in the figure's own places, and what K does with the event that has
-    // the keyboard.
-    void lineDrawn(const std::vector<drawing::Point>& path);
-    void cutAfter(const QString& markId);
-    void pulled(const QString& fromMark, const QString& toMark);
     // So many columns to the right; negative: to the left.
     void tableScrolled(int columns);
 
@@ -114,6 +111,7 @@ protected:
     bool viewportEvent(QEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
+    void mouseDoubleClickEvent(QMouseEvent* event) override { mousePressEvent(event); }
     void mouseMoveEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
     void leaveEvent(QEvent* event) override;
@@ -125,9 +123,20 @@ protected:
     bool focusNextPrevChild(bool next) override;
 
 private:
-    enum class Drag { none, press, select, knife, line, pull, pan };
+    enum class Drag { none, select, forward, pan };
+    struct Press {
+        QPoint from;
+        QPoint last;
+        Qt::KeyboardModifiers modifiers;
+        bool isTouch = false;
+        Drag drag = Drag::none;  // what moving does
+        bool isForwarded = false;
+        bool hasMoved = false;
+        QString markId = {};
+    };
 
-    const drawing::Mark* markUnder(QPoint viewPosition) const;
+    double slop(bool isTouch) const;
+    Target targetAt(QPoint viewPosition, bool isTouch = false) const;
     const drawing::Mark* markNamed(const QString& name) const;
     drawing::Point toFigure(QPointF viewPosition) const;
     bool scrollTable(const QWheelEvent& event);
@@ -141,17 +150,19 @@ private:
     void zoomBy(double factor, QPointF around);
     void moveFocus(drawing::Point direction);
     bool moveFocusInOrder(int steps);
-    void hover(const QString& markId);
-    void click(const QMouseEvent& event);
-    void startDrag(const QMouseEvent& event);
-    void finishSelecting(const QMouseEvent& event);
-    void finishCutting(const QMouseEvent& event);
-    void finishLine();
-    void finishPulling(const QMouseEvent& event);
-    bool isAtEvent() const;
+    void hover(const Target& target);
+    bool touch(QTouchEvent& event);
+    void beginPress(QPoint at, Qt::KeyboardModifiers modifiers, bool isTouch);
+    void movePress(QPoint to);
+    void endPress(QPoint at);
+    void holdPress();
+    void click(const Press& press);
+    void focusClicked(const QString& markId);
+    void finishSelecting(const Press& press);
+    bool handlerTakes(const QKeyEvent& key) const;
     void placeResetButton();
     void updateOverlay();
-    QString tipFor(const drawing::Mark& mark) const;
+    QString tipFor(const Target& target) const;
 
     std::unique_ptr<QGraphicsScene> ownScene_;
     MarksLayer* marks_ = nullptr;  // the scene owns both
@@ -162,20 +173,17 @@ private:
     QString highlighted_;
     QString focused_;
     bool clicked_ = false;  // it is there by the mouse
-    QString hovered_;
+    Target hovered_;
     QStringList selection_;
-    QPoint pressed_;
-    QPoint last_;
+    InputHandler* handler_ = nullptr;
+    std::optional<Press> press_;
+    QTimer longPress_;
+    std::vector<drawing::Point> stroke_;
     QPointF origin_;  // of the figure, in the view
     double zoom_ = 1;
     double textSize_ = 1;
     double leastWords_ = drawing::size::small;  // in the figure
     drawing::Point middle_;                     // of the view, in a figure that is larger
-    Drag drag_ = Drag::none;
-    bool knife_ = false;
-    bool isDiagram_ = false;
-    bool pulls_ = false;
-    QPolygonF line_;  // drawn so far, in the view
     bool tableScrolls_ = false;
     int tableWheel_ = 0;  // turned, but less than a column
     bool fitted_ = true;

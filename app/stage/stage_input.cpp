@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Hands and keys on the stage: touching marks, choosing servers, drawing the line of a partition,
-// zooming and panning.
+// Mouse, touch and keyboard input. The stage selects, zooms and pans, and forwards the rest.
 #include <QContextMenuEvent>
 #include <QGestureEvent>
 #include <QHelpEvent>
@@ -9,6 +8,7 @@
 #include <QNativeGestureEvent>
 #include <QPinchGesture>
 #include <QToolTip>
+#include <QTouchEvent>
 #include <QWheelEvent>
 #include <algorithm>
 #include <cmath>
@@ -16,6 +16,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
+#include "stage/marks_layer.h"
 #include "stage/stage.h"
 
 namespace lockstep::stage {
@@ -25,13 +26,21 @@ namespace {
 using namespace drawing;
 using namespace Qt::StringLiterals;
 
-constexpr int dragThreshold = 5;
-constexpr double shortestCut = 24;
+// In screen pixels: how far a press may miss a mark, and how far it moves before it is a drag.
+constexpr int mouseSlop = 6;
+constexpr int touchSlop = 16;
 
 QString idOf(const Mark* mark) { return mark ? QString::fromStdString(mark->id.key()) : QString(); }
 
 bool isArrow(int key) {
     return key == Qt::Key_Left || key == Qt::Key_Right || key == Qt::Key_Up || key == Qt::Key_Down;
+}
+
+bool isEnter(int key) { return key == Qt::Key_Return || key == Qt::Key_Enter; }
+
+// Some marks stand at the origin and have their parts elsewhere.
+Point focusPoint(const Mark& mark, Time time) {
+    return mark.place == Point{} ? boundsOf(mark).center() : placeAt(mark, time);
 }
 
 Point directionOf(int key) {
@@ -46,13 +55,13 @@ Point directionOf(int key) {
 }  // namespace
 
 bool Stage::event(QEvent* event) {
-    // Where a mark has the keyboard, the arrows move between marks and not in time, and the knife
-    // cuts there.
-    if (event->type() == QEvent::ShortcutOverride && !focused_.isEmpty()) {
+    // After Tab has reached a mark, the arrow keys move between marks instead of stepping.
+    if (event->type() == QEvent::ShortcutOverride) {
         const auto* key = static_cast<QKeyEvent*>(event);
-        const bool moves = isArrow(key->key()) && !clicked_;
-        const bool cuts = key->key() == Qt::Key_K && isAtEvent();
-        if ((moves || cuts) && key->modifiers() == Qt::NoModifier) {
+        const bool navigates = !focused_.isEmpty() && !clicked_ &&
+                               key->modifiers() == Qt::NoModifier &&
+                               (isArrow(key->key()) || isEnter(key->key()));
+        if (navigates || handlerTakes(*key) || (press_ && key->key() == Qt::Key_Escape)) {
             event->accept();
             return true;
         }
@@ -63,16 +72,17 @@ bool Stage::event(QEvent* event) {
 bool Stage::viewportEvent(QEvent* event) {
     if (event->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(event);
-        const Mark* mark = markUnder(help->pos());
-        if (mark && drag_ == Drag::none)
-            QToolTip::showText(help->globalPos(), tipFor(*mark), viewport());
-        else
-            QToolTip::hideText();
+        QToolTip::showText(help->globalPos(), press_ ? QString() : tipFor(targetAt(help->pos())),
+                           viewport());
         return true;
     }
+    if (auto* fingers = dynamic_cast<QTouchEvent*>(event); fingers && touch(*fingers)) return true;
     if (event->type() == QEvent::Gesture) {
         auto* gestures = static_cast<QGestureEvent*>(event);
         if (auto* pinch = static_cast<QPinchGesture*>(gestures->gesture(Qt::PinchGesture))) {
+            cancelDrag();
+            if (pinch->state() == Qt::GestureUpdated)
+                origin_ += pinch->centerPoint() - pinch->lastCenterPoint();
             zoomBy(pinch->scaleFactor(), viewport()->mapFromGlobal(pinch->hotSpot().toPoint()));
             return true;
         }
@@ -88,11 +98,18 @@ bool Stage::viewportEvent(QEvent* event) {
 }
 
 // The first line stands out: it is the name.
-QString Stage::tipFor(const Mark& mark) const {
-    const std::string& tip = mark.tip.empty() ? mark.description.text : mark.tip.text;
-    QStringList lines = QString::fromStdString(tip).toHtmlEscaped().split(u'\n');
+QString Stage::tipFor(const Target& target) const {
+    QStringList lines;
+    if (const Mark* mark = markNamed(target.markId)) {
+        const std::string& tip = mark->tip.empty() ? mark->description.text : mark->tip.text;
+        lines = QString::fromStdString(tip).toHtmlEscaped().split(u'\n', Qt::SkipEmptyParts);
+    }
     if (lines.size() > 1) lines.first() = u"<b>%1</b>"_s.arg(lines.first());
-    return u"<qt>%1</qt>"_s.arg(lines.join(u"<br>"_s));
+    if (!target.hint.isEmpty()) {
+        lines << u"<span style='color:%1'>%2</span>"_s.arg(
+            marks_->theme().color(Ink::accent).name(), target.hint.toHtmlEscaped());
+    }
+    return lines.isEmpty() ? QString() : u"<qt>%1</qt>"_s.arg(lines.join(u"<br>"_s));
 }
 
 // Over the table a notch of the wheel is a column: up is back, to what was first.
@@ -127,66 +144,117 @@ void Stage::wheelEvent(QWheelEvent* event) {
     event->accept();
 }
 
-void Stage::mousePressEvent(QMouseEvent* event) {
-    pressed_ = last_ = event->pos();
-    if (event->button() == Qt::MiddleButton ||
-        (event->button() == Qt::LeftButton && event->modifiers() & Qt::ShiftModifier &&
-         !markUnder(pressed_)))
-        drag_ = Drag::pan;
-    else if (event->button() == Qt::LeftButton)
-        drag_ = Drag::press;
-    event->accept();
+double Stage::slop(bool isTouch) const { return (isTouch ? touchSlop : mouseSlop) / zoom_; }
+
+Target Stage::targetAt(QPoint viewPosition, bool isTouch) const {
+    if (!figure()) return {};
+    const Point point = toFigure(viewPosition);
+    if (const auto target = handler_ ? handler_->targetAt(point, slop(isTouch)) : std::nullopt)
+        return *target;
+    const Mark* mark = markAt(*figure(), point, time(), slop(isTouch));
+    return {idOf(mark), mark ? Qt::PointingHandCursor : Qt::ArrowCursor};
 }
 
-// A menu or another window may take the release of a button: then the drag is over too.
-void Stage::cancelDrag() {
-    drag_ = Drag::none;
-    updateOverlay();
+void Stage::mousePressEvent(QMouseEvent* event) {
+    cancelDrag();
+    if (event->button() == Qt::LeftButton) beginPress(event->pos(), event->modifiers(), false);
+    if (event->button() == Qt::MiddleButton)
+        press_ = Press{event->pos(), event->pos(), {}, false, Drag::pan};
+    event->accept();
 }
 
 void Stage::mouseMoveEvent(QMouseEvent* event) {
-    if (drag_ != Drag::none && event->buttons() == Qt::NoButton) cancelDrag();
-    const QPoint moved = event->pos() - last_;
-    if (drag_ == Drag::press && (event->pos() - pressed_).manhattanLength() > dragThreshold)
-        startDrag(*event);
-    last_ = event->pos();
-    if (drag_ == Drag::pan) {
-        fitted_ = false;
-        place(zoom_, origin_ + moved);
-    } else if (drag_ == Drag::none) {
-        hover(idOf(markUnder(event->pos())));
-    } else {
-        if (drag_ == Drag::line) line_.append(last_);
-        updateOverlay();
-    }
-    event->accept();
-}
-
-// Links are everywhere, so a drag may begin on one; on a server or a message it means nothing.
-void Stage::startDrag(const QMouseEvent& event) {
-    const Mark* mark = markUnder(pressed_);
-    const bool isFree = !mark || mark->role == Role::link || mark->role == Role::note;
-    if (isDiagram_ && !(event.modifiers() & Qt::ControlModifier)) {
-        const bool isThing = mark && (mark->role == Role::node || mark->role == Role::event);
-        drag_ = pulls_ && isThing && !knife_ ? Drag::pull : Drag::line;
-        line_ = {QPointF(pressed_)};
-        return;
-    }
-    if (knife_ || event.modifiers() & Qt::AltModifier)
-        drag_ = Drag::knife;
-    else if (isFree)
-        drag_ = Drag::select;
+    if (press_ && press_->isTouch) return;
+    // A menu or another window may have taken the release.
+    if (event->buttons() == Qt::NoButton) cancelDrag();
+    press_ ? movePress(event->pos()) : hover(targetAt(event->pos()));
 }
 
 void Stage::mouseReleaseEvent(QMouseEvent* event) {
-    const Drag drag = std::exchange(drag_, Drag::none);
-    if (event->button() == Qt::LeftButton && drag == Drag::press) click(*event);
-    if (drag == Drag::select) finishSelecting(*event);
-    if (drag == Drag::knife) finishCutting(*event);
-    if (drag == Drag::line) finishLine();
-    if (drag == Drag::pull) finishPulling(*event);
+    if (event->button() != Qt::LeftButton) return cancelDrag();
+    endPress(event->pos());
+    if (underMouse()) hover(targetAt(event->pos()));
+}
+
+// One finger acts like the mouse. A second one ends that, and pinches.
+bool Stage::touch(QTouchEvent& event) {
+    if (event.deviceType() != QInputDevice::DeviceType::TouchScreen) return false;
+    event.accept();
+    if (event.pointCount() != 1 || event.type() == QEvent::TouchCancel) {
+        cancelDrag();
+        return true;
+    }
+    const QPoint at = event.point(0).position().toPoint();
+    if (event.type() == QEvent::TouchBegin) {
+        cancelDrag();
+        if (focusPolicy() != Qt::NoFocus) setFocus(Qt::MouseFocusReason);
+        beginPress(at, event.modifiers(), true);
+        longPress_.start();
+    } else if (press_) {
+        event.type() == QEvent::TouchEnd ? endPress(at) : movePress(at);
+    }
+    return true;
+}
+
+void Stage::beginPress(QPoint at, Qt::KeyboardModifiers modifiers, bool isTouch) {
+    if (!figure()) return;
+    Press press{at, at, modifiers, isTouch};
+    if (modifiers & Qt::ControlModifier) {
+        press.drag = Drag::select;
+    } else if (modifiers & Qt::ShiftModifier) {
+        press.drag = Drag::pan;
+    } else if (handler_) {
+        press.isForwarded = true;
+        if (handler_->press(toFigure(at), slop(isTouch))) press.drag = Drag::forward;
+    }
+    press.markId = targetAt(at, isTouch).markId;
+    press_ = press;
+}
+
+void Stage::movePress(QPoint to) {
+    const int threshold = press_->isTouch ? touchSlop : mouseSlop;
+    if (!press_->hasMoved && (to - press_->from).manhattanLength() < threshold) return;
+    press_->hasMoved = true;
+    const QPoint offset = to - std::exchange(press_->last, to);
+    if (press_->drag == Drag::pan) {
+        fitted_ = false;
+        place(zoom_, origin_ + offset);
+    } else if (press_->drag == Drag::forward) {
+        if (hovered_.cursor == Qt::OpenHandCursor) viewport()->setCursor(Qt::ClosedHandCursor);
+        handler_->dragTo(toFigure(to));
+    } else {
+        updateOverlay();
+    }
+}
+
+void Stage::endPress(QPoint at) {
+    const std::optional<Press> press = std::exchange(press_, std::nullopt);
+    if (!press) return;
+    const bool wasDrag =
+        press->isForwarded && handler_->release(toFigure(press->hasMoved ? at : press->from));
     updateOverlay();
-    event->accept();
+    if (wasDrag) return;
+    // As on a button, a press that slips but stays on its mark is still a click.
+    const bool slipped = press->isForwarded && !press->markId.isEmpty() &&
+                         targetAt(at, press->isTouch).markId == press->markId;
+    if (!press->hasMoved || slipped) return click(*press);
+    if (press->drag == Drag::select) finishSelecting(*press);
+}
+
+void Stage::holdPress() {
+    if (!press_ || !press_->isTouch || press_->hasMoved) return;
+    const Press press = *press_;
+    cancelDrag();
+    focusClicked(press.markId);
+    Q_EMIT contextRequested(press.markId, toFigure(press.from));
+}
+
+void Stage::cancelDrag() {
+    const std::optional<Press> press = std::exchange(press_, std::nullopt);
+    if (!press) return;
+    if (press->isForwarded) handler_->cancelDrag();
+    viewport()->setCursor(hovered_.cursor);
+    updateOverlay();
 }
 
 void Stage::leaveEvent(QEvent* event) {
@@ -194,103 +262,64 @@ void Stage::leaveEvent(QEvent* event) {
     QGraphicsView::leaveEvent(event);
 }
 
-void Stage::hover(const QString& markId) {
-    if (markId == hovered_) return;
-    hovered_ = markId;
-    if (!knife_) viewport()->setCursor(markId.isEmpty() ? Qt::ArrowCursor : Qt::PointingHandCursor);
+void Stage::hover(const Target& target) {
+    const Target before = std::exchange(hovered_, target);
+    if (viewport()->cursor().shape() != target.cursor) viewport()->setCursor(target.cursor);
+    if (target.hint != before.hint) Q_EMIT hintChanged(target.hint);
+    if (target.markId == before.markId) return;
     updateOverlay();
-    Q_EMIT hovered(markId);
+    Q_EMIT hovered(target.markId);
 }
 
-void Stage::click(const QMouseEvent& event) {
-    const Mark* mark = markUnder(event.pos());
-    if (!mark) {
-        clearSelection();
-        setFocusedMark({});
-        return Q_EMIT groundClicked();
-    }
-    const QString id = idOf(mark);
-    // A diagram is drawn anew for its focus, and then the mark is gone.
-    const Role role = mark->role;
-    setFocusedMark(role == Role::entry || role == Role::note ? QString() : id);
+void Stage::focusClicked(const QString& markId) {
+    const Mark* mark = markNamed(markId);
+    const Role role = mark ? mark->role : Role::decoration;
+    const bool isActor = role != Role::decoration && role != Role::entry && role != Role::note;
+    setFocusedMark(isActor ? markId : QString());
     clicked_ = true;
-    const auto adds = Qt::ControlModifier | Qt::ShiftModifier;
-    if (role == Role::node && event.modifiers() & adds) {
-        QStringList chosen = selection_;
-        if (chosen.removeAll(id) == 0) chosen.append(id);
-        setSelection(chosen);
-        return;
-    }
-    Q_EMIT activated(id, event.globalPosition().toPoint());
 }
 
-void Stage::finishSelecting(const QMouseEvent& event) {
-    const Figure* shown = figure();
-    if (!shown) return;
-    const Point a = toFigure(pressed_);
-    const Point b = toFigure(last_);
+void Stage::click(const Press& press) {
+    focusClicked(press.markId);
+    if (press.markId.isEmpty()) {
+        clearSelection();
+        return Q_EMIT groundClicked(toFigure(press.from));
+    }
+    const Mark* mark = markNamed(press.markId);
+    const auto adds = Qt::ControlModifier | Qt::ShiftModifier;
+    if (mark && mark->role == Role::node && press.modifiers & adds) {
+        QStringList chosen = selection_;
+        if (chosen.removeAll(press.markId) == 0) chosen.append(press.markId);
+        return setSelection(chosen);
+    }
+    Q_EMIT activated(press.markId, toFigure(press.from));
+}
+
+void Stage::finishSelecting(const Press& press) {
+    if (!figure()) return;
+    const Point a = toFigure(press.from);
+    const Point b = toFigure(press.last);
     const Rect band{std::min(a.x, b.x), std::min(a.y, b.y), std::abs(a.x - b.x),
                     std::abs(a.y - b.y)};
-    QStringList chosen;
-    if (event.modifiers() & Qt::ControlModifier) chosen = selection_;
-    for (const Mark& mark : shown->marks)
+    QStringList chosen = selection_;
+    for (const Mark& mark : figure()->marks)
         if (mark.role == Role::node && contains(band, mark.place) && !chosen.contains(idOf(&mark)))
             chosen.append(idOf(&mark));
     setSelection(chosen);
 }
 
-// Which servers lie left and right of the line, drawn on beyond its ends.
-void Stage::finishCutting(const QMouseEvent&) {
-    const Figure* shown = figure();
-    const QPointF along = last_ - pressed_;
-    if (!shown || std::hypot(along.x(), along.y()) < shortestCut) return;
-    const Point from = toFigure(pressed_);
-    QStringList sides[2];
-    for (const Mark& mark : shown->marks) {
-        if (mark.role != Role::node) continue;
-        const Point offset = mark.place - from;
-        const bool isRight = along.x() * offset.y - along.y() * offset.x > 0;
-        sides[isRight ? 1 : 0].append(QString::fromStdString(std::string(mark.id.name())));
-    }
-    setKnife(false);
-    if (sides[0].isEmpty() || sides[1].isEmpty()) return;
-    Q_EMIT linePartition(sides[0], sides[1]);
-}
-
-void Stage::finishLine() {
-    setKnife(false);
-    const QRectF drawn = line_.boundingRect();
-    if (!figure() || std::hypot(drawn.width(), drawn.height()) < shortestCut) return;
-    std::vector<Point> path;
-    for (const QPointF& point : line_)
-        path.push_back(toFigure(point));
-    Q_EMIT lineDrawn(path);
-}
-
-void Stage::finishPulling(const QMouseEvent& event) {
-    const Mark* from = markUnder(pressed_);
-    const Mark* to = markUnder(event.pos());
-    if (from && to && from != to) Q_EMIT pulled(idOf(from), idOf(to));
-}
-
-bool Stage::isAtEvent() const {
-    const Mark* mark = markNamed(focused_);
-    return isDiagram_ && mark && mark->role == Role::event;
-}
-
 void Stage::contextMenuEvent(QContextMenuEvent* event) {
-    if (event->reason() == QContextMenuEvent::Keyboard) {
-        const QRect rect = globalRectOf(focused_);
-        const QRect whole(viewport()->mapToGlobal(QPoint(0, 0)), viewport()->size());
-        Q_EMIT contextRequested(focused_, (rect.isNull() ? whole : rect).center());
-    } else {
-        const Mark* mark = markUnder(event->pos());
-        const QString id = idOf(mark);
-        if (mark && mark->role != Role::entry && mark->role != Role::note) setFocusedMark(id);
-        clicked_ = true;
-        Q_EMIT contextRequested(id, event->globalPos());
-    }
     event->accept();
+    if (event->reason() == QContextMenuEvent::Keyboard) return requestMenu(focusedMark());
+    const QString markId = targetAt(event->pos()).markId;
+    focusClicked(markId);
+    Q_EMIT contextRequested(markId, toFigure(event->pos()));
+}
+
+bool Stage::handlerTakes(const QKeyEvent& key) const {
+    const Mark* mark = markNamed(focused_);
+    const bool isPlain = !(key.modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier));
+    return handler_ && mark && isPlain && handler_->takesKey(*mark, key);
 }
 
 void Stage::keyPressEvent(QKeyEvent* event) {
@@ -298,16 +327,16 @@ void Stage::keyPressEvent(QKeyEvent* event) {
     const bool isPlain = !(event->modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier));
     if (isPlain && isArrow(key) && !focused_.isEmpty() && !clicked_) {
         moveFocus(directionOf(key));
-    } else if ((key == Qt::Key_Return || key == Qt::Key_Enter) && !focused_.isEmpty()) {
-        Q_EMIT activated(focused_, globalRectOf(focused_).center());
-    } else if (key == Qt::Key_Escape &&
-               (!focused_.isEmpty() || !selection_.isEmpty() || knife_ || drag_ != Drag::none)) {
+    } else if (isEnter(key) && !focused_.isEmpty()) {
+        activate(focusedMark());
+    } else if (key == Qt::Key_F10 && event->modifiers() == Qt::ShiftModifier) {
+        requestMenu(focusedMark());
+    } else if (key == Qt::Key_Escape && (!focused_.isEmpty() || !selection_.isEmpty() || press_)) {
         cancelDrag();
-        setKnife(false);
         clearSelection();
         setFocusedMark({});
-    } else if (isPlain && key == Qt::Key_K && isAtEvent()) {
-        Q_EMIT cutAfter(focused_);
+    } else if (handlerTakes(*event)) {
+        handler_->pressKey(focusedMark(), *event);
     } else if (isPlain && (key == Qt::Key_Plus || key == Qt::Key_Equal)) {
         zoomIn();
     } else if (isPlain && key == Qt::Key_Minus) {
@@ -326,12 +355,12 @@ void Stage::keyPressEvent(QKeyEvent* event) {
 void Stage::moveFocus(Point direction) {
     const Mark* current = markNamed(focused_);
     if (!current) return;
-    const Point from = placeAt(*current, time());
+    const Point from = focusPoint(*current, time());
     const Mark* best = nullptr;
     double least = 0;
     for (const Mark* mark : touchableMarks()) {
-        if (mark == current || mark->role == Role::link) continue;
-        const Point offset = placeAt(*mark, time()) - from;
+        if (mark->id == current->id || mark->role == Role::link) continue;
+        const Point offset = focusPoint(*mark, time()) - from;
         const double ahead = offset.x * direction.x + offset.y * direction.y;
         const double aside = std::abs(offset.x * direction.y - offset.y * direction.x);
         if (ahead <= 1 || aside > 2.5 * ahead) continue;
@@ -346,11 +375,11 @@ void Stage::moveFocus(Point direction) {
 
 bool Stage::moveFocusInOrder(int steps) {
     std::vector<const Mark*> marks = touchableMarks();
-    marks.erase(std::remove_if(marks.begin(), marks.end(),
-                               [](const Mark* mark) { return mark->role == Role::link; }),
-                marks.end());
+    // There are too many links to tab through.
+    std::erase_if(marks, [](const Mark* mark) { return mark->id.kind() == "link"; });
     if (marks.empty()) return false;
-    const auto found = std::find(marks.begin(), marks.end(), markNamed(focused_));
+    const auto found = std::find_if(marks.begin(), marks.end(),
+                                    [this](const Mark* mark) { return idOf(mark) == focused_; });
     const auto count = static_cast<std::ptrdiff_t>(marks.size());
     std::ptrdiff_t next = steps > 0 ? 0 : count - 1;
     if (found != marks.end()) next = (found - marks.begin()) + steps;
@@ -375,6 +404,7 @@ void Stage::focusInEvent(QFocusEvent* event) {
 void Stage::focusOutEvent(QFocusEvent* event) {
     QGraphicsView::focusOutEvent(event);
     cancelDrag();
+    updateOverlay();
 }
 
 void Stage::resizeEvent(QResizeEvent* event) {

@@ -23,6 +23,9 @@ QFrame[role="bar"], QWidget[role="bar"] { background: $panel; border-bottom: 1px
 QWidget[role="footer"] { background: $panel; border-top: 1px solid $line; }
 QFrame[role="card"] { background: $panel; border: 1px solid $line; border-radius: {8}; }
 QFrame[role="card"]:hover { border-color: $accent; }
+QFrame[role="popup"] { background: $panel; border: 1px solid $faint; }
+QFrame[role="chips"] { background: $panel; border: 1px solid $faint; border-radius: {9}; }
+QFrame[role="segments"] { background: $panel; border: 1px solid $line; border-radius: {7}; }
 QFrame[role="callout"] { background: $accentSoft; border: none; border-radius: {10}; }
 QFrame[role="toast"] { background: $text; border-radius: {8}; }
 QFrame[role="toast"] QLabel { color: $ground; }
@@ -86,6 +89,16 @@ QPushButton[role="disclosure"] { color: $accent; font-weight: 600; padding: {2} 
 QPushButton[role="flat"]:hover, QPushButton[role="disclosure"]:hover { background: $accentSoft; }
 QPushButton[role="flat"]:focus, QPushButton[role="disclosure"]:focus { border-color: $accent; }
 QPushButton[role="step"] { padding: {4} 0; min-width: {26}; border-radius: {6}; }
+QPushButton[role="chip"] { padding: {5} {6}; min-width: {18}; border-radius: {6}; }
+QPushButton[role="entry"], QPushButton[role="segment"] { background: transparent;
+    border: 2px solid transparent; border-radius: {5}; }
+QPushButton[role="entry"] { padding: {3} {4}; font-weight: 400; text-align: left; }
+QPushButton[role="segment"] { padding: {1} {8}; color: $muted; }
+QPushButton[role="segment"]:disabled { color: $line; }
+QPushButton[role="segment"]:hover { color: $accent; }
+QPushButton[role="entry"]:hover, QPushButton[role="segment"]:checked { background: $accentSoft;
+    color: $accent; }
+QPushButton[role="entry"]:focus, QPushButton[role="segment"]:focus { border-color: $accent; }
 QPushButton[hasChevron="true"] { padding-right: {25}; }
 QPushButton[hasChevron="true"]:focus { padding-right: {24}; }
 QToolButton[role="tool"] { padding: {5} {8}; min-width: {18}; }
@@ -121,6 +134,7 @@ QLineEdit:focus, QSpinBox:focus, QDoubleSpinBox:focus, QComboBox:focus, QPlainTe
 QTextEdit:focus { border: 2px solid $accent; padding: {3} {7}; }
 QLineEdit:disabled, QSpinBox:disabled, QDoubleSpinBox:disabled, QComboBox:disabled {
     color: $faint; background: $ground; }
+QLineEdit[role="cell"] { border: 2px solid $accent; padding: 0; font-size: {15}; font-weight: 600; }
 QTextBrowser { background: transparent; border: none; padding: 0; font-size: {13.5}; }
 QTextBrowser:focus { border: none; padding: 0; }
 QLabel[isRead="true"], QTextBrowser[isRead="true"] { background: $lit; border-radius: {4}; }

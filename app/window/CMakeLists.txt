@@ -3,12 +3,14 @@
 find_library(LOCKSTEP_CMARK_EXTENSIONS cmark-gfm-extensions REQUIRED) # tables in the manual
 
 add_library(lockstep_window STATIC
-    action_menus.cpp columns.cpp commands.cpp comparison.cpp course_actions.cpp
-    focus_keys.cpp look.cpp main_window.cpp run.cpp settings.cpp stage_view.cpp
+    columns.cpp commands.cpp comparison.cpp course_actions.cpp diagram_input.cpp
+    focus_keys.cpp look.cpp main_window.cpp reach_thread.cpp run.cpp settings.cpp stage_view.cpp
     folder_lock.cpp live_lesson.cpp panel_choice.cpp session.cpp side_by_side.cpp
     start_page.cpp window_commands.cpp workspace.cpp workspace_columns.cpp
     dialogs/export_dialog.cpp dialogs/export_source.cpp dialogs/help_pages.cpp
     dialogs/picture_data.cpp
+    forms/field_editor.cpp forms/form_menu.cpp forms/form_popup.cpp forms/form_view.cpp
+    forms/form_widget.cpp forms/in_place_editor.cpp
     learn/card.cpp learn/course_view.cpp learn/learn_page.cpp learn/overview.cpp
     learn/scenes.cpp learn/search_page.cpp learn/summary_view.cpp learn/words.cpp
     lesson/ask_card.cpp lesson/choice.cpp lesson/condition_row.cpp lesson/feedback_card.cpp
@@ -23,7 +25,7 @@ add_library(lockstep_window STATIC
     panels/action_bar.cpp panels/action_line.cpp panels/charts_panel.cpp panels/code_panel.cpp
     panels/explore_page.cpp panels/fact_panels.cpp panels/failure_bar.cpp panels/header_bar.cpp
     panels/lesson_bar.cpp panels/lit_rule.cpp panels/log_panel.cpp panels/narration_bar.cpp
-    panels/rules_panel.cpp
+    panels/rules_panel.cpp panels/set_up_bars.cpp
     panels/settings_panel.cpp panels/side_panel.cpp
     panels/session_panel.cpp panels/space_time_view.cpp panels/status_line.cpp
     panels/timeline_strip.cpp panels/transport_bar.cpp

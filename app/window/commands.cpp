@@ -61,6 +61,11 @@ void Commands::workOverSheet(const QStringList& ids) {
         command.worksOverSheet = ids.contains(command.id);
 }
 
+void Commands::workInSetUp(const QStringList& ids) {
+    for (Command& command : all_)
+        command.worksInSetUp = ids.contains(command.id);
+}
+
 void Commands::allowInLesson(const QStringList& ids, const std::function<bool()>& applies) {
     for (Command& command : all_) {
         if (ids.contains(command.id)) command.appliesInLesson = applies;
@@ -70,15 +75,18 @@ void Commands::allowInLesson(const QStringList& ids, const std::function<bool()>
 bool Commands::isIgnoredInLesson(const QKeySequence& keys) const {
     const bool isLetter = keys[0].keyboardModifiers() == Qt::NoModifier &&
                           keys[0].key() >= Qt::Key_A && keys[0].key() <= Qt::Key_Z;
-    return isLetter && std::none_of(all_.begin(), all_.end(), [&](const Command& command) {
+    return isLetter && !isSettingUp_ &&
+           std::none_of(all_.begin(), all_.end(), [&](const Command& command) {
                return command.appliesInLesson && command.action->shortcuts().contains(keys) &&
                       command.appliesInLesson();
            });
 }
 
-void Commands::enable(bool hasRun, bool isCovered) {
+void Commands::enable(bool hasRun, bool isCovered, bool isSettingUp) {
+    isSettingUp_ = isSettingUp;
     for (const Command& command : all_) {
-        const bool possible = hasRun || !command.needsRun;
+        const bool possible =
+            (hasRun && (!isSettingUp || command.worksInSetUp)) || !command.needsRun;
         command.action->setEnabled(possible && (!isCovered || command.worksOverSheet));
     }
 }
@@ -120,6 +128,7 @@ QMenu* Commands::makeMenu(const std::function<bool()>& hasRun) {
 void Commands::showRefusals(const QString& group, bool shown) {
     for (const Command& command : all_) {
         if (command.group != group || !command.refusal) continue;
+        if (isSettingUp_ && command.needsRun && !command.worksInSetUp) continue;
         const QString why = shown ? command.refusal() : QString();
         command.action->setEnabled(why.isEmpty());
         command.action->setText(why.isEmpty() ? command.words : command.words + u" – "_s + why);

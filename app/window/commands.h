@@ -25,6 +25,7 @@ struct Command {
     std::function<void(QMenu&)> fillSubmenu = {};
     // A lesson ignores a command's letter key unless this returns true.
     std::function<bool()> appliesInLesson = {};
+    bool worksInSetUp = false;  // although it needs a run
 };
 
 class Commands : public QObject {
@@ -35,7 +36,7 @@ public:
     QString keysOf(const QString& id) const;  // as the list of keys shows them
     const std::vector<Command>& all() const { return all_; }
     // Without a run there is nothing to step, cut or save; what a sheet covers keeps still.
-    void enable(bool hasRun, bool isCovered);
+    void enable(bool hasRun, bool isCovered, bool isSettingUp);
     bool isIgnoredInLesson(const QKeySequence& keys) const;
 
 protected:
@@ -46,6 +47,7 @@ protected:
     void addSubmenu(const QString& title, std::function<void(QMenu&)> fill);
     void refuse(const QStringList& ids, const std::function<QString()>& refusal);
     void workOverSheet(const QStringList& ids);
+    void workInSetUp(const QStringList& ids);
     void allowInLesson(const QStringList& ids, const std::function<bool()>& applies);
     // A menu of each group; what is grey says why.
     QMenu* makeMenu(const std::function<bool()>& hasRun);
@@ -58,6 +60,7 @@ private:
     QWidget* window_;
     QString group_;
     bool needsRun_ = false;
+    bool isSettingUp_ = false;
     std::vector<Command> all_;
 };
 

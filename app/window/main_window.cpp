@@ -24,6 +24,7 @@
 #include "window/next/card.h"
 #include "window/panels/header_bar.h"
 #include "window/panels/narration_bar.h"
+#include "window/panels/set_up_bars.h"
 #include "window/panels/status_line.h"
 #include "window/presenting/presenting.h"
 #include "window/program/program_actions.h"
@@ -52,7 +53,7 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
       figures_(figures),
       session_(catalog),
       sheets_(look_, this),
-      menus_(session_, look_, this),
+      forms_(session_, look_, this),
       comparison_(session_, figures, look_, sheets_) {
     keepTextPlain();
     setWindowTitle(tr("Lockstep"));
@@ -90,8 +91,9 @@ void MainWindow::build() {
     pages_ = new QStackedWidget(centre);
     banner_ = new Banner(centre);
     startPage_ = new StartPage(catalog_, figures_, look_, pages_);
-    workspace_ = new Workspace(session_, look_, figures_, menus_, pages_);
+    workspace_ = new Workspace(session_, look_, figures_, forms_, pages_);
     header_->setStatus(&workspace_->status());
+    header_->setModeSwitch(makeModeSwitch(session_, workspace_->stage().input(), header_));
     lessonPanel_ = new LessonPanel(session_, look_, workspace_);
     workspace_->setLessonPanel(lessonPanel_);
     trials_ = new Trials(session_, figures_, look_, lessonPanel_->page(), workspace_);
@@ -135,10 +137,10 @@ void MainWindow::build() {
     catchingUp->follow(lastRuns_->keeper().opening());
     auto* program = new ProgramActions(session_, look_, *workspace_, *this);
     connect(program, &ProgramActions::workspaceRequested, this, &MainWindow::enterWorkspace);
-    commands_ = std::make_unique<WindowCommands>(WindowCommands::Parts{
-        *this,    session_,   figures_,     look_,         settings_, sheets_,     menus_,
-        *banner_, *header_,   *workspace_,  *lessonPanel_, *asker_,   comparison_, *files_,
-        *rows_,   *lastRuns_, *presenting_, *author_,      *courses_, *program});
+    commands_ = std::make_unique<WindowCommands>(
+        WindowCommands::Parts{*this, session_, figures_, look_, settings_, sheets_, *banner_,
+                              *header_, *workspace_, *lessonPanel_, *asker_, comparison_, *files_,
+                              *rows_, *lastRuns_, *presenting_, *author_, *courses_, *program});
     connect(commands_.get(), &WindowCommands::navigationRequested, this, &MainWindow::navigate);
     connect(commands_.get(), &WindowCommands::paneRequested, this, &MainWindow::moveFocus);
     connect(pages_, &QStackedWidget::currentChanged, banner_, &Banner::dismissIfSeen);
@@ -188,6 +190,7 @@ void MainWindow::connectParts() {
     connect(&session_, &Session::selectionForgotten, workspace_->stage().stage(),
             &stage::Stage::clearSelection);
     connect(lessonPanel_, &LessonPanel::codeAsked, workspace_, &Workspace::showCode);
+    connect(&session_, &Session::setUpToggled, this, &MainWindow::enableCommands);
     connect(trials_, &Trials::changed, this, &MainWindow::enableCommands);
     connect(trials_, &Trials::finished, lessonPanel_, &LessonPanel::focusPage);
     connect(lessonPanel_, &LessonPanel::progressSaved, review_, &ReviewBook::noticeSoon);
@@ -289,6 +292,7 @@ bool MainWindow::isOnStartPage() const { return pages_->currentWidget() == start
 bool MainWindow::isInWorkspace() const { return pages_->currentWidget() == workspace_; }
 
 void MainWindow::leaveRunFor(QWidget* page) {
+    if (session_.isSettingUp()) session_.setUp().cancel();
     session_.playback().pause();
     lastRuns_->offer().hide();
     pages_->setCurrentWidget(page);
@@ -333,7 +337,8 @@ void MainWindow::moveFocus(int by) {
 
 void MainWindow::enableCommands() {
     // While an answer is tried out, the run behind it keeps still.
-    commands_->enable(isInWorkspace() && !trials_->view(), sheet() && sheet()->isVisible());
+    commands_->enable(isInWorkspace() && !trials_->view(), sheet() && sheet()->isVisible(),
+                      session_.isSettingUp());
 }
 
 void MainWindow::showLessons(const QString& topic, const QString& lesson) {

@@ -9,9 +9,9 @@
 
 #include "catalog/catalog.h"
 #include "figures/catalog.h"
-#include "window/action_menus.h"
 #include "window/comparison.h"
 #include "window/focus_keys.h"
+#include "window/forms/form_view.h"
 #include "window/look.h"
 #include "window/runs/last_runs.h"
 #include "window/runs/row_files.h"
@@ -66,7 +66,7 @@ public:
     Settings& settings() { return settings_; }
     Look& look() { return look_; }
     Session& session() { return session_; }
-    ActionMenus& menus() { return menus_; }
+    FormView& forms() { return forms_; }
     FileActions& files() { return *files_; }
     RowFiles& rows() { return *rows_; }
     LastRuns& lastRuns() { return *lastRuns_; }
@@ -125,7 +125,7 @@ private:
     Look look_;
     Session session_;
     Sheets sheets_;
-    ActionMenus menus_;
+    FormView forms_;
     Comparison comparison_;
     HeaderBar* header_ = nullptr;
     Banner* banner_ = nullptr;

@@ -2,10 +2,12 @@
 #include "window/session.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace lockstep::window {
 
-Session::Session(const Catalog& catalog, QObject* parent) : QObject(parent), simulation_(catalog) {
+Session::Session(const Catalog& catalog, QObject* parent)
+    : QObject(parent), simulation_(catalog), reach_(simulation_.setUp, catalog) {
     frameTimer_.setTimerType(Qt::PreciseTimer);
     frameTimer_.setInterval(frameMilliseconds);
     connect(&frameTimer_, &QTimer::timeout, this, [this] {
@@ -30,6 +32,14 @@ Session::Session(const Catalog& catalog, QObject* parent) : QObject(parent), sim
     run().historyChanged.subscribe([this] { Q_EMIT historyChanged(); });
     run().timeShown.subscribe([this](Time time) { Q_EMIT timeShown(time); });
 
+    diagram().figureChanged.subscribe([this] { Q_EMIT figureChanged(); });
+    diagram().formChanged.subscribe([this] { Q_EMIT formChanged(); });
+    setUp().changed.subscribe([this] {
+        const bool isOpen = isSettingUp();
+        if (std::exchange(wasSettingUp_, isOpen) != isOpen) Q_EMIT setUpToggled(isOpen);
+        Q_EMIT setUpChanged();
+    });
+
     lesson().pageOpening.subscribe([this] {
         Q_EMIT selectionForgotten();
         setFocusServer({});
@@ -41,6 +51,13 @@ Session::Session(const Catalog& catalog, QObject* parent) : QObject(parent), sim
     lesson().runLeft.subscribe([this](const session::LeftRun& left) {
         if (!sandbox().isUnchangedScenario(*left.timeline)) Q_EMIT runLeft(left);
     });
+}
+
+void Session::setInputWindow(const QObject* window) {
+    if (window == inputWindow_) return;
+    inputWindow_ = window;
+    diagram().closeForm();
+    Q_EMIT figureChanged();
 }
 
 void Session::setFocusServer(const QString& name) {

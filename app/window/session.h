@@ -10,6 +10,7 @@
 #include <QTimer>
 
 #include "session/simulation.h"
+#include "window/reach_thread.h"
 
 namespace lockstep::window {
 
@@ -31,6 +32,22 @@ public:
     const session::LessonFlow& lesson() const { return simulation_.flow; }
     session::SandboxController& sandbox() { return simulation_.sandbox; }
     const session::SandboxController& sandbox() const { return simulation_.sandbox; }
+    session::DiagramController& diagram() { return simulation_.diagram; }
+    session::SetUpController& setUp() { return simulation_.setUp; }
+    ReachThread& reach() { return reach_; }
+
+    bool isSettingUp() const { return simulation_.setUp.isOpen(); }
+    // The draft during Set up, and otherwise the run.
+    const std::shared_ptr<Timeline>& shownTimeline() const {
+        return isSettingUp() ? simulation_.setUp.draft() : run().sharedTimeline();
+    }
+
+    // A presentation shows the run in a second window, but the diagram controller serves only one
+    // at a time. Null stands for whichever window is left.
+    void setInputWindow(const QObject* window);
+    bool isInputWindow(const QObject* window) const {
+        return !inputWindow_ || inputWindow_ == window;
+    }
 
     // Shortcuts that nearly every view needs.
     const Catalog& catalog() const { return run().catalog(); }
@@ -71,6 +88,10 @@ Q_SIGNALS:
     void lessonChanged();
     void askingChanged();
     void heldBack();
+    void figureChanged();
+    void formChanged();
+    void setUpChanged();
+    void setUpToggled(bool isOpen);
 
     void focusChanged();
     void selectionForgotten();
@@ -79,6 +100,9 @@ Q_SIGNALS:
 
 private:
     session::Simulation simulation_;
+    ReachThread reach_;
+    const QObject* inputWindow_ = nullptr;
+    bool wasSettingUp_ = false;
     QString focusServer_;
     QTimer frameTimer_;
     QElapsedTimer sinceFrame_;

@@ -7,7 +7,7 @@
 
 #include "figures/view.h"
 #include "slides/lesson_view.h"
-#include "window/action_menus.h"
+#include "window/forms/form_view.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -32,12 +32,12 @@ std::uint32_t firstColumnOf(const drawing::Figure& figure) {
 }  // namespace
 
 StageView::StageView(Session& session, const Look& look, const figures::FigureCatalog& figures,
-                     ActionMenus* menus, QWidget* parent)
+                     FormView* forms, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
       figures_(figures),
-      menus_(menus),
+      forms_(forms),
       stage_(new stage::Stage(this)) {
     stage_->setAccessibleName(tr("Diagram"));
     columnIn(this)->addWidget(stage_);
@@ -55,9 +55,7 @@ StageView::StageView(Session& session, const Look& look, const figures::FigureCa
         pointed_ = {};
         const bool isSameTopic = std::exchange(topic_, &session_.topic()) == &session_.topic();
         if (!isSameTopic) panelChoice_.reset();
-        stage_->setDiagram(diagram() != nullptr, true);
         stage_->highlight({});
-        stage_->setKnife(false);
         if (isSameTopic && session_.lesson().isOnPage() && !look_.reducedMotion())
             startTransition();
         // Each page of a lesson begins with nothing selected, and is seen whole.
@@ -68,9 +66,8 @@ StageView::StageView(Session& session, const Look& look, const figures::FigureCa
     });
     connect(stage_, &stage::Stage::tableScrolled, this, &StageView::scrollTable);
     connect(&look_, &Look::changed, this, &StageView::applyLook);
-    if (menus_) {
-        connectMenus();
-        connectGestures();
+    if (forms_) {
+        connectInput();
     } else {
         stage_->setFocusPolicy(Qt::NoFocus);
         connect(stage_, &stage::Stage::activated, this, &StageView::isTaken);
@@ -78,129 +75,62 @@ StageView::StageView(Session& session, const Look& look, const figures::FigureCa
     applyLook();
 }
 
-void StageView::connectMenus() {
-    const auto popUp = [this](const QString& markId, QPoint at) {
-        if (!session_.hasRun()) return;
-        const MarkMeaning meaning = meaningOf(stage_->itemOf(markId), session_.timeline().setup());
-        if (meaning.kind == MarkMeaning::Kind::server) {
-            session_.setFocusServer(
-                QString::fromStdString(session_.timeline().setup().name(meaning.a)));
-        }
-        menus_->popUp(stage_->itemOf(markId), selectedServers(), at);
-    };
-    connect(stage_, &stage::Stage::activated, this, [this, popUp](const QString& id, QPoint at) {
-        const bool isDone =
-            isTaken(id) || perform({figures::Gesture::Kind::click, stage_->itemOf(id)});
-        if (!isDone) popUp(id, at);
+void StageView::connectInput() {
+    input_ =
+        std::make_unique<DiagramInput>(session_, figures_, *stage_, *forms_,
+                                       [this](const QString& markId) { return isTaken(markId); });
+    // A window destroys its members before its widgets.
+    connect(forms_, &QObject::destroyed, this, [this] {
+        input_.reset();
+        forms_ = nullptr;
     });
-    connect(
-        stage_, &stage::Stage::contextRequested, this, [this, popUp](const QString& id, QPoint at) {
-            id.isEmpty() && selectedServers().isEmpty() ? menus_->popUpWorld(at) : popUp(id, at);
-        });
-    connect(stage_, &stage::Stage::linePartition, menus_, &ActionMenus::part);
-    connect(stage_, &stage::Stage::groundClicked, this, [this] { session_.setFocusServer({}); });
-    connect(stage_, &stage::Stage::selectionChanged, this, [this] {
-        const QStringList selected = selectedServers();
-        session_.setFocusServer(selected.size() == 1 ? selected.front() : QString());
-    });
-}
-
-void StageView::connectGestures() {
-    using Kind = figures::Gesture::Kind;
-    connect(stage_, &stage::Stage::hovered, this, &StageView::light);
+    connect(stage_, &stage::Stage::hovered, input_.get(), [this](const QString& id) { light(id); });
     connect(stage_, &stage::Stage::focusedMarkChanged, this, &StageView::light);
-    connect(stage_, &stage::Stage::pulled, this, [this](const QString& from, const QString& to) {
-        perform({Kind::pull, stage_->itemOf(from), stage_->itemOf(to)});
+    connect(&session_, &Session::figureChanged, this, &StageView::noticeFigureChange);
+    connect(&session_, &Session::setUpToggled, this, [this] {
+        rebuild(false);
+        stage_->clearSelection();
+        stage_->setFocusedMark({});
+        stage_->zoomToFit();
     });
-    connect(stage_, &stage::Stage::lineDrawn, this,
-            [this](const std::vector<drawing::Point>& path) {
-                perform({Kind::line, {}, {}, path});
-            });
-    connect(stage_, &stage::Stage::cutAfter, this, [this](const QString& id) {
-        perform({Kind::cut, stage_->itemOf(id)});
+    dragFrame_.setSingleShot(true);
+    dragFrame_.setTimerType(Qt::PreciseTimer);
+    connect(&dragFrame_, &QTimer::timeout, this, [this] {
+        sinceDragFrame_.start();
+        rebuild(false);
     });
+    sinceDragFrame_.start();
 }
 
-// The topic's figures, if its picture is a diagram through time.
-const figures::TopicFigures* StageView::diagram() const {
-    const auto* topic = session_.hasRun() ? figures_.find(session_.topic().id) : nullptr;
-    return topic && topic->act ? topic : nullptr;
+// A pointer can report many moves in one frame.
+void StageView::noticeFigureChange() {
+    stale_ = true;
+    if (!isVisible() || transition_.isActive()) return;
+    if (!session_.diagram().isDragging()) {
+        dragFrame_.stop();
+        refresh(true);
+    } else if (!dragFrame_.isActive() && forms_ && forms_->isActive()) {
+        const qint64 wait = Session::frameMilliseconds - sinceDragFrame_.elapsed();
+        dragFrame_.start(static_cast<int>(std::max(wait, qint64{0})));
+    }
 }
 
-// False if a gesture has no meaning of its own here.
-bool StageView::perform(const figures::Gesture& gesture) {
-    const figures::TopicFigures* topic = diagram();
-    if (!topic || !stage_->figure()) return false;
-    const std::string line = topic->act(session_.timeline().world(), *stage_->figure(), gesture);
-    if (line.empty()) return false;
-    const QString why = session_.act(QString::fromStdString(line));
-    if (!why.isEmpty()) session_.tell(why);
-    return true;
+const figures::TopicFigures* StageView::topicFigures() const {
+    return session_.hasRun() ? figures_.find(session_.topic().id) : nullptr;
 }
 
 // Once the mouse is elsewhere, what has the keyboard or was clicked stays lit.
 void StageView::light(const QString& markId) {
     const drawing::ItemId id = stage_->itemOf(markId.isEmpty() ? stage_->focusedMark() : markId);
-    if (!diagram() || id == pointed_) return;
+    if (id == pointed_) return;
     pointed_ = id;
-    rebuild(false);
+    if (!transition_.isActive()) refresh(false);
 }
 
 bool StageView::isTaken(const QString& markId) const {
+    if (session_.isSettingUp()) return false;
     if (editorPicker_ && editorPicker_(markId)) return true;
     return (picker_ && picker_(markId)) || (clickTaker_ && clickTaker_(markId));
-}
-
-QStringList StageView::selectedServers() const {
-    QStringList names;
-    for (const QString& id : stage_->selection()) {
-        const drawing::ItemId item = stage_->itemOf(id);
-        if (item.kind() == "server") names << QString::fromStdString(std::string(item.name()));
-    }
-    return names;
-}
-
-// Where a menu asked for by key opens: what it is about stays in sight.
-QPoint StageView::besideMark(const QString& markId) const {
-    const QRect rect = stage_->globalRectOf(markId);
-    return {rect.right() + 8, rect.center().y()};
-}
-
-void StageView::openServer(int index) {
-    if (!session_.hasRun() || !menus_) return;
-    const Setup& setup = session_.timeline().setup();
-    const std::size_t count = session_.timeline().world().serverCount();
-    if (index < 0 || index >= static_cast<int>(count)) {
-        session_.tell(tr("There is no server %1 in this run.").arg(index + 1));
-        return;
-    }
-    const QString name =
-        QString::fromStdString(setup.name(ServerId{static_cast<std::uint16_t>(index)}));
-    stage_->setSelection({keyOfServer(name)});
-    session_.setFocusServer(name);
-    menus_->popUp({"server", name.toStdString()}, {}, besideMark(keyOfServer(name)));
-}
-
-void StageView::openMenuOfSelection() {
-    const QStringList selected = selectedServers();
-    QString mark = stage_->focusedMark();
-    if (mark.isEmpty() && !selected.isEmpty()) mark = keyOfServer(selected.front());
-    if (mark.isEmpty()) {
-        session_.tell(tr(
-            "Nothing is selected. Click a server, link or message, or press Tab to select one."));
-        return;
-    }
-    // As a click on it: where a question waits for one, it is the answer.
-    if (isTaken(mark)) return;
-    menus_->popUp(stage_->itemOf(mark), selected, besideMark(mark));
-}
-
-void StageView::partSelection() {
-    QStringList one = selectedServers();
-    if (one.isEmpty() && !session_.focusServer().isEmpty()) one << session_.focusServer();
-    if (const auto parted = menus_->partedFromTheRest(one)) return menus_->perform(*parted);
-    session_.tell(
-        tr("First select the servers to isolate. Drag around them or Ctrl+click each one."));
 }
 
 void StageView::applyLook() {
@@ -230,14 +160,22 @@ drawing::Size StageView::roomForFigure() const {
 }
 
 std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool caption) const {
-    if (!session_.hasRun()) return std::nullopt;
-    const figures::TopicFigures* topic = figures_.find(session_.topic().id);
+    const figures::TopicFigures* topic = topicFigures();
     if (!topic) return std::nullopt;
-    const Moment moment = session_.timeline().moment();
+    return figures::buildFigure(*topic, session_.shownTimeline()->moment(),
+                                viewWithChosenPanels(size, caption));
+}
+
+figures::View StageView::viewWithChosenPanels(drawing::Size size, bool caption) const {
+    if (session_.isSettingUp()) {
+        figures::View view{size, false};
+        view.state.hovered = pointed_;
+        return view;
+    }
     figures::View view = viewFor(size, caption);
     if (isSandbox_ && hasChosenPanels() && !editorView_)
-        panelChoice_.apply(topic->diagram(moment, view.state), view);
-    return figures::buildFigure(*topic, moment, view);
+        panelChoice_.apply(topicFigures()->diagram(session_.timeline().moment(), view.state), view);
+    return view;
 }
 
 figures::View StageView::viewFor(drawing::Size size, bool caption) const {
@@ -287,6 +225,7 @@ figures::ViewState StageView::viewState() const {
 }
 
 slides::Slide StageView::slide() const {
+    if (session_.isSettingUp()) return slides::slideOf(session_.shownTimeline(), {});
     slides::Slide slide =
         slides::slideOf(session_.run().sharedTimeline(), session_.lesson().view());
     slide.state = viewState();
@@ -314,16 +253,33 @@ void StageView::startTransition() {
     isVisible() && !look_.reducedMotion() ? transition_.start(0) : rebuild(false);
 }
 
-void StageView::rebuild(bool tween) {
-    if (width() < 40 || height() < 40) return;
-    auto figure = figureFor(roomForFigure(), false);
-    if (!figure) return;
+std::shared_ptr<const drawing::Figure> StageView::build() {
+    const figures::TopicFigures* topic = topicFigures();
+    if (!topic || width() < 40 || height() < 40) return nullptr;
     stale_ = false;
-    stage_->setWheelZooms(!session_.lesson().showsLessonDiagram());
-    stage_->setTableScrolls(tableFirst_ > 0 || firstColumnOf(*figure) > 1);
-    stage_->show(std::make_shared<const drawing::Figure>(std::move(*figure)), tween);
+    if (forms_ && forms_->isActive())
+        return session_.diagram().build(*topic, viewWithChosenPanels(roomForFigure(), false));
+    return std::make_shared<const drawing::Figure>(*figureFor(roomForFigure(), false));
+}
+
+void StageView::rebuild(bool tween) {
+    if (auto figure = build()) display(std::move(figure), tween);
+}
+
+// Showing the same figure again would cut its animation short.
+void StageView::refresh(bool tween) {
+    auto figure = build();
+    if (figure && (!stage_->figure() || *figure != *stage_->figure()))
+        display(std::move(figure), tween);
+}
+
+void StageView::display(std::shared_ptr<const drawing::Figure> figure, bool tween) {
+    const bool isRun = !session_.isSettingUp();
+    stage_->setWheelZooms(isRun && !session_.lesson().showsLessonDiagram());
+    stage_->setTableScrolls(isRun && (tableFirst_ > 0 || firstColumnOf(*figure) > 1));
+    stage_->show(std::move(figure), tween);
     const Time shown = session_.run().shownTime();
-    if (shown > session_.timeline().time()) stage_->setTime(shown.count());
+    if (isRun && shown > session_.timeline().time()) stage_->setTime(shown.count());
 }
 
 void StageView::scrollTable(int columns) {

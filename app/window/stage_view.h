@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The stage with the session behind it: builds the figure once a step, lets it move while it
-// plays, and turns what is touched into menus of actions.
+// Shows the session on a stage: builds the figure at each step, and moves it during playback.
 #pragma once
 
+#include <QElapsedTimer>
 #include <QTimer>
 #include <QWidget>
 #include <functional>
@@ -12,25 +12,20 @@
 #include "figures/catalog.h"
 #include "slides/slide.h"
 #include "stage/stage.h"
+#include "window/diagram_input.h"
 #include "window/look.h"
 #include "window/panel_choice.h"
 #include "window/session.h"
 
 namespace lockstep::window {
 
-class ActionMenus;
-
-// The name by which a Stage knows an item.
-inline QString keyOf(const drawing::ItemId& item) { return QString::fromStdString(item.key()); }
-inline QString keyOfServer(const QString& name) { return keyOf({"server", name.toStdString()}); }
-
 class StageView final : public QWidget {
     Q_OBJECT
 
 public:
-    // Without menus the stage is to be looked at, and takes answers only.
+    // Without `forms`, the diagram has no controls and takes only answers.
     StageView(Session& session, const Look& look, const figures::FigureCatalog& figures,
-              ActionMenus* menus, QWidget* parent = nullptr);
+              FormView* forms, QWidget* parent = nullptr);
 
     stage::Stage* stage() { return stage_; }
     // Asked first what a click on a mark means: a lesson's question may take it.
@@ -41,12 +36,8 @@ public:
     void setPicker(std::function<bool(const QString& markId)> picker) {
         picker_ = std::move(picker);
     }
-    // The names of the servers selected.
-    QStringList selectedServers() const;
-    // Selects a server and opens its menu, as a click does.
-    void openServer(int index);
-    void openMenuOfSelection();
-    void partSelection();
+    // Requires `forms`.
+    DiagramInput& input() { return *input_; }
     // Scrolls a table that is longer than its room, so many columns to the right.
     void scrollTable(int columns);
 
@@ -77,27 +68,32 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    void connectMenus();
-    void connectGestures();
-    const figures::TopicFigures* diagram() const;
-    bool perform(const figures::Gesture& gesture);
+    void connectInput();
+    const figures::TopicFigures* topicFigures() const;
+    std::shared_ptr<const drawing::Figure> build();
+    void display(std::shared_ptr<const drawing::Figure> figure, bool tween);
+    void refresh(bool tween);
+    void noticeFigureChange();
     void light(const QString& markId);
     void applyLook();
     void moved(session::Move move);
     void startTransition();
     void rebuild(bool tween);
     void pointAt(const QStringList& markIds);
-    QPoint besideMark(const QString& markId) const;
     bool isTaken(const QString& markId) const;
     const std::vector<double>& roomOfPage() const;
     figures::ViewState viewState() const;
     figures::View viewFor(drawing::Size size, bool caption) const;
+    figures::View viewWithChosenPanels(drawing::Size size, bool caption) const;
 
     Session& session_;
     const Look& look_;
     const figures::FigureCatalog& figures_;
-    ActionMenus* menus_;
+    FormView* forms_;
     stage::Stage* stage_;
+    std::unique_ptr<DiagramInput> input_;
+    QTimer dragFrame_;
+    QElapsedTimer sinceDragFrame_;
     std::function<bool(const QString&)> clickTaker_;
     std::function<bool(const QString&)> picker_;
     std::function<bool(const QString&)> editorPicker_;

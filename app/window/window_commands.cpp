@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "window/action_menus.h"
+#include "session/item_menu.h"
 #include "window/author/author.h"
 #include "window/comparison.h"
 #include "window/course_actions.h"
@@ -54,6 +54,9 @@ WindowCommands::WindowCommands(const Parts& parts)
     addHelpCommands();
     addRefusals();
     allowLessonKeys();
+    workInSetUp({u"setUp"_s, u"undo"_s, u"redo"_s, u"rename"_s, u"world"_s, u"legend"_s, u"fit"_s,
+                 u"zoomIn"_s, u"zoomOut"_s, u"save"_s, u"saveAs"_s, u"copyText"_s, u"export"_s,
+                 u"copyImage"_s});
     parts_.header.menuButton()->setMenu(makeMenu([this] { return !workspace_.isHidden(); }));
     connect(&workspace_.actionBar(), &ActionBar::searchRequested, this,
             &WindowCommands::openSearch);
@@ -64,8 +67,7 @@ void WindowCommands::addRunCommands() {
     beginGroup(tr("Run"), true);
     add(u"play"_s, tr("Play or pause"), {u"Space"_s}, [&s] { s.playback().toggle(); });
     add(u"step"_s, tr("Step"), {u"Right"_s, u"."_s, u"PgDown"_s}, [&s] { s.run().step(); });
-    add(u"back"_s, tr("Step back (undo)"), {u"Left"_s, u","_s, u"Ctrl+Z"_s, u"PgUp"_s},
-        [&s] { s.run().back(); });
+    add(u"back"_s, tr("Step back"), {u"Left"_s, u","_s, u"PgUp"_s}, [&s] { s.run().back(); });
     add(u"next"_s, tr("Next milestone"), {u"]"_s, u"Ctrl+Right"_s},
         [&s] { s.run().nextMilestone(); });
     add(u"previous"_s, tr("Previous milestone"), {u"["_s, u"Ctrl+Left"_s},
@@ -83,28 +85,30 @@ void WindowCommands::addRunCommands() {
 }
 
 void WindowCommands::addActCommands() {
-    StageView& stage = workspace_.stage();
-    ActionMenus& menus = parts_.menus;
+    DiagramInput& input = workspace_.stage().input();
     beginGroup(tr("Actions"), true);
+    add(u"setUp"_s, tr("Switch between Set up and Run"), {u"T"_s},
+        [&input] { input.toggleSetUp(); });
+    add(u"undo"_s, tr("Undo"), {u"Ctrl+Z"_s}, [this] { session_.diagram().undo(); });
+    add(u"redo"_s, tr("Redo in Set up"), {u"Ctrl+Shift+Z"_s}, [this] {
+        if (session_.isSettingUp()) session_.setUp().redo();
+    });
+    add(u"rename"_s, tr("Rename"), {u"F2"_s}, [&input] { input.renameSelection(); });
     add(u"type"_s, tr("Type an action"), {u"A"_s}, [this] { workspace_.actionLine().open(); });
     add(u"menu"_s, tr("Actions for selection"), {u"Return"_s},
-        [&stage] { stage.openMenuOfSelection(); });
-    add(u"world"_s, tr("Cluster actions"), {u"W"_s},
-        [&menus, &stage] { menus.popUpWorld(stage.mapToGlobal(stage.rect().center())); });
-    add(u"knife"_s, tr("Draw a partition"), {u"K"_s}, [this, &stage] {
-        stage.stage()->setKnife(!stage.stage()->hasKnife());
-        if (!stage.stage()->hasKnife()) return;
-        session_.tell(tr("Drag a line between the servers to separate them."));
-    });
-    add(u"part"_s, tr("Isolate selected servers"), {u"X"_s}, [&stage] { stage.partSelection(); });
-    add(u"heal"_s, tr("Heal the network"), {u"H"_s}, [&menus] { menus.heal(); });
+        [&input] { input.openMenuOfSelection(); });
+    add(u"world"_s, tr("Cluster actions"), {u"W"_s}, [&input] { input.openClusterMenu(); });
+    add(u"partition"_s, tr("Partition the network…"), {u"K"_s}, [&input] { input.partition(); });
+    add(u"part"_s, tr("Isolate selected servers"), {u"X"_s},
+        [&input] { input.isolateSelection(); });
+    add(u"heal"_s, tr("Heal the network"), {u"H"_s}, [&input] { input.heal(); });
     add(u"search"_s, tr("Find a violation"), {u"E"_s}, [this] { openSearch(false); });
     for (int i = 0; i < 9; ++i) {
         add(u"server%1"_s.arg(i + 1), tr("Actions for server %1").arg(i + 1),
-            {QString::number(i + 1)}, [this, &stage, i] {
+            {QString::number(i + 1)}, [this, &input, i] {
                 // The choices of a question that waits have these numbers too.
                 const auto choice = static_cast<std::size_t>(i);
-                if (!parts_.asker.answer(choice)) stage.openServer(i);
+                if (!parts_.asker.answer(choice)) input.openServer(i);
             });
     }
 }
@@ -330,10 +334,12 @@ void WindowCommands::addRefusals() {
     Session& s = session_;
     unless(tr("already at the start"), {u"back"_s, u"previous"_s, u"start"_s},
            [&s] { return s.timeline().step() > 0; });
+    unless(tr("not available here"), {u"setUp"_s},
+           [this] { return workspace_.stage().input().canSetUp(); });
     unless(tr("already at the end"), {u"end"_s}, [&s] { return !s.timeline().atTip(); });
     unless(tr("this run has only one branch"), {u"branches"_s},
            [&s] { return s.timeline().branches().size() > 1; });
-    unless(tr("this topic sends no messages"), {u"knife"_s, u"part"_s, u"spaceTime"_s},
+    unless(tr("this topic sends no messages"), {u"partition"_s, u"part"_s, u"spaceTime"_s},
            [&s] { return s.topic().network; });
     unless(tr("this topic has no charts"), {u"charts"_s},
            [&s] { return !s.topic().gauges.empty(); });

@@ -11,7 +11,6 @@
 
 namespace lockstep::window {
 
-class ActionMenus;
 class Author;
 class Banner;
 class Comparison;
@@ -39,7 +38,6 @@ public:
         Look& look;
         Settings& settings;
         Sheets& sheets;
-        ActionMenus& menus;
         Banner& banner;
         HeaderBar& header;
         Workspace& workspace;

@@ -19,6 +19,7 @@
 #include "window/panels/lesson_bar.h"
 #include "window/panels/log_panel.h"
 #include "window/panels/narration_bar.h"
+#include "window/panels/set_up_bars.h"
 #include "window/panels/space_time_view.h"
 #include "window/panels/status_line.h"
 #include "window/panels/timeline_strip.h"
@@ -91,14 +92,14 @@ void fillPanelsMenu(QMenu& menu, Workspace& workspace, const Session& session) {
 }  // namespace
 
 Workspace::Workspace(Session& session, const Look& look, const figures::FigureCatalog& figures,
-                     ActionMenus& menus, QWidget* parent)
+                     FormView& forms, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
       figures_(figures),
       columns_(new Columns(this)) {
     columns_->add(buildLeft(), Columns::Rank::side);
-    columns_->add(buildCentre(figures, menus), Columns::Rank::main);
+    columns_->add(buildCentre(figures, forms), Columns::Rank::main);
     columns_->add(buildRight(), Columns::Rank::side);
     columns_->setTitle(left_, tr("Lesson"));
     columns_->setTitle(centre_, tr("Diagram"));
@@ -110,6 +111,7 @@ Workspace::Workspace(Session& session, const Look& look, const figures::FigureCa
         if (isVisible()) narration_->readAloud();
     });
     connect(&look_, &Look::changed, this, &Workspace::layOut);
+    connect(&session_, &Session::setUpToggled, this, &Workspace::applySetUp);
     connect(&session_, &Session::runChanged, this, &Workspace::applyImportLayout);
     connect(&session_, &Session::runChanged, this, &Workspace::noticeLesson);
     connect(&session_, &Session::lessonChanged, this, &Workspace::noticeLesson);
@@ -125,18 +127,20 @@ QWidget* Workspace::buildLeft() {
     return left_;
 }
 
-QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, ActionMenus& menus) {
+QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, FormView& forms) {
     auto* centre = new QWidget(this);
     centre_ = centre;
     // The main window moves this into its header.
     status_ = new StatusLine(session_, look_, centre);
-    QWidget* actionRow = buildActionRow(menus, centre);
+    QWidget* actionRow = buildActionRow(forms, centre);
+    setUpToolbar_ = new SetUpToolbar(session_, look_, centre);
     pictures_ = new QSplitter(Qt::Horizontal, centre);
     pictures_->setChildrenCollapsible(false);
     pictures_->setHandleWidth(1);
-    stage_ = new StageView(session_, look_, figures, &menus, pictures_);
+    stage_ = new StageView(session_, look_, figures, &forms, pictures_);
     stage_->setSandbox(true);
-    spaceTime_ = new SpaceTimeView(session_, look_, menus, *stage_->stage(), pictures_);
+    connect(stage_->stage(), &stage::Stage::hintChanged, status_, &StatusLine::setHint);
+    spaceTime_ = new SpaceTimeView(session_, look_, forms, *stage_->stage(), pictures_);
     spaceTime_->hide();
     pictures_->addWidget(stage_);
     pictures_->addWidget(spaceTime_);
@@ -145,14 +149,15 @@ QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, ActionMen
     pictures_->addWidget(charts_);
     connect(&session_, &Session::runChanged, this, &Workspace::showPictures);
     failure_ = new FailureBar(session_, look_, centre);
-    taskBar_ = new TaskBar(session_, look_, menus, centre);
+    taskBar_ = new TaskBar(session_, look_, forms, centre);
     stage_->setPicker([this](const QString& markId) { return taskBar_->takeMark(markId); });
     connect(status_->lessonButton(), &QPushButton::clicked, this, &Workspace::closeSandbox);
     sandboxParts_ = {inOneColumn({actionRow, failure_}, centre)};
     auto* column = columnIn(centre);
     column->addWidget(sandboxParts_.front());
-    column->addWidget(pictures_, 1);
-    column->addWidget(buildFoot(figures, centre));
+    runParts_ = {buildFoot(figures, centre)};
+    setUpFooter_ = new SetUpFooter(session_, look_, centre);
+    addToBox(column, {setUpToolbar_, {pictures_, 1}, foot_, setUpFooter_});
     return centre;
 }
 
@@ -181,9 +186,9 @@ QWidget* Workspace::buildFoot(const figures::FigureCatalog& figures, QWidget* ce
     return foot;
 }
 
-QWidget* Workspace::buildActionRow(ActionMenus& menus, QWidget* centre) {
+QWidget* Workspace::buildActionRow(FormView& forms, QWidget* centre) {
     auto* holder = new QWidget(centre);
-    actionBar_ = new ActionBar(session_, look_, menus, holder);
+    actionBar_ = new ActionBar(session_, look_, forms, holder);
     panelsButton_ = new MenuButton(tr("Panels"), look_, holder);
     setRole(panelsButton_, "flat");
     panelsButton_->setToolTip(tr("Choose what the diagram shows"));
@@ -244,7 +249,8 @@ QWidget* Workspace::buildLessonCode() {
 
 void Workspace::addBelowPicture(QWidget* widget) {
     auto* column = static_cast<QVBoxLayout*>(centre_->layout());
-    column->insertWidget(column->indexOf(pictures_) + 1, widget);
+    runParts_.push_back(inOneColumn({widget}, centre_));
+    column->insertWidget(column->indexOf(pictures_) + 1, runParts_.back());
 }
 
 void Workspace::showLesson() {
@@ -309,7 +315,7 @@ void Workspace::applyFace() {
     face_ = face;
     dragged_ = false;
     for (QWidget* part : sandboxParts_)
-        part->setVisible(!isLesson);
+        part->setVisible(!isLesson && !session_.isSettingUp());
     lessonBar_->setVisible(isLesson);
     narration_->setVisible(!isLesson);  // the lesson bar has its own
     if (!isLesson && lessonCodeBox_) lessonCodeBox_->hide();
@@ -319,6 +325,20 @@ void Workspace::applyFace() {
     showPictures();
     layOut();
     Q_EMIT faceChanged(face);
+}
+
+// Set up has the whole window, except for the header.
+void Workspace::applySetUp() {
+    const bool isRun = !session_.isSettingUp();
+    stage_->stage()->setFocus();
+    for (QWidget* part : sandboxParts_)
+        part->setVisible(isRun && face_ == Face::sandbox);
+    for (QWidget* part : runParts_)
+        part->setVisible(isRun);
+    if (editor_.toolbar) editor_.toolbar->setVisible(isRun && editing_);
+    showColumns();
+    showPictures();
+    layOut();
 }
 
 void Workspace::openSandbox() {

@@ -21,7 +21,7 @@ namespace lockstep::window {
 
 class ActionBar;
 class ActionLine;
-class ActionMenus;
+class FormView;
 class ChartsPanel;
 class Columns;
 class FailureBar;
@@ -42,7 +42,7 @@ public:
     using Tab = SidePanel::Tab;
 
     Workspace(Session& session, const Look& look, const figures::FigureCatalog& figures,
-              ActionMenus& menus, QWidget* parent = nullptr);
+              FormView& forms, QWidget* parent = nullptr);
 
     // The lesson's face as long as its page and its run are on screen. All that it leaves out opens
     // the sandbox, and from there one comes back to the same place.
@@ -141,13 +141,14 @@ protected:
 
 private:
     QWidget* buildLeft();
-    QWidget* buildCentre(const figures::FigureCatalog& figures, ActionMenus& menus);
-    QWidget* buildActionRow(ActionMenus& menus, QWidget* centre);
+    QWidget* buildCentre(const figures::FigureCatalog& figures, FormView& forms);
+    QWidget* buildActionRow(FormView& forms, QWidget* centre);
     QWidget* buildRight();
     QWidget* buildFoot(const figures::FigureCatalog& figures, QWidget* centre);
     QWidget* buildLessonCode();
     void noticeLesson();
     void applyFace();
+    void applySetUp();
     void applyImportLayout();
     void showPictures();
     void layOut();
@@ -181,6 +182,9 @@ private:
     QWidget* lessonCodeBox_ = nullptr;
     CodePanel* lessonCode_ = nullptr;
     std::vector<QWidget*> sandboxParts_;  // of the centre
+    std::vector<QWidget*> runParts_;      // hidden during Set up
+    QWidget* setUpToolbar_ = nullptr;
+    QWidget* setUpFooter_ = nullptr;
     Face face_ = Face::sandbox;
     bool sandboxOpen_ = false;
     std::weak_ptr<const Timeline> lessonRun_;

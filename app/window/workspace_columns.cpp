@@ -49,9 +49,11 @@ void Workspace::applyImportLayout() {
 }
 
 void Workspace::showColumns() {
-    columns_->setWanted(left_, leftWanted_ || editing_);
-    columns_->setWanted(right_, rightWanted_ && face_ == Face::sandbox);
-    if (editor_.inspector) columns_->setWanted(editor_.inspector, editing_ && !rightWanted_);
+    const bool isRun = !session_.isSettingUp();
+    columns_->setWanted(left_, isRun && (leftWanted_ || editing_));
+    columns_->setWanted(right_, isRun && rightWanted_ && face_ == Face::sandbox);
+    if (editor_.inspector)
+        columns_->setWanted(editor_.inspector, isRun && editing_ && !rightWanted_);
     sidePanelButton_->setChecked(rightWanted_);
 }
 
@@ -78,7 +80,7 @@ void Workspace::showPicture() {
 
 void Workspace::setLeftShown(bool shown) {
     leftWanted_ = shown && session_.lesson().isOpen();
-    columns_->setWanted(left_, leftWanted_ || editing_);
+    showColumns();
     if (leftWanted_) columns_->bringForward(left_);
     applyFace();
     layOut();
@@ -106,7 +108,7 @@ void Workspace::setSpaceTimeShown(bool shown) {
 }
 
 void Workspace::showPictures() {
-    const bool isSandbox = face_ == Face::sandbox;
+    const bool isSandbox = face_ == Face::sandbox && !session_.isSettingUp();
     const bool hasRun = session_.hasRun();
     const bool hasCharts = hasRun && !session_.topic().gauges.empty();
     right_->setCharts(hasCharts && !chartsBeside_ ? charts_ : nullptr);
@@ -208,6 +210,7 @@ void Workspace::layOut() {
 }
 
 std::vector<QWidget*> Workspace::areas() {
+    if (session_.isSettingUp()) return {setUpToolbar_, pictures_, setUpFooter_};
     std::vector<QWidget*> areas;
     if (editing_) areas.push_back(editor_.toolbar);
     if (leftWanted_ || editing_) areas.push_back(left_);

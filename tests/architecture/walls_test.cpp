@@ -201,8 +201,10 @@ TEST(Walls, SessionAndSlidesDoNotDependOnQt) {
 TEST(Walls, TheWindowsDependenciesPointDown) {
     // The files and folders of app/window, from the bottom up.
     std::istringstream names(
-        "commands folder_lock look panel_choice quit_on_signal session settings widgets "
-        "action_menus columns hand_in manual quiz stage_view side_by_side lesson start_page learn "
+        "commands folder_lock look panel_choice quit_on_signal reach_thread session settings "
+        "widgets "
+        "forms diagram_input columns hand_in manual quiz stage_view side_by_side lesson "
+        "start_page learn "
         "next runs panels dialogs workspace workspace_columns comparison presenting program review "
         "focus_keys live_lesson author course_actions window_commands main_window run");
     const std::vector<std::string> layers(std::istream_iterator<std::string>(names), {});

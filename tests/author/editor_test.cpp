@@ -159,10 +159,10 @@ TEST_F(LessonEditor, ClicksInTheDiagramHighlightAndAddCallouts) {
     stage::Stage* stage = workspace().stage().stage();
     click(find(u"highlightTool"_s));
     for (const QString& server : {u"server/S1"_s, u"server/S2"_s, u"server/S1"_s})
-        stage->activate(server, {});
+        stage->activate(server);
     EXPECT_NE(drawing::findMark(*stage->figure(), "server/S2/highlight"), nullptr);
     click(find(u"calloutTool"_s));
-    stage->activate(u"server/S3"_s, {});
+    stage->activate(u"server/S3"_s);
     typeInto(u"callout0"_s, u"The leader"_s);
     const bool hadLogs = find<QPushButton>(u"panel logs"_s)->isChecked();
     click(find(u"panel logs"_s));

@@ -20,6 +20,8 @@
 #include "table.h"
 #include "window/main_window.h"
 #include "window/session.h"
+#include "window/stage_view.h"
+#include "window/workspace.h"
 
 namespace lockstep::bench {
 namespace {
@@ -241,6 +243,44 @@ Row longChart(const Catalog& catalog, const figures::FigureCatalog& figures) {
             std::to_string(points) + " points, " + restOf(times)};
 }
 
+// Each frame includes the mouse event, the keys' new owners, the figure and the painting.
+Row ringDrag(const Catalog& catalog, const figures::FigureCatalog& figures) {
+    window::MainWindow window(catalog, figures);
+    window.resize(1366, 768);
+    window.show();
+    (void)QTest::qWaitForWindowExposed(&window);
+    const QByteArray script = "topic ring\nservers A B C D\npoints 1\nkeys 1000\n";
+    window.session().run().adopt(window::openRun(script, {}, catalog).timeline, {});
+    window.enterWorkspace();
+    QTest::qWait(1000);
+    stage::Stage& stage = *window.workspace().stage().stage();
+    QWidget* canvas = stage.viewport();
+    const auto placeOf = [&](const QString& mark) {
+        return canvas->mapFromGlobal(stage.globalRectOf(mark).center());
+    };
+    QLineF radius(placeOf(u"ring"_s), placeOf(u"point/A/0"_s));
+    QTest::mousePress(canvas, Qt::LeftButton, {}, radius.p2().toPoint());
+    QEventLoop untilShown;
+    QObject::connect(&stage, &stage::Stage::placed, &untilShown, &QEventLoop::quit);
+    const auto times = timesOf(120, [&](int) {
+        radius.setAngle(radius.angle() + 3);
+        QMouseEvent move(QEvent::MouseMove, radius.p2(), canvas->mapToGlobal(radius.p2()),
+                         Qt::NoButton, Qt::LeftButton, {});
+        QApplication::sendEvent(canvas, &move);
+        if (!window.session().diagram().isDragging()) qFatal("The point is not being dragged.");
+        untilShown.exec();
+        QApplication::processEvents();
+        QApplication::processEvents();
+    });
+    QTest::mouseRelease(canvas, Qt::LeftButton, {}, radius.p2().toPoint());
+    return {"Window: dragging a point on a ring of 1,000 keys",
+            1000 / mostOf(times),
+            Wanted::atLeast,
+            60,
+            "frames/s",
+            restOf(times)};
+}
+
 // Raft in the window: from the start of the process, and step by step.
 std::vector<Row> windowRows(const Catalog& catalog, const figures::FigureCatalog& figures) {
     window::MainWindow window(catalog, figures);
@@ -265,6 +305,7 @@ std::vector<Row> measure(const QStringList& wanted) {
     };
     printHead();
     add(QLatin1String("window"), [&] { return windowRows(catalog, figures); });
+    add(QLatin1String("ring drag"), [&] { return std::vector{ringDrag(catalog, figures)}; });
     add(QLatin1String("stage packets"), [&] { return std::vector{stageFrame(catalog, figures)}; });
     add(QLatin1String("stage servers"), [&] { return std::vector{manyServers(catalog, figures)}; });
     add(QLatin1String("stage events"), [&] { return std::vector{manyEvents(catalog, figures)}; });

@@ -16,9 +16,30 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
+struct RecordingHandler final : InputHandler {
+    bool press(drawing::Point, double within) override {
+        calls = "press";
+        slop = within;
+        return true;
+    }
+    void dragTo(drawing::Point to) override {
+        calls += " drag";
+        last = to;
+    }
+    bool release(drawing::Point) override { return (calls += " release") != "press release"; }
+    void cancelDrag() override { calls += " cancel"; }
+    bool takesKey(const drawing::Mark&, const QKeyEvent&) const override { return false; }
+    void pressKey(const QString&, const QKeyEvent&) override {}
+
+    std::string calls;
+    double slop = 0;
+    drawing::Point last;
+};
+
 class Touching : public ::testing::Test {
 protected:
     Touching() {
+        stage_.setInputHandler(&handler_);
         stage_.resize(400, 300);
         stage_.show(testing::shared(testing::sampleFigure()), false);
         static_cast<QWidget&>(stage_).show();
@@ -33,6 +54,12 @@ protected:
         QTest::mouseRelease(stage_.viewport(), Qt::LeftButton, modifiers, to);
     }
 
+    auto touch() {
+        static QPointingDevice* const screen = QTest::createTouchDevice();
+        return QTest::touchEvent(stage_.viewport(), screen);
+    }
+
+    RecordingHandler handler_;
     Stage stage_;
 };
 
@@ -59,7 +86,7 @@ TEST_F(Touching, AClickActivatesTheMarkUnderIt) {
     EXPECT_EQ(activated[0][0], u"server/S1"_s);
     EXPECT_EQ(activated[1][0], u"packet/1"_s) << "by its label";
     EXPECT_EQ(activated[2][0], u"link/S1-S2"_s);
-    EXPECT_EQ(activated[0][1].toPoint(), stage_.viewport()->mapToGlobal(QPoint(100, 115)));
+    EXPECT_EQ(activated[0][1].value<std::optional<drawing::Point>>(), (drawing::Point{100, 115}));
 }
 
 TEST_F(Touching, AMessageIsTouchedWhereItFlies) {
@@ -84,7 +111,8 @@ TEST_F(Touching, ARightClickAsksForAMenu) {
 
 TEST_F(Touching, ARectangleChoosesServers) {
     QSignalSpy changed(&stage_, &Stage::selectionChanged);
-    drag({40, 40}, {340, 160});
+    drag({40, 40}, {340, 160}, Qt::ControlModifier);
+    EXPECT_EQ(handler_.calls, "");
     EXPECT_EQ(stage_.selection(), (QStringList{u"server/S1"_s, u"server/S2"_s}));
     EXPECT_EQ(changed.count(), 1);
     QTest::mouseClick(stage_.viewport(), Qt::LeftButton, Qt::ControlModifier, {200, 220});
@@ -94,52 +122,56 @@ TEST_F(Touching, ARectangleChoosesServers) {
     EXPECT_TRUE(stage_.selection().isEmpty());
 }
 
-TEST_F(Touching, ADrawnLinePartsTheServers) {
-    QSignalSpy parted(&stage_, &Stage::linePartition);
-    stage_.setKnife(true);
-    drag({50, 165}, {350, 165});
-    ASSERT_EQ(parted.count(), 1);
-    EXPECT_EQ(parted[0][0].toStringList(), (QStringList{u"S1"_s, u"S2"_s}));
-    EXPECT_EQ(parted[0][1].toStringList(), (QStringList{u"S3"_s}));
-    EXPECT_FALSE(stage_.hasKnife()) << "one cut and the knife is away";
-    drag({200, 40}, {200, 180}, Qt::AltModifier);
-    EXPECT_EQ(parted.count(), 2);
-    drag({380, 10}, {380, 290}, Qt::AltModifier);
-    EXPECT_EQ(parted.count(), 2) << "all servers on one side is no partition";
+TEST_F(Touching, ADragIsForwardedInFigureCoordinatesAndIsNoClick) {
+    QSignalSpy activated(&stage_, &Stage::activated);
+    stage_.resize(800, 600);
+    drag({200, 200}, {600, 200});
+    EXPECT_EQ(handler_.calls, "press drag release");
+    EXPECT_EQ(handler_.last, (drawing::Point{300, 100}));
+    EXPECT_EQ(activated.count(), 0);
+    drag({200, 200}, {202, 201});
+    EXPECT_EQ(activated.count(), 1) << "a small slip is still a click";
 }
 
-TEST_F(Touching, InADiagramADragDrawsALineOrPullsFromOneThingToAnother) {
-    QSignalSpy drawn(&stage_, &Stage::lineDrawn);
-    QSignalSpy pulled(&stage_, &Stage::pulled);
-    stage_.setDiagram(true);
-    drag({100, 100}, {300, 100});
-    ASSERT_EQ(drawn.count(), 1) << "on a server as well";
-    const auto path = drawn[0][0].value<std::vector<drawing::Point>>();
-    EXPECT_EQ(path.front(), (drawing::Point{100, 100}));
-    EXPECT_EQ(path.back(), (drawing::Point{300, 100}));
-    stage_.setDiagram(true, true);
-    drag({100, 100}, {300, 100});
-    drag({100, 100}, {20, 280});
-    ASSERT_EQ(pulled.count(), 1) << "the second one ends on the ground";
-    EXPECT_EQ(pulled[0][0], u"server/S1"_s);
-    EXPECT_EQ(pulled[0][1], u"server/S2"_s);
-    drag({20, 280}, {380, 280});
-    EXPECT_EQ(drawn.count(), 2);
-    EXPECT_TRUE(stage_.selection().isEmpty());
-}
-
-TEST_F(Touching, EscapeTakesALineBack) {
-    const QImage before = stage_.grab().toImage();
-    stage_.setFocus();
-    stage_.setKnife(true);
+TEST_F(Touching, EscapeCancelsADrag) {
     QTest::mousePress(stage_.viewport(), Qt::LeftButton, {}, {50, 165});
-    QMouseEvent move(QEvent::MouseMove, QPointF(350, 265),
-                     stage_.viewport()->mapToGlobal(QPointF(350, 265)), Qt::NoButton,
-                     Qt::LeftButton, {});
-    QApplication::sendEvent(stage_.viewport(), &move);
     QTest::keyClick(&stage_, Qt::Key_Escape);
-    EXPECT_EQ(stage_.grab().toImage(), before);
-    EXPECT_FALSE(stage_.hasKnife());
+    QTest::mouseRelease(stage_.viewport(), Qt::LeftButton, {}, {350, 165});
+    EXPECT_EQ(handler_.calls, "press cancel");
+}
+
+TEST_F(Touching, AFingerTapsAndDragsWithMoreSlopThanTheMouse) {
+    drag({100, 100}, {300, 100});
+    const double mouseSlop = handler_.slop;
+    QSignalSpy activated(&stage_, &Stage::activated);
+    touch().press(0, {100, 100});
+    touch().move(0, {108, 100});
+    touch().release(0, {108, 100});
+    EXPECT_GT(handler_.slop, 2 * mouseSlop);
+    touch().press(0, {100, 100});
+    touch().move(0, {300, 100});
+    touch().release(0, {300, 100});
+    EXPECT_EQ(handler_.calls, "press drag release");
+    EXPECT_EQ(activated.count(), 1);
+}
+
+TEST_F(Touching, ALongPressAsksForAMenu) {
+    QSignalSpy asked(&stage_, &Stage::contextRequested);
+    touch().press(0, {300, 100});
+    ASSERT_TRUE(asked.count() == 1 || asked.wait());
+    touch().release(0, {300, 100});
+    EXPECT_EQ(asked[0][0], u"server/S2"_s);
+    EXPECT_EQ(handler_.calls, "press cancel");
+}
+
+TEST_F(Touching, ASecondFingerCancelsTheDragAndZooms) {
+    touch().press(0, {100, 100});
+    touch().stationary(0).press(1, {200, 100});
+    for (const int x : {220, 240, 260})
+        touch().stationary(0).move(1, {x, 100});
+    touch().release(0, {100, 100}).release(1, {260, 100});
+    EXPECT_EQ(handler_.calls, "press cancel");
+    EXPECT_GT(stage_.zoom(), 1.2);
 }
 
 TEST_F(Touching, TabAndArrowsWalkOverServersAndMessages) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <QSpinBox>
 
+#include "session/item_menu.h"
 #include "window/lesson_steps.h"
 #include "window/opened_window.h"
 #include "window/panels/action_line.h"
@@ -20,28 +21,24 @@ protected:
         OpenedWindow::SetUp();
         enter();
     }
-
-    window::InputPopup* popup() {
-        return qobject_cast<window::InputPopup*>(QApplication::activePopupWidget());
-    }
 };
 
 TEST_F(Acting, AServersMenuHasWhatItCanDoNow) {
     auto menu = menuFor(u"server/S3"_s);
     ASSERT_TRUE(menu);
-    ASSERT_NE(entry(menu.get(), u"Crash"_s), nullptr);
-    EXPECT_EQ(entry(menu.get(), u"Restart"_s), nullptr);
-    entry(menu.get(), u"Crash"_s)->trigger();
+    ASSERT_NE(entry(menu, u"Crash"_s), nullptr);
+    EXPECT_EQ(entry(menu, u"Restart"_s), nullptr);
+    entry(menu, u"Crash"_s)->trigger();
     EXPECT_EQ(fact("S3.role"), "down");
     menu = menuFor(u"server/S3"_s);
-    EXPECT_EQ(entry(menu.get(), u"Crash"_s), nullptr);
-    entry(menu.get(), u"Restart"_s)->trigger();
+    EXPECT_EQ(entry(menu, u"Crash"_s), nullptr);
+    entry(menu, u"Restart"_s)->trigger();
     EXPECT_EQ(fact("S3.role"), "follower");
 }
 
 TEST_F(Acting, WhatIsNotPossibleIsGreyAndSaysWhy) {
     auto menu = menuFor(u"server/S3"_s);
-    QAction* heartbeat = entry(menu.get(), u"Send heartbeats now"_s);
+    QAction* heartbeat = entry(menu, u"Send heartbeats now"_s);
     ASSERT_NE(heartbeat, nullptr);
     EXPECT_FALSE(heartbeat->isEnabled());
     EXPECT_TRUE(heartbeat->text().contains(u"S3 is not the leader"_s))
@@ -50,9 +47,9 @@ TEST_F(Acting, WhatIsNotPossibleIsGreyAndSaysWhy) {
 
 TEST_F(Acting, AServerBesideTheSelectionIsMeantAlone) {
     auto menu = menuFor(u"server/S1"_s, {u"S2"_s, u"S3"_s});
-    EXPECT_NE(entry(menu.get(), u"Isolate S1"_s), nullptr);
+    EXPECT_NE(entry(menu, u"Isolate S1"_s), nullptr);
     menu = menuFor(u"server/S2"_s, {u"S2"_s, u"S3"_s});
-    EXPECT_NE(entry(menu.get(), u"Isolate S2, S3"_s), nullptr);
+    EXPECT_NE(entry(menu, u"Isolate S2, S3"_s), nullptr);
 }
 
 TEST_F(Acting, AKeyThatFindsNothingSaysSo) {
@@ -66,17 +63,17 @@ TEST_F(Acting, AKeyThatFindsNothingSaysSo) {
 
 TEST_F(Acting, LinksAndMessagesHaveMenusToo) {
     auto menu = menuFor(u"link/S1-S2"_s);
-    entry(menu.get(), u"Cut both ways"_s)->trigger();
+    entry(menu, u"Cut both ways"_s)->trigger();
     EXPECT_NE(menuFor(u"link/S1-S2"_s), nullptr);
     session().act(u"timeout S3"_s);
     const std::string messages = fact("messages");
     const QString id = QString::fromStdString(messages.substr(0, messages.find(' ')));
     menu = menuFor(u"packet/"_s + id);
     ASSERT_TRUE(menu);
-    entry(menu.get(), u"Drop"_s)->trigger();
+    entry(menu, u"Drop"_s)->trigger();
     EXPECT_EQ(fact("messages").find(id.toStdString() + " "), std::string::npos);
     EXPECT_FALSE(menuFor(u"packet/9999"_s) &&
-                 entry(menuFor(u"packet/9999"_s).get(), u"Drop"_s)->isEnabled());
+                 entry(menuFor(u"packet/9999"_s), u"Drop"_s)->isEnabled());
     EXPECT_EQ(menuFor(u"nothing/at/all"_s), nullptr);
 }
 
@@ -92,14 +89,16 @@ TEST_F(Acting, ANumberOpensAServersMenu) {
 TEST_F(Acting, ARequestAsksForItsKeyAndValue) {
     const QString name = leader();
     auto menu = menuFor(u"server/"_s + name);
-    QAction* request = entry(menu.get(), u"Send a command"_s);
+    QAction* request = entry(menu, u"Send a command"_s);
     ASSERT_NE(request, nullptr);
     request->trigger();
-    ASSERT_NE(popup(), nullptr);
-    EXPECT_EQ(popup()->field()->text(), u"x=1"_s);
-    popup()->field()->setText(u"y=7"_s);
-    QTest::keyClick(popup()->field(), Qt::Key_Return);
-    EXPECT_EQ(popup(), nullptr);
+    ASSERT_NE(form(), nullptr);
+    const auto fields = form()->findChildren<QLineEdit*>();
+    ASSERT_EQ(fields.size(), 2);
+    EXPECT_EQ(fields[0]->text(), u"x"_s);
+    QTest::keyClicks(fields[0], u"y"_s);
+    QTest::keyClick(fields[0], Qt::Key_Return);
+    EXPECT_EQ(form(), nullptr);
     const QString log = QString::fromStdString(fact((name.toStdString() + ".log").c_str()));
     EXPECT_TRUE(log.contains(u'y')) << log.toStdString();
 }
@@ -114,13 +113,8 @@ TEST_F(Acting, ServersArePartedAndHealedByKeys) {
     type('h');
     EXPECT_STREQ(session().timeline().events().front().kind->id, "network.healed");
     type('k');
-    EXPECT_TRUE(workspace().stage().stage()->hasKnife());
-}
-
-TEST_F(Acting, ADrawnLinePartsTheServers) {
-    Q_EMIT workspace().stage().stage()->linePartition({u"S1"_s, u"S2"_s},
-                                                      {u"S3"_s, u"S4"_s, u"S5"_s});
-    EXPECT_STREQ(session().timeline().events().front().kind->id, "network.partitioned");
+    chooseSides(3);
+    EXPECT_EQ(fact("partition"), "S1 S2 S3 | S4 S5");
 }
 
 TEST_F(Acting, NothingSelectedIsSaidInWords) {
@@ -333,16 +327,16 @@ TEST(Marks, HaveMeanings) {
     scenario.topic = "any";
     scenario.servers = {{"a", 1}, {"b-c", 1}, {"b", 1}};
     const lockstep::Setup setup(scenario);
-    using Kind = window::MarkMeaning::Kind;
-    EXPECT_EQ(window::meaningOf({"server", "b-c"}, setup).a.index, 1);
-    EXPECT_EQ(window::meaningOf({"cell", "a", 12}, setup).kind, Kind::server);
-    const auto link = window::meaningOf(drawing::ItemId::link("b-c", "a"), setup);
+    using Kind = session::MarkMeaning::Kind;
+    EXPECT_EQ(session::meaningOf({"server", "b-c"}, setup).a.index, 1);
+    EXPECT_EQ(session::meaningOf({"cell", "a", 12}, setup).kind, Kind::server);
+    const auto link = session::meaningOf(drawing::ItemId::link("b-c", "a"), setup);
     EXPECT_EQ(link.kind, Kind::link);
     EXPECT_EQ(link.a.index, 1);
     EXPECT_EQ(link.b.index, 0);
-    EXPECT_EQ(window::meaningOf({"packet", 12}, setup).message, 12u);
-    EXPECT_EQ(window::meaningOf({"packet", "x"}, setup).kind, Kind::nothing);
-    EXPECT_EQ(window::meaningOf({"server", "zz"}, setup).kind, Kind::nothing);
+    EXPECT_EQ(session::meaningOf({"packet", 12}, setup).message, 12u);
+    EXPECT_EQ(session::meaningOf({"packet", "x"}, setup).kind, Kind::nothing);
+    EXPECT_EQ(session::meaningOf({"server", "zz"}, setup).kind, Kind::nothing);
 }
 
 }  // namespace

@@ -18,15 +18,7 @@ protected:
     QPoint placeOf(const QString& mark) {
         return stage()->viewport()->mapFromGlobal(stage()->globalRectOf(mark).center());
     }
-    void drag(QPoint from, QPoint to) {
-        QTest::mousePress(stage()->viewport(), Qt::LeftButton, {}, from);
-        for (const QPoint at : {(from + to) / 2, to}) {
-            QMouseEvent move(QEvent::MouseMove, at, stage()->viewport()->mapToGlobal(at),
-                             Qt::LeftButton, Qt::LeftButton, {});
-            QApplication::sendEvent(stage()->viewport(), &move);
-        }
-        QTest::mouseRelease(stage()->viewport(), Qt::LeftButton, {}, to);
-    }
+    void drag(QPoint from, QPoint to) { dragMouse(stage()->viewport(), from, to); }
     bool draws(const char* mark) { return drawing::findMark(*stage()->figure(), mark); }
 };
 

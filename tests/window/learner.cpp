@@ -6,6 +6,7 @@
 #include <QMenu>
 
 #include "script/action_text.h"
+#include "session/action_form.h"
 #include "window/lesson/task_bar.h"
 #include "window/panels/header_bar.h"
 #include "window/runs/run_files.h"
@@ -119,9 +120,8 @@ void Learner::carryOut(const QString& line) {
     const Step before = step();
     QPushButton* asking = line.contains(u' ') ? bar.button(bar.labelOf(*action) + u"…"_s) : nullptr;
     press(asking ? asking : bar.button(bar.labelOf(*action)));
-    const bool asksWhom = bar.isAsking();
-    if (asksWhom) chooseWhom(*action);
-    fillIn(line, asksWhom ? 2 : 1);
+    if (bar.isAsking()) chooseWhom(*action);
+    if (form()) fillIn(*action);
     EXPECT_GT(step(), before) << "nothing happened";
 }
 
@@ -159,13 +159,7 @@ void Learner::choose(const std::string& label) {
 
 void Learner::chooseWhom(const Action& action) {
     const auto& setup = session().timeline().setup();
-    if (action.verb == Verb::partition) {
-        const QString sides =
-            QString::fromStdString(std::string(setup.symbols.text(symbolOf(action.n))));
-        for (const QString& name : sides.section(u'|', 0, 0).split(u' ', Qt::SkipEmptyParts))
-            choose(setup.label(name.toStdString()));
-        choose("Partition");
-    } else if (action.verb <= Verb::delay) {
+    if (action.verb <= Verb::delay) {
         std::string name;
         session().timeline().world().visitMessages([&](const MessageView& message) {
             if (message.id == action.n) name = toText(message, setup);
@@ -177,13 +171,34 @@ void Learner::chooseWhom(const Action& action) {
     }
 }
 
-// What the line says after so many words, if that is asked for.
-void Learner::fillIn(const QString& line, qsizetype given) {
-    const QPointer popup = qobject_cast<window::InputPopup*>(QApplication::activePopupWidget());
-    if (!popup) return;
-    write(popup->field(), line.section(u' ', given));
-    QTest::keyClick(popup->field(), Qt::Key_Return);
-    if (popup) popup->close();
+void Learner::fillIn(const Action& action) {
+    const figures::FormValues values = session::formValuesFor(action, session().timeline());
+    const auto editors = form()->findChildren<QWidget*>(u"field"_s);
+    ASSERT_EQ(static_cast<std::size_t>(editors.size()), values.size());
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        const figures::FormField field = session().diagram().form()->form.fields[i];
+        const QWidget* editor = editors[static_cast<qsizetype>(i)];
+        if (field.value == values[i]) continue;
+        if (auto* text = editor->findChild<QLineEdit*>()) {
+            write(text, QString::fromStdString(values[i]));
+            if (values[i].empty()) QTest::keyClick(text, Qt::Key_Delete);
+            continue;
+        }
+        const auto choice = std::find_if(field.choices.begin(), field.choices.end(),
+                                         [&](const auto& one) { return one.value == values[i]; });
+        ASSERT_TRUE(field.choices.empty() || choice != field.choices.end()) << values[i];
+        const auto index = static_cast<int>(choice - field.choices.begin());
+        if (auto* list = editor->findChild<QComboBox*>()) {
+            QTest::keyClick(list, Qt::Key_Home);
+            for (int row = 0; row < index; ++row)
+                QTest::keyClick(list, Qt::Key_Down);
+        } else {
+            QTest::keyClick(editor->findChildren<QAbstractButton*>().at(index), Qt::Key_Space);
+        }
+    }
+    hasMouse ? click(form()->findChild<QPushButton*>(u"submit"_s))
+             : QTest::keyClick(form(), Qt::Key_Return);
+    ASSERT_EQ(form(), nullptr) << session().diagram().form()->error;
     window->activateWindow();
     settle();
 }

@@ -29,7 +29,7 @@ private:
     void turnDial(const Action& action);
     void choose(const std::string& label);
     void chooseWhom(const Action& action);
-    void fillIn(const QString& line, qsizetype given);
+    void fillIn(const Action& action);
 };
 
 }  // namespace lockstep::testing

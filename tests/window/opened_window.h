@@ -12,7 +12,7 @@
 #include "catalog/catalog.h"
 #include "figures/catalog.h"
 #include "session/first_run.h"
-#include "window/action_menus.h"
+#include "window/forms/form_view.h"
 #include "window/main_window.h"
 #include "window/panels/action_bar.h"
 #include "window/stage_view.h"
@@ -97,9 +97,38 @@ protected:
         return button->menu();
     }
     QMenu* flawsMenu() { return menuOf(workspace().actionBar().flawsButton()); }
-    std::unique_ptr<QMenu> menuFor(const QString& mark, const QStringList& selected = {}) {
-        return std::unique_ptr<QMenu>(
-            window->menus().menuFor(window->workspace().stage().stage()->itemOf(mark), selected));
+    // The open menu, popup or in-place field, or null.
+    QWidget* form() { return window->forms().widget(); }
+    QMenu* menuFor(const QString& mark, const QStringList& selected = {}) {
+        std::vector<std::string> servers;
+        for (const QString& name : selected)
+            servers.push_back(name.toStdString());
+        session().diagram().closeForm();
+        session().diagram().openMenu(mark.toStdString(), {}, servers);
+        return qobject_cast<QMenu*>(form());
+    }
+    static QPushButton* buttonIn(const QWidget* parent, const QString& label) {
+        for (QPushButton* button : parent->findChildren<QPushButton*>())
+            if (button->isVisible() && button->text() == label) return button;
+        return nullptr;
+    }
+    // In the open partition form, separates the first `count` servers from the others.
+    void chooseSides(int count) {
+        ASSERT_NE(form(), nullptr);
+        for (const QWidget* field : form()->findChildren<QWidget*>(QStringLiteral("field")))
+            click(field->findChildren<QPushButton*>().at(count-- > 0 ? 0 : 1));
+        click(form()->findChild<QPushButton*>(QStringLiteral("submit")));
+    }
+
+    static void moveMouse(QWidget* widget, QPoint to, Qt::MouseButton held = Qt::LeftButton) {
+        QMouseEvent move(QEvent::MouseMove, to, widget->mapToGlobal(to), Qt::NoButton, held, {});
+        QApplication::sendEvent(widget, &move);
+    }
+    static void dragMouse(QWidget* widget, QPoint from, QPoint to) {
+        QTest::mousePress(widget, Qt::LeftButton, {}, from);
+        moveMouse(widget, (from + to) / 2);
+        moveMouse(widget, to);
+        QTest::mouseRelease(widget, Qt::LeftButton, {}, to);
     }
 
     QTemporaryDir home;

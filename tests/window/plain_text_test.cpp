@@ -82,23 +82,20 @@ TEST_F(PlainText, MenusKeepEachLetterOfAName) {
     openScript(
         u"topic raft\nservers \"R&D\" \"<b>x</b>\" \"a&amp;b\" \"%1\" \"wow!\"\nseed 7\n"
         "run until leaders != none\n"_s);
-    int found = 0;
     for (const QString& name : names) {
         const auto menu = menuFor(u"server/"_s + name, {name});
         ASSERT_NE(menu, nullptr) << name.toStdString();
         QStringList entries;
-        QList<QMenu*> open{menu.get()};
-        while (!open.isEmpty()) {
-            for (const QAction* action : open.takeFirst()->actions()) {
-                entries << readOf(action->text());
-                if (action->menu()) open << action->menu();
-            }
-        }
+        for (const QAction* action : menu->actions())
+            entries << readOf(action->text());
         EXPECT_TRUE(entries.contains(u"Isolate %1"_s.arg(name))) << name.toStdString();
-        for (const QString& other : names)
-            found += entries.filter(other).isEmpty() ? 0 : 1;
     }
-    EXPECT_GT(found, names.size());
+    session().diagram().closeForm();
+    click(workspace().actionBar().button("crash"));
+    QStringList targets;
+    for (const QAction* action : QApplication::activePopupWidget()->actions())
+        targets << readOf(action->text());
+    EXPECT_EQ(targets, names);
 }
 
 TEST_F(PlainText, LabelsAndTooltipsReadNoMarkup) {

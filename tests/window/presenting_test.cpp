@@ -294,9 +294,10 @@ TEST_F(Presenting, TheKeysOfTheWindowWorkOnTheWall) {
         press(Qt::Key_Escape);
     }
     press(Qt::Key_K);
-    EXPECT_TRUE(wall().view().stage()->hasKnife());
-    press(Qt::Key_Escape);
-    EXPECT_FALSE(wall().view().stage()->hasKnife());
+    ASSERT_NE(wall().forms().widget(), nullptr);
+    EXPECT_EQ(form(), nullptr) << "the main window does not show it too";
+    QTest::keyClick(wall().forms().widget(), Qt::Key_Escape);
+    EXPECT_EQ(wall().forms().widget(), nullptr);
 }
 
 TEST_F(Presenting, TheStartPageAsksWhat) {

@@ -140,6 +140,7 @@ TEST_F(Sandbox, MainActionsAreButtonsAndTheRestAreUnderMore) {
     QMenu* more = menuOf(bar.moreButton());
     EXPECT_EQ(entry(more, u"Crash a node"_s), nullptr);
     entry(more, u"Partition the network"_s)->trigger();
+    chooseSides(1);
     EXPECT_NE(fact("partition"), "none");
 }
 

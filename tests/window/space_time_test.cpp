@@ -70,8 +70,8 @@ TEST_F(SpaceTimePanel, ACutIsDrawnWithTheMouseAndMovedByKey) {
     QString said;
     QObject::connect(&session(), &window::Session::told,
                      [&](const QString& words) { said = words; });
-    const double middle = view().stage()->figure()->size.width / 2;
-    Q_EMIT view().stage()->lineDrawn({{middle, 0}, {middle, 400}});
+    QWidget* canvas = view().stage()->viewport();
+    dragMouse(canvas, {canvas->width() / 2, 1}, {canvas->width() / 2, canvas->height() - 1});
     EXPECT_TRUE(draws(u"cut"_s));
     EXPECT_TRUE(said.startsWith(u"The cut is consistent"_s)) << said.toStdString();
     view().stage()->setFocus();

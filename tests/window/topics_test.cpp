@@ -76,10 +76,10 @@ TEST_F(Topics, WhatHappensToNoServerHasButtons) {
 TEST_F(Topics, WhatAnActionLeavesOpenIsAskedFor) {
     choose(u"Counter"_s);
     click(button("name"));
-    auto* popup = window->findChild<window::InputPopup*>();
-    ASSERT_NE(popup, nullptr);
-    popup->field()->setText(u"seven"_s);
-    QTest::keyClick(popup->field(), Qt::Key_Return);
+    ASSERT_NE(form(), nullptr);
+    auto* field = form()->findChild<QLineEdit*>();
+    QTest::keyClicks(field, u"seven"_s);
+    QTest::keyClick(field, Qt::Key_Return);
     EXPECT_EQ(fact("last"), "seven");
 }
 
@@ -107,6 +107,7 @@ TEST_F(Topics, ACrashAndACutAreOnTheStageWhereThereIsANetwork) {
     choose(u"Raft"_s);
     session().playback().pause();
     click(button("partition"));
+    chooseSides(2);
     EXPECT_EQ(fact("partition"), "S1 S2 | S3 S4 S5");
     EXPECT_EQ(button("partition")->text(), u"Heal the network"_s);
     click(button("partition"));
@@ -122,11 +123,11 @@ TEST_F(Topics, ACrashAndACutAreOnTheStageWhereThereIsANetwork) {
 TEST_F(Topics, FreeRoomOffersTheCut) {
     choose(u"Raft"_s);
     session().playback().pause();
-    Q_EMIT workspace().stage().stage()->contextRequested({}, window->mapToGlobal(QPoint(9, 9)));
+    workspace().stage().stage()->requestMenu({});
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     ASSERT_NE(menu, nullptr);
     entry(menu, u"Partition the network"_s)->trigger();
-    menu->close();
+    chooseSides(2);
     EXPECT_EQ(fact("partition"), "S1 S2 | S3 S4 S5");
 }
 

@@ -351,6 +351,7 @@ bool Editor::takeClick(const QString& markId) {
 bool Editor::eventFilter(QObject* watched, QEvent* event) {
     const bool isPress = event->type() == QEvent::KeyPress;
     if (!isActive_ || (!isPress && event->type() != QEvent::ShortcutOverride)) return false;
+    if (parts_.session.isSettingUp()) return false;
     const auto* widget = qobject_cast<QWidget*>(watched);
     if (!widget || widget->window() != &parts_.window || !parts_.workspace.isVisible())
         return false;

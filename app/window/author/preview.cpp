@@ -19,8 +19,8 @@ Preview::Preview(const Author::Parts& parts, std::shared_ptr<const session::Shel
                  std::size_t page)
     : QWidget(&parts.window, Qt::Window),
       session_(parts.session.catalog()),
-      menus_(session_, parts.look, this),
-      workspace_(std::make_unique<Workspace>(session_, parts.look, parts.figures, menus_, this)),
+      forms_(session_, parts.look, this),
+      workspace_(std::make_unique<Workspace>(session_, parts.look, parts.figures, forms_, this)),
       panel_(new LessonPanel(session_, parts.look, progress_.path(), workspace_.get())) {
     setWindowTitle(tr("Student preview"));
     setWindowModality(Qt::WindowModal);

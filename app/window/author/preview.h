@@ -7,8 +7,8 @@
 #include <memory>
 
 #include "session/shelf.h"
-#include "window/action_menus.h"
 #include "window/author/author.h"
+#include "window/forms/form_view.h"
 #include "window/session.h"
 
 namespace lockstep::window {
@@ -33,7 +33,7 @@ private:
 
     QTemporaryDir progress_;
     Session session_;
-    ActionMenus menus_;
+    FormView forms_;
     std::unique_ptr<Workspace> workspace_;
     LessonPanel* panel_;
 };

@@ -42,9 +42,9 @@ constexpr int rowsByHand = 8;
 void addByHand(QGridLayout* grid, const Look& look, QWidget* parent) {
     addGroup(grid, inHelp("Diagram"), look, parent);
     addKeyRow(grid, inHelp("Move between items"), inHelp("Tab, arrow keys"), parent);
-    addKeyRow(grid, inHelp("Show an item's actions"), inHelp("Click, Enter"), parent);
-    addKeyRow(grid, inHelp("Draw a partition"), inHelp("Alt+drag, or K"), parent);
-    addKeyRow(grid, inHelp("Select multiple servers"), inHelp("Drag, Ctrl+click"), parent);
+    addKeyRow(grid, inHelp("Show an item's actions"), inHelp("Right-click, Menu"), parent);
+    addKeyRow(grid, inHelp("Draw a partition"), inHelp("Drag a line"), parent);
+    addKeyRow(grid, inHelp("Select multiple servers"), inHelp("Ctrl+click or drag"), parent);
     addKeyRow(grid, inHelp("Zoom"), inHelp("Mouse wheel"), parent);
     addKeyRow(grid, inHelp("Pan"), inHelp("Shift+drag"), parent);
     addKeyRow(grid, inHelp("Scroll a table"), inHelp("Wheel over table"), parent);

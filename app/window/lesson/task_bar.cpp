@@ -7,7 +7,7 @@
 #include <span>
 
 #include "session/goal_controls.h"
-#include "window/action_menus.h"
+#include "window/forms/form_view.h"
 #include "window/lesson/flow_layout.h"
 #include "window/lesson/screen.h"
 #include "window/stage_view.h"
@@ -39,11 +39,11 @@ QString tooltipOfTool(const Tool& tool, const TopicInfo& topic) {
 
 }  // namespace
 
-TaskBar::TaskBar(Session& session, const Look& look, ActionMenus& menus, QWidget* parent)
+TaskBar::TaskBar(Session& session, const Look& look, FormView& forms, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
-      menus_(menus),
+      forms_(forms),
       tools_(new QWidget(this)),
       settings_(new QVBoxLayout),
       row_(new QWidget(tools_)),
@@ -125,11 +125,11 @@ QWidget* TaskBar::widgetFor(const Tool& tool) {
 
 QWidget* TaskBar::dialEditor(std::size_t index) {
     const DialInfo& dial = session_.topic().dials[index];
-    auto* editor = new DialEditor(look_, dial, session::describeSetting(session_.topic(), dial),
+    auto* editor = new DialEditor(look_, session_.sandbox(), session_.topic(), index,
+                                  session::describeSetting(session_.topic(), dial),
                                   DialEditor::Layout::stacked, tools_);
-    connect(editor, &DialEditor::turned, this, [this, index](DialValue value) {
+    connect(editor, &DialEditor::aboutToChange, this, [this] {
         if (page_) page_->finishTool();
-        session_.run().tell(session_.sandbox().changeSetting(index, value));
     });
     connect(editor, &DialEditor::faulty, &session_, &Session::tell);
     editors_.emplace_back(index, editor);
@@ -148,31 +148,14 @@ void TaskBar::refresh() {
     // The learner may have switched to a run of their own.
     setEnabled(run_.lock() == session_.run().sharedTimeline());
     if (!isEnabled()) return;
-    const AnyWorld& world = session_.timeline().world();
     for (const auto& [index, editor] : editors_) {
-        if (index < session_.topic().dials.size())
-            editor->show(world.dial(index), session_.timeline().setup());
+        if (index < session_.topic().dials.size()) editor->show(session_.timeline());
     }
     for (const auto& [index, button] : flaws_) {
         button->setText(
             labelOf(Action{Verb::setFlaw, {}, {}, static_cast<std::uint32_t>(index), 0}));
         button->setAccessibleName(button->text());
     }
-}
-
-void TaskBar::perform(const Offer& offer) {
-    if (offer.open.empty() || !offer.refusal.empty()) return menus_.perform(offer, {});
-    auto* popup = new InputPopup(session_, offer, window());
-    const std::string usual = session::suggestArguments(page_->lesson()->lesson, page_->taskKey(),
-                                                        offer, session_.topic());
-    if (!usual.empty()) {
-        // Of "key=value", the learner most likely changes the value.
-        const QString text = QString::fromStdString(usual);
-        const auto start = static_cast<int>(text.indexOf(u'=') + 1);
-        popup->field()->setText(text);
-        popup->field()->setSelection(start, static_cast<int>(text.size()) - start);
-    }
-    popup->openAt(mapToGlobal(QPoint()));
 }
 
 // --- Choosing a target --------------------------------------------------------------------------
@@ -187,7 +170,7 @@ QPushButton* TaskBar::addChoice(const QString& label, const char* role) {
 void TaskBar::ask(const session::TargetPicker& picker) {
     const int high = height();
     endAsking();
-    if (picker.isDone()) return perform(*picker.offer);
+    if (picker.isDone()) return forms_.perform(*picker.offer, mapToGlobal(QPoint()));
     choices_ = picker.choices;
     asker_ = window()->focusWidget();
     prompt_->setText(QString::fromStdString(picker.question));
@@ -202,11 +185,6 @@ void TaskBar::ask(const session::TargetPicker& picker) {
     if (choices_.size() > mostChoices) addOtherChoices();
     QPushButton* cancel = addChoice(tr("Cancel"), "link");
     connect(cancel, &QPushButton::clicked, this, &TaskBar::endAsking);
-    if (picker.offer) {
-        QPushButton* confirm = addChoice(QString::fromStdString(picker.offer->label), "quiet");
-        const session::TargetPicker done{{}, {}, picker.offer};
-        connect(confirm, &QPushButton::clicked, this, [this, done] { ask(done); });
-    }
     // The choices replace the tools, and take at least their height so that nothing moves.
     asking_->show();
     (first ? first : cancel)->setFocus();

@@ -19,7 +19,7 @@
 
 namespace lockstep::window {
 
-class ActionMenus;
+class FormView;
 class DialEditor;
 class LessonFlowLayout;
 
@@ -27,7 +27,7 @@ class TaskBar final : public QWidget {
     Q_OBJECT
 
 public:
-    TaskBar(Session& session, const Look& look, ActionMenus& menus, QWidget* parent = nullptr);
+    TaskBar(Session& session, const Look& look, FormView& forms, QWidget* parent = nullptr);
 
     // Shows the controls for the page's goal, which act on the session's current run.
     void setGoal(session::PageController& page);
@@ -62,11 +62,10 @@ private:
     QPushButton* addChoice(const QString& label, const char* role);
     void addOtherChoices();
     void endAsking();
-    void perform(const Offer& offer);
 
     Session& session_;
     const Look& look_;
-    ActionMenus& menus_;
+    FormView& forms_;
     session::PageController* page_ = nullptr;
     std::weak_ptr<const Timeline> run_;
     QWidget* tools_;

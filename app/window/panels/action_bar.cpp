@@ -5,7 +5,7 @@
 #include <QHBoxLayout>
 
 #include "nodes/program.h"
-#include "window/action_menus.h"
+#include "window/forms/form_view.h"
 #include "window/panels/explore_page.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/plain_text.h"
@@ -24,10 +24,10 @@ bool offersFlaws(const Session& session) {
 
 }  // namespace
 
-ActionBar::ActionBar(Session& session, const Look& look, ActionMenus& menus, QWidget* parent)
+ActionBar::ActionBar(Session& session, const Look& look, FormView& forms, QWidget* parent)
     : QWidget(parent),
       session_(session),
-      menus_(menus),
+      forms_(forms),
       flaws_(new MenuButton(tr("Break a rule"), look, this)),
       more_(new MenuButton(tr("More"), look, this)) {
     setAccessibleName(tr("Actions"));
@@ -105,7 +105,7 @@ void ActionBar::refresh() {
 void ActionBar::trigger(std::size_t index) {
     const std::vector<Offer> offers = session::offersFor(actions_[index], session_.timeline());
     if (!actions_[index].needsTarget)
-        return menus_.perform(offers.front(), pointBelow(*buttons_[index]));
+        return forms_.perform(offers.front(), pointBelow(*buttons_[index]));
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setAccessibleName(buttons_[index]->text());
@@ -115,7 +115,7 @@ void ActionBar::trigger(std::size_t index) {
 }
 
 void ActionBar::addTargets(QMenu& menu, const std::vector<Offer>& offers, const QWidget& anchor) {
-    menus_.addOffers(menu, offers, pointBelow(anchor));
+    forms_.addOffers(menu, offers, pointBelow(anchor));
     if (offers.empty()) menu.addAction(tr("None available right now"))->setEnabled(false);
 }
 
@@ -153,7 +153,7 @@ void ActionBar::fillMore() {
             targets->setEnabled(!offers.empty());
             addTargets(*targets, offers, *more_);
         } else {
-            menus_.addOffers(menu, offers, pointBelow(*more_));
+            forms_.addOffers(menu, offers, pointBelow(*more_));
         }
     }
     if (flaws_->isHidden() && offersFlaws(session_)) {

@@ -13,13 +13,13 @@
 
 namespace lockstep::window {
 
-class ActionMenus;
+class FormView;
 
 class ActionBar final : public QWidget {
     Q_OBJECT
 
 public:
-    ActionBar(Session& session, const Look& look, ActionMenus& menus, QWidget* parent = nullptr);
+    ActionBar(Session& session, const Look& look, FormView& forms, QWidget* parent = nullptr);
 
     // The button of a main action, by its verb; null if there is none.
     QPushButton* button(const std::string& verb) const;
@@ -45,7 +45,7 @@ private:
     void fillMore();
 
     Session& session_;
-    ActionMenus& menus_;
+    FormView& forms_;
     std::vector<session::SandboxAction> actions_;
     std::vector<QPushButton*> buttons_;  // for the main actions, which come first in actions_
     QPushButton* flaws_;

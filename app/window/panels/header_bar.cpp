@@ -5,6 +5,7 @@
 #include <QMenu>
 #include <QPainter>
 #include <algorithm>
+#include <utility>
 
 #include "session/narration.h"
 #include "window/widgets/icons.h"
@@ -55,6 +56,7 @@ HeaderBar::HeaderBar(Session& session, const Look& look, QWidget* parent)
     addToBox(layout, {lights_, present_, export_, menu_});
     connect(&session_, &Session::runChanged, this, &HeaderBar::refresh);
     connect(&session_, &Session::lessonChanged, this, &HeaderBar::refresh);
+    connect(&session_, &Session::setUpToggled, this, &HeaderBar::fit);
     connect(&look_, &Look::changed, this, &HeaderBar::applyLook);
     applyLook();
 }
@@ -80,18 +82,19 @@ void HeaderBar::resizeEvent(QResizeEvent* event) {
 // then the text of the invariant summary, and then the breadcrumbs.
 void HeaderBar::fit() {
     using Mode = InvariantLights::Mode;
-    const bool isSandbox = runShown_ && !plain_;
+    const bool isSandbox = runShown_ && (!plain_ || session_.isSettingUp());
     status_->setVisible(isSandbox);
-    const int statusWidth = isSandbox ? look_.pixels(260) : 0;
+    const int statusWidth = isSandbox ? look_.pixels(220) : 0;
     for (int level = 5; level >= 0; --level) {
-        subtitle_->setVisible(runShown_ && plain_ && !subtitle_->text().isEmpty() && level > 4);
+        subtitle_->setVisible(runShown_ && !isSandbox && !subtitle_->text().isEmpty() && level > 4);
         export_->setVisible(isSandbox && !editing_ && level > 3);
         present_->setVisible(isSandbox && !editing_ && level > 2);
         crumbs_->setVisible(runShown_ && level > 0);
-        lights_->setMode(!runShown_  ? Mode::hidden
-                         : plain_    ? Mode::violations
-                         : level > 1 ? Mode::summary
-                                     : Mode::icon);
+        if (modeSwitch_) modeSwitch_->setVisible(isSandbox && width() >= look_.pixels(720));
+        lights_->setMode(!runShown_   ? Mode::hidden
+                         : !isSandbox ? Mode::violations
+                         : level > 1  ? Mode::summary
+                                      : Mode::icon);
         layout()->invalidate();
         int words = 0;
         for (const QLabel* label : {crumbs_, subtitle_})
@@ -106,6 +109,14 @@ void HeaderBar::setSubtitle(const QString& subtitle) {
 }
 
 void HeaderBar::setStatus(QWidget* status) { status_->layout()->addWidget(status); }
+
+void HeaderBar::setModeSwitch(QWidget* modeSwitch) {
+    modeSwitch_ = modeSwitch;
+    static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(status_), modeSwitch);
+    QWidget* previous = home_;
+    for (QPushButton* button : modeSwitch->findChildren<QPushButton*>())
+        setTabOrder(std::exchange(previous, button), button);
+}
 
 void HeaderBar::setRunShown(bool shown) {
     runShown_ = shown;
@@ -217,6 +228,7 @@ InvariantLights::InvariantLights(Session& session, const Look& look, QWidget* pa
     connect(&session_, &Session::runChanged, this, &InvariantLights::rebuild);
     connect(&session_, &Session::moved, this, &InvariantLights::refresh);
     connect(&session_, &Session::askingChanged, this, &InvariantLights::showLights);
+    connect(&session_, &Session::setUpChanged, this, &InvariantLights::showLights);
     connect(&look_, &Look::changed, this, &InvariantLights::applyLook);
     applyLook();
 }
@@ -265,10 +277,15 @@ void InvariantLights::showLights() {
     const bool hasSummary = (mode == Mode::summary || mode == Mode::icon) && !lights_.empty();
     summary_->setVisible(hasSummary);
     if (!hasSummary) return;
-    const QString words =
-        violated == 0   ? QString::fromStdString(session::describeInvariants(session_.timeline()))
-        : violated == 1 ? tr("1 invariant violated")
-                        : tr("%1 invariants violated").arg(violated);
+    QString words = violated == 0
+                        ? QString::fromStdString(session::describeInvariants(session_.timeline()))
+                    : violated == 1 ? tr("1 invariant violated")
+                                    : tr("%1 invariants violated").arg(violated);
+    if (session_.isSettingUp()) {
+        const session::SetUpView draft = session_.setUp().view();
+        words = QString::fromStdString(draft.status);
+        violated = static_cast<int>(draft.problems);
+    }
     summary_->setText(mode == Mode::summary ? u' ' + words : QString());
     summary_->setAccessibleName(words);
     // Setting an icon lays the header out again, which is too slow to do on every step.
@@ -283,9 +300,21 @@ void InvariantLights::applyLook() {
     summary_->setIconSize(QSize(look_.pixels(16), look_.pixels(16)));
 }
 
+void InvariantLights::listProblems(QMenu& menu) {
+    const auto& problems = session_.setUp().problems();
+    for (std::size_t i = 0; i < problems.size(); ++i) {
+        menu.addAction(iconFor(Sign::violated, look_, Ink::no),
+                       withoutKey(QString::fromStdString(problems[i].title)), this,
+                       [this, i] { session_.setUp().showProblem(i); });
+    }
+    if (problems.empty())
+        menu.addAction(tr("The starting state is checked after every edit"))->setEnabled(false);
+}
+
 void InvariantLights::fillMenu() {
     QMenu* menu = summary_->menu();
     menu->clear();
+    if (session_.isSettingUp()) return listProblems(*menu);
     for (std::size_t i = 0; i < lights_.size(); ++i) {
         InvariantLight* light = lights_[i];
         QAction* entry = menu->addAction(withoutKey(light->accessibleName()));

@@ -58,6 +58,7 @@ private:
     void showLights();
     void applyLook();
     void fillMenu();
+    void listProblems(QMenu& menu);
 
     Session& session_;
     const Look& look_;
@@ -83,6 +84,7 @@ public:
     void setSubtitle(const QString& subtitle);
     // Shows this widget in the middle of the header while the sandbox is open.
     void setStatus(QWidget* status);
+    void setModeSwitch(QWidget* modeSwitch);
     InvariantLights* lights() { return lights_; }
     QToolButton* menuButton() { return menu_; }
     QPushButton* presentButton() { return present_; }
@@ -107,6 +109,7 @@ private:
     QLabel* crumbs_;
     QLabel* subtitle_;
     QWidget* status_;
+    QWidget* modeSwitch_ = nullptr;
     InvariantLights* lights_;
     QPushButton* present_;
     QPushButton* export_;

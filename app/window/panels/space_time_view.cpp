@@ -5,7 +5,7 @@
 #include <QWheelEvent>
 #include <algorithm>
 
-#include "window/action_menus.h"
+#include "window/forms/form_view.h"
 #include "window/stage_view.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
@@ -23,12 +23,12 @@ Step stepOf(const drawing::ItemId& item) {
 
 }  // namespace
 
-SpaceTimeView::SpaceTimeView(Session& session, const Look& look, ActionMenus& menus,
+SpaceTimeView::SpaceTimeView(Session& session, const Look& look, FormView& forms,
                              stage::Stage& mainStage, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
-      menus_(menus),
+      forms_(forms),
       mainStage_(mainStage),
       stage_(new stage::Stage(this)),
       filter_(new QToolButton(this)) {
@@ -45,7 +45,7 @@ SpaceTimeView::SpaceTimeView(Session& session, const Look& look, ActionMenus& me
     addToBox(head, {{title, 1}, filter_});
     addToBox(columnIn(this), {head, {stage_, 1}});
     stage_->setAccessibleName(tr("Space-time diagram"));
-    stage_->setDiagram(true);
+    stage_->setInputHandler(this);
     stage_->viewport()->installEventFilter(this);
     connect(&session_, &Session::moved, this, [this] {
         options_.first = 0;
@@ -64,24 +64,44 @@ SpaceTimeView::SpaceTimeView(Session& session, const Look& look, ActionMenus& me
     connect(&look_, &Look::changed, this, [this] { rebuild(); });
     connect(stage_, &stage::Stage::hovered, this, &SpaceTimeView::lightUp);
     connect(stage_, &stage::Stage::focusedMarkChanged, this, &SpaceTimeView::lightUp);
-    connect(stage_, &stage::Stage::activated, this,
-            [this](const QString& markId, QPoint) { activate(markId); });
-    connect(
-        stage_, &stage::Stage::contextRequested, this,
-        [this](const QString& markId, QPoint at) { menus_.popUp(stage_->itemOf(markId), {}, at); });
-    connect(stage_, &stage::Stage::lineDrawn, this,
-            [this](const std::vector<drawing::Point>& path) {
-                if (session_.hasRun())
-                    showCut(figures::cutAlong(session_.timeline().moment(), options_, path));
-            });
-    connect(stage_, &stage::Stage::cutAfter, this, [this](const QString& markId) {
-        showCut(figures::cutAfter(session_.timeline().moment(), options_,
-                                  stepOf(stage_->itemOf(markId))));
-    });
+    connect(stage_, &stage::Stage::activated, this, &SpaceTimeView::activate);
+    connect(stage_, &stage::Stage::contextRequested, this, &SpaceTimeView::openMenu);
     // What is pointed at in the one picture is ringed in the other.
     connect(&mainStage_, &stage::Stage::hovered, this, [this](const QString& markId) {
         if (isVisible()) stage_->highlight(markId);
     });
+}
+
+bool SpaceTimeView::press(drawing::Point at, double) {
+    stroke_ = {at};
+    return true;
+}
+
+void SpaceTimeView::dragTo(drawing::Point to) {
+    stroke_.push_back(to);
+    stage_->setStroke(stroke_);
+}
+
+bool SpaceTimeView::release(drawing::Point at) {
+    constexpr double shortestCut = 24;
+    cancelDrag();
+    if (distance(stroke_.front(), at) < shortestCut) return false;
+    showCut(figures::cutAlong(session_.timeline().moment(), options_, stroke_));
+    return true;
+}
+
+bool SpaceTimeView::takesKey(const drawing::Mark& mark, const QKeyEvent& key) const {
+    return key.key() == Qt::Key_K && mark.role == drawing::Role::event;
+}
+
+void SpaceTimeView::pressKey(const QString& markId, const QKeyEvent&) {
+    showCut(
+        figures::cutAfter(session_.timeline().moment(), options_, stepOf(stage_->itemOf(markId))));
+}
+
+void SpaceTimeView::openMenu(const QString& markId) {
+    if (markId.isEmpty() || stepOf(stage_->itemOf(markId)) != 0) return;
+    forms_.activate(stage_->globalRectOf(markId).center()).openMenu(markId.toStdString());
 }
 
 void SpaceTimeView::rebuild(bool animate) {
@@ -147,7 +167,7 @@ void SpaceTimeView::activate(const QString& markId) {
     if (const Step step = stepOf(stage_->itemOf(markId)); step != 0) {
         session_.run().goTo(step);
     } else {
-        menus_.popUp(stage_->itemOf(markId), {}, stage_->globalRectOf(markId).center());
+        openMenu(markId);
     }
 }
 

@@ -14,14 +14,15 @@
 
 namespace lockstep::window {
 
-class ActionMenus;
+class FormView;
 
-class SpaceTimeView final : public QWidget {
+class SpaceTimeView final : public QWidget, private stage::InputHandler {
     Q_OBJECT
 
 public:
-    SpaceTimeView(Session& session, const Look& look, ActionMenus& menus, stage::Stage& mainStage,
+    SpaceTimeView(Session& session, const Look& look, FormView& forms, stage::Stage& mainStage,
                   QWidget* parent = nullptr);
+    ~SpaceTimeView() override { stage_->setInputHandler(nullptr); }
 
     stage::Stage* stage() { return stage_; }
     QToolButton* filter() { return filter_; }
@@ -36,6 +37,14 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    bool press(drawing::Point at, double slop) override;
+    void dragTo(drawing::Point to) override;
+    bool release(drawing::Point at) override;
+    void cancelDrag() override { stage_->setStroke({}); }
+    bool takesKey(const drawing::Mark& mark, const QKeyEvent& key) const override;
+    void pressKey(const QString& markId, const QKeyEvent& key) override;
+
+    void openMenu(const QString& markId);
     void rebuild(bool animate = false);
     void fillFilter(QMenu* menu);
     void lightUp(const QString& markId);
@@ -44,11 +53,12 @@ private:
 
     Session& session_;
     const Look& look_;
-    ActionMenus& menus_;
+    FormView& forms_;
     stage::Stage& mainStage_;
     stage::Stage* stage_;
     QToolButton* filter_;
     figures::SpaceTimeOptions options_;
+    std::vector<drawing::Point> stroke_;
     double wheel_ = 0;
 };
 

@@ -51,6 +51,7 @@ StatusLine::StatusLine(Session& session, const Look& look, QWidget* parent)
     });
     connect(&session_, &Session::historyChanged, this, &StatusLine::refresh);
     connect(&session_, &Session::lessonChanged, this, &StatusLine::refresh);
+    connect(&session_, &Session::setUpChanged, this, &StatusLine::refresh);
     connect(&session_, &Session::told, this, &StatusLine::say);
     connect(&session_, &Session::playbackChanged, this, &StatusLine::refresh);
     connect(&session_, &Session::runChanged, &passing_, &QTimer::stop);
@@ -64,6 +65,11 @@ void StatusLine::say(const QString& sentence) {
     passing_.start();
 }
 
+void StatusLine::setHint(const QString& hint) {
+    hint_ = hint;
+    write(words_);
+}
+
 void StatusLine::offer(const QString& words, std::function<void()> way) {
     way_->setText(words);
     way_->setVisible(!words.isEmpty());
@@ -72,7 +78,8 @@ void StatusLine::offer(const QString& words, std::function<void()> way) {
 
 // Offers nothing unless a scenario has played to its end.
 void StatusLine::offerReplay() {
-    if (!session_.sandbox().scenario() || session_.run().canStep()) return offer({}, {});
+    if (session_.isSettingUp() || !session_.sandbox().scenario() || session_.run().canStep())
+        return offer({}, {});
     offer(tr("Replay"), [this] {
         session_.run().goToStart();
         session_.playback().play();
@@ -83,13 +90,15 @@ void StatusLine::refresh() {
     if (!session_.hasRun()) return;
     showBranch();
     const bool inLesson = session_.lesson().isOnPage();
-    lesson_->setVisible(inLesson);
+    lesson_->setVisible(inLesson && !session_.isSettingUp());
     if (passing_.isActive()) return;
     // A scenario's script is recorded ahead of the user, who has not stepped back to get here.
     const bool isInPast = !session_.timeline().atTip() && !session_.playback().isPlaying() &&
                           !session_.sandbox().isUnchangedScenario(session_.timeline());
     QString text;
-    if (session_.lesson().hasLeft()) {
+    if (session_.isSettingUp()) {
+        offer({}, {});
+    } else if (session_.lesson().hasLeft()) {
         text = tr("You are outside the lesson.");
         offer(tr("Return"), [this] { session_.lesson().returnToPage(); });
     } else if (isInPast && !inLesson) {
@@ -108,8 +117,9 @@ void StatusLine::refresh() {
 }
 
 // What has no room ends in dots, and the tooltip has all of it.
-void StatusLine::write(const QString& sentence) {
-    words_ = sentence;
+void StatusLine::write(const QString& status) {
+    words_ = status;
+    const QString& sentence = status.isEmpty() && way_->isHidden() ? hint_ : status;
     text_->setToolTip(sentence);
     const QMargins margins = layout()->contentsMargins();
     int room = width() - margins.left() - margins.right() - layout()->spacing();
@@ -138,7 +148,7 @@ void StatusLine::resizeEvent(QResizeEvent* event) {
 
 void StatusLine::showBranch() {
     const auto branches = session_.timeline().branches();
-    branch_->setVisible(branches.size() > 1);
+    branch_->setVisible(branches.size() > 1 && !session_.isSettingUp());
     const auto here = static_cast<std::size_t>(session_.timeline().branch());
     branch_->setText(withoutKey(QString::fromStdString(branches[here].name)) +
                      QStringLiteral(" ▾"));

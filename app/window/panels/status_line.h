@@ -29,13 +29,15 @@ public:
     void openBranches();
     // Says something for a while.
     void say(const QString& sentence);
+    // What can be done under the pointer. It shows while there is nothing else to say.
+    void setHint(const QString& hint);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     void refresh();
-    void write(const QString& sentence);
+    void write(const QString& status);
     void offerReplay();
     void showBranch();
     void fillBranches();
@@ -44,6 +46,7 @@ private:
     Session& session_;
     const Look& look_;
     QString words_;
+    QString hint_;
     QLabel* text_;
     QPushButton* way_;
     QToolButton* branch_;

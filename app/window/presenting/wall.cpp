@@ -14,11 +14,12 @@
 #include "publish/save.h"
 #include "session/playback.h"
 #include "theme/style_sheet.h"
-#include "window/action_menus.h"
+#include "window/forms/form_view.h"
 #include "window/next/asker.h"
 #include "window/next/card.h"
 #include "window/panels/action_line.h"
 #include "window/panels/charts_panel.h"
+#include "window/panels/set_up_bars.h"
 #include "window/panels/space_time_view.h"
 #include "window/presenting/wall_commands.h"
 #include "window/presenting/wall_cover.h"
@@ -52,11 +53,12 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
     look_.setChoice(theme::Choice::projector);
     look_.setReducedMotion(windowLook.reducedMotion());
     player_ = new StopPlayer(session_, look_, std::move(talk), this);
-    menus_ = std::make_unique<ActionMenus>(session_, look_, this);
+    session_.setInputWindow(this);
+    forms_ = std::make_unique<FormView>(session_, look_, this);
     sheets_ = std::make_unique<Sheets>(look_, this);
     build();
     question_ = new NextCard(asker, session_, look_, 1, content_);
-    static_cast<QVBoxLayout*>(content_->layout())->insertWidget(1, question_);
+    static_cast<QVBoxLayout*>(content_->layout())->insertWidget(2, question_);
     cover_ = new PresentationOverlay(look_, this);
     commands_ = new PresentationCommands(*this, session_, asker, figures_);
     connect(player_, &StopPlayer::changed, this, &PresentationWindow::refresh);
@@ -67,7 +69,8 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
         if (view_->isHidden()) showInstead(*view_);
     });
     setUpDelay(toldTimer_, toldMilliseconds, told_, &QWidget::hide);
-    refresh();
+    connect(&session_, &Session::setUpToggled, this, &PresentationWindow::applySetUp);
+    session_.isSettingUp() ? applySetUp() : refresh();
     if (!player_->hasStops()) return;
     // Other presentation programs change slides with the arrow keys, so explain ours at the start
     // and the first time that they leave a slide.
@@ -85,13 +88,17 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
         connect(commands_->find(id), &QAction::triggered, this, explainStep);
 }
 
-PresentationWindow::~PresentationWindow() = default;
+PresentationWindow::~PresentationWindow() {
+    forms_.reset();
+    session_.setInputWindow(nullptr);
+}
 
 void PresentationWindow::build() {
+    auto* toolbar = new SetUpToolbar(session_, look_, content_);
     pictures_ = new QSplitter(Qt::Horizontal, content_);
     pictures_->setChildrenCollapsible(false);
-    view_ = new StageView(session_, look_, figures_, menus_.get(), pictures_);
-    spaceTime_ = new SpaceTimeView(session_, look_, *menus_, *view_->stage(), pictures_);
+    view_ = new StageView(session_, look_, figures_, forms_.get(), pictures_);
+    spaceTime_ = new SpaceTimeView(session_, look_, *forms_, *view_->stage(), pictures_);
     charts_ = new ChartsPanel(session_, look_, figures_, pictures_);
     for (QWidget* part : std::initializer_list<QWidget*>{view_, spaceTime_, charts_})
         pictures_->addWidget(part);
@@ -108,7 +115,8 @@ void PresentationWindow::build() {
     parts->addWidget(words_, textStretch);
     actionLine_ = new ActionLine(session_, look_, content_);
     actionLine_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    addToBox(columnIn(content_), {{parts, 1}, actionLine_});
+    addToBox(columnIn(content_),
+             {toolbar, {parts, 1}, actionLine_, new SetUpFooter(session_, look_, content_)});
     columnIn(this)->addWidget(content_);
     told_ = new QLabel(this);
     told_->setWordWrap(true);
@@ -131,7 +139,8 @@ void PresentationWindow::applySize() {
     const double pixels =
         zoom_ * std::min(width() / drawing::slideSize.width, height() / drawing::slideSize.height);
     words_->setScale(pixels);
-    const double scale = pixels * slides::slideDiagramScale;
+    // Set up has too many controls for the text size of a slide.
+    const double scale = pixels * slides::slideDiagramScale * (session_.isSettingUp() ? 0.65 : 1);
     look_.setTextSize(std::floor(scale / look_.theme().textScale() * 10) / 10);
     view_->setPresentationScale(scale);
     // The picture is seen whole, unless somebody asks for larger words.
@@ -153,8 +162,18 @@ void PresentationWindow::resizeEvent(QResizeEvent* event) {
 
 // --- What is seen -------------------------------------------------------------------------------
 
+void PresentationWindow::applySetUp() {
+    commands_->enable(true, false, session_.isSettingUp());
+    actionLine_->hide();
+    told_->hide();
+    refresh();
+    showInstead(*view_);
+    applySize();
+}
+
 void PresentationWindow::refresh() {
-    pictures_->setVisible(!words_->wantsAll());
+    pictures_->setVisible(session_.isSettingUp() || !words_->wantsAll());
+    words_->setVisible(!session_.isSettingUp());
     cover_->setBlack(player_->view().isBlack);
 }
 
@@ -210,7 +229,7 @@ void PresentationWindow::escape() {
     if (sheets_->current() && sheets_->current()->isVisible()) return sheets_->close();
     if (cover_->hasPen()) return cover_->setPen(false);
     if (cover_->isFrozen()) return cover_->thaw();
-    if (view_->stage()->hasKnife()) return view_->stage()->setKnife(false);
+    if (session_.isSettingUp()) return session_.setUp().cancel();
     if (actionLine_->isVisible()) {
         actionLine_->hide();
         return view_->stage()->setFocus();

@@ -17,7 +17,7 @@
 namespace lockstep::window {
 
 class ActionLine;
-class ActionMenus;
+class FormView;
 class ChartsPanel;
 class NextAsker;
 class NextCard;
@@ -46,7 +46,7 @@ public:
     PresentationOverlay& cover() { return *cover_; }
     NextCard& question() { return *question_; }
     ActionLine& actionLine() { return *actionLine_; }
-    ActionMenus& menus() { return *menus_; }
+    FormView& forms() { return *forms_; }
     Sheets& sheets() { return *sheets_; }
     Look& look() { return look_; }
     // A stop's whole slide, for the presenter's preview.
@@ -74,6 +74,7 @@ protected:
 private:
     void build();
     void applySize();
+    void applySetUp();
     void refresh();
     void showInstead(QWidget& part);
     void say(const QString& sentence);
@@ -81,7 +82,7 @@ private:
     Session& session_;
     const figures::FigureCatalog& figures_;
     Look look_;
-    std::unique_ptr<ActionMenus> menus_;
+    std::unique_ptr<FormView> forms_;
     std::unique_ptr<Sheets> sheets_;
     StopPlayer* player_;
     PresentationCommands* commands_ = nullptr;

@@ -4,7 +4,6 @@
 #include <QApplication>
 #include <QKeyEvent>
 
-#include "window/action_menus.h"
 #include "window/dialogs/help_pages.h"
 #include "window/next/asker.h"
 #include "window/panels/action_line.h"
@@ -37,6 +36,9 @@ PresentationCommands::PresentationCommands(PresentationWindow& audience, Session
     addActCommands();
     addNumbers();
     addViewCommands();
+    workInSetUp({u"setUp"_s, u"undo"_s, u"redo"_s, u"rename"_s, u"world"_s, u"legend"_s, u"fit"_s,
+                 u"zoomIn"_s, u"zoomOut"_s, u"notes"_s, u"end"_s, u"larger"_s, u"smaller"_s,
+                 u"usualText"_s, u"keys"_s});
     qApp->installEventFilter(this);
 }
 
@@ -57,7 +59,7 @@ QAction* PresentationCommands::addOnce(const QString& id, const QString& words,
 void PresentationCommands::addShowCommands() {
     StopPlayer& player = audience_.player();
     Session& s = session_;
-    beginGroup(tr("Presentation"), false);
+    beginGroup(tr("Presentation"), true);
     addOnce(u"forward"_s, tr("Next slide"), {u"PgDown"_s}, [this, &player] {
         if (!audience_.words().turnPage(1)) player.forward();
     });
@@ -98,20 +100,22 @@ void PresentationCommands::addCoverCommands() {
 }
 
 void PresentationCommands::addActCommands() {
-    StageView& view = audience_.view();
-    ActionMenus& menus = audience_.menus();
-    beginGroup(tr("Actions"), false);
-    addOnce(u"type"_s, tr("Type an action"), {u"A"_s}, [this] { audience_.actionLine().open(); });
-    addOnce(u"world"_s, tr("Cluster actions"), {u"W"_s},
-            [&] { menus.popUpWorld(view.mapToGlobal(view.rect().center())); });
-    addOnce(u"knife"_s, tr("Draw a partition"), {u"K"_s}, [this, &view] {
-        if (!session_.topic().network) return;
-        view.stage()->setKnife(!view.stage()->hasKnife());
-        if (view.stage()->hasKnife())
-            session_.tell(tr("Drag a line between the servers to separate them."));
+    DiagramInput& input = audience_.view().input();
+    beginGroup(tr("Actions"), true);
+    addOnce(u"setUp"_s, tr("Switch between Set up and Run"), {u"T"_s},
+            [&input] { input.toggleSetUp(); });
+    add(u"undo"_s, tr("Undo"), {u"Ctrl+Z"_s}, [this] { session_.diagram().undo(); });
+    add(u"redo"_s, tr("Redo in Set up"), {u"Ctrl+Shift+Z"_s}, [this] {
+        if (session_.isSettingUp()) session_.setUp().redo();
     });
-    addOnce(u"part"_s, tr("Isolate selected servers"), {u"X"_s}, [&] { view.partSelection(); });
-    addOnce(u"heal"_s, tr("Heal the network"), {u"H"_s}, [&] { menus.heal(); });
+    add(u"rename"_s, tr("Rename"), {u"F2"_s}, [&input] { input.renameSelection(); });
+    addOnce(u"type"_s, tr("Type an action"), {u"A"_s}, [this] { audience_.actionLine().open(); });
+    addOnce(u"world"_s, tr("Cluster actions"), {u"W"_s}, [&input] { input.openClusterMenu(); });
+    addOnce(u"partition"_s, tr("Partition the network…"), {u"K"_s},
+            [&input] { input.partition(); });
+    addOnce(u"part"_s, tr("Isolate selected servers"), {u"X"_s},
+            [&input] { input.isolateSelection(); });
+    addOnce(u"heal"_s, tr("Heal the network"), {u"H"_s}, [&input] { input.heal(); });
 }
 
 // A digit counts votes on a question, answers a prediction, or else selects a server.
@@ -123,7 +127,7 @@ void PresentationCommands::addNumbers() {
     add(u"server0"_s, {}, {u"0"_s}, [this] { press(0); });
     add(u"menu"_s, tr("Actions for selection"), {u"Return"_s}, [this] {
         StopPlayer& player = audience_.player();
-        player.votes() ? player.nextVotes() : audience_.view().openMenuOfSelection();
+        player.votes() ? player.nextVotes() : audience_.view().input().openMenuOfSelection();
     });
     add(u"erase"_s, tr("Correct a vote count"), {u"Backspace"_s},
         [this] { audience_.player().eraseVotes(); });
@@ -132,12 +136,12 @@ void PresentationCommands::addNumbers() {
 void PresentationCommands::press(int digit) {
     if (audience_.player().votes()) return audience_.player().typeVotes(digit);
     if (digit == 0 || asker_.answer(static_cast<std::size_t>(digit - 1))) return;
-    audience_.view().openServer(digit - 1);
+    audience_.view().input().openServer(digit - 1);
 }
 
 void PresentationCommands::addViewCommands() {
     StageView& view = audience_.view();
-    beginGroup(tr("View"), false);
+    beginGroup(tr("View"), true);
     const auto sheets = [this]() -> Sheets& { return audience_.sheets(); };
     addOnce(u"legend"_s, tr("Legend"), {u"L"_s},
             [=, this] { toggleLegend(sheets(), audience_.look(), figures_, session_); });

@@ -313,18 +313,20 @@ bool FileActions::chooseAndOpen() {
 
 bool FileActions::saveAs(const QString& path) {
     session::RunFile saved;
-    const QString fault = saveRunFile(path, session_.timeline(), saved);
+    const QString fault = saveRunFile(path, *session_.shownTimeline(), saved);
     if (!fault.isEmpty()) {
         banner_.complain(fault);
         return false;
     }
     settings_.addRecentFile(path);
-    session_.run().setFile(saved);
+    if (!session_.isSettingUp()) session_.run().setFile(saved);
     banner_.inform(tr("Saved as %1.").arg(QFileInfo(path).fileName()));
     return true;
 }
 
 void FileActions::save() {
+    // A draft must not silently replace the file of the run.
+    if (session_.isSettingUp()) return chooseAndSave();
     const QString path = session_.runName();
     const QString why = path.isEmpty() ? QString() : overwriteRefusal(session_.run().file());
     if (!why.isEmpty()) banner_.complain(why);
@@ -345,8 +347,10 @@ void FileActions::chooseAndSave() {
 }
 
 void FileActions::copyAsText() {
-    QApplication::clipboard()->setText(QString::fromUtf8(recordingOf(session_.timeline())));
-    banner_.inform(tr("Run copied to the clipboard as a script that replays to this step."));
+    QApplication::clipboard()->setText(QString::fromUtf8(recordingOf(*session_.shownTimeline())));
+    banner_.inform(session_.isSettingUp()
+                       ? tr("Starting state copied to the clipboard as a script.")
+                       : tr("Run copied to the clipboard as a script that replays to this step."));
 }
 
 void FileActions::fillRecent(QMenu& menu) {

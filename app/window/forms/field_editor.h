@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The control for one field of a popup form.
+#pragma once
+
+#include <QLineEdit>
+#include <QWidget>
+#include <functional>
+#include <string>
+
+#include "figures/form.h"
+#include "window/look.h"
+
+namespace lockstep::window {
+
+// The next (1) or previous (-1) value of a number field.
+QString steppedNumber(const figures::FormField& field, const QString& text, int direction);
+
+class FieldEditor final : public QWidget {
+public:
+    using Change = std::function<void(const std::string& value, bool isDragging)>;
+
+    // In a live form, typed text is reported only once it is complete.
+    FieldEditor(figures::FormField field, bool isLive, Change change, const Look& look,
+                QWidget* parent);
+
+    void showValue(const std::string& value);
+    void finishTyping();
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    void add(QWidget* control);
+    void addText(bool isLive, const Look& look);
+    void addStepButton(int direction);
+    void addSegments();
+    void addList(const Look& look);
+    void addToggle();
+    void addSlider(const Look& look);
+    void enter(const QString& text);
+    void choose(int index, bool isDragging = false);
+    int chosenIndex() const;
+
+    figures::FormField field_;
+    Change change_;
+    std::function<void()> refresh_;
+    QLineEdit* text_ = nullptr;
+};
+
+}  // namespace lockstep::window

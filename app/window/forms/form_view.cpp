@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/forms/form_view.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "stage/stage.h"
+#include "window/forms/form_widget.h"
+#include "window/widgets/call_later.h"
+
+namespace lockstep::window {
+
+namespace {
+
+auto widgetFactoryFor(const figures::Form& form) {
+    using Kind = figures::FormField::Kind;
+    if (form.fields.empty()) return &makeFormMenu;
+    if (form.style != figures::Form::Style::inPlace) return &makeFormPopup;
+    const Kind kind = form.fields.front().kind;
+    if (kind == Kind::choice) return &makeFormMenu;
+    return kind == Kind::text || kind == Kind::number ? &makeInPlaceEditor : &makeFormPopup;
+}
+
+}  // namespace
+
+FormView::FormView(Session& session, const Look& look, QWidget* window)
+    : session_(session), look_(look), window_(window) {
+    connect(&session_, &Session::formChanged, this, &FormView::refresh);
+}
+
+FormView::~FormView() {
+    if (shown_) shown_->detach();
+}
+
+void FormView::setStage(stage::Stage& stage) {
+    stage_ = &stage;
+    connect(&stage, &stage::Stage::placed, this, [this] {
+        if (shown_ && shown_->current()) refresh();
+    });
+}
+
+session::DiagramController& FormView::activate(QPoint origin, bool isOnStage) {
+    if (!isActive()) session_.setInputWindow(window_);
+    origin_ = origin;
+    isOnStage_ = isOnStage;
+    return session_.diagram();
+}
+
+void FormView::addOffers(QMenu& menu, const std::vector<Offer>& offers, QPoint origin) {
+    std::vector<figures::Form::Button> buttons;
+    for (const Offer& offer : offers)
+        buttons.push_back({offer.label, {}, offer.refusal});
+    // Every entry keeps a copy of the function, so they share the offers.
+    const auto shared = std::make_shared<const std::vector<Offer>>(offers);
+    addMenuEntries(menu, buttons, [this, shared, origin](std::size_t index) {
+        perform((*shared)[index], origin);
+    });
+}
+
+QWidget* FormView::widget() const { return shown_ ? &shown_->widget() : nullptr; }
+
+QRect FormView::anchorOf(const session::OpenForm& open) const {
+    const QRect point(origin_, QSize(1, 1));
+    if (!open.anchor || !stage_ || !stage_->isVisible()) return point;
+    const QRect anchor = stage_->toGlobal(*open.anchor);
+    if (open.form.style == figures::Form::Style::inPlace) return anchor;
+    const bool isSmall = std::max(anchor.width(), anchor.height()) < look_.pixels(280);
+    return isOnStage_ && isSmall ? anchor : point;
+}
+
+void FormView::refresh() {
+    if (shown_ && shown_->current()) return shown_->refresh(anchorOf(*shown_->current()));
+    if (shown_) closeWidget();
+    const session::OpenForm* open = session_.diagram().form();
+    if (!open || shown_ || !isActive()) return;
+    item_ = QString::fromStdString(open->item);
+    shown_ = widgetFactoryFor(open->form)(session_, look_, window_);
+    shown_->openAt(anchorOf(*open));
+}
+
+void FormView::closeWidget() {
+    shown_->detach();
+    QWidget& closing = std::exchange(shown_, nullptr)->widget();
+    if (stage_ && window_->focusWidget() == &closing) {
+        stage_->setFocus();
+        // Outside Set up, the arrow keys go on stepping the run.
+        if (session_.isSettingUp()) stage_->setFocusedMark(item_);
+    } else if (!closing.isWindow()) {
+        hasJustClosed_ = true;
+        callQueued(this, [this] { hasJustClosed_ = false; });
+    }
+    closing.hide();
+    closing.deleteLater();
+}
+
+}  // namespace lockstep::window
