@@ -249,7 +249,7 @@ Row ringDrag(const Catalog& catalog, const figures::FigureCatalog& figures) {
     window.resize(1366, 768);
     window.show();
     (void)QTest::qWaitForWindowExposed(&window);
-    const QByteArray script = "topic ring\nservers A B C D\npoints 1\nkeys 1000\n";
+    const QByteArray script = "topic ring\nservers A B C D\nvnodes 1\nkeys 1000\n";
     window.session().run().adopt(window::openRun(script, {}, catalog).timeline, {});
     window.enterWorkspace();
     QTest::qWait(1000);
