@@ -2,6 +2,7 @@
 #include "figures/sequence.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 
 namespace lockstep::figures {
@@ -41,6 +42,12 @@ void Sequence::focusOn(EventNumber number) {
 bool Sequence::violatesCut(const SequenceMessage& message) const {
     return !cut.empty() && message.status == SequenceMessage::Status::delivered &&
            message.sentAt > cut[message.from] && message.endedAt <= cut[message.to];
+}
+
+std::size_t SequenceExtent::laneAt(double y) const {
+    const auto isCloser = [y](double a, double b) { return std::abs(a - y) < std::abs(b - y); };
+    return static_cast<std::size_t>(std::min_element(laneY.begin(), laneY.end(), isCloser) -
+                                    laneY.begin());
 }
 
 EventNumber eventsToList(double width) {

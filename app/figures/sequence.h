@@ -62,6 +62,7 @@ struct SequenceEvent {
     Phrase description = {};
     Phrase tip = {};
     Causality causality = Causality::none;
+    std::uint32_t column = 0;  // from 1, if the user chose one; see Sequence::columns
 };
 
 struct SequenceMessage {
@@ -102,6 +103,7 @@ struct Sequence {
     bool showsFirst = false;
     // Above 0, every event has its own column, and the width is divided among this many.
     double columns = 0;
+    bool isPinned = false;   // events stay exactly in their columns, even if their labels touch
     double eventRadius = 0;  // above 0, events are circles rather than dots and boxes
     double headRadius = 20;
     double minHeadWidth = 0;  // for notes that appear later, so that the lanes do not move
@@ -133,11 +135,20 @@ inline constexpr EventNumber textbookEvents = 20;
 // How many events to list for a diagram of this width, however long the run is.
 EventNumber eventsToList(double width);
 
+// Column n is n minus this many column widths from the beginning of the lines.
+inline constexpr double firstColumnInset = 0.4;
+
 // What a diagram shows.
 struct SequenceExtent {
     EventNumber first = 1;
     EventNumber last = 0;
-    double left = 0;  // where the lines begin
+    double left = 0;         // where the lines begin
+    double columnWidth = 0;  // of a pinned sequence
+    std::vector<double> laneY = {};
+
+    // The column at a position, with a fraction.
+    double columnAt(double x) const { return (x - left) / columnWidth + firstColumnInset; }
+    std::size_t laneAt(double y) const;
 };
 // If the figure already has an item with the same id, the new mark refers to that item.
 SequenceExtent drawSequence(Figure& figure, const Sequence& sequence, const Rect& area);

@@ -226,7 +226,19 @@ private:
         return sides;
     }
 
+    // An event in its own column still follows its causes, which their labels may have moved.
+    double columnX(const Node& node) const {
+        double x = layout_.left + (node.event->column - firstColumnInset) * spacing_;
+        if (sequence_.isPinned) return x;
+        for (const std::size_t arrow : node.incoming) {
+            if (const auto from = layout_.arrows[arrow].from)
+                x = std::max(x, layout_.nodes[*from].center.x + spacing_);
+        }
+        return x;
+    }
+
     double earliestX(const Node& node) const {
+        if (node.event && node.event->column > 0 && layout_.first == 1) return columnX(node);
         if (sequence_.columns > 0) {
             if (&node == &layout_.nodes.front()) return layout_.left + 0.6 * spacing_;
             return latest_ + (node.event ? spacing_ : std::max(spacing_, 30.0));
@@ -270,6 +282,7 @@ private:
         if (incoming[1] || outgoing[1]) arrows.height += arrowClearance;
         node.center.x =
             std::max({earliestX(node), occupied_.shiftFor(footprint), labels_.shiftFor(arrows)});
+        if (sequence_.isPinned) node.center.x = earliestX(node);
         for (Label& label : node.labels)
             placeLabel(node, label,
                        label.arrivals.empty() ? incoming : sidesOf(node, label.arrivals), outgoing);
@@ -291,6 +304,7 @@ private:
         constexpr double forbidden = 1e4;
         constexpr double coversArrow = 150;
         constexpr double facesInward = 12;
+        constexpr double coversLabel = 60;
         Size size = sizeOfLines(label.lines);
         if (label.message && label.message->isRejection) size.width += SequenceLayout::badgeWidth;
         const double w = size.width;
@@ -310,6 +324,8 @@ private:
                 const double x =
                     std::max({start, occupied_.shiftFor(onLane), arrowEnds_.shiftFor(onLane)});
                 double cost = x + 1.1 * std::abs(left - preferred);
+                if (sequence_.isPinned)
+                    cost += coversLabel * std::max(0.0, labels_.shiftFor(onLane) - start - 6);
                 if (side != outward) cost += facesInward;
                 if (incoming[side] && left < 0) cost += coversArrow - 2 * left;
                 if (outgoing[side] && rect.right() > 0) cost += coversArrow + 2 * rect.right();
@@ -321,7 +337,7 @@ private:
                 if (cost >= lowest) continue;
                 lowest = cost;
                 label.rect = rect;
-                node.center.x = x;
+                if (!sequence_.isPinned) node.center.x = x;
             }
         }
     }
@@ -365,6 +381,13 @@ SequenceLines SequenceLayout::fitted(SequenceLines lines) const {
     return lines;
 }
 
+SequenceExtent SequenceLayout::extent(Point corner, double columns) const {
+    SequenceExtent result{first, last, corner.x + left * scale, columnWidth(columns) * scale};
+    for (const double y : laneY)
+        result.laneY.push_back(corner.y + y * scale);
+    return result;
+}
+
 Point SequenceLayout::undecidedEnd(const Arrow& arrow) const {
     const std::size_t lane = arrow.message->to;
     double x = nodes[arrow.to.value_or(0)].center.x;
@@ -390,12 +413,16 @@ Size sizeOfLines(const SequenceLines& lines) {
 
 SequenceLayout layOutSequence(const Sequence& sequence, Size size) {
     const std::span<const SequenceEvent> all = sequence.events;
+    if (sequence.isPinned) {
+        const SequenceLayout lanes = layOutLanes(sequence, size, scaleForLanes(sequence, size));
+        return EventPlacer(sequence, lanes, lanes.columnWidth(sequence.columns)).place(all);
+    }
     const bool hasColumns = sequence.columns > 0;
     const double tightest = hasColumns ? 10 : 16;
     SequenceLayout best = shrinkToFit(sequence, all, size, tightest, sequence.minScale);
     if (best.overflow <= 0) {
         const SequenceLayout lanes = layOutLanes(sequence, size, best.scale);
-        double spacing = hasColumns ? (lanes.right - lanes.left) / (sequence.columns + 0.25) : 64;
+        double spacing = hasColumns ? lanes.columnWidth(sequence.columns) : 64;
         while (spacing > tightest) {
             SequenceLayout roomy = EventPlacer(sequence, lanes, spacing).place(all);
             if (roomy.overflow <= 0) return roomy;

@@ -55,6 +55,9 @@ struct SequenceLayout {
     EventNumber last = 0;
     std::size_t omittedMessages = 0;  // sent before the first event, and in flight after the last
 
+    double columnWidth(double columns) const { return (right - left) / (columns + 0.25); }
+    // In the coordinates of a figure in which the diagram begins at `corner`.
+    SequenceExtent extent(Point corner, double columns) const;
     // The same text, on one line if the layout is compact.
     SequenceLines fitted(SequenceLines lines) const;
     // Messages without an arrival time end one above another, so that none seems to arrive first.

@@ -464,7 +464,7 @@ SequenceExtent drawSequence(Figure& figure, const Sequence& sequence, const Rect
     }
     for (const Mark& mark : drawn.marks)
         figure.marks.push_back(moved(mark, area.corner()));
-    return {layout.first, layout.last, area.x + layout.left * layout.scale};
+    return layout.extent(area.corner(), sequence.columns);
 }
 
 void addCausalBand(Mark& mark, Causality causality, Point from, Point to) {

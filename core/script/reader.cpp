@@ -73,6 +73,10 @@ std::optional<Script> readScript(std::string_view text, const Catalog& catalog,
             return isDigestCheck(command.text);
         });
     }
+    if (const auto warnings = script.topic->info().warnings) {
+        for (const std::string& warning : warnings(timeline->start()))
+            script.remarks.push_back(warning);
+    }
     return script;
 }
 

@@ -1,10 +1,10 @@
 # How the sandbox presents this topic. See resources/manual/writing-lessons.md for the format.
 scenarios:
   - name: Find a key
-    description: The lookup walks clockwise to the owner and two more replicas. Then add a server.
+    description: The lookup walks clockwise to the owner and two more replicas. Then click the ring to add a server.
     script: |
       topic ring
-      servers a b c d
+      servers A B C D
       vnodes 3
       replicas 3
       keys 12
@@ -117,6 +117,14 @@ settings:
       - value: number
         label: Number in the name
         description: Easy to calculate by hand. The hash of k40 is 40.
+  - name: ring-size
+    label: Ring size
+    tooltip: The number of positions on the ring. They are numbered from 0.
+    when: dial.hash = number and (dial.scheme = ring or dial.scheme = bounded)
+  - name: key-positions
+    label: Key positions
+    tooltip: The keys that were placed by hand in Set up.
+    when: dial.key-positions != none
 
 rules:
   - title: Build the ring
@@ -161,6 +169,12 @@ rules:
     lines:
       - text: "remove its points"
         events: [ring.server_removed]
+        values: "{server}"
+  - title: A point moves
+    code: ring/change#move-point
+    lines:
+      - text: "change its position, sort the points"
+        events: [ring.point_moved]
         values: "{server}"
   - title: A weight changes
     code: ring/change#reweigh

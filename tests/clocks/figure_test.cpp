@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The diagram: its light, its cut, and what hands do in it.
+// The diagram: its highlights, cuts and labels. Its gestures are tested in tests/editing.
 #include <gmock/gmock.h>
 
 #include "drawing/bounds.h"
@@ -12,9 +12,7 @@ namespace {
 
 using drawing::Figure;
 using drawing::findMark;
-using drawing::Point;
 using ::testing::HasSubstr;
-using Kind = Gesture::Kind;
 using testing::Lab;
 
 // A writes to B, B to C; all the while A and C have an event of their own.
@@ -30,10 +28,6 @@ Figure figureOf(const Lab& lab, const drawing::ItemId& pointed = {}) {
     View options{{960, 640}, false};
     options.state.hovered = pointed;
     return buildFigure(clockFigures(), lab.timeline().moment(), options);
-}
-
-std::string actionFor(const Lab& lab, const Gesture& gesture) {
-    return clockFigures().act(lab.timeline().world(), figureOf(lab), gesture);
 }
 
 drawing::Rect bandOf(const Figure& figure, const std::string& id) {
@@ -92,18 +86,6 @@ TEST(ClocksFigure, JavaThreadsAreLabeledWithTheirNames) {
                 ::testing::ElementsAre("main", "io-1", "db"));
     EXPECT_THAT(labelsOf("\"7@aThread[main,5,main]\" \"8@bThread[main,5,main]\""),
                 ::testing::ElementsAre("7@aThread[main,5,main]", "8@bThread[main,5,main]"));
-}
-
-TEST(ClocksFigure, HandsMakeEventsMessagesAndCuts) {
-    const Lab lab(chain);
-    EXPECT_EQ(actionFor(lab, {Kind::click, {"line", "B"}}), "event B");
-    EXPECT_EQ(actionFor(lab, {Kind::click, {"server", "B"}}), "") << "a name has its menu";
-    EXPECT_EQ(actionFor(lab, {Kind::pull, {"line", "C"}, {"event", "A-1"}}), "send C A");
-    EXPECT_EQ(actionFor(lab, {Kind::pull, {"line", "C"}, {"server", "C"}}), "");
-    EXPECT_EQ(actionFor(lab, {Kind::cut, {"event", "C-1"}}), "snapshot A=2 B=2 C=1");
-    const Figure figure = figureOf(lab);
-    const double x = findMark(figure, "event/B-1")->place.x + 5;
-    EXPECT_EQ(actionFor(lab, {Kind::line, {}, {}, {{x, 0}, {x, 640}}}), "snapshot A=1 B=1 C=0");
 }
 
 TEST(ClocksFigure, TheMessageThatSpoilsACutIsMarked) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "figures/clocks/diagram.h"
+#include "figures/clocks/editor.h"
 #include "figures/clocks/gestures.h"
 #include "figures/clocks/icons.h"
 #include "figures/clocks/keys.h"
@@ -32,12 +33,16 @@ Diagram clocksDiagram(const Moment& moment, const ViewState& state) {
     const Size preferred = isLog || processes > 3 ? Size{868, 544} : Size{600, 310};
     const auto draw = [&moment, state](Figure& figure, const Rect& area) {
         drawDiagram(figure, moment, state, area);
+        if (state.controls) addRunGestures(figure, *moment.after, area, *state.controls);
     };
     // The events come last, because they depend on which clocks are shown.
     std::vector<Panel> panels = clockPanels(world, isLog);
     panels.push_back({"events", {{Dock::center, minimum, preferred}}, draw});
     return {
-        "No events yet. Select a line to add an event, or drag between lines to send a message.",
+        world.eventCount > 0
+            ? "These events have already happened. Point at one to see its causal past and future."
+            : "No events yet. Select a line to add an event, or drag between lines to send a "
+              "message.",
         describe(world), std::move(panels)};
 }
 
@@ -53,9 +58,10 @@ void addTo(FigureCatalog& catalog) {
                  .legend = clocksLegend,
                  .measure = measure,
                  .emblem = emblem,
-                 .act = actionOf,
+
                  .isImported = isImportedLog,
-                 .stateFacts = {"lamport.EVENT", "vector.EVENT", "hybrid.EVENT", "SERVER.clock"}});
+                 .stateFacts = {"lamport.EVENT", "vector.EVENT", "hybrid.EVENT", "SERVER.clock"},
+                 .editor = clocksEditor()});
 }
 
 }  // namespace lockstep::figures::clocks

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "clocks/cut.h"
+#include "clocks/history.h"
 #include "figures/clocks/event_labels.h"
 #include "figures/clocks/gestures.h"
 #include "figures/clocks/log_overview.h"
@@ -25,14 +26,17 @@ using time::World;
 class ClockSequence {
 public:
     ClockSequence(const Moment& moment, const ShownClocks& clocks, const ViewState& state,
-                  const Rect& area)
+                  const Rect& area, double pinnedColumns = 0)
         : step_(moment), world_(step_.after), clocks_(clocks) {
+        sequence.columns = pinnedColumns;
+        sequence.isPinned = pinnedColumns > 0;
         chooseSizes(state, area);
         const EventNumber total = world_.eventCount;
         const double pitch = total < 1000 ? 36 : 80;  // large timestamps are wide
         const auto fitting = static_cast<EventNumber>(std::clamp(area.width / pitch, 24.0, 64.0));
-        const EventNumber count = std::min(total, fitting);
-        sequence.columns = std::min(sequence.columns, fitting + 1.0);
+        const EventNumber count = sequence.isPinned ? total : std::min(total, fitting);
+        if (!world_.given.value || count < total)
+            sequence.columns = std::min(sequence.columns, std::max(pinnedColumns, fitting + 1.0));
         sequence.eventCount = total;
         sequence.showsFirst =
             state.firstColumn > 0 && state.firstColumn <= total && total > textbookEvents;
@@ -47,6 +51,7 @@ public:
         std::sort(sequence.events.begin(), sequence.events.end(),
                   [](const auto& a, const auto& b) { return a.number < b.number; });
         addPendingMessages();
+        if (world_.given.value) addGivenMessages(*world_.given);
         if (!isImportedLog(moment) && moment.after->messagesSent() > 0)
             addLostMessages(moment, 4 * fitting);
         sequence.groupLanes(world_.cluster);
@@ -66,12 +71,13 @@ private:
 
     void chooseSizes(const ViewState& state, const Rect& area) {
         const double reserved = state.reserved.empty() ? 0 : state.reserved.front();
-        sequence.columns = std::max({3.0, reserved, static_cast<double>(columnsNeeded(world_))});
+        sequence.columns =
+            std::max({3.0, reserved, sequence.columns, static_cast<double>(columnsNeeded(world_))});
         const double pitch =
             (area.height - timeLabelHeight) / static_cast<double>(world_.processes.size());
         const double column = area.width / sequence.columns;
         const double largest = clocks_.lamport ? std::clamp(column * 0.3, 11.0, 16.0) : 10;
-        const bool isShort = world_.eventCount <= textbookEvents;
+        const bool isShort = sequence.isPinned || world_.eventCount <= textbookEvents;
         sequence.eventRadius = std::clamp(pitch * 0.3, isShort ? 10.0 : 4.0, largest);
         sequence.headRadius = std::clamp(area.width * 0.045, 25.0, 32.0);
         // A short run shrinks to keep its timestamps. A long one has them in its tooltips.
@@ -124,6 +130,8 @@ private:
         event.tip = eventLabel(world_, id) + (text.empty() ? "" : '\n' + text) +
                     timestampsTip(world_, occurrence.stamps);
         event.isNew = !step_.before.has(id);
+        if (world_.given.value && event.number <= world_.given->events.size())
+            event.column = world_.given->events[event.number - 1].column;
         if (clocks_.lamport && sequence.eventRadius >= 10) {
             event.state = {{revealing("lamport.EVENT", std::to_string(occurrence.stamps.lamport)),
                             Ink::text, sequence.eventRadius > 13 ? size::heading : size::label}};
@@ -144,6 +152,34 @@ private:
             {{"message", id}, sent.process.index, to.index, numberOf(sent), 0, status});
         sequence.messages.back().isLabeledAtEnd = true;
         return sequence.messages.back();
+    }
+
+    // Adds the messages that close a cycle, which the clocks ignore, and the names of all others.
+    void addGivenMessages(const time::History& history) {
+        for (MessageId id = 1; id <= history.messages.size(); ++id) {
+            const time::History::Message& given = history.messages[id - 1];
+            if (given.cycle.empty()) continue;
+            SequenceMessage& message =
+                addMessage(id, given.cycle.back(), given.receiver, Status::delivered);
+            message.endedAt = numberOf(given.cycle.front());
+            message.ink = Ink::no;
+            message.name = "impossible";
+            message.description = "A message that is received before it is sent.";
+        }
+        for (SequenceMessage& message : sequence.messages) {
+            const auto id = static_cast<std::size_t>(message.id.number().value_or(1));
+            if (id > history.messages.size()) continue;
+            if (sequence.isPinned && message.packet > 0) {
+                message.id = {"message", id};
+                message.packet = 0;
+                message.labelId = {};
+                message.name = "in transit";
+            }
+            const std::string label = labelOr(*world_.setup, history.messages[id - 1].name, "");
+            if (label.empty() || message.status == Status::held) continue;
+            message.name = label;
+            message.isLabeledAtEnd = false;
+        }
     }
 
     // The world forgets a lost message, so it comes from the recent steps.
@@ -207,7 +243,19 @@ std::uint32_t columnsNeeded(const World& world) {
     const bool isPending = !world.cluster.packets.empty() ||
                            std::any_of(world.processes.begin(), world.processes.end(),
                                        [](const time::Process& one) { return !one.held.empty(); });
-    return world.eventCount + (isPending ? 1 : 0);
+    const std::uint32_t columns = world.eventCount + (isPending ? 1 : 0);
+    if (!world.given.value) return columns;
+    return columns - static_cast<std::uint32_t>(world.given->events.size()) +
+           world.given->lastColumn();
+}
+
+SequenceExtent drawGivenEvents(Figure& figure, const Moment& moment, const ViewState& state,
+                               const Rect& area, double columns) {
+    const ShownClocks clocks{true, true, shownClocks(figure, moment.after->as<World>()).hybrid};
+    Sequence sequence =
+        ClockSequence(moment, clocks, {.hovered = state.hovered}, area, columns).sequence;
+    sequence.minHeadWidth = 2 * sequence.headRadius + 14;  // for the starting values
+    return drawSequence(figure, sequence, area);
 }
 
 // A log that does not fit gets an overview above the enlarged events. With many processes there is

@@ -4,6 +4,7 @@
 
 #include "clocks/world.h"
 #include "figures/catalog.h"
+#include "figures/sequence.h"
 
 namespace lockstep::figures::clocks {
 
@@ -13,10 +14,15 @@ inline constexpr double stampsPitch = 78;
 void drawDiagram(drawing::Figure& figure, const Moment& moment, const ViewState& state,
                  const drawing::Rect& area);
 
+// The starting state for Set up, with every event exactly in its column.
+SequenceExtent drawGivenEvents(drawing::Figure& figure, const Moment& moment,
+                               const ViewState& state, const drawing::Rect& area, double columns);
+
 // At the top of the diagram.
 inline constexpr double timeLabelHeight = 18;
 
-// One for each event, and one for the messages that have not been received.
+// Those of the given events, one for each later event, and one for the messages that have not been
+// received.
 std::uint32_t columnsNeeded(const lockstep::clocks::World& world);
 
 }  // namespace lockstep::figures::clocks

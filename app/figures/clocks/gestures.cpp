@@ -3,7 +3,8 @@
 
 #include <algorithm>
 
-#include "figures/marks.h"
+#include "figures/sequence.h"
+#include "figures/widgets.h"
 #include "kernel/words.h"
 
 namespace lockstep::figures::clocks {
@@ -13,44 +14,84 @@ using lockstep::clocks::Counts;
 using lockstep::clocks::EventId;
 using lockstep::clocks::World;
 
-// The process on whose line a mark stands.
-std::optional<ServerId> processOf(const World& world, const ItemId& mark) {
-    if (const auto event = eventOf(world, mark)) return event->process;
-    if (mark.kind() == "line" || mark.kind() == "server") return world.setup->find(mark.name());
-    return std::nullopt;
-}
+// What the controls need to know after the world and the figure are gone.
+struct DrawnRun {
+    std::shared_ptr<const Setup> setup;
+    Counts eventCounts;
+    Counts cut;
+    SequenceExtent lanes;
+    std::vector<std::pair<EventId, Point>> events;
 
-std::string wordOf(const World& world, ServerId process) {
-    return quotedWord(world.setup->name(process));
-}
-
-std::string snapshotOf(const World& world, const Counts& cut) {
-    std::string line = "snapshot";
-    for (const ServerId id : world.cluster.servers())
-        line += ' ' + asWord(world.setup->name(id) + '=' + std::to_string(cut[id.index]));
-    return line;
-}
-
-Counts allEvents(const World& world) {
-    Counts all;
-    for (const auto& process : world.processes)
-        all.push_back(static_cast<std::uint32_t>(process.events.size()));
-    return all;
-}
-
-// Inside is what stands left of the path. Time runs to the right, so that it is read sideways.
-Counts cutAlong(const World& world, const Figure& figure, std::vector<Point> path) {
-    for (Point& point : path)
-        std::swap(point.x, point.y);
-    Counts cut = allEvents(world);
-    for (const Mark& mark : figure.marks) {
-        const auto event = eventOf(world, mark.id);
-        const bool isOutside = event && mark.place.x > heightAt(path, mark.place.y);
-        if (!isOutside) continue;
-        std::uint32_t& inside = cut[event->process.index];
-        inside = std::min(inside, event->number - 1);
+    Edit addEvent(ServerId process) const {
+        return {{"event " + quotedWord(setup->name(process))}, {}, "Add a local event"};
     }
-    return cut;
+
+    Edit send(ServerId from, ServerId to) const {
+        if (from == to) return {};
+        return {{"send " + quotedWord(setup->name(from)) + ' ' + quotedWord(setup->name(to))},
+                {},
+                "Send to " + setup->label(to)};
+    }
+
+    Edit cutAt(const Counts& inside, const char* summary) const {
+        std::string line = "snapshot";
+        for (std::size_t i = 0; i < inside.size(); ++i)
+            line += ' ' + asWord(setup->name(serverAt(i)) + '=' + std::to_string(inside[i]));
+        return {{line}, {}, summary};
+    }
+
+    // The events to the left of the path are inside the cut.
+    Edit cutAlong(std::vector<Point> path) const {
+        const auto isCrossed = [&](double y) {
+            return (y < path.front().y) != (y < path.back().y);
+        };
+        if (std::none_of(lanes.laneY.begin(), lanes.laneY.end(), isCrossed)) return {};
+        for (Point& point : path)
+            std::swap(point.x, point.y);
+        Counts inside = eventCounts;
+        for (const auto& [event, place] : events) {
+            std::uint32_t& count = inside[event.process.index];
+            if (place.x > heightAt(path, place.y)) count = std::min(count, event.number - 1);
+        }
+        return cutAt(inside, "Draw a cut");
+    }
+};
+
+Control senderControl(const std::shared_ptr<const DrawnRun>& run, ServerId process) {
+    Control control{"Drag to another line to send a message."};
+    control.feedback = Control::Feedback::arrow;
+    control.drag = [run, process](const Drag& drag) {
+        return run->send(process, serverAt(run->lanes.laneAt(drag.to().y)));
+    };
+    return control;
+}
+
+Control runLineControl(const std::shared_ptr<const DrawnRun>& run, ServerId process) {
+    Control control = senderControl(run, process);
+    control.cursor = Cursor::add;
+    control.click = [run, process](Point) { return Response{run->addEvent(process)}; };
+    control.extendMenu = [run, process](Form& menu) {
+        menu.title = run->setup->label(process);
+        menu.buttons.push_back(editButton(run->addEvent(process)));
+        for (std::size_t i = 0; i < run->eventCounts.size(); ++i)
+            if (i != process.index)
+                menu.buttons.push_back(editButton(run->send(process, serverAt(i))));
+    };
+    return control;
+}
+
+Control runEventControl(const std::shared_ptr<const DrawnRun>& run, EventId event) {
+    Control control = senderControl(run, event.process);
+    // A click only keeps the event's past and future highlighted.
+    control.click = [](Point) { return Response{}; };
+    control.needsPosition = true;
+    control.extendMenu = [run, event](Form& menu) {
+        Counts inside = run->cut;
+        inside[event.process.index] = event.number;
+        menu.buttons.push_back(editButton(run->cutAt(inside, "Cut after this event")));
+        menu.buttons.back().key = 'K';
+    };
+    return control;
 }
 
 }  // namespace
@@ -60,29 +101,32 @@ std::optional<EventId> eventOf(const World& world, const ItemId& mark) {
     return event && world.has(*event) ? event : std::nullopt;
 }
 
-std::string actionOf(const AnyWorld& any, const drawing::Figure& figure, const Gesture& gesture) {
-    const World& world = any.as<World>();
-    const auto process = processOf(world, gesture.mark);
-    switch (gesture.kind) {
-        case Gesture::Kind::click:
-            // Of an event it keeps the light; of a name it opens the menu.
-            if (!process || gesture.mark.kind() != "line") return {};
-            return "event " + wordOf(world, *process);
-        case Gesture::Kind::pull: {
-            const auto to = processOf(world, gesture.to);
-            if (!process || !to || *process == *to) return {};
-            return "send " + wordOf(world, *process) + ' ' + wordOf(world, *to);
-        }
-        case Gesture::Kind::line: return snapshotOf(world, cutAlong(world, figure, gesture.path));
-        case Gesture::Kind::cut: {
-            const auto event = eventOf(world, gesture.mark);
-            if (!event) return {};
-            Counts cut = world.cut.value_or(allEvents(world));
-            cut[event->process.index] = event->number;
-            return snapshotOf(world, cut);
-        }
+void addRunGestures(const Figure& figure, const AnyWorld& world, const Rect& area,
+                    Controls& controls) {
+    const auto& state = world.as<World>();
+    const auto run = std::make_shared<DrawnRun>();
+    run->setup = world.sharedSetup();
+    for (const ServerId id : state.cluster.servers()) {
+        const Mark* line = findMark(figure, ItemId("line", state.setup->name(id)).key());
+        if (!line) return;  // only a log's overview is shown
+        run->lanes.laneY.push_back(line->place.y);
+        run->eventCounts.push_back(static_cast<std::uint32_t>(state.at(id).events.size()));
+        controls[line->id] = runLineControl(run, id);
+        controls[{"server", state.setup->name(id)}] = senderControl(run, id);
     }
-    return {};
+    run->cut = state.cut.value_or(run->eventCounts);
+    for (const Mark& mark : figure.marks) {
+        const auto event = eventOf(state, mark.id);
+        if (!event) continue;
+        run->events.emplace_back(*event, mark.place);
+        controls[mark.id] = runEventControl(run, *event);
+    }
+    const auto drawCut = [run](const Drag& drag) { return run->cutAlong(drag.path); };
+    controls.areas.emplace_back(area, Control{"Drag across the lines to draw a cut.",
+                                              Cursor::cross,
+                                              {},
+                                              drawCut,
+                                              Control::Feedback::line});
 }
 
 }  // namespace lockstep::figures::clocks

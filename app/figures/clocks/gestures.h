@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What hands do in the diagram: a click on a line makes an event, a pull to another line sends a
-// message, a line drawn across cuts the run.
+// Gestures during a run: click a line to add an event, drag to another line to send a message, and
+// draw across the lines to make a cut.
 #pragma once
 
 #include "clocks/world.h"
@@ -12,6 +12,8 @@ namespace lockstep::figures::clocks {
 std::optional<lockstep::clocks::EventId> eventOf(const lockstep::clocks::World& world,
                                                  const drawing::ItemId& mark);
 
-std::string actionOf(const AnyWorld& world, const drawing::Figure& figure, const Gesture& gesture);
+// Call it after the diagram has been drawn in the area.
+void addRunGestures(const drawing::Figure& figure, const AnyWorld& world, const drawing::Rect& area,
+                    Controls& controls);
 
 }  // namespace lockstep::figures::clocks

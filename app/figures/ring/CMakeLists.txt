@@ -3,8 +3,13 @@ add_library(lockstep_figures_ring STATIC
     boxes.cpp
     charts.cpp
     circle.cpp
+    editor.cpp
+    edits.cpp
+    gestures.cpp
     keys.cpp
     lookup.cpp
+    point_labels.cpp
+    problems.cpp
     ring_figure.cpp
     shares.cpp
     words.cpp)

@@ -96,7 +96,7 @@ WorldChart spreadChart(const AnyWorld& any) {
                    chartLine("theory: 1/√v", 2)};
     auto servers = protocol::serversOf(world);
     for (auto& server : servers)
-        server.weight = 1;
+        server = {server.name};
     if (servers.empty()) return chart;
     protocol::PointRule rule = protocol::planOf(world).points;
     rule.one = false;
@@ -120,7 +120,7 @@ std::vector<protocol::Server> someServers(const protocol::World& world, std::siz
     auto servers = protocol::serversOf(world);
     servers.resize(std::min(count, servers.size()));
     for (auto& server : servers)
-        server.weight = 1;
+        server = {server.name};
     while (servers.size() < count)
         servers.push_back({"server" + std::to_string(servers.size() + 1), 1});
     return servers;
@@ -143,9 +143,9 @@ WorldChart movedChart(const AnyWorld& any) {
     protocol::Plan mod = plan;
     mod.scheme = protocol::Scheme::mod;
     mod.points.hash = protocol::HashKind::xxhash64;
-    const auto keysOf = [](protocol::HashKind hash) {
+    const auto keysOf = [&](protocol::HashKind hash) {
         return std::make_shared<const protocol::Keys>(
-            protocol::hashed(std::to_string(mostKeys), hash));
+            protocol::hashed(std::to_string(mostKeys), hash, plan.points.ringSize));
     };
     const auto keys = keysOf(protocol::keyHash(plan));
     const auto modKeys = keysOf(protocol::keyHash(mod));

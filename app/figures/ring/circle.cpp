@@ -14,10 +14,8 @@ constexpr std::size_t mostSectors = 720;
 constexpr std::size_t fewSectors = 60;
 // An arc's ends may slide about so far, in degrees.
 constexpr int mostSlide = 24;
-// A point is drawn as a tick while ticks do not touch, and with a head of its server's ink while
-// there are so few that heads do not touch either.
+// A point is drawn as a tick while ticks do not touch.
 constexpr std::size_t mostTicks = 240;
-constexpr std::size_t mostHeads = 48;
 constexpr double headRadius = 4.5;
 // A name stands on a stretch of the band that is long enough for it.
 constexpr double nameSize = size::small;
@@ -87,7 +85,7 @@ void addServerNames(Mark& mark, const Scene& scene, std::vector<Sector> sectors)
                    scene.shade(sector.server) == own ? own.on() : Ink::text);
         named[sector.server] = true;
     }
-    if (scene.isLookup || scene.size() > mostNamesOutside) return;
+    if (scene.isLookup || scene.size() > mostNamesOutside || labelsPoints(scene)) return;
     std::stable_sort(sectors.begin(), sectors.end(), [](const Sector& a, const Sector& b) {
         return a.to - a.from > b.to - b.from;
     });
@@ -154,9 +152,9 @@ void addTicks(Figure& figure, const Scene& scene) {
                  stroked(Ink::text, points.size() > 80 ? 1 : 1.6));
         if (points.size() > mostHeads) continue;
         mark.add("head-" + key,
-                 Circle{onCircle({}, scene.radius + bandHalf + 4, degrees), headRadius},
+                 Circle{onCircle({}, scene.radius + headDistance, degrees), headRadius},
                  outlined(scene.ink(points[i].server), Ink::text, 1.6));
-        if (!hidesOwners(scene)) continue;
+        if (!hidesOwners(scene) || labelsPoints(scene)) continue;
         // The name moves clockwise to clear a lookup's badge and the names of nearby points.
         Part label;
         for (int shift = scene.isLookup ? 10 : 0; shift < 360; shift += 2) {
@@ -210,13 +208,20 @@ Ink Scene::ink(Symbol server) const {
     return Ink::down;
 }
 
-double Scene::degreesOf(std::uint64_t hash) const {
-    const auto& table = placement().table;
-    if (!table.empty()) {
-        const auto entry = static_cast<double>(hash % table.size());
-        return (entry + 0.5) / static_cast<double>(table.size()) * 360;
-    }
-    return ring::degreesOf(protocol::positionOf(hash, placement().keys->hash));
+double Scene::degreesInTable(std::uint64_t hash) const {
+    const std::size_t entries = placement().table.size();
+    return (static_cast<double>(hash % entries) + 0.5) / static_cast<double>(entries) * 360;
+}
+
+double Scene::degreesOfKey(protocol::KeyIndex key) const {
+    const protocol::Keys& keys = *placement().keys;
+    return placement().table.empty() ? degreesOf(keys.placeOf(key))
+                                     : degreesInTable(keys.hashes[key]);
+}
+
+double Scene::degreesOfKey(std::string_view key) const {
+    if (placement().table.empty()) return degreesOf(protocol::positionOfKey(placement(), key));
+    return degreesInTable(protocol::hashOfKey(key, placement().keys->hash));
 }
 
 void addCircle(Figure& figure, const Scene& scene) {
@@ -230,12 +235,9 @@ void addZero(Figure& figure, const Scene& scene) {
     constexpr double labelDistance = bandHalf + 20;  // beyond a lookup's arrow
     constexpr double clearance = 4;
     constexpr int maxShift = 20;  // degrees
-    std::vector<Rect> taken;
-    for (const Mark& other : figure.marks)
-        for (const Part& piece : other.parts)
-            if (const auto* label = std::get_if<Text>(&piece.shape))
-                taken.push_back(
-                    grown(moved(textRect(*label), other.place - scene.center), clearance));
+    std::vector<Rect> taken = textBounds(figure, clearance);
+    for (Rect& rect : taken)
+        rect = moved(rect, scene.center * -1);
     Mark& mark = addMark(figure, "zero", Role::decoration, Layer::nodes, scene.center);
     const Style dotted = stroked(Ink::text, 1.4, Dash::dotted);
     const Point edge = onCircle({}, scene.radius + bandHalf, 0);

@@ -7,13 +7,13 @@
 #include "drawing/bounds.h"
 #include "drawing/layout.h"
 #include "figures/ring/scene.h"
+#include "ring/positions.h"
 
 namespace lockstep::figures::ring {
 namespace {
 
 constexpr std::size_t mostDots = 240;
 constexpr std::size_t bins = 180;
-constexpr double keyRow = 22;  // from the ring's line inwards
 constexpr double tallestBin = 26;
 
 std::set<protocol::KeyIndex> movedKeys(const Scene& scene) {
@@ -27,7 +27,7 @@ std::set<protocol::KeyIndex> movedKeys(const Scene& scene) {
 void addDots(Figure& figure, const Scene& scene) {
     const auto& keys = *scene.placement().keys;
     const auto moved = movedKeys(scene);
-    const double radius = keys.size() > 100 ? 3 : 4;
+    const double radius = keys.size() > 100 ? 3 : scene.isSetUp && keys.size() <= mostNames ? 5 : 4;
     const double halo = moved.size() > 40 ? 1.8 : 3.5;
     std::vector<Rect> taken;
     for (protocol::KeyIndex key = 0; key < keys.size(); ++key) {
@@ -37,7 +37,7 @@ void addDots(Figure& figure, const Scene& scene) {
         Mark& mark =
             addMark(figure, {"key", name}, Role::entry, isMoved ? Layer::packets : Layer::table);
         mark.lit = isMoved;
-        const double degrees = scene.degreesOf(keys.hashes[key]);
+        const double degrees = scene.degreesOfKey(key);
         // Keys that would lie on each other stand in rows, one further in than the other.
         Rect spot;
         for (int row = 0; row < 4; ++row) {
@@ -63,6 +63,14 @@ void addDots(Figure& figure, const Scene& scene) {
     }
 }
 
+std::string keyCaption(const Scene& scene, const std::string& key) {
+    const protocol::KeyPins& pins = scene.placement().keys->pins;
+    const auto pin = pins.find(key);
+    if (pin == pins.end() || !labelsPoints(scene)) return scene.label(key);
+    return scene.label(key) + " (" +
+           protocol::positionText(pin->second, scene.placement().plan.points) + ')';
+}
+
 // The names of few keys, where they cover no dot and no other name; else they are left out, and
 // each dot says its name when it is pointed at.
 void addNames(Figure& figure, const Scene& scene) {
@@ -83,7 +91,7 @@ void addNames(Figure& figure, const Scene& scene) {
         clear.discs.push_back({mark.place, 5});
         const std::string name(mark.id.name());
         if (name == lookedUp) continue;
-        const double width = textWidth(scene.label(name), size::small, Weight::medium) + 2;
+        const double width = textWidth(keyCaption(scene, name), size::small, Weight::medium) + 2;
         const Point inwards = unit(scene.center - mark.place);
         LabelWish wish{{width, 13}, {mark.place}, {}, 0, 0};
         for (const double away : {15.0, 28.0, 42.0})
@@ -101,7 +109,8 @@ void addNames(Figure& figure, const Scene& scene) {
         Mark& mark = addMark(figure, {"key-name", names[i]}, Role::decoration, Layer::labels,
                              wishes[i].anchors.front() + spots[i]->first);
         mark.of = {"key", names[i]};
-        mark.label("name", scene.label(names[i]), {0, 0}, size::small, Weight::medium, Ink::text);
+        mark.label("name", keyCaption(scene, names[i]), {0, 0}, size::small, Weight::medium,
+                   Ink::text);
     }
 }
 
@@ -128,7 +137,7 @@ void addDensity(Figure& figure, const Scene& scene) {
     std::array<std::uint32_t, bins> moved{};
     std::array<std::uint32_t, bins> picked{};
     const auto binOf = [&](protocol::KeyIndex key) {
-        const double degrees = scene.degreesOf(keys.hashes[key]);
+        const double degrees = scene.degreesOfKey(key);
         return std::min(bins - 1, static_cast<std::size_t>(degrees / 360 * bins));
     };
     if (scene.placement().table.empty()) {

@@ -7,6 +7,7 @@
 
 #include "figures/ring/scene.h"
 #include "ring/lookup.h"
+#include "ring/positions.h"
 #include "ring/schemes.h"
 
 namespace lockstep::figures::ring {
@@ -73,7 +74,7 @@ private:
 
     double degreesOf(std::size_t at) const {
         const auto& placement = scene_.placement();
-        if (!placement.table.empty()) return scene_.degreesOf(at);
+        if (!placement.table.empty()) return scene_.degreesInTable(at);
         return ring::degreesOf(placement.ring.points()[at].position);
     }
 
@@ -105,11 +106,6 @@ private:
     std::vector<std::pair<double, protocol::ServerIndex>> found_;
 };
 
-std::uint64_t hashOfLookedUp(const Scene& scene) {
-    return protocol::hashOfKey(scene.name(scene.after.lookedUp),
-                               protocol::keyHash(scene.placement().plan));
-}
-
 bool isWalked(const Scene& scene) {
     const auto& placement = scene.placement();
     return !placement.table.empty() || (!placement.ring.empty() && placement.ring.sorted());
@@ -122,13 +118,14 @@ Rect lookupPlate(const Scene& scene) {
         elided(scene.label(scene.after.lookedUp), mostKeyWidth, size::label, Weight::bold);
     const double width = textWidth(text, size::label, Weight::bold) + 12;
     const double inwards = bandHalf + 26 + width / 4;
-    return around(scene.at(scene.degreesOf(hashOfLookedUp(scene)), -inwards), {width, 19});
+    return around(scene.at(scene.degreesOfKey(scene.name(scene.after.lookedUp)), -inwards),
+                  {width, 19});
 }
 
 void addLookup(Figure& figure, const Scene& scene) {
     if (!scene.isLookup) return;
     const std::string key = scene.name(scene.after.lookedUp);
-    const double start = scene.degreesOf(hashOfLookedUp(scene));
+    const double start = scene.degreesOfKey(key);
     const auto stops = protocol::stopsSoFar(scene.after);
     Mark& mark = addMark(figure, "lookup", Role::decoration, Layer::packets, scene.center,
                          stops.empty() ? key + " has no owner." : "Looking up " + key + '.');
@@ -182,8 +179,10 @@ std::string hashLine(const Scene& scene, const std::string& key) {
     switch (placement.plan.scheme) {
         case Scheme::ring:
         case Scheme::bounded:
-            return "at " + percentRound(protocol::positionOf(hash, placement.keys->hash)) +
-                   " of the ring";
+            if (placement.plan.points.ringSize != protocol::defaultRingSize)
+                return "at position " +
+                       protocol::positionText(positionOfKey(placement, key), placement.plan.points);
+            return "at " + percentRound(positionOfKey(placement, key)) + " of the ring";
         case Scheme::mod: return "hash mod " + std::to_string(scene.size());
         case Scheme::jump: return "hash seeds the jumps";
         case Scheme::maglev:

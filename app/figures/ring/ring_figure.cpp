@@ -5,6 +5,8 @@
 
 #include "figures/count.h"
 #include "figures/legend.h"
+#include "figures/ring/editor.h"
+#include "figures/ring/gestures.h"
 #include "figures/ring/scene.h"
 
 namespace lockstep::figures::ring {
@@ -12,53 +14,16 @@ namespace {
 
 // From the ring's middle line to the panel's edge: for names, the lookup's walk and moved arcs.
 constexpr double ringMargin = 38;
+constexpr double pointLabelMargin = 14;
 constexpr double minRadius = 99;       // leaves room for a dozen key names
 constexpr double minNameRoom = 110;    // on each side of the ring, if the names need it
 constexpr double minBoxesWidth = 378;  // four boxes
 
-Panel ringPanel(const Scene& scene) {
-    // Names beside the ring get their full width, up to a limit that grows with the panel.
-    const auto sideMargin = [widest = widestName(scene, size::small)](double limit) {
-        return std::max(ringMargin, outsideGap + std::min(widest, limit) + 1);
-    };
-    const double minSide = sideMargin(minNameRoom);
-    const double minWidth = hasBoxes(scene) ? minBoxesWidth : 2 * (minRadius + minSide);
-    const auto draw = [=](Figure& figure, const Rect& area) {
-        Scene placed = scene;
-        placed.circle = area;
-        if (hasBoxes(scene)) return addBoxes(figure, placed);
-        placed.center = area.center();
-        const double side = sideMargin(std::max(minNameRoom, area.width / 4));
-        placed.radius = std::min(area.width / 2 - side, area.height / 2 - ringMargin);
-        addCircle(figure, placed);
-        addMiddle(figure, placed);
-        addKeys(figure, placed);
-        addLookup(figure, placed);
-        addZero(figure, placed);
-    };
-    // A few boxes need less room than the ring, so they are drawn larger.
-    const bool isSmall =
-        hasBoxes(scene) && scene.size() <= 4 && scene.placement().keys->size() <= mostNames;
-    const Size preferred = isSmall ? Size{460, 290} : Size{440, 400};
-    return {"ring", {{Dock::center, {minWidth, 2 * (minRadius + ringMargin)}, preferred}}, draw};
-}
-
 Diagram diagram(const Moment& moment, const ViewState& view) {
-    const auto& after = moment.after->as<protocol::World>();
-    const auto& before = moment.before ? moment.before->as<protocol::World>() : after;
-    const bool looksUp = before.lookups != after.lookups ||
-                         (before.trace != after.trace && after.trace.key != Symbol::none);
-    Scene scene{before, after, before.changes != after.changes, looksUp};
-    std::vector<std::string> names;
-    for (const auto& member : after.members) {
-        if (scene.name(member.name) == view.selectedServer)
-            scene.picked = static_cast<protocol::ServerIndex>(names.size());
-        names.push_back(scene.label(member.name));
-    }
-    scene.names = Names(std::move(names));
+    const Scene scene = sceneOf(moment, view);
     return {"Each key belongs to one server. Add a server and see which keys move.",
-            describe(after),
-            {ringPanel(scene), sharesPanel(scene), detailsPanel(scene)}};
+            describe(scene.after),
+            {ringPanel(scene, moment, view.controls), sharesPanel(scene), detailsPanel(scene)}};
 }
 
 // A ring in the inks of its owners, with keys on it.
@@ -173,6 +138,60 @@ Figure legend(Size room) {
 
 }  // namespace
 
+Panel ringPanel(const Scene& scene, const Moment& moment, Controls* controls) {
+    const RingEdits edits(*moment.after, scene.isSetUp);
+    // Names beside the ring get their full width, up to a limit that grows with the panel.
+    const auto sideMargin = [widest = labelsPoints(scene)
+                                          ? std::max(40.0, widestName(scene, size::label)) + 6
+                                          : widestName(scene, size::small)](double limit) {
+        return std::max(ringMargin, outsideGap + std::min(widest, limit) + 1);
+    };
+    const double minSide = sideMargin(minNameRoom);
+    const double minWidth = hasBoxes(scene) ? minBoxesWidth : 2 * (minRadius + minSide);
+    const auto draw = [=](Figure& figure, const Rect& area) {
+        Scene placed = scene;
+        placed.circle = area;
+        if (hasBoxes(scene)) {
+            addBoxes(figure, placed);
+            if (controls) addGestures(figure, placed, edits, *controls);
+            return;
+        }
+        placed.center = area.center();
+        const double side = sideMargin(std::max(minNameRoom, area.width / 4));
+        placed.radius =
+            std::min(area.width / 2 - side,
+                     area.height / 2 - ringMargin - (labelsPoints(scene) ? pointLabelMargin : 0));
+        addCircle(figure, placed);
+        addMiddle(figure, placed);
+        addKeys(figure, placed);
+        addLookup(figure, placed);
+        addPointLabels(figure, placed);
+        addZero(figure, placed);
+        if (controls) addGestures(figure, placed, edits, *controls);
+    };
+    // A few boxes need less room than the ring, so they are drawn larger.
+    const bool isSmall =
+        hasBoxes(scene) && scene.size() <= 4 && scene.placement().keys->size() <= mostNames;
+    const Size preferred = isSmall ? Size{460, 290} : Size{440, 400};
+    return {"ring", {{Dock::center, {minWidth, 2 * (minRadius + ringMargin)}, preferred}}, draw};
+}
+
+Scene sceneOf(const Moment& moment, const ViewState& view) {
+    const auto& after = moment.after->as<protocol::World>();
+    const auto& before = moment.before ? moment.before->as<protocol::World>() : after;
+    const bool looksUp = before.lookups != after.lookups ||
+                         (before.trace != after.trace && after.trace.key != Symbol::none);
+    Scene scene{before, after, before.changes != after.changes, looksUp};
+    std::vector<std::string> names;
+    for (const auto& member : after.members) {
+        if (scene.name(member.name) == view.selectedServer)
+            scene.picked = static_cast<protocol::ServerIndex>(names.size());
+        names.push_back(scene.label(member.name));
+    }
+    scene.names = Names(std::move(names));
+    return scene;
+}
+
 void addTo(FigureCatalog& catalog) {
     catalog.add({.topic = "ring",
                  .diagram = diagram,
@@ -180,7 +199,8 @@ void addTo(FigureCatalog& catalog) {
                  .charts = charts(),
                  .emblem = emblem,
                  .pace = 0.02,
-                 .stateFacts = {"keys.SERVER"}});
+                 .stateFacts = {"keys.SERVER"},
+                 .editor = ringEditor()});
 }
 
 }  // namespace lockstep::figures::ring

@@ -22,6 +22,7 @@ struct Scene {
     bool isLookup = false;  // this step looked a key up
     Names names = Names({});
     protocol::ServerIndex picked = protocol::noServer;
+    bool isSetUp = false;
     // Set by the ring panel when it is drawn.
     Rect circle = {};
     Point center = {};
@@ -48,9 +49,10 @@ struct Scene {
         return picked == protocol::noServer || picked == server ? ink(server) : ink(server).soft();
     }
 
-    // Where a key's hash lies, in degrees: on the ring, in Maglev's table, or simply among all
-    // hashes.
-    double degreesOf(std::uint64_t hash) const;
+    // Where a key lies: on the ring, in Maglev's table, or among all hashes.
+    double degreesOfKey(protocol::KeyIndex key) const;
+    double degreesOfKey(std::string_view key) const;
+    double degreesInTable(std::uint64_t hash) const;
     Point at(double degrees, double out) const { return onCircle(center, radius + out, degrees); }
 };
 
@@ -75,6 +77,22 @@ bool hasBoxes(const Scene& scene);
 
 // Up to so many keys have their names beside them.
 inline constexpr std::size_t mostNames = 16;
+
+// With up to this many points, each has a round head outside the band.
+inline constexpr std::size_t mostHeads = 48;
+inline constexpr double headDistance = bandHalf + 4;
+inline constexpr double keyRow = 22;  // inward from the ring's middle line
+
+// A ring with numbered positions whose size or points the user chose.
+bool isLaidOutByHand(const protocol::Placement& placement);
+// A small ring that was laid out by hand has a name and a position at each point.
+bool labelsPoints(const Scene& scene);
+void addPointLabels(Figure& figure, const Scene& scene);
+// The bounds of all text that has been drawn so far.
+std::vector<Rect> textBounds(const Figure& figure, double margin);
+
+Scene sceneOf(const Moment& moment, const ViewState& view);
+Panel ringPanel(const Scene& scene, const Moment& moment, Controls* controls);
 
 // The parts of the picture.
 void addBoxes(Figure& figure, const Scene& scene);

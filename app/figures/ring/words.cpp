@@ -60,6 +60,8 @@ std::string schemeRule(const protocol::World& world) {
         case Scheme::bounded: {
             const auto& placement = *world.placement;
             const std::string points = counted(placement.ring.size(), "point");
+            if (world.dials.scheme == Scheme::ring && isLaidOutByHand(placement))
+                return "positions 0 to " + text::grouped(world.dials.ringSize - 1);
             if (world.dials.scheme == Scheme::ring)
                 return points + ", " + hashName(world.dials.hash);
             return points + ", bound " +

@@ -6,6 +6,8 @@ add_library(lockstep_clocks STATIC
   cut.cpp
   facts.cpp
   happen.cpp
+  history.cpp
+  history_text.cpp
   log.cpp
   shiviz.cpp
   shiviz_layout.cpp

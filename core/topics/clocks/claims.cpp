@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <map>
 
+#include "clocks/history.h"
 #include "clocks/topic.h"
 
 namespace lockstep::clocks {
@@ -33,7 +34,19 @@ void eachNewStep(const World& before, const World& after, Visit visit) {
     });
 }
 
+void reportCycles(const History& history, Broken broken) {
+    for (const History::Message& message : history.messages) {
+        if (message.cycle.empty()) continue;
+        broken(
+            "Event {first} at {a} is part of a causal cycle, so its timestamp "
+            "would have to be less than itself.",
+            message.cycle[0].number, message.cycle[0].process);
+    }
+}
+
 void lamportFollows(const World& before, const World& after, Broken broken) {
+    if (&before == &after && after.given.value)
+        reportCycles(*after.given, broken);
     eachNewStep(before, after, [&](EventId cause, EventId effect) {
         const std::uint64_t first = after.event(cause).stamps.lamport;
         const std::uint64_t second = after.event(effect).stamps.lamport;
@@ -106,6 +119,15 @@ std::optional<EventId> broadcastOf(const World& world, EventId event) {
 // sent, before.
 void causesFirst(const World& before, const World& after, Broken broken) {
     std::map<ServerId, Counts> delivered;  // up to the event looked at
+    // A starting state has already counted its given events.
+    if (&before == &after) {
+        for (const ServerId id : after.cluster.servers())
+            delivered[id] = after.at(id).delivered;
+        eachNew(before, after, [&](EventId event) {
+            if (const auto sent = broadcastOf(after, event))
+                --delivered[event.process][sent->process.index];
+        });
+    }
     eachNew(before, after, [&](EventId event) {
         const auto sent = broadcastOf(after, event);
         if (!sent) return;

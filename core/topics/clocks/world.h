@@ -10,6 +10,7 @@
 #include "kernel/declared_message.h"
 #include "kernel/flaw.h"
 #include "kernel/setup.h"
+#include "kernel/shared.h"
 #include "kernel/small_vector.h"
 
 // Processes that share no clock, and what they can still know of the order in
@@ -131,6 +132,8 @@ struct Settings {
 
 enum class Flaw : std::uint8_t { noMaximum, noMerge, wallClockOrder };
 
+struct History;
+
 struct World {
     Cluster<Letter> cluster;
     FlawSet flaws;
@@ -139,6 +142,7 @@ struct World {
     Settings settings;
     std::optional<Counts> cut;  // so many events of each process
     std::uint32_t eventCount = 0;
+    Derived<History> given;  // null unless the header has events
 
     Process& at(ServerId id) { return processes[id.index]; }
     const Process& at(ServerId id) const { return processes[id.index]; }

@@ -9,20 +9,24 @@ find_path(LOCKSTEP_XXHASH_HEADERS xxhash.h REQUIRED)
 lockstep_optimise(2)
 add_library(lockstep_ring STATIC
   change.cpp
+  change_narration.cpp
   claims.cpp
   collisions.cpp
   facts.cpp
   flaw_narration.cpp
+  givens.cpp
   hash_ring.cpp
   hashing.cpp
   keys.cpp
   lookup.cpp
   lookup_narration.cpp
   placement.cpp
+  positions.cpp
   schemes.cpp
   stayed.cpp
   topic.cpp
   verbs.cpp
+  wrapping.cpp
   world.cpp)
 target_include_directories(lockstep_ring SYSTEM PRIVATE
   "${LOCKSTEP_LIBMD_HEADERS}" "${LOCKSTEP_XXHASH_HEADERS}")

@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-#include "ring/collisions.h"
-#include "ring/events.h"
+#include "ring/change_narration.h"
 #include "ring/flaw_narration.h"
+#include "ring/positions.h"
 #include "ring/schemes.h"
-#include "ring/stayed.h"
+#include "ring/wrapping.h"
 
 namespace lockstep::ring {
 namespace {
@@ -17,7 +17,11 @@ std::string_view keysText(const World& world) {
 }
 
 std::shared_ptr<const Keys> keysFor(const World& world, const Plan& plan) {
-    return std::make_shared<const Keys>(hashed(keysText(world), keyHash(plan)));
+    std::string error;  // none, because the header has been checked
+    const auto pins = world.setup->symbols.text(world.dials.keyPositions);
+    return std::make_shared<const Keys>(
+        hashed(keysText(world), keyHash(plan), plan.points.ringSize,
+               readKeyPins(pins, plan.points, error)));
 }
 
 // How many of `keys` a part of the whole is, to the nearest.
@@ -139,199 +143,6 @@ bool changesLocally(const Plan& plan) {
     return plan.scheme == Scheme::ring && plan.sorted && fixed;
 }
 
-// How many of the moved keys came to a server, or left it.
-std::uint64_t countMoved(const Change& change, Symbol Change::Key::*end) {
-    return static_cast<std::uint64_t>(std::count_if(
-        change.moved.begin(), change.moved.end(),
-        [&](const auto& key) { return key.*end == change.server; }));
-}
-
-// mod N: what moved, and that it was nearly everything.
-void reportModMoved(const World& world, const Playing& playing) {
-    const Change& change = *world.change;
-    // rule: ring/schemes#mod
-    say(playing, events.keysMoved,
-        "The change moves {moved} of {keys} keys. When N changes, hash mod N "
-        "changes for most keys. The expected number of moves is about "
-        "{expected}.",
-        std::uint64_t{change.moved.size()}, change.keyCount, change.expected);
-}
-
-// What came of a server's joining or leaving. In ketama the others' points
-// may have changed, too.
-Sentence whatJoinedMoved(const Change& change) {
-    if (change.othersPoints) {
-        // rule: ring/hash_ring#ketama
-        return "The change moves {moved} of {keys} keys, {taken} of them to "
-               "{server}. "
-               "In ketama, a server's number of points depends on all the "
-               "weights, so keys move between the other servers too. The new "
-               "server's fair share is about {expected}, and mod-N hashing "
-               "would move {mod}.";
-    }
-    // rule: ring/change#add-server
-    return "The change moves {moved} of {keys} keys, {taken} of them to "
-           "{server}. The "
-           "new server's fair share is about {expected}, and mod-N hashing "
-           "would move {mod}.";
-}
-
-Sentence whatLeftMoved(const Change& change) {
-    if (change.othersPoints) {
-        // rule: ring/hash_ring#ketama
-        return "The change moves {moved} of {keys} keys, {left} of them from "
-               "{server}. In ketama, a server's number of points depends on "
-               "all the weights, so keys move between the other servers too. "
-               "The removed server's fair share was about {expected}, and "
-               "mod-N hashing would move {mod}.";
-    }
-    // rule: ring/change#remove-server
-    return "The change moves {moved} of {keys} keys, {left} of them from "
-           "{server}. "
-           "The removed server's fair share was about {expected}, and mod-N "
-           "hashing would move {mod}.";
-}
-
-Sentence joinSentence(const Placement& placement) {
-    // rule: ring/change#add-server
-    return placement.plan.sorted
-               ? "{server} joins the ring with {points} points. It takes over "
-                 "the arc that ends at each of them."
-               : "{server} joins the ring. Its points ({points} in all) go at "
-                 "the end of the list.";
-}
-
-void reportAdded(const World& world, const Playing& playing) {
-    if (!playing.events) return;
-    const Change& change = *world.change;
-    const Symbol name = change.server;
-    if (usesRing(world.dials.scheme)) {
-        const auto& points = world.placement->ring.points();
-        const auto server = static_cast<ServerIndex>(world.members.size() - 1);
-        const auto count = std::count_if(
-            points.begin(), points.end(),
-            [&](const Point& point) { return point.server == server; });
-        const std::uint64_t shared = collisionsOf(*world.placement)[server];
-        if (shared != 0) {
-            // rule: ring/hash_ring#collisions
-            say(playing, events.serverAdded,
-                "{server} joins the ring. Of its points ({points} in all), "
-                "{shared} landed on the same position as another server's "
-                "point.",
-                name, static_cast<std::uint64_t>(count), shared);
-        } else if (count == 1 && world.placement->plan.sorted) {
-            // rule: ring/change#add-server
-            say(playing, events.serverAdded,
-                "{server} joins the ring. It takes over the arc that ends at "
-                "its point.",
-                name);
-        } else {
-            // rule: ring/change#add-server
-            say(playing, events.serverAdded, joinSentence(*world.placement),
-                name, static_cast<std::uint64_t>(count));
-        }
-    } else {
-        // rule: ring/change#add-server
-        say(playing, events.serverAdded,
-            "{server} joins the cluster. The number of servers rises to "
-            "{servers}.",
-            name, std::uint64_t{world.members.size()});
-    }
-    if (world.dials.scheme == Scheme::mod) {
-        reportModMoved(world, playing);
-    } else {
-        say(playing, events.keysMoved, whatJoinedMoved(change),
-            std::uint64_t{change.moved.size()}, change.keyCount,
-            countMoved(change, &Change::Key::to), name, change.expected,
-            change.movedByMod);
-    }
-    reportCollisions(world, static_cast<ServerIndex>(world.members.size() - 1),
-                     playing);
-    reportStayed(world, playing);
-}
-
-void reportRemoved(const World& world, const Playing& playing) {
-    if (!playing.events) return;
-    const Change& change = *world.change;
-    const Symbol name = change.server;
-    // rule: ring/change#remove-server
-    say(playing, events.serverRemoved,
-        "{server} leaves the cluster. The number of servers drops to "
-        "{servers}.",
-        name, std::uint64_t{world.members.size()});
-    if (world.members.empty()) {
-        // rule: ring/change#remove-server
-        say(playing, events.keysMoved,
-            "No servers are left to store the keys ({keys} in all). The keys "
-            "have no owner until you add a server.",
-            change.keyCount);
-        return;
-    }
-    const std::uint64_t lost = countMoved(change, &Change::Key::from);
-    if (world.dials.scheme == Scheme::mod) {
-        reportModMoved(world, playing);
-    } else if (world.dials.scheme == Scheme::jump &&
-               change.moved.size() != lost) {
-        // rule: ring/change#remove-server
-        say(playing, events.keysMoved,
-            "The change moves {moved} of {keys} keys, {left} of them from "
-            "{server}. "
-            "Jump hash can drop only its last bucket, so every server after "
-            "{server} is renumbered and gets different keys. The expected "
-            "number of moves is about {expected}.",
-            std::uint64_t{change.moved.size()}, change.keyCount, lost, name,
-            change.expected);
-    } else {
-        say(playing, events.keysMoved, whatLeftMoved(change),
-            std::uint64_t{change.moved.size()}, change.keyCount, lost, name,
-            change.expected, change.movedByMod);
-    }
-    reportStayed(world, playing);
-}
-
-void reportReweighted(const World& world, const Playing& playing) {
-    if (!playing.events) return;
-    const Change& change = *world.change;
-    const Member& member = world.members[memberNamed(world, change.server)];
-    // rule: ring/change#reweigh
-    say(playing, events.weightChanged, "{server} now has weight {weight}.",
-        change.server, member.weight);
-    if (!weighs(world.dials.scheme)) {
-        // rule: ring/change#reweigh
-        say(playing, events.keysMoved,
-            "No keys move. This scheme gives every server the same share, "
-            "regardless of its weight.");
-        return;
-    }
-    // rule: ring/change#reweigh
-    say(playing, events.keysMoved,
-        "The change moves {moved} of {keys} keys. The new weight changes the "
-        "server's fair share by about {expected}.",
-        std::uint64_t{change.moved.size()}, change.keyCount, change.expected);
-    reportCollisions(world, memberNamed(world, change.server), playing);
-    reportStayed(world, playing);
-}
-
-void reportAdjusted(const World& world, const Playing& playing) {
-    if (!playing.events) return;
-    const Change& change = *world.change;
-    if (change.kind == ChangeKind::otherKeys) {
-        // rule: ring/change#adjust
-        say(playing, events.rebalanced,
-            "A new set of keys is loaded ({keys} in all). They are assigned to "
-            "servers for the first time, so none of them counts as moved.",
-            change.keyCount);
-        return;
-    }
-    // rule: ring/change#adjust
-    say(playing, events.rebalanced,
-        "The change moves {moved} of {keys} keys. The servers are the same, "
-        "but the keys are now assigned to them in a different way.",
-        std::uint64_t{change.moved.size()}, change.keyCount);
-    reportCollisions(world, noServer, playing);
-    reportStayed(world, playing);
-}
-
 }  // namespace
 
 void placeKeys(World& world) {
@@ -341,9 +152,10 @@ void placeKeys(World& world) {
 }
 
 // [add-server]
-void add(World& world, Symbol name, const Playing& playing) {
+void add(World& world, Symbol name, const PointLayout& layout,
+         const Playing& playing) {
     const World past = world;
-    world.members.push_back({name});
+    world.members.push_back({name, 1, 0, layout});
     std::erase(world.departed, name);
     const auto last = static_cast<ServerIndex>(past.members.size());
     const Placement& before = *past.placement;
@@ -352,6 +164,7 @@ void add(World& world, Symbol name, const Playing& playing) {
                 ? joined(before, serversOf(world).back())
                 : place(before.plan, serversOf(world), before.keys),
             changeOf(ChangeKind::added, world, last));
+    if (layout.pins.empty()) reportWrapping(world, name, playing);
     reportAdded(world, playing);
     sayRingFlaws(world, playing);
 }
@@ -373,6 +186,21 @@ void remove(World& world, Symbol name, const Playing& playing) {
     sayRingFlaws(world, playing);
 }
 // [remove-server]
+
+// [move-point]
+void movePoint(World& world, Symbol name, PointLayout::Pin to,
+               const Playing& playing) {
+    const World past = world;
+    const Placement& before = *past.placement;
+    world.members[memberNamed(world, name)].layout.pin(to.number, to.position);
+    Change change;
+    change.kind = ChangeKind::pointMoved;
+    change.server = name;
+    replace(world, past, place(before.plan, serversOf(world), before.keys),
+            std::move(change));
+    reportPointMoved(world, to, playing);
+}
+// [move-point]
 
 // [reweigh]
 void reweigh(World& world, Symbol name, std::uint32_t weight,
@@ -415,6 +243,8 @@ void adjusted(World& world, const Playing& playing) {
         place(plan, serversOf(world), sameKeys ? before : keysFor(world, plan)),
         std::move(change));
     reportAdjusted(world, playing);
+    if (const auto names = wrappedNames(*world.placement); !names.empty())
+        reportWrapping(world, phrase(world, names[0].name), playing);
     sayRingFlaws(world, playing);
 }
 // [adjust]

@@ -7,7 +7,11 @@
 namespace lockstep::ring {
 
 // A server joins, as the last of the list. Requires that it is not there.
-void add(World& world, Symbol name, const Playing& playing);
+void add(World& world, Symbol name, const PointLayout& layout,
+         const Playing& playing);
+// Requires that the server has a point with this number.
+void movePoint(World& world, Symbol name, PointLayout::Pin to,
+               const Playing& playing);
 // A server leaves. Requires that it is there.
 void remove(World& world, Symbol name, const Playing& playing);
 void reweigh(World& world, Symbol name, std::uint32_t weight,

@@ -40,7 +40,8 @@ std::string textOf(const World& world, std::span<const Point> place) {
     for (const Point& point : place) {
         if (!text.empty()) text += " and ";
         text += std::to_string(point.number) + " of ";
-        text += world.setup->symbols.text(nameOf(world, point.server));
+        text += world.setup->label(
+            world.setup->symbols.text(nameOf(world, point.server)));
     }
     return text;
 }

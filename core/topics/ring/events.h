@@ -24,6 +24,8 @@ struct EventKinds {
     EventKind readPastTheEnd{"ring.read_past_the_end", Weight::milestone,
                              Glyph::warning};
     EventKind pointsCollide{"ring.points_collide"};
+    EventKind pointMoved{"ring.point_moved"};
+    EventKind positionWrapped{"ring.position_wrapped"};
 
     // Only with a flaw.
     EventKind virtualNodesIgnored{"ring.virtual_nodes_ignored"};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ring/collisions.h"
 #include "ring/lookup.h"
+#include "ring/positions.h"
 #include "ring/topic.h"
 
 namespace lockstep::ring {
@@ -166,7 +167,36 @@ void eachServer(const World& world, const Glob& glob,
         visitNamed(name, [] { return Holding(); });
 }
 
+// For facts that wildcards do not match.
+void askedName(const World& world, const Glob& glob,
+               FunctionRef<void(const FactNames&, const std::string&)> visit) {
+    if (glob.exact()) eachKey<0>(world, glob, visit);
+}
+
+Value keyPosition(const World& world, const std::string& key) {
+    const Placement& placement = *world.placement;
+    if (!usesRing(placement.plan.scheme)) return {};
+    return positionText(positionOfKey(placement, key), placement.plan.points);
+}
+
+Value serverPositions(const World& world, const std::string& name) {
+    const Placement& placement = *world.placement;
+    ListValue list;
+    for (const Position position :
+         positionsOf(placement.ring, memberNamed(world, phrase(world, name))))
+        list.add(positionText(position, placement.plan.points));
+    return list.value();
+}
+
 using enum FactKind;
+
+void addPositionFacts(FactTable<World>& facts) {
+    facts.addOf(askedName,
+                {{"position.KEY", FactKind::text, "",
+                  "The position of KEY on the ring.", keyPosition},
+                 {"positions.SERVER", list, "",
+                  "The positions of SERVER's points.", serverPositions}});
+}
 
 void addFactsOfServers(FactTable<World>& facts) {
     facts.addOf(
@@ -194,6 +224,7 @@ void addFactsOfServers(FactTable<World>& facts) {
              "Number of SERVER's points that collide with another server's.",
              held<&Holding::collisions>},
         });
+    addPositionFacts(facts);
 }
 
 }  // namespace

@@ -72,12 +72,13 @@ void addNginxPoints(std::string_view name, ServerIndex server,
 // [nginx]
 
 // Point 0 of server 17 is at 17, the next ones at 34, 51, 68, 85 and 2.
-void addMultiples(std::string_view name, ServerIndex server,
-                  std::uint64_t count, std::vector<Point>& points) {
+void addMultiples(std::uint32_t ringSize, std::string_view name,
+                  ServerIndex server, std::uint64_t count,
+                  std::vector<Point>& points) {
     const std::uint64_t first = numberIn(name);
     for (std::uint32_t number = 0; number < count; ++number) {
         const Position position =
-            positionOf(first * (number + 1), HashKind::number);
+            positionOf(first * (number + 1), HashKind::number, ringSize);
         points.push_back({position, number, server});
     }
 }
@@ -95,6 +96,18 @@ void addNumberedPoints(HashKind hash, std::string_view name, ServerIndex server,
     }
 }
 // [virtual-nodes]
+
+void addServerPoints(const PointRule& rule, const Server& server,
+                     std::size_t index, std::uint64_t count,
+                     std::vector<Point>& points) {
+    const std::size_t first = points.size();
+    addPoints(rule, server.name, static_cast<ServerIndex>(index), count,
+              points);
+    for (const PointLayout::Pin& pin : server.layout.pins) {
+        if (pin.number < count)
+            points[first + pin.number].position = pin.position;
+    }
+}
 
 // [collisions]
 // Orders points by position. If several points collide, the server whose name
@@ -154,6 +167,21 @@ std::uint64_t pointCount(const PointRule& rule, std::uint32_t weight,
     return std::uint64_t{weight} * rule.virtualNodes;
 }
 
+std::uint64_t pointCount(const PointRule& rule, const Server& server,
+                         std::uint64_t totalWeight, std::size_t servers) {
+    if (server.layout.isComplete && !rule.one) return server.layout.pins.size();
+    return pointCount(rule, server.weight, totalWeight, servers);
+}
+
+void PointLayout::pin(std::uint32_t number, Position position) {
+    auto at = std::partition_point(
+        pins.begin(), pins.end(),
+        [&](const Pin& one) { return one.number < number; });
+    if (at == pins.end() || at->number != number)
+        at = pins.insert(at, Pin{number});
+    at->position = position;
+}
+
 bool keepsOthersPoints(const PointRule& rule,
                        const std::vector<Server>& servers, std::size_t place) {
     if (rule.hash != HashKind::md5Ketama || rule.one) return true;
@@ -162,7 +190,7 @@ bool keepsOthersPoints(const PointRule& rule,
     for (std::size_t i = 0; i < servers.size(); ++i) {
         const std::uint32_t weight = servers[i].weight;
         const bool same =
-            i == place ||
+            i == place || servers[i].layout.isComplete ||
             pointCount(rule, weight, total, servers.size()) ==
                 pointCount(rule, weight, others, servers.size() - 1);
         if (!same) return false;
@@ -180,7 +208,7 @@ void addPoints(const PointRule& rule, std::string_view name, ServerIndex server,
             addNginxPoints(name, server, count, points);
             return;
         case HashKind::number:
-            addMultiples(name, server, count, points);
+            addMultiples(rule.ringSize, name, server, count, points);
             return;
         case HashKind::xxhash64:
         case HashKind::javaHashcode: break;
@@ -196,9 +224,8 @@ HashRing::HashRing(const std::vector<Server>& servers, const PointRule& rule,
     for (std::size_t i = 0; i < servers.size(); ++i) {
         const Server& server = servers[i];
         const std::uint64_t count =
-            pointCount(rule, server.weight, total, servers.size());
-        addPoints(rule, server.name, static_cast<ServerIndex>(i), count,
-                  points_);
+            pointCount(rule, server, total, servers.size());
+        addServerPoints(rule, server, i, count, points_);
     }
     if (!sorted_) return;
     std::sort(points_.begin(), points_.end(), InOrder(servers));
@@ -210,10 +237,9 @@ HashRing HashRing::with(const std::vector<Server>& servers,
                         const PointRule& rule) const {
     std::vector<Point> added;
     const Server& newcomer = servers.back();
-    addPoints(
-        rule, newcomer.name, static_cast<ServerIndex>(servers.size() - 1),
-        pointCount(rule, newcomer.weight, weightOf(servers), servers.size()),
-        added);
+    addServerPoints(
+        rule, newcomer, servers.size() - 1,
+        pointCount(rule, newcomer, weightOf(servers), servers.size()), added);
     const InOrder inOrder(servers);
     std::sort(added.begin(), added.end(), inOrder);
     HashRing ring;

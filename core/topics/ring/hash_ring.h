@@ -12,10 +12,28 @@
 
 namespace lockstep::ring {
 
+// The points of a server that were placed by hand rather than by hashing.
+struct PointLayout {
+    struct Pin {
+        std::uint32_t number = 0;
+        Position position = 0;
+
+        bool operator==(const Pin&) const = default;
+    };
+
+    std::vector<Pin> pins = {};  // sorted by number
+    // Otherwise, the server's remaining virtual nodes are hashed as usual.
+    bool isComplete = false;
+
+    void pin(std::uint32_t number, Position position);
+    bool operator==(const PointLayout&) const = default;
+};
+
 // A server as the schemes see it.
 struct Server {
     std::string name;
     std::uint32_t weight = 1;
+    PointLayout layout = {};
 };
 
 // A server by its place in the list.
@@ -45,12 +63,16 @@ struct PointRule {
     HashKind hash = HashKind::xxhash64;
     std::uint32_t virtualNodes = 160;  // for each unit of weight
     bool one = false;  // the flaw no-virtual-nodes: the count is never used
+    std::uint32_t ringSize = defaultRingSize;
 
     bool operator==(const PointRule&) const = default;
 };
 
 // How many points a server has, beside all the others.
 std::uint64_t pointCount(const PointRule& rule, std::uint32_t weight,
+                         std::uint64_t totalWeight, std::size_t servers);
+// The same, unless all of its points were placed by hand.
+std::uint64_t pointCount(const PointRule& rule, const Server& server,
                          std::uint64_t totalWeight, std::size_t servers);
 
 // Whether all others have as many points without the server at `place` as

@@ -72,7 +72,7 @@ std::uint64_t hashOfKey(std::string_view key, HashKind kind) {
     return 0;
 }
 
-Position positionOf(std::uint64_t hash, HashKind kind) {
+Position positionOf(std::uint64_t hash, HashKind kind, std::uint32_t ringSize) {
     switch (kind) {
         case HashKind::xxhash64: return hash;
         case HashKind::md5Ketama:
@@ -81,8 +81,7 @@ Position positionOf(std::uint64_t hash, HashKind kind) {
         case HashKind::number: break;
     }
     // The small offset makes position 40 of 100 display as 40% and not 39.99%.
-    return hash % numberedPlaces * (UINT64_MAX / numberedPlaces) +
-           (std::uint64_t{1} << 32);
+    return hash % ringSize * (UINT64_MAX / ringSize) + (std::uint64_t{1} << 32);
 }
 // [hash-key]
 

@@ -36,13 +36,16 @@ std::uint32_t javaHashCode(std::string_view text);
 // The first number in a name: 7 of "k7" and of "7-maria". A name without one
 // has its xxHash64.
 std::uint64_t numberIn(std::string_view name);
-// By that number a ring has so many places.
-inline constexpr std::uint64_t numberedPlaces = 100;
+
+// The number of positions on a ring with HashKind::number.
+inline constexpr std::uint32_t defaultRingSize = 100;
+inline constexpr std::uint32_t maxRingSize = 1U << 20;
 
 // A key's hash: 64 bits of xxHash64 or a number, 32 of the others.
 std::uint64_t hashOfKey(std::string_view key, HashKind kind);
 
 // The same as a place on the ring.
-Position positionOf(std::uint64_t hash, HashKind kind);
+Position positionOf(std::uint64_t hash, HashKind kind,
+                    std::uint32_t ringSize = defaultRingSize);
 
 }  // namespace lockstep::ring

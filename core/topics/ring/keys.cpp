@@ -80,12 +80,21 @@ std::optional<KeyIndex> KeyNames::find(std::string_view name) const {
     return static_cast<KeyIndex>(*number - 1);
 }
 
-Keys hashed(std::string_view text, HashKind hash) {
+Position Keys::placeOf(KeyIndex key) const {
+    const auto pin = pins.empty() ? pins.end() : pins.find(names.name(key));
+    return pin == pins.end() ? positionOf(hashes[key], hash, ringSize)
+                             : pin->second;
+}
+
+Keys hashed(std::string_view text, HashKind hash, std::uint32_t ringSize,
+            KeyPins pins) {
     Keys keys;
     std::string why;
     keys.text = text;
     keys.names = *KeyNames::read(text, why);
     keys.hash = hash;
+    keys.ringSize = ringSize;
+    keys.pins = std::move(pins);
     std::vector<std::pair<Position, KeyIndex>> inOrder;
     const auto count = static_cast<KeyIndex>(keys.names.size());
     for (KeyIndex key = 0; key < count; ++key) {

@@ -33,6 +33,9 @@ private:
     std::map<std::string, KeyIndex, std::less<>> numbers_;
 };
 
+// The keys that were placed on the ring by hand.
+using KeyPins = std::map<std::string, Position, std::less<>>;
+
 // Keys with their hashes. Made once for all the worlds that have them.
 struct Keys {
     std::string text;  // what the names were read from
@@ -42,14 +45,15 @@ struct Keys {
     // Clockwise: places on the ring, ascending, and whose they are.
     std::vector<Position> places;
     std::vector<KeyIndex> inOrder;
+    std::uint32_t ringSize = defaultRingSize;
+    KeyPins pins;
 
     std::size_t size() const { return hashes.size(); }
-    Position placeOf(KeyIndex key) const {
-        return positionOf(hashes[key], hash);
-    }
+    Position placeOf(KeyIndex key) const;
 };
 
 // Requires that KeyNames can read the text.
-Keys hashed(std::string_view text, HashKind hash);
+Keys hashed(std::string_view text, HashKind hash,
+            std::uint32_t ringSize = defaultRingSize, KeyPins pins = {});
 
 }  // namespace lockstep::ring

@@ -104,7 +104,7 @@ std::vector<Stop> routeOf(const Placement& placement, std::string_view key,
         case Scheme::ring:
         case Scheme::bounded:
             addWalk(stops, points.size(),
-                    placement.ring.find(positionOf(hash, kind)), holders,
+                    placement.ring.find(positionOfKey(placement, key)), holders,
                     [&](std::size_t at) { return points[at].server; });
             break;
         case Scheme::maglev:

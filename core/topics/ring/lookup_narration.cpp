@@ -6,7 +6,9 @@
 #include "base/text.h"
 #include "kernel/value.h"
 #include "ring/events.h"
+#include "ring/positions.h"
 #include "ring/schemes.h"
+#include "ring/wrapping.h"
 
 namespace lockstep::ring {
 namespace {
@@ -132,13 +134,19 @@ private:
 
     void tellReplicas(const std::vector<Stop>& route) {
         ListValue names;
+        std::vector<std::string> labels;
         std::uint64_t found = 1;
         for (const Stop& stop : route) {
             if (stop.kind != StopKind::replica) continue;
             ++found;
-            names.add(world_.setup->symbols.text(nameOf(world_, stop.server)));
+            const std::string& name = placement_.servers[stop.server].name;
+            names.add(name);
+            labels.push_back(world_.setup->label(name));
         }
-        const Symbol list = phrase(world_, names.value().text());
+        const Symbol list =
+            phrase(world_, world_.setup->scenario.labels.empty()
+                               ? std::string(names.value().text())
+                               : text::list(labels));
         if (found < world_.dials.replicas && found < world_.members.size()) {
             tellUnreachable(found);
         } else if (found < world_.dials.replicas) {
@@ -174,8 +182,14 @@ private:
 
     void tellHash() {
         const Scheme scheme = placement_.plan.scheme;
+        if (!placement_.keys->pins.contains(text_))
+            reportWrapping(world_, key_, playing_);
         if (scheme == Scheme::rendezvous) {
             tellScores();
+        } else if (usesRing(scheme) && countsPositions()) {
+            // rule: ring/hashing#hash-key
+            say(playing_, events.keyHashed,
+                "{key} hashes to position {position}.", key_, written(place()));
         } else if (usesRing(scheme)) {
             // rule: ring/hashing#hash-key
             say(playing_, events.keyHashed,
@@ -295,6 +309,17 @@ private:
                  "{server}, at {percent}%. On a sorted ring, it would have "
                  "found the next point clockwise, at {correct}%."},
                 point.number, name, at, percentRound(world_, missed->position));
+        } else if (countsPositions()) {
+            // rule: ring/hash_ring#find-owner
+            say(playing_, events.searched,
+                point.position < place()
+                    ? "The search wraps around to {server}, at position "
+                      "{position}. There is no point between the key and the "
+                      "top of the ring."
+                    : "The search finds {server}, at position {position}. This "
+                      "is the first point at or after the key, going "
+                      "clockwise.",
+                name, written(point.position));
         } else if (point.position < place() && placement_.ring.sorted()) {
             // rule: ring/hash_ring#find-owner
             say(playing_, events.searched,
@@ -328,8 +353,14 @@ private:
         }
     }
 
-    Position place() const {
-        return positionOf(hash_, keyHash(placement_.plan));
+    Position place() const { return positionOfKey(placement_, text_); }
+
+    // With 100 positions, the percentage is the position.
+    bool countsPositions() const {
+        return world_.dials.ringSize != defaultRingSize;
+    }
+    Symbol written(Position position) const {
+        return phrase(world_, positionText(position, placement_.plan.points));
     }
 
     const World& world_;

@@ -46,20 +46,18 @@ void placeBounded(Placement& placement) {
         ring::placeBounded(placement.ring, places, placement.capacities);
 }
 
-// The owner of a key by its hash (rendezvous goes by the name).
+// The owner of a key in the schemes that need only its hash.
 ServerIndex ownerByHash(const Placement& placement, std::uint64_t hash) {
     const std::size_t servers = placement.servers.size();
     switch (placement.plan.scheme) {
-        case Scheme::ring:
-        case Scheme::bounded:
-            return placement.ring.ownerAt(
-                positionOf(hash, keyHash(placement.plan)));
         case Scheme::mod: return modulo(hash, servers);
         case Scheme::jump:
             return static_cast<ServerIndex>(
                 jump(hash, static_cast<std::int32_t>(servers)));
         case Scheme::maglev:
             return placement.table[hash % placement.table.size()];
+        case Scheme::ring:
+        case Scheme::bounded:
         case Scheme::rendezvous: break;
     }
     return noServer;
@@ -83,7 +81,10 @@ void placeAll(Placement& placement) {
         }
     } else {
         for (KeyIndex key = 0; key < keys.size(); ++key) {
-            placement.owners[key] = ownerByHash(placement, keys.hashes[key]);
+            placement.owners[key] =
+                scheme == Scheme::ring
+                    ? placement.ring.ownerAt(keys.placeOf(key))
+                    : ownerByHash(placement, keys.hashes[key]);
         }
     }
 }
@@ -200,12 +201,24 @@ Placement left(const Placement& before, ServerIndex leaver) {
                  nowAt);
 }
 
+Position positionOfKey(const Placement& placement, std::string_view key) {
+    const KeyPins& pins = placement.keys->pins;
+    if (const auto pin = pins.find(key); pin != pins.end()) return pin->second;
+    const HashKind kind = keyHash(placement.plan);
+    return positionOf(hashOfKey(key, kind), kind,
+                      placement.plan.points.ringSize);
+}
+
 ServerIndex ownerOf(const Placement& placement, std::string_view key) {
     if (placement.servers.empty()) return noServer;
     const Scheme scheme = placement.plan.scheme;
     if (scheme == Scheme::ring &&
-        placement.plan.points.hash == HashKind::xxhash64) {
+        placement.plan.points.hash == HashKind::xxhash64 &&
+        placement.keys->pins.empty()) {
         return placement.ring.ownerAt(xxHash64(key));
+    }
+    if (scheme == Scheme::ring) {
+        return placement.ring.ownerAt(positionOfKey(placement, key));
     }
     if (scheme == Scheme::rendezvous) {
         return rendezvousOwner(placement.servers, key);
@@ -230,10 +243,11 @@ std::vector<ServerIndex> replicasOf(const Placement& placement,
         return rendezvous(placement.servers, key, count);
     }
     if (scheme == Scheme::bounded) {
-        return boundedReplicas(placement, key, positionOf(hash, kind), count);
+        return boundedReplicas(placement, key, positionOfKey(placement, key),
+                               count);
     }
     if (scheme == Scheme::ring) {
-        return placement.ring.walk(positionOf(hash, kind), count);
+        return placement.ring.walk(positionOfKey(placement, key), count);
     }
     if (scheme == Scheme::maglev) {
         const auto& table = placement.table;
@@ -249,7 +263,7 @@ std::uint64_t pointTotal(const Plan& plan, const std::vector<Server>& servers) {
     const std::uint64_t weight = weightOf(servers);
     std::uint64_t total = 0;
     for (const Server& server : servers) {
-        total += pointCount(plan.points, server.weight, weight, servers.size());
+        total += pointCount(plan.points, server, weight, servers.size());
     }
     return total;
 }

@@ -67,6 +67,9 @@ Placement place(const Plan& plan, std::vector<Server> servers,
 Placement joined(const Placement& before, Server newcomer);
 Placement left(const Placement& before, ServerIndex leaver);
 
+// The position of any key, stored or not.
+Position positionOfKey(const Placement& placement, std::string_view key);
+
 // The owner of any key, placed or not; noServer without servers.
 ServerIndex ownerOf(const Placement& placement, std::string_view key);
 

@@ -5,8 +5,10 @@
 #include "kernel/adapter.h"
 #include "ring/change.h"
 #include "ring/events.h"
+#include "ring/givens.h"
 #include "ring/lookup.h"
 #include "ring/schemes.h"
+#include "ring/wrapping.h"
 
 namespace lockstep::ring {
 namespace {
@@ -103,6 +105,15 @@ std::vector<DeclaredDial<World>> dials() {
             "table-size", &Dials::tableSize, {3, 1'000'003},
             "The number of entries in Maglev's lookup table. It must be prime.")
             .unless(whyNoTableSize),
+        Dial("ring-size", &Dials::ringSize, {2, maxRingSize},
+             "The number of positions on the ring, for hash number and for "
+             "positions that are given as whole numbers.")
+            .inHead(),
+        Dial("key-positions", &Dials::keyPositions,
+             "Places keys on the ring by hand, as in alice=12 bob=40. Without "
+             "a keys line, these are the only keys.")
+            .orUnset("none")
+            .inHead(),
     };
 }
 
@@ -140,10 +151,13 @@ std::vector<const char*> notes() {
         "by weight and rounded down to a multiple of four, so unless the "
         "weights are equal, a change can affect every server's points. The mod "
         "and jump schemes ignore weights.",
-        "With hash number, the ring has 100 positions, and a key's position is "
-        "the number in its name: k40 is at 40%. The points of server s17 are "
+        "With hash number, a key's position is the number in its name, modulo "
+        "ring-size: k40 is at position 40. The points of server s17 are "
         "at 17, 34, 51, and so on. A name that contains no number is hashed "
         "with xxHash64.",
+        "A position is a whole number below ring-size, or a percentage of the "
+        "way around the ring, such as 37.5%. Schemes without a ring ignore "
+        "positions. Wildcards do not match position.KEY or positions.SERVER.",
         "The trace command pauses after hashing the key. The lookup takes its "
         "next step on advance, or after 20 ms of simulated time, and is "
         "canceled if the cluster changes. The trace fact lists the steps so "
@@ -170,6 +184,13 @@ Declaration<World> Topic::declare() {
     about.protocol = protocol();
     about.eventKinds = eventsIn(events);
     about.notes = notes();
+    about.warnings = wrappingWarnings;
+    about.givens = {{"at=10,50",
+                     "The positions of all of its points, regardless of vnodes "
+                     "and its weight."},
+                    {"at.2=50",
+                     "The position of one of its virtual nodes, counting from "
+                     "0. The others are hashed."}};
     about.corrections = {
         {"0.3.0", "java-hashcode",
          "colliding points go to the server whose name sorts first"}};
@@ -182,11 +203,7 @@ void Topic::start(World& world, std::vector<Fault>& faults) {
         world.members.push_back({world.setup->symbols.intern(server.name),
                                  static_cast<std::uint32_t>(server.weight)});
     }
-    for (const Given& given : scenario.givens) {
-        faults.push_back({given.place,
-                          "the ring topic does not support given; to set "
-                          "weights, write servers a:5 b:1"});
-    }
+    readGivenPositions(world, faults);
     if (world.dials.keys == Symbol::none) {
         world.dials.keys = world.setup->symbols.intern("100");
     }

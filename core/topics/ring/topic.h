@@ -12,7 +12,9 @@ enum class RingVerb : std::uint16_t {
     weight,
     lookup,
     trace,
-    advance
+    advance,
+    addAt,
+    move
 };
 
 std::vector<DeclaredVerb<World>> verbs();

@@ -21,7 +21,7 @@ std::vector<Server> serversOf(const World& world) {
     std::vector<Server> servers;
     for (const Member& member : world.members) {
         servers.push_back({std::string(world.setup->symbols.text(member.name)),
-                           member.weight});
+                           member.weight, member.layout});
     }
     return servers;
 }
@@ -30,7 +30,7 @@ Plan planOf(const World& world) {
     const Dials& dials = world.dials;
     const bool onePoint = world.has(Flaw::noVirtualNodes);
     return {dials.scheme,
-            {dials.hash, dials.virtualNodes, onePoint},
+            {dials.hash, dials.virtualNodes, onePoint, dials.ringSize},
             dials.bound,
             dials.tableSize,
             !world.has(Flaw::unsorted)};

@@ -25,6 +25,7 @@ struct Member {
     Symbol name{};
     std::uint32_t weight = 1;
     std::uint32_t lookups = 0;  // how many lookups it has answered
+    PointLayout layout = {};
 
     bool operator==(const Member&) const = default;
 };
@@ -37,6 +38,8 @@ struct Dials {
     std::uint32_t replicas = 1;
     Symbol keys{};  // "100", or names
     std::uint32_t tableSize = 65537;
+    std::uint32_t ringSize = defaultRingSize;
+    Symbol keyPositions{};  // "alice=12 bob=40"
 
     bool operator==(const Dials&) const = default;
 };
@@ -51,6 +54,7 @@ enum class ChangeKind : std::uint8_t {
     reweighted,
     adjusted,   // a dial or a flaw
     otherKeys,  // the dial keys: nothing was there to move
+    pointMoved,
 };
 
 // The share of all keys that theory expects a change to move, before rounding.

@@ -1,0 +1,263 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/clocks/editor.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "clocks/history_text.h"
+#include "figures/clocks/diagram.h"
+#include "figures/clocks/history_edits.h"
+#include "figures/clocks/keys.h"
+#include "figures/clocks/starting_state.h"
+#include "figures/header_edits.h"
+#include "figures/widgets.h"
+#include "kernel/number.h"
+
+namespace lockstep::figures::clocks {
+namespace {
+
+constexpr double roomyColumnWidth = 52;
+constexpr double minColumnWidth = 26;
+constexpr double editorHeadWidth = 70;
+constexpr double editorFooterHeight = 28;
+constexpr double spareColumns = 2;  // after the last event
+
+// Turns pointer positions into places on the lines.
+struct LinePointer {
+    HistoryEdits edits;
+    SequenceExtent extent;
+    double columns;
+
+    LineSpot placeAt(Point at) const {
+        return {serverAt(extent.laneAt(at.y)),
+                std::clamp(extent.columnAt(at.x), 0.6, columns + 0.4)};
+    }
+
+    // The same, but close to an event it means that event.
+    LineSpot targetAt(Point at) const {
+        const LineSpot spot = placeAt(at);
+        const double reach = std::min(0.4, 18 / extent.columnWidth);
+        for (const std::size_t event : edits.history().eventsOf(spot.process))
+            if (std::abs(edits.spotOf(event).column - spot.column) < reach)
+                return edits.spotOf(event);
+        return spot;
+    }
+};
+
+// The keyboard's way to choose where an arrow ends.
+Form::Button receiverButton(const HistoryEdits& edits, const std::string& title, ServerId sender,
+                            const std::function<Edit(const LineSpot&)>& act) {
+    std::vector<LineSpot> spots;
+    FormField field{"Received by", FormField::Kind::choice, "0"};
+    const auto offer = [&](const LineSpot& spot, const std::string& label) {
+        if (spot.process == sender) return;
+        field.choices.push_back({std::to_string(spots.size()), label});
+        spots.push_back(spot);
+    };
+    for (const ServerId id : ServerSet::firstOf(edits.setup().serverCount()))
+        offer(edits.endOf(id), "A new event at " + edits.setup().label(id));
+    for (std::size_t event = 0; event < edits.history().events.size(); ++event)
+        offer(edits.spotOf(event), edits.setup().label(edits.eventName(event)));
+    const Form form{title, {field}, [spots, act](const FormValues& values, std::size_t) {
+                        return act(spots[readNumber(values[0]).value_or(0)]);
+                    }};
+    return {title + "…", [form] { return showForm(form); },
+            spots.empty() ? "There is no other process." : ""};
+}
+
+Form::Button sendButton(const HistoryEdits& edits, const LineSpot& from) {
+    return receiverButton(edits, "Send a message", from.process,
+                          [edits, from](const LineSpot& to) { return edits.addMessage(from, to); });
+}
+
+Response renameItem(const HistoryEdits& edits, const std::string& name) {
+    return showForm(renameForm(edits.setup().scenario, name));
+}
+
+void fillEventMenu(Form& menu, const HistoryEdits& edits, std::size_t event) {
+    const LineSpot spot = edits.spotOf(event);
+    const std::string name = edits.eventName(event);
+    menu.title = "Event " + edits.setup().label(name);
+    menu.buttons.push_back({"Rename…", [edits, name] { return renameItem(edits, name); }});
+    menu.buttons.push_back(sendButton(edits, spot));
+    menu.buttons.push_back(editButton(edits.broadcast(event)));
+    const Duration reading = edits.history().events[event].time.value_or(Duration{});
+    const Form timeForm{menu.title,
+                        {{"Physical clock",
+                          FormField::Kind::number,
+                          std::to_string(reading.count() / 1000),
+                          {},
+                          0,
+                          1e9,
+                          0,
+                          "ms"}},
+                        [edits, event](const FormValues& values, std::size_t) {
+                            return edits.setTime(
+                                event, parseDuration(values[0] + " ms").value_or(Duration{}));
+                        }};
+    menu.buttons.push_back({"Set the physical clock…", [timeForm] { return showForm(timeForm); }});
+    // A little more than a column, to pass an event there.
+    if (spot.column > 1)
+        menu.buttons.push_back(editButton(edits.moveEvent(event, spot.column - 1.1)));
+    menu.buttons.push_back(editButton(edits.moveEvent(event, spot.column + 1.1)));
+    menu.buttons.push_back(editButton(edits.deleteEvent(event), true));
+}
+
+Control givenEventControl(const LinePointer& pointer, std::size_t event) {
+    const auto drag = [pointer, event](const Drag& gesture) {
+        const LineSpot from = pointer.edits.spotOf(event);
+        const LineSpot to = pointer.placeAt(gesture.to());
+        return to.process == from.process
+                   ? pointer.edits.moveEvent(event, to.column)
+                   : pointer.edits.addMessage(from, pointer.targetAt(gesture.to()));
+    };
+    return {"Drag along the line to move it, or to another line to send a message.",
+            Cursor::grab,
+            {},
+            drag,
+            Control::Feedback::result,
+            [edits = pointer.edits, event](Form& menu) { fillEventMenu(menu, edits, event); }};
+}
+
+Control givenMessageControl(const LinePointer& pointer, std::size_t index) {
+    const auto drag = [pointer, index](const Drag& gesture) {
+        return pointer.edits.receiveAt(index, pointer.targetAt(gesture.to()));
+    };
+    const auto fillMenu = [edits = pointer.edits, index](Form& menu) {
+        const History::Message& message = edits.history().messages[index];
+        menu.title = "Message from " + edits.setup().label(edits.eventName(message.send));
+        menu.buttons.push_back(
+            {"Rename…", [edits, name = message.name] { return renameItem(edits, name); }});
+        menu.buttons.push_back(receiverButton(
+            edits, "Choose where it arrives", edits.spotOf(message.send).process,
+            [edits, index](const LineSpot& to) { return edits.receiveAt(index, to); }));
+        if (message.receive != History::none)
+            menu.buttons.push_back(editButton(edits.leaveInTransit(index)));
+        menu.buttons.push_back(editButton(edits.deleteMessage(index), true));
+    };
+    return {"Drag to change where it arrives.", Cursor::grab, {}, drag,
+            Control::Feedback::result,          fillMenu};
+}
+
+Control givenLineControl(const LinePointer& pointer, ServerId process) {
+    const auto click = [pointer, process](Point at) {
+        return Response{pointer.edits.addEvent({process, pointer.placeAt(at).column})};
+    };
+    const auto drag = [pointer, process](const Drag& gesture) {
+        return pointer.edits.addMessage({process, pointer.placeAt(gesture.from()).column},
+                                        pointer.targetAt(gesture.to()));
+    };
+    const auto fillMenu = [edits = pointer.edits, process](Form& menu) {
+        menu.title = edits.setup().label(process);
+        menu.buttons.push_back(editButton(edits.addEvent(edits.endOf(process))));
+        menu.buttons.push_back(sendButton(edits, edits.endOf(process)));
+    };
+    return {"Drag to another line to add a message.",
+            Cursor::add,
+            click,
+            drag,
+            Control::Feedback::arrow,
+            fillMenu,
+            true};
+}
+
+void addProcessControls(Figure& figure, const LinePointer& pointer, ServerId process,
+                        const Rect& area, Controls& controls) {
+    const Setup& setup = pointer.edits.setup();
+    const std::string& name = setup.name(process);
+    const auto openClocks = [edits = pointer.edits, process] {
+        return showForm(startingClocksForm(edits.setup(), process));
+    };
+    controls[{"line", name}] = givenLineControl(pointer, process);
+    controls[{"server", name}].extendMenu = [openClocks](Form& menu) {
+        menu.buttons.push_back({"Starting clocks…", openClocks});
+    };
+    const std::vector<double>& lanes = pointer.extent.laneY;
+    const double width = pointer.extent.left - area.x;
+    const double headRadius = std::min(32.0, width / 2 - 7);
+    const Rect rect{area.x, lanes[process.index] + headRadius - 5, width, 18};
+    if (lanes.size() > 1 && lanes[1] - lanes[0] < 2 * headRadius + rect.height) return;
+    const std::string label = "starts at " + givenValue(setup.scenario, process, "lamport", "0");
+    Control& start =
+        Widgets(figure, &controls).button({{"start", name}, rect, label, Ink::muted}, {});
+    start.hint = "Click to set this process's starting clocks.";
+    start.click = [openClocks](Point) { return openClocks(); };
+}
+
+void drawClocksEditor(Figure& figure, const Moment& moment, const ViewState& state, Rect area) {
+    const HistoryEdits edits(*moment.after);
+    const History& history = edits.history();
+    Controls& controls = *state.controls;
+    area.height -= editorFooterHeight;
+    const double columns = std::max(history.lastColumn() + spareColumns,
+                                    std::floor((area.width - editorHeadWidth) / roomyColumnWidth));
+    const LinePointer pointer{edits, drawGivenEvents(figure, moment, state, area, columns),
+                              columns};
+    for (const ServerId id : ServerSet::firstOf(edits.setup().serverCount()))
+        addProcessControls(figure, pointer, id, area, controls);
+    for (std::size_t event = 0; event < history.events.size(); ++event) {
+        const std::string name = edits.eventName(event);
+        controls[{"event", name}] = givenEventControl(pointer, event);
+        controls[{"labels", name}] = {"Click to rename this event.", Cursor::text,
+                                      [edits, name](Point) { return renameItem(edits, name); }};
+    }
+    for (std::size_t message = 0; message < history.messages.size(); ++message)
+        controls[{"message", message + 1}] = givenMessageControl(pointer, message);
+    for (Mark& mark : figure.marks) {
+        if (mark.id.kind() == "labels")
+            mark.description = "Name of event " + std::string(mark.id.name());
+        const ItemId arrow("message", mark.id.number().value_or(0));
+        if (mark.id == arrow.child("label")) mark.of = arrow;
+    }
+    Widgets widgets(figure, &controls);
+    const Rect button{area.x, area.bottom() + 2, Widgets::buttonWidth("Add a process"), 24};
+    if (edits.setup().serverCount() < lockstep::clocks::mostProcesses)
+        widgets.button({"add-node", button, "Add a process", {}, Widget::Frame::dashed},
+                       {{{}, addProcess}});
+    if (!history.events.empty())
+        widgets
+            .button({"clear", {button.right() + 8, button.y, 60, button.height}, "Clear"},
+                    {{{},
+                      [](Scenario& scenario) {
+                          writeHistory(scenario, History{});
+                          scenario.givens.clear();
+                      }}})
+            .hint = "Delete all events and reset the clocks.";
+}
+
+Diagram clocksEditorDiagram(const Moment& moment, const ViewState& state) {
+    const auto& world = moment.after->as<lockstep::clocks::World>();
+    const double columns = HistoryEdits(*moment.after).history().lastColumn() + spareColumns;
+    const auto lanes = static_cast<double>(world.processes.size());
+    const Size minimum{std::max(360.0, editorHeadWidth + columns * minColumnWidth),
+                       90 + 60 * std::min(lanes, 8.0)};
+    const Size preferred{std::max(1020.0, editorHeadWidth + columns * roomyColumnWidth),
+                         90 + 100 * lanes};
+    const auto draw = [&moment, state](Figure& figure, const Rect& area) {
+        drawClocksEditor(figure, moment, state, area);
+    };
+    const bool hasTime =
+        std::any_of(world.processes.begin(), world.processes.end(),
+                    [](const auto& one) { return one.stamps.hybrid.milliseconds > 0; });
+    std::vector<Panel> panels = clockPanels(world, !hasTime);
+    std::erase_if(panels, [](const Panel& panel) { return panel.name == "physical"; });
+    panels.push_back({"events", {{Dock::center, minimum, preferred}}, draw});
+    return {{},
+            "The starting state has " + text::count(world.eventCount, "event") + '.',
+            std::move(panels)};
+}
+
+}  // namespace
+
+TopicEditor clocksEditor() {
+    return {.diagram = clocksEditorDiagram,
+            .hint = "Click a line to add an event. Drag between lines to add a message.",
+            .problems = clockProblems,
+            .capture = captureClocks,
+            .target = clocksTarget,
+            .addNode = addProcess,
+            .removeNode = removeProcess,
+            .addLabel = "Add a process"};
+}
+
+}  // namespace lockstep::figures::clocks

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/ring/gestures.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numbers>
+
+#include "kernel/words.h"
+
+namespace lockstep::figures::ring {
+namespace {
+
+// Turns pointer positions into ring positions.
+struct RingPointer {
+    Point origin;
+    protocol::PointRule rule;
+
+    protocol::Position operator()(Point at) const {
+        return nearestPosition(
+            std::atan2(at.x - origin.x, origin.y - at.y) / (2 * std::numbers::pi), rule);
+    }
+};
+
+Form::Button positionButton(const std::string& title, const TextInput& input) {
+    Form form{title, {{"Position", FormField::Kind::text, input.value}}};
+    form.submit = [set = input.set](const FormValues& values, std::size_t) {
+        return set(values[0]);
+    };
+    return {title + "…", [form] { return showForm(form); }};
+}
+
+Form::Button ringRenameButton(const RingEdits& edits, const std::string& name) {
+    return {"Rename…", [edits, name] { return edits.rename(name); }};
+}
+
+const protocol::Point& nearestPoint(const protocol::HashRing& ring, protocol::Position position) {
+    const auto gap = [&](const protocol::Point& point) {
+        return std::min(point.position - position, position - point.position);
+    };
+    return *std::min_element(ring.points().begin(), ring.points().end(),
+                             [&](const auto& a, const auto& b) { return gap(a) < gap(b); });
+}
+
+class RingGestures {
+public:
+    RingGestures(Figure& figure, const Scene& scene, const RingEdits& edits, Controls& controls)
+        : figure_(figure),
+          scene_(scene),
+          edits_(edits),
+          controls_(controls),
+          pointer_{scene.center, edits.rule()} {}
+
+    void addAll() {
+        for (Mark& mark : figure_.marks) {
+            if (mark.id.kind() == "key") addKey(mark);
+            if (mark.id.kind() != "point-name" || !controls_.canChangeHeader) continue;
+            controls_[mark.id] = {"Click to rename.", Cursor::text,
+                                  [edits = edits_, name = std::string(mark.id.name())](Point) {
+                                      return edits.rename(name);
+                                  }};
+        }
+        if (hasBoxes(scene_)) return;
+        addTrack();
+        if (!edits_.hasRing()) return;
+        if (scene_.isSetUp) addKeyTrack();
+        addHandles();
+    }
+
+private:
+    void addKey(Mark& mark) {
+        const std::string key(mark.id.name());
+        if (!hasBoxes(scene_) && scene_.placement().keys->size() <= mostHeads)
+            mark.add("reach", Circle{{}, 8}, filled(Ink::ground)).style.opacity = 0;
+        Control& control = controls_[mark.id];
+        if (!scene_.isSetUp) {
+            control.hint = "Click to look up this key.";
+            control.click = [key](Point) { return Response{{{"lookup " + quotedWord(key)}}}; };
+            control.extendMenu = [key, label = scene_.label(key)](Form& menu) {
+                menu.title = label;
+                menu.buttons.push_back(editButton({{"lookup " + quotedWord(key)}, {}, "Look up"}));
+                menu.buttons.push_back(
+                    editButton({{"trace " + quotedWord(key)}, {}, "Look up step by step"}));
+            };
+            return;
+        }
+        control.extendMenu = [edits = edits_, key, label = scene_.label(key)](Form& menu) {
+            menu.title = label;
+            const auto move = [edits, key](protocol::Position to) {
+                return edits.moveKey(key, to);
+            };
+            if (edits.hasRing())
+                menu.buttons.push_back(positionButton(
+                    "Move this key",
+                    edits.positionInput(positionOfKey(edits.placement(), key), move)));
+            menu.buttons.push_back(ringRenameButton(edits, key));
+            menu.buttons.push_back(editButton(edits.removeKey(key)));
+        };
+        if (!edits_.hasRing()) return;
+        control.hint = "Drag to move this key.";
+        control.cursor = Cursor::grab;
+        control.feedback = Control::Feedback::result;
+        control.drag = [edits = edits_, pointer = pointer_, key](const Drag& drag) {
+            return edits.moveKey(key, pointer(drag.to()));
+        };
+    }
+
+    // An invisible circle that catches the pointer.
+    Control& addCircleTarget(const char* id, double radius, const char* description) {
+        addMark(figure_, id, Role::link, Layer::backdrop, scene_.center, description)
+            .add("reach", Circle{{}, radius}, stroked(Ink::ground, 2 * bandHalf))
+            .style.opacity = 0;
+        Control& control = controls_[id];
+        control.cursor = Cursor::add;
+        control.needsPosition = edits_.hasRing();
+        return control;
+    }
+
+    void addTrack() {
+        Control& control = addCircleTarget("ring-track", scene_.radius,
+                                           edits_.hasRing() ? "The ring." : "All hash values.");
+        control.hint = edits_.hasRing() ? "Click to add a server here." : "Click to add a server.";
+        control.click = [edits = edits_, pointer = pointer_](Point at) {
+            return Response{edits.addServer(pointer(at))};
+        };
+        if (!edits_.hasRing()) return;
+        control.extendMenu = [edits = edits_](Form& menu) {
+            const auto addAt = [edits](protocol::Position at) { return edits.addServer(at); };
+            menu.buttons.push_back(
+                positionButton("Add a server at a position",
+                               edits.positionInput(edits.freePosition(false), addAt)));
+            if (edits.placement().ring.size() > mostHeads)
+                menu.buttons.push_back(
+                    {"Move a point…", [edits] { return showForm(moveForm(edits)); }});
+        };
+        if (scene_.placement().ring.empty()) return;
+        control.feedback = Control::Feedback::result;
+        control.drag = [edits = edits_, pointer = pointer_](const Drag& drag) {
+            return edits.movePoint(nearestPoint(edits.placement().ring, pointer(drag.from())),
+                                   pointer(drag.to()));
+        };
+    }
+
+    // For the keyboard, when there are too many points for handles.
+    static Form moveForm(const RingEdits& edits) {
+        Form form{"Move a point",
+                  {{"The point nearest to", FormField::Kind::text, "25%"},
+                   {"New position", FormField::Kind::text, "50%"}}};
+        form.submit = [edits](const FormValues& values, std::size_t) {
+            const auto moveFrom = [&](protocol::Position from) {
+                const auto move = [&](protocol::Position to) {
+                    return edits.movePoint(nearestPoint(edits.placement().ring, from), to);
+                };
+                return edits.positionInput(0, move).set(values[1]);
+            };
+            return edits.positionInput(0, moveFrom).set(values[0]);
+        };
+        return form;
+    }
+
+    void addKeyTrack() {
+        const double radius = scene_.radius - keyRow;
+        Control& control = addCircleTarget("key-track", radius, "The circle of keys.");
+        figure_.marks.back().add("guide", Circle{{}, radius}, stroked(Ink::muted, 1, Dash::dotted));
+        control.hint = "Click to add a key here.";
+        control.click = [edits = edits_, pointer = pointer_](Point at) {
+            return Response{edits.addKey(pointer(at))};
+        };
+        control.extendMenu = [edits = edits_](Form& menu) {
+            const auto addAt = [edits](protocol::Position at) { return edits.addKey(at); };
+            menu.buttons.push_back(positionButton(
+                "Add a key at a position", edits.positionInput(edits.freePosition(true), addAt)));
+        };
+    }
+
+    // On a crowded ring, only the points that were placed by hand get one.
+    void addHandles() {
+        const protocol::Placement& placement = scene_.placement();
+        if (placement.ring.size() <= mostHeads) {
+            for (const protocol::Point& point : placement.ring.points())
+                addHandle(point);
+            return;
+        }
+        const std::uint64_t weight = protocol::weightOf(placement.servers);
+        std::size_t handles = 0;
+        for (protocol::ServerIndex i = 0; i < scene_.size(); ++i) {
+            const auto count =
+                pointCount(edits_.rule(), placement.servers[i], weight, scene_.size());
+            for (const auto& pin : placement.servers[i].layout.pins)
+                if (pin.number < count && ++handles <= mostHeads)
+                    addHandle({pin.position, pin.number, i});
+        }
+    }
+
+    void addHandle(const protocol::Point& point) {
+        const double degrees = degreesOf(point.position);
+        Mark& mark = addMark(
+            figure_, {"point", scene_.name(point.server), point.number}, Role::entry, Layer::table,
+            scene_.at(degrees, headDistance),
+            scene_.label(point.server) + " at position " + edits_.written(point.position) + '.');
+        mark.add("reach", segment({}, onCircle({}, -headDistance - 6, degrees)),
+                 stroked(Ink::ground, 8))
+            .style.opacity = 0;
+        mark.add("head", Circle{{}, 6}, outlined(scene_.ink(point.server), Ink::text, 1.6));
+        Control& control = controls_[mark.id];
+        control.hint = "Drag to move this point.";
+        control.cursor = Cursor::grab;
+        control.feedback = Control::Feedback::result;
+        control.drag = [edits = edits_, pointer = pointer_, point](const Drag& drag) {
+            return edits.movePoint(point, pointer(drag.to()));
+        };
+        control.extendMenu = [edits = edits_, point, label = scene_.label(point.server),
+                              canRename = controls_.canChangeHeader](Form& menu) {
+            menu.title = label + " at " + edits.written(point.position);
+            const auto move = [edits, point](protocol::Position to) {
+                return edits.movePoint(point, to);
+            };
+            menu.buttons.push_back(
+                positionButton("Move this point", edits.positionInput(point.position, move)));
+            if (canRename)
+                menu.buttons.push_back(ringRenameButton(edits, edits.name(point.server)));
+            if (edits.isSetUp()) {
+                menu.buttons.push_back(editButton(edits.addPoint(point.server)));
+                menu.buttons.push_back(editButton(edits.removePoint(point)));
+            }
+            menu.buttons.push_back(editButton(edits.removeServer(point.server), true));
+        };
+    }
+
+    Figure& figure_;
+    const Scene& scene_;
+    const RingEdits& edits_;
+    Controls& controls_;
+    RingPointer pointer_;
+};
+
+}  // namespace
+
+void addGestures(Figure& figure, const Scene& scene, const RingEdits& edits, Controls& controls) {
+    RingGestures(figure, scene, edits, controls).addAll();
+}
+
+}  // namespace lockstep::figures::ring

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The server's name and the position beside each point, as in a textbook exercise.
+#include <algorithm>
+#include <cmath>
+
+#include "figures/ring/scene.h"
+#include "ring/positions.h"
+
+namespace lockstep::figures::ring {
+namespace {
+
+constexpr std::size_t maxLabeledPoints = 24;
+constexpr double pointLabelHeight = 27;
+constexpr int maxLabelShift = 40;  // degrees
+
+// A rectangle that just clears the heads of the points.
+Rect labelRectAt(const Scene& scene, double degrees, double width) {
+    const Point outward = onCircle({}, 1.6, degrees);
+    const Point offset{std::clamp(outward.x, -1.0, 1.0) * width / 2,
+                       std::clamp(outward.y, -1.0, 1.0) * pointLabelHeight / 2};
+    return around(scene.at(degrees, outsideGap + 3) + offset, {width, pointLabelHeight});
+}
+
+}  // namespace
+
+bool isLaidOutByHand(const protocol::Placement& placement) {
+    const protocol::PointRule& rule = placement.plan.points;
+    const auto isPinned = [](const protocol::Server& one) { return !one.layout.pins.empty(); };
+    return rule.ringSize != protocol::defaultRingSize ||
+           (isNumbered(rule) &&
+            std::any_of(placement.servers.begin(), placement.servers.end(), isPinned));
+}
+
+bool labelsPoints(const Scene& scene) {
+    const protocol::Placement& placement = scene.placement();
+    return !placement.ring.empty() && placement.ring.size() <= maxLabeledPoints &&
+           (scene.isSetUp || isLaidOutByHand(placement));
+}
+
+std::vector<Rect> textBounds(const Figure& figure, double margin) {
+    std::vector<Rect> bounds;
+    for (const Mark& mark : figure.marks)
+        for (const Part& piece : mark.parts)
+            if (const auto* label = std::get_if<Text>(&piece.shape))
+                bounds.push_back(grown(moved(textRect(*label), mark.place), margin));
+    return bounds;
+}
+
+void addPointLabels(Figure& figure, const Scene& scene) {
+    if (!labelsPoints(scene)) return;
+    std::vector<Rect> taken = textBounds(figure, 4);
+    const double maxWidth = scene.circle.width / 2 - scene.radius - outsideGap - 6;
+    for (const protocol::Point& point : scene.placement().ring.points()) {
+        const std::string label = scene.label(point.server);
+        const std::string name = scene.names.shortened(label, maxWidth, size::label, Weight::bold);
+        const std::string position = positionText(point.position, scene.placement().plan.points);
+        const double width =
+            std::max(textWidth(name, size::label, Weight::bold), textWidth(position, size::small)) +
+            3;
+        const double degrees = degreesOf(point.position);
+        for (int shift = 0; shift <= maxLabelShift; shift = shift > 0 ? -shift : 2 - shift) {
+            const Rect rect = labelRectAt(scene, degrees + shift, width);
+            if (std::any_of(taken.begin(), taken.end(),
+                            [&](const Rect& other) { return overlap(rect, other); }))
+                continue;
+            taken.push_back(rect);
+            Mark& mark =
+                addMark(figure, {"point-name", scene.name(point.server), point.number}, Role::note,
+                        Layer::table, rect.center(), label + " is at position " + position + '.');
+            mark.label("name", name, {0, -7}, size::label, Weight::bold, scene.ink(point.server));
+            addMuted(mark, "position", position, {0, 7.5});
+            break;
+        }
+    }
+}
+
+}  // namespace lockstep::figures::ring
