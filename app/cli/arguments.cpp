@@ -109,7 +109,11 @@ std::optional<Setting> settingOf(std::string_view command, const std::string& te
                                  {{"value", script::shown(text)}}));
         return std::nullopt;
     }
-    return Setting{text.substr(0, equals), text.substr(equals + 1), {}, {}};
+    // "latency S1-S2=15 ms" means the same as "latency=S1-S2 15 ms".
+    std::string line = text;
+    line[equals] = ' ';
+    const std::size_t space = line.find(' ');
+    return Setting{line.substr(0, space), line.substr(space + 1), {}, {}};
 }
 
 }  // namespace lockstep::cli

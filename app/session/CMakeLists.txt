@@ -21,6 +21,7 @@ add_library(lockstep_session STATIC
     partition_form.cpp
     playback.cpp
     progress_archive.cpp
+    reach_search.cpp
     review_schedule.cpp
     rule_finder.cpp
     run.cpp
@@ -55,4 +56,4 @@ add_library(lockstep_session STATIC
     set_up_controller.cpp
     task_state.cpp)
 target_link_libraries(lockstep_session
-    PUBLIC lockstep_lesson lockstep_practice lockstep_figures_overlays PRIVATE lockstep_io)
+    PUBLIC lockstep_lesson lockstep_practice lockstep_figures_overlays PRIVATE lockstep_io lockstep_reach)

@@ -15,6 +15,36 @@ namespace {
 // How far the search for the next milestone looks ahead.
 constexpr Step maxLookaheadSteps = 20'000;
 constexpr Duration maxLookaheadTime = std::chrono::seconds(60);
+// Each undo step can keep a whole timeline in memory.
+constexpr std::size_t maxUndoSteps = 40;
+
+// Removes the settings of servers and links that `timeline` has but `scenario` does not.
+void dropOrphanedSettings(Scenario& scenario, const Timeline& timeline) {
+    const auto namesServerOf = [&](const Setting& setting, const Setup& setup) {
+        for (const DialInfo& dial : timeline.topic().info().dials) {
+            if (dial.name != setting.name) continue;
+            std::string error;
+            const auto value = parseDial(dial, setting.value, error, &setup);
+            return value && (isOfServer(dial.kind) || !value->target.isAll());
+        }
+        return false;
+    };
+    const auto isOwn = [&](const Setting& one) { return namesServerOf(one, timeline.setup()); };
+    // Some topics name their servers only when they start.
+    Scenario shared = scenario;
+    if (std::erase_if(shared.dials, isOwn) == 0) return;
+    std::vector<Fault> errors;
+    const auto world = timeline.topic().start(std::move(shared), errors);
+    if (!world) return;
+    std::erase_if(scenario.dials, [&](const Setting& setting) {
+        return isOwn(setting) && !namesServerOf(setting, world->setup());
+    });
+}
+
+bool isSamePosition(const Timeline::Savepoint& a, const Timeline::Savepoint& b) {
+    return a.branch == b.branch && a.step == b.step && a.tip == b.tip &&
+           a.branchCount == b.branchCount;
+}
 
 }  // namespace
 
@@ -38,15 +68,11 @@ Scenario Run::presentScenario() const {
     scenario.dials.clear();
     for (std::size_t i = 0; i < topic.dials.size(); ++i) {
         const DialInfo& dial = topic.dials[i];
-        if (isOfServer(dial.kind)) {
-            // Per-server settings keep their initial values.
-            for (const Setting& setting : timeline_->setup().scenario.dials) {
-                if (setting.name == dial.name) scenario.dials.push_back(setting);
-            }
-            continue;
-        }
-        const std::string value = toText(dial, world.dial(i), &timeline_->setup());
-        if (value != dial.defaultText) scenario.dials.push_back({dial.name, value, {}, {}});
+        const std::string value = toText(dial, world.dial(i), &world.setup());
+        if (!isOfServer(dial.kind) && value != dial.defaultText)
+            scenario.dials.push_back({dial.name, value, {}, {}});
+        for (const DialValue& own : ownValues(topic, world, i))
+            scenario.dials.push_back({dial.name, toText(dial, own, &world.setup()), {}, {}});
     }
     scenario.flaws.clear();
     scenario.flawPlaces.clear();
@@ -76,11 +102,13 @@ std::string Run::restart(const std::function<void(Scenario&)>& change) {
     // Initial state for a server that no longer exists would be an error.
     if (scenario.servers != before) {
         std::erase_if(scenario.givens, [&](const Given& given) {
-            return std::none_of(scenario.servers.begin(), scenario.servers.end(),
+            return std::count(scenario.spares.begin(), scenario.spares.end(), given.server) == 0 &&
+                   std::none_of(scenario.servers.begin(), scenario.servers.end(),
                                 [&](const auto& server) { return server.name == given.server; });
         });
     }
-    return start(scenario, LeftRun::Why::restarted);
+    dropOrphanedSettings(scenario, *timeline_);
+    return edit([&] { return start(scenario, LeftRun::Why::restarted); });
 }
 
 void Run::adopt(std::shared_ptr<Timeline> timeline, const RunFile& file, LeftRun::Why why) {
@@ -91,6 +119,10 @@ void Run::adopt(std::shared_ptr<Timeline> timeline, const RunFile& file, LeftRun
 
 void Run::exchange(std::shared_ptr<Timeline> timeline, const RunFile& file) {
     interrupted.notify();
+    if (!isEditing_) {
+        endDrag();
+        undoSteps_.clear();
+    }
     timeline_ = std::move(timeline);
     file_ = file;
     factsAreCurrent_ = false;
@@ -122,6 +154,7 @@ void Run::restoreRules() {
 // --- Acting -------------------------------------------------------------------------------------
 
 std::string Run::act(const Action& action) {
+    if (!isEditing_) return edit([&] { return act(action); });
     std::string why;
     apply(Move::step, [&](Timeline& timeline) {
         if (timeline.world().refusal(action).empty()) aboutToAct.notify();
@@ -146,6 +179,7 @@ std::string Run::act(const std::string& line) {
 }
 
 void Run::change(const std::function<void(Timeline&)>& work, Move move) {
+    if (!isEditing_) keepSteps();
     apply(move, [&](Timeline& timeline) {
         work(timeline);
         return true;
@@ -153,12 +187,24 @@ void Run::change(const std::function<void(Timeline&)>& work, Move move) {
 }
 
 void Run::changeByHand(const std::function<void(Timeline&)>& work) {
-    interrupted.notify();
-    aboutToAct.notify();
-    // Before the work, so that its observers already see that the user has acted.
-    acted.notify();
-    timeline_->wait(shownTime_);
-    change(work, Move::step);
+    edit([&] {
+        interrupted.notify();
+        aboutToAct.notify();
+        // Before the work, so that its observers already see that the user has acted.
+        acted.notify();
+        timeline_->wait(shownTime_);
+        change(work, Move::step);
+        return std::string();
+    });
+}
+
+void Run::relabel(const std::string& name, const std::string& label) {
+    edit([&] {
+        timeline_->relabel(name, label);
+        acted.notify();
+        notifyRewritten();
+        return std::string();
+    });
 }
 
 bool Run::apply(Move move, const std::function<bool(Timeline&)>& work) {
@@ -170,6 +216,133 @@ bool Run::apply(Move move, const std::function<bool(Timeline&)>& work) {
     if (timeline_->stepCount() != count || timeline_->branch() != branch) historyChanged.notify();
     moved.notify(move);
     return true;
+}
+
+// --- Undo ---------------------------------------------------------------------------------------
+
+Run::UndoStep Run::snapshot() const {
+    return {timeline_, file_, timeline_->savepoint(), timeline_->setup().scenario.labels};
+}
+
+bool Run::hasStepsSince(const UndoStep& before) const {
+    const Timeline::Savepoint now = timeline_->savepoint();
+    const Timeline::Savepoint& then = before.savepoint;
+    return timeline_ == before.timeline && (now.branchCount > then.branchCount ||
+                                            (now.branch == then.branch && now.tip > then.tip));
+}
+
+bool Run::hasChangedSince(const UndoStep& before) const {
+    return timeline_ != before.timeline || hasStepsSince(before) ||
+           timeline_->setup().scenario.labels != before.labels;
+}
+
+// False for an action that the user has already stepped back over.
+bool Run::isInEffect(const UndoStep& before) const {
+    if (before.branch)
+        return timeline_->branch() == *before.branch && timeline_->step() > before.savepoint.step;
+    return timeline_ != before.timeline || timeline_->setup().scenario.labels != before.labels;
+}
+
+// Adds to the last undo step.
+std::string Run::attempt(const Work& work, const UndoStep& before) {
+    isEditing_ = true;
+    std::string error = work();
+    if (!error.empty() && hasChangedSince(before)) restore(before, !undoSteps_.back().keepsSteps);
+    isEditing_ = false;
+    UndoStep& last = undoSteps_.back();
+    last.branch = hasStepsSince(last) ? std::optional(timeline_->branch()) : std::nullopt;
+    if (!hasChangedSince(last)) {
+        undoSteps_.pop_back();
+        endDrag();
+    }
+    if (undoSteps_.size() > maxUndoSteps) undoSteps_.erase(undoSteps_.begin());
+    return error;
+}
+
+std::string Run::edit(const Work& work) {
+    if (isEditing_) return work();
+    endDrag();
+    undoSteps_.push_back(snapshot());
+    return attempt(work, snapshot());
+}
+
+std::string Run::drag(const Work& work) {
+    if (isEditing_) return work();
+    const bool replacesMove = drag_ && !drag_->before.keepsSteps && hasStepsSince(drag_->before) &&
+                              isSamePosition(drag_->after, timeline_->savepoint());
+    if (replacesMove) {
+        timeline_->rollBack(drag_->before.savepoint);
+        shownTime_ = std::min(shownTime_, nextTime().value_or(shownTime_));
+        factsAreCurrent_ = false;
+        facts_.reset();
+    }
+    const UndoStep before = snapshot();
+    if (!drag_) undoSteps_.push_back(before);
+    drag_ = DragMove{before, {}};
+    std::string error = attempt(work, before);
+    if (drag_) drag_->after = timeline_->savepoint();
+    if (replacesMove && !hasChangedSince(before)) notifyRewritten();
+    return error;
+}
+
+void Run::keepSteps() {
+    for (UndoStep& before : undoSteps_)
+        before.keepsSteps = true;
+    if (drag_) drag_->before.keepsSteps = true;
+}
+
+bool Run::canUndo() const {
+    const auto applies = [this](const UndoStep& before) { return isInEffect(before); };
+    return hasTimeline() &&
+           (timeline_->step() > 0 || std::any_of(undoSteps_.begin(), undoSteps_.end(), applies));
+}
+
+bool Run::undo() {
+    if (isEditing_) return false;
+    endDrag();
+    while (!undoSteps_.empty() && !isInEffect(undoSteps_.back())) {
+        undoSteps_.pop_back();
+        keepSteps();
+    }
+    if (undoSteps_.empty()) return back();
+    const UndoStep before = std::move(undoSteps_.back());
+    undoSteps_.pop_back();
+    interrupted.notify();
+    // Playback would repeat an action that stayed on the branch. Branches and notes are kept.
+    bool deletesSteps = before.branch && !before.keepsSteps &&
+                        timeline_->savepoint().branchCount == before.savepoint.branchCount;
+    for (Step at = before.savepoint.tip + 1; deletesSteps && at <= timeline_->stepCount(); ++at)
+        deletesSteps = timeline_->notesOn(timeline_->branch(), at).empty();
+    isEditing_ = true;
+    restore(before, deletesSteps);
+    isEditing_ = false;
+    return true;
+}
+
+void Run::restore(const UndoStep& before, bool deletesSteps) {
+    Timeline& timeline = *before.timeline;
+    if (const auto labels = timeline.setup().scenario.labels; labels != before.labels) {
+        for (const auto& [name, label] : labels)
+            timeline.relabel(name, {});
+        for (const auto& [name, label] : before.labels)
+            timeline.relabel(name, label);
+    }
+    if (timeline_ != before.timeline)
+        return adopt(before.timeline, before.file, LeftRun::Why::restarted);
+    if (deletesSteps) {
+        timeline.rollBack(before.savepoint);
+    } else if (before.branch) {
+        timeline.switchTo(before.savepoint.branch, before.savepoint.step);
+    }
+    resetShownTime();
+    notifyRewritten();
+}
+
+void Run::notifyRewritten() {
+    factsAreCurrent_ = false;
+    facts_.reset();
+    historyChanged.notify();
+    moved.notify(Move::jump);
 }
 
 // --- Moving -------------------------------------------------------------------------------------
@@ -237,23 +410,22 @@ bool Run::nextMilestone() {
     interrupted.notify();
     if (holdsBack()) return false;
     bool found = false;
-    change(
-        [&](Timeline& timeline) {
-            const std::vector<Mark> marks = timeline.marks();
-            const auto next = std::find_if(marks.begin(), marks.end(), [&](const Mark& mark) {
-                return mark.step > timeline.step();
-            });
-            found = next != marks.end();
-            // Stop one step early if the user is to predict the milestone.
-            const Step before = asker_ ? 1 : 0;
-            timeline.seek(found ? next->step - before : timeline.stepCount());
-            if (found) return;
-            const Step steps = stepsToNextMilestone();
-            found = steps > 0;
-            for (Step i = before; i < steps; ++i)
-                timeline.stepClock();
-        },
-        Move::step);
+    apply(Move::step, [&](Timeline& timeline) {
+        const std::vector<Mark> marks = timeline.marks();
+        const auto next = std::find_if(marks.begin(), marks.end(), [&](const Mark& mark) {
+            return mark.step > timeline.step();
+        });
+        found = next != marks.end();
+        // Stop one step early if the user is to predict the milestone.
+        const Step before = asker_ ? 1 : 0;
+        timeline.seek(found ? next->step - before : timeline.stepCount());
+        if (found) return true;
+        const Step steps = stepsToNextMilestone();
+        found = steps > 0;
+        for (Step i = before; i < steps; ++i)
+            timeline.stepClock();
+        return true;
+    });
     if (found && asker_) return step();
     if (!found) message.notify("No milestone occurs in the next minute of simulated time.");
     return found;

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "catalog/catalog.h"
 #include "kernel/timeline.h"
@@ -81,6 +82,24 @@ public:
     void change(const std::function<void(Timeline&)>& work, Move move = Move::jump);
     void changeByHand(const std::function<void(Timeline&)>& work);
 
+    // Changes the text shown for a name, without a restart. An empty label restores the name.
+    void relabel(const std::string& name, const std::string& label);
+
+    // --- Undo. Each act(), changeByHand(), relabel() and restart() is one undo step.
+    using Work = std::function<std::string()>;
+    // Makes one undo step of everything that `work` does to this run, including replacing its
+    // timeline. If `work` returns an error, all of it is reverted.
+    std::string edit(const Work& work);
+    // The same for each move of a slider. All moves up to endDrag() or the next edit are one undo
+    // step. A move deletes the steps of the previous one, unless the run has moved in between.
+    std::string drag(const Work& work);
+    void endDrag() { drag_.reset(); }
+    // Prevents undo() and drag() from deleting the steps so far, because something refers to them.
+    void keepSteps();
+    bool canUndo() const;
+    // Undoes the last edit that is in effect at the current step, or else steps back.
+    bool undo();
+
     // --- Moving.
     // The time of the next step, whether recorded or due.
     std::optional<Time> nextTime() const;
@@ -121,12 +140,33 @@ public:
     Notifier<Run> aboutToAct;  // for actions of the user only
     Notifier<Run> acted;
     Notifier<Run> shownTimeReset;
-    Notifier<Run> historyChanged;  // steps or branches were added
+    Notifier<Run> historyChanged;  // steps, branches or labels have changed
     Notifier<Run, Move> moved;
     Notifier<Run, Time> timeShown;
     Notifier<Run, const std::string&> message;  // for the status line
 
 private:
+    // The run before an edit.
+    struct UndoStep {
+        std::shared_ptr<Timeline> timeline;
+        RunFile file;
+        Timeline::Savepoint savepoint;
+        decltype(Scenario::labels) labels;
+        std::optional<int> branch = {};  // where the edit added steps, if it did
+        bool keepsSteps = false;
+    };
+    struct DragMove {
+        UndoStep before;
+        Timeline::Savepoint after;
+    };
+
+    UndoStep snapshot() const;
+    bool hasStepsSince(const UndoStep& before) const;
+    bool hasChangedSince(const UndoStep& before) const;
+    bool isInEffect(const UndoStep& before) const;
+    std::string attempt(const Work& work, const UndoStep& before);
+    void restore(const UndoStep& before, bool deletesSteps);
+    void notifyRewritten();
     std::string start(const Scenario& scenario, LeftRun::Why why);
     // Runs `work` and notifies observers, unless it returns false.
     bool apply(Move move, const std::function<bool(Timeline&)>& work);
@@ -137,6 +177,9 @@ private:
     std::shared_ptr<Timeline> timeline_;
     RunFile file_;
     Time shownTime_{};
+    std::vector<UndoStep> undoSteps_;
+    std::optional<DragMove> drag_;  // the latest move; its drag is the last undo step
+    bool isEditing_ = false;
     std::function<bool()> gate_;
     std::function<bool()> asker_;
     mutable std::shared_ptr<const FactTable> facts_;

@@ -5,10 +5,13 @@
 #include <charconv>
 #include <utility>
 
+#include "figures/header_edits.h"
 #include "lesson/run.h"
 #include "script/player.h"
 #include "script/reader.h"
 #include "session/first_run.h"
+#include "session/setting_scale.h"
+#include "session/task_text.h"
 
 namespace lockstep::session {
 namespace {
@@ -37,6 +40,7 @@ SandboxController::SandboxController(Run& run, Playback& playback, const LessonF
     });
     run_.acted.subscribe([this] {
         hasActed_ = true;
+        restarted_.reset();
         for (Origin& origin : origins_)
             if (origin.timeline.lock() == run_.sharedTimeline()) origin.isChanged = true;
     });
@@ -107,28 +111,72 @@ std::string SandboxController::open(const TopicInterface& topic, std::size_t ind
 std::string SandboxController::restart(const std::function<void(Scenario&)>& change) {
     const std::optional<std::size_t> index = scenario();
     const bool wasPlaying = playback_.isPlaying();
-    std::string error = run_.restart(change);
-    if (!error.empty() || !index) return playUnless(std::move(error), wasPlaying);
-    origins_.push_back({run_.sharedTimeline(), *index, true});
-    run_.change([&](Timeline& timeline) {
-        replayScenario(content().scenarios[*index].script.text, run_.catalog(), timeline);
-    });
-    return playUnless({}, wasPlaying);
+    const auto work = [&] {
+        isRestarting_ = true;
+        std::string error = run_.restart(change);
+        isRestarting_ = false;
+        if (error.empty()) restarted_ = run_.sharedTimeline();
+        if (!error.empty() || !index) return error;
+        std::erase_if(origins_, [](const Origin& origin) { return origin.timeline.expired(); });
+        origins_.push_back({run_.sharedTimeline(), *index, true});
+        run_.change([&](Timeline& timeline) {
+            replayScenario(content().scenarios[*index].script.text, run_.catalog(), timeline);
+        });
+        return error;
+    };
+    return playUnless(run_.edit(work), wasPlaying);
 }
 
 std::string SandboxController::changeSetting(std::size_t dial, DialValue value) {
-    const DialInfo& info = run_.timeline().topic().info().dials[dial];
-    const Setup& setup = run_.timeline().setup();
-    const std::string text = toText(info, value, &setup);
-    if (!info.headOnly) {
-        const std::uint32_t symbol = fieldOf(setup.symbols.intern(text));
-        return run_.act(Action{Verb::setDial, {}, {}, static_cast<std::uint32_t>(dial), symbol});
-    }
+    const Timeline& timeline = run_.timeline();
+    const DialInfo& info = timeline.topic().info().dials[dial];
+    if (value == timeline.world().dial(dial)) return {};
+    if (!info.headOnly) return run_.act(settingAction(timeline, dial, value));
+    const std::string text = toText(info, value, &timeline.setup());
     return restart([&](Scenario& scenario) {
         std::erase_if(scenario.dials,
                       [&](const Setting& setting) { return setting.name == info.name; });
         scenario.dials.push_back({info.name, text, {}, {}});
     });
+}
+
+std::string SandboxController::typeSetting(std::size_t dial, std::string typed) {
+    const Timeline& timeline = run_.timeline();
+    const DialInfo& info = timeline.topic().info().dials[dial];
+    if (info.kind != DialKind::text) typed = withDecimalPoint(typed);
+    std::string error;
+    auto value = parseDial(info, typed, error, &timeline.setup());
+    if (!value && (info.kind == DialKind::duration || info.kind == DialKind::range)) {
+        // Lessons write a range as "150 to 300 ms".
+        if (const std::size_t to = typed.find(" to "); to != std::string::npos)
+            typed.replace(to, 4, "..");
+        const bool isInSeconds = toText(info, timeline.world().dial(dial)).ends_with(" s");
+        std::string ignored;
+        for (const char* unit : {"", isInSeconds ? " s" : " ms"})
+            if (!value) value = parseDial(info, typed + unit, ignored, &timeline.setup());
+    }
+    return value ? changeSetting(dial, *value) : error;
+}
+
+std::string SandboxController::dragSetting(std::size_t dial, DialValue value) {
+    if (std::exchange(draggedSetting_, dial) != dial) run_.endDrag();
+    const Timeline& timeline = run_.timeline();
+    const auto refusalOf = [&](DialValue tried) {
+        return timeline.world().refusal(settingAction(timeline, dial, tried));
+    };
+    if (std::string refusal = refusalOf(value); !refusal.empty()) {
+        // A round number may not be allowed, as for a table whose size must be prime.
+        int tries = 0;
+        if (timeline.topic().info().dials[dial].kind != DialKind::number) return refusal;
+        while (++tries < maxRoundUp && !refusalOf(value).empty())
+            value.high = ++value.low;
+        if (tries == maxRoundUp) return refusal;
+    }
+    return run_.drag([&] { return changeSetting(dial, value); });
+}
+
+void SandboxController::endDrag() {
+    if (std::exchange(draggedSetting_, std::nullopt)) run_.endDrag();
 }
 
 std::string SandboxController::changeSeed(std::string_view typed) {
@@ -144,12 +192,11 @@ std::string SandboxController::changeSeed(std::string_view typed) {
 
 std::string SandboxController::changeServerCount(int count) {
     return restart([count](Scenario& scenario) {
-        const auto numbered = numberedServers(count);
-        const auto kept = std::min(scenario.servers.size(), numbered.size());
-        scenario.servers.resize(kept);
-        scenario.servers.insert(scenario.servers.end(),
-                                numbered.begin() + static_cast<std::ptrdiff_t>(kept),
-                                numbered.end());
+        const auto wanted = static_cast<std::size_t>(std::max(count, 1));
+        for (std::size_t n = scenario.servers.size(); n > wanted; --n)
+            figures::removeNode(scenario, std::string(scenario.servers.back().name));
+        for (std::size_t n = scenario.servers.size(); n < wanted; ++n)
+            figures::addNode(scenario);
     });
 }
 
@@ -166,6 +213,7 @@ std::optional<std::size_t> SandboxController::scenario() const {
 }
 
 bool SandboxController::isUnchangedScenario(const Timeline& timeline) const {
+    if (isRestarting_ && restarted_.lock().get() == &timeline) return true;
     const Origin* origin = originOf(timeline);
     return origin && !origin->isChanged;
 }

@@ -56,6 +56,11 @@ public:
 
     // Changes a setting at the current step, or restarts the run if the setting requires that.
     std::string changeSetting(std::size_t dial, DialValue value);
+    // The same from text. A duration without a unit has the unit of the current value.
+    std::string typeSetting(std::size_t dial, std::string typed);
+    // The same for each move of a slider. All moves up to endDrag() are one undo step.
+    std::string dragSetting(std::size_t dial, DialValue value);
+    void endDrag();
     // Restarts the run with the seed that the user has typed, unless it is the current one.
     std::string changeSeed(std::string_view typed);
     // Restarts the run. Existing servers keep their names.
@@ -69,6 +74,7 @@ public:
     // The scenario that the current run started from, if any.
     std::optional<std::size_t> scenario() const;
     // True for a scenario that the user has only watched, so it does not need to be autosaved.
+    // The same goes for a restarted run that the next restart is replacing.
     bool isUnchangedScenario(const Timeline& timeline) const;
 
 private:
@@ -87,6 +93,9 @@ private:
     Playback& playback_;
     const LessonFlow& flow_;
     bool hasActed_ = false;
+    bool isRestarting_ = false;
+    std::weak_ptr<Timeline> restarted_;  // by the last restart, until the user acts
+    std::optional<std::size_t> draggedSetting_;
     mutable std::optional<std::vector<SandboxAction>> actions_;  // listed on first use
     std::map<std::string, lesson::Sandbox> overrides_;
     // A run can come back after a lesson or an undo, so this covers every timeline still in memory.

@@ -1,21 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Maps a numeric setting to a slider. The scale is linear near zero and logarithmic above.
+// The values that a setting's slider offers. Other values can be typed.
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
-#include "kernel/dial.h"
+#include "kernel/timeline.h"
 
 namespace lockstep::session {
 
-// The unit that the setting is written in, and where its scale turns logarithmic.
+// How many of the setting's own units make a millisecond, a percent or 1.
 double unitOf(const DialInfo& dial);
 
-// Positions go from 0 to 1.
-double sliderPosition(const DialInfo& dial, std::int64_t value);
-std::int64_t sliderValue(const DialInfo& dial, double position);
+// How far above a stop to look for a number that the topic accepts.
+inline constexpr int maxRoundUp = 50;
 
-// Rounds to two significant digits, within the setting's bounds.
-std::int64_t roundSetting(const DialInfo& dial, double value);
+bool hasSlider(const DialInfo& dial);
+
+// Round values in ascending order, to be spaced evenly: usually from a tenth of the run's starting
+// value to ten times that value. They include the current value, and DialValue::unset if the
+// setting allows it. They can change with the value, so a slider keeps its copy during a drag.
+std::vector<std::int64_t> sliderStops(const Timeline& timeline, std::size_t dial);
+
+// The value after moving one handle. The other end of a range is pushed along if necessary.
+DialValue withHandleAt(const DialInfo& dial, DialValue value, bool isHigh, std::int64_t stop);
+
+// The action that changes a setting during a run.
+Action settingAction(const Timeline& timeline, std::size_t dial, DialValue value);
 
 }  // namespace lockstep::session

@@ -46,6 +46,15 @@ public:
         steps_.push_back({sinceEpoch, what});
     }
 
+    void truncate(std::size_t count) {
+        while (steps_.size() > count) {
+            if (steps_[steps_.size() - 1].what >= other) others_.popBack();
+            steps_.popBack();
+        }
+        while (epochs_.size() > 1 && epochs_.back().first >= count)
+            epochs_.pop_back();
+    }
+
     std::size_t memory() const { return steps_.memory() + others_.memory(); }
 
 private:

@@ -109,6 +109,16 @@ public:
         }
         return T::dial(world_, index - networkDialCount);
     }
+    std::optional<std::int64_t> dialAt(std::size_t index,
+                                       ServerId server) const override {
+        if constexpr (requires { T::dialAt(world_, index, server); }) {
+            return T::dialAt(world_, index - networkDialCount, server);
+        }
+        return std::nullopt;
+    }
+    const Overrides& overrides() const override {
+        return world_.cluster.overrides;
+    }
     FlawSet flaws() const override { return world_.flaws; }
     std::uint32_t era() const override { return T::era(world_); }
     const Setup& setup() const override { return *setup_; }
@@ -203,7 +213,7 @@ public:
         if (scenario.servers.empty()) {
             scenario.servers = numberedServers(info().usualServers);
         }
-        const auto setup = std::make_shared<const Setup>(std::move(scenario));
+        const auto setup = std::make_shared<Setup>(std::move(scenario));
         simulate::checkScenario(info(), *setup, faults);
         if (!faults.empty()) return nullptr;
         typename T::World world;

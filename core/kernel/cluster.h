@@ -7,6 +7,7 @@
 
 #include "kernel/action.h"
 #include "kernel/hash.h"
+#include "kernel/overrides.h"
 #include "kernel/random.h"
 #include "kernel/renaming.h"
 #include "kernel/server_id.h"
@@ -77,6 +78,7 @@ struct Cluster {
     SlotList<Packet<Message>, 8> packets;
     // The partition's text if it names a server that is yet to join.
     Symbol sidesToCome = Symbol::none;
+    Overrides overrides;
 
     std::size_t size() const { return machines.size(); }
     // The first 64, to go through: for (ServerId id : cluster.servers()).
@@ -122,7 +124,8 @@ struct Cluster {
     // arrives after what is on the link already.
     template <class Body>
     void schedule(ServerId from, ServerId to, const Body& body) {
-        Duration latency = random.within(dials.latency);
+        Duration latency = random.within(
+            overrides.valueOr(DialTarget::link(from, to), dials.latency));
         latency *= std::max(machine(from).slow, machine(to).slow);
         Time due = now + latency;
         if (!dials.reorder) {

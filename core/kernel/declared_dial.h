@@ -71,10 +71,15 @@ public:
     using Show = std::function<DialValue(const World&)>;
     using Turn = std::function<void(World&, DialValue)>;
 
-    DeclaredDial(DialInfo about, Show showIt, Turn turnIt)
+    // For the kinds that name a server. Empty if it has no such setting.
+    using ShowAt = std::optional<std::int64_t> (*)(const World&, ServerId);
+
+    DeclaredDial(DialInfo about, Show showIt, Turn turnIt,
+                 ShowAt showAt = nullptr)
         : info_(std::move(about)),
           show_(std::move(showIt)),
-          turn_(std::move(turnIt)) {
+          turn_(std::move(turnIt)),
+          showAt_(showAt) {
         if (info_.defaultText.empty())
             info_.defaultText = toText(info_, atFirst());
     }
@@ -82,6 +87,11 @@ public:
     // Only the head can set it.
     DeclaredDial inHead() && {
         info_.headOnly = true;
+        return std::move(*this);
+    }
+    // One link or server can have its own range, in Cluster::overrides.
+    DeclaredDial overridable(DialTarget::Kind kind) && {
+        info_.overridable = kind;
         return std::move(*this);
     }
     // Zero, or no text, means that it is not set, and is written so.
@@ -114,6 +124,9 @@ public:
         const bool unset = zeroIsUnset_ && value.low == 0;
         return unset ? DialValue{DialValue::unset, DialValue::unset} : value;
     }
+    std::optional<std::int64_t> valueAt(const World& world, ServerId id) const {
+        return showAt_ ? showAt_(world, id) : std::nullopt;
+    }
     void turn(World& world, DialValue value) const {
         turn_(world, zeroIsUnset_ && !value.isSet() ? DialValue{} : value);
         if (follow_) follow_(world);
@@ -128,6 +141,7 @@ private:
     DialInfo info_;
     Show show_;
     Turn turn_;
+    ShowAt showAt_;
     void (*follow_)(World&) = nullptr;
     std::string (*refusal_)(std::int64_t) = nullptr;
     bool zeroIsUnset_ = false;

@@ -7,6 +7,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "kernel/characters.h"
+#include "kernel/override_text.h"
 #include "kernel/setup.h"
 #include "kernel/suggestion.h"
 
@@ -269,6 +270,12 @@ std::string dialText(const DialInfo& dial, const std::vector<Word>& words,
                      std::size_t from) {
     const bool names = dial.kind == DialKind::text || isOfServer(dial.kind);
     if (names) return joinedWords(words, from);
+    if (dial.overridable != DialTarget::Kind::all && from + 1 < words.size()) {
+        // The quotes in a link show where each name ends.
+        std::string value = std::string(words[from].source()) + ' ' +
+                            joinedWords(words, from + 1);
+        if (!overrideTarget(value).empty()) return value;
+    }
     std::string text;
     for (std::size_t i = from; i < words.size(); ++i) {
         if (i > from) text += ' ';
@@ -279,6 +286,9 @@ std::string dialText(const DialInfo& dial, const std::vector<Word>& words,
 
 std::optional<DialValue> parseDial(const DialInfo& dial, std::string_view text,
                                    std::string& why, const Setup* setup) {
+    const bool isOverridable = dial.overridable != DialTarget::Kind::all;
+    if (isOverridable && setup && !overrideTarget(text).empty())
+        return parseOverride(dial, text, why, *setup);
     const auto valueOf = [&](std::string_view written) {
         const auto value = read(dial, written, setup);
         return value && within(dial, *value) ? value : std::nullopt;
@@ -306,6 +316,10 @@ std::optional<DialValue> parseDial(const DialInfo& dial, std::string_view text,
 
 std::string toText(const DialInfo& dial, const DialValue& value,
                    const Setup* setup) {
+    if (!value.target.isAll() && setup) {
+        return toText(value.target, *setup) + ' ' +
+               (value.isSet() ? toText(dial, value) : std::string(defaultWord));
+    }
     if (!value.isSet()) return dial.unset;
     switch (dial.kind) {
         case DialKind::range:

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "kernel/overrides.h"
 #include "kernel/time.h"
 #include "kernel/words.h"
 
@@ -40,6 +41,8 @@ constexpr bool isOfServer(DialKind kind) {
 struct DialValue {
     std::int64_t low = 0;
     std::int64_t high = 0;
+    // For one link or server, an unset value removes the override.
+    DialTarget target = {};
 
     // Not set: what DialInfo::unset writes.
     static constexpr std::int64_t unset = INT64_MIN;
@@ -61,6 +64,8 @@ struct DialInfo {
     std::string unset = {};
     // It shapes the world that is built, so only the head can set it.
     bool headOnly = false;
+    // Where a range can be overridden; see Overrides.
+    DialTarget::Kind overridable = DialTarget::Kind::all;
 };
 
 // For an amount a choice is written with its kind: "count-window N",

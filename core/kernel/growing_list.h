@@ -8,7 +8,7 @@
 
 namespace lockstep {
 
-// A list that only grows, in blocks that stay where they are: a recording of
+// A list that grows in blocks that stay where they are: a recording of
 // millions of steps is never copied to make room for one more.
 template <class T>
 class GrowingList {
@@ -25,6 +25,10 @@ public:
         if (place == 0) addBlock();
         (*blocks_.back())[place] = value;
         ++size_;
+    }
+
+    void popBack() {
+        if (--size_ % blockSize == 0) blocks_.pop_back();
     }
 
     std::size_t memory() const { return blocks_.size() * sizeof(Block); }

@@ -8,7 +8,8 @@ const std::vector<DeclaredDial<NetworkDials>>& networkDials() {
     static const std::vector<DeclaredDial<NetworkDials>> table{
         Dial("latency", &NetworkDials::latency, {0, 60 * dialSecond},
              "How long a message takes to arrive, chosen at random for each "
-             "message."),
+             "message.")
+            .overridable(DialTarget::Kind::link),
         Dial("loss", &NetworkDials::loss, anyShare,
              "The percentage of messages that the network loses."),
         Dial("duplicate", &NetworkDials::duplicate, anyShare,

@@ -10,10 +10,16 @@
 // rest of what all topics do alike, and lists what a topic T has.
 namespace lockstep::simulate {
 
+void setOverride(Overrides& overrides, DialValue value);
+void sayOverride(const DialInfo& dial, DialValue value, Symbols& symbols,
+                 const Playing& playing);
+
 // Turns a dial, one of the network's or of the topic's own.
 template <class T>
 void turnDial(typename T::World& world, std::size_t index, DialValue value) {
-    if (index < networkDialCount) {
+    if (!value.target.isAll()) {
+        setOverride(world.cluster.overrides, value);
+    } else if (index < networkDialCount) {
         networkDials()[index].turn(world.cluster.dials, value);
     } else {
         T::setDial(world, index - networkDialCount, value);
@@ -56,6 +62,8 @@ void setDial(typename T::World& world, const Action& action,
         parseDial(dial, world.setup->symbols.text(text), why, &*world.setup);
     if (!value) return;
     turnDial<T>(world, action.n, *value);
+    if (!value->target.isAll())
+        return sayOverride(dial, *value, world.setup->symbols, playing);
     say(playing, network::dialTurned, "The “{dial}” setting is now {value}.",
         world.setup->symbols.intern(dial.name), text);
     if constexpr (requires { T::adjusted(world, playing); }) {

@@ -150,6 +150,7 @@ void Timeline::noteBreaks(Branch& branch) {
         branch.breaks.push_back({step_, violation.invariant,
                                  toText(violation.explanation, setup()),
                                  told(violation.explanation, setup()).what});
+        branch.breakEvents.push_back(violation.explanation);
         branch.firstBreaks.try_emplace(violation.invariant, step_);
     }
 }
@@ -258,10 +259,6 @@ int Timeline::openBranch(std::string name) {
     branches_.push_back(std::move(branch));
     branch_ = number;
     return number;
-}
-
-void Timeline::renameBranch(int branch, std::string name) {
-    branches_[at(branch)].info.name = std::move(name);
 }
 
 // --- Looking back -----------------------------------------------------------

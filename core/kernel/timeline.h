@@ -120,6 +120,25 @@ public:
     int openBranch(std::string name);
     void renameBranch(int branch, std::string name);
 
+    // Changes the text shown for a name at every step. An empty label restores
+    // the name.
+    void relabel(const std::string& name, const std::string& label);
+    // A position, and how much had been recorded at the time.
+    struct Savepoint {
+        int branch = 0;
+        Step step = 0;
+        Time time{};
+        Step tip = 0;
+        Time tipTime{};
+        std::size_t branchCount = 0;
+    };
+    Savepoint savepoint() const;
+    // Returns there, and deletes the branches opened since and the steps added
+    // to its branch. Requires that no earlier savepoint has been restored.
+    void rollBack(const Savepoint& savepoint);
+    // Increases whenever recorded steps are deleted or their text changes.
+    std::size_t revision() const { return revision_; }
+
     // The past and future of the current branch.
     Step stepCount() const override { return branches_[at(branch_)].info.tip; }
     Time timeAt(Step step) const override;
@@ -181,6 +200,7 @@ private:
         std::vector<Mark> flawMarks;
         std::vector<EraChange> eras;
         std::vector<Break> breaks;
+        Events breakEvents;  // one for each of `breaks`, to relabel it
         std::map<int, Step> firstBreaks;  // by invariant
         std::map<const EventKind*, std::vector<Step>> index;
         std::map<Step, std::vector<Note>> notes;
@@ -219,6 +239,7 @@ private:
     Step step_ = 0;
     int branch_ = 0;
     std::vector<Branch> branches_;
+    std::size_t revision_ = 0;
 
     // The steps replayed last, for eventsAt.
     struct Replay {

@@ -17,4 +17,22 @@ TopicInfo& TopicInfo::operator=(const TopicInfo& other) = default;
 TopicInfo& TopicInfo::operator=(TopicInfo&& other) noexcept = default;
 TopicInfo::~TopicInfo() = default;
 
+std::vector<DialValue> ownValues(const TopicInfo& topic, const AnyWorld& world,
+                                 std::size_t dial) {
+    const DialInfo& info = topic.dials[dial];
+    std::vector<DialValue> values;
+    for (const auto& [target, range] : world.overrides().entries()) {
+        if (target.kind == info.overridable)
+            values.push_back({range.low.count(), range.high.count(), target});
+    }
+    if (!isOfServer(info.kind)) return values;
+    for (std::uint16_t i = 0; i < world.serverCount(); ++i) {
+        const auto own = world.dialAt(dial, {i});
+        // The default is declared with an example server: "S1 0 ms".
+        if (own && !info.defaultText.ends_with(' ' + toText(info, {i, *own})))
+            values.push_back({i, *own});
+    }
+    return values;
+}
+
 }  // namespace lockstep

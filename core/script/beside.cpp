@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "kernel/override_text.h"
 #include "script/action_text.h"
 #include "script/states.h"
 
@@ -194,7 +195,10 @@ Scenario withFlaw(Scenario scenario, const std::string& flaw) {
 Scenario withDial(Scenario scenario, const std::string& dial,
                   const std::string& value) {
     for (Setting& setting : scenario.dials) {
-        if (setting.name != dial) continue;
+        // Overrides are appended, because the last line for a target wins.
+        if (setting.name != dial || !overrideTarget(value).empty() ||
+            !overrideTarget(setting.value).empty())
+            continue;
         setting.value = value;
         return scenario;
     }

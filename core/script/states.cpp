@@ -21,11 +21,22 @@ std::vector<Action> turnsTo(const Timeline& run, const Timeline& other) {
     std::vector<Action> turns;
     const auto& dials = run.topic().info().dials;
     for (std::uint32_t i = 0; i < dials.size(); ++i) {
+        const auto turnTo = [&](DialValue value, const Setup& setup) {
+            const Symbol text =
+                run.setup().symbols.intern(toText(dials[i], value, &setup));
+            turns.push_back({Verb::setDial, {}, {}, i, fieldOf(text)});
+        };
         const DialValue wanted = other.start().dial(i);
-        if (dials[i].headOnly || run.start().dial(i) == wanted) continue;
-        const Symbol text = run.setup().symbols.intern(
-            toText(dials[i], wanted, &other.setup()));
-        turns.push_back({Verb::setDial, {}, {}, i, fieldOf(text)});
+        if (!dials[i].headOnly && run.start().dial(i) != wanted)
+            turnTo(wanted, other.setup());
+        if (dials[i].overridable == DialTarget::Kind::all ||
+            run.start().overrides() == other.start().overrides())
+            continue;
+        const TopicInfo& topic = run.topic().info();
+        for (const DialValue& own : ownValues(topic, run.start(), i))
+            turnTo({DialValue::unset, 0, own.target}, run.setup());
+        for (const DialValue& own : ownValues(topic, other.start(), i))
+            turnTo(own, other.setup());
     }
     return turns;
 }

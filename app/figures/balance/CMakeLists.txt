@@ -5,7 +5,10 @@ add_library(lockstep_figures_balance STATIC
   field.cpp
   nodes.cpp
   requests.cpp
+  run_controls.cpp
   scene.cpp
+  set_up_state.cpp
+  set_up_table.cpp
   strips.cpp)
 target_link_libraries(lockstep_figures_balance
   PUBLIC lockstep_figures_tables PRIVATE lockstep_balance)

@@ -3,6 +3,7 @@
 // servers with their connections and requests.
 #include <algorithm>
 
+#include "figures/balance/editing.h"
 #include "figures/balance/scene.h"
 #include "figures/legend.h"
 #include "figures/packets.h"
@@ -60,16 +61,22 @@ void addGraph(Figure& figure, Scene scene, const Rect& area) {
     addTraffic(figure, scene);
 }
 
-Diagram diagram(const Moment& moment, const ViewState&) {
+Diagram diagram(const Moment& moment, const ViewState& view) {
     const Scene scene(moment);
+    const auto draw = [scene, controls = view.controls](Figure& figure, const Rect& area) {
+        addGraph(figure, scene, area);
+        if (controls) addRunControls(figure, scene, *controls);
+    };
     // Up to twelve servers always get rows.
     const auto rows = static_cast<double>(std::min<std::size_t>(scene.size(), 12));
-    Diagram result{"No requests have arrived yet.",
+    Diagram result{scene.after.open > 0 ? "The run starts with " +
+                                              text::count(scene.after.open, "open request") + '.'
+                                        : "No requests have arrived yet.",
                    "A load balancer in front of " + text::count(scene.size(), "server") +
                        ". Algorithm: " + policyName(scene.after.settings.policy) + '.',
                    {{"servers",
                      {{Dock::center, {372, std::max(270.0, minServerRow * rows)}, {712, 400}}},
-                     drawWith(addGraph, scene)}}};
+                     draw}}};
     if (auto lookup = lookupPanel(scene)) result.panels.push_back(std::move(*lookup));
     result.panels.push_back(picksPanel(scene));
     result.panels.push_back(totalsPanel(scene));
@@ -79,6 +86,15 @@ Diagram diagram(const Moment& moment, const ViewState&) {
                                  drawWith(addSpread, scene),
                                  PanelKind::optional});
     }
+    return result;
+}
+
+Diagram setUpDiagram(const Moment& moment, const ViewState& view) {
+    Diagram result = diagram(moment, {});
+    result.panels.resize(1);
+    result.panels[0].kind = PanelKind::optional;
+    result.panels[0].placements[0].preferred = {520, 320};
+    result.panels.push_back(setUpPanel(Scene(moment), view));
     return result;
 }
 
@@ -149,7 +165,11 @@ void addTo(FigureCatalog& catalog) {
                  .emblem = emblem,
                  .pace = 1,
                  .stateFacts = {"active.SERVER", "queue.SERVER", "current.SERVER", "weight.SERVER",
-                                "speed.SERVER", "health.SERVER", "state.SERVER", "requests"}});
+                                "speed.SERVER", "health.SERVER", "state.SERVER", "requests"},
+                 .editor = {.diagram = setUpDiagram,
+                            .hint = "Click any name or value in the table to change it.",
+                            .problems = findProblems,
+                            .capture = captureState}});
 }
 
 }  // namespace lockstep::figures::balance

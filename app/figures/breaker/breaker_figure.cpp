@@ -2,6 +2,7 @@
 // The circuit breaker's panels: the call graph, the state machine, and the recent calls.
 #include <algorithm>
 
+#include "figures/breaker/editing.h"
 #include "figures/breaker/scene.h"
 
 namespace lockstep::figures::breaker {
@@ -23,13 +24,39 @@ Phrase describe(const core::World& world) {
            revealing("state.BREAKER", ", " + std::to_string(open) + " of them open") + calls;
 }
 
-Diagram diagram(const Moment& moment, const ViewState&) {
+Diagram diagram(const Moment& moment, const ViewState& view) {
     const AnyWorld& before = moment.before ? *moment.before : *moment.after;
     const Scene scene{moment, before.as<core::World>(), moment.after->as<core::World>()};
-    return {"No calls have been made yet.",
-            describe(scene.after),
-            {graphPanel(scene), scene.throttles() ? throttlePanel(scene) : statesPanel(scene),
-             callsPanel(scene)}};
+    Panel graph = graphPanel(scene);
+    if (Controls* controls = view.controls) {
+        graph.draw = [draw = graph.draw, scene, controls](Figure& figure, const Rect& area) {
+            draw(figure, area);
+            addRunControls(figure, scene, *controls);
+        };
+    }
+    const bool isSetUp = !scene.after.setup->scenario.givens.empty();
+    return {
+        isSetUp ? "This is the starting state." : "No calls have been made yet.",
+        describe(scene.after),
+        {graph, scene.throttles() ? throttlePanel(scene) : statesPanel(scene), callsPanel(scene)}};
+}
+
+Diagram setUpDiagram(const Moment& moment, const ViewState& view) {
+    const auto& world = moment.after->as<core::World>();
+    const Scene scene{moment, world, world};
+    Panel graph = graphPanel(scene);
+    graph.kind = PanelKind::optional;
+    return {{}, describe(world), {graph, setUpPanel(scene, view)}};
+}
+
+TopicEditor breakerEditor() {
+    TopicEditor editor{setUpDiagram,
+                       "Choose the breaker's rules and state, then add its recent calls."};
+    editor.problems = findProblems;
+    editor.capture = captureState;
+    editor.target = reachTarget;
+    editor.addLabel = "Add a host";
+    return editor;
 }
 
 // The rates with their thresholds and the state behind them; what waits; and what comes of it for
@@ -75,7 +102,8 @@ void addTo(FigureCatalog& catalog) {
                  .charts = charts(),
                  .emblem = emblem,
                  .pace = 0.5,
-                 .stateFacts = {"state", "state.BREAKER", "dependency.HOST", "calls", "last"}});
+                 .stateFacts = {"state", "state.BREAKER", "dependency.HOST", "calls", "last"},
+                 .editor = breakerEditor()});
 }
 
 }  // namespace lockstep::figures::breaker

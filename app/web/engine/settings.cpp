@@ -18,7 +18,8 @@ Json stopJson(std::int64_t stop) { return stop == DialValue::unset ? unsetStop :
 
 }  // namespace
 
-Json settingJson(std::size_t dial, const session::SettingText& text, const Timeline& timeline, bool inGoal) {
+Json settingJson(std::size_t dial, const session::SettingText& text, const Timeline& timeline,
+                 bool inGoal) {
     const DialInfo& info = timeline.topic().info().dials[dial];
     const DialValue value = timeline.world().dial(dial);
     Json choices = Json::array();
@@ -58,9 +59,9 @@ void addSettingCommands(Screen& screen, Context& context, Stage& stage) {
         const std::size_t index = request.at("dial");
         const DialInfo& dial = stage.topic().dials.at(index);
         const std::int64_t stop = request.at("stop");
-        const DialValue value =
-            session::withHandleAt(dial, stage.timeline().world().dial(index),
-                                  request.at("handle") == 1, stop == unsetStop ? DialValue::unset : stop);
+        const DialValue value = session::withHandleAt(dial, stage.timeline().world().dial(index),
+                                                      request.at("handle") == 1,
+                                                      stop == unsetStop ? DialValue::unset : stop);
         context.tell(stage.sandbox.dragSetting(index, value));
     };
     screen.commands["releaseSlider"] = [&stage](const Json&) { stage.sandbox.endDrag(); };

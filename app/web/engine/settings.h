@@ -8,7 +8,8 @@
 namespace lockstep::web {
 
 // A goal leaves out the values of single servers, which the learner may have to find.
-Json settingJson(std::size_t dial, const session::SettingText& text, const Timeline& timeline, bool inGoal = false);
+Json settingJson(std::size_t dial, const session::SettingText& text, const Timeline& timeline,
+                 bool inGoal = false);
 
 // Adds the commands that change a setting, and a query for the error in the last typed value.
 void addSettingCommands(Screen& screen, Context& context, Stage& stage);

@@ -242,6 +242,7 @@ void LogModel::sync() {
     const Step count = timeline.stepCount();
     const bool hidesFlaws = session::hidesFlaws(session_.lesson().view());
     if (std::exchange(hidesFlaws_, hidesFlaws) != hidesFlaws) timeline_ = nullptr;
+    if (std::exchange(revision_, timeline.revision()) != timeline.revision()) timeline_ = nullptr;
     const bool sameRun = timeline_ == &timeline;
     if (!sameRun) {
         restartFrom(count > mostSteps ? count - mostSteps : 0);
@@ -283,6 +284,7 @@ bool LogModel::passes(const LogRow& row) const {
 void LogModel::readSlice() {
     if (!session_.hasRun() || timeline_ != &session_.timeline()) return;
     const Timeline& timeline = session_.timeline();
+    if (revision_ != timeline.revision()) return;
     const Step until = std::min(timeline.stepCount(), read_ + slice);
     if (read_ == until) return;
     std::vector<std::size_t> fresh;

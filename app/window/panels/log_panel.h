@@ -70,6 +70,7 @@ private:
     Step read_ = 0;  // steps read so far
     const Timeline* timeline_ = nullptr;
     int branch_ = 0;
+    std::size_t revision_ = 0;
     bool hidesFlaws_ = false;
     QTimer more_;
 };

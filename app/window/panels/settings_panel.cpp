@@ -115,10 +115,8 @@ void SettingsPanel::rebuild() {
     rowsFor(list_.serverCount)->addWidget(serversRow_);
     isServerCountMain_ = list_.serverCount == SettingGroup::main;
     for (const session::SettingRow& row : list_.rows) {
-        auto* editor = new DialEditor(look_, builtFor_->dials[row.dial], row.text,
+        auto* editor = new DialEditor(look_, session_.sandbox(), *builtFor_, row.dial, row.text,
                                       DialEditor::Layout::row, content_);
-        connect(editor, &DialEditor::turned, this,
-                [this, index = row.dial](DialValue value) { change(index, value); });
         connect(editor, &DialEditor::faulty, this, &SettingsPanel::showError);
         rowsFor(row.group)->addWidget(editor);
         editors_.push_back(editor);
@@ -155,7 +153,7 @@ void SettingsPanel::refresh() {
     if (!seed_->hasFocus()) seed_->setText(QString::number(scenario.seed));
     for (std::size_t i = 0; i < editors_.size(); ++i) {
         const session::SettingRow& row = list_.rows[i];
-        editors_[i]->show(timeline.world().dial(row.dial), timeline.setup());
+        editors_[i]->show(timeline);
         const bool isListed = row.group == SettingGroup::main || showsAdvanced;
         editors_[i]->setVisible(isListed && row.groupAt(timeline) != SettingGroup::hidden);
     }
@@ -166,10 +164,6 @@ DialEditor* SettingsPanel::editor(const QString& name) {
         if (editor->dial().name == name.toStdString()) return editor;
     }
     return nullptr;
-}
-
-void SettingsPanel::change(std::size_t index, DialValue value) {
-    showError(QString::fromStdString(session_.sandbox().changeSetting(index, value)));
 }
 
 // After an error, the editors go back to the values that are in effect.

@@ -42,7 +42,6 @@ private:
     void applyLook();
     void rebuild();
     void refresh() override;
-    void change(std::size_t index, DialValue value);
     void changeServers();
     void changeSeed();
     void setSeed(const QString& seed);

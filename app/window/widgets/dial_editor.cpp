@@ -2,14 +2,18 @@
 #include "window/widgets/dial_editor.h"
 
 #include <QAccessibleWidget>
+#include <QCoreApplication>
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QPainter>
 #include <QPushButton>
+#include <QTimer>
 #include <algorithm>
 #include <cmath>
 #include <utility>
 
+#include "session/own_settings.h"
+#include "session/sandbox_controller.h"
 #include "session/setting_scale.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/plain_text.h"
@@ -23,7 +27,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// In the unit that the dial is written in, which is also where its scale turns.
+// In the unit that the dial is written in.
 class AccessibleRange final : public QAccessibleWidget, public QAccessibleValueInterface {
 public:
     explicit AccessibleRange(RangeSlider* slider)
@@ -48,7 +52,8 @@ public:
 
 private:
     double inUnits(std::int64_t value) const {
-        return static_cast<double>(value) / session::unitOf(slider_.dial());
+        return static_cast<double>(std::max<std::int64_t>(value, 0)) /
+               session::unitOf(slider_.dial());
     }
 
     RangeSlider& slider_;
@@ -98,11 +103,14 @@ QWidget* makeStepper(const Look& look, QSpinBox* field, QWidget* parent) {
     return stepper;
 }
 
-DialEditor::DialEditor(const Look& look, const DialInfo& dial, session::SettingText text,
+DialEditor::DialEditor(const Look& look, session::SandboxController& sandbox,
+                       const TopicInfo& topic, std::size_t index, session::SettingText text,
                        Layout layout, QWidget* parent)
     : QWidget(parent),
       look_(look),
-      dial_(dial),
+      sandbox_(sandbox),
+      index_(index),
+      dial_(topic.dials[index]),
       labels_(std::move(text)),
       isRow_(layout == Layout::row) {
     QString usual = QString::fromStdString(dial_.defaultText);
@@ -111,7 +119,7 @@ DialEditor::DialEditor(const Look& look, const DialInfo& dial, session::SettingT
             usual = QString::fromStdString(labels_.choices[i].label);
     QString tip = tr("%1\nDefault: %2").arg(QString::fromStdString(labels_.tooltip), usual);
     if (isOfServer(dial_.kind))
-        tip += tr("\nThis is set per server. Enter a server name, then a value.");
+        tip += tr("\nThis is set per server. Use a server's menu, or enter its name and a value.");
     if (dial_.headOnly) tip += tr("\nChanging this setting restarts the run.");
     setToolTip(tip);
     columnIn(this);
@@ -122,15 +130,12 @@ DialEditor::DialEditor(const Look& look, const DialInfo& dial, session::SettingT
         buildStepper();
         return;
     }
-    switch (dial_.kind) {
-        case DialKind::choice: buildChoice(); break;
-        case DialKind::amount:
-        case DialKind::factor:
-        case DialKind::offset:
-        case DialKind::share:
-        case DialKind::option:
-        case DialKind::text: buildText(); break;
-        default: buildSlider();
+    if (dial_.kind == DialKind::choice) {
+        buildChoice();
+    } else if (session::hasSlider(dial_)) {
+        buildSlider();
+    } else {
+        buildText();
     }
 }
 
@@ -190,6 +195,8 @@ QHBoxLayout* DialEditor::buildText() {
     addToBox(row, {{label, 1}, text_});
     static_cast<QVBoxLayout*>(layout())->addLayout(row);
     connect(text_, &QLineEdit::editingFinished, this, &DialEditor::typed);
+    connect(text_, &QLineEdit::textEdited, this,
+            [this] { QCoreApplication::instance()->installEventFilter(this); });
     // The field is wide enough for both the default and the current value.
     const auto fit = [this] {
         const QFontMetrics metrics(look_.words(13));
@@ -217,40 +224,66 @@ void DialEditor::buildSlider() {
     } else {
         layout()->addWidget(slider_);
     }
-    connect(slider_, &RangeSlider::moved, this,
-            [this](DialValue value) { text_->setText(QString::fromStdString(written(value))); });
-    connect(slider_, &RangeSlider::chosen, this, &DialEditor::ask);
+    connect(slider_, &RangeSlider::moved, this, [this](DialValue value) {
+        Q_EMIT aboutToChange();
+        report(sandbox_.dragSetting(index_, value));
+    });
+    connect(slider_, &RangeSlider::released, this, [this] { sandbox_.endDrag(); });
 }
 
-std::string DialEditor::written(DialValue value) const { return toText(dial_, value, setup_); }
-
-void DialEditor::show(DialValue value, const Setup& setup) {
-    value_ = value;
-    setup_ = &setup;
+void DialEditor::show(const Timeline& timeline) {
+    const DialValue value = timeline.world().dial(index_);
+    valueText_ = QString::fromStdString(toText(dial_, value, &timeline.setup()));
     if (text_ && !(text_->hasFocus() && text_->isModified())) {
         // Setting the same text again would drop the selection and move the cursor.
-        const QString text = QString::fromStdString(written(value));
-        if (text != text_->text() || text_->isModified()) text_->setText(text);
+        if (valueText_ != text_->text() || text_->isModified()) text_->setText(valueText_);
     }
-    if (slider_ && value.isSet()) slider_->setValue(value);
-    if (stepper_ && stepper_->value() != value.low) stepper_->setValue(static_cast<int>(value.low));
+    if (slider_) slider_->setValue(value, session::sliderStops(timeline, index_));
+    if (stepper_ && stepper_->value() != value.low) {
+        const QSignalBlocker quiet(stepper_);
+        stepper_->setValue(static_cast<int>(value.low));
+    }
     if (choice_) choice_->setCurrentIndex(static_cast<int>(value.low));
     if (toggle_) toggle_->setChecked(value.low != 0);
+
+    // In a goal, a server's own value may be what the learner has to find.
+    const std::string own = isRow_ ? session::describeOwnValues(timeline, index_) : std::string();
+    if (!ownValues_) {
+        if (own.empty()) return;
+        ownValues_ = makeLabel({}, "small", this);
+        ownValues_->setTextFormat(Qt::PlainText);
+        layout()->addWidget(ownValues_);
+    }
+    ownValues_->setText(QString::fromStdString(own));
+    ownValues_->setVisible(!own.empty());
 }
 
 void DialEditor::typed() {
     if (!text_->isModified()) return;
-    text_->setModified(false);
-    const bool isText = dial_.kind == DialKind::text;
-    const QString text = isText ? text_->text() : withDecimalPoint(text_->text());
-    std::string why;
-    const auto value = parseDial(dial_, text.toStdString(), why, setup_);
-    if (value) {
-        ask(*value);
-        return;
-    }
-    text_->setText(QString::fromStdString(written(value_)));
-    Q_EMIT faulty(QString::fromStdString(why));
+    const std::string text = text_->text().trimmed().toStdString();
+    text_->setText(valueText_);
+    Q_EMIT aboutToChange();
+    const std::string error = sandbox_.typeSetting(index_, text);
+    isRejected_ = !error.empty();
+    QTimer::singleShot(0, this, [this] {
+        isRejected_ = false;
+        if (!text_->isModified()) QCoreApplication::instance()->removeEventFilter(this);
+    });
+    report(error);
+}
+
+// While the user types, a click elsewhere submits the value. If the value is rejected, so is the
+// click, which would otherwise run an action with the old setting.
+bool DialEditor::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() != QEvent::MouseButtonPress) return false;
+    const auto* widget = qobject_cast<QWidget*>(watched);
+    if (!widget || widget == text_ || widget->window() != window()) return false;
+    if (isVisible()) typed();
+    return std::exchange(isRejected_, false);
+}
+
+void DialEditor::report(const std::string& error) {
+    if (!error.empty()) Q_EMIT faulty(QString::fromStdString(error));
 }
 
 void DialEditor::type(const QString& text) {
@@ -261,8 +294,8 @@ void DialEditor::type(const QString& text) {
 }
 
 void DialEditor::ask(DialValue value) {
-    const bool isSame = stepper_ ? value.low == value_.low : value == value_;
-    if (!isSame) Q_EMIT turned(value);
+    Q_EMIT aboutToChange();
+    report(sandbox_.changeSetting(index_, value));
 }
 
 RangeSlider::RangeSlider(const Look& look, const DialInfo& dial, QWidget* parent)
@@ -279,40 +312,48 @@ RangeSlider::RangeSlider(const Look& look, const DialInfo& dial, QWidget* parent
 
 QSize RangeSlider::sizeHint() const { return {look_.pixels(120), look_.pixels(22)}; }
 
-void RangeSlider::setValue(DialValue value) {
-    if (dragging_ || value == value_) return;
+void RangeSlider::setValue(DialValue value, std::vector<std::int64_t> stops) {
+    if (dragging_ || (value == value_ && stops == stops_)) return;
     value_ = value;
+    stops_ = std::move(stops);
     update();
+}
+
+int RangeSlider::indexOf(std::int64_t value) const {
+    return static_cast<int>(std::lower_bound(stops_.begin(), stops_.end(), value) - stops_.begin());
+}
+
+std::int64_t RangeSlider::stopAt(long index) const {
+    return stops_[std::min(static_cast<std::size_t>(std::max(index, 0L)), stops_.size() - 1)];
 }
 
 double RangeSlider::placeOf(std::int64_t value) const {
     const double margin = look_.pixels(8);
-    return margin + session::sliderPosition(dial_, value) * (width() - 2 * margin);
+    return margin + (width() - 2 * margin) * indexOf(value) / std::max(1, indexOf(stops_.back()));
 }
 
-std::int64_t RangeSlider::valueAt(double place) const {
-    const double margin = look_.pixels(8);
-    return session::sliderValue(dial_, (place - margin) / (width() - 2 * margin));
+// A short slider has only a few pixels for each stop, so the pointer has to move farther than the
+// handle does.
+std::int64_t RangeSlider::valueAfter(double distance) const {
+    const double pitch = placeOf(stopAt(1)) - placeOf(stopAt(0));
+    const double minPitch = look_.pixels(5);
+    return stopAt(pressedStop_ + std::lround(distance / std::max(pitch, minPitch)));
 }
 
 void RangeSlider::moveHandle(std::int64_t value) {
-    value = std::clamp(value, dial_.least.low, dial_.most.low);
-    if (!hasTwo()) {
-        value_ = {value, value};
-    } else if (high_) {
-        value_.high = std::max(value, value_.low);
-    } else {
-        value_.low = std::min(value, value_.high);
-    }
+    const DialValue next = session::withHandleAt(dial_, value_, high_, value);
+    if (std::exchange(value_, next) == next) return;
     update();
-    Q_EMIT moved(value_);
-    QAccessibleValueChangeEvent event(this, static_cast<double>(moving()) / session::unitOf(dial_));
+    Q_EMIT moved(next);
+    const auto spoken = static_cast<double>(std::max<std::int64_t>(moving(), 0));
+    QAccessibleValueChangeEvent event(this, spoken / session::unitOf(dial_));
     QAccessible::updateAccessibility(&event);
 }
 
 void RangeSlider::choose(std::int64_t value) {
-    moveHandle(value);
-    Q_EMIT chosen(value_);
+    moveHandle(value == DialValue::unset ? value
+                                         : std::clamp(value, dial_.least.low, dial_.most.low));
+    Q_EMIT released();
 }
 
 void RangeSlider::paintEvent(QPaintEvent*) {
@@ -345,29 +386,35 @@ void RangeSlider::mousePressEvent(QMouseEvent* event) {
     const double toHigh = std::abs(x - placeOf(value_.high));
     high_ = toHigh < toLow || (toHigh == toLow && x > placeOf(value_.high));
     dragging_ = true;
-    moveHandle(valueAt(x));
+    pressedX_ = event->globalPosition().x();
+    // Grabbing a handle does not change its value. A press on the track does.
+    std::int64_t nearest = moving();
+    if (std::min(toLow, toHigh) > look_.pixels(7)) {
+        for (const std::int64_t stop : stops_)
+            if (std::abs(x - placeOf(stop)) < std::abs(x - placeOf(nearest))) nearest = stop;
+    }
+    pressedStop_ = indexOf(nearest);
+    moveHandle(nearest);
 }
 
 void RangeSlider::mouseMoveEvent(QMouseEvent* event) {
-    if (dragging_) moveHandle(valueAt(event->position().x()));
+    if (dragging_) moveHandle(valueAfter(event->globalPosition().x() - pressedX_));
 }
 
-void RangeSlider::mouseReleaseEvent(QMouseEvent*) {
-    if (!dragging_) return;
-    dragging_ = false;
-    Q_EMIT chosen(value_);
+void RangeSlider::mouseReleaseEvent(QMouseEvent*) { endDrag(); }
+
+void RangeSlider::hideEvent(QHideEvent*) { endDrag(); }
+
+void RangeSlider::endDrag() {
+    if (std::exchange(dragging_, false)) Q_EMIT released();
 }
 
 void RangeSlider::keyPressEvent(QKeyEvent* event) {
-    const std::int64_t now = moving();
-    const auto step =
-        std::max<std::int64_t>(dial_.kind == DialKind::number ? 1 : 100,
-                               session::roundSetting(dial_, static_cast<double>(now) / 10));
     switch (event->key()) {
         case Qt::Key_Left:
-        case Qt::Key_Down: moveHandle(now - step); break;
+        case Qt::Key_Down: return choose(stopAt(indexOf(moving()) - 1));
         case Qt::Key_Right:
-        case Qt::Key_Up: moveHandle(now + step); break;
+        case Qt::Key_Up: return choose(stopAt(indexOf(moving()) + 1));
         case Qt::Key_Space:
             if (!hasTwo()) return QWidget::keyPressEvent(event);
             high_ = !high_;
@@ -375,7 +422,6 @@ void RangeSlider::keyPressEvent(QKeyEvent* event) {
             return;
         default: return QWidget::keyPressEvent(event);
     }
-    Q_EMIT chosen(value_);
 }
 
 }  // namespace lockstep::window

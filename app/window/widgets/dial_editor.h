@@ -9,17 +9,22 @@
 #include <QSpinBox>
 #include <QWidget>
 #include <cstdint>
+#include <vector>
 
 #include "kernel/dial.h"
 #include "session/sandbox_settings.h"
 #include "window/look.h"
+
+namespace lockstep::session {
+class SandboxController;
+}
 
 namespace lockstep::window {
 
 class ChoiceBox;
 class ToggleSwitch;
 
-// A slider with one handle or two, on a scale that is finer near the small values.
+// A slider with one handle or two, over session::sliderStops().
 class RangeSlider final : public QWidget {
     Q_OBJECT
 
@@ -28,33 +33,40 @@ public:
 
     const DialInfo& dial() const { return dial_; }
     DialValue value() const { return value_; }
-    void setValue(DialValue value);
+    void setValue(DialValue value, std::vector<std::int64_t> stops);
     // What the handle stands at that the keys move.
     std::int64_t moving() const { return hasTwo() && high_ ? value_.high : value_.low; }
     void choose(std::int64_t value);
     QSize sizeHint() const override;
 
 Q_SIGNALS:
-    void moved(lockstep::DialValue value);   // while it is dragged
-    void chosen(lockstep::DialValue value);  // let go, or set by a key
+    void moved(lockstep::DialValue value);
+    void released();  // also after each key
 
 protected:
     void paintEvent(QPaintEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
     bool hasTwo() const { return dial_.kind == DialKind::range; }
+    int indexOf(std::int64_t value) const;
+    std::int64_t stopAt(long index) const;
+    void endDrag();
     double placeOf(std::int64_t value) const;
-    std::int64_t valueAt(double place) const;
+    std::int64_t valueAfter(double distance) const;
     void moveHandle(std::int64_t value);
 
     const Look& look_;
     const DialInfo& dial_;
     DialValue value_;
-    bool high_ = false;  // the handle that moves
+    std::vector<std::int64_t> stops_{0};
+    int pressedStop_ = 0;
+    double pressedX_ = 0;  // on the screen, because the layout can change during a drag
+    bool high_ = false;    // the handle that moves
     bool dragging_ = false;
 };
 
@@ -68,20 +80,22 @@ public:
     // In a single row, or with the slider below the label.
     enum class Layout { row, stacked };
 
-    // `dial` must outlive the editor.
-    DialEditor(const Look& look, const DialInfo& dial, session::SettingText text, Layout layout,
-               QWidget* parent);
+    // Edits the topic's setting with this index.
+    DialEditor(const Look& look, session::SandboxController& sandbox, const TopicInfo& topic,
+               std::size_t index, session::SettingText text, Layout layout, QWidget* parent);
 
     const DialInfo& dial() const { return dial_; }
-    // The setup must live until the next is shown.
-    void show(DialValue value, const Setup& setup);
+    void show(const Timeline& timeline);
     using QWidget::show;
     // Types a value as a user would; for tests.
     void type(const QString& text);
 
 Q_SIGNALS:
-    void turned(lockstep::DialValue value);
+    void aboutToChange();
     void faulty(const QString& why);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     QLabel* makeNameLabel();
@@ -89,16 +103,19 @@ private:
     void buildChoice();
     QHBoxLayout* buildText();
     void buildSlider();
-    std::string written(DialValue value) const;
+    void report(const std::string& error);
     void typed();
     void ask(DialValue value);
 
     const Look& look_;
+    session::SandboxController& sandbox_;
+    std::size_t index_;
     const DialInfo& dial_;
     session::SettingText labels_;
     bool isRow_ = false;
-    DialValue value_;
-    const Setup* setup_ = nullptr;
+    QString valueText_;
+    bool isRejected_ = false;  // while handling the event that submitted an invalid value
+    QLabel* ownValues_ = nullptr;
     QLineEdit* text_ = nullptr;
     RangeSlider* slider_ = nullptr;
     QSpinBox* stepper_ = nullptr;

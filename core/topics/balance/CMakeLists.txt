@@ -11,6 +11,7 @@ add_library(lockstep_balance STATIC
   pool.cpp
   rotating.cpp
   serve.cpp
+  start.cpp
   topic.cpp
   verbs.cpp)
 target_link_libraries(lockstep_balance

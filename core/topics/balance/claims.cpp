@@ -198,6 +198,8 @@ void watchPick(World& world, const Pool& pool, ServerId picked) {
     watchTurns(world, picked);
 }
 
+void startWatching(World& world) { world.ghosts.watching = atRest(world); }
+
 void stopWatching(World& world) { world.ghosts.watching = false; }
 
 }  // namespace lockstep::balance

@@ -16,5 +16,7 @@ void watchPick(World& world, const Pool& pool, ServerId picked);
 
 // Something interfered with the turns: weights, health or settings changed.
 void stopWatching(World& world);
+// Checks the shares from the start, unless the run starts within a cycle.
+void startWatching(World& world);
 
 }  // namespace lockstep::balance

@@ -3,6 +3,7 @@
 
 #include "balance/health.h"
 #include "balance/pool.h"
+#include "balance/start.h"
 #include "balance/topic.h"
 #include "requests/fraction.h"
 
@@ -39,11 +40,6 @@ Value picksValue(const World& world) {
     }
     text.resize(static_cast<std::size_t>(end - text.data()) - 1);
     return text;
-}
-
-const char* stateOf(const World& world, ServerId id) {
-    if (!world.up(id)) return "crashed";
-    return world.server(id).hangs ? "hangs" : "well";
 }
 
 // A server, and what it is compared with.
@@ -146,7 +142,7 @@ const std::vector<DeclaredFact<World, Seen>> factsOfServer{
      }},
     {"state.SERVER", word, "well hangs crashed", "SERVER's actual state.",
      [](const World& world, const Seen& seen) -> Value {
-         return stateOf(world, seen.id);
+         return conditionText(world, seen.id);
      }},
     {"fails.SERVER", number, "",
      "The number of failures counted toward marking SERVER down.",

@@ -381,6 +381,13 @@ Slot arriveRequest(World& world, Symbol key, std::uint32_t client,
     return noSlot;
 }
 
+void placeRequest(World& world, ServerId server) {
+    const Playing silent{nullptr, false, 0};
+    Request request = drawRequest(world, Symbol::none, 0, silent);
+    request.server = server;
+    open(world, request, {}, silent);
+}
+
 // [end-request]
 void endRequest(World& world, Slot slot, Ending ending,
                 const Playing& playing) {

@@ -12,6 +12,9 @@ namespace lockstep::balance {
 Slot arriveRequest(World& world, Symbol key, std::uint32_t client,
                    const Playing& playing);
 
+// Opens a request at a server without a pick, for the starting state.
+void placeRequest(World& world, ServerId server);
+
 // How an open request ends. To hang up says nothing of the server.
 enum class Ending : std::uint8_t { finish, fail, abandon, hangUp };
 void endRequest(World& world, Slot slot, Ending ending, const Playing& playing);

@@ -5,10 +5,10 @@
 #include "balance/events.h"
 #include "balance/health.h"
 #include "balance/serve.h"
+#include "balance/start.h"
 #include "base/message.h"
 #include "catalog/catalog.h"
 #include "kernel/adapter.h"
-#include "requests/number.h"
 #include "ring/schemes.h"
 
 namespace lockstep::balance {
@@ -203,30 +203,6 @@ const std::vector<DeclaredDial<World>> dials{
          "How many requests can wait at a server. Any more are dropped."),
 };
 
-// given a speed=5 state=down
-void readGiven(World& world, const Given& given, std::vector<Fault>& faults) {
-    Server& server = world.server(*world.setup->find(given.server));
-    for (const Setting& setting : given.settings) {
-        if (setting.name == "speed") {
-            server.speed = requests::numberIn(setting.value).value_or(0);
-            if (server.speed >= 1 && server.speed <= highestSpeed) continue;
-            faults.push_back(
-                {setting.valuePlace,
-                 text::message("speed must be a whole number from 1 to {max}",
-                               {{"max", highestSpeed}})});
-        } else if (setting.name == "state") {
-            server.down = setting.value == "down";
-            if (server.down || setting.value == "up") continue;
-            faults.push_back({setting.valuePlace, "state must be up or down"});
-        } else {
-            faults.push_back(
-                {setting.place, text::message("unknown option '{option}' for "
-                                              "given; use speed= or state=",
-                                              {{"option", setting.name}})});
-        }
-    }
-}
-
 // What a dial of the head cannot be, beside what the table of dials says.
 void checkDials(const World& world, std::vector<Fault>& faults) {
     for (const Setting& setting : world.setup->scenario.dials) {
@@ -236,14 +212,6 @@ void checkDials(const World& world, std::vector<Fault>& faults) {
             if (!why.empty()) faults.push_back({setting.valuePlace, why});
         }
     }
-}
-
-std::vector<GivenSpec> givens() {
-    return {
-        {"speed=5", "The server's speed, as a multiple of the default."},
-        {"state=down",
-         "Whether the server starts in the pool (up) or outside it (down)."},
-    };
 }
 
 std::vector<const char*> notes() {
@@ -276,7 +244,7 @@ Declaration<World> Topic::declare() {
     about.flaws = flaws();
     about.protocol = protocol;
     about.eventKinds = eventsIn(events);
-    about.givens = givens();
+    about.givens = givenSpecs();
     about.notes = notes();
     about.corrections = {{"0.4.0", "closed",
                           "a client with no think time waits 1 ms after an "
@@ -298,16 +266,12 @@ void Topic::start(World& world, std::vector<Fault>& faults) {
         server.effectiveWeight = named.weight;
         world.servers.push_back(server);
     }
-    for (const Given& given : scenario.givens)
-        readGiven(world, given, faults);
-    checkDials(world, faults);
-    world.ghosts.watching = !world.settings.slowStart;
-    for (std::uint16_t i = 0; i < world.servers.size(); ++i) {
-        if (!healthy(world, {i})) world.ghosts.watching = false;
-    }
-    if (!faults.empty()) return;
     // What the policies draw changes nothing of what comes.
     world.traffic = Random(world.cluster.random.state() ^ 0x7472616666696373);
+    applyGivens(world, faults);
+    checkDials(world, faults);
+    startWatching(world);
+    if (!faults.empty()) return;
     startArrivals(world);
     startChecks(world);
     startSweeps(world);

@@ -6,6 +6,7 @@ add_library(lockstep_breaker STATIC
   breaker.cpp
   calls.cpp
   facts.cpp
+  start.cpp
   throttle.cpp
   topic.cpp
   verbs.cpp

@@ -330,6 +330,23 @@ void startCall(World& world, std::uint32_t caller, ServerId host,
 }
 // [call]
 
+void placeCall(World& world, std::uint32_t caller, ServerId host) {
+    Guard& guard = world.guards[guardOf(world, caller, host)];
+    ++world.asked;
+    ++world.passed;
+    ++guard.ghosts.passed;
+    Call call = passedCall(world, caller, host);
+    if (guard.breaker.state == State::halfOpen) {
+        ++guard.breaker.probesLetThrough;
+        ++guard.ghosts.passedHalfOpen;
+    } else {
+        call.passedIn = 0;  // while the breaker was closed
+    }
+    draw(world, call);
+    world.calls.push_back(call);
+    callBare(world, caller, host, call.end);
+}
+
 void finish(World& world, CallNumber number, bool fails, bool abandoned,
             const Playing& playing) {
     const auto found =

@@ -33,4 +33,7 @@ std::uint32_t threadsWithoutBreaker(const World& world);
 Sentence aboutHost(const World& world, ServerId host, Sentence byDefault,
                    Sentence labeled, Sentence named);
 
+// Adds a call in progress without asking the breaker, for the starting state.
+void placeCall(World& world, std::uint32_t caller, ServerId host);
+
 }  // namespace lockstep::breaker

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "breaker/calls.h"
+#include "breaker/start.h"
 #include "breaker/topic.h"
 #include "requests/fraction.h"
 
@@ -33,11 +34,7 @@ Value windowOf(const World& world, const Guard& guard) {
     ListValue list;
     guard.breaker.window.visit(
         windowRules(guard.breaker, world.rules), world.cluster.now,
-        [&](const Outcome& outcome) {
-            list.add(outcome.slow     ? outcome.failed ? "slow-fail" : "slow"
-                     : outcome.failed ? "fail"
-                                      : "succeed");
-        });
+        [&](const Outcome& outcome) { list.add(outcomeText(outcome)); });
     return list.value();
 }
 

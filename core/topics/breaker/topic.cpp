@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "breaker/events.h"
+#include "breaker/start.h"
 #include "catalog/catalog.h"
 #include "explorer/explorer.h"
 #include "kernel/adapter.h"
@@ -360,6 +361,7 @@ Declaration<World> Topic::declare() {
     about.protocol = protocol();
     about.eventKinds = eventsIn(events);
     about.corrections = corrections;
+    about.givens = givenSpecs();
     about.notes = notes();
     return {about, verbs(), dials, facts(), claims, gauges()};
 }

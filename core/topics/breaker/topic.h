@@ -34,6 +34,7 @@ void startArrivals(World& world);
 struct Topic : DeclaredTopic<Topic, World> {
     static Declaration<World> declare();
     static void prepare(Scenario& scenario, std::vector<Fault>& faults);
+    static void start(World& world, std::vector<Fault>& faults);
     static void apply(World& world, const Action& action,
                       const Playing& playing);
     static std::uint32_t era(const World& world) {

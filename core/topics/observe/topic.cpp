@@ -43,6 +43,10 @@ DeclaredDial<World> ofService(const char* name, DialKind kind,
             [](World& world, DialValue value) {
                 Setting& setting = serviceOf(world, value).*Field;
                 setFromDial(setting, {value.high, value.high});
+            },
+            [](const World& world, ServerId id) -> std::optional<std::int64_t> {
+                if (id.index >= world.services.size()) return std::nullopt;
+                return shownOnDial(world.services[id.index].*Field).low;
             }};
 }
 

@@ -57,7 +57,7 @@ bool leaseHolds(const Server& node, Outbox& out) {
     const bool leases = out.dials.reads == Reads::lease && !out.timeless;
     if (!leases || node.transferred) return false;
     const Duration lease =
-        out.electionTimeout().low * usualRate / out.dials.driftBound;
+        out.minElectionTimeout() * usualRate / out.dials.driftBound;
     const auto heard = [&](const Progress& peer) {
         return peer.heardAt >= Time{} && out.since(peer.heardAt) < lease;
     };

@@ -101,7 +101,7 @@ void sayPreVoteGranted(const Server& node, const RequestVote& request,
 
 void sayElectionStarted(const Server& node, bool transfer, Outbox& out) {
     if (!out.narrating) return;
-    const DurationRange range = out.dials.electionTimeout;
+    const DurationRange range = out.timeoutSetting(node.id);
     const bool shouldVary = range.low != range.high;
     if (transfer) {
         out.say(events.electionStarted,

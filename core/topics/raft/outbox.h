@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <algorithm>
 #include <concepts>
 
 #include "kernel/outbox.h"
@@ -47,9 +48,21 @@ public:
                (!configuration.joint() || majority(configuration.old()));
     }
 
+    DurationRange timeoutSetting(ServerId server) const {
+        return world_.cluster.overrides.valueOr(DialTarget::server(server),
+                                                dials.electionTimeout);
+    }
+    // The shortest timeout of any server.
+    Duration minElectionTimeout() const {
+        Duration shortest = Duration::max();
+        for (const ServerId server : world_.cluster.servers())
+            shortest = std::min(shortest, timeoutSetting(server).low);
+        return shortest;
+    }
+
     // Randomized, so that split votes are rare and soon over (§5.2).
     DurationRange electionTimeout() const {
-        const DurationRange range = dials.electionTimeout;
+        const DurationRange range = timeoutSetting(self());
         if (has(Flaw::equalTimeouts)) return {range.low, range.low};
         return range;
     }

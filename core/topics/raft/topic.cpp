@@ -4,6 +4,7 @@
 #include "kernel/adapter.h"
 #include "raft/events.h"
 #include "raft/raft.h"
+#include "raft/reach.h"
 
 namespace lockstep::raft {
 namespace {
@@ -328,8 +329,10 @@ Declaration<World> Raft::declare() {
 void addTo(Catalog& catalog) {
     catalog.add(
         std::make_unique<TopicOf<Raft>>(),
-        explorer::of<Raft>(
-            {3, {{"timeout", 2}, {"request", 2}, {"crash", 1}}, trials()}));
+        explorer::of<Raft>({3,
+                            {{"timeout", 2}, {"request", 2}, {"crash", 1}},
+                            trials(),
+                            &planning::planner()}));
 }
 
 }  // namespace lockstep::raft

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Direct manipulation of the load balancer, during a run and in Set up.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "figures/balance/scene.h"
+#include "figures/editor.h"
+
+namespace lockstep::figures::balance {
+
+// For the clients, servers and requests that the figure has.
+void addRunControls(const Figure& figure, const Scene& scene, Controls& controls);
+// The values of core::conditionText().
+std::vector<FormField::Choice> conditionChoices();
+
+// A table with a column for each server. Its cells are {"given", SERVER, OPTION}.
+Panel setUpPanel(const Scene& scene, const ViewState& view);
+Edit givenEdit(const std::string& server, const char* option, const std::string& value,
+               std::string summary = {});
+// Where the rotation continues.
+ServerId nextInRotation(const core::World& world);
+
+std::vector<StateProblem> findProblems(const AnyWorld& state);
+void captureState(const AnyWorld& state, Scenario& scenario);
+
+}  // namespace lockstep::figures::balance

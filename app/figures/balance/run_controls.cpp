@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a click does while the load balancer runs.
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "balance/start.h"
+#include "figures/balance/editing.h"
+#include "figures/widgets.h"
+#include "kernel/words.h"
+
+namespace lockstep::figures::balance {
+namespace {
+
+struct ServerValues {
+    std::string name;
+    std::string label;
+    std::int64_t weight = 1;
+    std::int64_t speed = 1;
+    std::int64_t slowdown = 1;
+    const char* condition = "";
+    bool isInPool = true;
+};
+
+FormField weightField(std::int64_t weight) {
+    std::vector<std::int64_t> stops{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 15, 20, 30, 50, 100};
+    std::erase(stops, weight);
+    stops.insert(std::lower_bound(stops.begin(), stops.end(), weight), weight);
+    FormField field{"Weight", FormField::Kind::slider, std::to_string(weight)};
+    for (const std::int64_t stop : stops)
+        field.choices.push_back({std::to_string(stop), std::to_string(stop)});
+    return field;
+}
+
+// One slider covers both `slow` and `speed`. Its values are the fractions "SPEED/SLOWDOWN".
+FormField speedField(const ServerValues& server) {
+    using Ratio = std::pair<std::int64_t, std::int64_t>;
+    std::vector<Ratio> stops{{1, 20}, {1, 10}, {1, 5}, {1, 4}, {1, 3},  {1, 2}, {1, 1},
+                             {2, 1},  {3, 1},  {4, 1}, {5, 1}, {10, 1}, {20, 1}};
+    const auto rate = [](Ratio r) {
+        return static_cast<double>(r.first) / static_cast<double>(r.second);
+    };
+    const auto valueOf = [](Ratio r) {
+        return std::to_string(r.first) + '/' + std::to_string(r.second);
+    };
+    const Ratio now{server.speed, server.slowdown};
+    std::erase_if(stops, [&](Ratio r) { return rate(r) == rate(now); });
+    stops.insert(
+        std::find_if(stops.begin(), stops.end(), [&](Ratio r) { return rate(r) > rate(now); }),
+        now);
+    FormField field{"Speed", FormField::Kind::slider, valueOf(now)};
+    for (const Ratio& stop : stops)
+        field.choices.push_back({valueOf(stop), text::decimal(rate(stop), 3) + "×"});
+    return field;
+}
+
+Edit speedEdit(const std::string& server, const std::string& ratio) {
+    const std::size_t slash = ratio.find('/');
+    Edit edit{{"slow " + server + " x" + ratio.substr(slash + 1),
+               "speed " + server + ' ' + ratio.substr(0, slash)}};
+    // The caption describes the last action, so that is the one that matters.
+    if (ratio.starts_with("1/")) std::swap(edit.actions[0], edit.actions[1]);
+    return edit;
+}
+
+// Only a restart ends a hang.
+Edit conditionEdit(const std::string& server, const std::string& from, const std::string& to) {
+    Edit edit;
+    if (from == to) return edit;
+    if (from == "hangs" || to == "crashed") edit.actions.push_back("crash " + server);
+    if (from != "well" && to != "crashed") edit.actions.push_back("restart " + server);
+    if (to == "hangs") edit.actions.push_back("hang " + server);
+    return edit;
+}
+
+Form serverForm(const ServerValues& server) {
+    enum Field : std::size_t { weight, speed, health };
+    Form form{server.label,
+              {weightField(server.weight),
+               speedField(server),
+               {"Health", FormField::Kind::choice, server.condition, conditionChoices()},
+               {"In the pool", FormField::Kind::toggle, server.isInPool ? "on" : "off"}}};
+    form.style = Form::Style::live;
+    const auto condition = std::make_shared<std::string>(server.condition);
+    form.submit = [name = quotedWord(server.name), condition](const FormValues& values,
+                                                              std::size_t changed) {
+        const std::string& value = values[changed];
+        switch (changed) {
+            case weight: return Edit{{"weight " + name + ' ' + value}};
+            case speed: return speedEdit(name, value);
+            case health: return conditionEdit(name, std::exchange(*condition, value), value);
+            default: return Edit{{(value == "on" ? "up " : "down ") + name}};
+        }
+    };
+    return form;
+}
+
+Form requestMenu(const std::string& number) {
+    Form menu{"Request " + number};
+    menu.buttons = {editButton({{"finish " + number}, {}, "Finish"}),
+                    editButton({{"fail " + number}, {}, "Fail"}),
+                    editButton({{"abandon " + number}, {}, "Time out"})};
+    return menu;
+}
+
+}  // namespace
+
+std::vector<FormField::Choice> conditionChoices() {
+    return {{"well", "Healthy"}, {"hangs", "Hung"}, {"crashed", "Crashed"}};
+}
+
+void addRunControls(const Figure& figure, const Scene& scene, Controls& controls) {
+    controls["clients"] = {"Click to send a request.", Cursor::hand,
+                           [](Point) { return Response{Edit{{"request"}}}; }};
+    for (std::size_t i = 0; i < scene.size(); ++i) {
+        const ServerId id = serverAt(i);
+        const core::Server& server = scene.after.server(id);
+        const ServerValues values{scene.name(id),
+                                  scene.label(id),
+                                  server.weight,
+                                  server.speed,
+                                  scene.after.cluster.machine(id).slow,
+                                  core::conditionText(scene.after, id),
+                                  !server.down};
+        controls[{"server", values.name}] = {
+            "Click to change the weight, speed or health.", Cursor::hand,
+            [values](Point) { return showForm(serverForm(values)); }};
+    }
+    for (const Mark& mark : figure.marks) {
+        if (mark.id.kind() != "request" || !mark.id.number() || mark.flight) continue;
+        controls[mark.id] = {"Click to end this request.", Cursor::hand,
+                             [number = *mark.id.number()](Point) {
+                                 return showForm(requestMenu(std::to_string(number)));
+                             }};
+    }
+}
+
+}  // namespace lockstep::figures::balance

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gmock/gmock.h>
+
+#include "driver.h"
+#include "script/recording.h"
+
+namespace lockstep::testing {
+namespace {
+
+TEST(BalanceEditing, TheDiagramSendsRequestsAndChangesServers) {
+    Driver user("topic balance\nservers a b");
+    user.click("clients");
+    EXPECT_EQ(user.fact("active.a"), "1");
+    user.click("request/1");
+    user.press("Finish");
+    EXPECT_EQ(user.fact("finished"), "1");
+    user.click("server/b");
+    user.fill("Weight", "5");
+    user.fill("Speed", "0.25×");
+    EXPECT_EQ(user.fact("weight.b"), "5");
+    EXPECT_EQ(user.timeline().world().slowness({1}), 4);
+    for (const char* health : {"hangs", "well", "crashed", "hangs", "crashed", "well"}) {
+        user.fill("Health", health);
+        EXPECT_EQ(user.fact("state.b"), health);
+    }
+    user.diagram.closeForm();
+    user.click("add-node");
+    EXPECT_EQ(user.fact("weight.c"), "1");
+}
+
+TEST(BalanceEditing, LoadsAndTheRotationDecideTheNextPicks) {
+    Driver user("topic balance\nservers a b c\npolicy least-connections");
+    user.openSetUp();
+    ASSERT_EQ(user.type("given/a/active", "2"), "");
+    user.click("given/c/turn");
+    user.setUp.runFromHere();
+    ASSERT_EQ(user.run.act("burst 4"), "");
+    EXPECT_EQ(user.fact("picks"), "c b c b");
+    EXPECT_EQ(user.fact("broken"), "none");
+}
+
+TEST(BalanceEditing, ImpossibleStatesRunAndHaveAFix) {
+    for (const std::string lines : {"given a current=3", "given a active=2 condition=crashed",
+                                    "queue 1\ngiven a active=5", "given b turn=4"}) {
+        SCOPED_TRACE(lines);
+        Driver user("topic balance\nservers a b\nservice 5 ms\n" + lines + "\nburst 9\nrun 1 s");
+        user.openSetUp();
+        const auto problems = user.topic().editor.problems(user.timeline().world());
+        ASSERT_EQ(problems.size(), 1U);
+        EXPECT_TRUE(user.has(problems[0].items[0].key()));
+        user.diagram.respond({problems[0].fix});
+        EXPECT_EQ(user.setUp.view().problems, 0U);
+    }
+}
+
+TEST(BalanceEditing, ACapturedStateContinuesLikeTheRun) {
+    for (const std::string policy : {"round-robin", "weighted-round-robin", "least-connections",
+                                     "smooth-weighted-round-robin", "weighted-least-connections"}) {
+        Driver user("topic balance\nservers a:5 b:2 c d\npolicy " + policy +
+                    "\nburst 6\nfail 2\nweight c 3");
+        Scenario scenario = user.run.presentScenario();
+        user.topic().editor.capture(user.timeline().world(), scenario);
+        const Driver copy(script::writeHead(scenario) + "burst 12");
+        ASSERT_EQ(user.run.act("burst 12"), "");
+        EXPECT_THAT(user.fact("picks"), ::testing::EndsWith(copy.fact("picks"))) << policy;
+        EXPECT_EQ(copy.fact("broken"), "none") << policy;
+    }
+}
+
+}  // namespace
+}  // namespace lockstep::testing
