@@ -152,7 +152,9 @@ show_progress() {
 build() {
     local folder="$root/build/$1" log="$root/build/$1.build.log" preset=$1
     shift
-    if ! ninja -C "$folder" "$@" </dev/null 2>&1 | tee "$log" | show_progress "$preset" >&2; then
+    # Huge pages spare the compiler most of its page faults.
+    if ! GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1} ninja -C "$folder" "$@" </dev/null 2>&1 |
+        tee "$log" | show_progress "$preset" >&2; then
         sed -n '/^FAILED:/,$p; /error:/p; /^CMake Error/,/^$/p' "$log" | awk '!seen[$0]++' | head -n 80 >&2
         grep -qE '^FAILED:|error:' "$log" || tail -n 20 "$log" >&2
         fail "the build failed; see $log for the full output"

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The lesson editor's model: edits a lesson file and proposes questions. No Qt.
+lockstep_optimise(g)
 add_library(lockstep_authoring STATIC
   document.cpp document.h
   document_questions.cpp
