@@ -36,6 +36,7 @@ add_library(lockstep_cli STATIC
     nodes_command.cpp
     nodes_specs.cpp
     publish_command.cpp
+    reach_command.cpp
     run_command.cpp
     sources.cpp
     specs.cpp

@@ -8,6 +8,7 @@
 #include "cli/arguments.h"
 #include "cli/console.h"
 #include "cli/moments.h"
+#include "cli/reach_command.h"
 #include "cli/specs.h"
 #include "explorer/report.h"
 #include "platform/platform.h"
@@ -95,7 +96,7 @@ bool findTopic(const Arguments& arguments, const Catalog& catalog,
         return complainOf("explore", text::message("unknown topic {name}{hint}",
                                                    {{"name", script::shown(id)},
                                                     {"hint", script::didYouMean(id, ids, list)}}));
-    if (request.explorable) return true;
+    if (request.explorable || arguments.has("--reach")) return true;
     const bool sends = request.topic->info().network;
     return complainOf("explore",
                       text::message(sends ? "{topic} cannot be explored; use lockstep run instead"
@@ -166,6 +167,9 @@ bool readBounds(const Arguments& arguments, bool fromScript, explorer::Request& 
     }
     request.bounds.depth = static_cast<int>(depth);
     request.servers = static_cast<int>(servers);
+    if (arguments.has("--reach")) return true;
+    if (arguments.has("--seconds"))
+        return complainOf("explore", "--seconds applies only to --reach; use --states instead");
     return readManner(arguments, request.bounds);
 }
 
@@ -189,6 +193,31 @@ bool startAtTrial(const Catalog& catalog, std::optional<PlayedScript>& played,
     return true;
 }
 
+int exploreToState(const Arguments& arguments, explorer::Request request, const Catalog& catalog) {
+    constexpr std::uint64_t maxSeconds = 1'000'000;
+    for (const char* option :
+         {"--budget", "--invariant", "--depth-first", "--random", "--symmetry", "--threads"}) {
+        if (!arguments.has(option)) continue;
+        complainOf("explore", text::message("{option} cannot be used with --reach; remove {option}",
+                                            {{"option", option}}));
+        return unreadable;
+    }
+    reach::Limits limits;
+    if (!readNumber(arguments, "--seconds", maxSeconds, limits.seconds) ||
+        !readNumber(arguments, "--states", mostStates, limits.states) ||
+        !readNumber(arguments, "--depth", deepest, limits.steps) ||
+        !readNumber(arguments, "--memory", mostMegabytes, limits.megabytes) ||
+        !readNumber(arguments, "--seed", ~0ULL >> 1, limits.seed))
+        return unreadable;
+    // An empty line keeps added settings out of a transcript's last output block.
+    if (request.start) request.script += request.script.ends_with('\n') ? "\n" : "\n\n";
+    std::string error;
+    const std::string start = explorer::startingScript(request, error);
+    if (error.empty()) return searchForState(arguments, start, limits, catalog);
+    complainOf("explore", error);
+    return unreadable;
+}
+
 }  // namespace
 
 int explore(const Words& words) {
@@ -200,15 +229,17 @@ int explore(const Words& words) {
     if (!arguments->rest().empty()) {
         int status = unreadable;
         played = playScript(arguments->rest().front(), catalog, status);
-        if (!played) return status;
+        // With --reach, exit code 1 means that a search found no run.
+        if (!played) return arguments->has("--reach") ? unreadable : status;
         request.script = played->text;
         request.start = &played->timeline->world();
     }
     if (!findTopic(*arguments, catalog, played, request) || !readSettings(*arguments, request) ||
-        !readBounds(*arguments, played.has_value(), request) ||
-        !startAtTrial(catalog, played, request)) {
+        !readBounds(*arguments, played.has_value(), request)) {
         return unreadable;
     }
+    if (arguments->has("--reach")) return exploreToState(*arguments, request, catalog);
+    if (!startAtTrial(catalog, played, request)) return unreadable;
     const explorer::Report report = exploreWatched(request);
     Output output;
     output.write(report.output);

@@ -69,6 +69,11 @@ constexpr OptionSpec exploreOptions[] = {
                 "the search starts from a scenario chosen to expose the flaw",
      .choice = {Source::flaws},
      .repeats = true},
+    {.name = "--reach",
+     .value = "EXPRESSION",
+     .summary = "search for a run that ends with the expression true, instead of a violation",
+     .heading = "Reaching a state"},
+    {.name = "--seconds", .value = "N", .summary = "time limit for --reach (default: 20)"},
     {.name = "--budget",
      .value = "KIND=N,...",
      .summary =
@@ -80,7 +85,9 @@ constexpr OptionSpec exploreOptions[] = {
      .heading = "Search limits"},
     {.name = "--depth", .value = "N", .summary = "maximum number of actions in a run"},
     {.name = "--states", .value = "N", .summary = "maximum number of states to check"},
-    {.name = "--memory", .value = "MB", .summary = "memory limit (default: 1024)"},
+    {.name = "--memory",
+     .value = "MB",
+     .summary = "memory limit (default: 1024, or 256 with --reach)"},
     {.name = "--invariant",
      .value = "ID",
      .summary = "check only this invariant",
@@ -92,7 +99,7 @@ constexpr OptionSpec exploreOptions[] = {
     {.name = "--random",
      .value = "N",
      .summary = "take N random walks, which go deeper but cannot prove correctness"},
-    {.name = "--seed", .value = "N", .summary = "seed for the random walks"},
+    {.name = "--seed", .value = "N", .summary = "seed for the random walks or for --reach"},
     {.name = "--symmetry",
      .summary = "merge states that differ only in server names (symmetry reduction)"},
     {.name = "--threads",
@@ -103,6 +110,8 @@ constexpr OptionSpec exploreOptions[] = {
 constexpr Example exploreExamples[] = {
     {"lockstep explore --topic {topic} --flaw {flaw}",
      "find a run in which the flaw violates an invariant"},
+    {"lockstep explore run.lockstep --reach 'time >= 2 s'",
+     "continue a script until an expression holds"},
     {"lockstep explore run.lockstep --depth 3",
      "search up to three actions beyond the end of a script"},
 };
@@ -311,7 +320,10 @@ constexpr CommandSpec commands[] = {
      .description =
          "Model-checks a topic: tries every ordering of events within the budgets, starting from "
          "the topic's initial state or from the end of a script. If an ordering violates an "
-         "invariant, prints the counterexample as a script and exits with code 3.\n\nPress Ctrl+C "
+         "invariant, prints the counterexample as a script and exits with code 3.\n\n"
+         "With --reach, searches for a run that reaches a state, and prints it as a script. Exits "
+         "with code 1 if an invariant rules the state out or the search finds no run.\n\n"
+         "Press Ctrl+C "
          "to stop the search and print the results so far.",
      .rest = {"[SCRIPT]", 0, 1, "a script", script},
      .options = exploreOptions,

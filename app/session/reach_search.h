@@ -19,7 +19,7 @@ struct ReachAnswer {
     enum class Verdict : std::uint8_t { yes, no, notFound };
     Verdict verdict = Verdict::notFound;
     std::string title;
-    std::string explanation;  // the run's outline, the invariant, or the limits searched
+    std::string explanation;  // the run's length, the invariant, or the limits searched
     std::string script = {};  // of the run
 };
 

@@ -57,5 +57,5 @@ list(TRANSFORM LOCKSTEP_TOPICS PREPEND lockstep_
 add_library(lockstep_catalog STATIC catalog.h importer.h writer.h
   "${CMAKE_CURRENT_BINARY_DIR}/all_topics.cpp")
 target_link_libraries(lockstep_catalog
-  PUBLIC lockstep_embedded lockstep_explorer lockstep_kernel lockstep_options
+  PUBLIC lockstep_embedded lockstep_reach lockstep_kernel lockstep_options
   PRIVATE ${topicLibraries})

@@ -3,6 +3,8 @@
 
 find_package(Threads REQUIRED)
 
+add_subdirectory(reach)
+
 lockstep_optimise(2)
 add_library(lockstep_explorer STATIC
   bounds.cpp

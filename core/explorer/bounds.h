@@ -9,6 +9,10 @@
 
 #include "kernel/topic.h"
 
+namespace lockstep::reach {
+struct Planner;
+}
+
 namespace lockstep::explorer {
 
 inline constexpr std::uint64_t usualMemory = 1ULL << 30;
@@ -62,6 +66,7 @@ struct Habits {
     int servers = 3;
     std::vector<Budget> budgets;
     std::vector<Trial> trials{};
+    const reach::Planner* planner = nullptr;  // guides `explore --reach`
 };
 
 // The flaw's own trial; null if the habits will do.

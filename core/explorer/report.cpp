@@ -20,8 +20,9 @@ struct Start {
 };
 
 int serverCount(const Request& request) {
-    return request.servers != 0 ? request.servers
-                                : request.explorable->habits().servers;
+    if (request.servers != 0) return request.servers;
+    return request.explorable ? request.explorable->habits().servers
+                              : request.topic->info().usualServers;
 }
 
 // A head of one's own: topic, servers, dials and flaws.
@@ -162,6 +163,11 @@ std::vector<script::Exemption> exemptionsOf(const AnyWorld& world,
 }
 
 }  // namespace
+
+std::string startingScript(const Request& request, std::string& error) {
+    return request.start ? startOfScript(request, error).script
+                         : startOfTopic(request, error).script;
+}
 
 Report run(const Request& request, const Watch& watch) {
     Report report;

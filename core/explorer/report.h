@@ -37,6 +37,10 @@ struct Report {
     Result result;
 };
 
+// The script that leads to the request's starting state, unless `error` is set.
+// The request does not need an Explorable.
+std::string startingScript(const Request& request, std::string& error);
+
 Report run(const Request& request, const Watch& watch = {});
 
 }  // namespace lockstep::explorer

@@ -69,10 +69,7 @@ public:
     const std::string& text() const { return text_; }
     Place place() const { return place_; }
 
-private:
-    friend class ExpressionReader;
-    friend class ValueChecker;
-
+    // The syntax tree.
     enum class Kind : std::uint8_t {
         both,        // its parts, with and between them
         either,      // its parts, with or between them
@@ -93,12 +90,18 @@ private:
         Operand value;
         Operand innerValue;
     };
+    const Node& root() const { return nodes_[root_]; }
+    const Node& node(std::size_t index) const { return nodes_[index]; }
+    std::string factOf(std::size_t use, FactSource source) const;
+    std::string textOf(const Operand& operand, FactSource source) const;
+
+private:
+    friend class ExpressionReader;
+    friend class ValueChecker;
 
     bool holds(const Node& node, FactSource source) const;
     std::size_t counted(const Node& node, FactSource source) const;
     bool allSame(const Node& node, FactSource source) const;
-    std::string factOf(std::size_t use, FactSource source) const;
-    std::string textOf(const Operand& operand, FactSource source) const;
 
     std::vector<Node> nodes_;
     std::size_t root_ = 0;

@@ -13,6 +13,8 @@ add_library(lockstep_paxos STATIC
   paxos.cpp
   problems.cpp
   proposer.cpp
+  reach.cpp
+  reach_ballots.cpp
   start.cpp
   text.cpp
   topic.cpp
@@ -20,4 +22,11 @@ add_library(lockstep_paxos STATIC
   world.cpp)
 target_link_libraries(lockstep_paxos
   PUBLIC lockstep_kernel
-  PRIVATE lockstep_explorer)
+  PRIVATE lockstep_reach)
+
+# The planner is a separate unit, so that it does not affect inlining in the rules.
+set(planner reach.cpp reach_ballots.cpp)
+set_target_properties(lockstep_paxos PROPERTIES UNITY_BUILD_MODE GROUP)
+get_target_property(sources lockstep_paxos SOURCES)
+set_source_files_properties(${sources} PROPERTIES UNITY_GROUP rules)
+set_source_files_properties(${planner} PROPERTIES UNITY_GROUP planner)

@@ -4,6 +4,7 @@
 #include "kernel/adapter.h"
 #include "paxos/events.h"
 #include "paxos/paxos.h"
+#include "paxos/reach.h"
 
 namespace lockstep::paxos {
 namespace {
@@ -184,7 +185,8 @@ void addTo(Catalog& catalog) {
          "given A3 accepted=2.P2=y\ngiven P1 highest=2\n",
          "", "Starts with y chosen while A1 still holds the older value x."}};
     catalog.add(std::make_unique<TopicOf<Paxos>>(),
-                explorer::of<Paxos>({6, {{"propose", 2}}, trials}));
+                explorer::of<Paxos>(
+                    {6, {{"propose", 2}}, trials, &planning::planner()}));
 }
 
 }  // namespace lockstep::paxos

@@ -17,6 +17,10 @@ add_library(lockstep_raft STATIC
   problems.cpp
   quorum.cpp
   raft.cpp
+  reach.cpp
+  reach_replication.cpp
+  reach_schedule.cpp
+  reach_terms.cpp
   replication.cpp
   start.cpp
   state_machine.cpp
@@ -24,4 +28,11 @@ add_library(lockstep_raft STATIC
   votes.cpp)
 target_link_libraries(lockstep_raft
   PUBLIC lockstep_kernel
-  PRIVATE lockstep_explorer)
+  PRIVATE lockstep_reach)
+
+# The planner is a separate unit, so that it does not affect inlining in the rules.
+set(planner reach.cpp reach_replication.cpp reach_schedule.cpp reach_terms.cpp)
+set_target_properties(lockstep_raft PROPERTIES UNITY_BUILD_MODE GROUP)
+get_target_property(sources lockstep_raft SOURCES)
+set_source_files_properties(${sources} PROPERTIES UNITY_GROUP rules)
+set_source_files_properties(${planner} PROPERTIES UNITY_GROUP planner)
