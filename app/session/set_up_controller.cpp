@@ -15,7 +15,6 @@
 #include "session/timed_replay.h"
 
 namespace lockstep::session {
-namespace {
 
 // A topic's draft, which outlives Set up.
 struct DraftHistory {
@@ -29,6 +28,8 @@ struct DraftExample {
     std::string name;
     std::function<void(Scenario&)> change;
 };
+
+namespace {
 
 std::shared_ptr<Timeline> startDraft(const Run& run, const Scenario& header, std::string& error) {
     std::vector<Fault> errors;

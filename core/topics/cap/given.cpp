@@ -96,7 +96,9 @@ void storeGivenKey(const GivenState& state, const std::string& name,
         }
         Version version = versions[value];
         version.stamp.count = given.version.value_or(version.stamp.count);
-        world.at(id).copy.rows.push_back({key, {version}});
+        Row& row = world.at(id).copy.rows.emplace_back();
+        row.key = key;
+        row.versions.push_back(version);
         world.changes = 1;
     }
 }

@@ -270,14 +270,14 @@ private:
         RequiredWrites& writes = required_[view_.at(read).key];
         // If later reads must also see the value that this one returned, it
         // stands in for everything it overwrote.
-        const std::uint32_t base = view_.baseOf(read);
+        const std::uint32_t source = view_.baseOf(read);
         for (auto at = writes.begin(); at != writes.end();) {
             const bool isHidden = !view_.returns(read, at->second);
             if (isHidden && !view_.overwrite(at->second, read)) return false;
-            const bool isCovered = isHidden && isRequired_[base];
+            const bool isCovered = isHidden && isRequired_[source];
             at = isCovered ? writes.erase(at) : std::next(at);
         }
-        if (isRequired_[base]) require(base);
+        if (isRequired_[source]) require(source);
         return true;
     }
 

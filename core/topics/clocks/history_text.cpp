@@ -59,7 +59,7 @@ private:
     void fail(std::string_view message, std::string_view item = {}) {
         if (!error_)
             error_ = Fault{place_,
-                           text::message(message, {{"item", shown(item)},
+                           text::message(message, {{"item", lockstep::shown(item)},
                                                    {"max", maxGivenEvents}})};
     }
 

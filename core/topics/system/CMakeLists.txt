@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Clients with retries, a breaker, a balancer, a queue and shards, put together.
 
-lockstep_optimise(g)
 add_library(lockstep_system STATIC
   claims.cpp
   facts.cpp
