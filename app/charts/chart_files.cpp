@@ -73,7 +73,7 @@ QByteArray toSvg(const figures::Chart& chart, const theme::Theme& theme, const C
     QPainter painter(&generator);
     paint(painter, chart, theme, file, QRectF({}, sizeOf(file)));
     painter.end();
-    return QByteArray(bytes)
+    return bytes
         .replace("<title>?",
                  "<title>" + QString::fromStdString(chart.title).toHtmlEscaped().toUtf8())
         .replace("<desc>?", "<desc>" + descriptionOf(chart).toHtmlEscaped().toUtf8());

@@ -167,6 +167,15 @@ CalloutBox placeCallout(CalloutBox box, const Rect& area, const Shape& silhouett
     return box;
 }
 
+const Mark* partitionNear(const Figure& figure, Point point) {
+    const Mark* nearest = nullptr;
+    for (const Mark& mark : figure.marks) {
+        if (mark.id != ItemId("partition", mark.id.number().value_or(0))) continue;
+        if (!nearest || distanceTo(mark, point) < distanceTo(*nearest, point)) nearest = &mark;
+    }
+    return nearest;
+}
+
 }  // namespace
 
 const Mark* findItem(const Figure& figure, const std::string& item) {
@@ -176,10 +185,10 @@ const Mark* findItem(const Figure& figure, const std::string& item) {
     // The partition stands for the links that it cuts.
     const std::string link = item.starts_with("link/") ? item.substr(5) : item;
     for (auto dash = link.find('-'); dash != std::string::npos; dash = link.find('-', dash + 1)) {
-        if (findMark(figure, "server/" + link.substr(0, dash)) &&
-            findMark(figure, "server/" + link.substr(dash + 1)))
-            return findMark(figure, "partition/1");
-    }
+                const Mark* from = findMark(figure, "server/" + link.substr(0, dash));
+        const Mark* to = findMark(figure, "server/" + link.substr(dash + 1));
+        if (from && to) return partitionNear(figure, between(from->place, to->place, 0.5));
+}
     return nullptr;
 }
 
