@@ -88,6 +88,15 @@ TEST(RaftSetUp, DraggingTheBarCommitsAndAFixRepairs) {
     EXPECT_FALSE(user.has("problem"));
 }
 
+TEST(RaftSetUp, WarnsOfATermThatCouldBeWonAgain) {
+    Driver user("topic raft\nservers 3\ngiven S1 log=1,2\ngiven S2 log=1");
+    user.openSetUp();
+    EXPECT_TRUE(user.setUp.ask()) << "the logs themselves are possible";
+    user.click("problem/fix");
+    EXPECT_EQ(user.fact("S2.term"), "2");
+    EXPECT_FALSE(user.has("problem"));
+}
+
 TEST(RaftSetUp, APhonePagesThroughTheColumns) {
     Driver user("topic raft\ngiven S1 log=1,1,1,1,1,1,1,1,1,1,1,1", {385, 330});
     user.openSetUp();

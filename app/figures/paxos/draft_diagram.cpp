@@ -102,8 +102,11 @@ private:
                 for (const Point from : previous)
                     links.moveTo(from).lineTo(places.back());
                 const ItemId id{"node", who.name()};
-                addNode(figure_, id, nodeFor(who, places.back(), std::min(34.0, pitch / 2 - 4)),
-                        draft_.label(who));
+                const double radius = std::min(34.0, pitch / 2 - 4);
+                Mark& mark =
+                    addNode(figure_, id, nodeFor(who, places.back(), radius), draft_.label(who));
+                if (who.letter == protocol::Proposer::letter)
+                    mark.parts.front().shape = hexagon({}, 1.09 * radius);
                 (*view_.controls)[id] = {"Click to rename.", Cursor::hand,
                                          [rename = renaming(who)](Point) { return rename(); }};
             }
@@ -114,14 +117,23 @@ private:
             .add("lines", links, stroked(Ink::line, 1.2));
     }
 
+    EditGrid::Column slotColumn(protocol::Slot slot) const {
+        double half = 42;
+        for (const protocol::Acceptor& acceptor : world_.acceptors) {
+            const std::string value = draft_.text(acceptor.accepted[slot].value);
+            half = std::clamp(textWidth(value, size::small, Weight::semibold) + 10, half, 84.0);
+        }
+        return {text::message("SLOT {slot}", {{"slot", slot}}), 2 * half, 2 * half + 46};
+    }
+
     void layOutTable(const Rect& inside) {
         protocol::Slot last = lastSlot(world_);
         for (const protocol::Proposer& proposer : world_.proposers)
             last = std::max(last, proposer.known.tallies.last());
-        grid_ = {{{"PROMISED", 88, world_.dials.multi ? 100.0 : 140.0, true}}, draftRows(world_)};
-        if (!world_.dials.multi) grid_.columns.push_back({"ACCEPTED BALLOT AND VALUE", 170, 300});
+        grid_ = {{{"PROMISED", 88, world_.dials.multi ? 110.0 : 170.0, true}}, draftRows(world_)};
+        if (!world_.dials.multi) grid_.columns.push_back({"ACCEPTED BALLOT AND VALUE", 170, 360});
         for (protocol::Slot slot = 1; world_.dials.multi && slot <= std::max(3U, last + 1); ++slot)
-            grid_.columns.push_back({text::message("SLOT {slot}", {{"slot", slot}}), 84, 130});
+            grid_.columns.push_back(slotColumn(slot));
         for (const Tier& tier : tiers_) {
             for (std::uint16_t i = 0; i < tier.count; ++i) {
                 const double width =
@@ -205,7 +217,7 @@ private:
         const protocol::Vote& vote = world_.acceptors[who.number].accepted[slot];
         const Ink ink = inkOf(world_, vote.ballot);
         const auto frame = vote.none() ? Widget::Frame::dashed : Widget::Frame::solid;
-        rect.width = rect.width / 2 - 1;
+        rect.width = rect.width / 2 - 1.5;
         addText({{"ballot", who.name(), slot},
                  rect,
                  cellName("{name}'s accepted ballot", who, slot),
@@ -217,7 +229,7 @@ private:
                  },
                  draft_.suggestedBallots(vote.ballot)},
                 "ballot");
-        rect.x += rect.width + 2;
+        rect.x += rect.width + 3;
         addText({{"value", who.name(), slot},
                  rect,
                  cellName("{name}'s accepted value", who, slot),

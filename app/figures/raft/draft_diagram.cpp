@@ -183,7 +183,10 @@ private:
                                : "Each cell is a term. Drag the bar to set the commit index. Click "
                                  "a name to copy a log.";
         const Rect inside = widgets_.card({"logs-card"}, area, "LOGS", hint);
-        EditGrid grid = gridFor(logColumns(draft_), fields, inside.width);
+        // Empty columns fill the width that the other fields leave.
+        const double spare = inside.width - gridFor({}, fields, inside.width).minimumSize().width;
+        const auto fewest = static_cast<protocol::Index>(std::max(3.0, spare / 48));
+        EditGrid grid = gridFor(logColumns(draft_, fewest), fields, inside.width);
         grid.corner = "index";
         widgets_.gridWithProblem({"logs"}, grid, inside, firstColumn_);
         // Tab runs through all logs first, and then down each of the other columns.
@@ -218,8 +221,12 @@ private:
     void addFields(const EditGrid& grid, const ServerFields& fields) {
         std::size_t column = grid.columns.size() - fields.size();
         for (const ServerField field : fields) {
-            for (const protocol::Server& server : world_.servers)
-                addField(field, server, grid.cell(server.id.index, column));
+            for (const protocol::Server& server : world_.servers) {
+                // Lower than the entries, so that they do not look like part of the log.
+                const Rect cell = grid.cell(server.id.index, column);
+                addField(field, server,
+                         around(cell.center(), {cell.width, std::min(cell.height, 27.0)}));
+            }
             ++column;
         }
     }
@@ -304,7 +311,7 @@ Diagram setUpDiagram(const Moment& moment, const ViewState& view) {
     const Draft draft(*moment.after);
     const protocol::World& world = draft.world();
     const double table = Widgets::cardHeight(world.servers.size());
-    const bool isValid = findProblems(world, unknownsAtStart(world)).empty();
+    const bool isValid = stateProblems(*moment.after).empty();
     const Placement placement{
         Dock::center, {340, table + (isValid ? 0 : Widgets::problemHeight)}, {1080, 450}};
     const auto draw = [draft, view](Figure& figure, const Rect& area) {

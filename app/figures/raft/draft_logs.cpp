@@ -63,9 +63,9 @@ struct LogCell {
         Form form = numberForm(name(), input);
         if (const protocol::Index last = log().lastIndex(); index < last)
             form.buttons.push_back(
-                editButton(draft.deleteEntries(id, index, last, "Delete to the end")));
+                editButton(draft.deleteEntries(id, index, last, "Delete to the end"), true));
         form.buttons.push_back(
-            {"Command…", [cell = *this] { return showForm(cell.commandForm()); }});
+            {"Command…", [cell = *this] { return showForm(cell.commandForm()); }, {}, true});
         return form;
     }
 };
@@ -130,8 +130,7 @@ void addCommitBar(Figure& figure, Controls& controls, const Draft& draft, Server
 
 }  // namespace
 
-std::vector<EditGrid::Column> logColumns(const Draft& draft) {
-    constexpr protocol::Index fewest = 7;
+std::vector<EditGrid::Column> logColumns(const Draft& draft, protocol::Index fewest) {
     constexpr protocol::Index most = 10'000;
     const protocol::Index first = firstEditedIndex(draft);
     protocol::Index last = first + fewest - 1;
@@ -139,7 +138,8 @@ std::vector<EditGrid::Column> logColumns(const Draft& draft) {
         last = std::max(last, server.log.lastIndex() + 1);
     std::vector<EditGrid::Column> columns;
     for (protocol::Index index = first; index <= std::min(last, first + most); ++index) {
-        EditGrid::Column column{std::to_string(index), 20};
+        // Short logs leave room for a finger.
+        EditGrid::Column column{std::to_string(index), last - first < 9 ? 28.0 : 20.0};
         column.minWidth = std::max(column.minWidth, textWidth(column.heading, size::small) + 2);
         for (const protocol::Server& server : draft.world().servers) {
             if (!server.log.stores(index)) continue;
@@ -175,6 +175,9 @@ void addEditableLog(Figure& figure, Controls& controls, const Draft& draft, Serv
             addLogCell(figure, controls, {draft, id, first + column}, rect);
     }
     if (!snapshot.isEmpty()) {
+        constexpr double foldHeight = 5;  // drawn above the block
+        snapshot.y += foldHeight;
+        snapshot.height -= foldHeight;
         addSnapshotBlock(addMark(figure, {"entry", draft.name(id), log.snapshotIndex()},
                                  Role::decoration, Layer::table),
                          {log.snapshotTerm(), log.snapshotIndex()}, snapshot);

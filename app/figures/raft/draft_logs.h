@@ -7,8 +7,8 @@
 
 namespace lockstep::figures::raft {
 
-// A column for each index, with some to spare.
-std::vector<EditGrid::Column> logColumns(const Draft& draft);
+// A column for each index, and one for the next entry.
+std::vector<EditGrid::Column> logColumns(const Draft& draft, protocol::Index fewest);
 // Draws a server's entries and commit bar into the grid's first `columns` columns.
 void addEditableLog(Figure& figure, Controls& controls, const Draft& draft, ServerId id,
                     const EditGrid& grid, std::size_t columns);
