@@ -20,16 +20,18 @@ constexpr std::size_t maxUndoSteps = 40;
 
 // Removes the settings of servers and links that `timeline` has but `scenario` does not.
 void dropOrphanedSettings(Scenario& scenario, const Timeline& timeline) {
-    const auto namesServerOf = [&](const Setting& setting, const Setup& setup) {
+    const auto namesServerOf = [&](const Setting& setting, const AnyWorld& world) {
         for (const DialInfo& dial : timeline.topic().info().dials) {
             if (dial.name != setting.name) continue;
             std::string error;
-            const auto value = parseDial(dial, setting.value, error, &setup);
-            return value && (isOfServer(dial.kind) || !value->target.isAll());
+            const auto value = parseDial(dial, setting.value, error, &world.setup());
+            if (!value || (value->target.isAll() && !isOfServer(dial.kind))) return false;
+            const std::int64_t last = value->target.isAll() ? value->low : value->target.b.index;
+            return std::cmp_less(last, world.serverCount());
         }
         return false;
     };
-    const auto isOwn = [&](const Setting& one) { return namesServerOf(one, timeline.setup()); };
+    const auto isOwn = [&](const Setting& one) { return namesServerOf(one, timeline.world()); };
     // Some topics name their servers only when they start.
     Scenario shared = scenario;
     if (std::erase_if(shared.dials, isOwn) == 0) return;
@@ -37,7 +39,7 @@ void dropOrphanedSettings(Scenario& scenario, const Timeline& timeline) {
     const auto world = timeline.topic().start(std::move(shared), errors);
     if (!world) return;
     std::erase_if(scenario.dials, [&](const Setting& setting) {
-        return isOwn(setting) && !namesServerOf(setting, world->setup());
+        return isOwn(setting) && !namesServerOf(setting, *world);
     });
 }
 

@@ -155,6 +155,12 @@ std::string SandboxController::typeSetting(std::size_t dial, std::string typed) 
         for (const char* unit : {"", isInSeconds ? " s" : " ms"})
             if (!value) value = parseDial(info, typed + unit, ignored, &timeline.setup());
     }
+    if (!value && info.kind == DialKind::amount) {
+        // A number alone keeps the rule, as in "count-window 10".
+        const std::string now = toText(info, timeline.world().dial(dial));
+        std::string ignored;
+        value = parseDial(info, now.substr(0, now.find(' ') + 1) + typed, ignored);
+    }
     return value ? changeSetting(dial, *value) : error;
 }
 

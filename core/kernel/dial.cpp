@@ -208,19 +208,23 @@ std::string formOfServer(const DialInfo& dial) {
                          {{"value", value}, {"example", dial.defaultText}});
 }
 
+std::string exampleOr(const DialInfo& dial, const char* fallback) {
+    return dial.defaultText == dial.unset ? fallback : dial.defaultText;
+}
+
 std::string rightForm(const DialInfo& dial) {
     switch (dial.kind) {
         case DialKind::range:
             return text::message(
                 "a range of durations such as {example}, between {min} and "
                 "{max}",
-                {{"example", dial.defaultText},
+                {{"example", exampleOr(dial, "10..20 ms")},
                  {"min", toText(Duration(dial.least.low))},
                  {"max", toText(Duration(dial.most.low))}});
         case DialKind::duration:
             return text::message(
                 "a duration such as {example}, between {min} and {max}",
-                {{"example", dial.defaultText},
+                {{"example", exampleOr(dial, "2 s")},
                  {"min", toText(Duration(dial.least.low))},
                  {"max", toText(Duration(dial.most.low))}});
         case DialKind::percent:

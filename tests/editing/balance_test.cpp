@@ -67,5 +67,27 @@ TEST(BalanceEditing, ACapturedStateContinuesLikeTheRun) {
     }
 }
 
+TEST(BalanceEditing, TheSearchReachesADrawnState) {
+    Driver user("topic balance\npolicy least-connections\ngiven S1 active=4\ngiven S3 active=1");
+    user.openSetUp();
+    const auto question = user.setUp.ask();
+    ASSERT_TRUE(question);
+    const auto answer = session::answerReach(*question, user.run.catalog(),
+                                             [](const std::string&) { return true; });
+    ASSERT_EQ(answer.verdict, session::ReachAnswer::Verdict::yes) << answer.explanation;
+    EXPECT_EQ(Driver(answer.script).fact("active.S1"), "4");
+}
+
+TEST(BalanceEditing, APhoneShowsOnlyTheTableAndPagesIt) {
+    Driver user("topic balance\nservers 5", {385, 330});
+    user.view.minScale = 1;
+    user.openSetUp();
+    EXPECT_FALSE(user.has("clients"));
+    user.click("servers-table/later");
+    user.click("given/S5/name");
+    user.press("Remove");
+    EXPECT_EQ(user.timeline().world().serverCount(), 4U);
+}
+
 }  // namespace
 }  // namespace lockstep::testing

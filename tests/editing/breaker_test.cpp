@@ -82,5 +82,19 @@ TEST(BreakerEditing, NoReachableStateIsCalledImpossible) {
     }
 }
 
+TEST(BreakerEditing, TheSearchReachesADrawnState) {
+    Driver user(
+        "topic breaker\ntrip count-window 8\ngiven dependency state=open "
+        "window=succeed,slow,succeed,fail,succeed,fail,fail,fail");
+    user.openSetUp();
+    const auto question = user.setUp.ask();
+    ASSERT_TRUE(question);
+    const auto answer = session::answerReach(*question, user.run.catalog(),
+                                             [](const std::string&) { return true; });
+    ASSERT_EQ(answer.verdict, session::ReachAnswer::Verdict::yes) << answer.explanation;
+    EXPECT_EQ(Driver(answer.script).fact("window"),
+              "succeed slow succeed fail succeed fail fail fail");
+}
+
 }  // namespace
 }  // namespace lockstep::testing

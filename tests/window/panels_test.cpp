@@ -349,6 +349,20 @@ TEST_F(Panels, EveryControlHasANameForThoseWhoDoNotSee) {
     }
 }
 
+TEST_F(Panels, ARejectedSettingCancelsTheClickThatSubmittedIt) {
+    workspace().toggleAdvancedSettings();
+    auto* field = workspace().settings().editor(u"loss"_s)->findChild<QLineEdit*>();
+    QPushButton* button = workspace().settings().advancedButton();
+    ASSERT_TRUE(button->isChecked());
+    field->setFocus();
+    QTest::keyClicks(field, u"soon"_s);
+    QTest::mouseClick(button, Qt::LeftButton);
+    EXPECT_TRUE(button->isChecked());
+    EXPECT_EQ(field->text(), u"0 %"_s);
+    QTest::mouseClick(button, Qt::LeftButton);
+    EXPECT_FALSE(button->isChecked());
+}
+
 TEST_F(Panels, ADialTakesADecimalComma) {
     window::DialEditor* loss = workspace().settings().editor(u"loss"_s);
     loss->type(u"2,5 %"_s);

@@ -169,7 +169,8 @@ void addTo(FigureCatalog& catalog) {
                  .editor = {.diagram = setUpDiagram,
                             .hint = "Click any name or value in the table to change it.",
                             .problems = findProblems,
-                            .capture = captureState}});
+                            .capture = captureState,
+                            .target = reachTarget}});
 }
 
 }  // namespace lockstep::figures::balance

@@ -24,5 +24,6 @@ ServerId nextInRotation(const core::World& world);
 
 std::vector<StateProblem> findProblems(const AnyWorld& state);
 void captureState(const AnyWorld& state, Scenario& scenario);
+ReachTarget reachTarget(const AnyWorld& state);
 
 }  // namespace lockstep::figures::balance

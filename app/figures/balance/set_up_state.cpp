@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Checks a starting state, and writes a state as `given` lines.
+// Checks a starting state, and writes a state as `given` lines or as a condition.
 #include <algorithm>
 #include <utility>
 
@@ -122,6 +122,35 @@ void captureState(const AnyWorld& state, Scenario& scenario) {
         }
         if (!given.settings.empty()) scenario.givens.push_back(std::move(given));
     }
+}
+
+ReachTarget reachTarget(const AnyWorld& state) {
+    const auto& world = state.as<core::World>();
+    ReachTarget target;
+    target.start = world.setup->scenario;
+    // Speeds describe the servers, not something that a run has to bring about.
+    for (Given& given : target.start.givens) {
+        std::erase_if(given.settings, [](const Setting& option) {
+            return option.name != "speed" && option.name != "slow";
+        });
+    }
+    std::erase_if(target.start.givens, [](const Given& given) { return given.settings.empty(); });
+    const bool hasScores = std::any_of(world.servers.begin(), world.servers.end(),
+                                       [](const core::Server& s) { return s.currentWeight != 0; });
+    std::vector<std::string> conditions;
+    for (std::size_t i = 0; i < world.servers.size(); ++i) {
+        const ServerId id = serverAt(i);
+        const auto require = [&](const char* fact, const std::string& value) {
+            conditions.push_back(fact + quotedPart(world.setup->name(id)) + " = " + value);
+        };
+        require("weight.", std::to_string(world.server(id).weight));
+        require("active.", std::to_string(world.server(id).conns));
+        require("health.", core::healthText(world, id));
+        require("state.", core::conditionText(world, id));
+        if (hasScores) require("current.", std::to_string(world.server(id).currentWeight));
+    }
+    target.expression = text::join(conditions, " and ");
+    return target;
 }
 
 }  // namespace lockstep::figures::balance

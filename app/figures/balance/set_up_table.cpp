@@ -52,10 +52,14 @@ struct SetUpRow {
     bool isShown = true;
 };
 
+// A phone has no room for the graph, so the name also offers to remove its server.
 void addNameCell(SetUpCell& cell) {
-    cell.widgets.editableName(
-        cell.widget, cell.world.setup->label(cell.id),
-        [form = showForm(renameForm(cell.world.setup->scenario, cell.name()))] { return form; });
+    Form form = renameForm(cell.world.setup->scenario, cell.name());
+    const auto remove = [name = cell.name()](Scenario& scenario) { removeNode(scenario, name); };
+    if (cell.world.servers.size() > 1)
+        form.buttons.push_back(editButton({{}, remove, "Remove"}, true));
+    const auto respond = [response = showForm(std::move(form))] { return response; };
+    cell.widgets.editableName(cell.widget, cell.world.setup->label(cell.id), respond);
 }
 
 void addWeightCell(SetUpCell& cell) {
@@ -183,7 +187,7 @@ void addSetUpTable(Figure& figure, const core::World& world, const ViewState& vi
     inside.y += 6;
     inside.height -= setUpFooterHeight + 6;
     EditGrid grid{{}, rows.size() - 1, setUpLabelWidth};
-    grid.columns.assign(world.servers.size(), {{}, 80, 104});
+    grid.columns.assign(world.servers.size(), {{}, 80, 88});
     widgets.grid("servers-table", grid, inside, view.firstColumn);
     for (std::size_t row = 0; row < rows.size(); ++row) {
         const SetUpRow& spec = rows[row];
@@ -222,7 +226,7 @@ Panel setUpPanel(const Scene& scene, const ViewState& view) {
     const auto columns = static_cast<double>(std::clamp<std::size_t>(scene.size(), 3, 6));
     const double frame = Widgets::cardPadding.height + setUpFooterHeight + 6;
     const Size minimum{360, frame + rows * EditGrid::minRowPitch};
-    const Size preferred{setUpLabelWidth + 16 + 94 * columns, frame + rows * 36};
+    const Size preferred{setUpLabelWidth + 16 + 96 * columns, frame + rows * 36};
     return {"set-up",
             {{Dock::right, minimum, preferred}, {Dock::bottom, minimum, preferred}},
             [world, view](Figure& figure, const Rect& area) {

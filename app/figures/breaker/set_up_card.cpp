@@ -14,7 +14,7 @@ namespace {
 constexpr std::size_t setUpColumns = 3;
 constexpr double setUpMinPitch = 43;
 constexpr double setUpCallsHeight = 84;  // a heading, one row of calls, and the buttons
-constexpr double outcomePitch = 32;
+constexpr double outcomePitch = 35;
 
 struct OutcomeChoice {
     const char* label;
@@ -102,7 +102,7 @@ private:
         const double y = inside_.y + pitch_ * static_cast<double>(fields_ / setUpColumns);
         const Rect rect = columnAt(fields_ % setUpColumns, y + 16, 0.55 * pitch_);
         addMuted(addMark(figure_, {"field", fields_++}, Role::decoration, Layer::table), "label",
-                 label, {rect.x, y + 7}, Anchor::start);
+                 label, {rect.x, y + 5}, Anchor::start);
         return {std::move(id), rect, label, ink};
     }
 
@@ -249,7 +249,7 @@ private:
                              Widget::Frame::dashed},
                             {next.edit()});
         }
-        const double top = area.y + 48;
+        const double top = area.y + 52;
         const double rowHeight = outcomePitch + (hasAges() ? 10 : 0);
         const auto across = static_cast<std::size_t>(area.width / outcomePitch);
         const auto rows =

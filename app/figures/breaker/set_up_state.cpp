@@ -217,12 +217,18 @@ ReachTarget reachTarget(const AnyWorld& state) {
         const BreakerDraft draft(world, serverAt(i));
         const std::string name = quotedPart(core::nameOf(world, i));
         conditions.push_back("state." + name + " = " + core::stateText(draft.state));
+        if (const std::uint32_t probes = world.guards[i].breaker.probesLetThrough; probes > 0)
+            conditions.push_back("probes." + name + " = " + std::to_string(probes));
         std::vector<std::string> words;
         for (const core::Outcome& outcome : draft.window)
             words.emplace_back(core::outcomeText(outcome));
         // Without recent calls, the user has left open what led to the state.
         if (!words.empty())
             conditions.push_back("window." + name + " = " + inQuotes(text::join(words, " ")));
+    }
+    for (std::size_t i = 0; i < core::hostCount(world); ++i) {
+        conditions.push_back("dependency." + quotedPart(world.setup->name(serverAt(i))) +
+                             (core::isUp(world, serverAt(i)) ? " = up" : " = down"));
     }
     target.expression = text::join(conditions, " and ");
     return target;
