@@ -29,6 +29,7 @@ void Sequence::focusOn(EventNumber number) {
             event->causality = causality;
             for (SequenceMessage& message : messages) {
                 if ((isPast ? message.endedAt : message.sentAt) != event->number) continue;
+                if (message.endedAt > 0 && message.endedAt < message.sentAt) continue;  // a cycle
                 const bool isDelivered = message.status == SequenceMessage::Status::delivered;
                 if (isDelivered || !isPast) message.causality = causality;
                 if (isDelivered) isReached[isPast ? message.sentAt : message.endedAt] = true;

@@ -234,7 +234,7 @@ private:
         // An arrow through an event would look like two messages.
         for (const double bulge : {0, -20, 20, -40, 40, -70, 70, -100, 100}) {
             const ArrowCurve bent{curve.from, curve.to, {bulge, 0}};
-            if (std::abs(bulge) > std::max(40.0, (to.x - from.x) / 3)) break;
+            if (std::abs(bulge) > std::max(40.0, std::abs(to.x - from.x) / 3)) break;
             const auto isHit = [&](const Node& node) {
                 if (!node.event || node.lane == message.from || node.lane == message.to)
                     return false;

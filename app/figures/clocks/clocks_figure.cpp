@@ -33,7 +33,7 @@ Diagram clocksDiagram(const Moment& moment, const ViewState& state) {
     const Size preferred = isLog || processes > 3 ? Size{868, 544} : Size{600, 310};
     const auto draw = [&moment, state](Figure& figure, const Rect& area) {
         drawDiagram(figure, moment, state, area);
-        if (state.controls) addRunGestures(figure, *moment.after, area, *state.controls);
+        if (state.controls) addRunGestures(figure, *moment.after, *state.controls);
     };
     // The events come last, because they depend on which clocks are shown.
     std::vector<Panel> panels = clockPanels(world, isLog);

@@ -34,12 +34,12 @@ public:
         const EventNumber total = world_.eventCount;
         const double pitch = total < 1000 ? 36 : 80;  // large timestamps are wide
         const auto fitting = static_cast<EventNumber>(std::clamp(area.width / pitch, 24.0, 64.0));
-        const EventNumber count = sequence.isPinned ? total : std::min(total, fitting);
+        const EventNumber count = showsAll() ? total : std::min(total, fitting);
         if (!world_.given.value || count < total)
             sequence.columns = std::min(sequence.columns, std::max(pinnedColumns, fitting + 1.0));
         sequence.eventCount = total;
-        sequence.showsFirst =
-            state.firstColumn > 0 && state.firstColumn <= total && total > textbookEvents;
+        sequence.showsFirst = state.firstColumn > 0 && state.firstColumn <= total &&
+                              total > textbookEvents && !showsAll();
         const EventNumber first = sequence.showsFirst ? state.firstColumn : total - count + 1;
         const std::vector<std::string> labels = processLabels(*world_.setup);
         for (const ServerId id : world_.cluster.servers()) {
@@ -69,6 +69,11 @@ public:
 private:
     using Status = SequenceMessage::Status;
 
+    // A diagram that the user drew stays in view as a whole.
+    bool showsAll() const {
+        return sequence.isPinned || (world_.given.value && world_.eventCount <= 2 * textbookEvents);
+    }
+
     void chooseSizes(const ViewState& state, const Rect& area) {
         const double reserved = state.reserved.empty() ? 0 : state.reserved.front();
         sequence.columns =
@@ -77,7 +82,7 @@ private:
             (area.height - timeLabelHeight) / static_cast<double>(world_.processes.size());
         const double column = area.width / sequence.columns;
         const double largest = clocks_.lamport ? std::clamp(column * 0.3, 11.0, 16.0) : 10;
-        const bool isShort = sequence.isPinned || world_.eventCount <= textbookEvents;
+        const bool isShort = showsAll() || world_.eventCount <= textbookEvents;
         sequence.eventRadius = std::clamp(pitch * 0.3, isShort ? 10.0 : 4.0, largest);
         sequence.headRadius = std::clamp(area.width * 0.045, 25.0, 32.0);
         // A short run shrinks to keep its timestamps. A long one has them in its tooltips.
@@ -164,6 +169,7 @@ private:
             message.endedAt = numberOf(given.cycle.front());
             message.ink = Ink::no;
             message.name = "impossible";
+            message.isLabeledAtEnd = false;
             message.description = "A message that is received before it is sent.";
         }
         for (SequenceMessage& message : sequence.messages) {
@@ -254,7 +260,8 @@ SequenceExtent drawGivenEvents(Figure& figure, const Moment& moment, const ViewS
     const ShownClocks clocks{true, true, shownClocks(figure, moment.after->as<World>()).hybrid};
     Sequence sequence =
         ClockSequence(moment, clocks, {.hovered = state.hovered}, area, columns).sequence;
-    sequence.minHeadWidth = 2 * sequence.headRadius + 14;  // for the starting values
+    sequence.minHeadWidth = editorHeadWidth;
+    sequence.headRadius = editorHeadRadius;
     return drawSequence(figure, sequence, area);
 }
 

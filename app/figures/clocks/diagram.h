@@ -18,6 +18,9 @@ void drawDiagram(drawing::Figure& figure, const Moment& moment, const ViewState&
 SequenceExtent drawGivenEvents(drawing::Figure& figure, const Moment& moment,
                                const ViewState& state, const drawing::Rect& area, double columns);
 
+inline constexpr double editorHeadRadius = 23;
+inline constexpr double editorHeadWidth = 70;  // with the starting values
+
 // At the top of the diagram.
 inline constexpr double timeLabelHeight = 18;
 

@@ -17,9 +17,9 @@ namespace lockstep::figures::clocks {
 namespace {
 
 constexpr double roomyColumnWidth = 52;
-constexpr double minColumnWidth = 26;
-constexpr double editorHeadWidth = 70;
-constexpr double editorFooterHeight = 28;
+constexpr double editorFooterHeight = 34;
+constexpr double editorFooterWidth = 370;
+constexpr Size minProblemSize{560, 84};
 constexpr double spareColumns = 2;  // after the last event
 
 // Turns pointer positions into places on the lines.
@@ -174,14 +174,46 @@ void addProcessControls(Figure& figure, const LinePointer& pointer, ServerId pro
     };
     const std::vector<double>& lanes = pointer.extent.laneY;
     const double width = pointer.extent.left - area.x;
-    const double headRadius = std::min(32.0, width / 2 - 7);
-    const Rect rect{area.x, lanes[process.index] + headRadius - 5, width, 18};
-    if (lanes.size() > 1 && lanes[1] - lanes[0] < 2 * headRadius + rect.height) return;
+    const Rect rect = around({area.x + width / 2, lanes[process.index] + editorHeadRadius + 2},
+                             {editorHeadWidth, 18});
+    if (lanes.size() > 1 && lanes[1] - lanes[0] < 2 * editorHeadRadius + rect.height - 4) return;
     const std::string label = "starts at " + givenValue(setup.scenario, process, "lamport", "0");
     Control& start =
         Widgets(figure, &controls).button({{"start", name}, rect, label, Ink::muted}, {});
     start.hint = "Click to set this process's starting clocks.";
     start.click = [openClocks](Point) { return openClocks(); };
+}
+
+void addEditorFooter(Figure& figure, const lockstep::clocks::World& world, const History& history,
+                     Point at, Controls& controls) {
+    Widgets widgets(figure, &controls);
+    const auto next = [&](double width) {
+        const Rect rect{at.x, at.y, width, Widgets::stepperHeight};
+        at.x += width + 8;
+        return rect;
+    };
+    const char* label = "Add a process";
+    widgets.button(
+        {"add-node", next(Widgets::buttonWidth(label)), label, {}, Widget::Frame::dashed},
+        {{{}, addProcess}});
+    const auto clear = [](Scenario& scenario) {
+        writeHistory(scenario, History{});
+        scenario.givens.clear();
+    };
+    if (!history.events.empty())
+        widgets.button({"clear", next(56), "Clear"}, {{{}, clear}}).hint =
+            "Delete all events and reset the clocks.";
+    // A run cannot change this setting after its first event.
+    const auto isBroadcast = [](const History::Event& event) { return event.isBroadcast; };
+    if (!world.isCausal() &&
+        std::none_of(history.events.begin(), history.events.end(), isBroadcast))
+        return;
+    const auto setOrder = [](const std::string& order) {
+        return Edit{{}, [order](Scenario& scenario) { setSetting(scenario, "order", order); }};
+    };
+    widgets.dropDown({"order", next(140), "Broadcast delivery"},
+                     world.isCausal() ? "causal" : "none",
+                     {{"none", "Delivery on arrival"}, {"causal", "Causal delivery"}}, setOrder);
 }
 
 void drawClocksEditor(Figure& figure, const Moment& moment, const ViewState& state, Rect area) {
@@ -209,26 +241,21 @@ void drawClocksEditor(Figure& figure, const Moment& moment, const ViewState& sta
         const ItemId arrow("message", mark.id.number().value_or(0));
         if (mark.id == arrow.child("label")) mark.of = arrow;
     }
-    Widgets widgets(figure, &controls);
-    const Rect button{area.x, area.bottom() + 2, Widgets::buttonWidth("Add a process"), 24};
-    if (edits.setup().serverCount() < lockstep::clocks::mostProcesses)
-        widgets.button({"add-node", button, "Add a process", {}, Widget::Frame::dashed},
-                       {{{}, addProcess}});
-    if (!history.events.empty())
-        widgets
-            .button({"clear", {button.right() + 8, button.y, 60, button.height}, "Clear"},
-                    {{{},
-                      [](Scenario& scenario) {
-                          writeHistory(scenario, History{});
-                          scenario.givens.clear();
-                      }}})
-            .hint = "Delete all events and reset the clocks.";
+    addEditorFooter(figure, moment.after->as<lockstep::clocks::World>(), history,
+                    {area.x, area.bottom() + 8}, controls);
+    // Beside the buttons and the legend, if there is room.
+    const Rect corner{area.x + editorFooterWidth, area.bottom() + 6, area.width - editorFooterWidth,
+                      figure.size.height - area.bottom() - 10};
+    if (corner.width >= minProblemSize.width && corner.height >= minProblemSize.height)
+        controls.problemArea = corner;
 }
 
 Diagram clocksEditorDiagram(const Moment& moment, const ViewState& state) {
     const auto& world = moment.after->as<lockstep::clocks::World>();
     const double columns = HistoryEdits(*moment.after).history().lastColumn() + spareColumns;
     const auto lanes = static_cast<double>(world.processes.size());
+    // Vectors grow with the number of processes.
+    const double minColumnWidth = std::clamp(8 + 8 * lanes, 28.0, roomyColumnWidth);
     const Size minimum{std::max(360.0, editorHeadWidth + columns * minColumnWidth),
                        90 + 60 * std::min(lanes, 8.0)};
     const Size preferred{std::max(1020.0, editorHeadWidth + columns * roomyColumnWidth),

@@ -101,8 +101,7 @@ std::optional<EventId> eventOf(const World& world, const ItemId& mark) {
     return event && world.has(*event) ? event : std::nullopt;
 }
 
-void addRunGestures(const Figure& figure, const AnyWorld& world, const Rect& area,
-                    Controls& controls) {
+void addRunGestures(const Figure& figure, const AnyWorld& world, Controls& controls) {
     const auto& state = world.as<World>();
     const auto run = std::make_shared<DrawnRun>();
     run->setup = world.sharedSetup();
@@ -122,11 +121,12 @@ void addRunGestures(const Figure& figure, const AnyWorld& world, const Rect& are
         controls[mark.id] = runEventControl(run, *event);
     }
     const auto drawCut = [run](const Drag& drag) { return run->cutAlong(drag.path); };
-    controls.areas.emplace_back(area, Control{"Drag across the lines to draw a cut.",
-                                              Cursor::cross,
-                                              {},
-                                              drawCut,
-                                              Control::Feedback::line});
+    controls.areas.emplace_back(Rect{0, 0, figure.size.width, figure.size.height},
+                                Control{"Drag across the lines to draw a cut.",
+                                        Cursor::cross,
+                                        {},
+                                        drawCut,
+                                        Control::Feedback::line});
 }
 
 }  // namespace lockstep::figures::clocks

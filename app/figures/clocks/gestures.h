@@ -12,8 +12,7 @@ namespace lockstep::figures::clocks {
 std::optional<lockstep::clocks::EventId> eventOf(const lockstep::clocks::World& world,
                                                  const drawing::ItemId& mark);
 
-// Call it after the diagram has been drawn in the area.
-void addRunGestures(const drawing::Figure& figure, const AnyWorld& world, const drawing::Rect& area,
-                    Controls& controls);
+// Call it after the diagram has been drawn.
+void addRunGestures(const drawing::Figure& figure, const AnyWorld& world, Controls& controls);
 
 }  // namespace lockstep::figures::clocks

@@ -232,6 +232,8 @@ void addCircle(Figure& figure, const Scene& scene) {
 
 void addZero(Figure& figure, const Scene& scene) {
     if (!protocol::usesRing(scene.placement().plan.scheme)) return;
+    const auto zero = positionOf(0, protocol::HashKind::number);
+    if (labelsPoints(scene) && scene.placement().ring.points().front().position == zero) return;
     constexpr double labelDistance = bandHalf + 20;  // beyond a lookup's arrow
     constexpr double clearance = 4;
     constexpr int maxShift = 20;  // degrees

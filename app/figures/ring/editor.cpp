@@ -16,6 +16,9 @@ namespace {
 constexpr double editorCellHeight = 24;
 constexpr double editorRowPitch = 28;
 constexpr double editorGap = 8;
+constexpr double minTablesWidth = 480;   // side by side
+constexpr double minTablesHeight = 320;  // one above the other
+constexpr double ringProblemHeight = 96;
 constexpr double editorHeadingHeight = 18;
 constexpr std::size_t maxTypedPositions = 12;
 // ViewState::firstColumn holds both tables' pages: 1 + servers + keyPageUnit * keys.
@@ -78,6 +81,11 @@ public:
           pages_(std::max(view.firstColumn, 1U) - 1) {}
 
     void draw(const Rect& area) {
+        if (area.width < minTablesWidth) {
+            const double height = (area.height - editorGap) / 2;
+            addTable(false, {area.x, area.y, area.width, height});
+            return addTable(true, {area.x, area.bottom() - height, area.width, height});
+        }
         const double width = (area.width - editorGap) / 2;
         addTable(false, {area.x, area.y, width, area.height});
         addTable(true, {area.right() - width, area.y, width, area.height});
@@ -93,9 +101,11 @@ private:
 
     Cells cellsAt(const Rect& table, double y, bool isKeys) const {
         const double width = table.width - editorCellHeight;
-        const Rect name{table.x + 4, y, width * (isKeys ? 0.26 : 0.34), editorCellHeight};
+        const double nameShare =
+            isKeys ? 0.26 : std::clamp((widestName(scene_, size::body) + 8) / width, 0.22, 0.45);
+        const Rect name{table.x + 4, y, width * nameShare, editorCellHeight};
         const Rect position{name.right() + 2, y,
-                            edits_.hasRing() ? width * (isKeys ? 0.23 : 0.48) : 0,
+                            edits_.hasRing() ? width * (isKeys ? 0.23 : 0.82 - nameShare) : 0,
                             editorCellHeight};
         const double left = position.right() + editorGap;
         return {name,
@@ -235,29 +245,50 @@ private:
     std::uint32_t pages_;
 };
 
+// Beside or below the ring, whose area shrinks. Empty if there is no room.
+Rect takeTablesArea(Rect& area, Size ringSize) {
+    constexpr double minWidth = 280;
+    if (area.width >= ringSize.width + minWidth + editorGap) {
+        const double width = std::min(0.54 * area.width, area.width - ringSize.width - editorGap);
+        area.width -= width + editorGap;
+        return {area.right() + editorGap, area.y, width, area.height};
+    }
+    if (area.height < ringSize.height + minTablesHeight) return {};
+    const double height = std::max(minTablesHeight, area.height / 2);
+    area.height -= height;
+    return {area.x, area.bottom(), area.width, height};
+}
+
 Diagram ringEditorDiagram(const Moment& moment, const ViewState& view) {
     Scene scene = sceneOf(moment, view);
     scene.isSetUp = true;
     const RingEdits edits(*moment.after, true);
     constexpr double settingsHeight = 42;
-    Panel circle = ringPanel(scene, moment, view.controls);
-    circle.placements = {{Dock::center, {360, 300}, {500, 460}}};
-    circle.draw = [=, drawRing = circle.draw](Figure& figure, const Rect& area) {
+    const Panel circle = ringPanel(scene, moment, view.controls);
+    const Size minimum{std::max(360.0, circle.placements[0].minimum.width), 310};
+    const bool hasProblems = !ringProblems(*moment.after).empty();
+    const auto draw = [=](Figure& figure, Rect area) {
+        Rect tables = takeTablesArea(area, minimum);
         addRingSettings(figure, scene, edits, view.controls,
                         {area.x, area.y, area.width, settingsHeight});
-        drawRing(figure,
-                 {area.x, area.y + settingsHeight, area.width, area.height - settingsHeight});
+        circle.draw(figure,
+                    {area.x, area.y + settingsHeight, area.width, area.height - settingsHeight});
+        if (tables.isEmpty()) return;
+        view.controls->problemArea = {tables.x, tables.bottom() - ringProblemHeight, tables.width,
+                                      ringProblemHeight};
+        if (hasProblems) tables.height -= ringProblemHeight + editorGap;
+        RingTables(figure, scene, edits, view).draw(tables);
     };
-    const auto drawTables = [=](Figure& figure, const Rect& area) {
-        RingTables(figure, scene, edits, view).draw(area);
-    };
-    // Everything in the tables can also be done on a ring, so a phone may leave them out.
-    const Panel tables{
-        "tables",
-        {{Dock::right, {480, 220}, {600, 440}}, {Dock::bottom, {480, 200}, {480, 260}}},
-        drawTables,
-        edits.hasRing() ? PanelKind::optional : PanelKind::essential};
-    return {{}, describe(scene.after), {circle, tables}};
+    constexpr Size preferred{1120, 460};
+    Panel panel{"ring", {{Dock::center, minimum, preferred}}, draw};
+    // Whatever the tables offer can also be done on a ring. Other schemes need them.
+    if (!edits.hasRing()) {
+        const Size tall{minimum.width, minimum.height + minTablesHeight + editorGap};
+        panel.placements = {
+            {Dock::center, {minimum.width + minTablesWidth, minimum.height}, preferred},
+            {Dock::center, tall}};
+    }
+    return {{}, describe(scene.after), {panel}};
 }
 
 void captureRing(const AnyWorld& world, Scenario& scenario) {

@@ -58,9 +58,9 @@ private:
 
     void fail(std::string_view message, std::string_view item = {}) {
         if (!error_)
-            error_ = Fault{place_,
-                           text::message(message, {{"item", lockstep::shown(item)},
-                                                   {"max", maxGivenEvents}})};
+            error_ = Fault{
+                place_, text::message(message, {{"item", lockstep::shown(item)},
+                                                {"max", maxGivenEvents}})};
     }
 
     // A long list may continue on another line.
