@@ -61,6 +61,17 @@ TEST(BreakerEditing, ImpossibleStatesRunAndHaveAFix) {
     }
 }
 
+TEST(BreakerEditing, AnOpenBreakerHasNoResultNewerThanItsWait) {
+    Driver user(
+        "topic breaker\nservers a b\nscope host\ntrip time-window 9 s\n"
+        "given b state=open window=fail@2s");
+    user.openSetUp();
+    EXPECT_EQ(user.setUp.view().problems, 0U);
+    user.click("gate/b");
+    ASSERT_EQ(user.type("given/b/waited", "3"), "");
+    EXPECT_EQ(user.setUp.view().problems, 1U);
+}
+
 TEST(BreakerEditing, NoReachableStateIsCalledImpossible) {
     const char* const actions[] = {"fail", "fail",      "succeed", "succeed",
                                    "slow", "half-open", "reopen"};

@@ -116,10 +116,15 @@ private:
 
     void addHostMenu(const Rect& rect) {
         Form menu{"Host"};
-        for (std::uint32_t i = 0; i < core::hostCount(world_); ++i)
+        for (std::uint32_t i = 0; i < core::hostCount(world_); ++i) {
+            controls_[{"gate", world_.setup->name(serverAt(i))}] = {
+                "Click to edit this breaker.", Cursor::hand, [i](Point) {
+                    return Response{{}, {}, i + 1};
+                }};
             menu.buttons.push_back({scene_.hostLabel(serverAt(i)), [i] {
                                         return Response{{}, {}, i + 1};
                                     }});
+        }
         widgets_.dropDown({"host-menu", rect, "Host"}, "Host: " + scene_.hostLabel(host_), {}, {})
             .click = [response = showForm(std::move(menu))](Point) { return response; };
     }

@@ -150,6 +150,24 @@ void checkBreaker(const core::World& world, ServerId host, std::vector<StateProb
     }
 }
 
+// Only a time window knows the ages of its calls.
+void checkAges(const core::World& world, ServerId host, std::vector<StateProblem>& problems) {
+    BreakerDraft draft(world, host);
+    if (world.rules.trip != Trip::timeWindow || draft.window.empty()) return;
+    const Duration age = -draft.window.back().at;
+    if (age >= draft.waited) return;
+    const std::string explanation = text::message(
+        "An open breaker records no results. This one has been open for {waited}, but its latest "
+        "result is only {age} old.",
+        {{"waited", toText(draft.waited)}, {"age", toText(age)}});
+    draft.waited = age;
+    problems.push_back({"A result was recorded while open",
+                        explanation,
+                        {ItemId{"given", draft.owner, "waited"},
+                         ItemId{"outcome", draft.owner, draft.window.size() - 1}},
+                        draft.edit("Start the wait at that result")});
+}
+
 }  // namespace
 
 BreakerDraft::BreakerDraft(const core::World& world, ServerId host)
@@ -184,8 +202,10 @@ Edit BreakerDraft::edit(std::string summary) const {
 std::vector<StateProblem> findProblems(const AnyWorld& state) {
     const auto& world = state.as<core::World>();
     std::vector<StateProblem> problems;
-    for (std::size_t i = 0; i < draftCount(world); ++i)
+    for (std::size_t i = 0; i < draftCount(world); ++i) {
         checkBreaker(world, serverAt(i), problems);
+        checkAges(world, serverAt(i), problems);
+    }
     return problems;
 }
 
