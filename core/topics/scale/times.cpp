@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <bit>
 #include <cmath>
+#include <vector>
 
 #include "kernel/hash.h"
 
@@ -76,7 +77,9 @@ std::optional<Duration> Times::truePercentile(double percent,
         return std::min(all, (v - limit - 1) / i);
     };
     std::uint64_t all = 0;
+    std::vector<Bucket> used;  // most buckets are empty
     visit([&](const Bucket& bucket) {
+        used.push_back(bucket);
         const auto more =
             static_cast<std::uint64_t>(omitted(bucket.longest, 0));
         all += bucket.count * (1 + more);
@@ -87,11 +90,11 @@ std::optional<Duration> Times::truePercentile(double percent,
     while (low + 1 < high) {
         const std::int64_t middle = (low + high) / 2;
         std::uint64_t above = 0;
-        visit([&](const Bucket& bucket) {
-            if (bucket.longest <= middle) return;
+        for (const Bucket& bucket : used) {
+            if (bucket.longest <= middle) continue;
             above += bucket.count * (1 + static_cast<std::uint64_t>(
                                              omitted(bucket.longest, middle)));
-        });
+        }
         (all - above >= rank ? high : low) = middle;
     }
     return Duration(high);
