@@ -68,18 +68,21 @@ Rect findFreeSpot(const Figure& figure, Size size, const Rect& nodes) {
     double bestCost = std::numeric_limits<double>::infinity();
     const auto consider = [&](Point center) {
         const Rect spot = around(center, size);
-        const double cost = distance(center, ideal) + (overlap(spot, nodes) ? 300 : 0);
+        double cost = distance(center, ideal) + (overlap(spot, nodes) ? 40 : 0);
         // The extra margin keeps small changes from pushing the button away.
         if (cost >= bestCost || !isSpotFree(figure, grown(spot, 2))) return;
+        if (!isSpotFree(figure, grown(spot, 9))) cost += 1000;  // it would look cramped
+        if (cost >= bestCost) return;
         best = spot;
         bestCost = cost;
     };
     consider(ideal);
-    for (const double inset : {3.0, 22.0}) {
+    for (const double inset : {3.0, 10.0, 22.0}) {
         const Point edge{size.width / 2 + inset, size.height / 2 + inset};
         consider({ideal.x, figure.size.height - edge.y});
         for (int x = 0; x < figure.size.width; x += pitch) {
-            for (const double y : {ideal.y, figure.size.height - edge.y, edge.y})
+            for (const double y :
+                 {ideal.y, nodes.bottom() + pitch - edge.y, figure.size.height - edge.y, edge.y})
                 consider({edge.x + x, y});
         }
         for (int y = 0; y < figure.size.height; y += pitch) {

@@ -43,7 +43,9 @@ std::vector<NodeGroup> currentGroups(const AnyWorld& world) {
 std::vector<Polyline> nodeCenters(const DiagramScene& scene) {
     std::vector<Polyline> centers(scene.timeline->world().serverCount());
     for (const drawing::Mark& mark : scene.figure.marks) {
-        if (mark.role != drawing::Role::node) continue;
+        // Another panel, such as a sequence diagram, may repeat the graph's nodes.
+        const bool isRepeated = !mark.of.empty() && mark.id.kind() != "role";
+        if (mark.role != drawing::Role::node || isRepeated) continue;
         const auto server = scene.timeline->setup().find(nodeNameOf(mark));
         if (!server || server->index >= centers.size()) continue;
         const drawing::Rect bounds = boundsOf(mark);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/scene_builder.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "drawing/bounds.h"
@@ -60,20 +61,26 @@ void SceneBuilder::drawDraft(DiagramScene& scene, const Moment& moment, bool isP
                   view_.state.selectedServer,
                   editor.diagram ? &scene.controls : nullptr};
     const double strip = figures::problemCardHeight(view_.size.width) + margin;
+    SetUpController& setUp = simulation_.setUp;
+    // Reserving the strip keeps the layout still, but a phone cannot spare the space.
+    const bool isSmall = std::max(view_.size.width, view_.size.height) < 450;
+    const bool hasCard = (editor.problems && !isSmall) || !setUp.problems().empty();
+    // An editor with a mark "verdict" shows its own explanation instead of the card.
+    const auto explainsItself = [&] { return findMark(scene.figure, "verdict") != nullptr; };
     // Only drawing tells whether the editor has its own place for the card.
     for (int attempt = 0; attempt < 2; ++attempt) {
         scene.controls = {};
         view.size.height = view_.size.height - (needsStrip_ ? strip : 0);
         scene.figure = figures::buildFigure(topic, moment, view);
-        const bool needsStrip = editor.problems && scene.controls.problemArea.isEmpty() &&
+        const bool needsStrip = hasCard && !explainsItself() &&
+                                scene.controls.problemArea.isEmpty() &&
                                 view_.size.height > 2 * strip;
         if (std::exchange(needsStrip_, needsStrip) == needsStrip) break;
     }
     addButton(scene, !isPreview);
     scene.figure.size = view_.size;
 
-    SetUpController& setUp = simulation_.setUp;
-    if (isPreview || setUp.problems().empty()) return;
+    if (isPreview || setUp.problems().empty() || explainsItself()) return;
     const drawing::Rect own = scene.controls.problemArea;
     const double scale = own.isEmpty() ? 1 : scene.controls.scale;
     const drawing::Rect area =

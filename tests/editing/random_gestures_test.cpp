@@ -151,6 +151,36 @@ TEST_P(EveryDiagram, DraggingAMessageToItsHighlightedReceiverDeliversIt) {
     }
 }
 
+TEST_P(EveryDiagram, ALoopIsolatesANodeIfThereIsANetwork) {
+    Driver user("topic " + GetParam());
+    const AnyWorld& world = user.timeline().world();
+    if (!user.timeline().topic().info().network) {
+        EXPECT_NE(user.diagram.hover({1, 1}, 4).cursor, figures::Cursor::cross);
+        return;
+    }
+    const std::string node = "server/" + world.setup().name({1});
+    ASSERT_TRUE(user.has(node));
+    const drawing::Point center = findMark(user.figure(), node)->place;
+    std::vector<drawing::Point> loop{{1, 1}};
+    for (int angle = 0; angle <= 360; angle += 30)
+        loop.push_back(onCircle(center, 30, angle));
+    loop.push_back({1, 1});
+    user.dragAlong(loop);
+    // This topic's own controls win: a line is a cut, and dragging a process sends a message.
+    if (GetParam() == "clocks") {
+        EXPECT_EQ(user.fact("partition"), "none");
+        user.drag(node, "server/A");
+        EXPECT_EQ(world.messagesSent(), 1U);
+        return;
+    }
+    EXPECT_FALSE(world.reaches({0}, {1}));
+    user.drag(node, "server/" + world.setup().name({0}));
+    EXPECT_EQ(user.fact("partition"), "none");
+    user.diagram.undo();
+    user.click("partition/1");
+    EXPECT_EQ(user.fact("partition"), "none");
+}
+
 std::vector<std::string> topicsWithDiagrams() {
     std::vector<std::string> ids;
     const figures::FigureCatalog all = figures::allFigures();

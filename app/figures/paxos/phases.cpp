@@ -79,7 +79,8 @@ private:
     PhaseCell replyCell(const Attempt& attempt, Reply reply) const {
         const bool isPromise = reply == Reply::promise;
         const int count = isPromise ? attempt.promises : attempt.accepts;
-        const std::string proposer = protocol::roleName('P', attempt.ballot.proposer);
+        const std::string proposer =
+            world_.setup->label(protocol::roleName('P', attempt.ballot.proposer));
         const Phrase tally = isWide_ ? outOf(world_, reply, count) + " received by " + proposer
                                      : revealing(quorumFact(reply), proposer + " has ") +
                                            outOf(world_, reply, count) +
