@@ -255,8 +255,9 @@ private:
         bool isStated = true;
         int trials = 0;
         const auto consider = [&](const InputValues& values, const std::string& line) {
-            Effect effect = guide_.effectOf ? guide_.effectOf(line) : Effect::none;
-            if (isStated && effect == Effect::reaches) effect = Effect::none;
+            // What the goal asks for is always a suitable default.
+            const Effect effect =
+                !isStated && guide_.effectOf ? guide_.effectOf(line) : Effect::none;
             if (!best || effect < bestEffect) {
                 best = values;
                 bestEffect = effect;

@@ -279,7 +279,13 @@ std::optional<ReachQuestion> SetUpController::ask() {
         state.answer = ReachAnswer{ReachAnswer::Verdict::no, "No, this cannot happen",
                                    violation->title + ". " + violation->explanation};
     } else if (const auto target = state.editor.target(draft()->world()); target.script.empty()) {
-        question = ReachQuestion{script::writeHead(target.start), target.expression};
+        // A topic whose own search has failed gives no start, and its limits as the expression.
+        if (target.start.topic.empty()) {
+            state.answer =
+                ReachAnswer{ReachAnswer::Verdict::notFound, "Not found", target.expression};
+        } else {
+            question = ReachQuestion{script::writeHead(target.start), target.expression};
+        }
     } else {
         state.answer = ReachAnswer{ReachAnswer::Verdict::yes, "Yes, this can happen",
                                    "Step through a run that reaches this state.", target.script};

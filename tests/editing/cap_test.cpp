@@ -43,7 +43,7 @@ TEST(CapEditor, ADrawnStaleReadIsJudgedAndBecomesLegalOnceItOverlaps) {
     user.fill("Operation", "Read");
     user.fill("Value", "0");
     ASSERT_EQ(user.submit(), "");
-    EXPECT_EQ(user.fact("history"), "initial write x=0 ok; C1 write x=1 ok; C2 read x 0");
+    EXPECT_EQ(user.fact("history"), "init write x=0 ok; C1 write x=1 ok; C2 read x 0");
     EXPECT_EQ(user.fact("linearizable"), "no");
     EXPECT_EQ(markedBars(user), "12");
     user.click("model/sequential");
@@ -85,8 +85,13 @@ TEST(CapEditor, MarksOnlyTheOperationsThatViolateEachModel) {
 
 TEST(CapEditor, TheRunContinuesFromTheReplicasValues) {
     for (const std::string mode : {"linearizable", "quorum"}) {
-        Driver user("topic cap\nread-quorum 3\nmode " + mode);
+        Driver user("topic cap", {385, 330});
         user.openSetUp();
+        user.click("store");
+        user.fill("Consistency mode", mode);
+        user.fill("Read quorum (R)", "3");
+        ASSERT_EQ(user.submit(), "");
+        EXPECT_THAT(user.header(), HasSubstr("read-quorum 3"));
         ASSERT_EQ(user.type("value/S1/x", "New York"), "");
         ASSERT_EQ(user.type("value/S2/x", "Oslo"), "");
         ASSERT_EQ(user.type("version/S1/x", "7"), "");
@@ -124,6 +129,44 @@ TEST(CapEditor, AGivenViolationCountsOnlyWhereTheModeRulesItOut) {
     const std::string history = "given C1 value=1 from=0 to=1\ngiven C2 op=read from=1 to=2";
     EXPECT_EQ(Driver("topic cap\n" + history).fact("broken"), "linearizable");
     EXPECT_EQ(Driver("topic cap\nmode local\n" + history).fact("broken"), "none");
+}
+
+TEST(CapEditor, FindsARunWithTheDrawnHistoryOnlyIfTheStoreAllowsIt) {
+    using Verdict = session::ReachAnswer::Verdict;
+    const std::string inversion =
+        "topic cap\ngiven C1 value=1 from=0 to=9\ngiven C2 op=read value=1 from=1 to=3\ngiven C2 "
+        "op=read from=4 to=6\n";
+    const std::string stale =
+        "topic cap\nmode quorum\ngiven C1 value=1 from=0 to=1\ngiven C2 op=read from=1 to=2\n";
+    const std::pair<std::string, Verdict> cases[] = {
+        {inversion, Verdict::no},
+        {inversion + "mode quorum\nclaim linearizable", Verdict::yes},
+        {inversion + "flaw no-write-back on", Verdict::yes},
+        {stale, Verdict::notFound},
+        {stale + "read-quorum 1", Verdict::yes},
+        {capHistory({"1wx1", "2wx2", "3rx2", "3rx1", "4rx1", "4rx2"}), Verdict::yes},
+    };
+    for (const auto& [header, verdict] : cases) {
+        SCOPED_TRACE(header);
+        Driver user(header);
+        user.openSetUp();
+        user.setUp.ask();
+        const session::ReachAnswer answer = user.setUp.view().answer.value();
+        EXPECT_EQ(answer.verdict, verdict);
+        if (answer.script.empty()) continue;
+        for (const char* fact : {"history", "linearizable", "stale"})
+            EXPECT_EQ(Driver(answer.script).fact(fact), user.fact(fact));
+    }
+}
+
+TEST(CapEditor, FindsARunThatEndsWithTheReplicasValues) {
+    Driver user(
+        "topic cap\ngiven S1 kv.x=b version.x=2\ngiven S2 kv.x=a version.x=1\ngiven S3 kv.x=none");
+    user.openSetUp();
+    user.setUp.ask();
+    const Driver found(user.setUp.view().answer.value().script);
+    for (const char* fact : {"S1.kv.x", "S2.kv.x", "S3.kv.x"})
+        EXPECT_EQ(found.fact(fact), user.fact(fact));
 }
 
 TEST(CapEditor, ReportsInvalidGivenLines) {

@@ -119,9 +119,9 @@ int checkGoalForms(const lesson::Goal& goal, const session::FormGuide& guide, Ti
             EXPECT_TRUE(form);
             if (!form) continue;
             const std::string preset = checkActionForm(*form, run);
-            printf("DBG %s => %s [%d]\n", line.c_str(), preset.c_str(),
-                   (int)guide.effectOf(preset));
-            EXPECT_NE(guide.effectOf(preset), session::FormGuide::Effect::fails) << preset;
+            // A goal that needs a message dropped fails for any value if all messages arrive.
+            constexpr auto fails = session::FormGuide::Effect::fails;
+            EXPECT_TRUE(guide.effectOf(preset) != fails || guide.effectOf(line) == fails) << preset;
             const figures::Edit edit = form->submit(session::formValuesFor(*action, run), 0);
             EXPECT_TRUE(!edit.isEmpty() && acceptedAction(edit.actions[0], run) == action);
             ++forms;

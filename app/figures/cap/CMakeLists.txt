@@ -14,4 +14,4 @@ add_library(lockstep_figures_cap STATIC
   replica_editor.cpp)
 target_link_libraries(lockstep_figures_cap
   PUBLIC lockstep_figures_tables
-  PRIVATE lockstep_cap)
+  PRIVATE lockstep_cap lockstep_script)

@@ -3,6 +3,12 @@
 
 #include <algorithm>
 
+#include "base/message.h"
+#include "cap/reenact.h"
+#include "cap/topic.h"
+#include "script/action_text.h"
+#include "script/recording.h"
+
 namespace lockstep::figures::cap {
 namespace {
 
@@ -65,7 +71,7 @@ double addModelChips(Figure& figure, const Draft& draft, Controls& controls, con
 }
 
 void addVerdicts(Figure& figure, const Draft& draft, Controls& controls, const Rect& area) {
-    const bool isRoomy = area.height >= 200;
+    const bool isRoomy = area.height >= (area.width >= 620 ? 140 : 200);
     const Rect inside = isRoomy
                             ? Widgets(figure, &controls).card("models", area, "CONSISTENCY MODELS")
                             : grown(area, -1);
@@ -101,14 +107,56 @@ Diagram editorDiagram(const Moment& moment, const ViewState& view) {
                                               *draft->setup);
     }
     Panel verdicts{"models",
-                   {{Dock::right, {320, 240}}, {Dock::bottom, {350, 114}, {350, 142}}},
+                   {{Dock::right, {320, 240}}, {Dock::bottom, {350, 114}, {1200, 210}}},
                    [draft, controls = view.controls](Figure& figure, const Rect& area) {
                        addVerdicts(figure, *draft, *controls, area);
                    }};
-    return {{},
-            verdictText(*draft),
-            {historyEditor(draft, view.controls), std::move(verdicts),
-             replicaEditor(draft, moment.after->as<core::World>(), view.controls)}};
+    return {
+        {},
+        verdictText(*draft),
+        {historyEditor(draft, moment.after->as<core::World>(), view.controls), std::move(verdicts),
+         replicaEditor(draft, moment.after->as<core::World>(), view.controls)}};
+}
+
+// Only a store that guarantees linearizability rules out a history.
+std::vector<StateProblem> historyProblems(const AnyWorld& any) {
+    const auto& world = any.as<core::World>();
+    if (!world.history.isViolated()) return {};
+    StateProblem problem{"The history is not linearizable",
+                         "In linearizable mode with overlapping quorums, the store produces only "
+                         "linearizable histories. Choose another mode under “Store…”."};
+    problem.isWarning = !core::promisesOneOrder(world);
+    if (problem.isWarning)
+        problem.explanation = "The store’s settings do not guarantee linearizability.";
+    return {problem};
+}
+
+ReachTarget noRunFound(std::string explanation) { return {{}, std::move(explanation)}; }
+
+// No fact describes how operations overlap, so this topic has its own search.
+ReachTarget findRunTo(const AnyWorld& world) {
+    std::vector<Fault> none;
+    const core::GivenState state = core::readGivens(world.setup(), none);
+    for (const core::GivenOperation& one : state.operations) {
+        if (one.what == core::What::cas || one.outcome == core::Outcome::failed)
+            return noRunFound(
+                "Nothing was searched, because the simulated store has no CAS or failed "
+                "operations. The verdicts of the models still apply.");
+    }
+    ReachTarget target{world.setup().scenario, {}};
+    core::writeGivens({state.initial, {}, {}}, target.start);
+    const auto start = core::startWorld(target.start);
+    const auto actions = core::reenact(state, *start);
+    if (!actions) {
+        return noRunFound(text::message(
+            "Lockstep tried {count} random ways to deliver messages with the current mode and "
+            "quorums, without crashes. Another run may still produce this state.",
+            {{"count", text::grouped(core::maxReenactMoves)}}));
+    }
+    target.script = script::writeHead(target.start);
+    for (const Action& action : *actions)
+        target.script += toText(action, core::Topic::info(), start->setup()) + '\n';
+    return target;
 }
 
 }  // namespace
@@ -169,6 +217,8 @@ TopicEditor editor() {
     result.capture = [](const AnyWorld& world, Scenario& scenario) {
         core::writeGivens(core::captureGivens(world.as<core::World>()), scenario);
     };
+    result.problems = historyProblems;
+    result.target = findRunTo;
     return result;
 }
 

@@ -33,7 +33,10 @@ Edit editTo(core::GivenState state, std::string summary = {});
 double addCardButton(Widgets& widgets, const ItemId& id, const std::string& label, Edit edit,
                      double right, const Rect& card);
 
-Panel historyEditor(const SharedDraft& draft, Controls* controls);
+// The settings that decide which histories are possible.
+Form storeForm(const core::World& world);
+
+Panel historyEditor(const SharedDraft& draft, const core::World& world, Controls* controls);
 Panel replicaEditor(const SharedDraft& draft, const core::World& world, Controls* controls);
 
 TopicEditor editor();

@@ -198,7 +198,8 @@ Edit dragBar(const Draft& draft, std::size_t index, const HistoryAxes& axes, con
 
 void addVerdictBadge(Mark& mark, const core::ModelVerdict& verdict, std::size_t index, Point at) {
     if (std::count(verdict.offending.begin(), verdict.offending.end(), index) > 0) {
-        addVerdictDisc(mark, at, 7, Ink::no, "offending-");
+        mark.add("badge", Circle{at, 7}, filled(Ink::no));
+        mark.label("offending", "!", at, size::small, Weight::bold, Ink::panel);
         mark.description += " It is part of the violation.";
     }
     const auto rank = std::find(verdict.order.begin(), verdict.order.end(), index);
@@ -307,17 +308,20 @@ std::uint32_t historyEnd(const Draft& draft) {
     return end;
 }
 
-void addHistoryEditor(Figure& figure, const SharedDraft& draft, Controls& controls,
-                      const Rect& area) {
-    constexpr double maxLanePitch = 76;
+void addHistoryEditor(Figure& figure, const SharedDraft& draft, const core::World& world,
+                      Controls& controls, const Rect& area) {
+    constexpr double maxLanePitch = 100;
     Widgets widgets(figure, &controls);
     const Rect inside = widgets.card("history", area, "HISTORY (TIME →)");
     const auto lanes = static_cast<std::uint32_t>(draft->clients().size());
+    const Rect settings{inside.right() - 66, area.y + 6, 66, 22};
+    widgets.button({"store", settings, "Store…"}, showForm(storeForm(world))).hint =
+        "Choose the consistency mode and the quorums.";
     if (lanes < core::mostClients) {
         const auto add = [lanes](Scenario& scenario) {
             setSetting(scenario, "clients", std::to_string(lanes + 1));
         };
-        addCardButton(widgets, "add-client", "Add a client", {{}, add}, area.right(), area);
+        addCardButton(widgets, "add-client", "Add a client", {{}, add}, settings.x, area);
     }
     double names = 34;
     for (const std::string& name : draft->clients())
@@ -343,13 +347,13 @@ void addHistoryEditor(Figure& figure, const SharedDraft& draft, Controls& contro
 
 }  // namespace
 
-Panel historyEditor(const SharedDraft& draft, Controls* controls) {
+Panel historyEditor(const SharedDraft& draft, const core::World& world, Controls* controls) {
     const auto lanes = static_cast<double>(draft->clients().size());
     const double top = Widgets::cardPadding.height + 5;
     return {"history",
-            {{Dock::center, {350, top + 31 * lanes}, {620, top + 48 * lanes}}},
-            [draft, controls](Figure& figure, const Rect& area) {
-                addHistoryEditor(figure, draft, *controls, area);
+            {{Dock::center, {350, top + 31 * lanes}, {660, top + 48 * lanes}}},
+            [draft, &world, controls](Figure& figure, const Rect& area) {
+                addHistoryEditor(figure, draft, world, *controls, area);
             }};
 }
 

@@ -71,11 +71,12 @@ void addReplicaCells(Widgets& widgets, const SharedDraft& draft, const core::Wor
                       left,
                       owner + "value of " + key,
                       given.value.empty() ? Ink::muted : Ink::follower},
-                     {stored ? textOf(world, *stored) : "",
+                     {given.value,
                       [=](const std::string& typed) {
-                          return set({typed.empty() ? "none" : typed, given.version});
+                          return set({typed, given.version});
                       },
-                      draft->valuesFor(key), given.value.empty() ? Edit{} : set({})});
+                      draft->valuesFor(key), given.value.empty() ? Edit{} : set({}),
+                      stored ? textOf(world, *stored) : "none"});
     if (!stored) return;
     widgets.numberCell({{"version", cell.first, key},
                         {left.right() + 2, rect.y, rect.right() - left.right() - 2, rect.height},
@@ -85,7 +86,7 @@ void addReplicaCells(Widgets& widgets, const SharedDraft& draft, const core::Wor
                         [=](std::int64_t number) {
                             return set({given.value, static_cast<std::uint32_t>(number)});
                         },
-                        given.version ? set({given.value, {}}) : Edit{}});
+                        given.version ? set({given.value, {}}) : Edit{}, 1, !given.version});
 }
 
 void addReplicaTable(Figure& figure, const SharedDraft& draft, const core::World& world,
@@ -149,6 +150,29 @@ void addReplicaTable(Figure& figure, const SharedDraft& draft, const core::World
 }
 
 }  // namespace
+
+Form storeForm(const core::World& world) {
+    const std::vector<FormField::Choice> modes{
+        {"linearizable", "Linearizable"}, {"quorum", "Quorum"}, {"local", "Local"}};
+    std::vector<FormField::Choice> sizes{{"", "Majority"}};
+    for (std::uint32_t i = 1; i <= world.replicaCount(); ++i)
+        sizes.push_back({std::to_string(i), std::to_string(i)});
+    const core::Settings& settings = world.settings;
+    constexpr auto choice = FormField::Kind::choice;
+    Form form{
+        "Store settings",
+        {{"Consistency mode", choice, modes[static_cast<std::size_t>(settings.mode)].value, modes},
+         {"Read quorum (R)", choice, sizes[settings.readQuorum].value, sizes},
+         {"Write quorum (W)", choice, sizes[settings.writeQuorum].value, sizes}}};
+    form.submit = [](const FormValues& values, std::size_t) {
+        return Edit{{}, [values](Scenario& scenario) {
+                        setSetting(scenario, "mode", values[0]);
+                        setSetting(scenario, "read-quorum", values[1]);
+                        setSetting(scenario, "write-quorum", values[2]);
+                    }};
+    };
+    return form;
+}
 
 Panel replicaEditor(const SharedDraft& draft, const core::World& world, Controls* controls) {
     const auto rows = static_cast<double>(std::min(draft->keys().size(), maxEditedKeys));

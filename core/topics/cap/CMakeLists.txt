@@ -26,6 +26,7 @@ add_library(lockstep_cap STATIC
   order_search.cpp
   read_repair.cpp
   reads_from.cpp
+  reenact.cpp
   register.cpp
   repair.cpp
   reported.cpp

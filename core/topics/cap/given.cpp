@@ -138,6 +138,19 @@ void captureHistory(const World& world, GivenState& state) {
 
 }  // namespace
 
+std::vector<std::pair<std::size_t, bool>> GivenState::moments() const {
+    // At the same time, responses come before requests.
+    std::set<std::tuple<std::uint32_t, bool, std::size_t>> sorted;
+    for (std::size_t i = 0; i < operations.size(); ++i) {
+        sorted.emplace(operations[i].from, true, i);
+        sorted.emplace(operations[i].to, false, i);
+    }
+    std::vector<std::pair<std::size_t, bool>> all;
+    for (const auto& [time, isRequest, index] : sorted)
+        all.emplace_back(index, isRequest);
+    return all;
+}
+
 std::vector<std::uint32_t> recordGivens(const GivenState& state,
                                         History& history, Symbols& symbols) {
     for (const auto& [key, value] : state.initial) {
@@ -145,14 +158,8 @@ std::vector<std::uint32_t> recordGivens(const GivenState& state,
         addInitialValue(history, symbols.intern(key), symbols.intern(value),
                         symbols, false);
     }
-    // At the same time, responses come before requests.
-    std::set<std::tuple<std::uint32_t, bool, std::size_t>> moments;
-    for (std::size_t i = 0; i < state.operations.size(); ++i) {
-        moments.emplace(state.operations[i].from, true, i);
-        moments.emplace(state.operations[i].to, false, i);
-    }
     std::vector<std::uint32_t> places(state.operations.size());
-    for (const auto& [time, isRequest, index] : moments) {
+    for (const auto& [index, isRequest] : state.moments()) {
         const GivenOperation& one = state.operations[index];
         const Symbol value = givenSymbol(one.value, symbols);
         if (!isRequest) {

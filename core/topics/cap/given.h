@@ -52,6 +52,8 @@ struct GivenState {
     std::map<std::pair<std::string, std::string>, GivenValue> values;
 
     std::vector<std::string> keys() const;
+    // The requests (true) and responses in order, by index of their operation.
+    std::vector<std::pair<std::size_t, bool>> moments() const;
     std::string initialOf(const std::string& key) const;
     // Why an operation cannot be part of the history; empty if it can.
     std::string errorIn(std::size_t index) const;

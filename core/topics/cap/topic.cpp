@@ -8,6 +8,7 @@
 #include "cap/events.h"
 #include "cap/given.h"
 #include "cap/jepsen.h"
+#include "cap/reenact.h"
 #include "catalog/catalog.h"
 #include "explorer/explorer.h"
 #include "kernel/number.h"
@@ -422,6 +423,11 @@ Declaration<World> Topic::declare() {
               [](const World& world) -> std::optional<double> {
                   return world.history.missed;
               }}}};
+}
+
+std::unique_ptr<AnyWorld> startWorld(const Scenario& scenario) {
+    std::vector<Fault> ignored;
+    return TopicOf<Topic>().start(scenario, ignored);
 }
 
 void addTo(Catalog& catalog) {

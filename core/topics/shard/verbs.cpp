@@ -242,8 +242,13 @@ const std::vector<VerbArgument> ofRows{
          in.text("Second value", "2").after("=");
      }}};
 const std::vector<VerbArgument> ofRange{
-    {"FROM", Argument::word, [](Inputs& in) { in.key("From key", "a"); }},
-    {"TO", Argument::word, [](Inputs& in) { in.key("To key", "z"); }}};
+    {"FROM", Argument::word,
+     [](Inputs& in) { in.key("From key", "a", in.factWords("keys.*")); }},
+    {"TO", Argument::word, [](Inputs& in) {
+         InputValues keys = in.factWords("keys.*");
+         keys.insert(keys.begin(), "z");
+         in.key("To key", "z", keys);
+     }}};
 const std::vector<VerbArgument> ofPlace{
     {"SLOT", Argument::word, askForPlace},
     {"FROM", Argument::server,
