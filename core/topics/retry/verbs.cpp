@@ -128,10 +128,12 @@ void askForAttempt(Inputs& in) {
 }
 
 const std::vector<VerbArgument> nothing;
+
+void askForCalls(Inputs& in) {
+    in.id("Call", in.world<World>().made).optional("All calls");
+}
 const std::vector<VerbArgument> ofCall{
-    {"N", Argument::optionalWord, [](Inputs& in) {
-         in.id("Call", in.world<World>().made).optional("All calls");
-     }}};
+    {"N", Argument::optionalWord, askForCalls}};
 const std::vector<VerbArgument> number{{"N", Argument::number, askForCall}};
 
 std::vector<DeclaredVerb<World>> verbsOfClock() {

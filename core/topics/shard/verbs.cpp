@@ -219,36 +219,40 @@ const std::vector<VerbArgument> ofSalt{
     {"KEY", Argument::word, askForKey},
     {"N", Argument::number,
      [](Inputs& in) { in.number("Salted keys", 1, mostCopies, 3); }}};
+
+void askForRangeStart(Inputs& in) {
+    Input& key = in.choice("Range that starts at");
+    for (const Piece& piece : in.world<World>().router.directory.pieces()) {
+        if (!piece.first.key.empty()) key.values.push_back(piece.first.key);
+    }
+}
 const std::vector<VerbArgument> ofRangeStart{
-    {"KEY", Argument::word, [](Inputs& in) {
-         Input& key = in.choice("Range that starts at");
-         for (const Piece& piece :
-              in.world<World>().router.directory.pieces()) {
-             if (!piece.first.key.empty())
-                 key.values.push_back(piece.first.key);
-         }
-     }}};
+    {"KEY", Argument::word, askForRangeStart}};
 const std::vector<VerbArgument> ofRow{
     {"KEY", Argument::word, askForKey},
     {"VALUE", Argument::word, [](Inputs& in) { in.text("Value", "1"); }}};
+
+void askForSecondRow(Inputs& in) {
+    in.key("Second key", "bar");
+    in.text("Second value", "2").after("=");
+}
 const std::vector<VerbArgument> ofRows{
     {"KEY=VALUE", Argument::keyValue,
      [](Inputs& in) {
          in.key("First key", "foo");
          in.text("First value", "1").after("=");
      }},
-    {"KEY=VALUE", Argument::keyValue, [](Inputs& in) {
-         in.key("Second key", "bar");
-         in.text("Second value", "2").after("=");
-     }}};
+    {"KEY=VALUE", Argument::keyValue, askForSecondRow}};
+
+void askForRangeEnd(Inputs& in) {
+    InputValues keys = in.factWords("keys.*");
+    keys.insert(keys.begin(), "z");
+    in.key("To key", "z", keys);
+}
 const std::vector<VerbArgument> ofRange{
     {"FROM", Argument::word,
      [](Inputs& in) { in.key("From key", "a", in.factWords("keys.*")); }},
-    {"TO", Argument::word, [](Inputs& in) {
-         InputValues keys = in.factWords("keys.*");
-         keys.insert(keys.begin(), "z");
-         in.key("To key", "z", keys);
-     }}};
+    {"TO", Argument::word, askForRangeEnd}};
 const std::vector<VerbArgument> ofPlace{
     {"SLOT", Argument::word, askForPlace},
     {"FROM", Argument::server,
