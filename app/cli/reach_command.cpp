@@ -47,7 +47,7 @@ std::string reachSummary(const reach::Result& result) {
 int searchForState(const Arguments& arguments, const std::string& startScript,
                    const reach::Limits& limits, const Catalog& catalog) {
     constexpr int reportsPerLogLine = 10;
-    const platform::StopRequest interrupt;
+    const platform::StopRequest interrupt({SIGINT}, platform::StopRequest::Repeat::isIgnored);
     const bool isTerminal = platform::isTerminal(stderr);
     int reports = 0;
     const auto showProgress = [&](const std::string& line) {

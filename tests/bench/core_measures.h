@@ -12,6 +12,7 @@ Row raftNarrated();
 std::vector<Row> seekingInAMillion();
 Row simulatedMinute();
 std::vector<Row> gradingAClass();
+std::vector<Row> reachPaperStates();
 Row exploredStates();
 Row exploredMemory();
 std::vector<Row> exploredPaxos();

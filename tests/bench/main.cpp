@@ -20,6 +20,7 @@ std::vector<Row> one() {
 }
 
 constexpr Measure measures[] = {
+    {"reach", lockstep::bench::reachPaperStates},
     {"kernel empty", one<lockstep::bench::emptyEvents>},
     {"raft silent", one<lockstep::bench::raftSilent>},
     {"raft requests", one<lockstep::bench::raftWithRequests>},

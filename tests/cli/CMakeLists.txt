@@ -16,6 +16,7 @@ lockstep_test(test_cli
   lessons_test.cpp
   process.cpp
   publish_test.cpp
+  reach_test.cpp
   released_course_test.cpp
   rows_test.cpp
   setup_scripts_test.cpp

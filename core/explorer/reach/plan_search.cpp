@@ -60,6 +60,9 @@ void PlanSearch::evaluate(Candidate& candidate) {
     candidate.length = attempt_.world().messagesSent();
     for (const Attempt::Entry& entry : attempt_.entries())
         if (entry.action.verb != Verb::deliver) ++candidate.length;
+    // A plan's own decisions make the most natural story.
+    constexpr std::size_t stepsPerOverride = 6;
+    candidate.length += stepsPerOverride * candidate.decisions.overrides.size();
     if (std::pair(candidate.distance, candidate.length) <
         std::pair(best_.distance, best_.length))
         best_ = candidate;

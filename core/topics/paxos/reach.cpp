@@ -30,16 +30,33 @@ public:
             goal.learners.push_back(readLearned(textOf(world, learner)));
         for (const Proposer& proposer : world.proposers)
             readProposer(textOf(world, proposer));
+        addQuorumVotes();
         for (const char* value : {"x", "y"})
             if (goal.values.size() < 2) addValue(value);
     }
 
     Goal goal;
     std::string disagreement;  // set if two values must be chosen in one slot
+    // A value with a space cannot be told from two elements of a list.
+    bool isAmbiguous = false;
 
 private:
+    void addQuorumVotes() {
+        for (const AcceptorGoal& acceptor : goal.acceptors) {
+            for (const auto& [slot, vote] : acceptor.accepted.votes) {
+                int count = 0;
+                for (const AcceptorGoal& other : goal.acceptors)
+                    if (other.accepted.at(slot) == vote) ++count;
+                if (count >= world_.quorum2() && !vote.none() &&
+                    goal.chosen.votes.contains(slot))
+                    addChosen(goal.chosen, slot, vote.value);
+            }
+        }
+    }
+
     Symbol addValue(std::string_view name) {
         if (name.empty() || name == "none") return Symbol::none;
+        isAmbiguous |= name.find(' ') != std::string_view::npos;
         const Symbol value = world_.setup->symbols.intern(name);
         if (std::count(goal.values.begin(), goal.values.end(), value) == 0)
             goal.values.push_back(value);
@@ -82,6 +99,7 @@ private:
         for (const std::string_view element : elements) {
             const std::size_t equals = element.find('=');
             if (world_.dials.multi) {
+                isAmbiguous |= equals == std::string_view::npos;
                 goals.isComplete &=
                     addVote(goals, element.substr(0, equals),
                             element.substr(equals + 1), hasBallot);
@@ -167,6 +185,7 @@ std::optional<reach::Exclusion> excludeState(
     const AnyWorld& empty, const reach::Constraints& constraints) {
     World world = empty.as<World>();
     const GoalReader reader(world, constraints);
+    if (reader.isAmbiguous) return std::nullopt;
     if (!reader.disagreement.empty())
         return reach::Exclusion{Claim::agreement, reader.disagreement};
     const Goal& goal = reader.goal;

@@ -3,8 +3,10 @@
 #include "raft/reach.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/message.h"
+#include "base/text.h"
 #include "kernel/number.h"
 #include "raft/problems.h"
 
@@ -194,6 +196,79 @@ void fillServer(Server& server, const ServerGoal& goal, Unknowns& unknowns) {
     }
 }
 
+// Entries that outlive an election were on some server when it took place, and
+// conflicting entries were on different servers. Returns one final holder for
+// each such branch that is more up to date than the winner's log was.
+std::vector<std::string> branchesAhead(const World& world, const Goal& goal,
+                                       const Terms& winner, Term term) {
+    const auto winnerRank = rankOf(winner, lengthBefore(winner, term));
+    std::vector<Terms> logs;
+    for (const ServerGoal& server : goal.servers) {
+        Terms& log = logs.emplace_back(server.log.value_or(Terms{}));
+        log.resize(lengthBefore(log, term));
+    }
+    std::vector<std::string> holders;
+    for (const ServerId id : world.cluster.servers()) {
+        const Terms& log = logs[id.index];
+        bool isCovered = false;
+        for (std::size_t i = 0; i < logs.size(); ++i) {
+            isCovered |= commonLength(log, logs[i]) == log.size() &&
+                         (logs[i].size() > log.size() || i < id.index);
+        }
+        if (!isCovered && rankOf(log, lengthOf(log)) > winnerRank)
+            holders.push_back(world.setup->label(id));
+    }
+    return holders;
+}
+
+// Requires logs that satisfy Log Matching.
+std::optional<reach::Exclusion> findLostElection(const World& world,
+                                                 const Goal& goal) {
+    const std::size_t minority = (goal.servers.size() - 1) / 2;
+    for (const ServerGoal& server : goal.servers) {
+        Term previous = 0;
+        for (const Term term : server.log.value_or(Terms{})) {
+            if (std::exchange(previous, term) == term) continue;
+            const auto holders = branchesAhead(world, goal, *server.log, term);
+            if (holders.size() <= minority) continue;
+            return reach::Exclusion{
+                Claim::leaderCompleteness,
+                text::message(
+                    "The leader of term {term} cannot have been elected. The "
+                    "earlier entries on {holders} show that at least {count} "
+                    "of "
+                    "{all} servers had a more up-to-date log, so the election "
+                    "restriction (§5.4.1) left it without a majority.",
+                    {{"term", term},
+                     {"holders", text::list(holders)},
+                     {"count", holders.size()},
+                     {"all", goal.servers.size()}})};
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<reach::Exclusion> findCommandConflict(
+    const World& world, const Constraints& constraints) {
+    std::map<std::string, std::string> entries;  // by "index:term"
+    for (const ServerId id : world.cluster.servers()) {
+        for (const std::string& entry :
+             constraints.elements(factOf(world, id, "log"))) {
+            const std::string& first =
+                entries.emplace(entry.substr(0, entry.find('=')), entry)
+                    .first->second;
+            if (first == entry) continue;
+            return reach::Exclusion{
+                Claim::logMatching,
+                text::message(
+                    "The entries {first} and {second} have the same index and "
+                    "term, so they must have the same command.",
+                    {{"first", first}, {"second", entry}})};
+        }
+    }
+    return std::nullopt;
+}
+
 std::optional<reach::Exclusion> excludeState(const AnyWorld& empty,
                                              const Constraints& constraints) {
     World world = empty.as<World>();
@@ -222,8 +297,10 @@ std::optional<reach::Exclusion> excludeState(const AnyWorld& empty,
                                {"b", world.setup->label(b.id)}})};
         }
     }
+    if (auto conflict = findCommandConflict(world, constraints))
+        return conflict;
     const std::vector<Problem> problems = findProblems(world, unknowns);
-    if (problems.empty()) return std::nullopt;
+    if (problems.empty()) return findLostElection(world, goal);
     return reach::Exclusion{problems[0].invariant,
                             toText(problems[0].explanation, *world.setup)};
 }

@@ -115,6 +115,9 @@ void playTerms(const Context& context);
 void playReplication(const Context& context, const Leadership& leadership);
 
 Terms termsOf(const Log& log);
+Index lengthBefore(const Terms& log, Term term);
+// A more up-to-date prefix compares higher (§5.4.1).
+std::pair<Term, Index> rankOf(const Terms& log, Index length);
 Index commonLength(const Terms& a, const Terms& b);
 inline Index lengthOf(const Terms& log) {
     return static_cast<Index>(log.size());

@@ -13,18 +13,6 @@ Terms prefixOf(Terms log, Index length) {
     return log;
 }
 
-Index lengthBefore(const Terms& log, Term term) {
-    Index length = 0;
-    while (length < log.size() && log[length] < term)
-        ++length;
-    return length;
-}
-
-// A more up-to-date prefix compares higher (§5.4.1).
-std::pair<Term, Index> rankOf(const Terms& log, Index length) {
-    return {length == 0 ? 0 : log[length - 1], length};
-}
-
 class Scheduler {
 public:
     Scheduler(const World& start, const Goal& goal, reach::Decisions& decisions)
@@ -245,6 +233,17 @@ Index lengthForBacktracking(const ServerGoal& leader, const Leadership& term,
 }
 
 }  // namespace
+
+Index lengthBefore(const Terms& log, Term term) {
+    Index length = 0;
+    while (length < log.size() && log[length] < term)
+        ++length;
+    return length;
+}
+
+std::pair<Term, Index> rankOf(const Terms& log, Index length) {
+    return {length == 0 ? 0 : log[length - 1], length};
+}
 
 Terms termsOf(const Log& log) {
     Terms all(log.snapshotIndex(), log.snapshotTerm());
