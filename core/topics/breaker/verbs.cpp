@@ -160,6 +160,8 @@ void askForBreaker(Inputs& in) {
         input.values.push_back(nameOf(world, i));
 }
 
+void askForCall(Inputs& in) { addOpenCalls(in, in.choice("Call")); }
+
 const std::vector<VerbArgument> ofHosts{
     {"HOST", Argument::optionalWord,
      [](Inputs& in) { in.server("Host").optional("All hosts"); }}};
@@ -167,9 +169,7 @@ const std::vector<VerbArgument> ofHost{
     {"HOST", Argument::optionalWord, askForHost}};
 const std::vector<VerbArgument> ofBreaker{
     {"BREAKER", Argument::optionalWord, askForBreaker}};
-const std::vector<VerbArgument> ofCall{{"N", Argument::number, [](Inputs& in) {
-                                            addOpenCalls(in, in.choice("Call"));
-                                        }}};
+const std::vector<VerbArgument> ofCall{{"N", Argument::number, askForCall}};
 
 const std::vector<DeclaredVerb<World>> verbsOfCalls{
     {BreakerVerb::succeed, "succeed", ofHost, "Successful call",
