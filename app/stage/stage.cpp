@@ -103,7 +103,6 @@ Stage::Stage(QWidget* parent)
     viewport()->setMouseTracking(true);
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
     viewport()->setAttribute(Qt::WA_AcceptTouchEvents);
-    viewport()->grabGesture(Qt::PinchGesture);
     setAccessibleName(tr("Diagram"));
     setTheme(theme::makeTheme(theme::Kind::light));
 
@@ -358,9 +357,11 @@ void Stage::updateOverlay() {
     };
     for (const QString& id : selection_)
         if (const auto ring = ringOf(id)) overlay.selected.append(*ring);
-    if (hasFocus()) overlay.focused = ringOf(focused_);
-    const Mark* hovered = markNamed(hovered_.markId);
     const bool isDragging = press_ && press_->hasMoved;
+    // A clicked server keeps its ring, because shortcuts and panels then refer to it.
+    const bool showsFocus = !clicked_ || itemOf(focused_).kind() == "server";
+    if (hasFocus() && showsFocus && !isDragging) overlay.focused = ringOf(focused_);
+    const Mark* hovered = markNamed(hovered_.markId);
     if (hovered && hovered->role != Role::link && hovered_.cursor != Qt::ArrowCursor && !isDragging)
         overlay.hovered = ringOf(hovered_.markId);
     overlay.highlighted = ringOf(highlighted_);

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Mouse, touch and keyboard input. The stage selects, zooms and pans, and forwards the rest.
 #include <QContextMenuEvent>
-#include <QGestureEvent>
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QNativeGestureEvent>
-#include <QPinchGesture>
 #include <QToolTip>
 #include <QTouchEvent>
 #include <QWheelEvent>
@@ -43,6 +41,11 @@ Point focusPoint(const Mark& mark, Time time) {
     return mark.place == Point{} ? boundsOf(mark).center() : placeAt(mark, time);
 }
 
+QPointF previousPosition(const QEventPoint& finger) {
+    if (finger.state() != QEventPoint::Updated) return finger.position();
+    return finger.position() + finger.globalLastPosition() - finger.globalPosition();
+}
+
 Point directionOf(int key) {
     switch (key) {
         case Qt::Key_Left: return {-1, 0};
@@ -77,16 +80,6 @@ bool Stage::viewportEvent(QEvent* event) {
         return true;
     }
     if (auto* fingers = dynamic_cast<QTouchEvent*>(event); fingers && touch(*fingers)) return true;
-    if (event->type() == QEvent::Gesture) {
-        auto* gestures = static_cast<QGestureEvent*>(event);
-        if (auto* pinch = static_cast<QPinchGesture*>(gestures->gesture(Qt::PinchGesture))) {
-            cancelDrag();
-            if (pinch->state() == Qt::GestureUpdated)
-                origin_ += pinch->centerPoint() - pinch->lastCenterPoint();
-            zoomBy(pinch->scaleFactor(), viewport()->mapFromGlobal(pinch->hotSpot().toPoint()));
-            return true;
-        }
-    }
     if (event->type() == QEvent::NativeGesture) {
         const auto* gesture = static_cast<QNativeGestureEvent*>(event);
         if (gesture->gestureType() == Qt::ZoomNativeGesture) {
@@ -180,6 +173,14 @@ void Stage::mouseReleaseEvent(QMouseEvent* event) {
 bool Stage::touch(QTouchEvent& event) {
     if (event.deviceType() != QInputDevice::DeviceType::TouchScreen) return false;
     event.accept();
+    if (event.pointCount() == 2) {
+        const QLineF before(previousPosition(event.point(0)), previousPosition(event.point(1)));
+        const QLineF now(event.point(0).position(), event.point(1).position());
+        if (now != before && before.length() > touchSlop) {
+            origin_ += now.center() - before.center();
+            zoomBy(now.length() / before.length(), now.center());
+        }
+    }
     if (event.pointCount() != 1 || event.type() == QEvent::TouchCancel) {
         cancelDrag();
         return true;
@@ -277,6 +278,7 @@ void Stage::focusClicked(const QString& markId) {
     const bool isActor = role != Role::decoration && role != Role::entry && role != Role::note;
     setFocusedMark(isActor ? markId : QString());
     clicked_ = true;
+    updateOverlay();
 }
 
 void Stage::click(const Press& press) {

@@ -47,6 +47,8 @@ std::vector<Input> Inputs::of(const AnyWorld& world, const TopicInfo& topic,
     if (!isTopicVerb(action.verb)) return std::move(in.all_);
     const VerbSpec& verb = topic.verbs[topicVerbIndex(action.verb)];
     if (verb.partOf) in.part_ = verb.partOf(world);
+    for (auto i = first; verb.declared.empty() && i < verb.shape.size(); ++i)
+        in.addDefault({"Value", verb.shape[i]});
     for (std::size_t i = first; i < verb.declared.size(); ++i) {
         if (verb.declared[i].inputs) {
             verb.declared[i].inputs(in);

@@ -166,12 +166,12 @@ TEST_F(Touching, ALongPressAsksForAMenu) {
 
 TEST_F(Touching, ASecondFingerCancelsTheDragAndZooms) {
     touch().press(0, {100, 100});
-    touch().stationary(0).press(1, {200, 100});
+    touch().move(0, {100, 100}).press(1, {200, 100});
     for (const int x : {220, 240, 260})
-        touch().stationary(0).move(1, {x, 100});
+        touch().move(0, {100, 100}).move(1, {x, 100});
     touch().release(0, {100, 100}).release(1, {260, 100});
     EXPECT_EQ(handler_.calls, "press cancel");
-    EXPECT_GT(stage_.zoom(), 1.2);
+    EXPECT_NEAR(stage_.zoom(), 1.6, 0.01);
 }
 
 TEST_F(Touching, TabAndArrowsWalkOverServersAndMessages) {

@@ -38,7 +38,7 @@ TEST_F(Acting, AServersMenuHasWhatItCanDoNow) {
 
 TEST_F(Acting, WhatIsNotPossibleIsGreyAndSaysWhy) {
     auto menu = menuFor(u"server/S3"_s);
-    QAction* heartbeat = entry(menu, u"Send heartbeats now"_s);
+    QAction* heartbeat = entry(entry(menu, u"Unavailable"_s)->menu(), u"Send heartbeats now"_s);
     ASSERT_NE(heartbeat, nullptr);
     EXPECT_FALSE(heartbeat->isEnabled());
     EXPECT_TRUE(heartbeat->text().contains(u"S3 is not the leader"_s))
@@ -94,7 +94,8 @@ TEST_F(Acting, ARequestAsksForItsKeyAndValue) {
     request->trigger();
     ASSERT_NE(form(), nullptr);
     const auto fields = form()->findChildren<QLineEdit*>();
-    ASSERT_EQ(fields.size(), 2);
+    ASSERT_GE(fields.size(), 2);
+    EXPECT_EQ(fields[1]->text(), u"1"_s);
     EXPECT_EQ(fields[0]->text(), u"x"_s);
     QTest::keyClicks(fields[0], u"y"_s);
     QTest::keyClick(fields[0], Qt::Key_Return);

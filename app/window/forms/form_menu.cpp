@@ -38,6 +38,7 @@ public:
             addHeading(form, look);
         }
         addMenuEntries(*this, form.buttons, [this](std::size_t index) { pressButton(index); });
+        foldUnavailable();
         // A menu hides before it triggers the chosen entry.
         connect(this, &QMenu::aboutToHide, this,
                 [this] { callQueued(this, [this] { dismiss(); }); });
@@ -49,6 +50,8 @@ public:
         anchor_ = anchor;
         sinceOpened_.start();
         popup(placeNear(anchor, sizeHint(), popupBounds(*parentWidget(), sizeHint())));
+        // After a click, a highlighted first entry would look like the current value.
+        if (anchor.adjusted(-8, -8, 8, 8).contains(QCursor::pos())) return;
         for (QAction* entry : actions()) {
             const bool canChoose = entry->isEnabled() && !entry->text().isEmpty();
             if (canChoose && (!activeAction() || entry->isChecked())) setActiveAction(entry);
@@ -75,11 +78,26 @@ private:
         auto* entry = new QWidgetAction(this);
         entry->setDefaultWidget(heading);
         addAction(entry);
+        entry->setEnabled(false);  // so that the arrow keys skip it
+        heading->setEnabled(true);
         if (!form.details.empty()) addSeparator();
         QStringList details;
         for (const auto& [name, value] : form.details)
             details << QString::fromStdString(name + ": " + value);
         setAccessibleDescription(details.join(u", "_s));
+    }
+
+    // With their reasons, disabled entries would make a long menu cover the diagram.
+    void foldUnavailable() {
+        constexpr std::size_t longMenu = 8;
+        if (current()->form.buttons.size() < longMenu) return;
+        QMenu* unavailable = nullptr;
+        for (QAction* entry : actions()) {
+            if (entry->isEnabled() || entry->text().isEmpty()) continue;
+            if (!unavailable) unavailable = addMenu(tr("Unavailable actions"));
+            removeAction(entry);
+            unavailable->addAction(entry);
+        }
     }
 
     void addChoices(const figures::FormField& field) {

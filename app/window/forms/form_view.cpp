@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "stage/stage.h"
+#include "theme/style_sheet.h"
 #include "window/forms/form_widget.h"
 #include "window/widgets/call_later.h"
 
@@ -75,6 +76,10 @@ void FormView::refresh() {
     if (!open || shown_ || !isActive()) return;
     item_ = QString::fromStdString(open->item);
     shown_ = widgetFactoryFor(open->form)(session_, look_, window_);
+    // At a presentation's text size, a server's menu would fill the screen.
+    if (!window_->styleSheet().isEmpty() && widget()->isWindow())
+        widget()->setStyleSheet(
+            theme::styleSheet(look_.theme(), std::max(1.0, window_->height() / 620.0)));
     shown_->openAt(anchorOf(*open));
 }
 

@@ -229,6 +229,7 @@ InvariantLights::InvariantLights(Session& session, const Look& look, QWidget* pa
     connect(&session_, &Session::moved, this, &InvariantLights::refresh);
     connect(&session_, &Session::askingChanged, this, &InvariantLights::showLights);
     connect(&session_, &Session::setUpChanged, this, &InvariantLights::showLights);
+    connect(&session_, &Session::setUpChanged, this, &InvariantLights::applyLook);
     connect(&look_, &Look::changed, this, &InvariantLights::applyLook);
     applyLook();
 }
@@ -295,17 +296,23 @@ void InvariantLights::showLights() {
 }
 
 void InvariantLights::applyLook() {
-    summary_->setIcon(!showsViolation_ ? iconFor(Sign::holds, look_, Ink::yes)
-                                       : iconFor(Sign::violated, look_, Ink::no));
+    const auto& problems = session_.setUp().problems();
+    const bool onlyWarns =
+        session_.isSettingUp() && std::all_of(problems.begin(), problems.end(),
+                                              [](const auto& one) { return one.isWarning; });
+    summary_->setIcon(!showsViolation_
+                          ? iconFor(Sign::holds, look_, Ink::yes)
+                          : iconFor(Sign::violated, look_, onlyWarns ? Ink::candidate : Ink::no));
     summary_->setIconSize(QSize(look_.pixels(16), look_.pixels(16)));
 }
 
 void InvariantLights::listProblems(QMenu& menu) {
     const auto& problems = session_.setUp().problems();
     for (std::size_t i = 0; i < problems.size(); ++i) {
-        menu.addAction(iconFor(Sign::violated, look_, Ink::no),
-                       withoutKey(QString::fromStdString(problems[i].title)), this,
-                       [this, i] { session_.setUp().showProblem(i); });
+        menu.addAction(
+            iconFor(Sign::violated, look_, problems[i].isWarning ? Ink::candidate : Ink::no),
+            withoutKey(QString::fromStdString(problems[i].title)), this,
+            [this, i] { session_.setUp().showProblem(i); });
     }
     if (problems.empty())
         menu.addAction(tr("The starting state is checked after every edit"))->setEnabled(false);
