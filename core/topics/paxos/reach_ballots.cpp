@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/message.h"
+#include "base/text.h"
 #include "paxos/paxos.h"
 #include "paxos/reach.h"
 #include "paxos/text.h"
@@ -67,10 +68,13 @@ private:
             const Setup& setup = *world_.setup;
             std::string what = setup.label(setup.symbols.text(value));
             if (world_.dials.multi) what += " for slot " + std::to_string(slot);
+            std::vector<std::string> names;
+            for (const ServerId id : servers)
+                names.push_back(setup.label(id));
             return text::message(
                 format, {{"proposer", setup.label(textOf(world_, proposer()))},
                          {"ballot", ballotText(ballot_)},
-                         {"servers", toText(Field(servers), setup)},
+                         {"servers", text::list(names)},
                          {"value", what}});
         });
     }
