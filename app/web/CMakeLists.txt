@@ -44,6 +44,14 @@ if(EMSCRIPTEN)
     -sMODULARIZE "-sENVIRONMENT=web,worker" -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM
     "-sEXPORTED_FUNCTIONS=_call,_malloc,_free"
     "-sEXPORTED_RUNTIME_METHODS=FS,addFunction,stringToNewUTF8,UTF8ToString")
+  execute_process(COMMAND "${EMSCRIPTEN_ROOT_PATH}/em-config" BINARYEN_ROOT
+    OUTPUT_VARIABLE binaryen OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  # Binaryen's quick passes save 3% of the download.
   add_custom_command(TARGET engine POST_BUILD
+    COMMAND "${binaryen}/bin/wasm-opt" engine.wasm -o engine.wasm --no-validation
+      --optimize-level 2 --shrink-level 1 --low-memory-unused --duplicate-function-elimination
+      --remove-unused-brs --remove-unused-names --optimize-instructions --optimize-added-constants
+      --simplify-locals --vacuum --coalesce-locals --reorder-locals --merge-blocks --vacuum
+      --duplicate-function-elimination --generate-stack-ir --optimize-stack-ir
     COMMAND xz --force --keep --check=crc32 --lzma2=preset=9e,dict=16MiB,pb=0 engine.wasm)
 endif()

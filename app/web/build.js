@@ -21,14 +21,26 @@ const FONTS = [
     ['JetBrains Mono', 700, 'JetBrainsMono-Bold.ttf'],
 ];
 // Latin, Greek, punctuation, arrows, mathematics and common symbols. Other text uses system fonts.
-/** @type {[number, number][]} */
-const CHARACTER_RANGES = [
-    [0x20, 0x17f],
-    [0x391, 0x3c9],
-    [0x2000, 0x209f],
-    [0x20ac, 0x20ac],
-    [0x2190, 0x22ff],
-    [0x25a0, 0x2717],
+// Each font is split in two, and a page loads the second part only if its text needs it.
+/** @type {[number, number][][]} */
+const CHARACTER_SETS = [
+    [
+        [0x20, 0xff],
+        [0x2000, 0x2026],
+        [0x2190, 0x2193],
+        [0x2212, 0x2212],
+        [0x2260, 0x2265],
+    ],
+    [
+        [0x100, 0x17f],
+        [0x391, 0x3c9],
+        [0x2027, 0x209f],
+        [0x20ac, 0x20ac],
+        [0x2194, 0x2211],
+        [0x2213, 0x225f],
+        [0x2266, 0x22ff],
+        [0x25a0, 0x2717],
+    ],
 ];
 
 /** @type {Map<string, Buffer>} */
@@ -75,24 +87,42 @@ async function bundle(entry, constants = {}) {
 
 /** Returns the rules for the fonts, given a function that makes a font's URL. */
 async function addFonts() {
-    const characters = CHARACTER_RANGES.map(([first, last]) =>
-        String.fromCodePoint(...Array.from({ length: last - first + 1 }, (_, i) => first + i)),
-    ).join('');
-    /** @type {{family: string, weight: number, path: string}[]} */
+    /** @type {{family: string, weight: number, range: string, path: string}[]} */
     const faces = [];
-    for (const [family, weight, file] of FONTS) {
-        const subset = await subsetFont(readFileSync(join(resources, 'fonts', file)), characters, {
-            targetFormat: 'woff2',
-            noLayoutClosure: true,
-        });
-        faces.push({ family, weight, path: addAsset(file.replace(/\.\w+$/, '.woff2'), subset) });
+    for (const ranges of CHARACTER_SETS) {
+        const characters = ranges
+            .map(([first, last]) =>
+                String.fromCodePoint(
+                    ...Array.from({ length: last - first + 1 }, (_, i) => first + i),
+                ),
+            )
+            .join('');
+        const range = ranges
+            .map((ends) => `U+${ends.map((end) => end.toString(16)).join('-')}`)
+            .join();
+        for (const [family, weight, file] of FONTS) {
+            const subset = await subsetFont(
+                readFileSync(join(resources, 'fonts', file)),
+                characters,
+                {
+                    targetFormat: 'woff2',
+                    noLayoutClosure: true,
+                },
+            );
+            faces.push({
+                family,
+                weight,
+                range,
+                path: addAsset(file.replace(/\.\w+$/, '.woff2'), subset),
+            });
+        }
     }
     /** @param {(path: string) => string} urlOf */
     return (urlOf) =>
         faces
             .map(
-                ({ family, weight, path }) =>
-                    `@font-face{font-family:"${family}";font-weight:${weight};font-display:swap;src:url(${urlOf(path)})}`,
+                ({ family, weight, range, path }) =>
+                    `@font-face{font-family:"${family}";font-weight:${weight};unicode-range:${range};font-display:swap;src:url(${urlOf(path)})}`,
             )
             .join('');
 }

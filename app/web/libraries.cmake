@@ -11,8 +11,8 @@ endif()
 enable_language(C)
 # yaml-cpp reports errors by throwing.
 add_compile_options(-fwasm-exceptions)
-# Linking at a higher level runs Binaryen's optimizer for minutes to save 1% of
-# the download, and needs a newer Binaryen than conda-forge's Emscripten has.
+# Linking at a higher level runs Binaryen's whole optimizer, which takes minutes
+# and needs a newer Binaryen than conda-forge's Emscripten has.
 add_link_options(-fwasm-exceptions -O1 -Wno-version-check)
 include_directories(SYSTEM "${sources}/include" "${CMAKE_CURRENT_LIST_DIR}/shims")
 

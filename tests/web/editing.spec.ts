@@ -48,7 +48,7 @@ test('a message shows that it can be dragged, and is delivered by a drag', async
     const from = await pointOf(messages(page).first());
     await page.mouse.move(from.x, from.y);
     await expect(diagram(page)).toHaveCSS('cursor', 'grab');
-    await expect(item(page, 'hover-ring')).toBeVisible();
+    await expect(item(page, 'hover-outline')).toBeVisible();
     await expect(page.locator('.pointer-hint')).toContainText(/drag/i);
     await startDrag(page, from, await pointOf(server(page, 'S2')));
     await page.mouse.up();
@@ -63,7 +63,7 @@ test('the keyboard renames a server, opens its menu and leaves the diagram', asy
         await canvas.press('Tab');
         expect(await canvas.getByRole('button').innerText()).toMatch(/^S1\b.*follower/);
     }).toPass({ intervals: [0], timeout: 20_000 });
-    await expect(item(page, 'focus-ring')).toBeVisible();
+    await expect(item(page, 'focus-outline')).toBeVisible();
     await page.keyboard.press('F2');
     await page.keyboard.type('New York\n');
     await expect(diagram(page)).toHaveAttribute('aria-label', /New York/);
@@ -147,8 +147,7 @@ test.describe('on a phone', () => {
         await button(page, 'Set up').tap();
         await item(page, 'entry/S2/1').tap();
         await item(page, 'entry/S2/1').tap();
-        await button(page, /^Increase/).tap();
-        await button(page, 'Done').tap();
+        await button(page, '2').tap();
         await expect(cell(page, 'S2/1')).toHaveText('2');
         await expectAccessible(page);
     });

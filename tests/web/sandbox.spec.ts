@@ -6,6 +6,11 @@ import { button, expect, expectAccessible, phone, reducedMotion, test } from './
 import { root } from './support/programs';
 
 const tab = (page: Page, name: string) => page.getByRole('tab', { name });
+// The button that adds a node is not part of the state: it stays wherever it last found space.
+const stateMarkup = (page: Page) =>
+    diagram(page)
+        .locator('> :not([data-i="add-node"])')
+        .evaluateAll((marks) => marks.map((mark) => mark.outerHTML).join('\n'));
 
 test.use(reducedMotion);
 
@@ -28,11 +33,11 @@ test('every topic steps forward and back, and has all its tabs', async ({ page }
             page.locator(hasRules ? '.rules section' : '.invariant').first(),
         ).toBeVisible();
         await expect(diagram(page).locator('[data-i]').first()).toBeAttached();
-        const start = await diagram(page).innerHTML();
+        const start = await stateMarkup(page);
         await page.keyboard.press('ArrowRight');
         await expect(position(page)).toContainText('Step 1 ');
         await button(page, 'Step back').click();
-        await expect.poll(() => diagram(page).innerHTML(), link).toBe(start);
+        await expect.poll(() => stateMarkup(page), link).toBe(start);
         await page.getByLabel('Timeline').press('End');
         for (const name of await page.getByRole('tab').allInnerTexts()) {
             await tab(page, name).click();

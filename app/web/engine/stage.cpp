@@ -20,13 +20,13 @@ namespace {
 constexpr double smallestText = 10.5;
 
 // Follows a link, circles a round mark, and frames any other. It moves with the mark.
-drawing::Mark ringAround(const drawing::Mark& mark, bool isFocus) {
+drawing::Mark outlineAround(const drawing::Mark& mark, bool isFocus) {
     constexpr double gap = 3;
     constexpr double linkWidth = 8;
-    drawing::Mark ring;
-    ring.id = drawing::ItemId(isFocus ? "focus-ring" : "hover-ring");
-    ring.place = mark.place;
-    ring.flight = mark.flight;
+    drawing::Mark outline;
+    outline.id = drawing::ItemId(isFocus ? "focus-outline" : "hover-outline");
+    outline.place = mark.place;
+    outline.flight = mark.flight;
     drawing::Style style = drawing::stroked(drawing::Ink::accent, isFocus ? 2.5 : 2);
     style.opacity = isFocus ? 1 : 0.5;
     drawing::Rect bounds;
@@ -35,18 +35,18 @@ drawing::Mark ringAround(const drawing::Mark& mark, bool isFocus) {
         if (mark.role == drawing::Role::link && std::holds_alternative<drawing::Path>(part.shape)) {
             style.width = linkWidth;
             style.opacity /= 2;
-            ring.add("ring", part.shape, style);
-            return ring;
+            outline.add("outline", part.shape, style);
+            return outline;
         }
         bounds = united(bounds, boundsOf(part));
         const auto* circle = std::get_if<drawing::Circle>(&part.shape);
         if (circle && circle->radius > largest.radius) largest = *circle;
     }
     if (3 * largest.radius > std::max(bounds.width, bounds.height))
-        ring.add("ring", drawing::Circle{largest.center, largest.radius + gap}, style);
+        outline.add("outline", drawing::Circle{largest.center, largest.radius + gap}, style);
     else
-        ring.add("ring", drawing::Box{grown(bounds, gap - 1), 2 * gap}, style);
-    return ring;
+        outline.add("outline", drawing::Box{grown(bounds, gap - 1), 2 * gap}, style);
+    return outline;
 }
 
 }  // namespace
@@ -153,7 +153,7 @@ Json Stage::takeRings() {
     std::vector<drawing::Mark> rings;
     const auto add = [&](const std::string& item, bool isFocus) {
         if (const auto* mark = item.empty() ? nullptr : drawing::findMark(*figure_, item))
-            rings.push_back(ringAround(*mark, isFocus));
+            rings.push_back(outlineAround(*mark, isFocus));
     };
     if (hasHoverRing_) add(hovered_, false);
     add(focused_, true);
@@ -161,8 +161,8 @@ Json Stage::takeRings() {
     rings_ = std::move(rings);
     exporting::SvgParts parts(context_.palette, {});
     Json markup = Json::array();
-    for (const drawing::Mark& ring : rings_)
-        markup.push_back(exporting::animatedMark(ring, parts));
+    for (const drawing::Mark& outline : rings_)
+        markup.push_back(exporting::animatedMark(outline, parts));
     return markup;
 }
 

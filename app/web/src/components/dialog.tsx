@@ -52,6 +52,8 @@ interface DialogProps {
     isNarrow?: boolean;
     /** The item that a popup belongs to. */
     anchor?: DOMRect | undefined;
+    /** Returns true if it has handled a press that would otherwise close the dialog. */
+    takesPressOutside?: (event: MouseEvent) => boolean;
     children: ComponentChildren;
 }
 
@@ -61,6 +63,7 @@ export function Dialog({
     isPopup = false,
     isNarrow = false,
     anchor,
+    takesPressOutside,
     children,
 }: DialogProps) {
     const ref = useRef<HTMLDialogElement>(null);
@@ -86,7 +89,9 @@ export function Dialog({
             onCancel={onClose}
             onKeyDown={moveInMenu}
             onMouseDown={(event) => {
-                if (event.target === ref.current) onClose();
+                if (event.target !== ref.current) return;
+                if (takesPressOutside?.(event)) event.preventDefault();
+                else onClose();
             }}
         >
             <div class="dialog-head">

@@ -3,7 +3,7 @@
 import { Fragment } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Form, FormField } from '../protocol';
-import { useStore } from '../store';
+import { type Store, useStore } from '../store';
 import { pointerAt, toScreen } from './diagram_pointer';
 import { Dialog, MenuEntry } from './dialog';
 import { ChoiceButtons, Field, StepButton, TextInput } from './form_field';
@@ -11,7 +11,14 @@ import { IconButton } from './icon';
 import { caseClass } from './letter_case';
 
 const MARGIN = 6;
-const FIELD = { numberWidth: 52, textWidth: 132, maxWidth: 260, height: 36, maxHeight: 48 };
+const FIELD = {
+    shortLength: 3,
+    shortWidth: 52,
+    textWidth: 132,
+    maxWidth: 260,
+    height: 36,
+    maxHeight: 48,
+};
 
 const clamp = (value: number, min: number, max: number) => Math.max(min, Math.min(value, max));
 
@@ -24,12 +31,8 @@ function FormError({ error }: { error: string }) {
 }
 
 /** Centers the field on its item, and puts the buttons below it, or above it if they do not fit. */
-function placeOver(anchor: DOMRect, input: HTMLElement, tools: HTMLElement, isNumber: boolean) {
-    const width = clamp(
-        anchor.width,
-        isNumber ? FIELD.numberWidth : FIELD.textWidth,
-        FIELD.maxWidth,
-    );
+function placeOver(anchor: DOMRect, input: HTMLElement, tools: HTMLElement, isShort: boolean) {
+    const width = clamp(anchor.width, isShort ? FIELD.shortWidth : FIELD.textWidth, FIELD.maxWidth);
     const height = clamp(anchor.height, FIELD.height, FIELD.maxHeight);
     const leftFor = (size: number) =>
         `${clamp(anchor.x + (anchor.width - size) / 2, MARGIN, innerWidth - size - MARGIN)}px`;
@@ -45,6 +48,20 @@ function placeOver(anchor: DOMRect, input: HTMLElement, tools: HTMLElement, isNu
     tools.style.top = `${below + tools.offsetHeight < innerHeight ? below : top - MARGIN - tools.offsetHeight}px`;
 }
 
+/** As in a spreadsheet, a click that leaves a form also opens the cell or name that it is on. */
+function editTextAt(store: Store, event: MouseEvent): boolean {
+    const picture = store.diagrams.get(0)?.picture;
+    const at = picture && pointerAt(picture, event);
+    if (!at) return false;
+    const isText = store.query('hover', { slot: 0, at })?.cursor === 'text';
+    if (isText) {
+        store.query('press', at);
+        store.send({ call: 'release', ...at });
+    }
+    store.query('hover', { slot: 0 });
+    return isText;
+}
+
 function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor: DOMRect }) {
     const store = useStore();
     const { send } = store;
@@ -52,16 +69,23 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
     const tools = useRef<HTMLDivElement>(null);
     const isPressedOutside = useRef(false);
     const isNumber = field.kind === 'number';
+    const hasButtons = isNumber || form.buttons.length > 0;
     useLayoutEffect(() => {
         const dialog = ref.current;
         dialog?.showModal();
-        // The buttons are enough for a number, and an on-screen keyboard would cover them.
-        if (isNumber && matchMedia('(pointer: coarse)').matches) tools.current?.focus();
+        // The buttons are enough to set the value, and an on-screen keyboard would cover them.
+        if (hasButtons && matchMedia('(pointer: coarse)').matches) tools.current?.focus();
         return () => dialog?.close();
-    }, [isNumber]);
+    }, [hasButtons]);
     useLayoutEffect(() => {
         const input = ref.current?.querySelector('input');
-        if (input && tools.current) placeOver(anchor, input, tools.current, isNumber);
+        if (input && tools.current)
+            placeOver(
+                anchor,
+                input,
+                tools.current,
+                hasButtons && field.value.length <= FIELD.shortLength,
+            );
     });
     const props = {
         field: { ...field, label: field.label || form.title },
@@ -81,13 +105,7 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
     const onClick = (event: MouseEvent) => {
         if (event.target !== ref.current || !isPressedOutside.current) return;
         send({ call: form.error ? 'closeForm' : 'submitForm' });
-        // As in a spreadsheet, the same click opens another cell.
-        const picture = store.diagrams.get(0)?.picture;
-        if (store.form || !picture) return;
-        const at = pointerAt(picture, event);
-        if (store.query('hover', { slot: 0, at })?.cursor !== 'text') return;
-        store.query('press', at);
-        send({ call: 'release', ...at });
+        if (!store.form) editTextAt(store, event);
     };
     return (
         <dialog
@@ -151,7 +169,13 @@ export function FormView({ form }: { form: Form }) {
         send({ call: 'closeForm' });
     };
     return (
-        <Dialog title={form.title} isPopup anchor={anchor} onClose={close}>
+        <Dialog
+            title={form.title}
+            isPopup
+            anchor={anchor}
+            onClose={close}
+            takesPressOutside={(event) => editTextAt(store, event)}
+        >
             <form
                 class={`form stack ${first ? '' : 'menu'}`}
                 onSubmit={(event) => {
