@@ -85,7 +85,7 @@ test('a goal is reached with its controls, and appears in the saved report', asy
     for (const name of ['server4', 'server5']) {
         await button(page, /^Add a server/).click();
         await page.getByRole('dialog').getByRole('textbox').fill(name);
-        await page.getByRole('dialog').getByRole('button', { name: /^Add/ }).click();
+        await button(page, 'OK').click();
     }
     await expect(page.getByText('Goal reached.')).toBeVisible();
     await expectAnswered(page, 0);
@@ -110,7 +110,7 @@ test('a reload and the Back button keep the explanation and the work on a goal',
     for (const name of ['server4', 'server5']) {
         await button(page, /^Add a server/).click();
         await page.getByRole('dialog').getByRole('textbox').fill(name);
-        await page.getByRole('dialog').getByRole('button', { name: /^Add/ }).click();
+        await button(page, 'OK').click();
     }
     await expect(page.getByText('Goal reached.')).toBeVisible();
     await page.goto('#/glossary');
