@@ -81,7 +81,7 @@ struct Form {
 
     std::string title;
     std::vector<FormField> fields = {};
-    // `changed` is the index of the field that was edited last. After an error, the form stays open.
+    // `changed` is the index of the last field edited. After an error, the form stays open.
     std::function<Edit(const FormValues& values, std::size_t changed)> submit = {};
     std::vector<Button> buttons = {};
     std::vector<std::pair<std::string, std::string>> details = {};  // read-only: "Term", "3"
