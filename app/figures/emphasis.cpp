@@ -185,10 +185,10 @@ const Mark* findItem(const Figure& figure, const std::string& item) {
     // The partition stands for the links that it cuts.
     const std::string link = item.starts_with("link/") ? item.substr(5) : item;
     for (auto dash = link.find('-'); dash != std::string::npos; dash = link.find('-', dash + 1)) {
-                const Mark* from = findMark(figure, "server/" + link.substr(0, dash));
+        const Mark* from = findMark(figure, "server/" + link.substr(0, dash));
         const Mark* to = findMark(figure, "server/" + link.substr(dash + 1));
         if (from && to) return partitionNear(figure, between(from->place, to->place, 0.5));
-}
+    }
     return nullptr;
 }
 

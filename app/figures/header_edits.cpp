@@ -25,7 +25,8 @@ bool isSettingFor(const Setting& setting, const std::string& node, const Scenari
     const std::vector<Word> tokens = splitWords(setting.value, ignored);
     if (tokens.size() < 2) return false;
     // A list of keys can also start with a node's name.
-    const bool hasValue = tokens[1].text.find_first_of("0123456789+-") == 0 || tokens.size() == 2;
+    const std::string& value = tokens[1].text;
+    const bool hasValue = value.find_first_of("0123456789+-") == 0 || tokens.size() == 2;
     if (!hasValue) return false;
     const std::string& scope = tokens[0].text;
     if (scope == node) return true;

@@ -12,7 +12,6 @@
 namespace lockstep::testing {
 namespace {
 
-using namespace std::chrono_literals;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using ::testing::Not;
@@ -33,15 +32,17 @@ std::vector<Duration> flightTimes(const Driver& user) {
 
 TEST(Overrides, ALinkHasItsOwnLatencyInBothDirections) {
     Driver user("topic raft\nservers 3\nlatency S2-S1 15 ms\nlatency 40 ms\ntimeout S1");
-    EXPECT_THAT(flightTimes(user), ElementsAre(15ms, 40ms));
+    EXPECT_THAT(flightTimes(user),
+                ElementsAre(std::chrono::milliseconds(15), std::chrono::milliseconds(40)));
     user.run.step();
-    EXPECT_THAT(flightTimes(user), ElementsAre(40ms, 15ms));
+    EXPECT_THAT(flightTimes(user),
+                ElementsAre(std::chrono::milliseconds(40), std::chrono::milliseconds(15)));
 }
 
 TEST(Overrides, AServerHasItsOwnElectionTimeout) {
     Driver user("topic raft\nelection-timeout 200..300 ms\nelection-timeout S2 170 ms\nstep");
     EXPECT_EQ(user.fact("S2.role"), "candidate");
-    EXPECT_EQ(user.timeline().time(), 170ms);
+    EXPECT_EQ(user.timeline().time(), std::chrono::milliseconds(170));
 }
 
 TEST(Overrides, NamesMayContainHyphensAndSpaces) {

@@ -101,7 +101,7 @@ void expectMostAreFound(int samples) {
             EXPECT_EQ(result.verdict, Verdict::notFound) << result.explanation;
         }
         std::cout << found << " of " << samples << ": " << inQuotes(family.header) << ' '
-                  << family.facts << std::endl;
+                  << family.facts << '\n';
         EXPECT_GE(found, samples * family.floor / 100) << family.header;
     }
 }

@@ -3,7 +3,7 @@
 
 #include <map>
 #include <optional>
-#include <unordered_set>
+#include <set>
 #include <vector>
 
 #include "explorer/reach/moves.h"
@@ -48,7 +48,7 @@ private:
     std::vector<Node> nodes_{Node{}};
     // Unexpanded nodes by distance, and then by the length of their run.
     std::map<double, std::multimap<std::size_t, std::size_t>> open_;
-    std::unordered_set<std::uint64_t> seen_;
+    std::set<std::uint64_t> seen_;
 
     Path edited_;
     double editedCost_ = 0;

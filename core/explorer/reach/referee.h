@@ -2,7 +2,7 @@
 #pragma once
 
 #include <chrono>
-#include <unordered_map>
+#include <map>
 
 #include "explorer/reach/search.h"
 #include "explorer/reach/target.h"
@@ -36,7 +36,7 @@ private:
     Limits limits_;
     Progress progress_;
     Random random_;
-    std::unordered_map<std::uint64_t, double> recentScores_;
+    std::map<std::uint64_t, double> recentScores_;
     Clock::time_point began_ = Clock::now();
     double nextReport_ = 0;
     std::uint64_t states_ = 0;
