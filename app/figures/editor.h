@@ -28,6 +28,10 @@ struct ReachTarget {
     std::string expression;  // as for `lockstep explore --reach`
     // A run that reaches the state, if the topic can construct one without a search.
     std::string script = {};
+    // If the topic has searched by itself and found nothing, the limits of that search.
+    std::string limitsSearched = {};
+    // What the expression leaves open, so that a "yes" does not claim too much.
+    std::string caveat = {};
 };
 
 struct TopicEditor {

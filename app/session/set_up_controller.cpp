@@ -65,6 +65,7 @@ struct SetUpController::State {
     std::size_t shownProblem = 0;
     bool wasOnPage = false;
     bool isSearching = false;
+    std::string caveat;  // of the current search
     std::optional<ReachAnswer> answer;
 };
 
@@ -260,10 +261,7 @@ void SetUpController::closeWith(std::shared_ptr<Timeline> timeline) {
     changed.notify();
 }
 
-void SetUpController::runFromHere() {
-    closeWith(draft());
-    if (simulation_.run.canStep()) simulation_.playback.play();
-}
+void SetUpController::runFromHere() { closeWith(draft()); }
 
 // --- "Can this happen?" -------------------------------------------------------------------------
 
@@ -279,12 +277,12 @@ std::optional<ReachQuestion> SetUpController::ask() {
         state.answer = ReachAnswer{ReachAnswer::Verdict::no, "No, this cannot happen",
                                    violation->title + ". " + violation->explanation};
     } else if (const auto target = state.editor.target(draft()->world()); target.script.empty()) {
-        // A topic whose own search has failed gives no start, and its limits as the expression.
-        if (target.start.topic.empty()) {
-            state.answer =
-                ReachAnswer{ReachAnswer::Verdict::notFound, "Not found", target.expression};
-        } else {
+        if (target.limitsSearched.empty()) {
             question = ReachQuestion{script::writeHead(target.start), target.expression};
+            state.caveat = target.caveat;
+        } else {
+            state.answer =
+                ReachAnswer{ReachAnswer::Verdict::notFound, "Not found", target.limitsSearched};
         }
     } else {
         state.answer = ReachAnswer{ReachAnswer::Verdict::yes, "Yes, this can happen",
@@ -297,6 +295,8 @@ std::optional<ReachQuestion> SetUpController::ask() {
 
 void SetUpController::finishSearch(ReachAnswer answer) {
     if (!std::exchange(state_->isSearching, false)) return;
+    if (answer.verdict == ReachAnswer::Verdict::yes && !state_->caveat.empty())
+        answer.explanation += ' ' + state_->caveat;
     state_->answer = std::move(answer);
     changed.notify();
 }

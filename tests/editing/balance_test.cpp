@@ -75,6 +75,8 @@ TEST(BalanceEditing, TheSearchReachesADrawnState) {
     const auto answer = session::answerReach(*question, user.run.catalog(),
                                              [](const std::string&) { return true; });
     ASSERT_EQ(answer.verdict, session::ReachAnswer::Verdict::yes) << answer.explanation;
+    user.setUp.finishSearch(answer);
+    EXPECT_THAT(user.setUp.view().answer->explanation, ::testing::HasSubstr("may differ"));
     EXPECT_EQ(Driver(answer.script).fact("active.S1"), "4");
 }
 

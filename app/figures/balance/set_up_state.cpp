@@ -127,6 +127,7 @@ void captureState(const AnyWorld& state, Scenario& scenario) {
 ReachTarget reachTarget(const AnyWorld& state) {
     const auto& world = state.as<core::World>();
     ReachTarget target;
+    target.caveat = "The next pick and the measured latencies may differ.";
     target.start = world.setup->scenario;
     // Speeds describe the servers, not something that a run has to bring about.
     for (Given& given : target.start.givens) {

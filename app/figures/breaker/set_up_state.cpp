@@ -230,6 +230,7 @@ void captureState(const AnyWorld& state, Scenario& scenario) {
 ReachTarget reachTarget(const AnyWorld& state) {
     const auto& world = state.as<core::World>();
     ReachTarget target;
+    target.caveat = "Times, and calls in progress other than probes, may differ.";
     target.start = world.setup->scenario;
     target.start.givens.clear();
     std::vector<std::string> conditions;

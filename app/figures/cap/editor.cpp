@@ -124,14 +124,14 @@ std::vector<StateProblem> historyProblems(const AnyWorld& any) {
     if (!world.history.isViolated()) return {};
     StateProblem problem{"The history is not linearizable",
                          "In linearizable mode with overlapping quorums, the store produces only "
-                         "linearizable histories. Choose another mode under “Store…”."};
+                         "linearizable histories. Choose another mode under “Mode…”."};
     problem.isWarning = !core::promisesOneOrder(world);
     if (problem.isWarning)
         problem.explanation = "The store’s settings do not guarantee linearizability.";
     return {problem};
 }
 
-ReachTarget noRunFound(std::string explanation) { return {{}, std::move(explanation)}; }
+ReachTarget noRunFound(std::string explanation) { return {{}, {}, {}, std::move(explanation)}; }
 
 // No fact describes how operations overlap, so this topic has its own search.
 ReachTarget findRunTo(const AnyWorld& world) {

@@ -315,7 +315,7 @@ void addHistoryEditor(Figure& figure, const SharedDraft& draft, const core::Worl
     const Rect inside = widgets.card("history", area, "HISTORY (TIME →)");
     const auto lanes = static_cast<std::uint32_t>(draft->clients().size());
     const Rect settings{inside.right() - 66, area.y + 6, 66, 22};
-    widgets.button({"store", settings, "Store…"}, showForm(storeForm(world))).hint =
+    widgets.button({"store", settings, "Mode…"}, showForm(storeForm(world))).hint =
         "Choose the consistency mode and the quorums.";
     if (lanes < core::mostClients) {
         const auto add = [lanes](Scenario& scenario) {

@@ -130,6 +130,7 @@ ReachTarget reachTarget(const AnyWorld& any) {
         requireLearned(protocol::textOf(world, learner), learner);
     ReachTarget target{any.setup().scenario, text::join(conditions, " and ")};
     target.start.givens.clear();
+    target.caveat = "Promises, rounds and learned values that you did not set may differ.";
     return target;
 }
 

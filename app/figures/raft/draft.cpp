@@ -99,6 +99,7 @@ ReachTarget reachTarget(const AnyWorld& any) {
     }
     ReachTarget target{any.setup().scenario, text::join(conditions, " and ")};
     target.start.givens.clear();
+    target.caveat = "Terms, roles, votes and indexes that you did not set may differ.";
     return target;
 }
 
