@@ -176,7 +176,7 @@ void FigurePainter::paintText(const Text& text, const Style& style) {
     painter_.save();
     painter_.translate(toQt(text.at));
     painter_.scale(scale, scale);
-        painter_.setPen(theme_.color(style.fill));
+    painter_.setPen(theme_.color(style.fill));
     if (glyphs_ && text.spacing == 0) {
         glyphs_->paint(painter_, text, font);
     } else {
@@ -184,7 +184,7 @@ void FigurePainter::paintText(const Text& text, const Style& style) {
         for (const Run& run : runsOf(text, font))
             painter_.drawText(QPointF(run.x, 0), run.words);
     }
-painter_.restore();
+    painter_.restore();
 }
 
 void FigurePainter::paintPattern(const Part& part) {

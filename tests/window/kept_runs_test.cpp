@@ -6,8 +6,8 @@
 #include <QFile>
 #include <QSignalSpy>
 #include <QTemporaryDir>
-#include <QTimeZone>
 #include <QTest>
+#include <QTimeZone>
 
 #include "window/runs/last_runs.h"
 #include "window/runs/run_files.h"
