@@ -171,8 +171,13 @@ void Paxos::check(const World& before, const World& after, Verdicts& verdicts) {
         for (Slot slot = 1; slot <= observed.last(); ++slot) {
             checkSlot(after, slot, verdicts);
         }
-        for (const Problem& one : findProblems(after, unknownsAtStart(after)))
-            verdicts.broken(one.invariant, one.explanation);
+        // The explorer can start in the middle of a run, where a flaw may have
+        // led to a state that is impossible but does not violate anything yet.
+        if (after.cluster.nextMessage == 1) {
+            for (const Problem& one :
+                 findProblems(after, unknownsAtStart(after)))
+                verdicts.broken(one.invariant, one.explanation);
+        }
     } else {
         checkPromises(before, after, verdicts);
         checkProposers(before, after, verdicts);

@@ -236,10 +236,26 @@ void checkServer(const World& before, const World& after, ServerId id,
     }
 }
 
+// At the start, only given candidates have sent anything.
+bool isUnderWay(const World& world) {
+    std::size_t voteRequests = 0;
+    for (const Server& server : world.servers) {
+        if (server.role == Role::candidate)
+            voteRequests += world.servers.size() - 1;
+    }
+    return world.cluster.nextMessage - 1 > voteRequests;
+}
+
 // The checks above look only at what a step changed, so a starting state needs
 // its own.
 void checkStart(const World& world, Verdicts& verdicts) {
     for (const Problem& problem : findProblems(world, unknownsAtStart(world))) {
+        // The explorer can start in the middle of a run, where a flaw or a
+        // membership change invalidates any reasoning about majorities.
+        const bool comparesLogs =
+            problem.kind == Problem::Kind::logsDiffer ||
+            problem.kind == Problem::Kind::committedEntriesDiffer;
+        if (isUnderWay(world) && !comparesLogs) continue;
         // Scripts often give each server the term of its last entry, as a
         // figure of logs suggests. Only Set up points that out.
         if (problem.kind != Problem::Kind::termWithoutMajority)
