@@ -89,7 +89,7 @@ std::optional<DialValue> readOwnFields(const OwnSetting& own, const figures::For
 figures::Form ownSettingsForm(const Timeline& timeline, DialTarget target, bool inHeader) {
     const TopicInfo& topic = timeline.topic().info();
     const AnyWorld& world = timeline.world();
-    const std::shared_ptr<const Setup> setup = world.sharedSetup();
+    const std::shared_ptr<const Setup>& setup = world.sharedSetup();
     figures::Form form;
     std::vector<OwnSetting> settings;
     for (std::size_t i = 0; i < topic.dials.size(); ++i) {
