@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/reach_thread.h"
 
+#include "window/call_later.h"
+
 namespace lockstep::window {
 
 ReachThread::ReachThread(session::SetUpController& setUp, const Catalog& catalog)
@@ -27,7 +29,7 @@ void ReachThread::ask() {
             const auto unlessCanceled = [this, generation, work] {
                 if (generation == generation_) work();
             };
-            QMetaObject::invokeMethod(this, unlessCanceled, Qt::QueuedConnection);
+            callQueued(this, unlessCanceled);
         };
         const auto answer = session::answerReach(*question, catalog_, [&](const std::string& line) {
             post([this, line] {

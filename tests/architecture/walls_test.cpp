@@ -201,8 +201,8 @@ TEST(Walls, SessionAndSlidesDoNotDependOnQt) {
 TEST(Walls, TheWindowsDependenciesPointDown) {
     // The files and folders of app/window, from the bottom up.
     std::istringstream names(
-        "commands folder_lock look panel_choice quit_on_signal reach_thread session settings "
-        "widgets "
+        "call_later commands folder_lock look panel_choice quit_on_signal reach_thread "
+        "session settings widgets "
         "forms diagram_input columns hand_in manual quiz stage_view side_by_side lesson "
         "start_page learn "
         "next runs panels dialogs workspace workspace_columns comparison presenting program review "

@@ -11,8 +11,8 @@
 #include "samples.h"
 #include "support/forfeit.h"
 #include "support/paths.h"
+#include "window/call_later.h"
 #include "window/quiz/quiz_dialog.h"
-#include "window/widgets/call_later.h"
 
 namespace lockstep::window {
 namespace {

@@ -9,9 +9,9 @@
 #include <utility>
 
 #include "window/author/text_field.h"
+#include "window/call_later.h"
 #include "window/lesson/flow_layout.h"
 #include "window/look.h"
-#include "window/widgets/call_later.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"

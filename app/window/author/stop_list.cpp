@@ -14,9 +14,9 @@
 #include "slides/lesson_view.h"
 #include "theme/figure_painter.h"
 #include "window/author/editor.h"
+#include "window/call_later.h"
 #include "window/look.h"
 #include "window/session.h"
-#include "window/widgets/call_later.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window::author {

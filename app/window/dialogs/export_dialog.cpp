@@ -10,10 +10,10 @@
 #include <QGridLayout>
 #include <cmath>
 
+#include "window/call_later.h"
 #include "window/settings.h"
 #include "window/stage_view.h"
 #include "window/widgets/banner.h"
-#include "window/widgets/call_later.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/roles.h"
 

@@ -5,8 +5,8 @@
 #include <QMouseEvent>
 #include <QWidgetAction>
 
+#include "window/call_later.h"
 #include "window/forms/form_widget.h"
-#include "window/widgets/call_later.h"
 #include "window/widgets/plain_text.h"
 
 namespace lockstep::window {

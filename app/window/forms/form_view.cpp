@@ -6,8 +6,8 @@
 
 #include "stage/stage.h"
 #include "theme/style_sheet.h"
+#include "window/call_later.h"
 #include "window/forms/form_widget.h"
-#include "window/widgets/call_later.h"
 
 namespace lockstep::window {
 

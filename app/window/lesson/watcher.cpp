@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "lesson/files.h"
-#include "window/widgets/call_later.h"
+#include "window/call_later.h"
 
 namespace lockstep::window {
 

@@ -3,9 +3,9 @@
 
 #include <QResizeEvent>
 
+#include "window/call_later.h"
 #include "window/lesson/footer.h"
 #include "window/panels/narration_bar.h"
-#include "window/widgets/call_later.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/roles.h"
 

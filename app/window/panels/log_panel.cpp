@@ -10,7 +10,7 @@
 #include <utility>
 #include "kernel/network_events.h"
 #include "session/narration.h"
-#include "window/widgets/call_later.h"
+#include "window/call_later.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {

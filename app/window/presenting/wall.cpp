@@ -14,6 +14,7 @@
 #include "publish/save.h"
 #include "session/playback.h"
 #include "theme/style_sheet.h"
+#include "window/call_later.h"
 #include "window/forms/form_view.h"
 #include "window/next/asker.h"
 #include "window/next/card.h"
@@ -25,7 +26,6 @@
 #include "window/presenting/wall_cover.h"
 #include "window/presenting/wall_words.h"
 #include "window/stage_view.h"
-#include "window/widgets/call_later.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {

@@ -16,9 +16,9 @@
 
 #include "nodes/starters.h"
 #include "session/sandbox_settings.h"
+#include "window/call_later.h"
 #include "window/program/command_line.h"
 #include "window/widgets/announce.h"
-#include "window/widgets/call_later.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/roles.h"
 

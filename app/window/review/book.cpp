@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/review/book.h"
 
-#include "window/widgets/call_later.h"
+#include "window/call_later.h"
 
 namespace lockstep::window {
 

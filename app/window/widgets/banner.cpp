@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/widgets/banner.h"
 
+#include "window/call_later.h"
 #include "window/widgets/announce.h"
-#include "window/widgets/call_later.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {

@@ -15,6 +15,7 @@
 #include "session/own_settings.h"
 #include "session/sandbox_controller.h"
 #include "session/setting_scale.h"
+#include "window/call_later.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
@@ -265,7 +266,7 @@ void DialEditor::typed() {
     Q_EMIT aboutToChange();
     const std::string error = sandbox_.typeSetting(index_, text);
     isRejected_ = !error.empty();
-    QTimer::singleShot(0, this, [this] {
+    callQueued(this, [this] {
         isRejected_ = false;
         if (!text_->isModified()) QCoreApplication::instance()->removeEventFilter(this);
     });
