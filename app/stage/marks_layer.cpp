@@ -112,9 +112,9 @@ void MarksLayer::sortOut(const Seen& seen) {
         for (const std::size_t index : paintingOrder(*figure_))
             shown_.push_back(paired(figure_->marks[index], earlier));
     }
-    if (!earlier.keepsOrder()) still_.spoil();
+    if (!earlier.keepsOrder()) still_.invalidate();
     earlier.visitGone([&](Shown& gone) {
-        if (gone.isStill) still_.spoil(gone.bounds);
+        if (gone.isStill) still_.invalidate(gone.bounds);
         if (tweening_) fadeOut(gone);
     });
 }
@@ -134,7 +134,7 @@ Shown MarksLayer::paired(const Mark& mark, Earlier& earlier) {
         if (shown.changes) shown.before = was->before ? was->before : std::make_shared<Mark>(seen);
         // It is in the picture of the still already, unless it comes to move now.
         shown.isStill = was->isStill && same;
-        if (was->isStill && !same) still_.spoil(was->bounds);
+        if (was->isStill && !same) still_.invalidate(was->bounds);
     }
     if (shown.changes && !moves(mark)) {
         const auto fade = shown.before ? fadeOf(*shown.before, mark) : std::optional(0.0);
@@ -171,7 +171,7 @@ void MarksLayer::separateStill() {
         });
         shown.isStill = shown.mark && stands(shown) && !liesUpon;
         if (!shown.isStill) moving.push_back(shown.bounds);
-        if (shown.isStill != wasStill) still_.spoil(shown.bounds);
+        if (shown.isStill != wasStill) still_.invalidate(shown.bounds);
     }
 }
 
@@ -184,7 +184,7 @@ void MarksLayer::setTime(Time time) {
 void MarksLayer::setTheme(const theme::Theme& theme) {
     theme_ = theme;
     sprites_.clear();
-    still_.spoil();
+    still_.invalidate();
     update();
 }
 

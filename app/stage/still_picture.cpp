@@ -3,6 +3,7 @@
 
 #include <QPainter>
 #include <QWidget>
+#include <algorithm>
 
 #include "drawing/motion.h"
 #include "theme/figure_painter.h"
@@ -11,8 +12,7 @@ namespace lockstep::stage {
 
 namespace {
 
-// Past so many parts it is quicker to paint all of it.
-constexpr std::size_t mostParts = 100;
+int pixelsIn(const QRect& rect) { return rect.width() * rect.height(); }
 
 // With what the edges of lines and letters reach beyond.
 QRect deviceRect(const QTransform& place, const drawing::Rect& rect) {
@@ -23,60 +23,71 @@ QRect deviceRect(const QTransform& place, const drawing::Rect& rect) {
 
 }  // namespace
 
-void StillPicture::spoil() {
-    isSpoiled_ = true;
-    spoiled_.clear();
-}
+void StillPicture::invalidate() { dirty_ = {viewport_}; }
 
-void StillPicture::spoil(const drawing::Rect& part) {
-    if (isSpoiled_) return;
-    spoiled_.push_back(part);
-    if (spoiled_.size() > mostParts) spoil();
-}
-
-QRegion StillPicture::spoiledRegion(const QSize& size) const {
-    const QRect whole(QPoint(), size);
-    if (isSpoiled_) return whole;
-    QRegion region;
-    for (const drawing::Rect& part : spoiled_)
-        region += deviceRect(place_, part) & whole;
-    // A mark is painted again for each rectangle that it touches, so many become one.
-    return region.rectCount() > 8 ? region.boundingRect() : region;
-}
-
-void StillPicture::repaint(const QRegion& region, const std::vector<Shown>& shown,
-                           const theme::Theme& theme) {
-    QPainter painter(&picture_);
-    for (const QRect& part : region) {
-        painter.resetTransform();
-        painter.setClipRect(part);
-        painter.fillRect(part, theme.color(drawing::Ink::ground));
-        painter.setTransform(place_);
-        theme::FigurePainter brush(painter, theme);
-        brush.setGlyphCache(glyphs_);
-        for (const Shown& one : shown)
-            if (one.isStill && part.intersects(deviceRect(place_, one.bounds)))
-                brush.paint(*one.mark);
+// A mark is painted again for each rectangle that it touches, so neighbors are merged.
+void StillPicture::invalidate(const drawing::Rect& area) {
+    constexpr int maxWastedPixels = 20'000;
+    QRect added = deviceRect(place_, area) & viewport_;
+    if (added.isEmpty()) return;
+    const auto isNear = [&](const QRect& other) {
+        return pixelsIn(added | other) <= pixelsIn(added) + pixelsIn(other) + maxWastedPixels;
+    };
+    for (;;) {
+        const auto neighbor = std::find_if(dirty_.begin(), dirty_.end(), isNear);
+        if (neighbor == dirty_.end()) break;
+        added |= *neighbor;
+        dirty_.erase(neighbor);
     }
+    dirty_.push_back(added);
+}
+
+void StillPicture::paintArea(QPainter& painter, const QRect& area, const std::vector<Shown>& shown,
+                             const theme::Theme& theme) {
+    painter.save();
+    painter.resetTransform();
+    painter.setClipRect(area);
+    painter.fillRect(area, theme.color(drawing::Ink::ground));
+    painter.setTransform(place_);
+    theme::FigurePainter brush(painter, theme);
+    brush.setGlyphCache(glyphs_);
+    for (const Shown& one : shown)
+        if (one.isStill && area.intersects(deviceRect(place_, one.bounds))) brush.paint(*one.mark);
+    painter.restore();
 }
 
 void StillPicture::paint(QPainter& painter, const QWidget& viewport,
                          const std::vector<Shown>& shown, const theme::Theme& theme) {
     const double ratio = viewport.devicePixelRatioF();
-    const QSize size = viewport.size() * ratio;
-    if (picture_.size() != size || picture_.devicePixelRatio() != ratio) {
-        picture_ = QPixmap(size);
+    if (viewport_ != viewport.rect() || picture_.devicePixelRatio() != ratio) {
+        viewport_ = viewport.rect();
+        picture_ = QPixmap(viewport.size() * ratio);
         picture_.setDevicePixelRatio(ratio);
-        spoil();
+        invalidate();
     }
     if (place_ != painter.worldTransform()) {
         place_ = painter.worldTransform();
-        spoil();
+        invalidate();
     }
-    const QRegion region = spoiledRegion(viewport.size());
-    if (!region.isEmpty()) repaint(region, shown, theme);
-    isSpoiled_ = false;
-    spoiled_.clear();
+
+    // While most of the diagram changes in every frame, the cache would only add a copy.
+    int dirtyPixels = 0;
+    for (const QRect& area : dirty_)
+        dirtyPixels += pixelsIn(area);
+    const bool wasBypassed = mostlyDirtyFrames_ > 1;
+    mostlyDirtyFrames_ = dirtyPixels > pixelsIn(viewport_) * 2 / 3 ? mostlyDirtyFrames_ + 1 : 0;
+    if (mostlyDirtyFrames_ > 1) {
+        dirty_.clear();
+        return paintArea(painter, viewport_, shown, theme);
+    }
+
+    if (wasBypassed) invalidate();
+    if (!dirty_.empty()) {
+        QPainter cache(&picture_);
+        for (const QRect& area : dirty_)
+            paintArea(cache, area, shown, theme);
+        dirty_.clear();
+    }
     painter.save();
     painter.resetTransform();
     painter.setCompositionMode(QPainter::CompositionMode_Source);

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The marks that stand still, painted once into a picture that each frame begins with. When some
-// change, only what lies where they are is painted anew.
+// Caches the marks that stand still in a picture that each frame starts from. When marks change,
+// only their areas are repainted.
 #pragma once
 
 #include <QPixmap>
-#include <QRegion>
 #include <QTransform>
 #include <vector>
 
@@ -16,24 +15,24 @@ namespace lockstep::stage {
 
 class StillPicture {
 public:
-    // All of it, or this part of the figure, is to be painted anew.
-    void spoil();
-    void spoil(const drawing::Rect& part);
+    void invalidate();
+    // `area` is in the figure's coordinates.
+    void invalidate(const drawing::Rect& area);
 
-    // Paints the picture over the whole viewport. The figure lies in it by the painter's
-    // transformation.
+    // Covers the whole viewport. The painter's transformation places the figure in it.
     void paint(QPainter& painter, const QWidget& viewport, const std::vector<Shown>& shown,
                const theme::Theme& theme);
 
 private:
-    QRegion spoiledRegion(const QSize& size) const;
-    void repaint(const QRegion& region, const std::vector<Shown>& shown, const theme::Theme& theme);
+    void paintArea(QPainter& painter, const QRect& area, const std::vector<Shown>& shown,
+                   const theme::Theme& theme);
 
     theme::GlyphCache glyphs_;
     QPixmap picture_;
     QTransform place_;
-    bool isSpoiled_ = true;  // all of it
-    std::vector<drawing::Rect> spoiled_;
+    QRect viewport_;
+    std::vector<QRect> dirty_;   // since the last frame
+    int mostlyDirtyFrames_ = 0;  // in a row
 };
 
 }  // namespace lockstep::stage

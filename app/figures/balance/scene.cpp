@@ -43,9 +43,13 @@ std::optional<Gone> goneIn(const Event& event, drawing::Time when) {
 
 // A failure after which a request went on to another server is not its end.
 void findWentOn(const core::World& world, std::vector<Gone>& gone) {
+    if (gone.empty()) return;
+    std::set<std::uint32_t> ended;
+    for (const Gone& one : gone)
+        ended.insert(one.request);
     std::set<std::uint32_t> later;
     for (core::Slot slot = 0; slot < world.requests.size(); ++slot)
-        later.insert(world.requests[slot].number);
+        if (ended.contains(world.requests[slot].number)) later.insert(world.requests[slot].number);
     for (auto one = gone.rbegin(); one != gone.rend(); ++one) {
         if (!later.insert(one->request).second) one->fate = Fate::wentOn;
     }

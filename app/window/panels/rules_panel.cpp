@@ -57,7 +57,10 @@ RuleBlock::RuleBlock(const Look& look, lesson::Sandbox::Rule rule, QWidget* pare
     QSizePolicy policy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
-    connect(&look_, &Look::changed, this, &QWidget::updateGeometry);
+    connect(&look_, &Look::changed, this, [this] {
+        titleHeights_.clear();
+        updateGeometry();
+    });
 }
 
 void RuleBlock::setActiveLines(std::vector<session::ActiveLine> lines) {
@@ -85,8 +88,11 @@ QRect RuleBlock::titleRect(int width) const {
     const int left = look_.pixels(rule_layout::left);
     QRect room(left, look_.pixels(rule_layout::padding),
                width - left - look_.pixels(rule_layout::right), QWIDGETSIZE_MAX / 2);
-    const QFontMetrics metrics(look_.words(rule_layout::titleSize, QFont::DemiBold));
-    const int height = metrics.boundingRect(room, Qt::TextWordWrap, accessibleName()).height();
+    int& height = titleHeights_[width];
+    if (height == 0) {
+        const QFontMetrics metrics(look_.words(rule_layout::titleSize, QFont::DemiBold));
+        height = metrics.boundingRect(room, Qt::TextWordWrap, accessibleName()).height();
+    }
     room.setHeight(std::max(height, look_.pixels(rule_layout::lineHeight)));
     return room;
 }
@@ -157,6 +163,7 @@ void RuleBlock::paintLine(QPainter& painter, std::size_t index, const QRect& row
     if (struckOut_[index]) painter.setPen(look_.color(Ink::no));
     const QString code = QString::fromStdString(rule_.lines[index].text);
     painter.drawText(row, Qt::AlignVCenter | Qt::TextSingleLine | Qt::TextDontClip, code);
+    if (!struckOut_[index] && active == active_.end()) return;
     const int used = painter.fontMetrics().horizontalAdvance(code);
     if (struckOut_[index]) {
         // A strikeout font would also cross out the indentation.
@@ -188,7 +195,7 @@ RulesPanel::RulesPanel(Session& session, const Look& look, QWidget* parent)
     columnIn(list_, {0, 4, 0, 4});
     area_->setFocusPolicy(Qt::NoFocus);
     keepFocusInSight(area_, 0);
-    addToBox(columnIn(this), {{area_, 1}, summary_});
+    columnIn(this)->addWidget(area_);
     // The blocks get their positions only after the layout has run.
     connect(area_->verticalScrollBar(), &QScrollBar::rangeChanged, this,
             &RulesPanel::scrollToActiveRule, Qt::QueuedConnection);
@@ -201,6 +208,26 @@ RulesPanel::RulesPanel(Session& session, const Look& look, QWidget* parent)
 void RulesPanel::applyLook() {
     summary_->setStyleSheet(u"QLabel { padding: %1px %2px; }"_s.arg(look_.pixels(5))
                                 .arg(look_.pixels(rule_layout::left)));
+    resetSummarySize();
+}
+
+void RulesPanel::resizeEvent(QResizeEvent* event) {
+    SessionPanel::resizeEvent(event);
+    resetSummarySize();
+}
+
+void RulesPanel::resetSummarySize() {
+    summary_->setFixedSize(width(), 0);
+    placeSummary();
+}
+
+// In a layout, the label would make Qt lay out the whole window at every step. It only grows
+// between resizes, so that the rules above it stay still.
+void RulesPanel::placeSummary() {
+    const int needed = std::max(summary_->height(), summary_->heightForWidth(width()));
+    summary_->setFixedSize(width(), needed);
+    summary_->move(0, height() - needed);
+    layout()->setContentsMargins(0, 0, 0, needed);
 }
 
 void RulesPanel::rebuild() {
@@ -235,6 +262,7 @@ void RulesPanel::refresh() {
     const QString summary = summaryOf(active);
     summary_->setText(summary.isEmpty() ? tr("Click a rule to see its C++ code.") : summary);
     setState(summary_, summary.isEmpty() ? "" : "active");
+    placeSummary();
     active_ = active.empty() ? nullptr : blocks_[active.front().rule];
     scrollToActiveRule();
 }

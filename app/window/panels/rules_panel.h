@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QAbstractButton>
+#include <QHash>
 #include <QLabel>
 #include <QScrollArea>
 #include <vector>
@@ -41,7 +42,8 @@ private:
     const Look& look_;
     lesson::Sandbox::Rule rule_;
     std::vector<session::ActiveLine> active_;
-    std::vector<bool> struckOut_;  // by line
+    std::vector<bool> struckOut_;           // by line
+    mutable QHash<int, int> titleHeights_;  // by width, because measuring text is slow
 };
 
 class RulesPanel final : public SessionPanel {
@@ -57,8 +59,13 @@ public:
 Q_SIGNALS:
     void codeRequested(const QString& link);
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
     void applyLook();
+    void resetSummarySize();
+    void placeSummary();
     void rebuild();
     void refresh() override;
     void scrollToActiveRule();
