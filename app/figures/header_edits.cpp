@@ -7,7 +7,10 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "kernel/characters.h"
-#include "kernel/words.h"
+#include "kernel/label.h"
+#include "kernel/number.h"
+#include "kernel/suggestion.h"
+#include "kernel/topic.h"
 
 namespace lockstep::figures {
 namespace {
@@ -20,22 +23,17 @@ std::vector<std::string> nodeNamesIn(const Scenario& scenario) {
 }
 
 // Whether a value is for this node or one of its links, as in "S2 170 ms" and "S1-S2 15 ms".
-bool isSettingFor(const Setting& setting, const std::string& node, const Scenario& scenario) {
-    std::optional<Fault> ignored;
-    const std::vector<Word> tokens = splitWords(setting.value, ignored);
-    if (tokens.size() < 2) return false;
-    // A list of keys can also start with a node's name.
-    const std::string& value = tokens[1].text;
-    const bool hasValue = value.find_first_of("0123456789+-") == 0 || tokens.size() == 2;
-    if (!hasValue) return false;
-    const std::string& scope = tokens[0].text;
-    if (scope == node) return true;
-    if (scope.find(node) == std::string::npos) return false;
-    std::vector<std::string> others = nodeNamesIn(scenario);
-    others.insert(others.end(), scenario.spares.begin(), scenario.spares.end());
-    return std::any_of(others.begin(), others.end(), [&](const std::string& other) {
-        return scope == node + '-' + other || scope == other + '-' + node;
-    });
+bool isSettingFor(const Setting& setting, ServerId node, const TopicInfo& topic,
+                  const Setup& setup) {
+    for (const DialInfo& dial : topic.dials) {
+        if (dial.name != setting.name) continue;
+        std::string error;
+        const auto value = parseDial(dial, setting.value, error, &setup);
+        if (!value) return false;
+        if (isOfServer(dial.kind)) return value->low == node.index;
+        return !value->target.isAll() && (value->target.a == node || value->target.b == node);
+    }
+    return false;
 }
 
 std::string listWithout(const std::string& list, const std::string& name) {
@@ -71,8 +69,7 @@ std::string nameAfter(const std::string& name) {
 }
 
 std::string labelError(const std::string& label, const std::vector<std::string>& taken) {
-    constexpr std::size_t maxBytes = 40;  // as in a script
-    if (label.size() > maxBytes) return "That name is too long.";
+    if (label.size() > maxLabelBytes) return "That name is too long.";
     for (std::string_view rest = label; !rest.empty();) {
         const Character next = firstCharacter(rest);
         if (next.length == 0 || isControl(next.code) || nameOfInvisible(next.code))
@@ -104,20 +101,27 @@ void setGiven(Scenario& scenario, const std::string& node, const std::string& op
 }
 
 void setSetting(Scenario& scenario, const std::string& name, const std::string& value) {
-    const auto isForAll = [&](const Setting& setting) {
-        return setting.name == name &&
-               std::none_of(scenario.servers.begin(), scenario.servers.end(),
-                            [&](const ScenarioServer& server) {
-                                return isSettingFor(setting, server.name, scenario);
-                            });
-    };
-    // The line keeps its place, ahead of those for single nodes.
+    const auto hasName = [&](const Setting& setting) { return setting.name == name; };
+    // The line keeps its place in the header.
     auto& settings = scenario.dials;
-    const auto place = std::find_if(settings.begin(), settings.end(),
-                                    [&](const Setting& setting) { return setting.name == name; }) -
-                       settings.begin();
-    std::erase_if(settings, isForAll);
+    const auto place = std::find_if(settings.begin(), settings.end(), hasName) - settings.begin();
+    std::erase_if(settings, hasName);
     if (!value.empty()) settings.insert(settings.begin() + place, {name, value, {}, {}});
+}
+
+std::optional<std::uint32_t> readSize(std::string_view typed) {
+    constexpr std::uint32_t maxExponent = 31;
+    if (const auto number = readNumber(typed)) return number;
+    std::string compact = inSmallLetters(typed);
+    std::erase(compact, ' ');
+    std::string_view digits = compact;
+    for (const std::string_view prefix : {"2^", "2**", "m="})
+        if (compact.starts_with(prefix)) digits.remove_prefix(prefix.size());
+    for (const std::string_view suffix : {"bits", "-bit", "bit"})
+        if (digits.ends_with(suffix)) digits.remove_suffix(suffix.size());
+    const auto exponent = readNumber(digits, maxExponent);
+    if (!exponent || digits.size() == compact.size()) return std::nullopt;
+    return 1U << *exponent;
 }
 
 std::string nextName(const std::vector<std::string>& names) {
@@ -141,9 +145,13 @@ void addNode(Scenario& scenario) {
     scenario.derivedServers = false;
 }
 
-void removeNode(Scenario& scenario, const std::string& name) {
-    std::erase_if(scenario.dials,
-                  [&](const Setting& setting) { return isSettingFor(setting, name, scenario); });
+void removeNode(Scenario& scenario, const std::string& name, const TopicInfo& topic) {
+    const Setup setup(scenario);
+    if (const auto node = setup.find(name)) {
+        std::erase_if(scenario.dials, [&](const Setting& setting) {
+            return isSettingFor(setting, *node, topic, setup);
+        });
+    }
     for (Given& given : scenario.givens) {
         for (Setting& option : given.settings) {
             const bool isGone = given.server == name || option.name.ends_with('.' + name);

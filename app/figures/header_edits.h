@@ -2,25 +2,33 @@
 // Changes to a script header that all editors share.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "figures/form.h"
+
+namespace lockstep {
+struct TopicInfo;
+}
 
 namespace lockstep::figures {
 
 // Sets one option of a node's `given` line. An empty value removes it.
 void setGiven(Scenario& scenario, const std::string& node, const std::string& option,
               const std::string& value);
-// Replaces a setting's value for all nodes, and keeps those for single nodes and links. An empty
-// value restores the default.
+// Replaces all of a setting's lines. An empty value restores the default.
 void setSetting(Scenario& scenario, const std::string& name, const std::string& value);
+// Reads a whole number, or a power of two as exercises write it: "2^7", "7 bits" or "m = 7".
+std::optional<std::uint32_t> readSize(std::string_view typed);
 
 // An unused name that continues the pattern: d after a, b, c, and S4 after S1, S2, S3.
 std::string nextName(const std::vector<std::string>& names);
 void addNode(Scenario& scenario);
 // Also removes every label, setting and `given` option that refers to the node.
-void removeNode(Scenario& scenario, const std::string& name);
+void removeNode(Scenario& scenario, const std::string& name, const TopicInfo& topic);
 // Edits the label of a node or event in place. It rejects a label that another one has.
 Form renameForm(const Scenario& scenario, const std::string& name);
 

@@ -197,8 +197,11 @@ Control& Widgets::textCell(const Widget& widget, TextInput input) {
     if (widget.rect.isEmpty()) return unused_;
     const bool isEmpty = input.value.empty();
     const std::string value = isEmpty ? input.placeholder : input.value;
-    addWidgetText(addFrame(widget, value), value, {}, widget.rect.width - 6, size::label,
-                  isEmpty ? Weight::regular : Weight::semibold,
+    const double width = widget.rect.width - 6;
+    const bool isSummarized =
+        !input.summary.empty() && textWidth(input.value, size::small, Weight::semibold) > width;
+    addWidgetText(addFrame(widget, value), isSummarized ? input.summary : value, {}, width,
+                  size::label, isEmpty ? Weight::regular : Weight::semibold,
                   isEmpty ? Ink::muted : widgetTextInk(widget));
     return addControl(
         widget.id, "Click to change this value.", Cursor::text,

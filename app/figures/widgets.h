@@ -44,6 +44,7 @@ struct TextInput {
     std::vector<std::string> suggestions = {};  // offered to the mouse
     Edit clear = {};                            // its summary labels a button
     std::string placeholder = "none";
+    std::string summary = {};  // shown instead of a value that does not fit: "5 points"
 };
 
 // A table with a column of row names. Its cells shrink to fit, and then its columns are paged.

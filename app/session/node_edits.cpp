@@ -112,8 +112,8 @@ figures::Edit removeNodeEdit(const DiagramScene& scene, const std::string& name)
     if (!server || server->index >= count || !hasVariableNodes(scene)) return {};
     if (count <= timeline.topic().info().fewestServers)
         return figures::rejected(count == 1 ? "it is the only node" : "too few nodes would remain");
-    return {{}, [name, remove](Scenario& header) {
-                remove ? remove(header, name) : figures::removeNode(header, name);
+    return {{}, [name, remove, topic = &timeline.topic().info()](Scenario& header) {
+                remove ? remove(header, name) : figures::removeNode(header, name, *topic);
             }};
 }
 

@@ -7,7 +7,9 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "figures/packets.h"
 #include "session/goal_controls.h"
+#include "session/sandbox_settings.h"
 
 namespace lockstep::session {
 namespace {
@@ -24,6 +26,7 @@ std::vector<Offer> offersWithOptions(const TopicInfo& topic) {
         const VerbSpec& verb = topic.verbs[i];
         if (verb.unlisted || verb.shape.empty() || verb.shape.back() != Argument::optionalWord)
             continue;
+        if (verb.introduces) continue;  // its button always opens the form
         offers.push_back({actionLabel(topic, topicVerb(i)) + "…", topicAction(i), {0}});
     }
     return offers;
@@ -121,7 +124,7 @@ std::vector<Offer> messageOffers(Verb verb, const Timeline& timeline) {
         if (offers.size() == maxLinksOrMessages) return;
         for (Offer& offer : offersAtMessage(timeline.world(), message.id)) {
             if (offer.action.verb != verb) continue;
-            offer.label = toText(message, timeline.setup());
+            offer.label = messageLabel(message, timeline.setup());
             offers.push_back(std::move(offer));
         }
     });
@@ -192,6 +195,13 @@ std::vector<Offer> offersFor(const SandboxAction& action, const Timeline& timeli
     const auto isRefused = [](const Offer& offer) { return !offer.refusal.empty(); };
     if (!std::all_of(offers.begin(), offers.end(), isRefused)) std::erase_if(offers, isRefused);
     return offers;
+}
+
+std::string messageLabel(const MessageView& message, const Setup& setup) {
+    const figures::MessageWords words = figures::wordsOf(message, setup);
+    return text::message(
+        "{kind}, {from} → {to}",
+        {{"kind", labelFromName(words.kind)}, {"from", words.from}, {"to", words.to}});
 }
 
 std::string describeFlaws(FlawSet flaws) {

@@ -10,6 +10,8 @@
 #include "script/player.h"
 #include "script/reader.h"
 #include "session/first_run.h"
+#include "session/narration.h"
+#include "session/sandbox_settings.h"
 #include "session/setting_scale.h"
 #include "session/task_text.h"
 
@@ -56,6 +58,7 @@ SandboxView SandboxController::view() const {
             action.needsTarget ? Offer{action.label} : offersFor(action, timeline).front();
         view.buttons.push_back({action, offer.label, offer.refusal});
     }
+    if (hidesFlaws(flow_.view())) return view;
     for (const FlawSpec& flaw : timeline.topic().info().flaws)
         view.flaws.push_back({&flaw, active.has(view.flaws.size())});
     return view;
@@ -155,12 +158,10 @@ std::string SandboxController::typeSetting(std::size_t dial, std::string typed) 
         for (const char* unit : {"", isInSeconds ? " s" : " ms"})
             if (!value) value = parseDial(info, typed + unit, ignored, &timeline.setup());
     }
-    if (!value && info.kind == DialKind::amount) {
-        // A number alone keeps the rule, as in "count-window 10".
-        const std::string now = toText(info, timeline.world().dial(dial));
-        std::string ignored;
-        value = parseDial(info, now.substr(0, now.find(' ') + 1) + typed, ignored);
-    }
+    if (!value && info.kind == DialKind::amount)
+        value = readChoiceOrAmount(info, timeline.world().dial(dial), typed, error);
+    if (const auto size = figures::readSize(typed); !value && size && info.kind == DialKind::number)
+        value = parseDial(info, std::to_string(*size), error);
     return value ? changeSetting(dial, *value) : error;
 }
 
@@ -197,10 +198,10 @@ std::string SandboxController::changeSeed(std::string_view typed) {
 }
 
 std::string SandboxController::changeServerCount(int count) {
-    return restart([count](Scenario& scenario) {
+    return restart([count, &topic = run_.timeline().topic().info()](Scenario& scenario) {
         const auto wanted = static_cast<std::size_t>(std::max(count, 1));
         for (std::size_t n = scenario.servers.size(); n > wanted; --n)
-            figures::removeNode(scenario, std::string(scenario.servers.back().name));
+            figures::removeNode(scenario, std::string(scenario.servers.back().name), topic);
         for (std::size_t n = scenario.servers.size(); n < wanted; ++n)
             figures::addNode(scenario);
     });

@@ -2,6 +2,7 @@
 #include "session/sandbox_settings.h"
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
 #include "kernel/network_dials.h"
@@ -43,6 +44,10 @@ SettingGroup groupOfServerCount(const SettingList& list, const Timeline& timelin
     return isMain ? SettingGroup::main : SettingGroup::advanced;
 }
 
+// The choices of an amount are declared as "count-window N" and "time-window D".
+std::string choiceKeyword(const std::string& choice) { return choice.substr(0, choice.find(' ')); }
+bool takesDuration(const std::string& choice) { return choice.ends_with(" D"); }
+
 }  // namespace
 
 std::string labelFromName(std::string name) {
@@ -59,7 +64,7 @@ SettingText describeSetting(const DialInfo& dial, const lesson::Sandbox::Control
     result.choices.reserve(dial.choices.size());
     for (const std::string& value : dial.choices) {
         SettingText::Choice& choice = result.choices.emplace_back();
-        choice.label = labelFromName(value);
+        choice.label = labelFromName(choiceKeyword(value));
         if (!control) continue;
         for (const lesson::Sandbox::Option& option : control->options)
             if (option.value.name == value) choice = {option.label, option.description};
@@ -74,12 +79,44 @@ SettingText describeSetting(const TopicInfo& topic, const DialInfo& dial) {
 std::string valueLabel(const TopicInfo& topic, const DialInfo& dial, const std::string& value) {
     for (std::size_t i = 0; i < dial.choices.size(); ++i)
         if (dial.choices[i] == value) return describeSetting(topic, dial).choices[i].label;
+    if (std::string error; dial.kind == DialKind::amount) {
+        if (const auto rule = parseDial(dial, value, error)) {
+            return describeSetting(topic, dial).choices[static_cast<std::size_t>(rule->low)].label +
+                   ", " + amountText(dial, *rule);
+        }
+    }
     // Scripts write "60 %" and "150..300 ms".
     std::string label = value;
     if (label.ends_with(" %")) label.erase(label.size() - 2, 1);
     if (const std::size_t dots = label.find(".."); dots != std::string::npos)
         label.replace(dots, 2, " to ");
     return label;
+}
+
+std::string amountText(const DialInfo& dial, DialValue value) {
+    return takesDuration(dial.choices[static_cast<std::size_t>(value.low)])
+               ? toText(Duration(value.high))
+               : std::to_string(value.high);
+}
+
+std::optional<DialValue> readChoiceOrAmount(const DialInfo& dial, DialValue current,
+                                            const std::string& typed, std::string& error) {
+    std::string choice = dial.choices[static_cast<std::size_t>(current.low)];
+    if (typed == choice) return current;
+    std::string amount = typed;
+    if (std::count(dial.choices.begin(), dial.choices.end(), typed) > 0) {
+        // The number stays in the field, so 10 calls become 10 seconds.
+        const std::int64_t seconds =
+            std::chrono::ceil<std::chrono::seconds>(Duration(current.high)).count();
+        amount = std::to_string(takesDuration(choice) ? seconds : current.high);
+        choice = typed;
+    }
+    if (takesDuration(choice) && !parseDuration(amount)) amount += " s";
+    const auto value = parseDial(dial, choiceKeyword(choice) + ' ' + amount, error);
+    if (value) return value;
+    error = takesDuration(choice) ? "Enter a duration, such as 10 s."
+                                  : "Enter a positive whole number, such as 5.";
+    return std::nullopt;
 }
 
 SettingGroup SettingRow::groupAt(const Timeline& timeline) const {

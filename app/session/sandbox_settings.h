@@ -33,6 +33,13 @@ SettingText describeSetting(const TopicInfo& topic, const DialInfo& dial);
 // The label of one of the setting's choices. Any other value is returned as it is.
 std::string valueLabel(const TopicInfo& topic, const DialInfo& dial, const std::string& value);
 
+// A setting of DialKind::amount has a list for its choice and a field for its amount.
+// The text of that field, such as "10" or "5 s".
+std::string amountText(const DialInfo& dial, DialValue value);
+// Reads one of DialInfo::choices or an amount, and keeps the other half of `current`.
+std::optional<DialValue> readChoiceOrAmount(const DialInfo& dial, DialValue current,
+                                            const std::string& typed, std::string& error);
+
 enum class SettingGroup { hidden, main, advanced };
 
 struct SettingRow {

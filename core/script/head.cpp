@@ -5,6 +5,7 @@
 
 #include "base/message.h"
 #include "kernel/characters.h"
+#include "kernel/label.h"
 #include "script/action_text.h"
 #include "script/servers.h"
 #include "script/text.h"
@@ -187,13 +188,15 @@ private:
     }
 
     void readLabel() {
-        constexpr std::size_t maxBytes = 40;
         if (words_.size() != 3 || words_[2].text.empty()) {
             fault(words_[0],
                   "label needs a name and the text to show for it, such as "
                   "label S1 \"Box office\"");
-        } else if (words_[2].text.size() > maxBytes) {
-            fault(words_[2], "the label is longer than 40 bytes; shorten it");
+        } else if (words_[2].text.size() > maxLabelBytes) {
+            fault(words_[2],
+                  text::message(
+                      "the label is longer than {max} bytes; shorten it",
+                      {{"max", maxLabelBytes}}));
         } else if (!script_.scenario.labels
                         .try_emplace(words_[1].text, words_[2].text)
                         .second) {

@@ -64,6 +64,16 @@ settings:
     tooltip: What opens the breaker, either consecutive failures or the failure rate in a window of calls or time.
     main: yes
     when: dial.throttle = none
+    choices:
+      - value: consecutive N
+        label: Consecutive
+        description: Opens after this many failures in a row.
+      - value: count-window N
+        label: Count window
+        description: Checks the failure rate over this many recent calls.
+      - value: time-window D
+        label: Time window
+        description: Checks the failure rate over this length of time.
   - name: wait
     label: Wait duration
     tooltip: How long an open breaker rejects calls before it allows a probe.

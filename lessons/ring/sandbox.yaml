@@ -84,7 +84,7 @@ settings:
     when: (dial.scheme = ring or dial.scheme = bounded) and dial.hash != crc32 and dial.hash != md5-ketama
   - name: keys
     label: Keys
-    tooltip: The number of keys, or a list of key names.
+    tooltip: The number of keys, or their names separated by spaces.
     main: yes
   - name: replicas
     label: Replication factor
@@ -119,11 +119,11 @@ settings:
         description: Easy to calculate by hand. The hash of k40 is 40.
   - name: ring-size
     label: Ring size
-    tooltip: The number of positions on the ring. They are numbered from 0.
+    tooltip: The number of positions on the ring, such as 128, 2^7, or 7 bits. They are numbered from 0.
     when: dial.hash = number and (dial.scheme = ring or dial.scheme = bounded)
   - name: key-positions
     label: Key positions
-    tooltip: The keys that were placed by hand in Set up.
+    tooltip: The keys that were placed by hand. To move one, drag it in Set up.
     when: dial.key-positions != none
 
 rules:

@@ -63,9 +63,9 @@ TEST(BalanceFigure, SmoothWeightsAreSeenBeforeAndAfter) {
     lab.plays("request\nrequest");
     EXPECT_EQ(wordsOf(figureOf(lab), "score/a"), "a|−4 + 5 = 1");
     EXPECT_EQ(wordsOf(figureOf(lab), "score/b"), "b|2 + 1 = 3|highest");
-    EXPECT_THAT(wordsOf(figureOf(lab), "decision"), HasSubstr("Then b: 3 − 7 = −4"));
+    EXPECT_THAT(wordsOf(figureOf(lab), "decision"), HasSubstr("Then b: 3 − 7 (total weight) = −4"));
     lab.plays("flaw own-weight on\nrequest");
-    EXPECT_THAT(wordsOf(figureOf(lab), "decision"), HasSubstr("Then a: 6 − 5 = 1"));
+    EXPECT_THAT(wordsOf(figureOf(lab), "decision"), HasSubstr("Then a: 6 − 5 (own weight) = 1"));
 }
 
 TEST(BalanceFigure, EachOpenRequestIsAConnection) {

@@ -6,6 +6,7 @@
 #include "driver.h"
 #include "script/reader.h"
 #include "script/recording.h"
+#include "session/sandbox_actions.h"
 
 namespace lockstep::testing {
 namespace {
@@ -144,6 +145,86 @@ TEST(RingSetUp, ExplainsCollisionsAndScalesPositionsThatDoNotFit) {
     EXPECT_EQ(user.fact("positions.a"), "5 35");
     EXPECT_EQ(user.fact("position.x"), "45");
     EXPECT_EQ(user.fact("keys.a"), "2");
+}
+
+TEST(RingSetUp, TheSizeCanBeAPowerOfTwo) {
+    Driver user("topic ring\nkeys 3");
+    user.openSetUp();
+    int size = 4;
+    for (const char* typed : {"3 bits", "4-Bit", "m = 5", "2**6", "2^7"}) {
+        EXPECT_EQ(user.type("ring-size", typed), "");
+        EXPECT_EQ(user.fact("dial.ring-size"), std::to_string(size *= 2));
+    }
+    for (const char* typed : {"0 bits", "2^21", "2^64", "2^", "-3 bits", "1 2"}) {
+        EXPECT_THAT(user.type("ring-size", typed), HasSubstr("7 bits")) << typed;
+        user.diagram.closeForm();
+    }
+}
+
+TEST(RingSetUp, PositionsAreMarkedAndEditedOnTheRing) {
+    Driver user(placedRing);
+    user.openSetUp();
+    EXPECT_THAT(user.textOf("position-scale"), HasSubstr("88 96 104"));
+    EXPECT_EQ(user.type("point-position/a/1", "96"), "");
+    EXPECT_EQ(user.fact("positions.a"), "10 96");
+    EXPECT_THAT(user.textOf("position-scale"), HasSubstr("88 104"));
+}
+
+TEST(RingSetUp, BuildsAModNExercise) {
+    Driver user("topic ring\nservers a b c\nhash number\nkeys cart k7");
+    user.openSetUp();
+    user.click("scheme-menu");
+    user.press("mod N");
+    EXPECT_EQ(user.type("hash/cart", "26"), "");
+    EXPECT_EQ(user.textOf("key-label/k26"), "cart");
+    EXPECT_EQ(user.textOf("owners/k26"), "c");
+    EXPECT_EQ(user.type("hash/k7", "26"), "");
+    EXPECT_EQ(user.fact("keys.c"), "2");
+}
+
+TEST(RingSetUp, RemovingAServerKeepsAKeyWithItsName) {
+    Driver user("topic ring\nservers a b\nkeys a x");
+    user.openSetUp();
+    user.click("remove-server/a");
+    EXPECT_EQ(user.fact("keys.b"), "2");
+}
+
+TEST(RingSetUp, SummarizesPositionsThatDoNotFit) {
+    Driver user("topic ring\nservers a b\nvnodes 10");
+    user.openSetUp();
+    EXPECT_EQ(user.textOf("positions/a"), "10 points");
+}
+
+TEST(RingGestures, TheFormForANewServerTakesPositions) {
+    Driver user(placedRing);
+    const auto actions =
+        session::listActions(user.sandbox.content(), user.timeline().topic().info());
+    user.diagram.perform(session::offersFor(actions.at(0), user.timeline()).at(0));
+    user.fill("Positions (optional)", "128");
+    EXPECT_THAT(user.submit(), HasSubstr("0 to 127"));
+    user.fill("Positions (optional)", "35, 124");
+    ASSERT_EQ(user.submit(), "");
+    EXPECT_EQ(user.fact("positions.c"), "35 124");
+    EXPECT_EQ(Driver(script::writeRecording(user.timeline())).fact("moved.keys"), "x z");
+}
+
+TEST(RingGestures, TheHistogramStandsForItsNearestKey) {
+    Driver user("topic ring\nservers n100 n900\nvnodes 1\nhash number\nring-size 1024\nkeys 1000");
+    user.clickAt(onRing(user, 32, "key-track"));
+    EXPECT_THAT(script::writeRecording(user.timeline()), HasSubstr("lookup k256"));
+    user.openSetUp();
+    user.dragAlong({onRing(user, 32, "key-track"), onRing(user, 126, "key-track")});
+    EXPECT_EQ(user.fact("position.k256"), "1008");
+    user.clickAt(onRing(user, 127, "key-track"));
+    user.press("Remove k256");
+    EXPECT_EQ(user.fact("keys.n900"), "799");
+}
+
+TEST(RingImbalance, IsRoundedButNotDownToARoundLimit) {
+    const std::string header = "topic ring\nservers a b\nscheme mod\nhash number\nkeys ";
+    EXPECT_THAT(Driver(header + "3").textOf("shares"), ::testing::EndsWith("mean 1.33"));
+    EXPECT_THAT(Driver(header + "19").textOf("shares"), ::testing::EndsWith("mean 1.053"));
+    EXPECT_THAT(Driver(header + "5").textOf("shares"), ::testing::EndsWith("mean 1.2"));
 }
 
 }  // namespace

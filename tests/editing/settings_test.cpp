@@ -151,6 +151,25 @@ TEST(SettingFields, ADurationKeepsItsUnit) {
     EXPECT_NE(user.sandbox.typeSetting(settingIndex(user, "wait"), "soon"), "");
 }
 
+TEST(SettingFields, TheTripRuleHasAChoiceAndAnAmount) {
+    Driver user("topic breaker\ntrip consecutive 3");
+    const std::size_t trip = settingIndex(user, "trip");
+    const auto& choices = user.timeline().topic().info().dials[trip].choices;
+    ASSERT_EQ(user.sandbox.typeSetting(trip, choices[2]), "");
+    EXPECT_EQ(user.fact("dial.trip"), "time-window 3 s");
+    ASSERT_EQ(user.sandbox.typeSetting(trip, "20"), "");
+    EXPECT_EQ(user.fact("dial.trip"), "time-window 20 s");
+    ASSERT_EQ(user.sandbox.typeSetting(trip, choices[1]), "");
+    EXPECT_EQ(user.fact("dial.trip"), "count-window 20");
+    EXPECT_THAT(user.sandbox.typeSetting(trip, "0"), HasSubstr("whole number"));
+}
+
+TEST(SettingFields, FewerServersKeepOnlyTheirOwnSettings) {
+    Driver user("topic raft\nlatency S1-S2 1 ms\nlatency S5-S1 2 ms\ndrift S2 2\ndrift S4 2");
+    ASSERT_EQ(user.sandbox.changeServerCount(3), "");
+    EXPECT_THAT(user.header(), ::testing::EndsWith("latency S1-S2 1 ms\ndrift S2 2\n"));
+}
+
 TEST(SettingFields, NewServersContinueTheNames) {
     Driver user("topic balance\nservers a b c");
     ASSERT_EQ(user.sandbox.changeServerCount(5), "");

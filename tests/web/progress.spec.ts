@@ -84,7 +84,7 @@ test('a goal is reached with its controls, and appears in the saved report', asy
     await page.goto(`${LESSON}?page=5`);
     for (const name of ['server4', 'server5']) {
         await button(page, /^Add a server/).click();
-        await page.getByRole('dialog').getByRole('textbox').fill(name);
+        await page.getByRole('dialog').getByRole('textbox', { name: 'Name' }).fill(name);
         await button(page, 'OK').click();
     }
     await expect(page.getByText('Goal reached.')).toBeVisible();
@@ -109,7 +109,7 @@ test('a reload and the Back button keep the explanation and the work on a goal',
     await page.goto(`${LESSON}?page=5`);
     for (const name of ['server4', 'server5']) {
         await button(page, /^Add a server/).click();
-        await page.getByRole('dialog').getByRole('textbox').fill(name);
+        await page.getByRole('dialog').getByRole('textbox', { name: 'Name' }).fill(name);
         await button(page, 'OK').click();
     }
     await expect(page.getByText('Goal reached.')).toBeVisible();

@@ -294,11 +294,26 @@ private:
             return fmt::format("{}: entry {}", hash, core::entryOf(pick_->client, *lookup));
         const core::Score* score = scene_.score(pick_->server);
         if (policy_ != Policy::smoothWeightedRoundRobin || !score) return {};
-        const std::int64_t sum = score->value.value_or(0);
+        return revealing("current.SERVER", subtractionFrom(score->value.value_or(0)));
+    }
+
+    bool fitsLine(const std::string& line, double size, Weight weight) const {
+        return textWidth(line, size, weight) <= rect_.width - cardPadding - 4;
+    }
+
+    // What the winner's score loses, in the longest wording that fits.
+    std::string subtractionFrom(std::int64_t score) const {
         const std::int64_t left = world_.server(pick_->server).currentWeight;
-        return revealing("current.SERVER",
-                         fmt::format("Then {}: {} − {} = {}", scene_.label(pick_->server),
-                                     signedText(sum), sum - left, signedText(left)));
+        const std::string whose = world_.has(core::Flaw::ownWeight) ? "own" : "total";
+        const auto equation = [&](const std::string& term) {
+            return fmt::format("{} − {} ({}) = {}", signedText(score), score - left, term,
+                               signedText(left));
+        };
+        const std::string full = equation(whose + " weight");
+        const std::string named = scene_.label(pick_->server) + ": " + full;
+        for (const std::string& line : {"Then " + named, named, full})
+            if (fitsLine(line, size::small, Weight::medium)) return line;
+        return equation(whose);
     }
 
     void addTail() {
@@ -318,8 +333,7 @@ private:
         double y = cardPadding - 2;
         const auto addLine = [&](const std::string& key, const Phrase& line, double size,
                                  Weight weight, Ink ink) {
-            if (line.empty() || textWidth(line.text, size, weight) > rect_.width - cardPadding - 4)
-                return;
+            if (line.empty() || !fitsLine(line.text, size, weight)) return;
             mark.write(key, line, {cardPadding, y}, size, weight, ink);
         };
         for (std::size_t i = 0; i < layout_.title.size(); ++i) {

@@ -55,7 +55,9 @@ struct SetUpRow {
 // A phone has no room for the graph, so the name also offers to remove its server.
 void addNameCell(SetUpCell& cell) {
     Form form = renameForm(cell.world.setup->scenario, cell.name());
-    const auto remove = [name = cell.name()](Scenario& scenario) { removeNode(scenario, name); };
+    const auto remove = [name = cell.name()](Scenario& scenario) {
+        removeNode(scenario, name, core::Topic::info());
+    };
     if (cell.world.servers.size() > 1)
         form.buttons.push_back(editButton({{}, remove, "Remove"}, true));
     const auto respond = [response = showForm(std::move(form))] { return response; };

@@ -182,6 +182,8 @@ private:
         if (!isConsecutive) {
             addSetting("failure-rate", "Threshold (%)",
                        {rules.failureRate / 10'000, 1, 100, {}, {}, 5}, {}, " %");
+            addSetting("slow-rate", "Slow threshold (%)",
+                       {rules.slowRate / 10'000, 1, 100, {}, {}, 5}, {}, " %");
             addSetting("minimum-calls", "Minimum calls", {rules.minimumCalls, 1, 1000});
         }
         addSetting("probes", "Probe limit", {rules.probes, 1, 1000});

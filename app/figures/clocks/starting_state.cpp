@@ -90,6 +90,8 @@ History historyOf(const World& world) {
     }
     for (const auto& packet : world.cluster.packets)
         addMessage(packet.id, packet.body.sent, packet.to, History::none);
+    for (History::Event& event : history.events)
+        event.isInCut = world.cut && event.id.number <= (*world.cut)[event.id.process.index];
     return history;
 }
 
@@ -159,7 +161,7 @@ void removeProcess(Scenario& scenario, const std::string& name) {
             setStartingClock(scenario, id, "vector", text::join(entries, ","));
         }
     }
-    removeNode(scenario, name);
+    removeNode(scenario, name, lockstep::clocks::Topic::info());
 }
 
 std::vector<StateProblem> clockProblems(const AnyWorld& world) {

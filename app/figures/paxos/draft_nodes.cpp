@@ -5,6 +5,7 @@
 #include "figures/header_edits.h"
 #include "figures/paxos/draft.h"
 #include "kernel/number.h"
+#include "paxos/paxos.h"
 
 namespace lockstep::figures::paxos {
 namespace {
@@ -45,7 +46,7 @@ void renameInBallots(Scenario& scenario, const std::string& from, const std::str
 // Later nodes of its kind move up, with their labels and their state.
 void dropParticipant(Scenario& scenario, Participant who, std::uint16_t count) {
     renameInBallots(scenario, who.name(), "");
-    removeNode(scenario, who.name());
+    removeNode(scenario, who.name(), lockstep::paxos::Paxos::info());
     while (who.number + 1 < count) {
         const std::string to = who.name();
         ++who.number;
@@ -54,7 +55,7 @@ void dropParticipant(Scenario& scenario, Participant who, std::uint16_t count) {
         for (Given& given : scenario.givens)
             if (given.server == from) given.server = to;
         if (scenario.labels.contains(from)) scenario.labels[to] = scenario.labels[from];
-        removeNode(scenario, from);
+        removeNode(scenario, from, lockstep::paxos::Paxos::info());
     }
     scenario.derivedServers = true;
 }

@@ -8,6 +8,7 @@
 #include "figures/raft/draft_logs.h"
 #include "figures/raft/log_grid.h"
 #include "raft/problems.h"
+#include "raft/raft.h"
 
 namespace lockstep::figures::raft {
 namespace {
@@ -46,7 +47,9 @@ std::function<Response()> renaming(const Draft& draft, ServerId id) {
 Form rowMenu(const Draft& draft, ServerId id) {
     Form menu{draft.label(id)};
     menu.buttons.push_back({"Rename", renaming(draft, id)});
-    const auto remove = [name = draft.name(id)](Scenario& scenario) { removeNode(scenario, name); };
+    const auto remove = [name = draft.name(id)](Scenario& scenario) {
+        removeNode(scenario, name, lockstep::raft::Raft::info());
+    };
     if (draft.world().servers.size() > 1)
         menu.buttons.push_back(editButton({{}, remove, "Remove"}));
     addLogButtons(menu, draft, id);

@@ -7,7 +7,6 @@
 #include "figures/header_edits.h"
 #include "figures/ring/edits.h"
 #include "figures/ring/scene.h"
-#include "kernel/number.h"
 #include "ring/givens.h"
 
 namespace lockstep::figures::ring {
@@ -16,8 +15,9 @@ namespace {
 constexpr double editorCellHeight = 24;
 constexpr double editorRowPitch = 28;
 constexpr double editorGap = 8;
-constexpr double minTablesWidth = 480;   // side by side
-constexpr double minTablesHeight = 320;  // one above the other
+constexpr double minTablesWidth = 480;     // side by side
+constexpr double minTablesHeight = 320;    // one above the other
+constexpr double minSchemeRowWidth = 420;  // of the settings above a ring
 constexpr double ringProblemHeight = 96;
 constexpr double editorHeadingHeight = 18;
 constexpr std::size_t maxTypedPositions = 12;
@@ -26,10 +26,10 @@ constexpr std::uint32_t keyPageUnit = 2048;
 
 TextInput ringSizeInput(const RingEdits& edits) {
     const auto set = [edits](const std::string& typed) {
-        const std::uint32_t size = readNumber(typed, protocol::maxRingSize).value_or(0);
-        if (size >= 2) return edits.resize(size);
-        return rejected(text::message("Enter a whole number from 2 to {max}.",
-                                      {{"max", protocol::maxRingSize}}));
+        const std::uint32_t size = readSize(typed).value_or(0);
+        if (size >= 2 && size <= protocol::maxRingSize) return edits.resize(size);
+        return rejected(text::message("Enter a size from 2 to {max}, such as 128, 2^7, or 7 bits.",
+                                      {{"max", text::grouped(protocol::maxRingSize)}}));
     };
     return {isNumbered(edits.rule()) ? std::to_string(edits.rule().ringSize) : "",
             set,
@@ -38,11 +38,23 @@ TextInput ringSizeInput(const RingEdits& edits) {
             edits.rule().hash == protocol::HashKind::xxhash64 ? "64 bits" : "32 bits"};
 }
 
+void addSchemeMenu(Widgets& widgets, const Widget& widget, protocol::Scheme scheme) {
+    const std::vector<FormField::Choice> schemes{
+        {"ring", "Hash ring"},        {"mod", "mod N"},     {"jump", "Jump hash"},
+        {"rendezvous", "Rendezvous"}, {"maglev", "Maglev"}, {"bounded", "Bounded"}};
+    widgets.dropDown(
+        widget, schemes[static_cast<std::size_t>(scheme)].value, schemes,
+        [](const std::string& value) {
+            return Edit{{}, [value](Scenario& header) { setSetting(header, "scheme", value); }};
+        });
+}
+
 void addRingSettings(Figure& figure, const Scene& scene, const RingEdits& edits, Controls* controls,
                      const Rect& area) {
     Widgets widgets(figure, controls);
-    const double width = std::min(96.0, (area.width - 3 * editorGap) / 4);
-    const double count = edits.hasRing() ? 4 : 2;
+    const bool showsScheme = !edits.hasRing() || area.width >= minSchemeRowWidth;
+    const double count = (edits.hasRing() ? 4 : 2) + (showsScheme ? 1 : 0);
+    const double width = std::min(96.0, (area.width + editorGap) / count - editorGap);
     Rect next{area.center().x - (count * (width + editorGap) - editorGap) / 2,
               area.bottom() - editorCellHeight, width, editorCellHeight};
     const auto titled = [&](const char* id, const char* name) {
@@ -53,6 +65,7 @@ void addRingSettings(Figure& figure, const Scene& scene, const RingEdits& edits,
         return widget;
     };
     const protocol::Dials& dials = scene.after.dials;
+    if (showsScheme) addSchemeMenu(widgets, titled("scheme-menu", "Scheme"), dials.scheme);
     if (edits.hasRing()) {
         widgets.textCell(titled("ring-size", "Ring size"), ringSizeInput(edits));
         const auto setCount = [edits](std::int64_t n) {
@@ -104,8 +117,9 @@ private:
         const double nameShare =
             isKeys ? 0.26 : std::clamp((widestName(scene_, size::body) + 8) / width, 0.22, 0.45);
         const Rect name{table.x + 4, y, width * nameShare, editorCellHeight};
+        const bool hasPosition = edits_.hasRing() || (isKeys && edits_.hasEditableHashes());
         const Rect position{name.right() + 2, y,
-                            edits_.hasRing() ? width * (isKeys ? 0.23 : 0.82 - nameShare) : 0,
+                            hasPosition ? width * (isKeys ? 0.23 : 0.82 - nameShare) : 0,
                             editorCellHeight};
         const double left = position.right() + editorGap;
         return {name,
@@ -163,8 +177,9 @@ private:
     void addHeadings(const ItemId& table, const Cells& cells, bool isKeys) {
         Mark& mark = addMark(figure_, table.child("headings"), Role::decoration, Layer::table);
         addMuted(mark, "name", "Name", cells.name.corner(), Anchor::start);
-        if (edits_.hasRing())
-            addMuted(mark, "position", isKeys ? "Position" : "Positions",
+        const char* position = isKeys ? "Position" : "Positions";
+        if (!cells.position.isEmpty())
+            addMuted(mark, "position", edits_.hasRing() ? position : "Hash",
                      {cells.position.center().x, cells.position.y});
         const char* owners = scene_.after.dials.replicas > 1 ? "Owner, replicas" : "Owner";
         addMuted(mark, "result", isKeys ? owners : "Keys", cells.result.corner(), Anchor::start);
@@ -202,16 +217,12 @@ private:
                             return edits.setPositions(server, typed);
                         }};
         input.placeholder = counted(positions.size(), "point");
+        input.summary = input.placeholder;
         if (positions.size() == 1)
             input.suggestions = edits_.positionInput(positions[0], {}).suggestions;
         const Widget cell{
             {"positions", name}, cells.position, "Positions of " + scene_.label(server)};
-        Control& control = widgets_.textCell(cell, input);
-        control.hint = "Click to type one or more positions.";
-        const bool fits =
-            textWidth(input.value, size::small, Weight::semibold) <= cell.rect.width - 6;
-        if (edits_.hasRing() && !fits)
-            std::get<Text>(figure_.marks.back().parts.back().shape).words = input.placeholder;
+        widgets_.textCell(cell, input).hint = "Click to type one or more positions.";
         addResult({"load", name}, cells.result, std::to_string(scene_.placement().loads[server]),
                   Ink::text, describeServer(scene_.after, server));
         addRemoveButton({"remove-server", name}, cells.remove, edits_.removeServer(server));
@@ -224,8 +235,14 @@ private:
         const auto move = [edits = edits_, key](protocol::Position to) {
             return edits.moveKey(key, to);
         };
-        widgets_.textCell({{"position", key}, cells.position, "Position of " + scene_.label(key)},
-                          edits_.positionInput(placement.keys->placeOf(index), move));
+        if (edits_.hasRing()) {
+            widgets_.textCell(
+                {{"position", key}, cells.position, "Position of " + scene_.label(key)},
+                edits_.positionInput(placement.keys->placeOf(index), move));
+        } else {
+            widgets_.numberCell({{"hash", key}, cells.position, "Hash of " + scene_.label(key)},
+                                edits_.hashInput(index));
+        }
         std::vector<std::string> owners;
         for (const protocol::ServerIndex server :
              replicasOf(placement, key, scene_.after.dials.replicas))

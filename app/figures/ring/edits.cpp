@@ -2,12 +2,14 @@
 #include "figures/ring/edits.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/message.h"
 #include "figures/header_edits.h"
 #include "figures/ring/scene.h"
 #include "kernel/words.h"
 #include "ring/givens.h"
+#include "ring/topic.h"
 
 namespace lockstep::figures::ring {
 namespace {
@@ -125,8 +127,11 @@ Edit RingEdits::removeServer(ServerIndex server) const {
     if (!isSetUp_) return {{"remove " + quotedWord(name(server))}, {}, summary};
     if (placement_->servers.size() == 1)
         return {{}, {}, summary, "The starting state needs at least one server."};
-    return {
-        {}, [leaver = name(server)](Scenario& scenario) { removeNode(scenario, leaver); }, summary};
+    return {{},
+            [leaver = name(server)](Scenario& scenario) {
+                removeNode(scenario, leaver, lockstep::ring::Topic::info());
+            },
+            summary};
 }
 
 Edit RingEdits::movePoint(const RingPoint& point, Position to) const {
@@ -204,6 +209,38 @@ Edit RingEdits::moveKey(const std::string& key, Position to) const {
         writeKeyPins(scenario, pins, rule());
     };
     return {{}, change, "Move " + setup_->label(key) + " to " + written(to)};
+}
+
+bool RingEdits::hasEditableHashes() const {
+    const protocol::Keys& keys = *placement_->keys;
+    return !hasRing() && placement_->plan.scheme != protocol::Scheme::rendezvous &&
+           keys.hash == protocol::HashKind::number && keys.size() <= maxListedKeys;
+}
+
+NumberInput RingEdits::hashInput(protocol::KeyIndex key) const {
+    constexpr std::int64_t maxHash = 999'999'999'999;
+    NumberInput input{{}, 0, maxHash};
+    input.set = [*this, key](std::int64_t hash) {
+        return Edit{{}, [*this, key, hash](Scenario& scenario) { setHash(scenario, key, hash); }};
+    };
+    if (const std::uint64_t hash = placement_->keys->hashes[key];
+        std::cmp_less_equal(hash, maxHash))
+        input.value = static_cast<std::int64_t>(hash);
+    return input;
+}
+
+// The hash is the number in the key's name, so the key gets a new name and keeps its label.
+void RingEdits::setHash(Scenario& scenario, protocol::KeyIndex key, std::int64_t hash) const {
+    const protocol::Keys& keys = *placement_->keys;
+    std::vector<std::string> names = keyNamesOf(keys);
+    const std::string base = 'k' + std::to_string(hash);
+    const std::string old = std::exchange(names[key], base);
+    for (int copy = 2; keys.names.find(names[key]); ++copy)
+        names[key] = base + '-' + std::to_string(copy);
+    const bool isWord = old.find_first_of("0123456789") == std::string::npos;
+    if (isWord || scenario.labels.contains(old)) scenario.labels[names[key]] = setup_->label(old);
+    removeKey(old).change(scenario);
+    setSetting(scenario, "keys", protocol::keysSetting(names));
 }
 
 Edit RingEdits::removeKey(const std::string& key) const {

@@ -24,6 +24,7 @@ public:
     bool hasRing() const { return usesRing(placement_->plan.scheme); }
     bool isSetUp() const { return isSetUp_; }
     const std::string& name(ServerIndex server) const { return placement_->servers[server].name; }
+    std::string label(const std::string& key) const { return setup_->label(key); }
     std::string written(Position position) const { return positionText(position, rule()); }
     // The middle of the widest gap between points, or between keys.
     Position freePosition(bool amongKeys) const;
@@ -43,6 +44,9 @@ public:
     Edit removePoint(const RingPoint& point) const;
     Edit addKey(Position position) const;
     Edit moveKey(const std::string& key, Position to) const;
+    // Without a ring, a key has no position, but `hash number` lets the user choose its hash.
+    bool hasEditableHashes() const;
+    NumberInput hashInput(lockstep::ring::KeyIndex key) const;
     Edit removeKey(const std::string& key) const;
     // Numbered positions stay the same if they all fit, and are otherwise scaled.
     Edit resize(std::uint32_t size) const;
@@ -54,6 +58,7 @@ private:
     std::string newServerName(Position position) const;
     Edit setLayout(ServerIndex server, lockstep::ring::PointLayout layout,
                    std::string summary) const;
+    void setHash(Scenario& scenario, lockstep::ring::KeyIndex key, std::int64_t hash) const;
     void rescale(Scenario& scenario, const lockstep::ring::PointRule& to) const;
 
     std::shared_ptr<const lockstep::ring::Placement> placement_;

@@ -5,10 +5,13 @@
 #include <cmath>
 #include <numbers>
 
+#include "drawing/bounds.h"
 #include "kernel/words.h"
 
 namespace lockstep::figures::ring {
 namespace {
+
+constexpr double histogramRow = keyRow + 4;  // inward from the ring's middle line
 
 // Turns pointer positions into ring positions.
 struct RingPointer {
@@ -41,6 +44,36 @@ const protocol::Point& nearestPoint(const protocol::HashRing& ring, protocol::Po
                              [&](const auto& a, const auto& b) { return gap(a) < gap(b); });
 }
 
+// The key that is drawn closest to a position. Maglev draws its keys at their table entries.
+std::string nearestKey(const protocol::Placement& placement, protocol::Position position) {
+    const protocol::Keys& keys = *placement.keys;
+    const std::uint64_t entries = placement.table.size();
+    protocol::KeyIndex nearest = 0;
+    protocol::Position smallestGap = UINT64_MAX;
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+        protocol::Position place = keys.places[i];
+        if (entries > 0) {
+            const protocol::Position entryWidth = UINT64_MAX / entries;
+            place = keys.hashes[keys.inOrder[i]] % entries * entryWidth + entryWidth / 2;
+        }
+        const protocol::Position gap = std::min(place - position, position - place);
+        if (gap >= smallestGap) continue;
+        smallestGap = gap;
+        nearest = keys.inOrder[i];
+    }
+    return keys.names.name(nearest);
+}
+
+void addKeyButtons(Form& menu, const RingEdits& edits, const std::string& key) {
+    menu.title = edits.label(key);
+    const auto move = [edits, key](protocol::Position to) { return edits.moveKey(key, to); };
+    if (edits.hasRing())
+        menu.buttons.push_back(positionButton(
+            "Move this key", edits.positionInput(positionOfKey(edits.placement(), key), move)));
+    menu.buttons.push_back(ringRenameButton(edits, key));
+    menu.buttons.push_back(editButton(edits.removeKey(key)));
+}
+
 class RingGestures {
 public:
     RingGestures(Figure& figure, const Scene& scene, const RingEdits& edits, Controls& controls)
@@ -61,12 +94,15 @@ public:
         }
         if (hasBoxes(scene_)) return;
         addTrack();
+        if (hasHistogram() && !scene_.isSetUp) addHistogramLookup();
         if (!edits_.hasRing()) return;
         if (scene_.isSetUp) addKeyTrack();
         addHandles();
     }
 
 private:
+    bool hasHistogram() const { return scene_.placement().keys->size() > mostDots; }
+
     void addKey(Mark& mark) {
         const std::string key(mark.id.name());
         if (!hasBoxes(scene_) && scene_.placement().keys->size() <= mostHeads)
@@ -83,18 +119,7 @@ private:
             };
             return;
         }
-        control.extendMenu = [edits = edits_, key, label = scene_.label(key)](Form& menu) {
-            menu.title = label;
-            const auto move = [edits, key](protocol::Position to) {
-                return edits.moveKey(key, to);
-            };
-            if (edits.hasRing())
-                menu.buttons.push_back(positionButton(
-                    "Move this key",
-                    edits.positionInput(positionOfKey(edits.placement(), key), move)));
-            menu.buttons.push_back(ringRenameButton(edits, key));
-            menu.buttons.push_back(editButton(edits.removeKey(key)));
-        };
+        control.extendMenu = [edits = edits_, key](Form& menu) { addKeyButtons(menu, edits, key); };
         if (!edits_.hasRing()) return;
         control.hint = "Drag to move this key.";
         control.cursor = Cursor::grab;
@@ -157,6 +182,44 @@ private:
         return form;
     }
 
+    // One control stands for all of the keys, so a frame costs the same for any number of them.
+    void addHistogramLookup() {
+        Control& control =
+            addCircleTarget("key-track", scene_.radius - histogramRow, "The circle of keys.");
+        const auto lookUp = [edits = edits_](protocol::Position at) {
+            return Edit{{"lookup " + quotedWord(nearestKey(edits.placement(), at))}};
+        };
+        control.hint = "Click to look up the nearest key.";
+        control.cursor = Cursor::hand;
+        control.needsPosition = true;
+        control.click = [lookUp, pointer = pointer_](Point at) {
+            return Response{lookUp(pointer(at))};
+        };
+        control.extendMenu = [edits = edits_, lookUp](Form& menu) {
+            menu.buttons.push_back(positionButton(
+                "Look up the key nearest to a position",
+                edits.positionInput(edits.placement().keys->places.front(), lookUp)));
+        };
+    }
+
+    void addHistogramEditing(Control& control) {
+        control.hint = "Click to edit the nearest key, or drag to move it.";
+        control.cursor = Cursor::grab;
+        control.click = [edits = edits_, pointer = pointer_](Point at) {
+            Form menu;
+            addKeyButtons(menu, edits, nearestKey(edits.placement(), pointer(at)));
+            Edit add = edits.addKey(pointer(at));
+            add.summary = "Add a key here";
+            menu.buttons.push_back(editButton(std::move(add), true));
+            return showForm(std::move(menu));
+        };
+        control.feedback = Control::Feedback::result;
+        control.drag = [edits = edits_, pointer = pointer_](const Drag& drag) {
+            return edits.moveKey(nearestKey(edits.placement(), pointer(drag.from())),
+                                 pointer(drag.to()));
+        };
+    }
+
     void addKeyTrack() {
         const double radius = scene_.radius - keyRow;
         Control& control = addCircleTarget("key-track", radius, "The circle of keys.");
@@ -170,6 +233,7 @@ private:
             menu.buttons.push_back(positionButton(
                 "Add a key at a position", edits.positionInput(edits.freePosition(true), addAt)));
         };
+        if (hasHistogram()) addHistogramEditing(control);
     }
 
     // On a crowded ring, only the points that were placed by hand get one.
@@ -191,7 +255,31 @@ private:
         }
     }
 
+    // Covers the number below the server's name, so that each can be edited in place.
+    void addPositionField(const protocol::Point& point) {
+        const std::string server = scene_.name(point.server);
+        const Mark* label = findMark(figure_, ItemId("point-name", server, point.number).key());
+        if (!label) return;
+        const Rect number = boundsOf(label->parts.back());
+        const std::string title = "Position of " + scene_.label(point.server);
+        const Point center = label->place + number.center();
+        Mark& mark = addMark(figure_, {"point-position", server, point.number}, Role::entry,
+                             Layer::table, center, title + ": " + edits_.written(point.position));
+        mark.add("reach", Box{around({}, {number.width + 2, number.height}), 0},
+                 filled(Ink::ground))
+            .style.opacity = 0;
+        const auto move = [edits = edits_, point](protocol::Position to) {
+            return edits.movePoint(point, to);
+        };
+        controls_[mark.id] = {
+            "Click to change this position.", Cursor::text,
+            [edits = edits_, point, title, move](Point) {
+                return showForm(textForm(title, edits.positionInput(point.position, move)));
+            }};
+    }
+
     void addHandle(const protocol::Point& point) {
+        addPositionField(point);
         const double degrees = degreesOf(point.position);
         Mark& mark = addMark(
             figure_, {"point", scene_.name(point.server), point.number}, Role::entry, Layer::table,

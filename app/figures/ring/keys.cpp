@@ -12,7 +12,6 @@
 namespace lockstep::figures::ring {
 namespace {
 
-constexpr std::size_t mostDots = 240;
 constexpr std::size_t bins = 180;
 constexpr double tallestBin = 26;
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The server's name and the position beside each point, as in a textbook exercise.
 #include <algorithm>
+#include <bit>
 #include <cmath>
+#include <utility>
 
 #include "figures/ring/scene.h"
 #include "ring/positions.h"
@@ -14,11 +16,42 @@ constexpr double pointLabelHeight = 27;
 constexpr int maxLabelShift = 40;  // degrees
 
 // A rectangle that just clears the heads of the points.
-Rect labelRectAt(const Scene& scene, double degrees, double width) {
+Rect labelRectAt(const Scene& scene, double degrees, double width,
+                 double height = pointLabelHeight) {
     const Point outward = onCircle({}, 1.6, degrees);
     const Point offset{std::clamp(outward.x, -1.0, 1.0) * width / 2,
-                       std::clamp(outward.y, -1.0, 1.0) * pointLabelHeight / 2};
-    return around(scene.at(degrees, outsideGap + 3) + offset, {width, pointLabelHeight});
+                       std::clamp(outward.y, -1.0, 1.0) * height / 2};
+    return around(scene.at(degrees, outsideGap + 3) + offset, {width, height});
+}
+
+bool reserveLabelRect(std::vector<Rect>& taken, const Rect& rect) {
+    for (const Rect& other : taken)
+        if (overlap(rect, other)) return false;
+    taken.push_back(rect);
+    return true;
+}
+
+// Round positions to aim at, wherever no point's label is in the way.
+void addPositionScale(Figure& figure, const Scene& scene, std::vector<Rect> taken) {
+    constexpr std::uint32_t maxTicks = 16;
+    constexpr double tickLength = 5;
+    const std::uint32_t ringSize = scene.placement().plan.points.ringSize;
+    std::uint32_t step = 1;
+    // Powers of two on a ring of such a size, and otherwise 1, 5, 10, 50, and so on.
+    for (int i = 0; step * maxTicks < ringSize; ++i)
+        step *= std::has_single_bit(ringSize) || i % 2 == 1 ? 2U : 5U;
+    Mark& mark = addMark(figure, "position-scale", Role::decoration, Layer::table);
+    for (std::uint32_t position = step; position < ringSize; position += step) {
+        const std::string number = std::to_string(position);
+        const double degrees = 360.0 * position / ringSize;
+        mark.add("tick" + number,
+                 segment(scene.at(degrees, bandHalf), scene.at(degrees, bandHalf + tickLength)),
+                 stroked(Ink::muted, 1));
+        const Rect rect = labelRectAt(scene, degrees, textWidth(number, size::small), size::small);
+        const bool isInside = rect.x >= scene.circle.x && rect.right() <= scene.circle.right();
+        if (isInside && reserveLabelRect(taken, grown(rect, 3)))
+            addMuted(mark, "number" + number, number, rect.center());
+    }
 }
 
 }  // namespace
@@ -60,10 +93,7 @@ void addPointLabels(Figure& figure, const Scene& scene) {
         const double degrees = degreesOf(point.position);
         for (int shift = 0; shift <= maxLabelShift; shift = shift > 0 ? -shift : 2 - shift) {
             const Rect rect = labelRectAt(scene, degrees + shift, width);
-            if (std::any_of(taken.begin(), taken.end(),
-                            [&](const Rect& other) { return overlap(rect, other); }))
-                continue;
-            taken.push_back(rect);
+            if (!reserveLabelRect(taken, rect)) continue;
             Mark& mark =
                 addMark(figure, {"point-name", scene.name(point.server), point.number}, Role::note,
                         Layer::table, rect.center(), label + " is at position " + position + '.');
@@ -72,6 +102,8 @@ void addPointLabels(Figure& figure, const Scene& scene) {
             break;
         }
     }
+    if (scene.isSetUp && isNumbered(scene.placement().plan.points))
+        addPositionScale(figure, scene, std::move(taken));
 }
 
 }  // namespace lockstep::figures::ring

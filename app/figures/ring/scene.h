@@ -75,6 +75,9 @@ Rect lookupPlate(const Scene& scene);
 // Whether there is a box for each server in place of the ring: without one, and with few keys.
 bool hasBoxes(const Scene& scene);
 
+// More keys than this are drawn as a histogram.
+inline constexpr std::size_t mostDots = 240;
+
 // Up to so many keys have their names beside them.
 inline constexpr std::size_t mostNames = 16;
 

@@ -27,9 +27,16 @@ constexpr double maxNameWidth = 220;
 constexpr double minPanelWidth = 80;
 constexpr double preferredPanelWidth = 240;
 
-// Rounds up, so that a ratio just above a limit such as 1.15 does not appear to meet it.
+// Two decimals, or more if a ratio just above a round limit such as 1.15 would appear to meet it.
 std::string imbalanceText(double ratio) {
-    return text::decimal(std::ceil(ratio * 100 - 1e-6) / 100, 2);
+    constexpr double limitStep = 0.05;
+    constexpr int maxDecimals = 4;
+    const double limit = std::floor(ratio / limitStep) * limitStep;
+    int decimals = 2;
+    while (decimals < maxDecimals &&
+           text::decimal(ratio, decimals) == text::decimal(limit, decimals))
+        ++decimals;
+    return text::decimal(ratio, decimals);
 }
 
 // A title with a value at its right end: the first of `values` that fits.

@@ -22,8 +22,10 @@ Json settingJson(std::size_t dial, const session::SettingText& text, const Timel
                  bool inGoal) {
     const DialInfo& info = timeline.topic().info().dials[dial];
     const DialValue value = timeline.world().dial(dial);
+    const bool hasAmount = info.kind == DialKind::amount;
+    const bool hasList = hasAmount || info.kind == DialKind::choice;
     Json choices = Json::array();
-    for (std::size_t i = 0; info.kind == DialKind::choice && i < info.choices.size(); ++i) {
+    for (std::size_t i = 0; hasList && i < info.choices.size(); ++i) {
         choices.push_back({{"value", info.choices[i]},
                            {"label", text.choices[i].label},
                            {"description", text.choices[i].description}});
@@ -39,7 +41,9 @@ Json settingJson(std::size_t dial, const session::SettingText& text, const Timel
     return {{"dial", dial},
             {"label", text.label},
             {"help", text.tooltip},
-            {"value", toText(info, value, &timeline.setup())},
+            {"value", hasAmount ? info.choices[static_cast<std::size_t>(value.low)]
+                                : toText(info, value, &timeline.setup())},
+            {"amount", hasAmount ? session::amountText(info, value) : std::string()},
             {"ownValues", inGoal ? std::string() : session::describeOwnValues(timeline, dial)},
             {"choices", choices},
             {"stops", stops},

@@ -94,6 +94,8 @@ export interface FormField {
 export interface Form {
     /** Stays the same while only the values and the error change. */
     id: number;
+    /** The diagram item that it belongs to, if any. */
+    item: string;
     title: string;
     style: 'popup' | 'inPlace' | 'live';
     fields: FormField[];
@@ -112,6 +114,8 @@ export interface Setting {
     help: string;
     value: string;
     choices: { value: string; label: string; description: string }[];
+    /** The number or duration that goes with the choice, if it has one. */
+    amount: string;
     ownValues: string;
     /** The values that the slider offers, and the one or two that it is at. */
     stops: number[];
@@ -187,6 +191,8 @@ export interface Page {
     /** How much of the page this screen completes, up to 1. */
     share?: number;
     stage?: Stage;
+    canSetUp?: boolean;
+    setUp?: SetUp;
     question?: Question;
     feedback?: Feedback;
     goal?: Goal;
@@ -472,19 +478,19 @@ export type Command =
     | { call: 'closeForm' | 'submitForm' | 'cancelDrag' | 'undo' | 'redo' }
     | { call: 'setField'; form: number; index: number; value: string; isDragging: boolean }
     | { call: 'submitAndMove'; direction: number }
-    | { call: 'openSetUp' | 'cancelSetUp' | 'runFromHere' }
+    | { call: 'openSetUp' | 'cancelSetUp' | 'switchToRun' | 'runFromHere' }
     | { call: 'ask' | 'cancelSearch' | 'showFoundRun' }
     | ({ call: 'finishSearch' } & ReachAnswer)
     | { call: 'openReview'; isPractice: boolean }
     | { call: 'openPractice'; course: string; seed: number }
-    | ({ call: 'openSandbox' } & (
+    | ({ call: 'openSandbox'; draft?: string } & (
           { topic: string; scenario: number } | { script: string; isSetUp: boolean }
       ))
     | ({ call: 'openTask' } & Task)
     | { call: 'tick'; seconds: number }
     | { call: 'seek'; step: number }
     | { call: 'seekComparison'; frame: number }
-    | { call: 'clickItem' | 'itemMenu' | 'renameItem'; id: string }
+    | { call: 'clickItem' | 'itemMenu' | 'renameItem' | 'editCell'; id: string }
     | ({ call: 'release' | 'menuAt' } & Pointer)
     | { call: 'link'; scheme: string; target: string }
     | { call: 'tab'; name: Tab }
@@ -541,7 +547,8 @@ export interface Queries {
     exportProgress: [Nothing, { name: string; text: string }];
     importProgress: [{ text: string }, { succeeded: boolean; message: string }];
     settingError: [object, string];
-    script: [Nothing, string];
+    /** The run, or the draft while Set up is open. */
+    script: [{ ignoresDraft?: true }, string];
     /** The result is an error message, which is empty on success. */
     loadRunFile: [{ path: string; name: string }, string];
     transcript: [{ script: string }, string];

@@ -114,10 +114,8 @@ DialEditor::DialEditor(const Look& look, session::SandboxController& sandbox,
       dial_(topic.dials[index]),
       labels_(std::move(text)),
       isRow_(layout == Layout::row) {
-    QString usual = QString::fromStdString(dial_.defaultText);
-    for (std::size_t i = 0; i < dial_.choices.size(); ++i)
-        if (dial_.choices[i] == dial_.defaultText)
-            usual = QString::fromStdString(labels_.choices[i].label);
+    const QString usual =
+        QString::fromStdString(session::valueLabel(topic, dial_, dial_.defaultText));
     QString tip = tr("%1\nDefault: %2").arg(QString::fromStdString(labels_.tooltip), usual);
     if (isOfServer(dial_.kind))
         tip += tr("\nThis is set per server. Use a server's menu, or enter its name and a value.");
@@ -133,6 +131,8 @@ DialEditor::DialEditor(const Look& look, session::SandboxController& sandbox,
     }
     if (dial_.kind == DialKind::choice) {
         buildChoice();
+    } else if (dial_.kind == DialKind::amount) {
+        buildAmount();
     } else if (session::hasSlider(dial_)) {
         buildSlider();
     } else {
@@ -168,15 +168,10 @@ void DialEditor::buildChoice() {
         return;
     }
     QLabel* label = makeNameLabel();
-    choice_ = new ChoiceBox(look_, this);
-    choice_->setAccessibleName(label->text());
-    if (!isRow_) choice_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    buildChoiceBox(label->text());
     std::size_t longest = 0;
-    for (const session::SettingText::Choice& choice : labels_.choices) {
-        choice_->addChoice(QString::fromStdString(choice.label),
-                           QString::fromStdString(choice.description));
+    for (const session::SettingText::Choice& choice : labels_.choices)
         longest = std::max(longest, choice.label.size());
-    }
     // A list with long names goes below its label.
     constexpr std::size_t charactersPerRow = 34;
     const bool fitsOneRow = longest + labels_.label.size() <= charactersPerRow;
@@ -184,7 +179,25 @@ void DialEditor::buildChoice() {
     row->setSpacing(4);
     addToBox(row, {{label, 1}, choice_});
     static_cast<QVBoxLayout*>(layout())->addLayout(row);
-    connect(choice_, &QComboBox::activated, this, [this](int index) { ask({index, index}); });
+}
+
+void DialEditor::buildChoiceBox(const QString& name) {
+    choice_ = new ChoiceBox(look_, this);
+    choice_->setAccessibleName(name);
+    if (!isRow_) choice_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    for (const session::SettingText::Choice& choice : labels_.choices) {
+        choice_->addChoice(QString::fromStdString(choice.label),
+                           QString::fromStdString(choice.description));
+    }
+    connect(choice_, &QComboBox::activated, this, [this](int index) {
+        Q_EMIT aboutToChange();
+        report(sandbox_.typeSetting(index_, dial_.choices[static_cast<std::size_t>(index)]));
+    });
+}
+
+void DialEditor::buildAmount() {
+    buildChoiceBox(tr("%1 (type)").arg(QString::fromStdString(labels_.label)));
+    buildText()->insertWidget(1, choice_);
 }
 
 QHBoxLayout* DialEditor::buildText() {
@@ -200,6 +213,7 @@ QHBoxLayout* DialEditor::buildText() {
             [this] { QCoreApplication::instance()->installEventFilter(this); });
     // The field is wide enough for both the default and the current value.
     const auto fit = [this] {
+        if (choice_) return text_->setFixedWidth(look_.pixels(64));
         const QFontMetrics metrics(look_.words(13));
         const int words =
             std::max(metrics.horizontalAdvance(QString::fromStdString(dial_.defaultText)),
@@ -234,7 +248,9 @@ void DialEditor::buildSlider() {
 
 void DialEditor::show(const Timeline& timeline) {
     const DialValue value = timeline.world().dial(index_);
-    valueText_ = QString::fromStdString(toText(dial_, value, &timeline.setup()));
+    valueText_ = QString::fromStdString(dial_.kind == DialKind::amount
+                                            ? session::amountText(dial_, value)
+                                            : toText(dial_, value, &timeline.setup()));
     if (text_ && !(text_->hasFocus() && text_->isModified())) {
         // Setting the same text again would drop the selection and move the cursor.
         if (valueText_ != text_->text() || text_->isModified()) text_->setText(valueText_);

@@ -101,6 +101,8 @@ private:
     QLabel* makeNameLabel();
     void buildStepper();
     void buildChoice();
+    void buildChoiceBox(const QString& name);
+    void buildAmount();
     QHBoxLayout* buildText();
     void buildSlider();
     void report(const std::string& error);

@@ -97,6 +97,7 @@ PointLayout readLayout(std::string_view text, const PointRule& rule,
         layout.pin(number, readPosition(text.substr(0, comma), rule, error));
         if (comma == std::string_view::npos) return layout;
         text.remove_prefix(comma + 1);
+        if (text.starts_with(' ')) text.remove_prefix(1);
     }
     error = text::message("list at most {max} positions for a server",
                           {{"max", maxListedPoints}});

@@ -32,7 +32,7 @@ std::string refusalToAdd(const World& world, const Action& action) {
     if (std::string why = badName(name); !why.empty()) return why;
     if (memberNamed(world, symbolOf(action.n)) != noServer) {
         return text::message("{server} is already in the cluster",
-                             {{"server", name}});
+                             {{"server", world.setup->label(name)}});
     }
     std::vector<Server> servers = serversOf(world);
     servers.push_back({name, 1});
@@ -86,15 +86,20 @@ std::string longKey(const World& world, const Action& action) {
 constexpr const char* noRing =
     "this scheme has no ring, so its servers have no positions";
 
+bool isHashed(const Action& action) {
+    return action.verb == topicAction(RingVerb::add).verb &&
+           symbolOf(action.m) == Symbol::none;
+}
+
 PointLayout layoutIn(const World& world, const Action& action,
                      std::string& error) {
-    if (action.verb == topicAction(RingVerb::add).verb) return {};
+    if (isHashed(action)) return {};
     return readLayout(world.setup->symbols.text(symbolOf(action.m)),
                       world.placement->plan.points, error);
 }
 
 std::string refusalToAddAt(const World& world, const Action& action) {
-    if (!usesRing(world.dials.scheme)) return noRing;
+    if (!isHashed(action) && !usesRing(world.dials.scheme)) return noRing;
     std::string error = refusalToAdd(world, action);
     layoutIn(world, action, error);
     return error;
@@ -189,6 +194,11 @@ void askForMember(Inputs& in) {
     in.choice("Server", memberNamesOf(in.world<World>()));
 }
 
+void askForPositions(Inputs& in) {
+    if (usesRing(in.world<World>().dials.scheme))
+        in.text("Positions", "").optional();
+}
+
 void askForKey(Inputs& in) {
     constexpr KeyIndex maxSuggestions = 8;
     const KeyNames& names = in.world<World>().placement->keys->names;
@@ -199,9 +209,11 @@ void askForKey(Inputs& in) {
 }
 
 const std::vector<VerbArgument> ofNewServer{
-    {"SERVER", Argument::word, [](Inputs& in) {
+    {"SERVER", Argument::word,
+     [](Inputs& in) {
          in.newName().otherNames = memberNamesOf(in.world<World>());
-     }}};
+     }},
+    {"POSITIONS", Argument::optionalWord, askForPositions}};
 const std::vector<VerbArgument> ofServer{
     {"SERVER", Argument::word, askForMember}};
 const std::vector<VerbArgument> ofWeight{
@@ -240,8 +252,9 @@ std::vector<DeclaredVerb<World>> verbs() {
         moveVerb(),
         DeclaredVerb<World>(
             RingVerb::add, "add", ofNewServer, "Add a server…",
-            "Adds a server with weight 1, which takes over some of the keys.",
-            playAdd, refusalToAdd)
+            "Adds a server with weight 1, which takes over some of the keys. "
+            "Its points are hashed unless you give their positions.",
+            playAdd, refusalToAddAt)
             .introducing(),
         {RingVerb::remove, "remove", ofServer, "Remove a server…",
          "Removes a server and reassigns its keys to the others.",

@@ -6,6 +6,8 @@ import { useStore } from '../store';
 interface TextSettingProps {
     id: string;
     value: string;
+    /** For a field without a visible label. */
+    name?: string;
     describedBy?: string;
     onCommit: (text: string) => void;
     /** Called after onCommit. */
@@ -26,7 +28,8 @@ function cancelClick() {
 }
 
 /** Shows the value that is in effect, except while the user is editing it. */
-export function TextSetting({ id, value, describedBy, onCommit, isRejected }: TextSettingProps) {
+export function TextSetting(props: TextSettingProps) {
+    const { id, value, name, describedBy, onCommit, isRejected } = props;
     const [draft, setDraft] = useState<string | null>(null);
     const commit = () => {
         if (draft !== null) onCommit(draft.trim());
@@ -53,6 +56,7 @@ export function TextSetting({ id, value, describedBy, onCommit, isRejected }: Te
             ref={field}
             id={id}
             value={draft ?? value}
+            aria-label={name}
             aria-describedby={describedBy}
             maxLength={500}
             autoComplete="off"
@@ -88,6 +92,7 @@ export function SettingEditor({ setting }: { setting: Setting }) {
         setDragStops(null);
         store.send({ call: 'releaseSlider' });
     };
+    const isRejected = () => store.query('settingError', {}) !== '';
     const description = choices.find((choice) => choice.value === value)?.description;
     return (
         <div class="setting">
@@ -125,7 +130,16 @@ export function SettingEditor({ setting }: { setting: Setting }) {
                         value={value}
                         describedBy={`${id}-help`}
                         onCommit={type}
-                        isRejected={() => store.query('settingError', {}) !== ''}
+                        isRejected={isRejected}
+                    />
+                )}
+                {setting.amount && (
+                    <TextSetting
+                        id={`${id}-amount`}
+                        name={`${label} (amount)`}
+                        value={setting.amount}
+                        onCommit={type}
+                        isRejected={isRejected}
                     />
                 )}
             </div>
