@@ -20,16 +20,24 @@ struct StateProblem {
     std::vector<drawing::ItemId> items = {};  // to mark in the diagram
     Edit fix = {};                            // its summary labels a button
     bool isWarning = false;                   // the state is possible, but probably a mistake
+
+    // Two cells in one column, shown with an = or ≠ badge.
+    struct Comparison {
+        drawing::ItemId upper;
+        drawing::ItemId lower;
+        bool isEqual;
+    };
+    std::vector<Comparison> comparisons = {};
 };
 
 // The question behind "Can this happen?".
 struct ReachTarget {
     Scenario start;
-    std::string expression;  // as for `lockstep explore --reach`
+    // As for `lockstep explore --reach`. If it is empty, the target is the state that `start`
+    // gives.
+    std::string expression;
     // A run that reaches the state, if the topic can construct one without a search.
     std::string script = {};
-    // If the topic has searched by itself and found nothing, the limits of that search.
-    std::string limitsSearched = {};
     // What the expression leaves open, so that a "yes" does not claim too much.
     std::string caveat = {};
 };
@@ -49,6 +57,8 @@ struct TopicEditor {
     std::string addLabel = "Add a server";
     // The setting that adds and removes nodes, if one can do so during a run.
     std::string countSetting = {};
+    // The diagram has its own explanation, so it needs no problem card.
+    bool explainsProblems = false;
 };
 
 }  // namespace lockstep::figures

@@ -62,6 +62,32 @@ void addProblemPointer(Mark& mark, const Rect& card, Point item) {
     mark.add("pointer", tip, mark.parts.front().style);
 }
 
+// One badge between neighboring cells, or one on each cell if other rows lie between them.
+void addComparisonBadges(Figure& overlay, const Figure& figure, double scale,
+                         const StateProblem::Comparison& comparison) {
+    const Mark* upper = findMark(figure, comparison.upper.key());
+    const Mark* lower = findMark(figure, comparison.lower.key());
+    if (!upper || !lower) return;
+    const Rect top = boundsOf(*upper);
+    std::vector<double> edges{top.bottom(), boundsOf(*lower).y};
+    if (edges[1] - edges[0] < top.height / 2) edges = {(edges[0] + edges[1]) / 2};
+    const double radius = std::min(8.0, top.height / scale / 4);
+    const double arm = radius / 2;
+    const Ink ink = comparison.isEqual ? Ink::muted : Ink::no;
+    Mark& mark = addMark(overlay, {"problem", comparison.isEqual ? "equal" : "unequal"},
+                         Role::decoration, Layer::front);
+    for (std::size_t i = 0; i < edges.size(); ++i) {
+        const Point center = Point{top.center().x, edges[i]} * (1 / scale);
+        Path sign;
+        for (const double y : {-0.45 * arm, 0.45 * arm})
+            sign.moveTo(center + Point{-arm, y}).lineTo(center + Point{arm, y});
+        const Point slash{0.55 * arm, -1.2 * arm};
+        if (!comparison.isEqual) sign.moveTo(center - slash).lineTo(center + slash);
+        mark.add("disk" + std::to_string(i), Circle{center, radius}, outlined(ink, Ink::panel, 1));
+        mark.add("sign" + std::to_string(i), sign, stroked(Ink::panel, 1.2));
+    }
+}
+
 void addProblemPager(Figure& figure, Controls& controls, const Rect& row, std::size_t shown,
                      std::size_t count, const std::function<void(std::size_t)>& show) {
     const Point middle{row.right() - problemPagerWidth / 2, row.center().y};
@@ -128,6 +154,8 @@ void addProblemCard(Figure& figure, Controls& controls, const Rect& area, double
                     fits ? Response{problem.fix} : showForm(details));
     }
     if (hasPager) addProblemPager(overlay, controls, row, shown, problems.size(), show);
+    for (const StateProblem::Comparison& comparison : problem.comparisons)
+        addComparisonBadges(overlay, figure, scale, comparison);
     overlay = scaled(std::move(overlay), scale);
     for (Mark& one : overlay.marks) {
         one.layer = Layer::front;

@@ -42,6 +42,17 @@ TEST(PaxosSetUp, ExplainsAndFixesAValueThatIgnoresTheChosenOne) {
     EXPECT_FALSE(user.has("problem"));
 }
 
+TEST(PaxosSetUp, WarnsOfPromisesThatWouldLetALowerBallotWin) {
+    Driver user("topic paxos\ngiven A1 accepted=none\ngiven A3 accepted=2.P2=y");
+    const std::string run = "crash A3\npropose P1 x\nsettle";
+    user.openSetUp();
+    EXPECT_EQ(Driver(user.header() + run).fact("broken"), "chosen-stays");
+    EXPECT_TRUE(user.setUp.ask()) << "the accepted values themselves are possible";
+    user.click("problem/fix");
+    EXPECT_FALSE(user.has("problem"));
+    EXPECT_EQ(Driver(user.header() + run).fact("broken"), "none");
+}
+
 TEST(PaxosSetUp, EditsOneSlotOfARange) {
     Driver user("topic paxos\nmulti on\ngiven A1 accepted.1..4=1.P1=a");
     user.openSetUp();

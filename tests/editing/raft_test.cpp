@@ -81,6 +81,8 @@ TEST(RaftSetUp, DraggingTheBarCommitsAndAFixRepairs) {
     Driver user("topic raft\nservers 3\ngiven S1 log=1,2,3\ngiven S2 log=1,1,3\nlabel S2 Oslo");
     user.openSetUp();
     EXPECT_THAT(user.textOf("problem"), HasSubstr("S1 and Oslo violate Log Matching"));
+    EXPECT_NEAR(user.centerOf("problem/unequal").x, user.centerOf("entry/S1/2").x, 1);
+    EXPECT_NEAR(user.centerOf("problem/equal").x, user.centerOf("entry/S1/3").x, 1);
     user.click("problem/fix");
     EXPECT_EQ(user.fact("S2.terms"), "1 2 3");
     user.dragTo("commit-bar/S1", user.centerOf("entry/S1/2") + drawing::Point{12, 0});

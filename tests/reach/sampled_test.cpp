@@ -111,7 +111,16 @@ TEST(ReachSampled, ManyStatesAreFound) { expectMostAreFound(30); }
 
 TEST(ReachSampled, NoStateIsRuledOut) {
     const Catalog catalog = allTopics();
-    for (const Family& family : families) {
+    std::vector<Family> all(std::begin(families), std::end(families));
+    for (const char* header :
+         {"topic raft\nservers 3\ngiven S1 log=1,2\ngiven S2 log=1,2\ngiven S3 log=1,3",
+          "topic raft\nservers 4\ngiven S1 log=1,2,4\ngiven S2 log=1,2\ngiven S3 log=1,1,1"})
+        all.push_back({header, raftActions, 200, "*.terms *.term *.role", 0});
+    for (const char* header :
+         {"topic paxos", "topic paxos\ngiven A1 accepted=2.P1=x\ngiven A2 accepted=2.P1=x"})
+        all.push_back(
+            {header, paxosActions, 100, "*.accepted *.phase *.value *.learned chosen", 0});
+    for (const Family& family : all) {
         for (int seed = 1; seed <= 40; ++seed) {
             const std::string target = sampleTarget(family, seed, catalog);
             const Result result = search(family.header, target, catalog, {.states = 0});

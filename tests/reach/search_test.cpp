@@ -70,7 +70,8 @@ TEST_F(Reach, TakesAnyExpression) {
           "S2.terms contains 3 and S2.terms contains 5", "S2.log = 1:1=a:7 2:3=noop 3:3=b:8",
           "S1.terms = 1 1 2 and S1.term = 3 and S1.next.S2 = 1 and S1.match.S3 = 3",
           "S1.snapshot = 2:1 and S1.terms = 2", "S3.kv.color = red", "time >= 2 s",
-          "S1.config = S1 S2", "partition = S1 | S2 S3"})
+          "S1.kv.x = a and S2.kv.x = b and S3.kv.x = c", "S2.match.S1 >= 3", "S1.config = S1 S2",
+          "partition = S1 | S2 S3"})
         expectRun(three, target);
     expectRun(three, mismatch + " or S3.terms = 2 2");
 }
@@ -104,6 +105,47 @@ TEST_F(Reach, NamesTheInvariantThatExcludesAState) {
               "agreement");
     EXPECT_EQ(invariantAgainst("topic paxos", "chosen = x and L1.learned = y"), "agreement");
     EXPECT_EQ(ask(three, "S1.term = 2 and S1.term > 4").verdict, Verdict::no);
+}
+
+TEST_F(Reach, FindsASplitVote) {
+    EXPECT_LT(
+        expectRun("topic raft", "S1.votes = S1 S2 and S3.votes = S3 S4 and same(S*.term)").states,
+        1000U);
+}
+
+TEST_F(Reach, RulesOutStatesByCountingQuorums) {
+    EXPECT_EQ(invariantAgainst(three, "count(S*.role = leader) = 3"), "election-safety");
+    EXPECT_EQ(invariantAgainst(three, "S1.commit = 2 and S2.terms = 1 and S3.terms = 1"),
+              "leader-completeness");
+    const std::string duel = "A1.accepted = 1.P1=x and A2.accepted = 2.P2=y and ";
+    for (const char* rest : {"A3.accepted = 3.P1=z", "chosen = x"})
+        EXPECT_EQ(invariantAgainst("topic paxos", duel + rest), "chosen-stays") << rest;
+    expectRun("topic paxos", duel + "chosen = y");
+    expectRun("topic paxos\nacceptors 5", duel + "A3.accepted = 3.P1=z");
+    EXPECT_EQ(invariantAgainst("topic paxos", "chosen = none and L1.learned = x"), "learns-chosen");
+    EXPECT_EQ(invariantAgainst("topic paxos",
+                               "count(P*.phase = done) = 2 and P1.value = x and P2.value = y"),
+              "agreement");
+}
+
+TEST_F(Reach, RulesOutWhatCannotFollowTheStartingState) {
+    const std::string logs = three + "given S1 log=1,2\ngiven S2 log=\"1 2\"\ngiven S3 log=1";
+    for (const char* target : {"S3.role = leader and S3.terms = 1", "S1.terms = 1 3"})
+        EXPECT_EQ(invariantAgainst(logs, target), "leader-completeness") << target;
+    EXPECT_EQ(invariantAgainst(logs, twoLeaders), "election-safety");
+    expectRun(logs + ",3", "S1.terms = 1 3");
+    const std::string oneVote = "topic paxos\ngiven A1 accepted=1.P1=x\n";
+    expectRun(oneVote, "chosen = y");
+    EXPECT_EQ(invariantAgainst(oneVote + "given A2 accepted=1.P1=x", "chosen = y"), "agreement");
+    EXPECT_EQ(invariantAgainst("topic paxos\npropose P1 x\nsettle", "L1.learned = y"), "agreement");
+}
+
+TEST_F(Reach, ExplainsNotationInsteadOfSearching) {
+    const Result log = ask(three, "S1.log = 1 1 2");
+    EXPECT_EQ(log.verdict, Verdict::notFound);
+    EXPECT_THAT(log.explanation, HasSubstr("S1.terms"));
+    EXPECT_THAT(ask("topic paxos", "A1.promised = 5").explanation, HasSubstr("2.P1"));
+    expectRun(three, "S1.log = 1 or S1.term = 1");
 }
 
 TEST_F(Reach, DoesNotSayNoWhereTheInvariantsNeedNotHold) {

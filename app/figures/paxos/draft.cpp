@@ -183,15 +183,51 @@ StateProblem presentProblem(const Draft& draft, const protocol::Problem& problem
                 "Change {name}'s value to {value}", valueWords(world, vote.value));
 }
 
+// Promises that only follow the accepted ballots can be too low to run from.
+void warnOfLowPromises(const Draft& draft, std::vector<StateProblem>& problems) {
+    const protocol::World& world = draft.world();
+    protocol::Ballot ballot;
+    for (const auto& problem : findProblems(world)) {
+        if (problem.kind != protocol::Problem::Kind::tooFewPromises ||
+            !world.chosenIn(problem.slot).empty())
+            continue;
+        for (const protocol::Acceptor& acceptor : world.acceptors)
+            ballot = std::max(ballot, acceptor.accepted[problem.slot].ballot);
+    }
+    bool hasLowerBallot = false;
+    for (const protocol::Proposer& proposer : world.proposers)
+        hasLowerBallot |= protocol::Ballot{proposer.seen + 1, proposer.number} < ballot;
+    if (!hasLowerBallot) return;
+    std::vector<std::string> behind;
+    for (const ServerId id : unknownsAtStart(world).promises)
+        if (world.acceptorOn(id)->promised < ballot) behind.push_back(protocol::textOf(world, id));
+    const std::string written = protocol::ballotText(ballot);
+    const auto say = [&](const char* format) {
+        return text::message(format, {{"ballot", written}});
+    };
+    StateProblem& warning = problems.emplace_back();
+    warning.title = say("Too few acceptors have promised ballot {ballot}");
+    warning.explanation =
+        say("A quorum must have promised {ballot} before it was accepted. Raise the promises "
+            "before you run, or a lower ballot could choose another value.");
+    warning.fix.summary = say("Raise the unset promises to {ballot}");
+    warning.fix.change = [behind, written](Scenario& scenario) {
+        for (const std::string& name : behind)
+            setGiven(scenario, name, "promised", written);
+    };
+    warning.isWarning = true;
+}
+
+}  // namespace
+
 std::vector<StateProblem> stateProblems(const AnyWorld& world) {
     const Draft draft(world);
     std::vector<StateProblem> all;
     for (const auto& problem : findProblems(draft.world(), unknownsAtStart(draft.world())))
         all.push_back(presentProblem(draft, problem));
+    if (all.empty()) warnOfLowPromises(draft, all);
     return all;
 }
-
-}  // namespace
 
 protocol::Round Draft::usedRound(std::uint16_t proposer) const {
     protocol::Round highest = 0;
@@ -319,7 +355,7 @@ Edit Draft::setMulti(bool isMulti) const {
 
 TopicEditor editor() {
     return {.diagram = setUpDiagram,
-            .hint = "Click any name, ballot or value to change it.",
+            .hint = "Click any ballot or value to change it. Propose new values in Run.",
             .problems = stateProblems,
             .capture = captureState,
             .target = reachTarget,

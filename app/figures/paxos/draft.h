@@ -59,5 +59,6 @@ void removeServer(Scenario& scenario, const std::string& name);
 
 TopicEditor editor();
 Diagram setUpDiagram(const Moment& moment, const ViewState& view);
+std::vector<StateProblem> stateProblems(const AnyWorld& world);
 
 }  // namespace lockstep::figures::paxos

@@ -313,7 +313,7 @@ Diagram setUpDiagram(const Moment& moment, const ViewState& view) {
     const Draft draft(*moment.after);
     const protocol::World& world = draft.world();
     const double table = countRowHeight + Widgets::cardHeight(draftRows(world));
-    const bool isValid = findProblems(world, unknownsAtStart(world)).empty();
+    const bool isValid = stateProblems(*moment.after).empty();
     const Placement placement{Dock::center,
                               {340, table + (isValid ? 0 : Widgets::problemHeight)},
                               {1000, std::max(450.0, table + Widgets::problemHeight)}};

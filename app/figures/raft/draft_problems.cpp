@@ -95,14 +95,19 @@ private:
     StateProblem logsDiffer() const {
         const protocol::Index later = problem_.laterIndex;
         std::vector<ItemId> items{cell(a_, index_), cell(b_, index_), cell(b_, later)};
-        if (a_.log.has(later, b_.log.termAt(later))) items.push_back(cell(a_, later));
+        const bool isShared = later != index_ && a_.log.has(later, b_.log.termAt(later));
+        if (isShared) items.push_back(cell(a_, later));
         const Server& source = b_.role == protocol::Role::leader ? b_ : a_;
         const Server& changed = &source == &a_ ? b_ : a_;
         const bool isTermWrong = source.log.stores(index_) && changed.log.stores(index_) &&
                                  !changed.log.has(index_, source.log.termAt(index_));
-        return card("{a} and {b} violate Log Matching", std::move(items),
-                    isTermWrong ? draft_.setEntry(changed.id, index_, source.log.termAt(index_))
-                                : draft_.copyLog(source.id, changed.id));
+        StateProblem shown =
+            card("{a} and {b} violate Log Matching", std::move(items),
+                 isTermWrong ? draft_.setEntry(changed.id, index_, source.log.termAt(index_))
+                             : draft_.copyLog(source.id, changed.id));
+        shown.comparisons.push_back({cell(a_, index_), cell(b_, index_), false});
+        if (isShared) shown.comparisons.push_back({cell(a_, later), cell(b_, later), true});
+        return shown;
     }
 
     Edit setTerm(const Server& server, protocol::Term term) const {

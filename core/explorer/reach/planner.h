@@ -60,10 +60,15 @@ struct Exclusion {
 struct Planner {
     // Empty if the target is too large to plan for.
     Plan (*plan)(const AnyWorld& start, const Constraints& constraints);
-    // Called with the topic's default state, and only if there are no flaws,
-    // lost disks or special actions.
-    std::optional<Exclusion> (*exclude)(const AnyWorld& empty,
+    // Gets the first and last state of the starting script, and only if there
+    // are no flaws, lost disks or special actions. A `given` state may be
+    // impossible in ways that no check detects, so it needs its own proofs.
+    std::optional<Exclusion> (*exclude)(const AnyWorld& first,
+                                        const AnyWorld& last,
                                         const Constraints& constraints);
+    // Advice if a value is written in a way that its fact never is, or empty.
+    std::string (*checkNotation)(const AnyWorld& start,
+                                 const Constraints& constraints);
     // Actions that `exclude` does not account for. The search takes one only if
     // the target asks for one of its facts.
     struct SpecialAction {

@@ -69,19 +69,17 @@ public:
 
     Result run() {
         const bool holds = target_.expression().holds(start_) && accept(empty_);
-        if (!holds && !excludeCases() && !findRun()) describeLimits();
+        if (!holds && !excludeCases() && !reportNotation() && !findRun())
+            describeLimits();
         result_.states = referee_.states();
         result_.seconds = referee_.seconds();
         return std::move(result_);
     }
 
 private:
-    // The invariants are proven only for runs of the correct protocol from its
-    // default state. A `given` state may be impossible in ways that no check
-    // detects, and anything can follow from it.
+    // The invariants are proven only for runs of the correct protocol.
     bool mayUseInvariants() const {
-        if (!planner_ || !start_.setup().scenario.givens.empty() ||
-            start_.start().flaws().bits() != 0 ||
+        if (!planner_ || start_.start().flaws().bits() != 0 ||
             excludedVerbs_.size() != planner_->specialActions.size())
             return false;
         for (Step step = 1; step <= start_.step(); ++step) {
@@ -105,7 +103,8 @@ private:
         for (const Constraints& constraints : target_.cases()) {
             auto exclusion = findContradiction(constraints);
             if (!exclusion && usesInvariants)
-                exclusion = planner_->exclude(start_.start(), constraints);
+                exclusion = planner_->exclude(start_.start(), start_.world(),
+                                              constraints);
             if (exclusion) {
                 if (!reason || !reason->invariant) reason = exclusion;
                 continue;
@@ -128,6 +127,17 @@ private:
             result_.explanation += std::string(" ") + planner_->assumptions;
         }
         return true;
+    }
+
+    // This is not a "no", because the state that the user means may be fine.
+    bool reportNotation() {
+        if (!planner_ || !target_.hasAllCases()) return false;
+        for (const Constraints& constraints : target_.cases()) {
+            result_.explanation =
+                planner_->checkNotation(start_.world(), constraints);
+            if (result_.explanation.empty()) break;
+        }
+        return !result_.explanation.empty();
     }
 
     // Plans decide the fate of every message, so chance must not interfere.

@@ -175,8 +175,12 @@ void Paxos::check(const World& before, const World& after, Verdicts& verdicts) {
         // led to a state that is impossible but does not violate anything yet.
         if (after.cluster.nextMessage == 1) {
             for (const Problem& one :
-                 findProblems(after, unknownsAtStart(after)))
-                verdicts.broken(one.invariant, one.explanation);
+                 findProblems(after, unknownsAtStart(after))) {
+                // Exercises often give every acceptor its own value. Only Set
+                // up points that out.
+                if (one.kind != Problem::Kind::tooManyValues)
+                    verdicts.broken(one.invariant, one.explanation);
+            }
         }
     } else {
         checkPromises(before, after, verdicts);

@@ -36,7 +36,7 @@ struct SlotChecker {
             if (checkLearned(proposer.known, Proposer::letter, proposer.number))
                 return true;
         }
-        return false;
+        return checkValueCount();
     }
 
     bool add(Kind kind, Claim invariant, std::uint16_t number,
@@ -113,15 +113,38 @@ struct SlotChecker {
                     earlier.value, named(earlier.ballot)});
     }
 
+    // When the newest value was proposed, a phase 1 quorum had accepted
+    // nothing, and each older value was on one of the remaining acceptors.
+    bool checkValueCount() {
+        const Acceptor* newest = &world.acceptors[0];
+        for (const Acceptor& acceptor : world.acceptors)
+            if (acceptor.accepted[slot].ballot > newest->accepted[slot].ballot)
+                newest = &acceptor;
+        std::vector<Symbol> values{newest->accepted[slot].value};
+        std::uint16_t other = 0;
+        for (const Acceptor& acceptor : world.acceptors) {
+            const Vote& vote = acceptor.accepted[slot];
+            if (vote.none() ||
+                std::count(values.begin(), values.end(), vote.value) != 0)
+                continue;
+            values.push_back(vote.value);
+            other = acceptor.number;
+        }
+        const int count = static_cast<int>(values.size());
+        const int most = static_cast<int>(world.acceptors.size()) -
+                         world.correctQuorum1() + 1;
+        if (count <= most) return false;
+        return add(Kind::tooManyValues, chosenStays, newest->number, other,
+                   "The acceptors hold {count} different values, but the limit "
+                   "is {most}. A proposer may introduce a new value only if a "
+                   "phase 1 quorum of {needed} has accepted nothing.",
+                   {count, most, world.correctQuorum1()});
+    }
+
     bool checkLearned(const Learner& learner, char letter,
                       std::uint16_t number) {
         const Symbol value = learner.learned(slot);
-        if (value == Symbol::none) return false;
-        const int open = countAcceptors(world, [&](const Acceptor& one) {
-            return unknowns.votes.contains(one.server) &&
-                   one.accepted[slot].none();
-        });
-        if (open > 0 || !possibleChoice(world, slot, value).none())
+        if (value == Symbol::none || mayBeChosen(world, slot, value, unknowns))
             return false;
         return add(
             letter == Learner::letter ? Kind::learnedNotChosen
@@ -141,6 +164,22 @@ struct SlotChecker {
 };
 
 }  // namespace
+
+bool mayBeChosen(const World& world, Slot slot, Symbol value,
+                 const Unknowns& unknowns) {
+    Ballot rival;
+    for (const Acceptor& acceptor : world.acceptors) {
+        const Vote& vote = acceptor.accepted[slot];
+        if (vote.value != value) rival = std::max(rival, vote.ballot);
+    }
+    const int holders = countAcceptors(world, [&](const Acceptor& one) {
+        const Vote& vote = one.accepted[slot];
+        if (!vote.none() || !unknowns.votes.contains(one.server))
+            return vote.ballot > rival;
+        return unknowns.promises.contains(one.server) || one.promised > rival;
+    });
+    return holders >= world.quorum2();
+}
 
 Ballot possibleChoice(const World& world, Slot slot, Symbol value) {
     Ballot highest;

@@ -33,6 +33,7 @@ struct Problem {
         promiseBelowAccepted,
         twoValuesInBallot,
         valueNotAdopted,
+        tooManyValues,
         tooFewPromises,
         learnedNotChosen,
         leaderLearnedNotChosen,
@@ -52,6 +53,10 @@ std::vector<Problem> findProblems(const World& world,
 
 // What the `given` lines of a starting state leave open.
 Unknowns unknownsAtStart(const World& world);
+
+// Whether a quorum can hold a value in ballots above those of all other values.
+bool mayBeChosen(const World& world, Slot slot, Symbol value,
+                 const Unknowns& unknowns);
 
 // The highest ballot in which a value can have been chosen, or none. Acceptors
 // keep only their latest proposal, so the quorum may no longer be visible.

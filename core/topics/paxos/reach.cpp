@@ -156,6 +156,9 @@ private:
             if (constraints_.exact(name + ".phase") == phaseText(phase))
                 proposer.phase = phase;
         }
+        if (proposer.phase == Phase::done && proposer.value != Symbol::none &&
+            !world_.dials.multi)
+            addChosen(goal.chosen, 1, proposer.value);
     }
 
     const World& world_;
@@ -181,14 +184,63 @@ void fillLearner(Learner& learner, const SlotGoals& goals) {
     }
 }
 
+std::optional<reach::Exclusion> findSecondChoice(const World& start,
+                                                 const Goal& goal) {
+    const Symbols& symbols = start.setup->symbols;
+    for (const auto& [slot, vote] : goal.chosen.votes) {
+        const auto chosen = start.chosenIn(slot);
+        if (chosen.empty() || chosen[0] == vote.value) continue;
+        return reach::Exclusion{
+            Claim::agreement,
+            text::message("{value} is already chosen. Every phase 1 quorum "
+                          "includes an acceptor that reports it, so every "
+                          "higher ballot proposes {value} again.",
+                          {{"value", symbols.text(chosen[0])}})};
+    }
+    return std::nullopt;
+}
+
+std::optional<reach::Exclusion> findImpossibleChoice(
+    const World& world, const Unknowns& unknowns, const Goal& goal,
+    const reach::Constraints& constraints) {
+    for (const auto& [slot, vote] : goal.chosen.votes) {
+        if (vote.value == Symbol::none) continue;
+        const auto value = world.setup->symbols.text(vote.value);
+        if (constraints.exact("chosen") == "none" ||
+            constraints.exact("chosen." + std::to_string(slot)) == "none") {
+            return reach::Exclusion{
+                Claim::learnsChosen,
+                text::message("{value} must be chosen in this state. A value "
+                              "is chosen as soon as a quorum accepts it in one "
+                              "ballot, and only then can it be learned.",
+                              {{"value", value}})};
+        }
+        if (mayBeChosen(world, slot, vote.value, unknowns)) continue;
+        return reach::Exclusion{
+            Claim::chosenStays,
+            text::message("{value} cannot be chosen in this state. Once a "
+                          "value is chosen, a quorum of {needed} keeps it, and "
+                          "no higher ballot has another value.",
+                          {{"value", value}, {"needed", world.quorum2()}})};
+    }
+    return std::nullopt;
+}
+
 std::optional<reach::Exclusion> excludeState(
-    const AnyWorld& empty, const reach::Constraints& constraints) {
-    World world = empty.as<World>();
+    const AnyWorld& first, const AnyWorld& last,
+    const reach::Constraints& constraints) {
+    World world = first.as<World>();
     const GoalReader reader(world, constraints);
     if (reader.isAmbiguous) return std::nullopt;
+    const Goal& goal = reader.goal;
+    if (!world.setup->scenario.givens.empty()) {
+        if (!findProblems(world, unknownsAtStart(world)).empty())
+            return std::nullopt;
+        return findSecondChoice(world, goal);
+    }
+    if (auto second = findSecondChoice(last.as<World>(), goal)) return second;
     if (!reader.disagreement.empty())
         return reach::Exclusion{Claim::agreement, reader.disagreement};
-    const Goal& goal = reader.goal;
     Unknowns unknowns;
     for (Acceptor& acceptor : world.acceptors) {
         const AcceptorGoal& wanted = goal.acceptors[acceptor.number];
@@ -205,9 +257,29 @@ std::optional<reach::Exclusion> excludeState(
     for (Proposer& proposer : world.proposers)
         fillLearner(proposer.known, goal.proposers[proposer.number].learned);
     const std::vector<Problem> problems = findProblems(world, unknowns);
-    if (problems.empty()) return std::nullopt;
+    if (problems.empty())
+        return findImpossibleChoice(world, unknowns, goal, constraints);
     return reach::Exclusion{problems[0].invariant,
                             toText(problems[0].explanation, *world.setup)};
+}
+
+std::string checkNotation(const AnyWorld& start,
+                          const reach::Constraints& constraints) {
+    const auto& world = start.as<World>();
+    for (const reach::Comparison& one : constraints.comparisons) {
+        const std::string value = constraints.exact(one.fact).value_or("none");
+        if (value == "none") continue;
+        std::string error;
+        if (one.fact.ends_with(".promised") || one.fact.ends_with(".ballot"))
+            readBallot(value, world, error);
+        if (one.fact.find(world.dials.multi ? ".accepted." : ".accepted") !=
+            std::string::npos)
+            readVote(value, world, error);
+        if (error.empty()) continue;
+        return text::message("Check the value of {fact}: {error}.",
+                             {{"fact", one.fact}, {"error", error}});
+    }
+    return {};
 }
 
 }  // namespace
@@ -223,6 +295,7 @@ const reach::Planner& planner() {
     static const reach::Planner instance{
         planRun,
         excludeState,
+        checkNotation,
         {{"send", nullptr}},
         "This assumes no lost disks or manually sent requests."};
     return instance;

@@ -142,6 +142,7 @@ private:
 
     void readAccepted(std::string_view text, SlotRange slots,
                       std::string& why) {
+        if (text == "none") return;
         const auto vote = readVote(text, world_, why);
         if (!vote) return;
         world_.noteUsed(vote->ballot);

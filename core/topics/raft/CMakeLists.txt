@@ -18,6 +18,7 @@ add_library(lockstep_raft STATIC
   quorum.cpp
   raft.cpp
   reach.cpp
+  reach_exclusions.cpp
   reach_replication.cpp
   reach_schedule.cpp
   reach_terms.cpp
@@ -31,7 +32,8 @@ target_link_libraries(lockstep_raft
   PRIVATE lockstep_reach)
 
 # The planner is a separate unit, so that it does not affect inlining in the rules.
-set(planner reach.cpp reach_replication.cpp reach_schedule.cpp reach_terms.cpp)
+set(planner
+  reach.cpp reach_exclusions.cpp reach_replication.cpp reach_schedule.cpp reach_terms.cpp)
 set_target_properties(lockstep_raft PROPERTIES UNITY_BUILD_MODE GROUP)
 get_target_property(sources lockstep_raft SOURCES)
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP rules)

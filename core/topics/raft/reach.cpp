@@ -6,9 +6,8 @@
 #include <utility>
 
 #include "base/message.h"
-#include "base/text.h"
+#include "kernel/glob.h"
 #include "kernel/number.h"
-#include "raft/problems.h"
 
 namespace lockstep::raft::planning {
 namespace {
@@ -18,10 +17,6 @@ using reach::splitList;
 
 // The most terms or entries that a plan covers.
 constexpr std::uint32_t largestPlan = 500;
-
-std::string factOf(const World& world, ServerId id, const std::string& name) {
-    return quotedPart(world.setup->name(id)) + '.' + name;
-}
 
 // Keeps to what the constraints imply, because proofs rely on the result.
 class GoalReader {
@@ -146,8 +141,66 @@ void fillSnapshots(Goal& goal) {
     }
 }
 
+// Votes and replication progress suggest a role.
+void guessRoles(Goal& goal, const World& world,
+                const Constraints& constraints) {
+    const ServerSet all = world.cluster.servers();
+    for (const ServerId id : all) {
+        ServerGoal& server = goal.servers[id.index];
+        const auto voters = constraints.elements(factOf(world, id, "votes"));
+        for (const ServerId other : all) {
+            const std::string& name = world.setup->name(other);
+            if (std::count(voters.begin(), voters.end(), name) != 0)
+                server.voters.insert(other);
+            if (constraints.areEqual(factOf(world, id, "term"),
+                                     factOf(world, other, "term")))
+                server.sameTerm.insert(other);
+            const Index match = constraints.lowest(
+                factOf(world, id, "match." + quotedPart(name)));
+            if (match == 0) continue;
+            server.match[other.index] = match;
+            if (!server.role) server.role = Role::leader;
+        }
+        if (server.role || server.voters.empty()) continue;
+        server.role = server.voters.size() < world.quorum(all) ? Role::candidate
+                                                               : Role::leader;
+    }
+}
+
+// If the logs are open, each wanted value gets an entry, and each server
+// commits up to the last one that it needs.
+void guessWrites(Goal& goal, const World& world,
+                 const Constraints& constraints) {
+    Index last = 0;
+    for (const Server& server : world.servers) {
+        if (goal.hasCommits || goal.servers[server.id.index].log) return;
+        last = std::max(last, server.log.lastIndex());
+    }
+    for (const ServerId id : world.cluster.servers()) {
+        ServerGoal& server = goal.servers[id.index];
+        const std::string prefix = factOf(world, id, "kv.");
+        for (const reach::Comparison& one : constraints.comparisons) {
+            if (!one.fact.starts_with(prefix)) continue;
+            const auto value = constraints.exact(one.fact).value_or("none");
+            if (value == "none") continue;
+            const Symbol command = world.setup->symbols.intern(
+                std::string(Glob(one.fact).exactPart(2)) + '=' + value);
+            Index index = last + 1;
+            for (const auto& [place, known] : goal.commands)
+                if (known == command) index = place.first;
+            last = std::max(last, index);
+            goal.commands[{index, anyTerm}] = command;
+            server.maxCommit = server.minCommit =
+                std::max(server.minCommit, index);
+            goal.hasCommits = true;
+        }
+    }
+}
+
 reach::Plan planRun(const AnyWorld& start, const Constraints& constraints) {
-    Goal goal = GoalReader(start.as<World>(), constraints).read();
+    Goal goal = readGoal(start.as<World>(), constraints);
+    guessRoles(goal, start.as<World>(), constraints);
+    guessWrites(goal, start.as<World>(), constraints);
     fillSnapshots(goal);
     for (const ServerGoal& server : goal.servers) {
         Term term = server.minTerm;
@@ -169,148 +222,39 @@ reach::Plan planRun(const AnyWorld& start, const Constraints& constraints) {
     };
 }
 
-// Open values get the value that causes the fewest problems.
-void fillServer(Server& server, const ServerGoal& goal, Unknowns& unknowns) {
-    server.currentTerm = goal.minTerm;
-    if (goal.minTerm != goal.maxTerm) {
-        unknowns.terms.insert(server.id);
-        unknowns.highestTerm = std::max(unknowns.highestTerm, goal.maxTerm);
-    }
-    server.votedFor = goal.vote;
-    if (!goal.hasVote || goal.minTerm != goal.maxTerm)
-        unknowns.votes.insert(server.id);
-    server.role = goal.role.value_or(Role::follower);
-    if (!goal.log) {
-        unknowns.logs.insert(server.id);
-        return;
-    }
-    for (const Term term : *goal.log)
-        server.log.append({term});
-    server.commitIndex = goal.minCommit;
-    if (server.role != Role::leader) return;
-    for (std::size_t i = 0; i < mostServers; ++i) {
-        Progress peer;
-        peer.matchIndex = goal.match[i].value_or(0);
-        peer.nextIndex = goal.next[i].value_or(peer.matchIndex + 1);
-        server.peers.push_back(peer);
-    }
-}
-
-// Entries that outlive an election were on some server when it took place, and
-// conflicting entries were on different servers. Returns one final holder for
-// each such branch that is more up to date than the winner's log was.
-std::vector<std::string> branchesAhead(const World& world, const Goal& goal,
-                                       const Terms& winner, Term term) {
-    const auto winnerRank = rankOf(winner, lengthBefore(winner, term));
-    std::vector<Terms> logs;
-    for (const ServerGoal& server : goal.servers) {
-        Terms& log = logs.emplace_back(server.log.value_or(Terms{}));
-        log.resize(lengthBefore(log, term));
-    }
-    std::vector<std::string> holders;
+std::string checkNotation(const AnyWorld& start,
+                          const Constraints& constraints) {
+    const auto& world = start.as<World>();
+    // Only a given entry can be without a command.
+    const char required = world.setup->scenario.givens.empty() ? '=' : ':';
     for (const ServerId id : world.cluster.servers()) {
-        const Terms& log = logs[id.index];
-        bool isCovered = false;
-        for (std::size_t i = 0; i < logs.size(); ++i) {
-            isCovered |= commonLength(log, logs[i]) == log.size() &&
-                         (logs[i].size() > log.size() || i < id.index);
-        }
-        if (!isCovered && rankOf(log, lengthOf(log)) > winnerRank)
-            holders.push_back(world.setup->label(id));
+        const std::string fact = factOf(world, id, "log");
+        const auto entries = constraints.elements(fact);
+        if (entries.empty() || entries[0].find(required) != std::string::npos)
+            continue;
+        return text::message(
+            "{log} lists each entry's index, term and command, such as "
+            "2:1=x:7. To ask only about terms, write {terms} = 1 1 2.",
+            {{"log", fact}, {"terms", factOf(world, id, "terms")}});
     }
-    return holders;
-}
-
-// Requires logs that satisfy Log Matching.
-std::optional<reach::Exclusion> findLostElection(const World& world,
-                                                 const Goal& goal) {
-    const std::size_t minority = (goal.servers.size() - 1) / 2;
-    for (const ServerGoal& server : goal.servers) {
-        Term previous = 0;
-        for (const Term term : server.log.value_or(Terms{})) {
-            if (std::exchange(previous, term) == term) continue;
-            const auto holders = branchesAhead(world, goal, *server.log, term);
-            if (holders.size() <= minority) continue;
-            return reach::Exclusion{
-                Claim::leaderCompleteness,
-                text::message(
-                    "The leader of term {term} cannot have been elected. The "
-                    "earlier entries on {holders} show that at least {count} "
-                    "of "
-                    "{all} servers had a more up-to-date log, so the election "
-                    "restriction (§5.4.1) left it without a majority.",
-                    {{"term", term},
-                     {"holders", text::list(holders)},
-                     {"count", holders.size()},
-                     {"all", goal.servers.size()}})};
-        }
-    }
-    return std::nullopt;
-}
-
-std::optional<reach::Exclusion> findCommandConflict(
-    const World& world, const Constraints& constraints) {
-    std::map<std::string, std::string> entries;  // by "index:term"
-    for (const ServerId id : world.cluster.servers()) {
-        for (const std::string& entry :
-             constraints.elements(factOf(world, id, "log"))) {
-            const std::string& first =
-                entries.emplace(entry.substr(0, entry.find('=')), entry)
-                    .first->second;
-            if (first == entry) continue;
-            return reach::Exclusion{
-                Claim::logMatching,
-                text::message(
-                    "The entries {first} and {second} have the same index and "
-                    "term, so they must have the same command.",
-                    {{"first", first}, {"second", entry}})};
-        }
-    }
-    return std::nullopt;
-}
-
-std::optional<reach::Exclusion> excludeState(const AnyWorld& empty,
-                                             const Constraints& constraints) {
-    World world = empty.as<World>();
-    const Goal goal = GoalReader(world, constraints).read();
-    Unknowns unknowns;
-    unknowns.highestTerm = 0;
-    for (Server& server : world.servers) {
-        fillServer(server, goal.servers[server.id.index], unknowns);
-        // A server that is down satisfies `commit != 0`.
-        if (constraints.allows(factOf(world, server.id, "commit"), "none") &&
-            constraints.allows(factOf(world, server.id, "applied"), "none"))
-            server.commitIndex = 0;
-    }
-    for (const Server& a : world.servers) {
-        for (const Server& b : world.servers) {
-            if (a.id == b.id || a.role != Role::leader || b.role != a.role ||
-                !constraints.areEqual(factOf(world, a.id, "term"),
-                                      factOf(world, b.id, "term")))
-                continue;
-            return reach::Exclusion{
-                Claim::electionSafety,
-                text::message("{a} and {b} cannot lead the same term. Each "
-                              "needs votes from a majority, and a server votes "
-                              "only once per term.",
-                              {{"a", world.setup->label(a.id)},
-                               {"b", world.setup->label(b.id)}})};
-        }
-    }
-    if (auto conflict = findCommandConflict(world, constraints))
-        return conflict;
-    const std::vector<Problem> problems = findProblems(world, unknowns);
-    if (problems.empty()) return findLostElection(world, goal);
-    return reach::Exclusion{problems[0].invariant,
-                            toText(problems[0].explanation, *world.setup)};
+    return {};
 }
 
 }  // namespace
+
+std::string factOf(const World& world, ServerId id, const std::string& name) {
+    return quotedPart(world.setup->name(id)) + '.' + name;
+}
+
+Goal readGoal(const World& world, const Constraints& constraints) {
+    return GoalReader(world, constraints).read();
+}
 
 const reach::Planner& planner() {
     static const reach::Planner instance{
         planRun,
         excludeState,
+        checkNotation,
         {{"add", "*.config"},
          {"remove", "*.config"},
          {"snapshot", "*.snapshot"}},

@@ -27,6 +27,8 @@ struct ServerGoal {
     bool isDown = false;
     bool hasVote = false;  // whether `vote` is required
     std::optional<ServerId> vote;
+    ServerSet voters;    // whose votes it has received
+    ServerSet sameTerm;  // the servers that end in its term
     Index minCommit = 0;
     Index maxCommit = reach::Constraints::unlimited;
     Index snapshot = 0;
@@ -36,12 +38,21 @@ struct ServerGoal {
     bool endsIn(Term term) const { return minTerm == term && maxTerm == term; }
 };
 
+inline constexpr Term anyTerm = 0;
+
 struct Goal {
     std::vector<ServerGoal> servers;
     // By index and term. Symbol::none is a no-op.
     std::map<std::pair<Index, Term>, Symbol> commands;
     bool hasCommits = false;
 };
+
+// The name of one of a server's facts, such as S1.term.
+std::string factOf(const World& world, ServerId id, const std::string& name);
+Goal readGoal(const World& world, const reach::Constraints& constraints);
+std::optional<reach::Exclusion> excludeState(
+    const AnyWorld& first, const AnyWorld& last,
+    const reach::Constraints& constraints);
 
 // What one leader does in one term.
 struct Leadership {

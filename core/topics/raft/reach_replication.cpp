@@ -115,7 +115,9 @@ private:
     void appendEntry() {
         const Index index = leader_.log.lastIndex() + 1;
         Symbols& symbols = world.setup->symbols;
-        const auto given = goal.commands.find({index, term_});
+        auto given = goal.commands.find({index, term_});
+        if (given == goal.commands.end())
+            given = goal.commands.find({index, anyTerm});
         const Symbol command =
             given != goal.commands.end()
                 ? given->second

@@ -132,6 +132,8 @@ private:
                                        high - low + 1,
                                        std::clamp(term, low, high) - low);
         goal.minTerm = goal.maxTerm = term;
+        for (const ServerId other : goal.sameTerm)
+            goals()[other.index].minTerm = goals()[other.index].maxTerm = term;
         schedule_.lastTerm = std::max(schedule_.lastTerm, term);
     }
 

@@ -23,6 +23,8 @@ public:
         }
         for (const ServerId id : candidates())
             campaign(id);
+        for (const ServerId id : all_)
+            if (goalOf(id).endsIn(term_)) collectVotes(id);
         for (const Leadership& leadership : schedule.leaderships)
             if (leadership.term == term_) elect(leadership);
         for (const ServerId id : all_) {
@@ -145,6 +147,13 @@ private:
                 : "{server} keeps timing out until it is a candidate in term "
                   "{number}.",
             id, term_);
+    }
+
+    void collectVotes(ServerId id) const {
+        for (const ServerId voter : goalOf(id).voters)
+            exchange(voteRequest(id, voter));
+        note("{server} has votes from {others} in term {number}.", id, term_,
+             world.server(id).votesGranted);
     }
 
     // Lower numbers are asked first.

@@ -144,15 +144,18 @@ private:
     }
 
     std::string readLog(std::string_view rest) {
+        // Bare terms may be separated by spaces, as in the fact S1.terms.
+        const bool isBare = rest.find_first_of(",:") == std::string_view::npos;
         while (!rest.empty() && rest != "none") {
-            const std::size_t comma = std::min(rest.find(','), rest.size());
+            const std::size_t comma =
+                std::min(rest.find(isBare ? ' ' : ','), rest.size());
             const auto entry = readEntry(rest.substr(0, comma));
             if (!entry || node_.log.lastIndex() >= longestGiven) {
                 return "log must list the terms of up to 10000 entries, such "
                        "as 1,1,4, or with commands, 1:x=7,2:noop";
             }
             node_.log.append(*entry);
-            if (comma + 1 == rest.size()) {
+            if (!isBare && comma + 1 == rest.size()) {
                 return "log ends with a comma; remove it, as in 1,1,4";
             }
             rest.remove_prefix(std::min(comma + 1, rest.size()));
