@@ -43,8 +43,10 @@ Sequence sequenceOf(const Moment& moment, const SpaceTimeOptions& options) {
         options.overflow == Overflow::widen ? moment.step : eventsToList(options.size.width);
     const Step first =
         options.first > 0 ? options.first : moment.step - std::min(moment.step, count) + 1;
-    Sequence sequence = readSequence(moment, first, std::min(moment.step, first + count - 1),
-                                     spaceTimeStyle(moment.after->setup().scenario.topic));
+    SequenceStyle style = spaceTimeStyle(moment.after->setup().scenario.topic);
+    style.isDetailed = style.isDetailed && options.isNarrated;
+    Sequence sequence =
+        readSequence(moment, first, std::min(moment.step, first + count - 1), style);
     sequence.showsFirst = options.first > 0;
     if (options.overflow == Overflow::shrink && first == 1)
         sequence.minScale = moment.step <= textbookEvents ? 0 : minExportScale;

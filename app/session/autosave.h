@@ -23,6 +23,7 @@ public:
     struct Context {
         std::string lesson;  // its id or path
         bool onStartPage = false;
+        bool isEditingDraft = false;
         bool operator==(const Context&) const = default;
     };
     struct LoadedRun {

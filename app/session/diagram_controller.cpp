@@ -100,7 +100,10 @@ DiagramController::DiagramController(Simulation& simulation)
     simulation.run.replaced.subscribe([this] { noticeChange(true); });
     simulation.flow.viewChanged.subscribe([this] { state_->isStale = true; });
     simulation.setUp.changed.subscribe([this] {
-        if (!simulation_.setUp.isOpen()) state_->builder.firstColumn = 0;
+        if (!simulation_.setUp.isOpen()) {
+            state_->builder.firstColumn = 0;
+            state_->builder.selected = {};
+        }
         noticeChange(true);
         figureChanged.notify();
     });
@@ -149,6 +152,7 @@ bool DiagramController::isInteractive() const {
 
 void DiagramController::beginInteraction() {
     aboutToInteract.notify();
+    state_->builder.hasPresenterInteracted = simulation_.flow.isPresenting();
     simulation_.sandbox.openMenu();
     state_->isSuspended = true;
 }
@@ -207,6 +211,8 @@ bool DiagramController::release(drawing::Point at) {
     if (!isDragging()) move(at);
     const bool wasDragging = isDragging();
     const figures::Edit edit = wasDragging ? state.drag->moveTo(at) : figures::Edit{};
+    const figures::Response followUp =
+        edit.isEmpty() ? figures::Response{} : state.drag->followUp();
     state.drag.reset();
     if (wasDragging) {
         state.pending.reset();
@@ -214,6 +220,7 @@ bool DiagramController::release(drawing::Point at) {
         const std::string error = state.apply(edit);
         simulation_.run.tell(error);
         if (edit.isEmpty() || !error.empty() || edit.change) figureChanged.notify();
+        if (error.empty() && followUp.form) respondAt(followUp, {}, around(at, {2, 2}));
     }
     resumeIfIdle();
     return wasDragging;
@@ -313,8 +320,9 @@ void DiagramController::respondAt(const figures::Response& response, const std::
     state.dismissedItem.clear();
     const std::string error = state.apply(response.edit);
     simulation_.run.tell(error);
-    if (response.firstColumn != 0) {
-        state.builder.firstColumn = response.firstColumn;
+    if (response.firstColumn != 0) state.builder.firstColumn = response.firstColumn;
+    if (!response.selected.empty()) state.builder.selected = response.selected;
+    if (response.firstColumn != 0 || !response.selected.empty()) {
         state.isStale = true;
         figureChanged.notify();
     }

@@ -11,8 +11,7 @@ Narration narrate(const Moment& moment, Citations citations) {
     if (moment.step == 0) {
         return {"This is the initial state.",
                 moment.after->next()
-                    ? "Select Step or Play to begin, or select an item in the diagram to see its "
-                      "actions."
+                    ? "Select an item in the diagram to see its actions."
                     : "No events are scheduled. Select an item in the diagram to see its actions."};
     }
     const Event* event = mainEvent(*moment.events);

@@ -31,6 +31,9 @@ std::vector<SandboxAction> listActions(const lesson::Sandbox& content, const Top
 // name; if none is possible, the refused ones say why. Any other action has one offer.
 std::vector<Offer> offersFor(const SandboxAction& action, const Timeline& timeline);
 
+// A message in a menu: "Append, Oslo → S2".
+std::string messageLabel(const MessageView& message, const Setup& setup);
+
 // The label of the flaws button: "Break a rule" or "2 rules broken".
 std::string describeFlaws(FlawSet flaws);
 

@@ -28,7 +28,7 @@ struct SandboxView {
     };
 
     std::vector<Button> buttons;  // the main actions come first
-    std::vector<Flaw> flaws;
+    std::vector<Flaw> flaws;      // empty while a lesson asks which one is on
     std::string flawsLabel;
 };
 

@@ -43,7 +43,8 @@ ScenePointer SceneBuilder::build(const EditPreview* preview) {
     view_.state.controls = simulation_.diagram.isInteractive() ? &scene->controls : nullptr;
     scene->figure = figures::buildFigure(*topic_, moment, view_);
     // A slide looks like its export until the presenter starts to experiment.
-    const bool isSlide = flow.isPresenting() && flow.isOnPage();
+    if (!flow.isPresenting()) hasPresenterInteracted = false;
+    const bool isSlide = flow.isPresenting() && (flow.isOnPage() || !hasPresenterInteracted);
     if (scene->controls.canChangeHeader && !isSlide) addButton(*scene, !preview);
     return scene;
 }
@@ -59,20 +60,19 @@ void SceneBuilder::drawDraft(DiagramScene& scene, const Moment& moment, bool isP
                   firstColumn,
                   view_.state.hovered,
                   view_.state.selectedServer,
-                  editor.diagram ? &scene.controls : nullptr};
+                  editor.diagram ? &scene.controls : nullptr,
+                  selected};
     const double strip = figures::problemCardHeight(view_.size.width) + margin;
     SetUpController& setUp = simulation_.setUp;
     // Reserving the strip keeps the layout still, but a phone cannot spare the space.
     const bool isSmall = std::max(view_.size.width, view_.size.height) < 450;
     const bool hasCard = (editor.problems && !isSmall) || !setUp.problems().empty();
-    // An editor with a mark "verdict" shows its own explanation instead of the card.
-    const auto explainsItself = [&] { return findMark(scene.figure, "verdict") != nullptr; };
     // Only drawing tells whether the editor has its own place for the card.
     for (int attempt = 0; attempt < 2; ++attempt) {
         scene.controls = {};
         view.size.height = view_.size.height - (needsStrip_ ? strip : 0);
         scene.figure = figures::buildFigure(topic, moment, view);
-        const bool needsStrip = hasCard && !explainsItself() &&
+        const bool needsStrip = hasCard && !editor.explainsProblems &&
                                 scene.controls.problemArea.isEmpty() &&
                                 view_.size.height > 2 * strip;
         if (std::exchange(needsStrip_, needsStrip) == needsStrip) break;
@@ -80,7 +80,7 @@ void SceneBuilder::drawDraft(DiagramScene& scene, const Moment& moment, bool isP
     addButton(scene, !isPreview);
     scene.figure.size = view_.size;
 
-    if (isPreview || setUp.problems().empty() || explainsItself()) return;
+    if (isPreview || setUp.problems().empty() || editor.explainsProblems) return;
     const drawing::Rect own = scene.controls.problemArea;
     const double scale = own.isEmpty() ? 1 : scene.controls.scale;
     const drawing::Rect area =

@@ -21,6 +21,8 @@ public:
     ScenePointer build(const EditPreview* preview = nullptr);
 
     std::uint32_t firstColumn = 0;  // of the table in Set up
+    drawing::ItemId selected;       // the tab in Set up
+    bool hasPresenterInteracted = false;
 
 private:
     void drawDraft(DiagramScene& scene, const Moment& moment, bool isPreview);

@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "kernel/hash.h"
 #include "lesson/run.h"
 #include "script/reader.h"
 #include "script/recording.h"
@@ -36,6 +37,21 @@ std::shared_ptr<Timeline> startDraft(const Run& run, const Scenario& header, std
     std::shared_ptr<Timeline> timeline = Timeline::start(run.timeline().topic(), header, errors);
     if (!timeline) error = errors.front().message;
     return timeline;
+}
+
+// The first line of a saved draft identifies the run that it belongs to.
+std::string draftComment(const DraftHistory& history) {
+    return "# draft " + std::to_string(Digest().add(std::string_view(history.runHeader)).value()) +
+           '\n';
+}
+
+std::optional<Scenario> readDraft(const std::string& source, const Run& run) {
+    std::vector<Fault> errors;
+    std::string error;
+    const auto header = script::readHead(source, run.catalog(), errors);
+    if (!header || header->topic != run.timeline().topic().info().id) return std::nullopt;
+    const auto draft = startDraft(run, *header, error);
+    return draft ? std::optional(draft->setup().scenario) : std::nullopt;
 }
 
 std::vector<figures::StateProblem> violatedInvariants(const Timeline& draft) {
@@ -113,7 +129,11 @@ bool SetUpController::canOpen(const figures::TopicFigures& topic) const {
            !(topic.isImported && topic.isImported(simulation_.run.timeline().moment()));
 }
 
-void SetUpController::open(const figures::TopicFigures& topic) {
+void SetUpController::open(const figures::TopicFigures& topic) { openHistory(topic, false); }
+
+void SetUpController::resume(const figures::TopicFigures& topic) { openHistory(topic, true); }
+
+void SetUpController::openHistory(const figures::TopicFigures& topic, bool resumes) {
     if (isOpen() || !canOpen(topic)) return;
     const Run& run = simulation_.run;
     simulation_.playback.pause();
@@ -124,17 +144,36 @@ void SetUpController::open(const figures::TopicFigures& topic) {
     state_->history = &history;
     const Scenario header = run.presentScenario();
     if (std::exchange(history.runHeader, script::writeHead(header)) != script::writeHead(header)) {
-        if (history.current > 0) {
-            history.previous = history.versions[history.current];
-            run.tell("To continue your last setup, start from the example “Previous draft”.");
+        std::optional<Scenario> latest;
+        if (history.current > 0) latest = history.versions[history.current];
+        if (history.versions.empty() && storage.load) {
+            const std::string saved = storage.load(topic.topic);
+            latest = readDraft(saved, run);
+            resumes = resumes || saved.starts_with(draftComment(history));
         }
         // A setting that was changed during the run may not be valid at its start.
         std::string error;
         history.versions.assign(
             1, startDraft(run, header, error) ? header : run.timeline().setup().scenario);
-        history.current = 0;
+        if (latest && script::writeHead(*latest) != history.runHeader) {
+            if (resumes) {
+                history.versions.push_back(*latest);
+            } else {
+                history.previous = latest;
+                run.tell("To continue your last setup, start from the example “Previous draft”.");
+            }
+        }
+        history.current = history.versions.size() - 1;
     }
     showVersion(history.current);
+}
+
+// Opening Set up without editing must not replace an earlier draft.
+void SetUpController::saveDraft() const {
+    const DraftHistory& history = *state_->history;
+    if (!storage.save || history.versions.size() == 1) return;
+    const Scenario& header = history.versions[history.current];
+    storage.save(header.topic, draftComment(history) + script::writeHead(header));
 }
 
 bool SetUpController::isOpen() const { return state_->draft != nullptr; }
@@ -203,6 +242,7 @@ void SetUpController::show(std::shared_ptr<Timeline> timeline) {
     };
     const auto first = std::find_if(state.problems.begin(), state.problems.end(), isNew);
     state.draft = std::move(timeline);
+    saveDraft();
     state.isSearching = false;
     state.answer.reset();
     showProblem(static_cast<std::size_t>(first - state.problems.begin()));
@@ -250,7 +290,7 @@ void SetUpController::cancel() {
     if (std::exchange(state_->wasOnPage, false) && simulation_.flow.showsPage())
         simulation_.flow.setLeft(false);
     changed.notify();
-    if (isUnused) simulation_.run.tell("Your draft is kept in Set up until you close Lockstep.");
+    if (isUnused) simulation_.run.tell("To continue your draft, choose Set up again.");
 }
 
 void SetUpController::closeWith(std::shared_ptr<Timeline> timeline) {
@@ -258,10 +298,18 @@ void SetUpController::closeWith(std::shared_ptr<Timeline> timeline) {
     state_->isSearching = false;
     simulation_.run.adopt(std::move(timeline), {}, LeftRun::Why::restarted);
     state_->history->runHeader = script::writeHead(simulation_.run.presentScenario());
+    saveDraft();
     changed.notify();
 }
 
 void SetUpController::runFromHere() { closeWith(draft()); }
+
+void SetUpController::switchToRun() {
+    const bool isEdited =
+        view().canUndo && script::writeHead(draft()->setup().scenario) !=
+                              script::writeHead(simulation_.run.presentScenario());
+    isEdited ? runFromHere() : cancel();
+}
 
 // --- "Can this happen?" -------------------------------------------------------------------------
 
@@ -277,13 +325,8 @@ std::optional<ReachQuestion> SetUpController::ask() {
         state.answer = ReachAnswer{ReachAnswer::Verdict::no, "No, this cannot happen",
                                    violation->title + ". " + violation->explanation};
     } else if (const auto target = state.editor.target(draft()->world()); target.script.empty()) {
-        if (target.limitsSearched.empty()) {
-            question = ReachQuestion{script::writeHead(target.start), target.expression};
-            state.caveat = target.caveat;
-        } else {
-            state.answer =
-                ReachAnswer{ReachAnswer::Verdict::notFound, "Not found", target.limitsSearched};
-        }
+        question = ReachQuestion{script::writeHead(target.start), target.expression};
+        state.caveat = target.caveat;
     } else {
         state.answer = ReachAnswer{ReachAnswer::Verdict::yes, "Yes, this can happen",
                                    "Step through a run that reaches this state.", target.script};

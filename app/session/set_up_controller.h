@@ -2,6 +2,7 @@
 // Set up: edits a draft of the script header, and leaves the run alone until the user starts it.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -27,6 +28,12 @@ struct SetUpView {
     std::optional<ReachAnswer> answer;  // until the next edit
 };
 
+// Keeps each topic's latest draft, as a script, from one launch to the next.
+struct DraftStorage {
+    std::function<std::string(const std::string& topic)> load;  // empty if there is none
+    std::function<void(const std::string& topic, const std::string& script)> save;
+};
+
 class SetUpController {
 public:
     explicit SetUpController(Simulation& simulation);
@@ -38,6 +45,8 @@ public:
     bool canOpen(const figures::TopicFigures& topic) const;
     // Set up closes by itself if the run is replaced.
     void open(const figures::TopicFigures& topic);
+    // Opens the latest draft, even if it was made for another run.
+    void resume(const figures::TopicFigures& topic);
     bool isOpen() const;
 
     // Everything below requires isOpen().
@@ -50,6 +59,8 @@ public:
     // Opening Set up again restores the draft, or offers it as an example if the run has changed.
     void cancel();
     void runFromHere();
+    // Runs the draft if it differs from the start of the run, and otherwise returns to the run.
+    void switchToRun();
 
     // Returns a question for the front end to pass to answerReach() in the background, or nothing
     // if the answer is already in the view. An edit ends the search.
@@ -70,10 +81,13 @@ public:
     void showProblem(std::size_t index);
 
     Notifier<SetUpController> changed;
+    DraftStorage storage;  // optional
 
 private:
     struct State;
 
+    void openHistory(const figures::TopicFigures& topic, bool resumes);
+    void saveDraft() const;
     void show(std::shared_ptr<Timeline> timeline);
     void showVersion(std::size_t index);
     void closeWith(std::shared_ptr<Timeline> timeline);

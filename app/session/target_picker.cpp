@@ -4,6 +4,7 @@
 #include "base/message.h"
 #include "session/goal_controls.h"
 #include "session/item_menu.h"
+#include "session/sandbox_actions.h"
 
 namespace lockstep::session {
 namespace {
@@ -45,8 +46,10 @@ TargetPicker messagePicker(Verb verb, const AnyWorld& world) {
     world.visitMessages([&](const MessageView& message) {
         const Action action{verb, {}, {}, message.id, verb == Verb::delay ? delayMicroseconds : 0};
         const auto next = [action] { return TargetPicker{{}, {}, Offer{{}, action}}; };
-        picker.choices.push_back(
-            {toText(message, world.setup()), {"packet", message.id}, world.refusal(action), next});
+        picker.choices.push_back({messageLabel(message, world.setup()),
+                                  {"packet", message.id},
+                                  world.refusal(action),
+                                  next});
     });
     return picker.choices.empty() ? refusedPicker("No messages are in flight.") : picker;
 }

@@ -39,6 +39,7 @@ std::vector<Variation> variationsOf(const Session& session) {
     const Scenario& now = session.timeline().setup().scenario;
     const TopicInfo& topic = session.topic();
     for (const FlawSpec& flaw : topic.flaws) {
+        if (session::hidesFlaws(session.lesson().view())) break;
         const bool on = std::find(now.flaws.begin(), now.flaws.end(), flaw.name) != now.flaws.end();
         const QString title = QString::fromUtf8(flaw.title);
         all.push_back({on ? Comparison::tr("Without flaw: %1").arg(title)

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "script/recording.h"
 #include "session/item_menu.h"
 #include "window/forms/form_view.h"
 
@@ -117,6 +116,10 @@ void DiagramInput::click(const QString& markId, At at) {
     if (selection.size() > 1 && selection.contains(markId)) return openMenu(markId, at);
     focusServerOf(markId);
     activate(markId, at).click(markId.toStdString(), at);
+    // After a click on "+", typing edits the new cell.
+    const session::DiagramController& diagram = session_.diagram();
+    if (session_.isSettingUp() && !diagram.form() && diagram.isCell(markId.toStdString()))
+        stage_.setFocusedMark(markId);
 }
 
 void DiagramInput::openMenu(const QString& markId, At at) {
@@ -206,10 +209,7 @@ void DiagramInput::toggleSetUp() {
     activate().closeForm();
     session::SetUpController& setUp = session_.setUp();
     if (!setUp.isOpen()) return setUp.open(*figures_.find(session_.topic().id));
-    const bool isEdited =
-        setUp.view().canUndo && script::writeHead(setUp.draft()->setup().scenario) !=
-                                    script::writeHead(session_.run().presentScenario());
-    isEdited ? setUp.runFromHere() : setUp.cancel();
+    setUp.switchToRun();
 }
 
 }  // namespace lockstep::window

@@ -145,6 +145,10 @@ void MainWindow::build() {
     connect(commands_.get(), &WindowCommands::paneRequested, this, &MainWindow::moveFocus);
     connect(pages_, &QStackedWidget::currentChanged, banner_, &Banner::dismissIfSeen);
     connect(&session_, &Session::runChanged, banner_, &Banner::dismissIfSeen);
+    connect(lastRuns_.get(), &LastRuns::restored, this, &MainWindow::enterWorkspace);
+    connect(lastRuns_.get(), &LastRuns::draftRestored, this, [this] {
+        if (const auto* topic = figures_.find(session_.topic().id)) session_.setUp().resume(*topic);
+    });
     lastRuns_->setShortcut(commands_->keysOf(u"bringBack"_s));
 }
 
@@ -174,7 +178,6 @@ void MainWindow::connectParts() {
     connect(startPage_, &StartPage::openAsked, files_.get(), &FileActions::chooseAndOpen);
     connect(startPage_, &StartPage::fileAsked, files_.get(), &FileActions::open);
     connect(files_.get(), &FileActions::opened, this, &MainWindow::enterWorkspace);
-    connect(lastRuns_.get(), &LastRuns::restored, this, &MainWindow::enterWorkspace);
     connect(&sheets_, &Sheets::changed, this, &MainWindow::enableCommands);
     connect(&workspace_->narration(), &NarrationBar::othersAsked, this,
             [this] { workspace_->showTab(Workspace::Tab::log); });

@@ -343,7 +343,7 @@ void WindowCommands::addRefusals() {
            [&s] { return s.topic().network; });
     unless(tr("this topic has no charts"), {u"charts"_s},
            [&s] { return !s.topic().gauges.empty(); });
-    unless(tr("not available for this topic"), {u"search"_s}, [this] {
+    unless(tr("not available for this run"), {u"search"_s}, [this] {
         return ExplorePage::refusal(session_).isEmpty() || parts_.program.isInNodesTopic();
     });
     unless(tr("this topic stores no rows"), {u"loadRows"_s, u"saveRows"_s},

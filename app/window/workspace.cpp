@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/workspace.h"
 
+#include <QEvent>
 #include <QGridLayout>
 #include <QPainter>
+#include <algorithm>
 #include <utility>
 
 #include <QMenu>
@@ -49,6 +51,34 @@ protected:
 
 private:
     const Look& look_;
+};
+
+// Keeps a notice over the narration. A lesson has none there, so it uses the diagram's lower edge.
+class NoticePlacer final : public QObject {
+public:
+    NoticePlacer(QWidget& notice, QWidget& narration, QWidget& diagram)
+        : QObject(&notice), notice_(notice), narration_(narration), diagram_(diagram) {
+        for (QWidget* widget : {&notice, &narration, &diagram})
+            widget->installEventFilter(this);
+    }
+
+    bool eventFilter(QObject*, QEvent* event) override {
+        const QEvent::Type type = event->type();
+        if (type != QEvent::Show && type != QEvent::Resize && type != QEvent::LayoutRequest)
+            return false;
+        if (notice_.isHidden()) return false;
+        const int covered = narration_.isVisible() ? narration_.height() : 0;
+        const int height = std::max(covered, notice_.heightForWidth(diagram_.width()));
+        const int bottom = diagram_.y() + diagram_.height() + covered;
+        notice_.setGeometry(0, bottom - height, diagram_.width(), height);
+        notice_.raise();
+        return false;
+    }
+
+private:
+    QWidget& notice_;
+    const QWidget& narration_;
+    const QWidget& diagram_;
 };
 
 QWidget* inOneColumn(std::initializer_list<QWidget*> parts, QWidget* parent) {
@@ -371,7 +401,8 @@ void Workspace::paintEvent(QPaintEvent*) {
 }
 
 void Workspace::addNotice(QWidget& notice) {
-    static_cast<QBoxLayout*>(pictures_->parentWidget()->layout())->insertWidget(1, &notice);
+    notice.setParent(centre_);
+    new NoticePlacer(notice, *narration_, *pictures_);
 }
 
 }  // namespace lockstep::window

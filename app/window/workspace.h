@@ -121,7 +121,7 @@ public:
     NarrationBar& narration() { return *narration_; }
     TimelineStrip& strip() { return *strip_; }
     TransportBar& transport() { return *transport_; }
-    // Puts it above the diagram, where it neither covers nor moves a control.
+    // Shows it over the narration, where it moves neither the diagram nor a control.
     void addNotice(QWidget& notice);
     FailureBar& failure() { return *failure_; }
     StatusLine& status() { return *status_; }

@@ -116,7 +116,7 @@ TEST(RingTrace, StepByStepItEndsWhereALookUpEndsAtOnce) {
         EXPECT_GE(steps, 4);
         EXPECT_EQ(stepped.fact("trace"), once.fact("trace")) << scheme;
         EXPECT_EQ(stepped.fact("lookups"), "1");
-        EXPECT_EQ(stepped.refusal("advance"), "no lookup is in progress; start one with trace KEY");
+        EXPECT_EQ(stepped.refusal("advance"), "no lookup is in progress");
     }
 }
 

@@ -150,6 +150,21 @@ TEST_F(Editing, TypingOnACellEditsItAndAClickElsewhereSubmitsIt) {
     EXPECT_EQ(fact("S1.terms"), "2 5");
 }
 
+TEST_F(Editing, ATermTypedAfterPlusIsStillThereAfterARestart) {
+    window->startTopic(*catalog.find("raft"), false);
+    settle();
+    press(u"Set up"_s);
+    clickMark(u"entry/S1/1"_s);
+    typeKeys("7\r");
+    EXPECT_EQ(draft("S1.terms"), "7");
+    window->close();
+    window.reset();
+    open();
+    ASSERT_TRUE(window->lastRuns().restore());
+    EXPECT_TRUE(session().isSettingUp());
+    EXPECT_EQ(draft("S1.terms"), "7");
+}
+
 TEST_F(Editing, AScreenReaderPressesControls) {
     startSetUp({});
     stage().setFocusedMark(u"add-node"_s);

@@ -162,7 +162,7 @@ void Learner::chooseWhom(const Action& action) {
     if (action.verb <= Verb::delay) {
         std::string name;
         session().timeline().world().visitMessages([&](const MessageView& message) {
-            if (message.id == action.n) name = toText(message, setup);
+            if (message.id == action.n) name = session::messageLabel(message, setup);
         });
         choose(name);
     } else {

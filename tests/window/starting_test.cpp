@@ -221,8 +221,13 @@ TEST_F(Starting, ARunThatWasLeftIsOfferedAtOnceAndOneKeyBringsItBack) {
     const QWidget& notice = window->lastRuns().offer();
     EXPECT_GE(notice.mapToGlobal(QPoint()).y(),
               workspace().actionBar().mapToGlobal(QPoint(0, workspace().actionBar().height())).y());
-    EXPECT_LE(notice.mapToGlobal(QPoint(0, notice.height())).y(),
-              workspace().stage().mapToGlobal(QPoint()).y());
+    const QWidget& diagram = workspace().stage();
+    EXPECT_GE(notice.mapToGlobal(QPoint()).y(),
+              diagram.mapToGlobal(QPoint(0, diagram.height())).y());
+    const QSize withNotice = diagram.size();
+    window->lastRuns().offer().hide();
+    settle();
+    EXPECT_EQ(diagram.size(), withNotice);
     const QString said = window->lastRuns().offer().text();
     EXPECT_TRUE(said.startsWith(u"Your previous run was autosaved: Raft, 5 servers, step "_s))
         << said.toStdString();

@@ -5,6 +5,7 @@
 #include <QHBoxLayout>
 
 #include "nodes/program.h"
+#include "session/narration.h"
 #include "window/forms/form_view.h"
 #include "window/panels/explore_page.h"
 #include "window/widgets/menu_button.h"
@@ -19,7 +20,8 @@ QPoint pointBelow(const QWidget& widget) { return widget.mapToGlobal(QPoint(0, w
 
 // Flaws change only the built-in code, not the user's program.
 bool offersFlaws(const Session& session) {
-    return !session.topic().flaws.empty() && !nodes::usesOwnProgram(session.timeline());
+    return !session.topic().flaws.empty() && !nodes::usesOwnProgram(session.timeline()) &&
+           !session::hidesFlaws(session.lesson().view());
 }
 
 }  // namespace
@@ -40,6 +42,7 @@ ActionBar::ActionBar(Session& session, const Look& look, FormView& forms, QWidge
     connect(flaws_->menu(), &QMenu::aboutToShow, this, [this] { fillFlaws(*flaws_->menu()); });
     connect(more_->menu(), &QMenu::aboutToShow, this, &ActionBar::fillMore);
     connect(&session_, &Session::runChanged, this, &ActionBar::rebuild);
+    connect(&session_, &Session::askingChanged, this, &ActionBar::fit);
     connect(&session_, &Session::moved, this, &ActionBar::refresh);
 }
 

@@ -129,6 +129,7 @@ void CodePanel::showRulesOfStep() {
 
     std::vector<LitRule> shown;
     for (const Event* event : events) {
+        if (session::isHidden(event, session_.lesson().view())) continue;
         LitRule ran = ruleOfSentence(event->sentence.file, event->sentence.line);
         if (ran.lit.empty()) continue;
         const auto place = std::find_if(shown.begin(), shown.end(), [&](const LitRule& one) {

@@ -3,6 +3,7 @@
 
 #include <QGridLayout>
 
+#include "session/narration.h"
 #include "session/sandbox_settings.h"
 #include "session/violation_search.h"
 #include "window/widgets/roles.h"
@@ -68,6 +69,8 @@ void Search::end(const std::shared_ptr<explorer::Result>& result) {
 
 QString ExplorePage::refusal(const Session& session) {
     const TopicInfo& topic = session.topic();
+    if (session::hidesFlaws(session.lesson().view()))
+        return tr("Violation search is available after you identify the bug.");
     if (session.catalog().findExplorable(topic.id)) return {};
     return tr("Violation search is not available for %1.").arg(QString::fromStdString(topic.title));
 }

@@ -5,6 +5,7 @@
 #include <QWheelEvent>
 #include <algorithm>
 
+#include "session/narration.h"
 #include "window/forms/form_view.h"
 #include "window/stage_view.h"
 #include "window/widgets/plain_text.h"
@@ -61,6 +62,7 @@ SpaceTimeView::SpaceTimeView(Session& session, const Look& look, FormView& forms
         stage_->setFocusedMark({});
         rebuild();
     });
+    connect(&session_, &Session::askingChanged, this, [this] { rebuild(); });
     connect(&look_, &Look::changed, this, [this] { rebuild(); });
     connect(stage_, &stage::Stage::hovered, this, &SpaceTimeView::lightUp);
     connect(stage_, &stage::Stage::focusedMarkChanged, this, &SpaceTimeView::lightUp);
@@ -110,6 +112,8 @@ void SpaceTimeView::rebuild(bool animate) {
     stage_->setReducedMotion(look_.reducedMotion());
     const double scale = look_.textSize() * look_.theme().textScale();
     options_.size = {stage_->viewport()->width() / scale, stage_->viewport()->height() / scale};
+    const lesson::View view = session_.lesson().view();
+    options_.isNarrated = !view.isAsking && !session::hidesFlaws(view);
     const Timeline& timeline = session_.timeline();
     stage_->show(
         std::make_shared<const drawing::Figure>(figures::spaceTime(timeline.moment(), options_)),
@@ -175,7 +179,8 @@ void SpaceTimeView::fillFilter(QMenu* menu) {
     menu->clear();
     if (!session_.hasRun()) return;
     const auto entry = [this, menu](const std::string& name, std::set<std::string>& hidden) {
-        QAction* action = menu->addAction(withoutKey(QString::fromStdString(name)));
+        const std::string label = session_.timeline().setup().label(name);
+        QAction* action = menu->addAction(withoutKey(QString::fromStdString(label)));
         action->setCheckable(true);
         action->setChecked(!hidden.contains(name));
         connect(action, &QAction::toggled, this, [this, name, &hidden](bool shown) {

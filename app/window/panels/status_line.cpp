@@ -52,6 +52,7 @@ StatusLine::StatusLine(Session& session, const Look& look, QWidget* parent)
     connect(&session_, &Session::historyChanged, this, &StatusLine::refresh);
     connect(&session_, &Session::lessonChanged, this, &StatusLine::refresh);
     connect(&session_, &Session::setUpChanged, this, &StatusLine::refresh);
+    connect(&session_, &Session::setUpToggled, this, [this] { setHint({}); });
     connect(&session_, &Session::told, this, &StatusLine::say);
     connect(&session_, &Session::playbackChanged, this, &StatusLine::refresh);
     connect(&session_, &Session::runChanged, &passing_, &QTimer::stop);

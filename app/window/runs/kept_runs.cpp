@@ -40,6 +40,10 @@ std::unique_ptr<QLockFile> lockOf(const QString& openFile) {
     return lock;
 }
 
+QString draftFile(const QString& folder, const std::string& topic) {
+    return folder + u"/draft-%1.lockstep"_s.arg(QString::fromStdString(topic));
+}
+
 QFileInfoList filesOf(const QString& folder, const QString& pattern) {
     return QDir(folder).entryInfoList({pattern}, QDir::Files);
 }
@@ -121,6 +125,7 @@ void take(AutosavedRun& run, const QByteArray& key, const QByteArray& value) {
     if (key == "file") run.file.path = fromOneWord(value).toStdString();
     if (key == "fingerprint") run.file.fingerprint = value.toStdString();
     if (key == "lesson") run.lesson = fromOneWord(value);
+    if (key == "draft") run.draftTopic = QString::fromUtf8(value);
     if (key == "in-lesson") run.inLesson = value == "yes";
     if (key == "on-start-page") run.onStartPage = value == "yes";
 }
@@ -234,6 +239,15 @@ std::optional<AutosavedRun> AutosaveStore::load(const QString& kept) {
     return readKeptFile(kept);
 }
 
+void AutosaveStore::saveDraft(const std::string& topic, const std::string& script) {
+    write(draftFile(folder_, topic), {}, [script] { return script; }, {});
+}
+
+std::string AutosaveStore::loadDraft(const std::string& topic) {
+    const std::optional<AutosavedRun> draft = load(draftFile(folder_, topic));
+    return draft ? draft->recording.toStdString() : std::string();
+}
+
 void AutosaveStore::write(const QString& path, AutosavedRun run, RecordingWriter recording,
                           const QString& earlier) {
     writer_.start(
@@ -284,6 +298,7 @@ QByteArray writeKept(const AutosavedRun& run) {
     line("file", inOneWord(QString::fromStdString(run.file.path)));
     line("fingerprint", QByteArray::fromStdString(run.file.fingerprint));
     line("lesson", inOneWord(run.lesson));
+    line("draft", run.draftTopic.toUtf8());
     line("in-lesson", yes(run.inLesson));
     line("on-start-page", yes(run.onStartPage));
     return text + run.recording;

@@ -43,6 +43,7 @@ struct AutosavedRun {
     QString lesson;
     bool inLesson = false;
     bool onStartPage = false;
+    QString draftTopic;  // if Set up was open with an edited draft
 };
 
 // Returns the text of a recording. It is called on a worker thread.
@@ -91,6 +92,10 @@ public:
     std::vector<AutosavedRun> list();
     // With its recording; nothing if it is gone.
     std::optional<AutosavedRun> load(const QString& kept);
+
+    // Each topic has one Set up draft, which all windows share.
+    void saveDraft(const std::string& topic, const std::string& script);
+    std::string loadDraft(const std::string& topic);
 
     // Waits until all is written.
     void finish() { writer_.waitForDone(); }

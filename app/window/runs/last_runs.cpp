@@ -38,6 +38,9 @@ LastRuns::LastRuns(Session& session, Settings& settings, FileActions& files, Les
     // Queued, because restoring the run hides the button.
     connect(offer_->button(), &QPushButton::clicked, this, &LastRuns::bringBackLast,
             Qt::QueuedConnection);
+    connect(&session_, &Session::setUpToggled, offer_, [this](bool isOpen) {
+        if (isOpen) offer_->hide();
+    });
     connect(&startPage_, &StartPage::runAsked, this, &LastRuns::bringBack);
 }
 
@@ -117,8 +120,14 @@ bool LastRuns::restore() {
             offer_->hide();
         }
     }
+    // An unchanged scenario is not autosaved, but its draft is.
+    const TopicInterface* draftTopic =
+        last ? session_.catalog().find(last->draftTopic.toStdString()) : nullptr;
+    if (draftTopic && (!session_.hasRun() || session_.lesson().isOnPage()))
+        session_.sandbox().openTopic(*draftTopic, false);
     if (session_.hasRun()) {
         Q_EMIT restored();
+        if (draftTopic == &session_.timeline().topic()) Q_EMIT draftRestored();
     } else {
         showOnStartPage();
     }
@@ -138,6 +147,11 @@ RunKeeper::RunKeeper(Session& session, const QString& folder, std::function<Cont
     connect(&session_, &Session::runLeft, this, &RunKeeper::takeLeft);
     connect(&session_, &Session::moved, this, [this] { autosave_.markChanged(); });
     connect(&session_, &Session::runChanged, &soon_, qOverload<>(&QTimer::start));
+    session_.setUp().storage = {[this](const std::string& topic) { return runs_.loadDraft(topic); },
+                                [this](const std::string& topic, const std::string& script) {
+                                    runs_.saveDraft(topic, script);
+                                }};
+    connect(&session_, &Session::setUpChanged, &soon_, qOverload<>(&QTimer::start));
     connect(&runs_, &AutosaveStore::failed, this, [this](const QString& why) {
         // To be tried again.
         autosave_.markChanged();
@@ -154,7 +168,8 @@ RunKeeper::RunKeeper(Session& session, const QString& folder, std::function<Cont
 
 void RunKeeper::keep() {
     soon_.stop();
-    const Context context = context_();
+    Context context = context_();
+    context.isEditingDraft = session_.isSettingUp() && session_.setUp().view().canUndo;
     if (!autosave_.beginSave(context)) return;
     AutosavedRun run;
     RecordingWriter recording;
@@ -171,6 +186,8 @@ void RunKeeper::keep() {
     run.lesson = QString::fromStdString(context.lesson);
     run.inLesson = session_.lesson().isOnPage();
     run.onStartPage = context.onStartPage;
+    run.draftTopic =
+        context.isEditingDraft ? QString::fromStdString(session_.topic().id) : QString();
     runs_.keepOpen(run, std::move(recording), QString::fromStdString(earlier));
 }
 

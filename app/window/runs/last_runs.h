@@ -33,6 +33,7 @@ public:
 
     RunKeeper(Session& session, const QString& folder, std::function<Context()> context,
               QObject* parent = nullptr);
+    ~RunKeeper() override { session_.setUp().storage = {}; }
 
     // What the window had open that was left last, whether it was closed or killed; see
     // AutosaveStore::takeOver. Its run is opened with bringBack().
@@ -99,12 +100,14 @@ public:
     void showOnStartPage();
 
     RunKeeper& keeper() { return keeper_; }
-    // The notice that a run was autosaved. The window must add it to a layout.
+    // The notice that a run was autosaved. The window must place it.
     Banner& offer() { return *offer_; }
 
 Q_SIGNALS:
     // A run or lesson is back in the session, and should be shown.
     void restored();
+    // Set up was open on the restored run when the program ended.
+    void draftRestored();
 
 private:
     void offerRun(const AutosavedRun& run);

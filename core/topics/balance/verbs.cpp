@@ -80,7 +80,7 @@ void takeIn(World& world, const Action& action, const Playing& playing) {
 template <bool Server::*is, bool value>
 std::string isSo(const World& world, const Action& action) {
     if (world.server(action.a).*is != value) return {};
-    return world.setup->name(action.a) +
+    return world.setup->label(action.a) +
            (is == &Server::hangs ? " is already hung"
             : value              ? " is already out of the pool"
                                  : " is already in the pool");

@@ -16,12 +16,12 @@ std::string_view textOfField(const World& world, std::uint32_t field) {
 
 std::string notClient(const World& world, ServerId id) {
     return text::message("{server} is a server; name a client, such as C1",
-                         {{"server", world.setup->name(id)}});
+                         {{"server", world.setup->label(id)}});
 }
 
 std::string cannotAsk(const World& world, const Action& action) {
     if (world.isServer(action.a)) return notClient(world, action.a);
-    const std::string& name = world.setup->name(action.a);
+    const std::string name = world.setup->label(action.a);
     if (!world.cluster.up(action.a))
         return text::message("{client} is down", {{"client", name}});
     if (world.client(action.a).asked == 0) return {};
@@ -53,29 +53,29 @@ std::string cannotMove(const World& world, const Action& action) {
     if (world.isServer(action.a)) return notClient(world, action.a);
     if (world.isServer(action.b)) return {};
     return text::message("{client} is a client, not a server",
-                         {{"client", world.setup->name(action.b)}});
+                         {{"client", world.setup->label(action.b)}});
 }
 
 std::string cannotSync(const World& world, const Action& action) {
     if (!world.isServer(action.a)) {
         return text::message("{client} is a client and stores no data",
-                             {{"client", world.setup->name(action.a)}});
+                             {{"client", world.setup->label(action.a)}});
     }
     if (!world.isReplica(action.a)) {
         return text::message("{server} is not a replica",
-                             {{"server", world.setup->name(action.a)}});
+                             {{"server", world.setup->label(action.a)}});
     }
     return world.cluster.up(action.a)
                ? ""
                : text::message("{server} is down",
-                               {{"server", world.setup->name(action.a)}});
+                               {{"server", world.setup->label(action.a)}});
 }
 
 std::string cannotGiveUp(const World& world, const Action& action) {
     if (world.isServer(action.a)) return notClient(world, action.a);
     if (world.client(action.a).asked != 0) return {};
     return text::message("{client} has no operation in progress",
-                         {{"client", world.setup->name(action.a)}});
+                         {{"client", world.setup->label(action.a)}});
 }
 
 // --- What happened elsewhere.

@@ -91,7 +91,7 @@ std::string isDown(const World& world, const Action& action) {
     return world.cluster.up(action.a)
                ? ""
                : text::message("{process} is down",
-                               {{"process", world.setup->name(action.a)}});
+                               {{"process", world.setup->label(action.a)}});
 }
 
 std::string cannotSend(const World& world, const Action& action) {
@@ -136,7 +136,7 @@ std::string readGiven(World& world, Process& process, const Setting& setting) {
     }
     return text::message(
         "unknown option '{option}' for given; use clock=, lamport=, vector=, "
-        "hybrid=, events=, pending=, times=, or columns=",
+        "hybrid=, events=, pending=, times=, cut=, or columns=",
         {{"option", setting.name}});
 }
 
@@ -180,6 +180,7 @@ const std::vector<GivenSpec> givenOptions{
     {"times=5,-,20",
      "Its physical clock at each event, in ms. A dash leaves the clock "
      "unchanged."},
+    {"cut=2", "How many of its events are inside the cut."},
     {"columns=1,2,5",
      "Where its events are drawn. This does not affect their timestamps."},
 };

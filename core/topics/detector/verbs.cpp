@@ -11,17 +11,14 @@
 namespace lockstep::detector {
 namespace {
 
-std::string nameOf(const World& world, ServerId id) {
-    return world.setup->name(id);
-}
-
 std::string doesNotAct(const World& world, ServerId id) {
     if (!world.cluster.up(id))
         return text::message("{server} is down",
-                             {{"server", nameOf(world, id)}});
-    return world.paused(id) ? text::message("{server} is paused",
-                                            {{"server", nameOf(world, id)}})
-                            : "";
+                             {{"server", world.setup->label(id)}});
+    return world.paused(id)
+               ? text::message("{server} is paused",
+                               {{"server", world.setup->label(id)}})
+               : "";
 }
 
 // --- Pauses -----------------------------------------------------------------
@@ -69,7 +66,7 @@ std::string cannotBeat(const World& world, const Action& action) {
     if (action.a == watcher)
         return text::message(
             "{server} is the monitor, so it sends no heartbeats",
-            {{"server", nameOf(world, watcher)}});
+            {{"server", world.setup->label(watcher)}});
     return doesNotAct(world, action.a);
 }
 
@@ -84,10 +81,10 @@ std::string doesNotWait(const World& world, const Action& action) {
     if (doubt.patience.running) return doesNotAct(world, watcher);
     return doubt.suspects
                ? text::message("{server} is already suspected",
-                               {{"server", nameOf(world, action.a)}})
+                               {{"server", world.setup->label(action.a)}})
                : text::message("{monitor} is not monitoring {server}",
-                               {{"monitor", nameOf(world, watcher)},
-                                {"server", nameOf(world, action.a)}});
+                               {{"monitor", world.setup->label(watcher)},
+                                {"server", world.setup->label(action.a)}});
 }
 
 // --- SWIM -------------------------------------------------------------------
@@ -103,8 +100,8 @@ std::string doesNotSuspect(const World& world, const Action& action) {
                           members[action.b.index].suspicion.running;
     if (suspects) return doesNotAct(world, action.a);
     return text::message("{server} does not suspect {other}",
-                         {{"server", nameOf(world, action.a)},
-                          {"other", nameOf(world, action.b)}});
+                         {{"server", world.setup->label(action.a)},
+                          {"other", world.setup->label(action.b)}});
 }
 
 // --- The two generals -------------------------------------------------------
@@ -130,7 +127,7 @@ std::string isNoActiveClient(const World& world, const Action& action) {
     if (!world.isLease()) return noLeases;
     if (!isClient(action.a))
         return text::message("{server} is not a client",
-                             {{"server", nameOf(world, action.a)}});
+                             {{"server", world.setup->label(action.a)}});
     return doesNotAct(world, action.a);
 }
 
@@ -146,17 +143,17 @@ std::string cannotWrite(const World& world, const Action& action) {
     const Client& client = world.at(action.a).client;
     if (client.write.running)
         return text::message("{client} is already preparing a write",
-                             {{"client", nameOf(world, action.a)}});
+                             {{"client", world.setup->label(action.a)}});
     if (client.hasLeaseAt(world.cluster.now)) return {};
     return text::message("{client} has no valid lease; acquire one first",
-                         {{"client", nameOf(world, action.a)}});
+                         {{"client", world.setup->label(action.a)}});
 }
 
 std::string cannotSendWrite(const World& world, const Action& action) {
     std::string why = isNoActiveClient(world, action);
     if (!why.empty() || world.at(action.a).client.write.running) return why;
     return text::message("{client} has not prepared a write",
-                         {{"client", nameOf(world, action.a)}});
+                         {{"client", world.setup->label(action.a)}});
 }
 
 template <void (*Rule)(World&, const Playing&)>
@@ -228,7 +225,7 @@ std::vector<DeclaredVerb<World>> detectorVerbs() {
          [](const World& world, const Action& action) -> std::string {
              if (world.paused(action.a)) return {};
              return text::message("{server} is not paused",
-                                  {{"server", nameOf(world, action.a)}});
+                                  {{"server", world.setup->label(action.a)}});
          }},
         {beat, "beat", ofServer, "Send a heartbeat",
          "The server sends a heartbeat to the monitor now.",

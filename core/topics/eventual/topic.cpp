@@ -29,7 +29,7 @@ std::string isDown(const World& world, ServerId server) {
     return world.cluster.up(server)
                ? ""
                : text::message("{server} is down",
-                               {{"server", world.setup->name(server)}});
+                               {{"server", world.setup->label(server)}});
 }
 
 // Among so many that all know each other, flooding can still be watched.

@@ -11,7 +11,7 @@ namespace lockstep::paxos {
 namespace {
 
 std::string noProposer(const World& world, const Action& action) {
-    const std::string& name = world.setup->name(action.a);
+    const std::string name = world.setup->label(action.a);
     if (!world.proposerOn(action.a)) {
         return text::message("{server} is not a proposer; name one, such as P1",
                              {{"server", name}});
@@ -72,7 +72,7 @@ std::string cannotSend(const World& world, const Action& action) {
         return why;
     }
     return text::message("{server} is not an acceptor; send to one, such as A1",
-                         {{"server", world.setup->name(action.a)}});
+                         {{"server", world.setup->label(action.a)}});
 }
 
 // Each proposer has its own default, so that two of them compete.

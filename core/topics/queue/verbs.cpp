@@ -68,7 +68,7 @@ void cure(World& world, const Action& action, const Playing& playing) {
 // --- What consumers and time do ---------------------------------------------
 
 std::string noMessage(const World& world, ServerId consumer) {
-    const std::string name = world.setup->name(consumer);
+    const std::string name = world.setup->label(consumer);
     if (!world.cluster.up(consumer))
         return text::message("{server} is down", {{"server", name}});
     return world.queue.consumers[consumer.index].message == 0

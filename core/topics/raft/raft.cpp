@@ -103,13 +103,13 @@ Wanted wantedBy(const World& world, const Action& action) {
         const ServerId next{static_cast<std::uint16_t>(known)};
         wanted.wrong = text::message(
             "{next} must join before {server}; add servers in order",
-            {{"next", world.setup->name(next)},
-             {"server", world.setup->name(id)}});
+            {{"next", world.setup->label(next)},
+             {"server", world.setup->label(id)}});
     }
     for (ServerId id : removed) {
         if (id.index < world.servers.size() || !wanted.wrong.empty()) continue;
         wanted.wrong = text::message("{server} has not joined yet",
-                                     {{"server", world.setup->name(id)}});
+                                     {{"server", world.setup->label(id)}});
     }
     return wanted;
 }
@@ -155,7 +155,7 @@ std::string isDown(const World& world, const Action& action) {
     return world.up(action.a)
                ? ""
                : text::message("{server} is down",
-                               {{"server", world.setup->name(action.a)}});
+                               {{"server", world.setup->label(action.a)}});
 }
 
 std::string cannotBeat(const World& world, const Action& action) {
@@ -163,7 +163,7 @@ std::string cannotBeat(const World& world, const Action& action) {
     if (!why.empty() || world.server(action.a).role == Role::leader) return why;
     return text::message(
         "{server} is not the leader, and only a leader sends heartbeats",
-        {{"server", world.setup->name(action.a)}});
+        {{"server", world.setup->label(action.a)}});
 }
 
 // "client=C1 serial=3"; nothing if something is missing or wrong.

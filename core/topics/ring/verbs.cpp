@@ -281,7 +281,7 @@ std::vector<DeclaredVerb<World>> verbs() {
          },
          [](const World& world, const Action&) -> std::string {
              if (world.trace.next.running) return {};
-             return "no lookup is in progress; start one with trace KEY";
+             return "no lookup is in progress";
          }},
     };
 }

@@ -63,7 +63,7 @@ bool anythingMoves(const World& world) {
 // Why it cannot act now; empty if it can.
 std::string notUp(const World& world, ServerId shard) {
     const Shard& primary = *primaryOf(world, shard);
-    const std::string& name = world.setup->name(primary.server);
+    const std::string name = world.setup->label(primary.server);
     if (!world.up(primary.server))
         return text::message("{server} is down", {{"server", name}});
     return primary.leads()
@@ -72,13 +72,13 @@ std::string notUp(const World& world, ServerId shard) {
 }
 
 std::string notThere(const World& world, ServerId server) {
-    const std::string& name = world.setup->name(server);
+    const std::string name = world.setup->label(server);
     const Shard* shard = primaryOf(world, server);
     const Shard* other = world.shardOn(server);
     if (!shard && other) {
         return text::message(
             "unknown shard '{name}'; it is a replica of shard {shard}",
-            {{"name", name}, {"shard", world.setup->name(other->id)}});
+            {{"name", name}, {"shard", world.setup->label(other->id)}});
     }
     if (!shard)
         return text::message(
@@ -230,7 +230,7 @@ std::string refusalToMove(const World& world, std::string_view word,
         std::string why = notThere(world, server);
         if (!why.empty()) return why;
     }
-    const std::string& name = world.setup->name(source);
+    const std::string name = world.setup->label(source);
     const Shard& shard = *primaryOf(world, source);
     if (source == target)
         return text::message("{shard} is both the source and the target",
@@ -239,7 +239,7 @@ std::string refusalToMove(const World& world, std::string_view word,
     if (!down.empty()) return down;
     if (primaryOf(world, target)->leaving) {
         return text::message("{shard} is leaving the cluster",
-                             {{"shard", world.setup->name(target)}});
+                             {{"shard", world.setup->label(target)}});
     }
     if (world.dials.scheme == Scheme::slots && namesNoSlots(word)) {
         return "slots are numbered 0 to 16383; give a slot (12182), a range of "
@@ -256,7 +256,7 @@ std::string refusalToMove(const World& world, std::string_view word,
                     "{owner} does",
                     {{"shard", name},
                      {"place", placeText(world.dials.scheme, at)},
-                     {"owner", world.setup->name(owner)}});
+                     {"owner", world.setup->label(owner)}});
             }
             at = shard.directory.spanAt(at).end;
         }
@@ -266,7 +266,7 @@ std::string refusalToMove(const World& world, std::string_view word,
             return text::message(
                 "{shard} is already moving keys to {target}; wait for that "
                 "move to finish",
-                {{"shard", name}, {"target", world.setup->name(target)}});
+                {{"shard", name}, {"target", world.setup->label(target)}});
         }
         if (overlap(moving.area, area))
             return "those keys are already being moved";
@@ -275,7 +275,7 @@ std::string refusalToMove(const World& world, std::string_view word,
 }
 
 std::string refusalToAdd(const World& world, ServerId newcomer) {
-    const std::string& name = world.setup->name(newcomer);
+    const std::string name = world.setup->label(newcomer);
     if (primaryOf(world, newcomer))
         return text::message("{shard} is already a shard", {{"shard", name}});
     const bool other = newcomer.index < world.cluster.size();
@@ -284,7 +284,7 @@ std::string refusalToAdd(const World& world, ServerId newcomer) {
     const ServerId next{static_cast<std::uint16_t>(world.cluster.size())};
     if (newcomer != next) {
         return text::message("shards join in order; the next one is {shard}",
-                             {{"shard", world.setup->name(next)}});
+                             {{"shard", world.setup->label(next)}});
     }
     const std::size_t replicas = world.dials.replicas;
     if (replicas > 1 && world.shards.size() + replicas > mostServers) {
@@ -305,7 +305,7 @@ std::string refusalToAdd(const World& world, ServerId newcomer) {
 std::string refusalToRemove(const World& world, ServerId leaver) {
     std::string why = notThere(world, leaver);
     if (!why.empty()) return why;
-    const std::string& name = world.setup->name(leaver);
+    const std::string name = world.setup->label(leaver);
     if (primaryOf(world, leaver)->leaving)
         return text::message("{shard} is already leaving", {{"shard", name}});
     why = notUp(world, leaver);
@@ -343,7 +343,7 @@ std::string refusalToMerge(const World& world, Symbol key) {
         return text::message(
             "the previous range is on {shard}; move both ranges to the same "
             "shard first",
-            {{"shard", world.setup->name(before.owner)}});
+            {{"shard", world.setup->label(before.owner)}});
     }
     const bool moving = shard.outgoingAt(at) || shard.outgoingAt(before.first);
     return moving ? "one of the two ranges is being moved" : "";

@@ -38,7 +38,7 @@ std::string isDown(const World& world, ServerId server) {
     return world.up(server)
                ? ""
                : text::message("{server} is down",
-                               {{"server", world.setup->name(server)}});
+                               {{"server", world.setup->label(server)}});
 }
 
 std::string routerIsDown(const World& world) {
@@ -151,7 +151,7 @@ std::string refusalToResend(const World& world, const Action& action) {
               : server == world.router.server && world.router.waits();
     return waits ? ""
                  : text::message("{server} is not waiting for a reply",
-                                 {{"server", world.setup->name(server)}});
+                                 {{"server", world.setup->label(server)}});
 }
 
 // A timer of a server that leads its shard, or of one that follows.
@@ -163,7 +163,7 @@ void watch(World& world, const Action& action, const Playing& playing) {
 
 template <bool leading>
 std::string refusalToWatch(const World& world, const Action& action) {
-    const std::string& name = world.setup->name(action.a);
+    const std::string name = world.setup->label(action.a);
     const Shard* shard = world.shardOn(action.a);
     if (!shard)
         return text::message("{server} is not a replica of any shard",
@@ -312,7 +312,7 @@ std::vector<Verb> requests() {
          [](const World& world, const Action& action) -> std::string {
              if (world.clientOn(action.a)) return {};
              return text::message("{server} is not a client",
-                                  {{"server", world.setup->name(action.a)}});
+                                  {{"server", world.setup->label(action.a)}});
          }},
     };
 }

@@ -71,7 +71,7 @@ template <bool acknowledges>
 std::string refusalOfConsumer(const World& world, const Action& action) {
     if (!world.hasShards()) return noShards;
     const auto& consumer = world.orders.queue.consumers[action.a.index];
-    const std::string& name = world.setup->name(action.a);
+    const std::string name = world.setup->label(action.a);
     if (consumer.message == 0)
         return text::message("{consumer} is not processing an order",
                              {{"consumer", name}});
@@ -104,7 +104,7 @@ std::string refusalOf(const World& world, const Action& action) {
     if (isBehind && !world.hasShards()) return noShards;
     if (!isBehind && !world.isBehindBalancer(action.a)) {
         return text::message("{server} is not behind the load balancer",
-                             {{"server", world.setup->name(action.a)}});
+                             {{"server", world.setup->label(action.a)}});
     }
     return Part::refusal(world.*Where, asPart<Part>(action));
 }

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Saved drafts, and what the diagram's controls show in lessons and presentations.
+#include <gmock/gmock.h>
+
+#include "driver.h"
+#include "figures/space_time.h"
+#include "kernel/step_words.h"
+#include "session/presentation_controller.h"
+
+namespace lockstep::testing {
+namespace {
+
+void openWithSavedDraft(Driver& user, std::string& saved) {
+    user.setUp.storage = {
+        [&saved](const std::string&) { return saved; },
+        [&saved](const std::string&, const std::string& script) { saved = script; }};
+    user.openSetUp();
+}
+
+TEST(SavedDrafts, ContinueOnTheSameRunAndAreOfferedOnAnother) {
+    std::string saved;
+    Driver first("topic raft\nservers 3");
+    openWithSavedDraft(first, saved);
+    EXPECT_EQ(saved, "");
+    first.click("entry/S1/1");
+
+    Driver same("topic raft\nservers 3");
+    openWithSavedDraft(same, saved);
+    EXPECT_EQ(same.fact("S1.terms"), "1");
+
+    Driver other("topic raft\nservers 5");
+    openWithSavedDraft(other, saved);
+    EXPECT_EQ(other.fact("S1.terms"), "none");
+    other.setUp.startFrom(other.setUp.view().examples.size() - 1);
+    EXPECT_EQ(other.header(), first.header());
+}
+
+TEST(SavedDrafts, AreIgnoredIfTheyAreDamaged) {
+    for (std::string saved : {"nonsense", "topic paxos", "topic raft\ngiven S77 log=x"}) {
+        Driver user("topic raft");
+        openWithSavedDraft(user, saved);
+        EXPECT_FALSE(user.setUp.view().canUndo);
+        EXPECT_NE(user.setUp.view().examples.back(), "Previous draft");
+    }
+}
+
+TEST(Gestures, APresentedRunHasNoAddButtonUntilItIsTouched) {
+    Driver user("topic raft");
+    session::PresentationController presenter(user, {}, [] { return false; });
+    EXPECT_FALSE(user.has("add-node"));
+    user.click("server/S1");
+    EXPECT_TRUE(user.has("add-node"));
+}
+
+TEST(Gestures, RefusalsUseLabels) {
+    Driver user("topic raft\nlabel S1 Oslo");
+    EXPECT_THAT(user.run.act("heartbeat S1"), ::testing::HasSubstr("Oslo"));
+}
+
+TEST(HiddenFlaws, AreNeitherListedNorNarrated) {
+    Driver user("topic raft\nflaw counts-no-votes\ntimeout S1");
+    user.flow.openPage("Lesson", user.run.sharedTimeline());
+    EXPECT_FALSE(user.sandbox.view().flaws.empty());
+    lesson::View view;
+    view.hiddenFacts.emplace_back().name = "flaws";
+    user.flow.setView(view);
+    EXPECT_TRUE(user.sandbox.view().flaws.empty());
+
+    const Moment moment = user.timeline().moment();
+    const std::string sentence = told(*mainEvent(*moment.events), user.timeline().setup()).what;
+    for (const bool isNarrated : {true, false}) {
+        const drawing::Figure figure = figures::spaceTime(moment, {.isNarrated = isNarrated});
+        const std::string& text = findMark(figure, "event/1")->description.text;
+        EXPECT_EQ(text.find(sentence) != std::string::npos, isNarrated);
+    }
+}
+
+}  // namespace
+}  // namespace lockstep::testing
