@@ -50,13 +50,6 @@ void addMetricCard(Figure& figure, const MetricCard& card, const Rect& rect) {
 
 }  // namespace
 
-std::string firstThatFits(const std::vector<std::string>& texts, double width, double fontSize,
-                          Weight weight) {
-    for (const std::string& text : texts)
-        if (textWidth(text, fontSize, weight) <= width) return text;
-    return {};
-}
-
 std::string firstThatFitsPill(const std::vector<std::string>& texts, double width) {
     return firstThatFits(texts, width - pillSize("").width, size::small, Weight::medium);
 }

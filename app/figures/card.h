@@ -9,9 +9,14 @@
 
 namespace lockstep::figures {
 
-// The first of these texts that fits, or an empty one.
-std::string firstThatFits(const std::vector<std::string>& texts, double width, double fontSize,
-                          Weight weight = Weight::regular);
+// The first of these strings or phrases that fits, or an empty one.
+template <class String = std::string>
+String firstThatFits(const std::vector<String>& texts, double width, double fontSize,
+                     Weight weight = Weight::regular) {
+    for (const String& text : texts)
+        if (textWidth(Phrase(text).text, fontSize, weight) <= width) return text;
+    return {};
+}
 std::string firstThatFitsPill(const std::vector<std::string>& texts, double width);
 
 struct Note {

@@ -50,6 +50,8 @@ struct Control {
     // The in-place form that Tab opens here, if a click does something else.
     std::function<Form()> tabForm = {};
     drawing::ItemId destination = {};  // highlighted during a drag
+    // Called once the drag's edit has been applied. The form opens at the pointer.
+    std::function<Form(const Drag&)> afterDrag = {};
 };
 
 struct Controls {

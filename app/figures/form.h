@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "drawing/item_id.h"
 #include "kernel/scenario.h"
 
 namespace lockstep::figures {
@@ -34,6 +35,7 @@ struct Response {
     Edit edit = {};
     std::shared_ptr<const Form> form = {};
     std::uint32_t firstColumn = 0;  // unless 0, the new ViewState::firstColumn, to turn a page
+    drawing::ItemId selected = {};  // unless empty, the new ViewState::selected
 };
 
 struct FormField {

@@ -55,6 +55,7 @@ struct ViewState {
     std::string selectedServer = {};
     // Where panels add their controls. Null if the diagram cannot be touched, as in an export.
     Controls* controls = nullptr;
+    drawing::ItemId selected = {};  // the tab that the user has chosen in Set up
 };
 
 }  // namespace lockstep::figures

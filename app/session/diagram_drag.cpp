@@ -33,13 +33,22 @@ figures::Cursor DiagramDrag::cursor() const {
 
 figures::Edit DiagramDrag::moveTo(drawing::Point to) {
     if (to != path_.back()) path_.push_back(to);
+    return control_.drag(gesture());
+}
+
+figures::Response DiagramDrag::followUp() const {
+    return control_.afterDrag ? figures::showForm(control_.afterDrag(gesture()))
+                              : figures::Response{};
+}
+
+figures::Drag DiagramDrag::gesture() const {
     figures::Drag drag{path_};
     for (drawing::Point& point : drag.path)
         point = scene_->toPanel(point);
     if (const drawing::Mark* target =
-            scene_->markAt(to, time_, slop_, mark_ ? mark_->id : drawing::ItemId()))
+            scene_->markAt(path_.back(), time_, slop_, mark_ ? mark_->id : drawing::ItemId()))
         drag.target = scene_->ownerOf(*target).id;
-    return control_.drag(drag);
+    return drag;
 }
 
 drawing::Figure DiagramDrag::withFeedback(drawing::Figure figure, const figures::Edit& edit) const {

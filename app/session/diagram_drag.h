@@ -21,9 +21,13 @@ public:
 
     // Returns what a release at this point would do.
     figures::Edit moveTo(drawing::Point to);
+    // The form to open after the release, if any.
+    figures::Response followUp() const;
     drawing::Figure withFeedback(drawing::Figure figure, const figures::Edit& edit) const;
 
 private:
+    figures::Drag gesture() const;
+
     ScenePointer scene_;
     Time time_;
     double slop_;

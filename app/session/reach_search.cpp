@@ -2,6 +2,7 @@
 #include "session/reach_search.h"
 
 #include "base/message.h"
+#include "explorer/reach/given_search.h"
 #include "explorer/reach/search.h"
 
 namespace lockstep::session {
@@ -10,7 +11,9 @@ ReachAnswer answerReach(const ReachQuestion& question, const Catalog& catalog,
                         const std::function<bool(const std::string&)>& progress) {
     using Answer = ReachAnswer::Verdict;
     const reach::Result result =
-        reach::search(question.header, question.expression, catalog, {}, progress);
+        question.expression.empty()
+            ? reach::searchGiven(question.header, catalog, progress)
+            : reach::search(question.header, question.expression, catalog, {}, progress);
     switch (result.verdict) {
         case reach::Verdict::yes:
             return {Answer::yes, "Yes, this can happen", result.explanation, result.script};

@@ -11,8 +11,8 @@
 namespace lockstep::session {
 
 struct ReachQuestion {
-    std::string header;  // the script to start from
-    std::string expression;
+    std::string header;      // the script to start from
+    std::string expression;  // if empty, the target is the header's own `given` state
 };
 
 struct ReachAnswer {

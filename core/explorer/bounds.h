@@ -10,8 +10,9 @@
 #include "kernel/topic.h"
 
 namespace lockstep::reach {
+struct GivenSearch;
 struct Planner;
-}
+}  // namespace lockstep::reach
 
 namespace lockstep::explorer {
 
@@ -67,6 +68,7 @@ struct Habits {
     std::vector<Budget> budgets;
     std::vector<Trial> trials{};
     const reach::Planner* planner = nullptr;  // guides `explore --reach`
+    const reach::GivenSearch* givenSearch = nullptr;
 };
 
 // The flaw's own trial; null if the habits will do.

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "editing/driver.h"
+#include "explorer/reach/given_search.h"
 #include "session/timed_replay.h"
 
 namespace lockstep::testing {
@@ -28,6 +29,94 @@ std::string markedBars(Driver& user) {
         if (parts.back().key.starts_with("offending")) bars += bar;
     }
     return bars;
+}
+
+session::ReachAnswer capAnswer(Driver& user) {
+    if (const auto question = user.setUp.ask())
+        user.setUp.finishSearch(session::answerReach(*question, user.run.catalog(), {}));
+    return user.setUp.view().answer.value();
+}
+
+// With "x=1" for an equation that cannot break across lines.
+std::string capVerdict(Driver& user) {
+    std::string verdict = user.textOf("verdict");
+    const std::string space = "\u00A0";
+    for (auto at = verdict.find(space); at != std::string::npos; at = verdict.find(space))
+        verdict.erase(at, space.size());
+    return verdict;
+}
+
+TEST(CapEditor, EachNewBarOffersReadsAndWrites) {
+    using drawing::Point;
+    Driver user("topic cap");
+    user.openSetUp();
+    const Point start = user.centerOf("lane/C1");
+    user.dragAlong({start - Point{240, 0}, start - Point{120, 0}});
+    user.press("Write x = 1");
+    user.dragAlong({start - Point{90, 0}, start});
+    user.press("Read y = 0 (as the initial value)");
+    user.click("append/C2");
+    user.press("Write y = 1");
+    user.click("append/C2");
+    user.press("Read x = 0 (as the initial value)");
+    EXPECT_EQ(user.fact("sequential"), "no");
+    EXPECT_EQ(user.fact("causal"), "yes");
+    user.click("append/C1");
+    user.press("Other…");
+    user.fill("Value", "a");
+    ASSERT_EQ(user.submit(), "");
+    user.click("append/C1");
+    EXPECT_EQ(user.fact("S1.kv.x"), "b");
+    user.press("Other…");
+    user.press("Compare-and-set…");
+    user.fill("Expected value", "a");
+    ASSERT_EQ(user.submit(), "");
+    EXPECT_THAT(user.header(), HasSubstr("op=cas key=x expected=a value=b"));
+}
+
+TEST(CapEditor, NamesTheContradiction) {
+    const std::pair<std::vector<std::string>, std::string> cases[] = {
+        {{"1wx1", "2wx2", "3rx2", "3rx1", "4rx1", "4rx2"},
+         "C3 reads x=2 before C3 reads x=1, so x=2 must be written before x=1."},
+        {{"1wx1", "2rx1", "2wx2", "3rx2", "3rx1"},
+         "C1 writes x=1→ C2 reads x=1→ C2 writes x=2→ C3 reads x=2→ C3 reads x=1."},
+        {{"1wx1", "2wy1", "1ry0", "2rx0"},
+         "cycle: C1 writes x=1→ C1 reads y=0→ C2 writes y=1→ C2 reads x=0→ C1 writes x=1."},
+        {{"1wx1", "2wx2", "3rx1", "3rx2", "3rx1"}, "No single order can satisfy both."},
+        // Either write could be the source, so no chain is certain.
+        {{"1wx1", "2wx1", "3rx1", "3rx0"}, "C3 reads x=1, then reads x=0."},
+    };
+    for (const auto& [operations, reason] : cases) {
+        Driver user(capHistory(operations));
+        user.openSetUp();
+        EXPECT_THAT(capVerdict(user), HasSubstr(reason));
+    }
+}
+
+TEST(CapEditor, SaysWhatAQuorumReadCanReturn) {
+    Driver user(
+        "topic cap\ngiven S1 kv.x=c version.x=3\ngiven S2 kv.x=b version.x=2\ngiven S3 kv.x=none");
+    user.openSetUp();
+    EXPECT_THAT(user.textOf("quorums"), HasSubstr("can return c or b."));
+    user.click("quorums");
+    user.fill("Read quorum (R)", "1");
+    ASSERT_EQ(user.submit(), "");
+    EXPECT_THAT(user.textOf("quorums"), HasSubstr("1 + 2 ≤ 3"));
+    EXPECT_THAT(user.textOf("quorums"), HasSubstr("c or b or no value."));
+}
+
+TEST(CapEditor, TheSearchReportsProgressAndStopsAtItsLimitOrWhenCanceled) {
+    Driver user(capHistory({"1wx1", "1wx2", "2rx1"}) + "servers 1");
+    user.openSetUp();
+    const std::string header = user.setUp.ask().value().header;
+    EXPECT_TRUE(user.setUp.view().isSearching);
+    int reports = 0;
+    const auto cancel = [&](const std::string&) { return ++reports < 2; };
+    EXPECT_EQ(reach::searchGiven(header, user.run.catalog(), cancel).stop, reach::Stop::canceled);
+    EXPECT_EQ(reports, 2);
+    const reach::Result result = reach::searchGiven(header, user.run.catalog(), {}, 500);
+    EXPECT_EQ(result.verdict, reach::Verdict::notFound);
+    EXPECT_THAT(result.explanation, HasSubstr("500 attempts"));
 }
 
 TEST(CapEditor, ADrawnStaleReadIsJudgedAndBecomesLegalOnceItOverlaps) {
@@ -142,7 +231,9 @@ TEST(CapEditor, FindsARunWithTheDrawnHistoryOnlyIfTheStoreAllowsIt) {
         {inversion, Verdict::no},
         {inversion + "mode quorum\nclaim linearizable", Verdict::yes},
         {inversion + "flaw no-write-back on", Verdict::yes},
-        {stale, Verdict::notFound},
+        {stale, Verdict::no},
+        {capHistory({"1rx1", "2wx1"}), Verdict::no},
+        {"topic cap\ngiven C1 op=cas value=1 to=1", Verdict::notFound},
         {stale + "read-quorum 1", Verdict::yes},
         {capHistory({"1wx1", "2wx2", "3rx2", "3rx1", "4rx1", "4rx2"}), Verdict::yes},
     };
@@ -150,8 +241,7 @@ TEST(CapEditor, FindsARunWithTheDrawnHistoryOnlyIfTheStoreAllowsIt) {
         SCOPED_TRACE(header);
         Driver user(header);
         user.openSetUp();
-        user.setUp.ask();
-        const session::ReachAnswer answer = user.setUp.view().answer.value();
+        const session::ReachAnswer answer = capAnswer(user);
         EXPECT_EQ(answer.verdict, verdict);
         if (answer.script.empty()) continue;
         for (const char* fact : {"history", "linearizable", "stale"})
@@ -163,8 +253,7 @@ TEST(CapEditor, FindsARunThatEndsWithTheReplicasValues) {
     Driver user(
         "topic cap\ngiven S1 kv.x=b version.x=2\ngiven S2 kv.x=a version.x=1\ngiven S3 kv.x=none");
     user.openSetUp();
-    user.setUp.ask();
-    const Driver found(user.setUp.view().answer.value().script);
+    const Driver found(capAnswer(user).script);
     for (const char* fact : {"S1.kv.x", "S2.kv.x", "S3.kv.x"})
         EXPECT_EQ(found.fact(fact), user.fact(fact));
 }

@@ -60,10 +60,11 @@ TEST(ClocksGivens, TheRunContinuesFromThem) {
     EXPECT_EQ(user.fact("snapshot.spoiled"), "1");
     user.view.state.hovered = {"event", "C-1"};
     EXPECT_TRUE(user.has("past/A"));
+    EXPECT_THAT(user.textOf("causal-legend"), HasSubstr("C-1"));
     for (const char* options :
          {"events=jump", "events=local,", "events=send:x", "events=receive:x",
           "events=send:x,receive:x", "events=broadcast:x,broadcast:x", "events=local columns=1,2",
-          "events=local,local columns=2,2", "events=local times=soon"}) {
+          "events=local,local columns=2,2", "events=local times=soon", "events=local cut=2"}) {
         std::vector<Fault> errors;
         ASSERT_FALSE(script::readScript(std::string("topic clocks\ngiven A ") + options,
                                         user.run.catalog(), errors))
@@ -126,6 +127,33 @@ TEST(ClocksSetUp, NamesFollowTheirEvents) {
     user.press("Delete this event");
     EXPECT_EQ(user.textOf("labels/A-1"), "[1 0 0] A-1");
     EXPECT_EQ(user.fact("vector.C-1"), "0 4 0");
+}
+
+TEST(ClocksSetUp, ACutIsDrawnJudgedAndSaved) {
+    Driver user("topic clocks");
+    user.openSetUp();
+    user.dragAlong({onLine(user, 'A', 400), onLine(user, 'B', 500)});
+    const drawing::Point margin{0, 35};
+    user.dragAlong({onLine(user, 'A', 300) - margin, onLine(user, 'B', 700) + margin});
+    EXPECT_FALSE(user.has("cut"));
+    user.dragAlong({onLine(user, 'A', 300) - margin, onLine(user, 'A', 300), onLine(user, 'B', 700),
+                    onLine(user, 'C', 700) + margin});
+    EXPECT_EQ(user.textOf("cut/verdict"), "inconsistent cut");
+    // The receive event stays inside when another event is inserted before it.
+    user.clickAt(onLine(user, 'B', 200));
+    EXPECT_EQ(Driver(user.header()).fact("snapshot.spoiled"), "1");
+    user.setUp.ask();
+    EXPECT_EQ(Driver(user.setUp.view().answer->script).fact("snapshot.spoiled"), "1");
+    user.click("event/A-1");
+    user.press("Compare with the other events");
+    EXPECT_EQ(user.diagram.form()->form.details.at(1).second, "B-2");
+    EXPECT_EQ(user.diagram.form()->form.details.at(2).second, "B-1");
+    user.click("event/B-2");
+    user.press("Cut before this event");
+    EXPECT_EQ(user.textOf("cut/verdict"), "consistent cut");
+    user.click("cut/verdict");
+    user.press("Remove the cut");
+    EXPECT_FALSE(user.has("cut"));
 }
 
 TEST(ClocksSetUp, ACycleIsExplained) {

@@ -9,9 +9,11 @@ add_library(lockstep_figures_cap STATIC
   messages.cpp
   models.cpp
   network.cpp
+  operation_edits.cpp
   overview.cpp
   points.cpp
+  quorum_editor.cpp
   replica_editor.cpp)
 target_link_libraries(lockstep_figures_cap
   PUBLIC lockstep_figures_tables
-  PRIVATE lockstep_cap lockstep_script)
+  PRIVATE lockstep_cap)

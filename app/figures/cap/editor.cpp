@@ -3,11 +3,7 @@
 
 #include <algorithm>
 
-#include "base/message.h"
-#include "cap/reenact.h"
 #include "cap/topic.h"
-#include "script/action_text.h"
-#include "script/recording.h"
 
 namespace lockstep::figures::cap {
 namespace {
@@ -18,10 +14,13 @@ std::string modelTitle(core::Model model) {
     return title;
 }
 
-// The verdicts are pages, which their chips turn. At first, the weakest violated model of the main
-// three is open, because its violation also explains those of the stronger ones.
-core::Model openModel(const core::Kept& kept, std::uint32_t page) {
-    if (page > 0 && page <= core::modelCount) return static_cast<core::Model>(page - 1);
+// Until the user selects a model, the weakest violated one of the main three is open, because its
+// violation also explains those of the stronger ones.
+core::Model openModel(const core::Kept& kept, const ItemId& selected) {
+    for (std::size_t i = 0; i < core::modelCount; ++i) {
+        const auto model = static_cast<core::Model>(i);
+        if (selected == ItemId("model", nameOf(model))) return model;
+    }
     for (const core::Model model : {core::Model::causal, core::Model::sequential})
         if (kept[static_cast<std::size_t>(model)] == false) return model;
     return core::Model::linearizable;
@@ -60,11 +59,7 @@ double addModelChips(Figure& figure, const Draft& draft, Controls& controls, con
             mark.add("open", Box{chip, 7}, stroked(Ink::text, 2.4));
         Control& control = controls[mark.id];
         control.hint = "Click to see why.";
-        control.click = [i](Point) {
-            Response response;
-            response.firstColumn = i + 1;
-            return response;
-        };
+        control.click = [id = mark.id](Point) { return Response{.selected = id}; };
         bottom = rect.bottom();
     }
     return bottom;
@@ -101,7 +96,7 @@ Diagram editorDiagram(const Moment& moment, const ViewState& view) {
         Draft{moment.after->sharedSetup(), core::readGivens(moment.after->setup(), none)});
     if (!draft->state.operations.empty()) {
         draft->kept = core::modelsKept(draft->state);
-        draft->model = openModel(draft->kept, view.firstColumn);
+        draft->model = openModel(draft->kept, view.selected);
         draft->verdict = core::explainVerdict(draft->state, draft->model,
                                               draft->kept[static_cast<std::size_t>(draft->model)],
                                               *draft->setup);
@@ -129,34 +124,6 @@ std::vector<StateProblem> historyProblems(const AnyWorld& any) {
     if (problem.isWarning)
         problem.explanation = "The store’s settings do not guarantee linearizability.";
     return {problem};
-}
-
-ReachTarget noRunFound(std::string explanation) { return {{}, {}, {}, std::move(explanation)}; }
-
-// No fact describes how operations overlap, so this topic has its own search.
-ReachTarget findRunTo(const AnyWorld& world) {
-    std::vector<Fault> none;
-    const core::GivenState state = core::readGivens(world.setup(), none);
-    for (const core::GivenOperation& one : state.operations) {
-        if (one.what == core::What::cas || one.outcome == core::Outcome::failed)
-            return noRunFound(
-                "Nothing was searched, because the simulated store has no CAS or failed "
-                "operations. The verdicts of the models still apply.");
-    }
-    ReachTarget target{world.setup().scenario, {}};
-    core::writeGivens({state.initial, {}, {}}, target.start);
-    const auto start = core::startWorld(target.start);
-    const auto actions = core::reenact(state, *start);
-    if (!actions) {
-        return noRunFound(text::message(
-            "Lockstep tried {count} random ways to deliver messages with the current mode and "
-            "quorums, without crashes. Another run may still produce this state.",
-            {{"count", text::grouped(core::maxReenactMoves)}}));
-    }
-    target.script = script::writeHead(target.start);
-    for (const Action& action : *actions)
-        target.script += toText(action, core::Topic::info(), start->setup()) + '\n';
-    return target;
 }
 
 }  // namespace
@@ -188,7 +155,7 @@ std::vector<std::string> Draft::valuesFor(const std::string& key) const {
         if (one.key == key) add(one.value);
     for (const auto& [cell, one] : state.values)
         if (cell.second == key) add(one.value);
-    for (const char* value : {"0", "1", "2", "3", "4"})
+    for (const char* value : {"0", "1", "2", "3", "4", "a", "b"})
         add(value);
     std::sort(values.begin(), values.end());
     values.emplace_back("none");
@@ -213,12 +180,13 @@ TopicEditor editor() {
     TopicEditor result;
     result.diagram = editorDiagram;
     result.hint =
-        "Drag along a client’s line to add an operation. Click any bar or value to change it.";
+        "Drag along a client’s line to add a read or a write. Click any bar or value to change it.";
     result.capture = [](const AnyWorld& world, Scenario& scenario) {
         core::writeGivens(core::captureGivens(world.as<core::World>()), scenario);
     };
     result.problems = historyProblems;
-    result.target = findRunTo;
+    result.explainsProblems = true;
+    result.target = [](const AnyWorld& world) { return ReachTarget{world.setup().scenario, {}}; };
     return result;
 }
 

@@ -35,6 +35,9 @@ double addCardButton(Widgets& widgets, const ItemId& id, const std::string& labe
 
 // The settings that decide which histories are possible.
 Form storeForm(const core::World& world);
+// One line that says whether the quorums overlap and what a read can return.
+void addQuorumNote(Figure& figure, const Draft& draft, const core::World& world, Controls& controls,
+                   const Rect& area);
 
 Panel historyEditor(const SharedDraft& draft, const core::World& world, Controls* controls);
 Panel replicaEditor(const SharedDraft& draft, const core::World& world, Controls* controls);

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The editable history: a line for each client, with a bar for each operation.
 #include <algorithm>
-#include <cctype>
 #include <cmath>
 
 #include "figures/cap/editor.h"
+#include "figures/cap/operation_edits.h"
+#include "figures/card.h"
 #include "figures/header_edits.h"
-#include "kernel/number.h"
 
 namespace lockstep::figures::cap {
 namespace {
@@ -16,37 +16,11 @@ using core::GivenOperation;
 constexpr std::uint32_t newBarLength = 4;
 constexpr double appendButtonSize = 22;
 
-// Replaces an operation, or adds one if the index is past the end.
-Edit putOperation(const Draft& draft, std::size_t index, const GivenOperation& one) {
-    core::GivenState state = draft.state;
-    state.operations.resize(std::max(state.operations.size(), index + 1));
-    state.operations[index] = one;
-    std::string error = state.errorIn(index);
-    if (error.empty()) return editTo(state);
-    error[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(error[0])));
-    return rejected(error + '.');
-}
-
-// A write of a new value.
-Edit addOperation(const Draft& draft, std::uint32_t client, std::uint32_t from, std::uint32_t to) {
-    const auto& all = draft.state.operations;
-    GivenOperation one{client};
-    one.key = all.empty() ? draft.keys().front() : all.back().key;
-    std::uint32_t highest = 0;
-    for (const GivenOperation& other : all) {
-        highest = std::max(highest, readNumber(other.value, core::maxGivenVersion).value_or(0));
-        if (other.client == client && other.from > from) to = std::min(to, other.from);
-    }
-    one.value = std::to_string(highest + 1);
-    one.from = from;
-    one.to = to;
-    return putOperation(draft, all.size(), one);
-}
-
-Edit deleteOperation(const Draft& draft, std::size_t index) {
-    core::GivenState state = draft.state;
-    state.operations.erase(state.operations.begin() + static_cast<std::ptrdiff_t>(index));
-    return editTo(state, "Delete");
+Response addOperation(const Draft& draft, std::uint32_t client, std::uint32_t from) {
+    const GivenOperation one = newOperation(draft, client, from, from + newBarLength);
+    Response response = showForm(newOperationMenu(draft, one));
+    response.edit = putOperation(draft, draft.state.operations.size(), one);
+    return response;
 }
 
 // The later clients move up, with their labels and operations.
@@ -68,76 +42,6 @@ Edit removeClient(const Draft& draft, std::uint32_t client) {
             change,
             "Remove the client",
             draft.clients().size() == 1 ? "A history needs a client." : ""};
-}
-
-FormField suggestingField(const char* label, const std::string& value,
-                          const std::vector<std::string>& suggestions) {
-    FormField field{label, FormField::Kind::text, value};
-    for (const std::string& one : suggestions)
-        field.choices.push_back({one, one});
-    return field;
-}
-
-// What dragging does, for the keyboard.
-Form timingForm(const SharedDraft& draft, std::size_t index) {
-    const GivenOperation& one = draft->state.operations[index];
-    Form form{
-        "Move the operation",
-        {{"Client", FormField::Kind::choice, std::to_string(one.client)},
-         {"Start", FormField::Kind::number, std::to_string(one.from), {}, 0, core::maxGivenTime},
-         {"End", FormField::Kind::number, std::to_string(one.to), {}, 0, core::maxGivenTime}}};
-    for (std::size_t i = 0; i < draft->clients().size(); ++i)
-        form.fields[0].choices.push_back(
-            {std::to_string(i), draft->setup->label(draft->clients()[i])});
-    form.submit = [draft, index](const FormValues& values, std::size_t) {
-        GivenOperation changed = draft->state.operations[index];
-        changed.client = readNumber(values[0]).value_or(0);
-        changed.from = readNumber(values[1]).value_or(0);
-        changed.to = readNumber(values[2]).value_or(0);
-        return putOperation(*draft, index, changed);
-    };
-    return form;
-}
-
-void addOperationButtons(Form& form, const SharedDraft& draft, std::size_t index) {
-    form.buttons.push_back({"Move…", [=] { return showForm(timingForm(draft, index)); }});
-    form.buttons.push_back(editButton(deleteOperation(*draft, index)));
-}
-
-Form operationForm(const SharedDraft& draft, std::size_t index) {
-    using core::Outcome;
-    using core::What;
-    const auto code = [](auto value) { return std::to_string(static_cast<int>(value)); };
-    const GivenOperation& one = draft->state.operations[index];
-    std::vector<std::string> keys = draft->keys();
-    keys.push_back(draft->unusedKey());
-    Form form{
-        draft->setup->label(one.clientName()) + "’s operation",
-        {{"Operation",
-          FormField::Kind::choice,
-          code(one.what),
-          {{code(What::write), "Write"}, {code(What::read), "Read"}, {code(What::cas), "CAS"}}},
-         suggestingField("Key", one.key, keys),
-         suggestingField("Value", one.value, draft->valuesFor(one.key)),
-         suggestingField("Expected (CAS only)", one.expected, draft->valuesFor(one.key)),
-         {"Result",
-          FormField::Kind::choice,
-          code(one.outcome),
-          {{code(Outcome::ok), "OK"},
-           {code(Outcome::failed), "Failed"},
-           {code(Outcome::unknown), "Unknown"}}}}};
-    form.submit = [draft, index](const FormValues& values, std::size_t) {
-        GivenOperation changed = draft->state.operations[index];
-        changed.what = static_cast<What>(readNumber(values[0]).value_or(0));
-        changed.key = values[1];
-        changed.value = values[2].empty() ? "none" : values[2];
-        changed.expected = values[3].empty() ? "none" : values[3];
-        changed.outcome = static_cast<Outcome>(readNumber(values[4]).value_or(0));
-        return changed == draft->state.operations[index] ? Edit{}
-                                                         : putOperation(*draft, index, changed);
-    };
-    addOperationButtons(form, draft, index);
-    return form;
 }
 
 // From the longest to the shortest.
@@ -216,10 +120,7 @@ void addEditableBar(Figure& figure, const SharedDraft& draft, std::size_t index,
     const double width = std::max(4.0, axes.xOf(one.to) - axes.xOf(one.from) - 4);
     const Rect rect = around({}, {width, std::min(32.0, axes.pitch() - 9)});
     const std::vector<std::string> wordings = barWordings(one, *draft->setup);
-    const auto fitting = std::find_if(wordings.begin(), wordings.end(), [&](const auto& text) {
-        return textWidth(text, size::small, Weight::medium) <= width - 8;
-    });
-    const std::string shown = fitting == wordings.end() ? "" : *fitting;
+    const std::string shown = firstThatFits(wordings, width - 8, size::small, Weight::medium);
     const auto& offending = draft->verdict.offending;
     const BarLook look = std::count(offending.begin(), offending.end(), index) > 0
                              ? BarLook::offending
@@ -251,18 +152,22 @@ void addEditableBar(Figure& figure, const SharedDraft& draft, std::size_t index,
 }
 
 Control laneControl(const SharedDraft& draft, std::uint32_t lane, const HistoryAxes& axes) {
-    Control control{"Drag along the line to add an operation.", Cursor::add};
+    Control control{"Drag along the line to add a read or a write.", Cursor::add};
     control.feedback = Control::Feedback::result;
     control.needsPosition = true;
     control.click = [=](Point at) {
         const std::uint32_t from = std::min(axes.timeAt(at.x), axes.span - 1);
-        return Response{addOperation(*draft, lane, from, from + newBarLength)};
+        return addOperation(*draft, lane, from);
     };
-    control.drag = [=](const Drag& drag) {
+    const auto drawn = [=](const Drag& drag) {
         const std::uint32_t from = axes.timeAt(std::min(drag.from().x, drag.to().x));
         const std::uint32_t to = axes.timeAt(std::max(drag.from().x, drag.to().x));
-        return addOperation(*draft, lane, from, std::max(to, from + 1));
+        return newOperation(*draft, lane, from, std::max(to, from + 1));
     };
+    control.drag = [=](const Drag& drag) {
+        return putOperation(*draft, draft->state.operations.size(), drawn(drag));
+    };
+    control.afterDrag = [=](const Drag& drag) { return newOperationMenu(*draft, drawn(drag)); };
     return control;
 }
 
@@ -297,8 +202,8 @@ void addEditableLane(Figure& figure, const SharedDraft& draft, std::uint32_t lan
     }
     const Rect button =
         around({area.right() + 6 + appendButtonSize / 2, y}, {appendButtonSize, appendButtonSize});
-    widgets.plusCell({{"append", name}, button, "Add an operation of " + label + " at the end"},
-                     {addOperation(*draft, lane, end, end + newBarLength)});
+    widgets.plusCell({{"append", name}, button, "Add an operation of " + label + " at the end"}, {})
+        .click = [=](Point) { return addOperation(*draft, lane, end); };
 }
 
 std::uint32_t historyEnd(const Draft& draft) {

@@ -7,6 +7,7 @@
 #include "figures/axis.h"
 #include "figures/cap/imported.h"
 #include "figures/cap/scene.h"
+#include "figures/card.h"
 #include "figures/table.h"
 
 namespace lockstep::figures::cap {
@@ -228,9 +229,8 @@ private:
         if (!one.isReported && (one.changes() || one.outcome == Outcome::ok))
             texts.push_back(label.verb + ' ' + valueOf(one.value) + stale);
         texts.push_back(label.arguments + stale);
-        for (const std::string& text : texts)
-            if (textWidth(text, size::small, Weight::medium) <= width - 8) return text;
-        return one.isReported ? texts.back() : "";
+        const std::string text = firstThatFits(texts, width - 8, size::small, Weight::medium);
+        return text.empty() && one.isReported ? texts.back() : text;
     }
 
     BarLook lookOf(std::uint32_t place) const {

@@ -7,6 +7,7 @@
 
 #include "cap/stand_in.h"
 #include "figures/cap/scene.h"
+#include "figures/card.h"
 #include "figures/graph.h"
 
 namespace lockstep::figures::cap {
@@ -16,13 +17,6 @@ constexpr double noteHeight = 14;
 constexpr double storeGap = 10;  // between a server and its values
 constexpr double resultPillSpace = 24;
 constexpr std::size_t maxStoredRows = 3;
-
-// The first of the texts that fits; empty if none does.
-Phrase firstFitting(const std::vector<Phrase>& texts, double width) {
-    for (const Phrase& text : texts)
-        if (textWidth(text.text, size::small, Weight::medium) <= width) return text;
-    return {};
-}
 
 // A partition group is as wide as its servers or its clients, and has a margin.
 double columnWidth(const core::World& world, const Rect& area) {
@@ -201,7 +195,8 @@ private:
         GraphNode node{server.center, radius_, step_.label(id)};
         node.isDown = !server.machine.up;
         node.state =
-            firstFitting({server.machine.up ? role : "down"}, radius_ < 22 ? 0 : 2 * radius_ - 13);
+            firstThatFits({server.machine.up ? role : "down"}, radius_ < 22 ? 0 : 2 * radius_ - 13,
+                          size::small, Weight::medium);
         // The values are above the node, so a long name goes below it.
         const bool isLong = textWidth(node.name, size::small, Weight::bold) > 2 * radius_ - 7;
         if (isLong) node.name.clear();
@@ -258,9 +253,11 @@ private:
             mark.add("hint-frame", Box{rect, 8}, stroked(Ink::candidate, 2, Dash::dashed));
             mark.description += " Hints: " + core::hintsText(world_, world_.at(id)) + '.';
         }
-        mark.label("hint", firstFitting(hintNoteOf(world_, id), rect.width - 4),
-                   {0, rect.bottom() - 11 - noteHeight * clockNoteCount()}, size::small,
-                   Weight::medium, hasHints ? Ink::candidate : Ink::muted);
+        mark.label(
+            "hint",
+            firstThatFits(hintNoteOf(world_, id), rect.width - 4, size::small, Weight::medium),
+            {0, rect.bottom() - 11 - noteHeight * clockNoteCount()}, size::small, Weight::medium,
+            hasHints ? Ink::candidate : Ink::muted);
     }
 
     void addClockNotes(Mark& mark, ServerId id) const {
@@ -270,17 +267,19 @@ private:
         const std::string skew =
             isRight ? "correct"
                     : shortTime(std::chrono::abs(error)) + (error.count() > 0 ? " fast" : " slow");
-        mark.label(
-            "clock",
-            firstFitting({"clock: " + skew, skew, isRight ? "ok" : "skewed"}, rect.width - 4),
-            {0, rect.bottom() - 11}, size::small, Weight::medium,
-            isRight ? Ink::muted : Ink::candidate);
+        mark.label("clock",
+                   firstThatFits({"clock: " + skew, skew, isRight ? "ok" : "skewed"},
+                                 rect.width - 4, size::small, Weight::medium),
+                   {0, rect.bottom() - 11}, size::small, Weight::medium,
+                   isRight ? Ink::muted : Ink::candidate);
         mark.description += " Its clock is " + skew + '.';
         const core::Rows& rows = world_.at(id).copy.rows;
         if (!showsTimestamps() || rows.size() != 1 || rows.front().versions.size() != 1) return;
         if (rows.front().versions.front().stamp.clock == core::Stamp::beforeRun) return;
         const std::string time = shortTime(Duration(rows.front().versions.front().stamp.clock));
-        mark.label("timestamp", firstFitting({"timestamp: " + time, "at " + time}, rect.width - 4),
+        mark.label("timestamp",
+                   firstThatFits({"timestamp: " + time, "at " + time}, rect.width - 4, size::small,
+                                 Weight::medium),
                    {0, rect.bottom() - 11 - noteHeight}, size::small, Weight::medium, Ink::text)
             .reveals = "SERVER.stamp.KEY";
     }
@@ -301,7 +300,8 @@ private:
         if (node.machine.up && world_.usesSessionTokens() && !client.token.empty())
             states = tokenOf(world_, client);
         if (waits) states = progressOf(world_, client);
-        addClientShape(mark, box, name, firstFitting(states, box.width - 6),
+        addClientShape(mark, box, name,
+                       firstThatFits(states, box.width - 6, size::small, Weight::medium),
                        !node.machine.up ? Ink::down
                        : waits          ? Ink::candidate
                                         : Ink::request);
@@ -313,7 +313,8 @@ private:
                          {client.timeout.started.count(), client.timeout.due.count()},
                          Ink::candidate);
         }
-        const Phrase result = firstFitting(results, clientSpace(client.home) - 20);
+        const Phrase result =
+            firstThatFits(results, clientSpace(client.home) - 20, size::small, Weight::medium);
         if (result.empty()) return;
         const core::Operation& one = world_.history.at(last);
         Mark& pill =

@@ -10,6 +10,7 @@ namespace {
 
 constexpr std::size_t maxEditedKeys = 8;
 constexpr double replicaHeadingHeight = 22;
+constexpr double quorumNoteHeight = 18;
 
 // An empty name deletes the key.
 Edit renameKey(const Draft& draft, const std::string& key, const std::string& name) {
@@ -109,7 +110,7 @@ void addReplicaTable(Figure& figure, const SharedDraft& draft, const core::World
         std::min(130.0, inside.width / (static_cast<double>(world.servers.size()) + 1.3));
     const double gap = column / 9;
     const double pitch =
-        std::min(36.0, (inside.height - replicaHeadingHeight) /
+        std::min(36.0, (inside.height - replicaHeadingHeight - quorumNoteHeight) /
                            static_cast<double>(std::min(keys.size(), maxEditedKeys)));
     const auto leftOf = [&](ServerId id) { return inside.x + column * (1.3 + id.index) + gap; };
     const double middle = inside.y + replicaHeadingHeight / 2 - 2;
@@ -147,37 +148,15 @@ void addReplicaTable(Figure& figure, const SharedDraft& draft, const core::World
                             {leftOf(id), y, column - gap, pitch - 4});
         y += pitch;
     }
+    addQuorumNote(figure, *draft, world, *controls, {inside.x, y, inside.width, quorumNoteHeight});
 }
 
 }  // namespace
 
-Form storeForm(const core::World& world) {
-    const std::vector<FormField::Choice> modes{
-        {"linearizable", "Linearizable"}, {"quorum", "Quorum"}, {"local", "Local"}};
-    std::vector<FormField::Choice> sizes{{"", "Majority"}};
-    for (std::uint32_t i = 1; i <= world.replicaCount(); ++i)
-        sizes.push_back({std::to_string(i), std::to_string(i)});
-    const core::Settings& settings = world.settings;
-    constexpr auto choice = FormField::Kind::choice;
-    Form form{
-        "Store settings",
-        {{"Consistency mode", choice, modes[static_cast<std::size_t>(settings.mode)].value, modes},
-         {"Read quorum (R)", choice, sizes[settings.readQuorum].value, sizes},
-         {"Write quorum (W)", choice, sizes[settings.writeQuorum].value, sizes}}};
-    form.submit = [](const FormValues& values, std::size_t) {
-        return Edit{{}, [values](Scenario& scenario) {
-                        setSetting(scenario, "mode", values[0]);
-                        setSetting(scenario, "read-quorum", values[1]);
-                        setSetting(scenario, "write-quorum", values[2]);
-                    }};
-    };
-    return form;
-}
-
 Panel replicaEditor(const SharedDraft& draft, const core::World& world, Controls* controls) {
     const auto rows = static_cast<double>(std::min(draft->keys().size(), maxEditedKeys));
     const double width = std::max(350.0, 62 * (static_cast<double>(world.servers.size()) + 1.6));
-    const double top = Widgets::cardPadding.height + replicaHeadingHeight;
+    const double top = Widgets::cardPadding.height + replicaHeadingHeight + quorumNoteHeight;
     return {"replicas",
             {{Dock::bottom, {width, top + 27 * rows}, {width, top + 36 * rows}}},
             [draft, &world, controls](Figure& figure, const Rect& area) {

@@ -9,6 +9,7 @@
 #include "clocks/history.h"
 #include "figures/clocks/event_labels.h"
 #include "figures/clocks/gestures.h"
+#include "figures/clocks/icons.h"
 #include "figures/clocks/log_overview.h"
 #include "figures/clocks/process_labels.h"
 #include "figures/node_graph.h"
@@ -243,6 +244,17 @@ private:
     double textSize_ = size::small;
 };
 
+SequenceExtent drawWithLegend(Figure& figure, const Sequence& sequence, const Setup& setup,
+                              const Rect& area) {
+    SequenceExtent extent = drawSequence(figure, sequence, area);
+    for (const SequenceEvent& event : sequence.events) {
+        if (event.number == sequence.focus)
+            addCausalLegend(figure, setup.label(event.id.name()),
+                            {area.x, area.y, area.width, timeLabelHeight});
+    }
+    return extent;
+}
+
 }  // namespace
 
 std::uint32_t columnsNeeded(const World& world) {
@@ -262,7 +274,7 @@ SequenceExtent drawGivenEvents(Figure& figure, const Moment& moment, const ViewS
         ClockSequence(moment, clocks, {.hovered = state.hovered}, area, columns).sequence;
     sequence.minHeadWidth = editorHeadWidth;
     sequence.headRadius = editorHeadRadius;
-    return drawSequence(figure, sequence, area);
+    return drawWithLegend(figure, sequence, moment.after->setup(), area);
 }
 
 // A log that does not fit gets an overview above the enlarged events. With many processes there is
@@ -274,7 +286,8 @@ void drawDiagram(Figure& figure, const Moment& moment, const ViewState& state, c
     const ShownClocks clocks = shownClocks(figure, step.after);
     const auto drawIn = [&](const Rect& rect) {
         const SequenceExtent shown =
-            drawSequence(figure, ClockSequence(moment, clocks, state, rect).sequence, rect);
+            drawWithLegend(figure, ClockSequence(moment, clocks, state, rect).sequence,
+                           moment.after->setup(), rect);
         // The window scrolls the diagram like a table that begins at this column.
         addMark(figure, {"cell", "time", shown.first}, Role::decoration, Layer::table)
             .add("area", Box{rect, 0}, filled(Ink::none));

@@ -100,10 +100,39 @@ void fillEventMenu(Form& menu, const HistoryEdits& edits, std::size_t event) {
     if (spot.column > 1)
         menu.buttons.push_back(editButton(edits.moveEvent(event, spot.column - 1.1)));
     menu.buttons.push_back(editButton(edits.moveEvent(event, spot.column + 1.1)));
+    menu.buttons.push_back(editButton(
+        edits.cutAfter({{spot.process, spot.column - 0.5}}, "Cut before this event"), true));
+    menu.buttons.push_back(editButton(edits.cutAfter({spot}, "Cut after this event")));
+    menu.buttons.back().key = 'K';
     menu.buttons.push_back(editButton(edits.deleteEvent(event), true));
 }
 
-Control givenEventControl(const LinePointer& pointer, std::size_t event) {
+// Lists the events before, after and concurrent with one event.
+Form comparisonForm(const lockstep::clocks::World& world, std::size_t index) {
+    const auto event = world.given->events[index].id;
+    Form form{"Compared with " + world.setup->label(nameOf(world, event))};
+    // In the order of Relation.
+    form.details = {{"Happened before it", ""}, {"Happened after it", ""}, {"Concurrent", ""}};
+    for (const History::Event& other : world.given->events) {
+        if (other.id == event) continue;
+        const auto row = static_cast<std::size_t>(relationOf(world, other.id, event));
+        std::string& list = form.details[row].second;
+        list += (list.empty() ? "" : ", ") + world.setup->label(nameOf(world, other.id));
+    }
+    for (auto& detail : form.details)
+        if (detail.second.empty()) detail.second = "none";
+    return form;
+}
+
+Control givenEventControl(const LinePointer& pointer, const std::shared_ptr<const AnyWorld>& world,
+                          std::size_t event) {
+    const auto fillMenu = [edits = pointer.edits, world, event](Form& menu) {
+        const auto compare = [world, event] {
+            return showForm(comparisonForm(world->as<lockstep::clocks::World>(), event));
+        };
+        menu.buttons.push_back({"Compare with the other events", compare});
+        fillEventMenu(menu, edits, event);
+    };
     const auto drag = [pointer, event](const Drag& gesture) {
         const LineSpot from = pointer.edits.spotOf(event);
         const LineSpot to = pointer.placeAt(gesture.to());
@@ -116,7 +145,7 @@ Control givenEventControl(const LinePointer& pointer, std::size_t event) {
             {},
             drag,
             Control::Feedback::result,
-            [edits = pointer.edits, event](Form& menu) { fillEventMenu(menu, edits, event); }};
+            fillMenu};
 }
 
 Control givenMessageControl(const LinePointer& pointer, std::size_t index) {
@@ -159,6 +188,50 @@ Control givenLineControl(const LinePointer& pointer, ServerId process) {
             Control::Feedback::arrow,
             fillMenu,
             true};
+}
+
+// It must cross every line, so that a message that just misses its line does not become a cut.
+Edit drawnCut(const LinePointer& pointer, std::vector<Point> path) {
+    for (Point& point : path)
+        std::swap(point.x, point.y);
+    std::vector<LineSpot> spots;
+    for (const double y : pointer.extent.laneY) {
+        if ((y < path.front().x) == (y < path.back().x))
+            return rejected("A cut must cross every line.");
+        spots.push_back({serverAt(spots.size()), pointer.extent.columnAt(heightAt(path, y))});
+    }
+    return pointer.edits.cutAfter(spots, "Draw a cut");
+}
+
+Form cutMenu(const HistoryEdits& edits) {
+    const History& history = edits.history();
+    Form menu{"Cut"};
+    for (const History::Message& message : history.messages) {
+        const bool isPending = message.receive == History::none;
+        const bool isSent = history.events[message.send].isInCut;
+        if (isSent == (!isPending && history.events[message.receive].isInCut)) continue;
+        const Setup& setup = edits.setup();
+        menu.details.emplace_back(setup.label(edits.eventName(message.send)) + " → " +
+                                      (isPending ? setup.label(message.receiver)
+                                                 : setup.label(edits.eventName(message.receive))),
+                                  isSent ? "in transit" : "received but not yet sent");
+    }
+    menu.buttons.push_back(editButton(edits.removeCut()));
+    return menu;
+}
+
+void addCutControls(const LinePointer& pointer, const Rect& area, Controls& controls) {
+    if (pointer.edits.history().events.empty()) return;
+    const auto drag = [pointer](const Drag& gesture) { return drawnCut(pointer, gesture.path); };
+    controls.areas.emplace_back(area, Control{"Drag across all the lines to draw a cut.",
+                                              Cursor::cross,
+                                              {},
+                                              drag,
+                                              Control::Feedback::line});
+    if (!pointer.edits.history().hasCut()) return;
+    controls[{"cut", "verdict"}] = {
+        "Click to list the messages that cross the cut, or to remove it.", Cursor::hand,
+        [edits = pointer.edits](Point) { return showForm(cutMenu(edits)); }};
 }
 
 void addProcessControls(Figure& figure, const LinePointer& pointer, ServerId process,
@@ -227,9 +300,10 @@ void drawClocksEditor(Figure& figure, const Moment& moment, const ViewState& sta
                               columns};
     for (const ServerId id : ServerSet::firstOf(edits.setup().serverCount()))
         addProcessControls(figure, pointer, id, area, controls);
+    const std::shared_ptr<const AnyWorld> world = moment.after->clone();
     for (std::size_t event = 0; event < history.events.size(); ++event) {
         const std::string name = edits.eventName(event);
-        controls[{"event", name}] = givenEventControl(pointer, event);
+        controls[{"event", name}] = givenEventControl(pointer, world, event);
         controls[{"labels", name}] = {"Click to rename this event.", Cursor::text,
                                       [edits, name](Point) { return renameItem(edits, name); }};
     }
@@ -241,6 +315,7 @@ void drawClocksEditor(Figure& figure, const Moment& moment, const ViewState& sta
         const ItemId arrow("message", mark.id.number().value_or(0));
         if (mark.id == arrow.child("label")) mark.of = arrow;
     }
+    addCutControls(pointer, area, controls);
     addEditorFooter(figure, moment.after->as<lockstep::clocks::World>(), history,
                     {area.x, area.bottom() + 8}, controls);
     // Beside the buttons and the legend, if there is room.
@@ -278,7 +353,9 @@ Diagram clocksEditorDiagram(const Moment& moment, const ViewState& state) {
 
 TopicEditor clocksEditor() {
     return {.diagram = clocksEditorDiagram,
-            .hint = "Click a line to add an event. Drag between lines to add a message.",
+            .hint =
+                "Click a line to add an event. Drag between lines to add a message, or across all "
+                "of them to draw a cut.",
             .problems = clockProblems,
             .capture = captureClocks,
             .target = clocksTarget,

@@ -34,10 +34,7 @@ struct DrawnRun {
     }
 
     Edit cutAt(const Counts& inside, const char* summary) const {
-        std::string line = "snapshot";
-        for (std::size_t i = 0; i < inside.size(); ++i)
-            line += ' ' + asWord(setup->name(serverAt(i)) + '=' + std::to_string(inside[i]));
-        return {{line}, {}, summary};
+        return {{snapshotLine(*setup, inside)}, {}, summary};
     }
 
     // The events to the left of the path are inside the cut.
@@ -99,6 +96,13 @@ Control runEventControl(const std::shared_ptr<const DrawnRun>& run, EventId even
 std::optional<EventId> eventOf(const World& world, const ItemId& mark) {
     const auto event = mark.kind() == "event" ? eventNamed(world, mark.name()) : std::nullopt;
     return event && world.has(*event) ? event : std::nullopt;
+}
+
+std::string snapshotLine(const Setup& setup, const Counts& inside) {
+    std::string line = "snapshot";
+    for (std::size_t i = 0; i < inside.size(); ++i)
+        line += ' ' + asWord(setup.name(serverAt(i)) + '=' + std::to_string(inside[i]));
+    return line;
 }
 
 void addRunGestures(const Figure& figure, const AnyWorld& world, Controls& controls) {

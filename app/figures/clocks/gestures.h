@@ -12,6 +12,9 @@ namespace lockstep::figures::clocks {
 std::optional<lockstep::clocks::EventId> eventOf(const lockstep::clocks::World& world,
                                                  const drawing::ItemId& mark);
 
+// The script line that draws a cut.
+std::string snapshotLine(const Setup& setup, const lockstep::clocks::Counts& inside);
+
 // Call it after the diagram has been drawn.
 void addRunGestures(const drawing::Figure& figure, const AnyWorld& world, Controls& controls);
 

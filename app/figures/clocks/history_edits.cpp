@@ -170,6 +170,26 @@ Edit HistoryEdits::deleteMessage(std::size_t message) const {
     return historyEdit(history, "Delete this message");
 }
 
+Edit HistoryEdits::cutAfter(const std::vector<LineSpot>& spots, std::string summary) const {
+    History history = *history_;
+    const bool isNew = !history.hasCut();
+    for (History::Event& event : history.events) {
+        event.isInCut = event.isInCut || isNew;
+        for (const LineSpot& spot : spots)
+            if (spot.process == event.id.process) event.isInCut = event.column <= spot.column;
+    }
+    Edit edit = historyEdit(history, std::move(summary));
+    if (!history.hasCut()) edit.error = "A cut must include at least one event.";
+    return edit;
+}
+
+Edit HistoryEdits::removeCut() const {
+    History history = *history_;
+    for (History::Event& event : history.events)
+        event.isInCut = false;
+    return historyEdit(history, "Remove the cut");
+}
+
 void clearProcess(Scenario& scenario, ServerId process) {
     std::vector<Fault> none;
     History history = lockstep::clocks::readHistory(scenario, none);

@@ -45,6 +45,10 @@ public:
     Edit leaveInTransit(std::size_t message) const;
     Edit deleteMessage(std::size_t message) const;
 
+    // Puts the events up to each spot inside the cut. Other processes keep their part of it.
+    Edit cutAfter(const std::vector<LineSpot>& spots, std::string summary) const;
+    Edit removeCut() const;
+
 private:
     std::string newMessageName() const;
     void deleteIfUnused(History& history, std::size_t event) const;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/clocks/icons.h"
 
+#include <algorithm>
+
+#include "drawing/bounds.h"
 #include "figures/legend.h"
 #include "figures/sequence.h"
 
@@ -18,7 +21,65 @@ std::function<void(Mark&)> band(Causality causality) {
     return [=](Mark& mark) { addCausalBand(mark, causality, {-34, 0}, {34, 0}); };
 }
 
+// Its place is the middle of its left edge.
+Mark causalLegend(const std::vector<std::string>& labels) {
+    constexpr double sampleWidth = 22;
+    constexpr Causality kinds[] = {Causality::past, Causality::future, Causality::none};
+    Mark mark = markAt("causal-legend", Role::decoration, Layer::labels);
+    mark.add("ground", Box{}, filled(Ink::ground));
+    double x = 6;
+    for (std::size_t i = 0; i < labels.size(); ++i) {
+        Mark entry;
+        if (kinds[i] == Causality::none) {
+            entry.add("line", segment({x, 0}, {x + sampleWidth, 0}), stroked(Ink::follower, 1.5));
+        } else {
+            addCausalBand(entry, kinds[i], {x, 0}, {x + sampleWidth, 0});
+        }
+        x += sampleWidth + 9;
+        entry.label("text", labels[i], {x, 0}, size::small, Weight::medium, Ink::text,
+                    Anchor::start);
+        x += textWidth(labels[i], size::small, Weight::medium) + 16;
+        for (Part& part : entry.parts) {
+            part.key += std::to_string(i);
+            mark.parts.push_back(std::move(part));
+        }
+    }
+    mark.parts.front().shape = Box{{0, -9, x - 10, 18}, 4};
+    return mark;
+}
+
 }  // namespace
+
+void addCausalLegend(Figure& figure, const std::string& event, const Rect& row) {
+    std::vector<Rect> taken;
+    std::vector<double> starts{row.x};
+    for (const Mark& mark : figure.marks) {
+        if (mark.role != Role::note || !contains(row, boundsOf(mark).center())) continue;
+        taken.push_back(boundsOf(mark));
+        starts.push_back(taken.back().right() + 12);
+    }
+    const auto fit = [&](Mark& mark) {
+        const double width = boundsOf(mark).width;
+        for (const double x : starts) {
+            const auto isInTheWay = [&](const Rect& other) {
+                return other.x < x + width && x < other.right();
+            };
+            if (x + width > row.right() || std::any_of(taken.begin(), taken.end(), isInTheWay))
+                continue;
+            mark.place = {x, row.center().y};
+            return true;
+        }
+        mark.place = {row.x, row.center().y};
+        return false;
+    };
+    Mark legend = causalLegend(
+        {"happened before " + event, "happened after " + event, "concurrent with " + event});
+    if (!fit(legend)) {
+        legend = causalLegend({"past", "future", "concurrent"});
+        fit(legend);
+    }
+    figure.marks.push_back(std::move(legend));
+}
 
 Figure clocksLegend(Size room) {
     const auto cut = [](Mark& mark) {

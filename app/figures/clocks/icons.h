@@ -9,4 +9,7 @@ namespace lockstep::figures::clocks {
 drawing::Figure clocksLegend(drawing::Size room);
 void emblem(drawing::Mark& mark);
 
+// Explains the highlights around an event, in a free part of the diagram's top row.
+void addCausalLegend(drawing::Figure& figure, const std::string& event, const drawing::Rect& row);
+
 }  // namespace lockstep::figures::clocks

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "clocks/history_text.h"
+#include "figures/clocks/gestures.h"
 #include "figures/clocks/history_edits.h"
 #include "figures/clocks/starting_state.h"
 #include "figures/header_edits.h"
@@ -111,6 +112,7 @@ ReachTarget clocksTarget(const AnyWorld& world) {
         return target;
     }
     target.script = script::writeHead(target.start) + run.lines;
+    if (state.cut) target.script += snapshotLine(world.setup(), *state.cut) + '\n';
     return target;
 }
 

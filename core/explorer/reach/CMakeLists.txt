@@ -5,6 +5,7 @@ add_library(lockstep_reach STATIC
   attempt.cpp
   constraints.cpp
   general_search.cpp
+  given_search.cpp
   moves.cpp
   plan_search.cpp
   referee.cpp

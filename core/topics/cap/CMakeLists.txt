@@ -6,6 +6,7 @@ add_library(lockstep_cap STATIC
   candidates.cpp
   claims.cpp
   client.cpp
+  contradiction.cpp
   edn.cpp
   explanation_search.cpp
   facts.cpp

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <memory>
 
+#include "base/message.h"
+#include "cap/contradiction.h"
 #include "cap/topic.h"
 
 namespace lockstep::cap {
@@ -172,19 +174,76 @@ private:
     bool mayMoveClients_;
 };
 
-}  // namespace
+GivenState givensOf(const AnyWorld& world) {
+    std::vector<Fault> none;
+    return readGivens(world.setup(), none);
+}
 
-std::optional<std::vector<Action>> reenact(GivenState state,
-                                           const AnyWorld& start) {
+// Why no run gives this read its result; empty if one might.
+std::string whyImpossible(const GivenOperation& read, const GivenState& state,
+                          const World& world) {
+    if (!read.observed() || world.keepsSiblings()) return {};
+    const GivenOperation* completed = nullptr;
+    for (const GivenOperation& other : state.operations) {
+        if (couldHaveRead(read, other) && other.from < read.to) return {};
+        if (other.writes() && other.key == read.key &&
+            other.outcome == Outcome::ok && other.to <= read.from)
+            completed = &other;
+    }
+    const std::string clause = clauseOf(read, *world.setup);
+    if (read.value != state.initialOf(read.key)) {
+        return text::message(
+            "{read}, but neither the initial value nor a write that has "
+            "started explains that result.",
+            {{"read", clause}});
+    }
+    const bool overlaps = world.settings.mode != Mode::local &&
+                          world.quorumsOverlap() && !world.settings.handoff &&
+                          world.flaws == FlawSet();
+    if (!completed || !overlaps) return {};
+    return text::message(
+        "{write} and finishes before {read}. But R + W > N, so unless a disk "
+        "is lost, every read quorum includes a replica that has seen that "
+        "write.",
+        {{"write", clauseOf(*completed, *world.setup)}, {"read", clause}});
+}
+
+std::optional<reach::Result> decideGiven(const AnyWorld& given) {
+    const GivenState state = givensOf(given);
+    for (const GivenOperation& one : state.operations) {
+        if (one.what != What::cas && one.outcome != Outcome::failed) continue;
+        return reach::Result{
+            reach::Verdict::invalid,
+            "The simulated store has no CAS or failed operations. The verdicts "
+            "of the consistency models still apply."};
+    }
+    for (const GivenOperation& one : state.operations) {
+        const std::string why = whyImpossible(one, state, given.as<World>());
+        if (!why.empty()) return reach::Result{reach::Verdict::no, why};
+    }
+    return std::nullopt;
+}
+
+Scenario withInitialValuesOnly(const AnyWorld& given) {
+    Scenario scenario = given.setup().scenario;
+    writeGivens({givensOf(given).initial, {}, {}}, scenario);
+    return scenario;
+}
+
+std::optional<std::vector<Action>> reenact(const AnyWorld& given,
+                                           const AnyWorld& start,
+                                           FunctionRef<bool()> mayContinue) {
+    constexpr int attemptsWithFixedClients = 4000;
+    GivenState state = givensOf(given);
     addMissingWrites(state);
     const auto moments = state.moments();
     Random random(1);
     std::vector<RandomMove> path;
     for (int count = 0; path.size() <= moments.size(); ++count) {
-        if (count == maxReenactMoves) return std::nullopt;
+        if (!mayContinue()) return std::nullopt;
         // A run in which the clients keep their servers is easier to follow.
         RandomMove next(path.empty() ? start : *path.back().result, random,
-                        count > maxReenactMoves / 5);
+                        count > attemptsWithFixedClients);
         bool fits = false;
         if (path.size() == moments.size()) {
             fits = next.matchReplicas(state);
@@ -208,5 +267,12 @@ std::optional<std::vector<Action>> reenact(GivenState state,
         actions.insert(actions.end(), one.actions.begin(), one.actions.end());
     return actions;
 }
+
+}  // namespace
+
+const reach::GivenSearch givenSearch{
+    decideGiven, withInitialValuesOnly, reenact,
+    "It delivered and delayed messages at random, with the current mode and "
+    "quorums and without crashes."};
 
 }  // namespace lockstep::cap

@@ -200,7 +200,9 @@ const explorer::Habits habits{
       "C1 has started a write and has S1's version number"},
      {"skewed-clocks", "write=0,read=1", "clients 2\n",
       "write C1 x=1\nsettle\nwrite C2 x=2\nsettle\n",
-      "C2 has written after C1"}}};
+      "C2 has written after C1"}},
+    nullptr,
+    &givenSearch};
 
 }  // namespace
 
@@ -423,11 +425,6 @@ Declaration<World> Topic::declare() {
               [](const World& world) -> std::optional<double> {
                   return world.history.missed;
               }}}};
-}
-
-std::unique_ptr<AnyWorld> startWorld(const Scenario& scenario) {
-    std::vector<Fault> ignored;
-    return TopicOf<Topic>().start(scenario, ignored);
 }
 
 void addTo(Catalog& catalog) {

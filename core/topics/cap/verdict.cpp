@@ -5,6 +5,7 @@
 #include <numeric>
 
 #include "base/message.h"
+#include "cap/contradiction.h"
 
 namespace lockstep::cap {
 namespace {
@@ -40,14 +41,6 @@ constexpr ModelWording modelWordings[modelCount] = {
     {"Every client's reads reflect its own earlier writes.",
      "A client's read misses its own earlier write."},
 };
-
-bool couldHaveRead(const GivenOperation& reader, const GivenOperation& write) {
-    if (&reader == &write || !write.writes() || reader.key != write.key)
-        return false;
-    if (reader.what != What::cas) return reader.observed() == write.value;
-    return (reader.expected == write.value) !=
-           (reader.outcome == Outcome::failed);
-}
 
 // Removes operations while the violation remains. A write stays as long as its
 // readers do, since removing it would create another violation.
@@ -130,18 +123,6 @@ OperationIndices validOrder(GivenState state, Model model) {
     return order;
 }
 
-// "writes x = 1"
-std::string deedOf(const GivenOperation& one, const Setup& setup) {
-    const std::string key = setup.label(one.key);
-    const std::string value = setup.label(one.value);
-    if (one.what == What::read && one.value == "none")
-        return "finds no value for " + key;
-    if (one.what != What::cas)
-        return (one.writes() ? "writes " : "reads ") + key + " = " + value;
-    return (one.writes() ? "changes " : "fails to change ") + key + " from " +
-           setup.label(one.expected) + " to " + value;
-}
-
 // The reason if a single read is to blame, and otherwise nothing.
 std::string blameRead(const GivenState& state, const GivenOperation& read,
                       const OperationIndices& part, Model model,
@@ -159,13 +140,13 @@ std::string blameRead(const GivenState& state, const GivenOperation& read,
         writtenBy = std::max(
             writtenBy, write.outcome == Outcome::ok ? write.to : maxGivenTime);
     }
-    const std::string what =
-        setup.label(read.clientName()) + ' ' + deedOf(read, setup);
+    const std::string what = clauseOf(read, setup);
     const std::string key = setup.label(read.key);
     if (!exists) {
         return text::message(
             "{read}, but no operation writes {value}, and it is not the "
-            "initial value of {key}.",
+            "initial value of {key}. You can set the initial value under "
+            "Replicas.",
             {{"read", what}, {"value", setup.label(*value)}, {"key", key}});
     }
     if (model != Model::linearizable) return {};
@@ -180,7 +161,7 @@ std::string blameRead(const GivenState& state, const GivenOperation& read,
             "{client} {newer} and finishes. Only after that, {read}. An "
             "operation that starts later cannot see an older state of {key}.",
             {{"client", setup.label(newer.clientName())},
-             {"newer", deedOf(newer, setup)},
+             {"newer", predicateOf(newer, setup)},
              {"read", what},
              {"key", key}});
     }
@@ -201,17 +182,13 @@ std::string storyOf(const GivenState& state, const OperationIndices& part,
             story += one.clientName() == client ? ", then" : ". ";
         if (one.clientName() != client) story += setup.label(one.clientName());
         client = one.clientName();
-        story += ' ' + deedOf(one, setup);
+        story += ' ' + predicateOf(one, setup);
     }
     return story + '.';
 }
 
 // If so, one guarantee's own wording may not describe the violation.
-bool violatesEveryModel(GivenState state, const OperationIndices& part) {
-    std::vector<GivenOperation> operations;
-    for (const std::size_t i : part)
-        operations.push_back(state.operations[i]);
-    state.operations = operations;
+bool violatesEveryModel(const GivenState& state) {
     const Kept kept = modelsKept(state);
     return std::all_of(kept.begin(), kept.end(), [](std::optional<bool> holds) {
         return holds == false;
@@ -249,8 +226,13 @@ ModelVerdict explainVerdict(const GivenState& state, Model model,
             blameRead(state, state.operations[index], part, model, setup);
         if (!reason.empty()) return {reason, part};
     }
+    GivenState violation{state.initial, {}, {}};
+    for (const std::size_t index : part)
+        violation.operations.push_back(state.operations[index]);
+    const std::string reason = explainContradiction(violation, model, setup);
+    if (!reason.empty()) return {reason, part};
     const bool isGeneral =
-        model > Model::causal && violatesEveryModel(state, part);
+        model > Model::causal && violatesEveryModel(violation);
     const std::string rule =
         isGeneral ? "No order of the writes explains these results."
                   : wording.violated;

@@ -200,6 +200,18 @@ std::uint32_t History::lastColumn() const {
     return last;
 }
 
+std::uint32_t History::cutAt(ServerId process) const {
+    std::vector<std::size_t> line = eventsOf(process);
+    while (!line.empty() && !events[line.back()].isInCut)
+        line.pop_back();
+    return static_cast<std::uint32_t>(line.size());
+}
+
+bool History::hasCut() const {
+    return std::any_of(events.begin(), events.end(),
+                       [](const Event& event) { return event.isInCut; });
+}
+
 void sortCausally(History& history) { CausalSorter(history).sort(); }
 
 void applyHistory(World& world, History history) {
@@ -218,6 +230,11 @@ void applyHistory(World& world, History history) {
         } else {
             ++world.cluster.nextMessage;
         }
+    }
+    if (history.hasCut()) {
+        world.cut = Counts(world.processes.size(), 0U);
+        for (const ServerId id : world.cluster.servers())
+            (*world.cut)[id.index] = history.cutAt(id);
     }
     world.given = {std::make_shared<const History>(std::move(history))};
 }

@@ -22,6 +22,7 @@ struct History {
         std::uint32_t column = 1;
         bool isBroadcast = false;
         std::optional<Time> time = {};  // sets the physical clock
+        bool isInCut = false;  // and so are its process's earlier events
     };
     struct Message {
         std::string name;  // the copies of a broadcast share it
@@ -39,6 +40,9 @@ struct History {
     // The indices of a process's events, in order.
     std::vector<std::size_t> eventsOf(ServerId process) const;
     std::uint32_t lastColumn() const;
+    // How many of a process's events are inside the cut.
+    std::uint32_t cutAt(ServerId process) const;
+    bool hasCut() const;
 };
 
 // Sorts the events so that causes come first, and the messages by their sends.

@@ -39,6 +39,7 @@ public:
                 addReceiver(name, History::none);
             readColumns(first);
             readTimes(first);
+            readCutCount(first);
         }
         connectMessages();
         if (error_) {
@@ -143,6 +144,19 @@ private:
         }
     }
 
+    void readCutCount(std::size_t first) {
+        const Items items = itemsOf("cut");
+        if (items.empty()) return;
+        const auto count = readNumber(items[0], maxGivenEvents);
+        if (!count || items.size() > 1 ||
+            first + *count > history_.events.size())
+            return fail(
+                "cut must be a number from 0 to the process's number of "
+                "events");
+        for (std::size_t i = 0; i < *count; ++i)
+            history_.events[first + i].isInCut = true;
+    }
+
     void connectMessages() {
         for (std::size_t i = 0; i < history_.messages.size(); ++i) {
             History::Message& message = history_.messages[i];
@@ -222,6 +236,7 @@ std::vector<Setting> historyOptions(const History& history, ServerId process) {
     add("columns", columns);
     if (hasTimes) add("times", times);
     add("pending", pending);
+    if (history.hasCut()) add("cut", {std::to_string(history.cutAt(process))});
     return options;
 }
 
@@ -255,7 +270,7 @@ void moveLabels(Scenario& scenario, const History& history) {
 
 bool isHistoryOption(std::string_view option) {
     return option == "events" || option == "columns" || option == "times" ||
-           option == "pending";
+           option == "pending" || option == "cut";
 }
 
 History readHistory(const Scenario& scenario, std::vector<Fault>& faults) {
