@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Direct manipulation and Set up, by mouse, keyboard and touch.
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import {
     diagram,
@@ -12,6 +13,7 @@ import {
     touch,
 } from './support/diagram';
 import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
+import { Student } from './support/student';
 
 const cluster = (lines = '') => linkTo(`topic raft\nservers 3\n${lines}`);
 const cell = (page: Page, id: string) => item(page, `entry/${id}`).locator('text');
@@ -124,6 +126,88 @@ test('"Can this happen?" rules a state out, or shows a run to it', async ({ page
     await button(page, 'Show the run').click();
     await page.getByLabel('Timeline').press('End');
     await expect(item(page, 'cell/S1/2')).toBeVisible();
+
+    const staleRead = 'given C1 value=1 from=0 to=1\ngiven C2 op=read from=1 to=2\n';
+    await page.goto(linkTo(`topic cap\nmode quorum\n${staleRead}`) + '?setup');
+    await button(page, 'Can this happen?').click();
+    await expect(page.locator('.answer.unknown')).toContainText('Not found');
+});
+
+test('the run survives Set up and a reload, and the draft can be downloaded', async ({ page }) => {
+    await page.goto(cluster('crash S2\n'));
+    await expect(button(page, 'Partition the network')).toBeVisible();
+    await button(page, 'Set up').click();
+    await button(page, 'Run').click();
+    await expect(position(page)).toContainText('Step 1');
+    await button(page, 'Set up').click();
+    await item(page, 'entry/S1/1').click();
+    await page.keyboard.type('2 2 13\n');
+    await expect(cell(page, 'S1/3')).toHaveText('13');
+    await button(page, 'Share').click();
+    const link = await page.getByLabel('Link', { exact: true }).inputValue();
+    const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        button(page, /^Download/).click(),
+    ]);
+    expect(readFileSync(await download.path(), 'utf8')).toMatch(/given S1 .*log="?2\D2\D13/);
+    await expect(page).toHaveURL(link);
+    await page.reload();
+    await expect(cell(page, 'S1/3')).toHaveText('13');
+    await button(page, 'Cancel').click();
+    await expect(server(page, 'S2')).toContainText('down');
+
+    await page.goto(cluster());
+    await expect(position(page)).toContainText('Step 0');
+    await button(page, 'Set up').click();
+    await expect(cell(page, 'S1/3')).toHaveText('13');
+    // A link shows its own state, whatever draft is saved.
+    await page.goto(cluster() + '?setup');
+    await expect(cell(page, 'S1/3')).toHaveCount(0);
+    await page.goto(link);
+    await expect(cell(page, 'S1/3')).toHaveText('13');
+});
+
+test('a goal accepts a drag, and keeps it through Set up and a reload', async ({ page }) => {
+    await page.goto('#/lesson/raft/minority?page=5');
+    const student = new Student(page, 'mouse');
+    await student.continueToTask();
+    await student.answer();
+    await student.continueToTask();
+    await button(page, 'Continue').click();
+    await student.continueToTask();
+    const before = await position(page).innerText();
+    await startDrag(page, await pointOf(server(page, 'S5')), await pointOf(server(page, 'S1')));
+    await page.mouse.up();
+    await expect(position(page)).not.toHaveText(before);
+    const after = await position(page).innerText();
+
+    await button(page, /^Set up/).click();
+    await item(page, 'entry/S1/1').click();
+    await page.keyboard.type('7\n');
+    await expect.poll(() => page.evaluate(() => JSON.stringify(history.state))).toContain('term=7');
+    await page.reload();
+    await button(page, 'Run from here').click();
+    await expect(server(page, 'S1')).toContainText('term 7');
+    await expect(page.getByLabel('Goal', { exact: true })).toHaveCount(0);
+    await button(page, 'Return').click();
+    await expect(position(page)).toHaveText(after);
+    await expect(page.getByLabel('Goal', { exact: true })).toBeVisible();
+});
+
+test('sliders act while they are dragged, and each drag is one undo step', async ({ page }) => {
+    await page.goto(linkTo('topic balance\nservers 3\n'));
+    await page.getByRole('tab', { name: 'Settings' }).click();
+    for (const owner of ['tabpanel', 'dialog'] as const) {
+        if (owner === 'dialog') await server(page, 'S2').click();
+        const slider = page.getByRole(owner).getByRole('slider').first();
+        await startDrag(page, await pointOf(slider, 0.3), await pointOf(slider, 0.9));
+        await expect(position(page)).toContainText('Step 1 ');
+        await page.mouse.up();
+        await page.keyboard.press('Escape');
+        await button(page, 'Undo').click();
+        await expect(position(page)).toContainText('Step 0');
+        await expect(button(page, 'Undo')).toBeDisabled();
+    }
 });
 
 test.describe('on a phone', () => {

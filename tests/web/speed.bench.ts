@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The speed targets of the browser version: tests/run --web --bench
 import type { Page } from '@playwright/test';
+import { item, linkTo, pointOf } from './support/diagram';
 import { button, expect, test } from './support/fixtures';
 
 function report(name: string, value: number, unit: string) {
@@ -81,4 +82,37 @@ test('five Raft servers animate', async ({ page }) => {
     await expect(button(page, 'Pause')).toBeVisible();
     // A display of 60 Hz cannot show more, so this allows for a few dropped frames.
     report('Animation', rate, 'frames/s').toBeGreaterThanOrEqual(58);
+});
+
+test('a point is dragged on a ring with 1,000 keys', async ({ page }) => {
+    await page.goto(linkTo('topic ring\nservers A B C D\nvnodes 1\nkeys 1000\n'));
+    const point = item(page, 'point/A/0');
+    const [center, from] = [await pointOf(item(page, 'ring')), await pointOf(point)];
+    await page.mouse.move(from.x, from.y);
+    await page.mouse.down();
+    const rate = await page.evaluate(
+        async ({ center, from }) => {
+            const frames = 300;
+            const start = await new Promise(requestAnimationFrame);
+            let now = start;
+            for (let i = 1; i <= frames; ++i) {
+                const { x, y } = new DOMMatrix()
+                    .translate(center.x, center.y)
+                    .rotate(3 * i)
+                    .translate(-center.x, -center.y)
+                    .transformPoint(from);
+                document
+                    .querySelector('.canvas > svg')
+                    ?.dispatchEvent(
+                        new PointerEvent('pointermove', { pointerId: 1, clientX: x, clientY: y }),
+                    );
+                now = await new Promise(requestAnimationFrame);
+            }
+            return (1000 * frames) / (now - start);
+        },
+        { center, from },
+    );
+    const to = await pointOf(point);
+    expect(Math.hypot(to.x - from.x, to.y - from.y)).toBeGreaterThan(100);
+    report('Dragging', rate, 'frames/s').toBeGreaterThanOrEqual(58);
 });

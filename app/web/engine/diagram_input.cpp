@@ -82,7 +82,11 @@ void addKeyboardRequests(DiagramRequests& requests) {
         stage.diagram.openMenu(request.at("id"));
     };
     requests.commands["renameItem"] = [](Stage& stage, const Json& request) {
-        stage.diagram.rename(request.at("id"));
+        const std::string item = request.at("id");
+        stage.diagram.isCell(item) ? stage.diagram.editCell(item) : stage.diagram.rename(item);
+    };
+    requests.commands["editCell"] = [](Stage& stage, const Json& request) {
+        stage.diagram.editCell(request.at("id"));
     };
 }
 

@@ -106,9 +106,12 @@ void Engine::addOpenCommands() {
     commands_["openSandbox"] = [this](const Json& request) {
         auto sandbox = std::make_unique<SandboxScreen>(context_);
         error_ = request.contains("script")
-                     ? sandbox->openScript(request.at("script"), request.value("isSetUp", false))
+                     ? sandbox->openScript(request.at("script"))
                      : sandbox->openTopic(request.at("topic"), request.at("scenario"));
-        if (error_.empty()) screen_ = std::move(sandbox);
+        if (!error_.empty()) return;
+        if (request.value("isSetUp", false)) sandbox->setUp().openAtStart();
+        sandbox->setUp().restore(request.value("draft", ""));
+        screen_ = std::move(sandbox);
     };
 }
 

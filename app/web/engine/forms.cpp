@@ -47,13 +47,10 @@ Json formJson(const session::OpenForm& open) {
         buttons.push_back({{"label", button.label},
                            {"refusal", button.refusal},
                            {"startsGroup", button.startsGroup}});
-    Json json{{"id", open.id},
-              {"title", form.title},
-              {"style", styles.at(static_cast<std::size_t>(form.style))},
-              {"fields", fields},
-              {"buttons", buttons},
-              {"details", form.details},
-              {"submitLabel", form.submit ? form.submitLabel : ""},
+    Json json{{"id", open.id},           {"item", open.item},
+              {"title", form.title},     {"style", styles.at(static_cast<std::size_t>(form.style))},
+              {"fields", fields},        {"buttons", buttons},
+              {"details", form.details}, {"submitLabel", form.submit ? form.submitLabel : ""},
               {"error", open.error}};
     if (const auto& box = open.anchor) json["anchor"] = {box->x, box->y, box->width, box->height};
     return json;

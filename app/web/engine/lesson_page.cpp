@@ -18,6 +18,7 @@ using PageScreen = session::PageScreens::Screen;
 LessonPage::LessonPage(Context& shared)
     : context(shared),
       stage_(shared, 0),
+      setUp_(shared, stage_, *this),
       page_(stage_, [&shared] { return !shared.reducesMotion; }) {
     stage_.addCommands(commands);
     stage_.takesClick = [this](const std::string& item) { return takeClick(item); };
@@ -137,6 +138,7 @@ Json LessonPage::pageView() {
     const session::PageScreens* screens = page_.screens();
     if (!screens) return view;
     view["stage"] = stage_.view();
+    if (page_.screen() == PageScreen::goal || stage_.flow.hasLeft()) setUp_.addTo(view);
     const lesson::Page& written = page_.lesson()->lesson.pages[page_.taskKey().first];
     view["share"] = static_cast<double>(screens->section() + 1) /
                     static_cast<double>(session::sectionsOf(written).size());

@@ -6,6 +6,7 @@
 
 #include "session/page_controller.h"
 #include "web/engine/comparison_screen.h"
+#include "web/engine/set_up.h"
 
 namespace lockstep::web {
 
@@ -19,6 +20,7 @@ protected:
     explicit LessonPage(Context& shared);
 
     session::PageController& page() { return page_; }
+    SetUpMode& setUp() { return setUp_; }
     Json pageView();
 
     Context& context;
@@ -30,6 +32,7 @@ private:
     bool takeClick(const std::string& markId);
 
     Stage stage_;
+    SetUpMode setUp_;
     session::PageController page_;
     std::unique_ptr<ComparisonScreen> comparison_;
 };

@@ -31,7 +31,8 @@ LessonScreen::LessonScreen(Context& shared, std::shared_ptr<const session::Shelf
         return {{"section", place.section},
                 {"atTask", place.atTask},
                 {"isOnlySection", place.isOnlySection},
-                {"attempt", place.attempt}};
+                {"attempt", place.attempt},
+                {"draft", setUp().draftScript()}};
     };
     queries["reportFile"] = [this](const Json& request) -> Json {
         const lesson::Lesson& played = shelfLesson_->lesson;
@@ -45,9 +46,12 @@ void LessonScreen::start(const Json& request) {
     if (request.value("atEnd", false)) return controller_.finish();
     const std::size_t number = request.value("page", controller_.progress().page);
     if (const Json place = request.value("bookmark", Json()); place.is_object()) {
-        return controller_.openPage(
-            number, {place.value("section", 0U), place.value("atTask", false),
-                     place.value("isOnlySection", false), place.value("attempt", "")});
+        controller_.openPage(number,
+                             {place.value("section", 0U), place.value("atTask", false),
+                              place.value("isOnlySection", false), place.value("attempt", "")});
+        const std::string draft = place.value("draft", "");
+        if (!draft.empty()) page().skipAnimation();
+        return setUp().restore(draft);
     }
     number == controller_.progress().page ? controller_.resume() : controller_.openPage(number);
 }

@@ -18,7 +18,7 @@
 namespace lockstep::web {
 
 SandboxScreen::SandboxScreen(Context& context)
-    : context_(context), stage_(context, 0), setUp_(stage_, commands) {
+    : context_(context), stage_(context, 0), setUp_(context, stage_, *this) {
     stage_.addCommands(commands);
     addSettingCommands(*this, context, stage_);
     addRunCommands();
@@ -36,9 +36,6 @@ SandboxScreen::SandboxScreen(Context& context)
         askForTarget(stage_, stage_.sandbox.view().buttons.at(request.at("index")).action);
     };
     queries["searchOptions"] = [this](const Json&) { return searchOptions(); };
-    queries["script"] = [this](const Json&) -> Json {
-        return script::writeSession(stage_.shownTimeline());
-    };
 }
 
 void SandboxScreen::addRunCommands() {
@@ -99,11 +96,10 @@ std::string SandboxScreen::openTopic(const std::string& id, std::size_t scenario
     return error;
 }
 
-std::string SandboxScreen::openScript(const std::string& source, bool isSetUp) {
+std::string SandboxScreen::openScript(const std::string& source) {
     std::string error;
     if (auto timeline = playUntrusted(source, context_.catalog, error))
         openRun(std::make_shared<OpenedRun>(OpenedRun{std::move(timeline)}));
-    if (error.empty() && isSetUp) setUp_.open();
     return error;
 }
 

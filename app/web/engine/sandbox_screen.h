@@ -13,9 +13,10 @@ public:
 
     // These return an error message, which is empty on success. One must succeed before any use.
     std::string openTopic(const std::string& id, std::size_t scenario);
-    std::string openScript(const std::string& source, bool isSetUp);
+    std::string openScript(const std::string& source);
     // This can take the place of either.
     void openRun(std::shared_ptr<OpenedRun> opened);
+    SetUpMode& setUp() { return setUp_; }
 
     Json view() override;
     std::vector<Stage*> stages() override { return {&stage_}; }

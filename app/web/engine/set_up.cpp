@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "web/engine/set_up.h"
 
+#include "io/atomic_write.h"
+#include "io/read_file.h"
+#include "script/recording.h"
+#include "script/text.h"
+#include "web/engine/scripts.h"
+
 namespace lockstep::web {
 
 namespace {
@@ -23,12 +29,25 @@ session::ReachAnswer readReachAnswer(const Json& json) {
     return answer;
 }
 
+session::DraftStorage draftStorage(Context& context) {
+    const std::string prefix = (context.shelf.progressFolder() / "draft.").string();
+    return {[prefix](const std::string& topic) {
+                return io::readFile(prefix + topic, script::longestText).bytes;
+            },
+            [prefix, &context](const std::string& topic, const std::string& source) {
+                if (!io::writeFile(prefix + topic, source)) context.hasSaved = true;
+            }};
+}
+
 }  // namespace
 
-SetUpMode::SetUpMode(Stage& stage, Commands& commands) : stage_(stage) {
+SetUpMode::SetUpMode(Context& context, Stage& stage, Screen& screen) : stage_(stage) {
+    Commands& commands = screen.commands;
     session::SetUpController& setUp = stage.setUp;
-    commands["openSetUp"] = [this](const Json&) { open(); };
+    setUp.storage = draftStorage(context);
+    commands["openSetUp"] = [this](const Json&) { stage_.setUp.open(stage_.topicFigures()); };
     commands["cancelSetUp"] = [&setUp](const Json&) { setUp.cancel(); };
+    commands["switchToRun"] = [&setUp](const Json&) { setUp.switchToRun(); };
     commands["runFromHere"] = [&setUp](const Json&) { setUp.runFromHere(); };
     commands["startFrom"] = [&setUp](const Json& request) { setUp.startFrom(request.at("index")); };
     commands["redo"] = [&setUp](const Json&) { setUp.redo(); };
@@ -38,10 +57,30 @@ SetUpMode::SetUpMode(Stage& stage, Commands& commands) : stage_(stage) {
     };
     commands["cancelSearch"] = [&setUp](const Json&) { setUp.cancelSearch(); };
     commands["showFoundRun"] = [&setUp](const Json&) { setUp.showFoundRun(); };
+    screen.queries["script"] = [&stage](const Json& request) -> Json {
+        return script::writeSession(request.contains("ignoresDraft") ? stage.timeline()
+                                                                     : stage.shownTimeline());
+    };
 }
 
-void SetUpMode::open() {
-    if (stage_.setUp.canOpen(stage_.topicFigures())) stage_.setUp.open(stage_.topicFigures());
+void SetUpMode::openAtStart() { openWith(stage_.run.presentScenario()); }
+
+std::string SetUpMode::draftScript() const {
+    return stage_.setUp.isOpen() ? script::writeSession(*stage_.setUp.draft()) : std::string();
+}
+
+void SetUpMode::restore(const std::string& draft) {
+    if (draft.empty() || !stage_.run.hasTimeline()) return;
+    std::string error;
+    const auto saved = playUntrusted(draft, stage_.run.catalog(), error);
+    if (!saved || &saved->topic() != &stage_.timeline().topic()) return;
+    openWith(saved->setup().scenario);
+}
+
+void SetUpMode::openWith(const Scenario& draft) {
+    stage_.setUp.open(stage_.topicFigures());
+    if (!stage_.setUp.isOpen()) return;
+    stage_.run.tell(stage_.setUp.apply({{}, [&](Scenario& header) { header = draft; }}));
 }
 
 void SetUpMode::addTo(Json& view) const {
@@ -58,7 +97,6 @@ void SetUpMode::addTo(Json& view) const {
     if (shown.answer) json["answer"] = reachAnswerJson(*shown.answer);
     view["setUp"] = std::move(json);
     view["status"] = {{"text", shown.status}, {"isViolated", shown.problems > 0}};
-    view["isUnchanged"] = view["isAsOpened"] = false;
 }
 
 Json searchForState(const Json& question, const Catalog& catalog,

@@ -10,14 +10,21 @@ namespace lockstep::web {
 
 class SetUpMode {
 public:
-    SetUpMode(Stage& stage, Commands& commands);
+    SetUpMode(Context& context, Stage& stage, Screen& screen);
 
-    // Does nothing for a run that cannot be set up.
-    void open();
-    // Adds to the sandbox's view, and replaces what differs while Set up is open.
+    // Shows the run's own starting state, even if a draft was saved for it.
+    void openAtStart();
+    // The draft as a script, which is empty while Set up is closed.
+    std::string draftScript() const;
+    // Opens Set up with a script's header. Ignores one that is damaged or is about another topic.
+    void restore(const std::string& draft);
+    // Adds to the view of the sandbox or of a lesson's page.
     void addTo(Json& view) const;
 
 private:
+    // Does nothing for a run that cannot be set up.
+    void openWith(const Scenario& draft);
+
     Stage& stage_;
     std::optional<session::ReachQuestion> question_;
 };

@@ -69,6 +69,17 @@ function lessonCommand(id: string, page: string | null): Command {
         : { call: 'openLesson', id, page: toIndex(page), bookmark: history.state };
 }
 
+/** The history entry of a draft holds a link to the run that Cancel returns to. */
+async function runCommand(script: string, isSetUp: boolean): Promise<Command> {
+    const earlier: unknown = history.state;
+    if (isSetUp && typeof earlier === 'string') {
+        const route = await routeOf(earlier.replace(/\?.*/, ''));
+        if (route.page === 'screen' && route.open.call === 'openSandbox')
+            return { ...route.open, draft: script };
+    }
+    return { call: 'openSandbox', script, isSetUp };
+}
+
 async function parse(fragment: string): Promise<Route> {
     const [location = '', query] = fragment.replace(/^#\/?/, '').split('?');
     const parts = location.replace(/\/$/, '').split('/').map(decodeURIComponent);
@@ -109,11 +120,7 @@ async function parse(fragment: string): Promise<Route> {
         case 'file':
             return screen({ call: 'openRunFile' });
         case 'run':
-            return screen({
-                call: 'openSandbox',
-                script: await unpackScript(name),
-                isSetUp: `?${query ?? ''}` === SET_UP,
-            });
+            return screen(await runCommand(await unpackScript(name), `?${query ?? ''}` === SET_UP));
         default:
             throw new SyntaxError(page);
     }
@@ -129,8 +136,8 @@ export async function routeOf(fragment: string): Promise<Route> {
 }
 
 /** Updates the address bar without opening anything. */
-export function showInAddressBar(link: string): void {
-    if (location.hash !== link) history.replaceState(null, '', link);
+export function showInAddressBar(link: string, earlierRun: string | null = null): void {
+    if (location.hash !== link) history.replaceState(earlierRun, '', link);
 }
 
 /** Opens a link, even if it is the current one. */

@@ -88,7 +88,7 @@ export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps
     const picture = useRef<SVGSVGElement>(null);
     const canvas = useRef<HTMLDivElement>(null);
     const overlay = useRef<SVGSVGElement>(null);
-    const { focused, handlers } = useDiagramKeyboard();
+    const { focused, pressedItem, handlers } = useDiagramKeyboard();
     const [panels, setPanels] = useState<Figure['panels']>([]);
     const [hint, setHint] = useState('');
     const [isEnlarged, setEnlarged] = useState(false);
@@ -99,7 +99,9 @@ export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps
         const listener = connect(picture.current, overlay.current, (figure) => {
             setPanels((shown) => (isSame(shown, figure.panels) ? shown : figure.panels));
         });
-        const pointer = new DiagramPointer(store, picture.current, slot, setHint);
+        const pointer = new DiagramPointer(store, picture.current, slot, setHint, (item) => {
+            pressedItem.current = item;
+        });
         store.diagrams.set(slot, listener);
         const observer = new ResizeObserver(([entry]) => {
             if (entry)
@@ -172,14 +174,18 @@ export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps
                             {focused.label}
                         </span>
                     )}
-                    {hint && <p class="pointer-hint">{hint}</p>}
                 </div>
             </div>
+            {hint && (
+                <div class="pointer-hint">
+                    <p>{hint}</p>
+                </div>
+            )}
             <div class="caption">
                 {children}
                 {hasActions && (
                     <IconButton
-                        icon="list"
+                        icon="pointer"
                         label="Choose a node or message"
                         onClick={() => {
                             setItems(store.query('items', {}));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Moves the keyboard's focus through the diagram's items. The engine draws the focus ring.
-import { useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Item } from '../protocol';
 import { useStore } from '../store';
 
@@ -10,17 +10,30 @@ const itemCommands: Partial<Record<string, 'clickItem' | 'itemMenu' | 'renameIte
     F2: 'renameItem',
 };
 
+const CELL_KEYS = /^([\p{L}\p{N}]|Backspace|Delete)$/u;
+
 export function useDiagramKeyboard() {
     const store = useStore();
     const [focused, setFocused] = useState<(Item & { index: number }) | null>(null);
     // After Escape, Tab skips the remaining items.
     const isLeaving = useRef(false);
+    // After a click on "+", typing edits the new cell.
+    const pressedItem = useRef('');
 
     const focus = (item?: Item, index = 0) => {
         if (item ?? focused) store.query('focus', { id: item?.id ?? '' });
         setFocused(item ? { ...item, index } : null);
         return item !== undefined;
     };
+    // Tab in a cell's field opens the next cell, and the focus follows it.
+    const edited = store.form?.item;
+    useLayoutEffect(() => {
+        if (edited) pressedItem.current = edited;
+        if (!focused || !edited || edited === focused.id) return;
+        const items = store.query('items', {});
+        const index = items.findIndex(({ id }) => id === edited);
+        if (index >= 0) focus(items[index], index);
+    }, [edited]);
     /** Returns false at either end, unless it wraps around. */
     const move = (by: number, wraps: boolean) => {
         const items = store.query('items', {});
@@ -45,6 +58,9 @@ export function useDiagramKeyboard() {
         } else if (call) {
             event.preventDefault();
             store.send(focused ? { call, id: focused.id } : { call: 'itemMenu', id: '' });
+        } else if (CELL_KEYS.test(key) && !(event.ctrlKey || event.metaKey || event.altKey)) {
+            // The cell's field takes the focus in time to receive this key.
+            store.send({ call: 'editCell', id: focused?.id ?? pressedItem.current });
         }
     };
     const reset = () => {
@@ -52,5 +68,5 @@ export function useDiagramKeyboard() {
         // The focus comes back to the item when its form closes.
         if (!store.form) focus();
     };
-    return { focused, handlers: { onKeyDown, onBlur: reset, onPointerDown: reset } };
+    return { focused, pressedItem, handlers: { onKeyDown, onBlur: reset, onPointerDown: reset } };
 }

@@ -43,6 +43,7 @@ export class DiagramPointer {
         private readonly picture: SVGSVGElement,
         private readonly slot: number,
         private readonly onHint: (hint: string) => void,
+        private readonly onPress: (item: string) => void,
     ) {
         const options = { signal: this.listeners.signal, passive: false };
         picture.addEventListener('pointermove', this.onMove, options);
@@ -92,6 +93,7 @@ export class DiagramPointer {
         this.holdsTouch = false;
         if (!event.isPrimary || event.button !== 0) return;
         const { canDrag, item } = this.store.query('press', pointerAt(this.picture, event));
+        this.onPress(item);
         this.pressed = event;
         this.moved = null;
         this.picture.setPointerCapture(event.pointerId);

@@ -11,6 +11,7 @@ import { IconButton } from './icon';
 import { caseClass } from './letter_case';
 
 const MARGIN = 6;
+const MAX_SHORT_MENU = 9;
 const FIELD = {
     shortLength: 3,
     shortWidth: 52,
@@ -96,7 +97,8 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
     const onKeyDown = (event: KeyboardEvent) => {
         if (!(event.target instanceof HTMLInputElement) || event.isComposing) return;
         if (event.key === 'Enter') send({ call: 'submitForm' });
-        else if (event.key === 'Tab')
+        // A log can be typed as "1 1 2".
+        else if (event.key === 'Tab' || (event.key === ' ' && isNumber && !field.unit))
             send({ call: 'submitAndMove', direction: event.shiftKey ? -1 : 1 });
         else if (event.key === 'ArrowDown') tools.current?.querySelector('button')?.focus();
         else return;
@@ -154,6 +156,41 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
     );
 }
 
+/** A node's long menu has two columns, and folds away the actions that are not available. */
+function Menu({ form }: { form: Form }) {
+    const { send } = useStore();
+    const isLong = form.details.length > 0 && form.buttons.length > MAX_SHORT_MENU;
+    const folded = form.buttons.filter(({ refusal }) => isLong && refusal !== '');
+    const entry = (button: Form['buttons'][number]) => (
+        <MenuEntry
+            label={button.label}
+            detail={button.refusal}
+            isDisabled={button.refusal !== ''}
+            onClick={() => {
+                send({ call: 'pressButton', index: form.buttons.indexOf(button) });
+            }}
+        />
+    );
+    return (
+        <div class={isLong ? 'long-menu' : ''}>
+            {form.buttons.map((button, index) => (
+                <Fragment key={index}>
+                    {(index > 0
+                        ? button.startsGroup
+                        : form.fields.length + form.details.length > 0) && <hr />}
+                    {!folded.includes(button) && entry(button)}
+                </Fragment>
+            ))}
+            {folded.length > 0 && (
+                <details>
+                    <summary>Unavailable actions ({folded.length})</summary>
+                    {folded.map(entry)}
+                </details>
+            )}
+        </div>
+    );
+}
+
 export function FormView({ form }: { form: Form }) {
     const store = useStore();
     const { send } = store;
@@ -205,25 +242,7 @@ export function FormView({ form }: { form: Form }) {
                 ))}
                 <FormError error={form.error} />
                 {form.submitLabel && !isLive && <button class="primary">{form.submitLabel}</button>}
-                {form.buttons.length > 0 && (
-                    <div>
-                        {form.buttons.map(({ label, refusal, startsGroup }, index) => (
-                            <Fragment key={index}>
-                                {(index > 0
-                                    ? startsGroup
-                                    : form.fields.length + form.details.length > 0) && <hr />}
-                                <MenuEntry
-                                    label={label}
-                                    detail={refusal}
-                                    isDisabled={refusal !== ''}
-                                    onClick={() => {
-                                        send({ call: 'pressButton', index });
-                                    }}
-                                />
-                            </Fragment>
-                        ))}
-                    </div>
-                )}
+                {form.buttons.length > 0 && <Menu form={form} />}
             </form>
         </Dialog>
     );

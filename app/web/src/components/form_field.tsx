@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One labeled control of a form.
-import { useId, useState } from 'preact/hooks';
+import { useId, useRef, useState } from 'preact/hooks';
 import type { FormField } from '../protocol';
 import { IconButton } from './icon';
 
@@ -85,7 +85,10 @@ export function ChoiceButtons({ field, onChange, kind }: FieldProps & { kind: st
 function Slider({ field: { choices, value }, onChange, id }: FieldProps & { id: string }) {
     const at = choices.findIndex((choice) => choice.value === value);
     const text = choices[at]?.label ?? value;
+    const wasDragging = useRef(false);
     const slide = (input: HTMLInputElement, isDragging: boolean) => {
+        if (!isDragging && !wasDragging.current) return;
+        wasDragging.current = isDragging;
         onChange(choices[input.valueAsNumber]?.value ?? value, isDragging);
     };
     return (
@@ -101,6 +104,10 @@ function Slider({ field: { choices, value }, onChange, id }: FieldProps & { id: 
                     slide(event.currentTarget, true);
                 }}
                 onChange={(event) => {
+                    slide(event.currentTarget, false);
+                }}
+                // A drag that ends where it began has no change event.
+                onPointerUp={(event) => {
                     slide(event.currentTarget, false);
                 }}
             />

@@ -18,7 +18,7 @@ const paths = {
     menu: 'M4 7h16M4 12h16M4 17h16',
     search: 'M10.5 17a6.5 6.5 0 1 0 0-13 6.5 6.5 0 0 0 0 13zM15.5 15.5L20 20',
     enlarge: 'M4 9V4h5M20 9V4h-5M4 15v5h5M20 15v5h-5',
-    list: 'M9 7h11M9 12h11M9 17h11M4.5 7h.1M4.5 12h.1M4.5 17h.1',
+    pointer: 'M5 4l14 7-6 2-2 6zM13 13l6 6',
     minus: 'M6 12h12',
     plus: 'M6 12h12M12 6v12',
     share: 'M12 15V4M8 8l4-4 4 4M5 13v7h14v-7',

@@ -21,7 +21,8 @@ export function Narration({ stage }: { stage: Stage }) {
                 aria-atomic="true"
             >
                 <strong>{stage.what}</strong>{' '}
-                {stage.why && (
+                {/* Before the first step, the explanation only says how to start. */}
+                {stage.why && !(stage.isPlaying && stage.step === 0) && (
                     <>
                         <span>{stage.why}</span>
                         <i aria-hidden="true">More</i>

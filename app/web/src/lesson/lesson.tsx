@@ -21,10 +21,10 @@ function useBookmark(view: LessonView, link: string) {
             if (store.view === view && location.hash === link)
                 history.replaceState(store.query('bookmark', {}), '');
         };
-        const screen = [page.visit, page.goal?.result].join();
+        const screen = [page.visit, page.goal?.result, !page.setUp].join();
         if (screen !== savedScreen.current) save();
         savedScreen.current = screen;
-        if (!page.goal) return;
+        if (!page.goal && !page.setUp) return;
         const timer = setTimeout(save, BOOKMARK_DELAY_MS);
         return () => {
             clearTimeout(timer);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One screen of a lesson or a review: the text and its task beside the diagram.
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { CommandButton } from '../components/command_button';
 import { Diagram } from '../components/diagram';
 import { Icon, IconButton } from '../components/icon';
 import { RichText } from '../components/rich_text';
@@ -8,12 +9,33 @@ import { Title } from '../components/shell';
 import { Narration, Transport } from '../components/transport';
 import { revealInPlatformFrame } from '../platform_frame';
 import type { Page } from '../protocol';
+import { navigate, runLink } from '../routes';
+import { SetUpPage } from '../sandbox/set_up';
 import { prefersStill, useStore } from '../store';
 import { FeedbackCard, GoalCard, QuestionCard } from './cards';
 import { ComparisonView } from './comparison';
 
+function Experiment({ page }: { page: Page }) {
+    const store = useStore();
+    const openSandbox = async () => {
+        const link = await runLink(store.query('script', {}));
+        if (link) navigate(link);
+        else store.tell('This run is too large to open in the sandbox.');
+    };
+    return (
+        <p class="hint row">
+            <span>You are experimenting outside the lesson.</span>
+            <CommandButton command={{ call: 'return' }}>Return</CommandButton>
+            {page.goal && (
+                <button type="button" onClick={() => void openSandbox()}>
+                    Open in the sandbox
+                </button>
+            )}
+        </p>
+    );
+}
+
 function Reading({ page }: { page: Page }) {
-    const { send } = useStore();
     // False for a question that was answered on an earlier visit.
     const wasAsked = useRef(false);
     if (page.question && !page.question.isLocked) wasAsked.current = true;
@@ -27,22 +49,17 @@ function Reading({ page }: { page: Page }) {
                 </p>
             ))}
             <RichText nodes={page.text} />
-            {page.hasLeft && (
-                <p class="hint row nowrap">
-                    <span class="grow">You are experimenting outside the lesson.</span>
-                    <button
-                        type="button"
-                        onClick={() => {
-                            send({ call: 'return' });
-                        }}
-                    >
-                        Return
-                    </button>
-                </p>
-            )}
+            {page.hasLeft && <Experiment page={page} />}
             {page.question && <QuestionCard question={page.question} />}
             {page.feedback && <FeedbackCard feedback={page.feedback} isNew={wasAsked.current} />}
-            {page.goal && <GoalCard goal={page.goal} />}
+            {page.goal && !page.hasLeft && <GoalCard goal={page.goal} />}
+            {page.canSetUp && (
+                <p>
+                    <CommandButton kind="link" command={{ call: 'openSetUp' }}>
+                        Set up your own starting state
+                    </CommandButton>
+                </p>
+            )}
             <p class="muted small" role="status">
                 {page.isWatching && 'Watch the diagram.'}
             </p>
@@ -51,9 +68,9 @@ function Reading({ page }: { page: Page }) {
 }
 
 /** Appears while any choice or goal control is below the fold, and scrolls to the last one. */
-function MoreBelow({ page: { visit, question, goal } }: { page: Page }) {
+function MoreBelow({ page: { visit, question, goal, hasLeft } }: { page: Page }) {
     const [below, setBelow] = useState<Element | null>(null);
-    const hasTask = (question ?? goal) !== undefined;
+    const hasTask = question !== undefined || (goal !== undefined && !hasLeft);
     useEffect(() => {
         setBelow(null);
         const controls = document.querySelector('.task [data-controls]');
@@ -107,6 +124,7 @@ export function LessonPage({ page }: { page: Page }) {
     }, [page.visit, page.isWatching]);
     useEffect(revealInPlatformFrame, [page.visit]);
     const isInteractive = page.goal !== undefined || page.hasLeft;
+    if (page.setUp) return <SetUpPage setUp={page.setUp} />;
     return (
         <>
             {comparison && <ComparisonView comparison={comparison} />}

@@ -167,7 +167,8 @@ export function TopicsPage() {
                 <div>
                     <Title>Sandbox</Title>
                     <p class="lead">
-                        Crash servers, drop messages, and break the rules to see what happens.
+                        Crash servers, drop messages, and break the rules to see what happens. To
+                        enter your own problem, open a topic and choose Set up.
                     </p>
                 </div>
                 <div class="row">

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Cached } from '../components/cached';
 import { Diagram } from '../components/diagram';
 import { Dialog, MenuEntry } from '../components/dialog';
@@ -20,12 +20,15 @@ const MAX_STEPS_WHILE_PLAYING = 2000;
 const MAX_STEPS_IN_ADDRESS_BAR = 20_000;
 const LINK_DELAY_MS = 700;
 
-async function linkTo(view: SandboxView, store: Store): Promise<string | null> {
+async function linkToRun(view: SandboxView, store: Store): Promise<string | null> {
     const isAtStart = view.isUnchanged && view.stage.step === 0;
     return isAtStart
         ? links.sandbox(view.topic, view.scenario)
-        : runLink(store.query('script', {}), view.setUp ? SET_UP : '');
+        : runLink(store.query('script', { ignoresDraft: true }));
 }
+
+const linkTo = (view: SandboxView, store: Store) =>
+    view.setUp ? runLink(store.query('script', {}), SET_UP) : linkToRun(view, store);
 
 /**
  * Keeps the user's own run in the address bar, so that it survives a reload. Returns false if the
@@ -38,8 +41,11 @@ function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): boolean {
     const { isPlaying, steps } = view.setUp ? { isPlaying: false, steps: 0 } : view.stage;
     // After Cancel or Undo, the address bar may still hold what was discarded.
     const isDue =
-        (!view.isUnchanged || location.hash.includes('/run/')) &&
+        (view.setUp !== undefined || !view.isUnchanged || location.hash.includes('/run/')) &&
         steps <= Math.min(maxSteps, isPlaying ? MAX_STEPS_WHILE_PLAYING : Infinity);
+    // The run cannot change while Set up is open, so its link is written only once.
+    const earlierRun = useRef<Promise<string | null> | null>(null);
+    if (!view.setUp) earlierRun.current = null;
     const pausedView = isPlaying ? null : view;
     useLayoutEffect(() => {
         if (!isDue) return;
@@ -47,9 +53,11 @@ function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): boolean {
         const update = async () => {
             const latest = store.view;
             if (latest.kind !== 'sandbox' || (pausedView && pausedView !== latest)) return;
-            const link = await linkTo(latest, store);
+            if (latest.setUp && latest.stage.steps <= MAX_STEPS_IN_ADDRESS_BAR)
+                earlierRun.current ??= linkToRun(latest, store);
+            const [link, earlier] = await Promise.all([linkTo(latest, store), earlierRun.current]);
             if (!link) setMaxSteps(latest.stage.steps - 1);
-            else if (isCurrent) showInAddressBar(isEmbedded ? links.embedded(link) : link);
+            else if (isCurrent) showInAddressBar(isEmbedded ? links.embedded(link) : link, earlier);
         };
         const timer = (pausedView ? setTimeout : setInterval)(() => void update(), LINK_DELAY_MS);
         return () => {
@@ -70,7 +78,7 @@ function DownloadButton({ view, kind = '' }: { view: SandboxView; kind?: string 
                 downloadRun(view, store);
             }}
         >
-            Download the run
+            {view.setUp ? 'Download the starting state' : 'Download the run'}
         </button>
     );
 }
@@ -86,7 +94,10 @@ function ShareDialog({ view, link, onClose }: ShareDialogProps) {
         link &&
         `<iframe src="${absolute(links.embedded(link))}" title="Lockstep simulation" width="100%" height="640"></iframe>`;
     return (
-        <Dialog title="Share this run" onClose={onClose}>
+        <Dialog
+            title={view.setUp ? 'Share this starting state' : 'Share this run'}
+            onClose={onClose}
+        >
             <div class="stack">
                 {link && frame ? (
                     <>
@@ -294,27 +305,27 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
             )}
             <main class={view.setUp ? 'sandbox set-up' : 'sandbox'}>
                 <h1 class="unseen">{view.title} sandbox</h1>
+                <Cached
+                    by={[
+                        view.actions,
+                        view.flaws,
+                        view.scenario,
+                        view.branches,
+                        view.branch,
+                        view.canSetUp,
+                        view.setUp,
+                    ]}
+                >
+                    <div class="actions" role="group" aria-label="Actions">
+                        {view.canSetUp && <ModeSwitch isSetUp={view.setUp !== undefined} />}
+                        {view.setUp ? (
+                            <SetUpTools setUp={view.setUp} />
+                        ) : (
+                            <Actions view={view} isEmbedded={isEmbedded} />
+                        )}
+                    </div>
+                </Cached>
                 <section class="stage" aria-label="Simulation">
-                    <Cached
-                        by={[
-                            view.actions,
-                            view.flaws,
-                            view.scenario,
-                            view.branches,
-                            view.branch,
-                            view.canSetUp,
-                            view.setUp,
-                        ]}
-                    >
-                        <div class="actions" role="group" aria-label="Actions">
-                            {view.canSetUp && <ModeSwitch isSetUp={view.setUp !== undefined} />}
-                            {view.setUp ? (
-                                <SetUpTools setUp={view.setUp} />
-                            ) : (
-                                <Actions view={view} isEmbedded={isEmbedded} />
-                            )}
-                        </div>
-                    </Cached>
                     <Diagram hasActions>
                         {view.setUp ? (
                             <p class="muted small grow">{view.setUp.hint}</p>

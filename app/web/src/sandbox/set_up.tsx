@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The bars above and below the diagram in Set up.
+// Set up: the bars above and below the diagram, and the page that a lesson makes of them.
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { CommandButton, HistoryButton } from '../components/command_button';
+import { Diagram } from '../components/diagram';
 import { Dialog, MenuEntry } from '../components/dialog';
 import { Icon, IconButton } from '../components/icon';
 import type { ReachAnswer, ReachQuestion, SetUp } from '../protocol';
@@ -26,7 +27,7 @@ export function ModeSwitch({ isSetUp }: { isSetUp: boolean }) {
                 class={isSetUp ? '' : 'wide-only'}
                 aria-pressed={!isSetUp}
                 onClick={() => {
-                    if (isSetUp) send({ call: 'runFromHere' });
+                    if (isSetUp) send({ call: 'switchToRun' });
                 }}
             >
                 Run
@@ -183,5 +184,26 @@ export function SetUpFooter({ setUp: { question, answer, canAsk } }: { setUp: Se
                 </CommandButton>
             </div>
         </div>
+    );
+}
+
+export function SetUpPage({ setUp }: { setUp: SetUp }) {
+    useLayoutEffect(() => {
+        document.querySelector<HTMLElement>('.set-up button')?.focus();
+    }, []);
+    return (
+        <main class="sandbox set-up">
+            <h1 class="unseen">Set up</h1>
+            <div class="actions" role="group" aria-label="Actions">
+                <ModeSwitch isSetUp />
+                <SetUpTools setUp={setUp} />
+            </div>
+            <section class="stage" aria-label="Simulation">
+                <Diagram hasActions>
+                    <p class="muted small grow">{setUp.hint}</p>
+                </Diagram>
+                <SetUpFooter setUp={setUp} />
+            </section>
+        </main>
     );
 }
