@@ -167,7 +167,8 @@ std::string shortly(const Scene& scene, ServerId id) {
 Mark cellMark(const Scene& scene, ServerId id, const Shade& shade) {
     const core::Server& server = scene.after.server(id);
     const Rect rect = scene.tileOf(id);
-    Mark mark = markAt({"server", scene.name(id)}, Role::node, Layer::nodes, rect.corner(),
+    // Below the requests, so that they stay visible on their way across the grid.
+    Mark mark = markAt({"server", scene.name(id)}, Role::node, Layer::backdrop, rect.corner(),
                        shortly(scene, id));
     mark.lit = scene.isPicked(id);
     const Rect whole{0, 0, rect.width, rect.height};
