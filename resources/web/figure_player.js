@@ -86,12 +86,12 @@ function draw(mark, time, slid) {
             const [dx, dy] = [place[0] - mark.flight.from[0], place[1] - mark.flight.from[1]];
             const length = Math.hypot(dx, dy);
             share = length > 0 ? Math.min(Number(part.getAttribute('data-t')), length) / length : 0;
-            part.setAttribute('x1', String(-dx * share));
-            part.setAttribute('y1', String(-dy * share));
+            setIfChanged(part, 'x1', (-dx * share).toFixed(2));
+            setIfChanged(part, 'y1', (-dy * share).toFixed(2));
         } else {
             const [from = 0, until = 0] = numbersIn(part.getAttribute('data-c'));
             share = until > from ? clamp((until - time) / (until - from)) : 0;
-            part.setAttribute('stroke-dasharray', `${360 * share} 360`);
+            setIfChanged(part, 'stroke-dasharray', `${Math.round(720 * share) / 2} 360`);
         }
         setIfChanged(part, 'visibility', share > 0 ? 'visible' : 'hidden');
     }
@@ -118,6 +118,25 @@ function patch(copy, from, to) {
 }
 
 /**
+ * For each part, the index of its previous version, or -1. Most parts have not moved or changed.
+ * @type {(parts: SVGElement[], earlier: SVGElement[]) => number[]}
+ */
+function earlierPlaces(parts, earlier) {
+    /** @type {Map<string | null, number>} */
+    const unused = new Map();
+    earlier.forEach((part, at) => {
+        if (part !== parts[at]) unused.set(part.getAttribute('data-k'), at);
+    });
+    return parts.map((part, index) => {
+        if (part === earlier[index]) return index;
+        const key = part.getAttribute('data-k');
+        const at = unused.get(key) ?? -1;
+        unused.delete(key);
+        return at;
+    });
+}
+
+/**
  * Takes over the element of the mark's previous version and the parts that have not changed,
  * because styling and laying out new elements is most of the cost of a step. Changed parts are
  * also updated in place, unless a transition needs both versions.
@@ -130,12 +149,10 @@ function instantiate(template, time, was, slides) {
         if (value === null) element.removeAttribute(name);
         else setIfChanged(element, name, value);
     }
-    const unused = new Map(was?.originals.map((part, at) => [part.getAttribute('data-k'), at]));
     const originals = partsOf(template);
-    const parts = originals.map((part) => {
-        const key = part.getAttribute('data-k');
-        const at = unused.get(key) ?? -1;
-        unused.delete(key);
+    const places = earlierPlaces(originals, was?.originals ?? []);
+    const parts = originals.map((part, index) => {
+        const at = places[index] ?? -1;
         const [old, copy] = [was?.originals[at], was?.parts[at]];
         const isReused =
             old &&
@@ -327,7 +344,8 @@ export class FigurePlayer {
                 );
             }
             for (const part of removed) if (!transition?.ghosts.has(part)) part.remove();
-            arrange(mark.element, mark.parts);
+            if (mark.parts.some((part, at) => part !== was?.parts[at]))
+                arrange(mark.element, mark.parts);
         }
         for (const [id, { element }] of before) {
             if (this.#marks.has(id)) continue;

@@ -172,7 +172,7 @@ export class Store {
         if (reply.notice) this.notice = { text: reply.notice };
         for (const update of reply.diagrams ?? []) this.diagrams.get(update.slot)?.update(update);
         this.isAnimating = reply.isAnimating ?? false;
-        if (!this.frame) {
+        if (!this.frame && (this.isAnimating || this.paint(performance.now()))) {
             this.lastFrameTime = performance.now();
             this.frame = requestAnimationFrame(this.animate);
         }
@@ -180,14 +180,17 @@ export class Store {
         return reply;
     }
 
+    /** Returns true if a diagram needs another frame. */
+    private paint(now: number): boolean {
+        return [...this.diagrams.values()].map((diagram) => diagram.paint(now)).includes(true);
+    }
+
     private readonly animate = () => {
         const now = performance.now();
         const seconds = Math.min((now - this.lastFrameTime) / 1000, LONGEST_FRAME_SECONDS);
         this.lastFrameTime = now;
         if (this.isAnimating) this.call({ call: 'tick', seconds });
-        const needsFrame = [...this.diagrams.values()]
-            .map((diagram) => diagram.paint(now))
-            .includes(true);
+        const needsFrame = this.paint(now);
         this.frame = this.isAnimating || needsFrame ? requestAnimationFrame(this.animate) : 0;
     };
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The tabs beside the sandbox's diagram.
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Cached } from '../components/cached';
 import { Icon, IconButton } from '../components/icon';
 import { caseClass } from '../components/letter_case';
@@ -58,7 +58,7 @@ function Rules({ rules, isPlaying }: { rules: Rule[]; isPlaying: boolean }) {
     const [link, setLink] = useState('');
     const list = useRef<HTMLDivElement>(null);
     const active = rules.findIndex((rule) => rule.lines.some((line) => line.active));
-    useEffect(() => {
+    useLayoutEffect(() => {
         // During playback or rapid stepping, the active rule changes too often to follow.
         const timer = setTimeout(() => {
             if (!isPlaying) scrollPanelTo(list.current?.children[active]);
