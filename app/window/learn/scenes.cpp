@@ -150,7 +150,7 @@ SceneView::SceneView(Scenes& scenes, const Look& look, std::shared_ptr<const She
         if (lesson_ && id.toStdString() == lesson_->lesson.meta.id) update();
     });
     connect(&look_, &Look::changed, this, [this] {
-        picture_.spoil();
+        picture_.invalidate();
         update();
     });
 }
