@@ -46,7 +46,7 @@ void StillPicture::paintArea(QPainter& painter, const QRect& area, const std::ve
                              const theme::Theme& theme) {
     painter.save();
     painter.resetTransform();
-    painter.setClipRect(area);
+    painter.setClipRect(area, Qt::IntersectClip);
     painter.fillRect(area, theme.color(drawing::Ink::ground));
     painter.setTransform(place_);
     theme::FigurePainter brush(painter, theme);
