@@ -40,6 +40,22 @@ std::string withoutCanvasId(const std::string& header) {
     return start.ends_with(" (") ? start.substr(0, start.size() - 2) : header;
 }
 
+// A middle name or a suffix may be all that tells two students apart.
+void addLongNames(RosterStudent& student,
+                  std::map<RosterRole, std::string>& parts) {
+    const std::string& middle = parts[RosterRole::middleName];
+    const std::string& suffix = parts[RosterRole::nameSuffix];
+    if (student.names.empty() || (middle.empty() && suffix.empty())) return;
+    const auto nameWith = [&](std::string_view between) {
+        return singleLine(parts[RosterRole::givenName] + ' ' +
+                          std::string(between) + ' ' +
+                          parts[RosterRole::familyName] + ' ' + suffix);
+    };
+    student.label = nameWith(middle);
+    student.names.push_back(nameWords(student.label));
+    student.names.push_back(nameWords(nameWith(firstCharacters(middle, 1))));
+}
+
 RosterStudent rosterStudentOf(const table::Record& record,
                               const RosterLayout& layout) {
     RosterStudent student;
@@ -74,6 +90,7 @@ RosterStudent rosterStudentOf(const table::Record& record,
     const bool hasParts = full.empty() || (!given.empty() && !family.empty());
     student.label = hasParts ? singleLine(given + ' ' + family) : full;
     if (!student.label.empty()) student.names = {nameWords(student.label)};
+    if (hasParts) addLongNames(student, first);
     if (std::string preferred = first[RosterRole::preferredName];
         !preferred.empty()) {
         const std::size_t comma = full.find(',');
@@ -236,7 +253,10 @@ std::string Roster::findColumn(const std::string& name, bool isRequested) {
     for (std::size_t at = 0; at < headers.size(); ++at) {
         const std::string cell = cellAt(header(), at);
         if (unicode::caseFolded(cell) == wanted) exact.push_back(at);
+        // Sakai exports an item's comments as "* NAME".
+        if (cell.starts_with("* ")) continue;
         if (!key.empty() && (headerKey(cell) == key ||
+                             headerKey(parseGradeHeader(cell).title) == key ||
                              namesGradeItem(unicode::simplified(cell), key)))
             similar.push_back(at);
     }
@@ -312,7 +332,7 @@ std::optional<double> Roster::pointsPossible() const {
     } else if (layout_.pointsRecord) {
         maximum.cells = {cellAt(records_[*layout_.pointsRecord], column_)};
     } else {
-        return {};
+        maximum.cells = {parseGradeHeader(columnName_).points};
     }
     std::optional<table::TableFault> error;
     const auto points =
@@ -322,14 +342,16 @@ std::optional<double> Roster::pointsPossible() const {
 }
 
 bool Roster::isExcused(std::size_t student) const {
-    return table::asName(
-               cellAt(records_[students_[student].record], column_)) == "ex";
+    return table::hasAnyWord(
+        {table::asName(cellAt(records_[students_[student].record], column_))},
+        " ex excused exempt ");
 }
 
 bool Roster::hasGrade(std::size_t student) const {
     const std::string key =
         headerKey(cellAt(records_[students_[student].record], column_));
-    return !key.empty() && key != "na" && !isExcused(student);
+    return !key.empty() && key != "na" && key != "needsgrading" &&
+           !isExcused(student);
 }
 
 std::string Roster::headerField() const {

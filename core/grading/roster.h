@@ -45,7 +45,8 @@ public:
     bool addsColumn() const { return column_ >= header().cells.size(); }
     // The chosen column's header.
     const std::string& columnName() const { return columnName_; }
-    // From Canvas's Points Possible row or a worksheet's maximum grade.
+    // From Canvas's Points Possible row, a worksheet's maximum grade, or the
+    // column's header.
     std::optional<double> pointsPossible() const;
     bool isExcused(std::size_t student) const;
     bool hasGrade(std::size_t student) const;

@@ -32,12 +32,24 @@ constexpr std::pair<RosterRole, std::string_view> knownHeaders[] = {
      "nombrecompleto nomecompleto 姓名 氏名 "},
     {RosterRole::givenName,
      " first firstname firstnames givenname givennames forename forenames "
-     "studentfirstname legalfirstname vorname prenom nombre nome 名 "},
+     "studentfirstname legalfirstname vorname prenom nombre nome 名 "
+     "voornaam "},
+    {RosterRole::middleName,
+     " middle middlename middlenames middleinitial mi tussenvoegsel "},
     {RosterRole::preferredName, " preferredname preferredfirstname nickname "},
     {RosterRole::familyName,
      " last lastname surname familyname studentlastname legallastname "
-     "nachname nom nomdefamille apellido apellidos cognome sobrenome 姓 "},
+     "nachname nom nomdefamille apellido apellidos cognome sobrenome 姓 "
+     "primerapellido apellido1 apellidopaterno achternaam "},
+    {RosterRole::nameSuffix,
+     " suffix namesuffix segundoapellido apellido2 apellidomaterno "},
 };
+
+// Such a column can look like the students' names or IDs.
+constexpr std::string_view unrelatedHeaderWords =
+    " advisor adviser instructor teacher professor tutor ta grader marker "
+    "supervisor mentor partner parent guardian emergency phone team group "
+    "section course major program department ";
 
 bool isEmailAddress(const std::string& cell) {
     return cell.find('@') != std::string::npos &&
@@ -106,6 +118,7 @@ struct RosterColumn {
     std::string key;
     RosterRole role = RosterRole::none;
     std::vector<std::string> values = {};  // a sample, without empty cells
+    bool isUnrelated = false;
 
     // A footer or a test account must not change what a column is.
     template <class Predicate>
@@ -118,7 +131,8 @@ struct RosterColumn {
     }
     bool isVaried() const { return 2 * distinctValues() > values.size(); }
     bool isUnknownText() const {
-        return role == RosterRole::none && isMostly(couldBeName);
+        return role == RosterRole::none && !isUnrelated &&
+               isMostly(couldBeName);
     }
 };
 
@@ -178,7 +192,7 @@ void findWorksheet(RosterColumns& columns, RosterLayout& layout) {
 }
 
 bool holdsIds(const RosterColumn& column) {
-    if (!column.isVaried()) return false;
+    if (column.isUnrelated || !column.isVaried()) return false;
     if (column.isMostly(isIdentifier)) return true;
     const std::string& key = column.key;
     const bool hasIdHeader = key.ends_with("id") || key.ends_with("number") ||
@@ -194,13 +208,17 @@ void findNames(RosterColumns& columns) {
     std::map<RosterRole, std::size_t> known;
     for (std::size_t at = 0; at < columns.size(); ++at)
         known.emplace(columns[at].role, at);
-    known.erase(RosterRole::none);
-    known.erase(RosterRole::id);
-    known.erase(RosterRole::preferredName);
+    for (const RosterRole role :
+         {RosterRole::none, RosterRole::id, RosterRole::preferredName,
+          RosterRole::middleName, RosterRole::nameSuffix})
+        known.erase(role);
     if (known.size() > 1 || known.contains(RosterRole::fullName)) return;
-    for (std::size_t at = 0; known.empty() && at < columns.size(); ++at) {
-        if (columns[at].isUnknownText() && columns[at].isVaried())
-            known.emplace(RosterRole::givenName, at);
+    for (const char* hint : {"name", ""}) {
+        for (std::size_t at = 0; known.empty() && at < columns.size(); ++at) {
+            if (columns[at].key.find(hint) != std::string::npos &&
+                columns[at].isUnknownText() && columns[at].isVaried())
+                known.emplace(RosterRole::givenName, at);
+        }
     }
     if (known.empty()) return;
     const auto [role, at] = *known.begin();
@@ -225,7 +243,11 @@ RosterColumns sampleColumns(const std::vector<table::Record>& records,
                             const RosterLayout& layout) {
     RosterColumns columns;
     for (const std::string& header : records[layout.header].cells)
-        columns.push_back({headerKey(header), roleOf(header)});
+        columns.push_back(
+            {headerKey(header),
+             roleOf(header),
+             {},
+             table::hasAnyWord(nameWords(header), unrelatedHeaderWords)});
     for (const std::size_t row : layout.studentRecords) {
         const table::Record& record = records[row];
         columns.resize(std::max(columns.size(), record.cells.size()));
@@ -299,6 +321,28 @@ RosterRole roleOf(std::string_view header) {
         if (table::hasAnyWord({key}, names)) return role;
     }
     return RosterRole::none;
+}
+
+GradeHeader parseGradeHeader(const std::string& header) {
+    // The text before and after the points.
+    constexpr std::pair<std::string_view, std::string_view> formats[] = {
+        {" [Total Pts: ", " Score]"},               // Blackboard
+        {" Points Grade <Numeric MaxPoints:", ""},  // Brightspace
+        {" [", "]"},                                // Sakai
+        {" (", " pts)"},
+        {" (", " points)"},
+        {" (out of ", ")"}};
+    for (const auto& [before, after] : formats) {
+        const std::size_t start = header.rfind(before);
+        if (start == std::string::npos) continue;
+        const std::string rest = header.substr(start + before.size());
+        const std::string points =
+            rest.substr(0, rest.find_first_not_of("0123456789.,"));
+        if (table::isNumber(points) &&
+            rest.substr(points.size()).starts_with(after))
+            return {header.substr(0, start), points};
+    }
+    return {header};
 }
 
 std::string cellAt(const table::Record& record, std::size_t column) {

@@ -20,7 +20,9 @@ enum class RosterRole {
     fullName,
     givenName,
     preferredName,
-    familyName
+    middleName,
+    familyName,
+    nameSuffix  // "Jr.", or a second family name
 };
 
 struct RosterLayout {
@@ -44,6 +46,13 @@ RosterLayout findLayout(const std::vector<table::Record>& records);
 // "E-mail address" becomes "emailaddress".
 std::string headerKey(std::string_view header);
 RosterRole roleOf(std::string_view header);
+
+struct GradeHeader {
+    std::string title;
+    std::string points = {};  // empty unless the header states them
+};
+// Splits a header such as "Week 1 [10]" or "Week 1 (10 pts)".
+GradeHeader parseGradeHeader(const std::string& header);
 
 // Safe to print, and empty if the record is too short.
 std::string cellAt(const table::Record& record, std::size_t column);

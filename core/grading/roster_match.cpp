@@ -131,7 +131,10 @@ private:
                 {{"owner", student(row).label},
                  {"student", student(other).label}}));
         }
-        if (student(row).names.empty()) return {row};
+        if (student(row).names.empty())
+            return {row, Evidence::partial,
+                    "matched by ID only; add names to the roster, so that a "
+                    "mistyped ID is detected"};
         // One wrong digit turns a number into a classmate's.
         if (hasDigit(id_) && similar_.empty() && !hasRow(byLogin_, row))
             return refuse(about(

@@ -85,6 +85,26 @@ TEST(RosterMatching, UsesTheNameAndTheIdWithoutGuessing) {
             << student.name << ' ' << student.id;
 }
 
+TEST(RosterMatching, MiddleNamesAndSuffixesTellNamesakesApart) {
+    const std::string csv =
+        "First,Middle,Last,Suffix,ID\nWei,Li,Chen,,1001\nWei,Ming,Chen,,1002\n"
+        "Sam,,Reed,Jr.,1003\nSam,,Reed,Sr.,1004\n";
+    const std::vector<std::pair<Student, int>> cases{
+        {{"Wei Li Chen"}, 0},          {{"Wei Chen"}, -1},
+        {{"Wei Chen", "1002"}, 1},     {{"Wei Ming Chen", "1001"}, -1},
+        {{"Wei M. Chen", "1001"}, -1}, {{"Sam Reed, Sr."}, 3},
+        {{"Sam Reed Sr.", "1003"}, -1}};
+    for (const auto& [student, row] : cases)
+        EXPECT_THAT(rowsOf(csv, {upload(student)}), ElementsAre(row))
+            << student.name << ' ' << student.id;
+    EXPECT_EQ(rosterOf(csv).students()[2].label, "Sam Reed Jr.");
+}
+
+TEST(RosterMatching, ReportsAnIdThatNoNameConfirms) {
+    EXPECT_THAT(matchRoster(rosterOf("ID\n1001\n1002\n"), {upload({"Alex Kim", "1002"})}).messages,
+                ElementsAre(HasSubstr("add names to the roster")));
+}
+
 TEST(RosterMatching, ComparesNamesInAnyScript) {
     const std::vector<std::pair<std::string, std::string>> same{{"伟 张", "张伟"},
                                                                 {"Иван Ёлкин", "елкин иван"},
@@ -140,6 +160,11 @@ TEST(RosterLayouts, AreFoundByHeadersAndContents) {
           "Last,First,Student #\nMüller,Zoë,1001\nLast,First,Student #\nReed,Sam,1002\nTotal: 2\n",
           "Nome,Cognome,Codice identificativo\nZoë,Müller,1001\nSam,Reed,1002\n",
           "Nr;Vak;Naam;Nummer\n1;CS;Müller, Zoë;001001\n2;CS;Reed, Sam A.;001002\n",
+          "Advisor,Learner,UIN\nSam Reed,Zoë Müller,1001\nAnn Lee,Sam Reed,1002\n",
+          "Home,Name as enrolled,UIN\nNew York,Zoë Müller,1001\nSan Jose,Sam Reed,1002\n",
+          "Name,ID,Partner ID\nZoë Müller,1001,1002\nSam Reed,1002,1001\n",
+          "Nummer;Voornaam;Tussenvoegsel;Achternaam\n1001;Zoë;;Müller\n1002;Sam;de;Reed\n",
+          "NIA;Apellido 1;Apellido 2;Nombre\n1001;Müller;Paz;Zoë\n1002;Reed;Ruiz;Sam\n",
           "Student,Name,Surname\n1001,Zoë,Müller\n1002,Sam,Reed\n",
           "Name,Preferred name,ID\n\"Müller, Anna\",Zoë,1001.0\n\"Reed, Jo\",Sam,#1002\n"}) {
         EXPECT_THAT(rowsOf(csv, {upload({"Zoë Müller"}), upload({"Sam Reed"})}), ElementsAre(0, 1))
@@ -164,6 +189,22 @@ TEST(RosterLayouts, AWorksheetIsRecognizedInAnyLanguage) {
     EXPECT_THAT(rosterOf("Identifier,Grade,Scale\nParticipant 1,,Pass\n").chooseDefaultColumn("A"),
                 HasSubstr("no maximum grade"));
     EXPECT_EQ(rosterOf("ID,Name,Grade,Credits\nS1001,Bo Yu,,3.00\n").platform(), Platform::none);
+}
+
+TEST(RosterLayouts, AHeaderCanStateThePoints) {
+    for (const std::string header : {"Week 1 [Total Pts: 12.5 Score] |345",
+                                     "Week 1 Points Grade <Numeric MaxPoints:12.5 Weight:5>",
+                                     "Week 1 [12.5]", "Week 1 (12.5 pts)"}) {
+        Roster roster =
+            rosterOf("Name,* Week 1," + header + "\nBo Yu,,Needs Grading\nAl Ng,,Excused\n");
+        ASSERT_EQ(roster.chooseDefaultColumn("Week 1"), "") << header;
+        EXPECT_EQ(roster.columnName(), header);
+        EXPECT_EQ(roster.pointsPossible(), 12.5);
+        EXPECT_TRUE(roster.isExcused(1));
+    }
+    EXPECT_EQ(parseGradeHeader("Week 1 (812)").points, "");
+    EXPECT_THAT(rosterOf("Name,Week 1 [10]\nBo Yu,7\n").chooseDefaultColumn("Week 1"),
+                HasSubstr("already has grades"));
 }
 
 TEST(RosterLayouts, ReadOnlyColumnsAndOtherGradesAreProtected) {
