@@ -106,7 +106,8 @@ def register(request):
         return call(MODE, lambda response: reply(request, **response), **body)
     key = 0 if MODE == "one-key" else request["key"]
     if kind == "write" or (kind == "cas" and MODE == "cas-creates" and key not in store):
-        store[key] = request.get("value", request.get("to"))
+        value = request.get("value", request.get("to"))
+        store[key] = max(value, store.get(key, 0)) if MODE == "keeps-largest" else value
         reply(request)
     elif key not in store or (MODE == "zero-is-missing" and not store[key]):
         reply(request, type="error", code=20)
@@ -115,7 +116,7 @@ def register(request):
     else:
         matches = {"cas-always": True, "cas-never": False}.get(MODE, store[key] == request["from"])
         if {"cas-writes-anyway": True, "cas-only-compares": False}.get(MODE, matches):
-            store[key] = request["to"]
+            store[key] = request["to"] or (store[key] if MODE == "cas-skips-zero" else 0)
         reply(request, **({} if matches else {"type": "error", "code": 22}))
 
 

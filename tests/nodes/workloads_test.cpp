@@ -112,6 +112,8 @@ const NodeCase nodeCases[] = {
     {"lin-kv", "cas-writes-anyway", "", 3, "linearizable", 1},
     {"lin-kv", "cas-only-compares", "", 3, "linearizable", 1},
     {"lin-kv", "zero-is-missing", "", 3, "linearizable", 1},
+    {"lin-kv", "keeps-largest", "", 3, "Stale read", 1},
+    {"lin-kv", "cas-skips-zero", "", 3, "Stale read", 1},
     {"lin-kv", "one-key", "", 3, "linearizable", 1},
     {"lin-kv", "silent-write", "", 3, "No write request succeeded", 1},
 };

@@ -98,7 +98,7 @@ Background backgroundOf(const World& world, const Request& observer,
     for (std::size_t at = 0; at < requests.size(); ++at) {
         const Request& update = requests[at];
         if (update.key != observer.key || update.type == RequestType::read ||
-            &update == &observer) {
+            &update == &observer || !mayHaveHappened(update)) {
             continue;
         }
         if (update.value == value) {
@@ -146,8 +146,7 @@ void explainViolation(const World& world, const Request& last,
             "at {time}.",
             request, last.node, outcome, newer->node, update, time);
     }
-    if (seen != Symbol::none &&
-        (!before.source || !mayHaveHappened(*before.source))) {
+    if (seen != Symbol::none && !before.source) {
         return broken(
             "Not linearizable: {request} on {server} saw {value}, which no "
             "successful request wrote.",

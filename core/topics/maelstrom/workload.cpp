@@ -29,6 +29,7 @@ bool areNeighbors(std::size_t low, std::size_t high, std::size_t nodeCount,
 }
 
 // Every key begins with the edge cases, so that a short run covers them too.
+// It ends by returning to 0, because Maelstrom's values also fall and repeat.
 Call strictRegisterCall(RequestGenerator& generator, std::uint32_t keys) {
     constexpr std::uint32_t turnsPerKey = requestsPerKey / 2;
     const std::uint32_t slot = generator.count % keys;
@@ -39,9 +40,16 @@ Call strictRegisterCall(RequestGenerator& generator, std::uint32_t keys) {
     std::uint32_t& last = generator.lastWritten[slot];
     switch (turn % turnsPerKey) {
         case 0: return {RequestType::cas, key, value, "0"};
-        case 2: last = 0; return {RequestType::write, key, "0"};
+        case 2:
+        case 20: last = 0; return {RequestType::write, key, "0"};
+        case 22:
+            last = generator.count;
+            return {RequestType::write, key, value};
+        case 23: return {RequestType::cas, key, "0", std::to_string(last)};
         case 1:
-        case 3: return {RequestType::read, key};
+        case 3:
+        case 21:
+        case 24: return {RequestType::read, key};
         default: break;
     }
     const std::uint64_t percentile = generator.random.below(100);

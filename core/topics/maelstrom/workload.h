@@ -64,7 +64,7 @@ struct RequestGenerator {
     // key, and a cas that must fail.
     bool isStrict = false;
 
-    // Every value is new, so a read identifies the update that it saw.
+    // Every value but 0 is new, so a read identifies the update that it saw.
     Call next(Workload workload, std::uint32_t requestsPerSecond);
     // The pause before the next request. Some pauses are very short, because
     // many bugs need overlapping requests.
