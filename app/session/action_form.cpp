@@ -248,6 +248,21 @@ private:
         return own.empty() ? all : own;
     }
 
+    // A goal's text does not spell out a toggle, so turn on any that the goal would fail without.
+    InputValues withRequiredToggles(InputValues values) const {
+        const auto failsGoal = [&] {
+            std::string ignored;
+            const std::string line = start_ + writeInputs(inputs_, values, ignored);
+            return guide_.effectOf && guide_.effectOf(line) == FormGuide::Effect::fails;
+        };
+        for (std::size_t i = 0; i < inputs_.size(); ++i) {
+            if (inputs_[i].kind != Input::Kind::toggle || !failsGoal()) continue;
+            values[i] = "on";
+            if (failsGoal()) values[i].clear();
+        }
+        return values;
+    }
+
     std::optional<InputValues> chooseDefaults() {
         using Effect = FormGuide::Effect;
         std::optional<InputValues> best;
@@ -266,7 +281,7 @@ private:
         };
         for (const std::string& line : solutionLines()) {
             const std::vector<Input> stated = withStatedValues(line);
-            if (!stated.empty() && search(stated, consider)) return best;
+            if (!stated.empty() && search(stated, consider)) return withRequiredToggles(*best);
         }
         isStated = false;
         search(inputs_, consider);
