@@ -7,6 +7,7 @@
 #include "base/message.h"
 #include "script/action_text.h"
 #include "session/mend.h"
+#include "session/savepoints.h"
 
 namespace lockstep::session {
 
@@ -41,11 +42,6 @@ void dropOrphanedSettings(Scenario& scenario, const Timeline& timeline) {
     std::erase_if(scenario.dials, [&](const Setting& setting) {
         return isOwn(setting) && !namesServerOf(setting, *world);
     });
-}
-
-bool isSamePosition(const Timeline::Savepoint& a, const Timeline::Savepoint& b) {
-    return a.branch == b.branch && a.step == b.step && a.tip == b.tip &&
-           a.branchCount == b.branchCount;
 }
 
 }  // namespace
@@ -240,6 +236,7 @@ bool Run::hasChangedSince(const UndoStep& before) const {
 
 // False for an action that the user has already stepped back over.
 bool Run::isInEffect(const UndoStep& before) const {
+    if (before.branch && hasOnlyWaited(*timeline_, before.savepoint)) return true;
     if (before.branch)
         return timeline_->branch() == *before.branch && timeline_->step() > before.savepoint.step;
     return timeline_ != before.timeline || timeline_->setup().scenario.labels != before.labels;
@@ -252,8 +249,11 @@ std::string Run::attempt(const Work& work, const UndoStep& before) {
     if (!error.empty() && hasChangedSince(before)) restore(before, !undoSteps_.back().keepsSteps);
     isEditing_ = false;
     UndoStep& last = undoSteps_.back();
-    last.branch = hasStepsSince(last) ? std::optional(timeline_->branch()) : std::nullopt;
-    if (!hasChangedSince(last)) {
+    const bool hasWaited = error.empty() && !drag_ && timeline_ == last.timeline &&
+                           hasOnlyWaited(*timeline_, last.savepoint);
+    last.branch =
+        hasWaited || hasStepsSince(last) ? std::optional(timeline_->branch()) : std::nullopt;
+    if (!hasWaited && !hasChangedSince(last)) {
         undoSteps_.pop_back();
         endDrag();
     }

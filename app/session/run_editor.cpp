@@ -23,6 +23,19 @@ std::optional<Action> possibleAction(const std::string& line, const TopicInfo& t
     return error.empty() ? action : std::nullopt;
 }
 
+// The duration of a `run` line, which is a script command but not an action.
+std::optional<Duration> waitingTime(std::string_view line) {
+    constexpr std::string_view command = "run ";
+    return line.starts_with(command) ? parseDuration(line.substr(command.size())) : std::nullopt;
+}
+
+std::string playEditLine(Run& run, const std::string& line) {
+    const auto wait = waitingTime(line);
+    if (!wait) return run.act(line);
+    run.changeByHand([&](Timeline& timeline) { timeline.runUntil(timeline.time() + *wait); });
+    return {};
+}
+
 // Goes to the same time as the original, and as many steps into that instant.
 void seekLike(Timeline& copy, const Timeline& original) {
     const Time now = original.time();
@@ -127,6 +140,7 @@ EditPreview previewEdit(const Simulation& simulation, const figures::Edit& edit)
     result.world = (result.timeline ? *result.timeline : run.timeline()).world().clone();
     if (!result.timeline) result.world->setNow(std::max(result.world->now(), run.shownTime()));
     for (const std::string& line : edit.actions) {
+        if (waitingTime(line)) break;
         const auto action =
             possibleAction(line, run.timeline().topic().info(), *result.world, result.error);
         if (!action) break;
@@ -144,7 +158,7 @@ std::string applyEdit(Simulation& simulation, const figures::Edit& edit, bool is
         std::string error = result.error;
         if (error.empty() && edit.change) changeHeader(simulation, edit, result);
         for (const std::string& line : edit.actions)
-            if (error.empty()) error = run.act(line);
+            if (error.empty()) error = playEditLine(run, line);
         return error;
     };
     return isSliderMove ? run.drag(work) : run.edit(work);

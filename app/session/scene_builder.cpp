@@ -97,10 +97,14 @@ void SceneBuilder::addButton(DiagramScene& scene, bool mayMove) {
     constexpr double height = 24;
     const std::string& label = topic_->editor.addLabel;
     // Controls are only called while their scene exists.
-    const auto click = [&scene](drawing::Point) { return figures::Response{addNodeEdit(scene)}; };
+    std::function<figures::Response(drawing::Point)> click = [&scene](drawing::Point) {
+        return figures::Response{addNodeEdit(scene)};
+    };
+    // A topic can supply the button, its response, or both.
+    const auto own = scene.controls.items.find(addNodeItem);
+    if (own != scene.controls.items.end() && own->second.click) click = own->second.click;
     if (findMark(scene.figure, addNodeItem)) {
-        figures::Control& control = scene.controls[addNodeItem];
-        if (!control.click) control.click = click;
+        scene.controls[addNodeItem].click = click;
         return;
     }
     if (checked_.lock() != scene.timeline) canAdd_ = hasVariableNodes(scene);

@@ -21,6 +21,23 @@ TEST(BreakerEditing, CallsToAStoppedHostOpenTheBreaker) {
     EXPECT_EQ(user.fact("state"), "half-open");
 }
 
+TEST(BreakerEditing, TheClockAdvancesBetweenManualCalls) {
+    Driver user("topic breaker\ntrip consecutive 1\nwait 30 s\nfail");
+    for (const char* state : {"open", "closed"}) {
+        user.click("gate");
+        user.press("Advance the clock…");
+        user.fill("Duration", "20");
+        ASSERT_EQ(user.submit(), "");
+        user.click("caller");
+        EXPECT_EQ(user.fact("state"), state);
+    }
+    EXPECT_EQ(Driver(script::writeRecording(user.timeline())).fact("digest"), user.fact("digest"));
+    user.diagram.undo();
+    user.diagram.undo();
+    EXPECT_EQ(user.timeline().time(), std::chrono::seconds(20));
+    EXPECT_EQ(user.fact("last"), "rejected");
+}
+
 TEST(BreakerEditing, RecentCallsCountTowardTheThreshold) {
     Driver user("topic breaker\ntrip count-window 4");
     user.openSetUp();

@@ -208,6 +208,14 @@ TEST(RingGestures, TheFormForANewServerTakesPositions) {
     EXPECT_EQ(Driver(script::writeRecording(user.timeline())).fact("moved.keys"), "x z");
 }
 
+TEST(RingGestures, TheAddButtonAsksWhereOnARingThatWasLaidOutByHand) {
+    Driver user(placedRing);
+    user.click("add-node");
+    user.fill("Position", "65");
+    ASSERT_EQ(user.submit(), "");
+    EXPECT_EQ(user.fact("moved.keys"), "y");
+}
+
 TEST(RingGestures, TheHistogramStandsForItsNearestKey) {
     Driver user("topic ring\nservers n100 n900\nvnodes 1\nhash number\nring-size 1024\nkeys 1000");
     user.clickAt(onRing(user, 32, "key-track"));

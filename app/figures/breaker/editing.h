@@ -13,7 +13,7 @@ namespace lockstep::figures::breaker {
 // For the caller, threads, breakers and hosts that the figure has.
 void addRunControls(const Figure& figure, const Scene& scene, Controls& controls);
 
-// Edits one host and its breaker; ViewState::firstColumn says which. Its values are
+// Edits one host and its breaker; ViewState::selected says which. Its values are
 // {"given", HOST, OPTION}, and its recent calls are {"outcome", HOST, INDEX}.
 Panel setUpPanel(const Scene& scene, const ViewState& view);
 

@@ -74,15 +74,28 @@ Control hostControl(const Scene& scene, ServerId host, bool offersSettings) {
     return {"Click to call this host or change its health.", Cursor::hand, click};
 }
 
+Response askHowLongToWait() {
+    constexpr double maxSeconds = 3600;
+    Form form{"Advance the clock",
+              {{"Duration", FormField::Kind::number, "1", {}, 0, maxSeconds, 3, "s"}}};
+    form.submit = [](const FormValues& values, std::size_t) {
+        return Edit{{"run " + values[0] + " s"}};
+    };
+    return showForm(std::move(form));
+}
+
 // Without a name, the gate stands for all breakers.
-Control gateControl(const core::World& world, std::string_view name) {
+Control gateControl(const core::World& world, std::string_view name, bool isSandbox) {
     bool isOpen = false;
     for (std::size_t i = 0; i < world.guards.size(); ++i) {
         if (name.empty() || core::nameOf(world, i) == name)
             isOpen = isOpen || world.guards[i].breaker.state == State::open;
     }
-    const auto click = [isOpen, word = name.empty() ? "" : quotedWord(name)](Point) {
+    // Without automatic calls, nothing else moves the clock to the time that an exercise names.
+    const bool canWait = isSandbox && !world.around.arrivals;
+    const auto click = [isOpen, canWait, word = name.empty() ? "" : quotedWord(name)](Point) {
         Form menu{"Breaker"};
+        if (canWait) menu.buttons.push_back({"Advance the clock…", askHowLongToWait});
         if (isOpen) menu.buttons.push_back(actionButton("End the wait now", "half-open", word));
         menu.buttons.push_back(actionButton("Force open", "open", word));
         menu.buttons.push_back(actionButton("Reset", "reset", word));
@@ -119,7 +132,7 @@ void addRunControls(const Figure& figure, const Scene& scene, Controls& controls
     for (const Mark& mark : figure.marks) {
         const ItemId& id = mark.id;
         if (id.kind() == "gate" && !scene.throttles()) {
-            controls[id] = gateControl(world, id.name());
+            controls[id] = gateControl(world, id.name(), controls.canChangeHeader);
         } else if (id.kind() == "thread") {
             controls[id] =
                 threadControl(world.calls[static_cast<std::size_t>(*id.number())].number);

@@ -72,8 +72,7 @@ public:
           world_(scene.after),
           controls_(*view.controls),
           widgets_(figure, view.controls),
-          host_(
-              serverAt(std::clamp<std::size_t>(view.firstColumn, 1, core::hostCount(world_)) - 1)),
+          host_(world_.setup->find(view.selected.name()).value_or(ServerId{})),
           draft_(world_, host_) {}
 
     void draw(const Rect& area) {
@@ -117,13 +116,11 @@ private:
     void addHostMenu(const Rect& rect) {
         Form menu{"Host"};
         for (std::uint32_t i = 0; i < core::hostCount(world_); ++i) {
-            controls_[{"gate", world_.setup->name(serverAt(i))}] = {
-                "Click to edit this breaker.", Cursor::hand, [i](Point) {
-                    return Response{{}, {}, i + 1};
-                }};
-            menu.buttons.push_back({scene_.hostLabel(serverAt(i)), [i] {
-                                        return Response{{}, {}, i + 1};
-                                    }});
+            const Response select{.selected = {"gate", world_.setup->name(serverAt(i))}};
+            controls_[select.selected] = {"Click to edit this breaker.", Cursor::hand,
+                                          [response = select](Point) { return response; }};
+            menu.buttons.push_back(
+                {scene_.hostLabel(serverAt(i)), [response = select] { return response; }});
         }
         widgets_.dropDown({"host-menu", rect, "Host"}, "Host: " + scene_.hostLabel(host_), {}, {})
             .click = [response = showForm(std::move(menu))](Point) { return response; };

@@ -32,6 +32,12 @@ Form::Button positionButton(const std::string& title, const TextInput& input) {
     return {title + "…", [form] { return showForm(form); }};
 }
 
+Form::Button addServerButton(const RingEdits& edits) {
+    const auto addAt = [edits](protocol::Position at) { return edits.addServer(at); };
+    return positionButton("Add a server at a position",
+                          edits.positionInput(edits.freePosition(false), addAt));
+}
+
 Form::Button ringRenameButton(const RingEdits& edits, const std::string& name) {
     return {"Rename…", [edits, name] { return edits.rename(name); }};
 }
@@ -98,6 +104,11 @@ public:
         if (!edits_.hasRing()) return;
         if (scene_.isSetUp) addKeyTrack();
         addHandles();
+        // An exercise says where the new server goes, so its name must not decide that.
+        if (isLaidOutByHand(scene_.placement()))
+            controls_["add-node"].click = [edits = edits_](Point) {
+                return addServerButton(edits).press();
+            };
     }
 
 private:
@@ -149,10 +160,7 @@ private:
         };
         if (!edits_.hasRing()) return;
         control.extendMenu = [edits = edits_](Form& menu) {
-            const auto addAt = [edits](protocol::Position at) { return edits.addServer(at); };
-            menu.buttons.push_back(
-                positionButton("Add a server at a position",
-                               edits.positionInput(edits.freePosition(false), addAt)));
+            menu.buttons.push_back(addServerButton(edits));
             if (edits.placement().ring.size() > mostHeads)
                 menu.buttons.push_back(
                     {"Move a point…", [edits] { return showForm(moveForm(edits)); }});

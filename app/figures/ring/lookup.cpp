@@ -179,7 +179,7 @@ std::string hashLine(const Scene& scene, const std::string& key) {
     switch (placement.plan.scheme) {
         case Scheme::ring:
         case Scheme::bounded:
-            if (placement.plan.points.ringSize != protocol::defaultRingSize)
+            if (isLaidOutByHand(placement))
                 return "at position " +
                        protocol::positionText(positionOfKey(placement, key), placement.plan.points);
             return "at " + percentRound(positionOfKey(placement, key)) + " of the ring";
