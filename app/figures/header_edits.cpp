@@ -5,7 +5,6 @@
 #include <charconv>
 
 #include "base/message.h"
-#include "base/text.h"
 #include "kernel/characters.h"
 #include "kernel/label.h"
 #include "kernel/number.h"
@@ -36,15 +35,10 @@ bool isSettingFor(const Setting& setting, ServerId node, const TopicInfo& topic,
     return false;
 }
 
-std::string listWithout(const std::string& list, const std::string& name) {
-    std::vector<std::string> kept;
-    for (std::size_t start = 0; start <= list.size();) {
-        const std::size_t end = std::min(list.find(',', start), list.size());
-        kept.push_back(list.substr(start, end - start));
-        start = end + 1;
-    }
-    std::erase(kept, name);
-    return text::join(kept, ",");
+// Other options hold keys, values and positions, which may be spelled like a node's name.
+bool optionRefersTo(const Setting& option, const std::string& node) {
+    return (option.name == "voted" && option.value == node) || option.name == "next." + node ||
+           option.name == "match." + node;
 }
 
 void eraseEmptyGivens(Scenario& scenario) {
@@ -70,9 +64,13 @@ std::string nameAfter(const std::string& name) {
 
 std::string labelError(const std::string& label, const std::vector<std::string>& taken) {
     if (label.size() > maxLabelBytes) return "That name is too long.";
+    char32_t previous = 0;
     for (std::string_view rest = label; !rest.empty();) {
         const Character next = firstCharacter(rest);
-        if (next.length == 0 || isControl(next.code) || nameOfInvisible(next.code))
+        // Persian, Indic scripts and emoji are spelled with joiners.
+        const bool joins = (next.code == 0x200C || next.code == 0x200D) && previous >= 0x80;
+        previous = next.code;
+        if (next.length == 0 || isControl(next.code) || (nameOfInvisible(next.code) && !joins))
             return "A name cannot contain invisible characters.";
         rest.remove_prefix(next.length);
     }
@@ -154,8 +152,7 @@ void removeNode(Scenario& scenario, const std::string& name, const TopicInfo& to
     }
     for (Given& given : scenario.givens) {
         for (Setting& option : given.settings) {
-            const bool isGone = given.server == name || option.name.ends_with('.' + name);
-            option.value = isGone ? std::string() : listWithout(option.value, name);
+            if (given.server == name || optionRefersTo(option, name)) option.value.clear();
         }
     }
     eraseEmptyGivens(scenario);

@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "kernel/characters.h"
 
 namespace lockstep::session {
 namespace {
@@ -26,12 +27,26 @@ std::optional<double> numberInField(std::string typed, int decimals) {
     return static_cast<double>(digits) / std::pow(10.0, places);
 }
 
+// Pasted text could otherwise produce a script that cannot be opened again.
+std::string textFieldError(const std::string& label, std::string_view typed) {
+    constexpr std::size_t maxBytes = 8000;
+    if (typed.size() > maxBytes)
+        return text::message("{field}: the text is too long.", {{"field", label}});
+    while (!typed.empty()) {
+        const Character next = firstCharacter(typed);
+        if (next.length == 0 || (isControl(next.code) && next.code != '\t'))
+            return text::message("{field}: remove the invisible characters.", {{"field", label}});
+        typed.remove_prefix(next.length);
+    }
+    return {};
+}
+
 // Returns an error message, or else normalizes the value.
 std::string checkField(const figures::FormField& field, std::string& value) {
     using Kind = figures::FormField::Kind;
     value.erase(0, value.find_first_not_of(" \t\r\n"));
     value.erase(value.find_last_not_of(" \t\r\n") + 1);
-    if (field.kind == Kind::text) return {};
+    if (field.kind == Kind::text) return textFieldError(field.label, value);
     if (field.kind != Kind::number) {
         const bool isOffered =
             field.kind == Kind::toggle

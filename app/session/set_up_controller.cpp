@@ -23,6 +23,13 @@ struct DraftHistory {
     std::size_t current = 0;
     std::string runHeader;             // of the run that it belongs to
     std::optional<Scenario> previous;  // the last edited draft of another run
+    // The draft that started the run. It may order and spell its settings unlike runHeader.
+    std::string startedHeader;
+
+    bool differsFromRun() const {
+        const std::string source = script::writeHead(versions[current]);
+        return versions.size() > 1 && source != runHeader && source != startedHeader;
+    }
 };
 
 struct DraftExample {
@@ -144,12 +151,15 @@ void SetUpController::openHistory(const figures::TopicFigures& topic, bool resum
     state_->history = &history;
     const Scenario header = run.presentScenario();
     if (std::exchange(history.runHeader, script::writeHead(header)) != script::writeHead(header)) {
+        history.startedHeader.clear();
         std::optional<Scenario> latest;
         if (history.current > 0) latest = history.versions[history.current];
         if (history.versions.empty() && storage.load) {
             const std::string saved = storage.load(topic.topic);
             latest = readDraft(saved, run);
             resumes = resumes || saved.starts_with(draftComment(history));
+            const std::string start = script::writeHead(run.timeline().setup().scenario);
+            if (saved == draftComment(history) + start) history.startedHeader = start;
         }
         // A setting that was changed during the run may not be valid at its start.
         std::string error;
@@ -266,6 +276,7 @@ void SetUpController::showProblem(std::size_t index) {
 }
 
 void SetUpController::startFrom(std::size_t example) {
+    if (!isOpen()) return;
     const std::vector<DraftExample> examples = state_->examples(simulation_);
     if (example < examples.size()) simulation_.run.tell(apply({{}, examples[example].change}));
 }
@@ -282,9 +293,7 @@ void SetUpController::redo() {
 
 void SetUpController::cancel() {
     if (!isOpen()) return;
-    const bool isUnused =
-        state_->history->current > 0 &&
-        script::writeHead(draft()->setup().scenario) != state_->history->runHeader;
+    const bool isUnused = state_->history->differsFromRun();
     state_->draft.reset();
     state_->isSearching = false;
     if (std::exchange(state_->wasOnPage, false) && simulation_.flow.showsPage())
@@ -296,26 +305,27 @@ void SetUpController::cancel() {
 void SetUpController::closeWith(std::shared_ptr<Timeline> timeline) {
     state_->draft.reset();
     state_->isSearching = false;
+    state_->history->startedHeader = script::writeHead(timeline->setup().scenario);
     simulation_.run.adopt(std::move(timeline), {}, LeftRun::Why::restarted);
     state_->history->runHeader = script::writeHead(simulation_.run.presentScenario());
     saveDraft();
     changed.notify();
 }
 
-void SetUpController::runFromHere() { closeWith(draft()); }
+// The second half of a double click can arrive after Set up has closed.
+void SetUpController::runFromHere() {
+    if (isOpen()) closeWith(draft());
+}
 
 void SetUpController::switchToRun() {
-    const bool isEdited =
-        view().canUndo && script::writeHead(draft()->setup().scenario) !=
-                              script::writeHead(simulation_.run.presentScenario());
-    isEdited ? runFromHere() : cancel();
+    isOpen() && state_->history->differsFromRun() ? runFromHere() : cancel();
 }
 
 // --- "Can this happen?" -------------------------------------------------------------------------
 
 std::optional<ReachQuestion> SetUpController::ask() {
     State& state = *state_;
-    if (!state.editor.target) return std::nullopt;
+    if (!isOpen() || !state.editor.target) return std::nullopt;
     std::optional<ReachQuestion> question;
     state.answer.reset();
     const auto violation = std::find_if(state.problems.begin(), state.problems.end(), isViolation);
@@ -352,7 +362,7 @@ void SetUpController::cancelSearch() {
 
 void SetUpController::showFoundRun() {
     constexpr std::chrono::seconds timeLimit{20};
-    if (!state_->answer || state_->answer->script.empty()) return;
+    if (!isOpen() || !state_->answer || state_->answer->script.empty()) return;
     const Replay replay =
         replayScript(state_->answer->script, simulation_.run.catalog(), timeLimit);
     if (!replay.timeline)

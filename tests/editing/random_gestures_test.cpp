@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Random input in every topic. LOCKSTEP_LONG=1 tries more seeds.
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "driver.h"
 #include "kernel/random.h"
+#include "script/expression.h"
 #include "script/recording.h"
 #include "session/timed_replay.h"
 
@@ -22,20 +25,8 @@ public:
     }
 
     void act() {
-        if (diagram.form() && below(8) > 0) return useForm();
-        const drawing::Point at = anyPoint();
-        switch (below(10)) {
-            case 0:
-            case 1:
-            case 2: return clickAt(at);
-            case 3:
-            case 4: return dragAlong({at, anyPoint(), anyPoint()});
-            case 5: return diagram.openMenu(diagram.hover(at, 4).item, at);
-            case 6: return diagram.click(diagram.hover(at, 4).item);
-            case 7:
-                return below(2) == 0 ? diagram.undo() : diagram.rename(diagram.hover(at, 4).item);
-            default: break;
-        }
+        if (diagram.form() || below(4) > 0) return below(3) == 0 ? gestureAndUndo() : gesture();
+        if (below(5) == 0) return diagram.undo();
         if (!setUp.isOpen()) return run.advance(Time::max(), 6);
         below(3) == 0 ? setUp.startFrom(below(setUp.view().examples.size())) : setUp.redo();
     }
@@ -46,10 +37,42 @@ public:
         ASSERT_TRUE(replay.timeline) << replay.error.message << '\n' << source;
         EXPECT_EQ(replay.timeline->world().digest(), timeline().world().digest()) << source;
         EXPECT_EQ(script::writeHead(replay.timeline->setup().scenario), header());
+        for (const char* pattern : {"*", "*.*"})
+            EXPECT_EQ(script::readFacts(*replay.timeline, Glob(pattern)),
+                      script::readFacts(timeline(), Glob(pattern)))
+                << source;
     }
 
 private:
     std::size_t below(std::size_t bound) { return static_cast<std::size_t>(random_.below(bound)); }
+
+    void gesture() {
+        if (diagram.form() && below(8) > 0) return useForm();
+        const drawing::Point at = anyPoint();
+        switch (below(8)) {
+            case 0:
+            case 1: return dragAlong({at, anyPoint(), anyPoint()});
+            case 2: return diagram.openMenu(diagram.hover(at, 4).item, at);
+            case 3: return diagram.click(diagram.hover(at, 4).item);
+            case 4: return diagram.rename(diagram.hover(at, 4).item);
+            default: return clickAt(at);
+        }
+    }
+
+    // Undo keeps a branch that the gesture opened, so this compares only the current branch.
+    void gestureAndUndo() {
+        const std::string before = script::writeRecording(timeline());
+        // A click beside a form would be two edits.
+        diagram.form() ? useForm() : gesture();
+        const std::string after = script::writeRecording(timeline());
+        if (after == before) return;
+        expectSavedScriptMatches();
+        diagram.undo();
+        EXPECT_EQ(script::writeRecording(timeline()), before) << after;
+        if (!setUp.isOpen()) return;
+        setUp.redo();
+        EXPECT_EQ(script::writeRecording(timeline()), after);
+    }
 
     drawing::Point anyPoint() {
         figure();
@@ -60,9 +83,13 @@ private:
     }
 
     void useForm() {
-        const char* texts[] = {
-            "",  "0",        "1",       "2",  "3",     "7",      "-1",   "2.5",
-            "x", "New York", "a\"b #c", "S1", "x=1,y", "Zürich", "none", "99999999999999999999"};
+        const char* texts[] = {"",      "0",        "1",       "2",
+                               "3",     "7",        "-1",      "2.5",
+                               "x",     "New York", "a\"b #c", "S1",
+                               "x=1,y", "Zürich",   "none",    "99999999999999999999",
+                               "#1",    "a\\",      "“東京”",  "f(x)",
+                               "a.b:c", "*",        "|",       "a\vb",
+                               "a\tb",  "a, b"};
         const figures::Form form = diagram.form()->form;
         if (!form.buttons.empty() && (form.fields.empty() || below(3) == 0))
             return diagram.pressButton(below(form.buttons.size()));
@@ -85,14 +112,15 @@ private:
 
 class EveryDiagram : public ::testing::TestWithParam<std::string> {};
 
-TEST_P(EveryDiagram, RandomInputCanBeSavedAndReplayed) {
-    for (std::uint64_t seed = 1; seed <= 6 && !HasFailure(); ++seed) {
+TEST_P(EveryDiagram, RandomInputCanBeSavedAndUndone) {
+    const std::uint64_t seeds = std::getenv("LOCKSTEP_LONG") ? 24 : 3;
+    for (std::uint64_t seed = 1; seed <= seeds && !HasFailure(); ++seed) {
         SCOPED_TRACE("seed " + std::to_string(seed));
         RandomUser user(GetParam(), seed);
         for (int phase = 0; phase < 3; ++phase) {
             if (phase == 1) user.setUp.open(user.topic());
             if (phase == 2 && user.setUp.isOpen()) user.setUp.runFromHere();
-            for (int i = 0; i < 40; ++i)
+            for (int i = 0; i < 40 && !HasFailure(); ++i)
                 user.act();
             user.expectSavedScriptMatches();
         }

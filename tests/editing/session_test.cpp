@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "driver.h"
+#include "figures/header_edits.h"
 #include "figures/space_time.h"
 #include "kernel/step_words.h"
 #include "session/presentation_controller.h"
@@ -42,6 +43,42 @@ TEST(SavedDrafts, AreIgnoredIfTheyAreDamaged) {
         EXPECT_FALSE(user.setUp.view().canUndo);
         EXPECT_NE(user.setUp.view().examples.back(), "Previous draft");
     }
+}
+
+TEST(SwitchingToRun, RestartsOnlyIfTheDraftHasChanged) {
+    Driver user("topic cap");
+    user.openSetUp();
+    user.click("store");
+    user.fill("Consistency mode", "Linearizable");
+    user.fill("Read quorum (R)", "1");
+    EXPECT_EQ(user.submit(), "");
+    user.setUp.runFromHere();
+    user.setUp.runFromHere();
+    EXPECT_EQ(user.run.act("crash S1"), "");
+    user.openSetUp();
+    user.setUp.switchToRun();
+    EXPECT_EQ(user.timeline().step(), 1U);
+
+    user.openSetUp();
+    user.diagram.undo();
+    user.setUp.switchToRun();
+    EXPECT_EQ(user.header(), Driver("topic cap").header());
+}
+
+TEST(Names, RemovingANodeKeepsKeysAndValuesThatAreSpelledLikeIt) {
+    const Driver user("topic cap\nservers A B C\ngiven B kv.x=A kv.A=1");
+    Scenario header = user.timeline().setup().scenario;
+    figures::removeNode(header, "A", user.timeline().topic().info());
+    EXPECT_TRUE(header.givens == user.timeline().setup().scenario.givens);
+}
+
+TEST(Names, StayUniqueOnTheRingAndMayContainJoiners) {
+    Driver user("topic ring\nservers a b\nkeys 2\nlabel a c");
+    user.openSetUp();
+    user.click("add-node");
+    EXPECT_TRUE(user.has("server-name/d"));
+    EXPECT_EQ(user.type("server-name/d", "خرم\u200Cآباد"), "");
+    EXPECT_THAT(user.type("key-label/k1", "k2"), ::testing::HasSubstr("already in use"));
 }
 
 TEST(Gestures, APresentedRunHasNoAddButtonUntilItIsTouched) {

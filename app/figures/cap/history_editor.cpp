@@ -171,6 +171,13 @@ Control laneControl(const SharedDraft& draft, std::uint32_t lane, const HistoryA
     return control;
 }
 
+std::uint32_t historyEnd(const Draft& draft) {
+    std::uint32_t end = 0;
+    for (const GivenOperation& one : draft.state.operations)
+        end = std::max(end, one.to);
+    return end;
+}
+
 void addEditableLane(Figure& figure, const SharedDraft& draft, std::uint32_t lane,
                      const HistoryAxes& axes, double left, Controls& controls) {
     Widgets widgets(figure, &controls);
@@ -194,23 +201,14 @@ void addEditableLane(Figure& figure, const SharedDraft& draft, std::uint32_t lan
         .editableName({{"client", name}, {left, y - 11, area.x - left - 10, 22}, "Client"}, label,
                       rename, Anchor::start)
         .extendMenu = addRemove;
-    std::uint32_t end = 0;
     for (std::size_t i = 0; i < draft->state.operations.size(); ++i) {
-        end = std::max(end, draft->state.operations[i].to);
         if (draft->state.operations[i].client == lane)
             addEditableBar(figure, draft, i, axes, controls);
     }
     const Rect button =
         around({area.right() + 6 + appendButtonSize / 2, y}, {appendButtonSize, appendButtonSize});
     widgets.plusCell({{"append", name}, button, "Add an operation of " + label + " at the end"}, {})
-        .click = [=](Point) { return addOperation(*draft, lane, end); };
-}
-
-std::uint32_t historyEnd(const Draft& draft) {
-    std::uint32_t end = 0;
-    for (const GivenOperation& one : draft.state.operations)
-        end = std::max(end, one.to);
-    return end;
+        .click = [=](Point) { return addOperation(*draft, lane, historyEnd(*draft)); };
 }
 
 void addHistoryEditor(Figure& figure, const SharedDraft& draft, const core::World& world,

@@ -45,6 +45,8 @@ struct LogCell {
                     isSet ? command.substr(equals + 1) : std::to_string(index)}}};
         form.submit = [set](const FormValues& values, std::size_t) {
             if (values[0].empty() || values[1].empty()) return rejected("Enter a key and a value.");
+            if (values[0].find('=') != std::string::npos)
+                return rejected("A key cannot contain “=”.");
             return set(values[0] + '=' + values[1]);
         };
         if (!command.empty())

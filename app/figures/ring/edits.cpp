@@ -31,6 +31,13 @@ protocol::PointLayout completeLayout(const std::vector<protocol::Position>& posi
     return layout;
 }
 
+// A server that has left keeps its label.
+bool appearsInLabels(const Scenario& scenario, const std::string& name) {
+    return std::any_of(scenario.labels.begin(), scenario.labels.end(), [&](const auto& entry) {
+        return entry.first == name || entry.second == name;
+    });
+}
+
 Edit invalidPosition(const protocol::PointRule& rule) {
     return rejected(
         text::message("Enter a whole number from 0 to {max}, or a percentage such as 37.5%.",
@@ -80,7 +87,12 @@ TextInput RingEdits::positionInput(Position position, std::function<Edit(Positio
 }
 
 Response RingEdits::rename(const std::string& name) const {
-    return showForm(renameForm(setup_->scenario, name));
+    // The names of keys, and of servers that joined during the run, are also taken.
+    Scenario scenario = setup_->scenario;
+    if (placement_->keys->size() <= maxListedKeys) scenario.spares = keyNamesOf(*placement_->keys);
+    for (const protocol::Server& server : placement_->servers)
+        scenario.spares.push_back(server.name);
+    return showForm(renameForm(scenario, name));
 }
 
 // Beside s10 and s40, whose names are their positions, a server at 55 is s55.
@@ -96,8 +108,7 @@ std::string RingEdits::newServerName(Position position) const {
         const std::string numbered = names[0].substr(0, digit) + written(position);
         if (std::count(names.begin(), names.end(), numbered) == 0) return numbered;
     }
-    // A server that has left keeps its label.
-    while (setup_->scenario.labels.contains(nextName(names)))
+    while (appearsInLabels(setup_->scenario, nextName(names)))
         names.push_back(nextName(names));
     return nextName(names);
 }
@@ -190,7 +201,8 @@ Edit RingEdits::addKey(Position position) const {
                 const protocol::Keys& keys = *placement_->keys;
                 std::vector<std::string> names = keyNamesOf(keys);
                 std::size_t number = names.size() + 1;
-                while (keys.names.find('k' + std::to_string(number)))
+                while (keys.names.find('k' + std::to_string(number)) ||
+                       appearsInLabels(scenario, 'k' + std::to_string(number)))
                     ++number;
                 names.push_back('k' + std::to_string(number));
                 setSetting(scenario, "keys", protocol::keysSetting(names));
