@@ -335,6 +335,9 @@ void Run::restore(const UndoStep& before, bool deletesSteps) {
         timeline.rollBack(before.savepoint);
     } else if (before.branch) {
         timeline.switchTo(before.savepoint.branch, before.savepoint.step);
+        // Switching also passes any idle time that was recorded after that step.
+        if (timeline.time() > before.savepoint.time) timeline.seek(timeline.step());
+        timeline.wait(before.savepoint.time);
     }
     resetShownTime();
     notifyRewritten();
