@@ -96,11 +96,31 @@ void addGlossary(const LessonFile& file, Surroundings& around,
     }
 }
 
-void checkFile(const LessonFile& file, const Surroundings& around,
-               const CheckOptions& options, CheckResult& result) {
-    std::vector<Fault> found = checkLesson(file, around, options);
+std::vector<Fault> checkReading(const LessonFile& file, Reading reading,
+                                const Surroundings& around,
+                                const CheckOptions& options) {
+    Faults faults;
+    for (const Fault& fault : loadImages(reading.lesson, file))
+        faults.add(fault.place, fault.message);
+    for (const Fault& fault : reading.faults)
+        faults.add(fault.place, fault.message);
+    const Lesson& lesson = reading.lesson;
+    if (lesson.pages.empty()) return faults.sorted();
+    if (options.strict || file.embedded) checkStrictMeta(file, reading, faults);
+    checkMeta(lesson, around, faults);
+    const Observed observed = rehearse(lesson, around, faults);
+    if (options.strict) {
+        checkExcellence(lesson, observed, around.catalog, faults);
+    }
+    return faults.sorted();
+}
+
+void checkFile(const LessonFile& file, const Reading& reading,
+               const Surroundings& around, const CheckOptions& options,
+               CheckResult& result) {
+    std::vector<Fault> found = checkReading(file, reading, around, options);
     Faults warnings;
-    const Lesson lesson = readLesson(file).lesson;
+    const Lesson& lesson = reading.lesson;
     if (!lesson.pages.empty()) warnAboutMath(file.text, warnings);
     warnAboutIdleActions(lesson, around.catalog, warnings);
     if (found.empty() && options.checkDiagrams) {
@@ -172,12 +192,14 @@ void addNeighborIds(const LessonFile& file, Surroundings& around) {
         around.lessonIds.insert(readLesson(neighbor).lesson.meta.id);
 }
 
-void addLessonIds(const std::vector<LessonFile>& files, Surroundings& around,
+void addLessonIds(const std::vector<LessonFile>& files,
+                  const std::vector<Reading>& readings, Surroundings& around,
                   KindsByTopic& kinds, CheckResult& result) {
     std::map<std::string, std::string> owners;  // id to file
     std::vector<std::pair<std::string, const LessonFile*>> needs;
-    for (const LessonFile& file : files) {
-        const Lesson lesson = readLesson(file).lesson;
+    for (std::size_t at = 0; at < files.size(); ++at) {
+        const LessonFile& file = files[at];
+        const Lesson& lesson = readings[at].lesson;
         addKinds(lesson, kinds);
         const std::string& id = lesson.meta.id;
         around.lessonIds.insert(id);
@@ -210,11 +232,15 @@ void checkFiles(OpenedPaths opened, const CheckOptions& options,
         addGlossary(glossary, around, result.faults);
     checkCourses(opened.courses, catalog, result.faults);
     checkSandboxes(opened.sandboxes, catalog, result.faults);
-    KindsByTopic kinds;
-    addLessonIds(opened.lessons, around, kinds, result);
-    if (options.strict) checkVariety(opened.courses, kinds, result.faults);
+    std::vector<Reading> readings;
+    readings.reserve(opened.lessons.size());
     for (const LessonFile& file : opened.lessons)
-        checkFile(file, around, options, result);
+        readings.push_back(readLesson(file));
+    KindsByTopic kinds;
+    addLessonIds(opened.lessons, readings, around, kinds, result);
+    if (options.strict) checkVariety(opened.courses, kinds, result.faults);
+    for (std::size_t at = 0; at < readings.size(); ++at)
+        checkFile(opened.lessons[at], readings[at], around, options, result);
     if (!options.checkPractice) return;
     result.practiceFiles = opened.practice.size();
     for (const LessonFile& file : opened.practice) {
@@ -236,21 +262,7 @@ Surroundings embeddedSurroundings(const Catalog& catalog) {
 std::vector<Fault> checkLesson(const LessonFile& file,
                                const Surroundings& around,
                                const CheckOptions& options) {
-    Reading reading = readLesson(file);
-    Faults faults;
-    for (const Fault& fault : loadImages(reading.lesson, file))
-        faults.add(fault.place, fault.message);
-    for (const Fault& fault : reading.faults)
-        faults.add(fault.place, fault.message);
-    const Lesson& lesson = reading.lesson;
-    if (lesson.pages.empty()) return faults.sorted();
-    if (options.strict || file.embedded) checkStrictMeta(file, reading, faults);
-    checkMeta(lesson, around, faults);
-    const Observed observed = rehearse(lesson, around, faults);
-    if (options.strict) {
-        checkExcellence(lesson, observed, around.catalog, faults);
-    }
-    return faults.sorted();
+    return checkReading(file, readLesson(file), around, options);
 }
 
 CheckResult check(const std::vector<std::string>& paths,

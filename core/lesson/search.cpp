@@ -121,6 +121,33 @@ std::optional<std::size_t> positionInTerms(const SearchDocument& document,
 
 }  // namespace
 
+// A set of two-byte word beginnings. It rules out nearly every word of a text
+// without comparing strings.
+class WordBeginnings {
+public:
+    // Admits every word that could begin with this one, or be its beginning.
+    void add(const SearchWord& word) {
+        const std::size_t index = indexOf(word);
+        const std::size_t row = index - index % byteValues;
+        pairs_.set(index).set(row);
+        if (word.stem.size() > 1) return;
+        for (std::size_t second = 0; second < byteValues; ++second)
+            pairs_.set(row + second);
+    }
+    bool admits(const SearchWord& word) const { return pairs_[indexOf(word)]; }
+
+private:
+    static constexpr std::size_t byteValues = 256;
+
+    // The second byte of a one-letter stem is its terminator.
+    static std::size_t indexOf(const SearchWord& word) {
+        return static_cast<unsigned char>(word.stem[0]) * byteValues +
+               static_cast<unsigned char>(word.stem[1]);
+    }
+
+    std::bitset<byteValues * byteValues> pairs_;
+};
+
 class SearchIndex::Query {
 public:
     Query(std::string_view text, const SearchIndex& index)
@@ -132,6 +159,7 @@ public:
             required_[at] = !isFillerWord(words_[at]);
         if (required_.none()) required_ = rangeOf(0, words_.size());
         for (std::size_t from = 0; from < words_.size(); ++from) {
+            beginnings_.add(words_[from]);
             for (std::size_t to = from + 1; to <= words_.size(); ++to)
                 addPart(from, to, index);
         }
@@ -236,8 +264,11 @@ private:
         Part part{rangeOf(from, to), {SearchPhrase(words)}};
         if ((part.words & required_).none()) return;
         if (const Term* term = index.termNamed(words)) {
-            for (const std::string& name : allNamesOf(*term))
-                part.phrases.emplace_back(name);
+            for (const std::string& name : allNamesOf(*term)) {
+                const std::vector<SearchWord> synonym = splitSearchWords(name);
+                if (!synonym.empty()) beginnings_.add(synonym.front());
+                part.phrases.emplace_back(synonym);
+            }
         }
         parts_.push_back(std::move(part));
     }
@@ -281,8 +312,9 @@ private:
         const QueryWordSet openEnded = openEndedWords();
         FieldMatch found;
         for (; !text.empty(); text = text.subspan(1)) {
-            matchParts(text, found);
             const SearchWord& word = text.front();
+            if (!beginnings_.admits(word)) continue;
+            matchParts(text, found);
             for (std::size_t at = 0; at < words_.size(); ++at) {
                 const SearchWord& typed = words_[at];
                 const bool isPrefix =
@@ -299,6 +331,7 @@ private:
     std::vector<SearchWord> words_;
     QueryWordSet required_;
     std::vector<Part> parts_;
+    WordBeginnings beginnings_;
     const Term* term_ = nullptr;
     bool isTaught_ = false;  // some lesson lists it in `terms:`
 };

@@ -31,11 +31,10 @@ struct TooMuch {};
 // that we do not take, before anything is built from it.
 class Builder final : public YAML::EventHandler {
 public:
-    Builder(std::string_view source, std::string_view unmasked, Origin origin,
-            Faults& faults)
-        : source_(source),
-          unmasked_(unmasked),
-          lines_(script::linesOf(source)),
+    Builder(MaskedYaml& masked, Origin origin, Faults& faults)
+        : masked_(masked),
+          source_(masked.text()),
+          lines_(script::linesOf(source_)),
           origin_(origin),
           faults_(faults) {}
 
@@ -56,8 +55,9 @@ public:
             stop(mark, "unterminated string; add the closing quote");
         YamlNode scalar = node(YamlNode::Kind::scalar, mark);
         const auto start = static_cast<std::size_t>(mark.pos);
-        scalar.text = unmaskProse(
-            value, unmasked_.substr(std::min(start, unmasked_.size())));
+        // In double quotes, an escape sequence could spell a placeholder.
+        const bool hasEscapes = start < source_.size() && source_[start] == '"';
+        scalar.text = hasEscapes ? value : masked_.restore(value);
         scalar.body = bodyAt(mark);
         put(std::move(scalar));
     }
@@ -220,8 +220,8 @@ private:
         return {below, origin_.column + indent};
     }
 
+    MaskedYaml& masked_;
     std::string_view source_;
-    std::string_view unmasked_;
     std::vector<std::string_view> lines_;
     Origin origin_;
     Faults& faults_;
@@ -265,10 +265,10 @@ std::optional<YamlNode> readYaml(std::string_view text, Origin origin,
                    "the block exceeds the limit of 64 KiB; shorten it");
         return {};
     }
-    const std::string masked = maskProse(text);
-    Builder builder(masked, text, origin, faults);
+    MaskedYaml masked(text);
+    Builder builder(masked, origin, faults);
     try {
-        std::istringstream stream{masked};
+        std::istringstream stream{masked.text()};
         YAML::Parser parser(stream);
         const bool any = parser.HandleNextDocument(builder);
         if (any && parser.HandleNextDocument(builder)) {

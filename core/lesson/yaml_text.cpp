@@ -11,10 +11,8 @@ namespace lockstep::lesson {
 
 namespace {
 
-// Lessons cannot contain control characters, so these are unambiguous.
-constexpr char maskedColon = '\x01';
-constexpr char maskedHash = '\x02';
-constexpr char maskedStart = '\x03';
+// Lessons cannot contain control characters, so this is unambiguous.
+constexpr char prosePlaceholder = '\x01';
 
 bool isAnyOf(std::string_view key,
              std::initializer_list<std::string_view> keys) {
@@ -31,16 +29,16 @@ bool holdsProseList(std::string_view key) {
     return isAnyOf(key, {"remember", "hints", "able"});
 }
 
-class ProseMasker {
+class ProseFinder {
 public:
-    explicit ProseMasker(std::string_view yaml) : text_(yaml) {}
+    explicit ProseFinder(std::string_view yaml) : text_(yaml) {}
 
-    std::string mask() {
+    std::vector<std::string_view> find() {
         while (line_ < text_.size()) {
             readLine();
             line_ = endOfLine(line_) + 1;
         }
-        return std::move(text_);
+        return std::move(prose_);
     }
 
 private:
@@ -69,10 +67,10 @@ private:
         return at(index) == '\n' || isComment(index);
     }
     // Empty unless a field name and its colon start here.
-    std::string keyAt(std::size_t index) const {
+    std::string_view keyAt(std::size_t index) const {
         const std::size_t end = skip(index, "abcdefghijklmnopqrstuvwxyz_-");
         const bool isKey = at(end) == ':' && isBlank(end + 1);
-        return isKey ? text_.substr(index, end - index) : std::string();
+        return isKey ? text_.substr(index, end - index) : std::string_view();
     }
 
     void readLine() {
@@ -86,12 +84,12 @@ private:
         }
         listColumn_.reset();
         const std::size_t column = start - line_;
-        const std::string key = keyAt(start);
+        const std::string_view key = keyAt(start);
         if (key.empty()) return readValue(start, column, false);
         const std::size_t value = skip(start + key.size() + 1, " ");
         if (!holdsProseList(key)) {
             readValue(value, column, holdsProse(key));
-            if (key == "value" && isPlainStart(value)) maskLine(value);
+            if (key == "value" && isPlainStart(value)) addLine(value);
         } else if (isFinished(value)) {
             listColumn_ = column;
         } else {
@@ -121,7 +119,7 @@ private:
         } else if (isQuote(start) && isWhollyQuoted(start)) {
             line_ = endOfQuote(start);
         } else if (isProse) {
-            maskParagraph(start, column);
+            addParagraph(start, column);
         } else if (first == '[' || first == '{') {
             line_ = endOfFlow(start);
         }
@@ -129,28 +127,33 @@ private:
 
     // A line that looks like a field is left to YAML, so that a wrongly
     // indented field is reported instead of becoming part of the text.
-    void maskParagraph(std::size_t start, std::size_t column) {
-        if (!isPlainStart(start)) text_[start] = maskedStart;
-        maskLine(start);
+    void addParagraph(std::size_t start, std::size_t column) {
+        addLine(start);
         for (auto below = continuation(column);
              below && !startsField(*below) && !isComment(*below);
              below = continuation(column)) {
             line_ = *below;
-            maskLine(line_);
+            addLine(line_);
         }
     }
 
-    void maskLine(std::size_t index) {
-        for (; at(index) != '\n'; ++index) {
-            if (isComment(index) && isBlank(index - 1)) return;
-            if (at(index) == '#') text_[index] = maskedHash;
-            if (at(index) == ':') text_[index] = maskedColon;
-        }
+    // Adds the rest of the line, without its comment and surrounding blanks.
+    void addLine(std::size_t start) {
+        constexpr std::string_view blanks = " \t\r";
+        start = skip(start, blanks);
+        if (at(start) == '\n') return;
+        std::size_t end = start + 1;
+        while (at(end) != '\n' && !(isComment(end) && isBlank(end - 1)))
+            ++end;
+        end = text_.find_last_not_of(blanks, end - 1) + 1;
+        // The parser must still see the spellings of null.
+        if (skip(start, "~nulNUL") < end)
+            prose_.push_back(text_.substr(start, end - start));
     }
 
     bool startsField(std::size_t index) const {
         if (isItem(index)) return true;
-        const std::string key = keyAt(index);
+        const std::string_view key = keyAt(index);
         return holdsProse(key) || holdsProseList(key) ||
                isAnyOf(
                    key,
@@ -209,22 +212,35 @@ private:
         return text_.size();
     }
 
-    std::string text_;
+    std::string_view text_;
+    std::vector<std::string_view> prose_;
     std::size_t line_ = 0;
     std::optional<std::size_t> listColumn_;  // of the open list of prose
 };
 
 }  // namespace
 
-std::string maskProse(std::string_view yaml) {
-    return ProseMasker(yaml).mask();
+MaskedYaml::MaskedYaml(std::string_view yaml)
+    : prose_(ProseFinder(yaml).find()) {
+    std::size_t copied = 0;
+    for (const std::string_view line : prose_) {
+        const auto start = static_cast<std::size_t>(line.data() - yaml.data());
+        text_ += yaml.substr(copied, start - copied);
+        text_ += prosePlaceholder;
+        copied = start + line.size();
+    }
+    text_ += yaml.substr(copied);
 }
 
-std::string unmaskProse(std::string value, std::string_view source) {
-    if (value.starts_with(maskedStart) && !source.empty())
-        value.front() = source.front();
-    std::replace(value.begin(), value.end(), maskedColon, ':');
-    std::replace(value.begin(), value.end(), maskedHash, '#');
+std::string MaskedYaml::restore(std::string_view scalar) {
+    std::string value;
+    for (const char letter : scalar) {
+        if (letter == prosePlaceholder && restored_ < prose_.size()) {
+            value += prose_[restored_++];
+        } else {
+            value += letter;
+        }
+    }
     return value;
 }
 

@@ -2,18 +2,29 @@
 // Lets authors write prose in YAML fields without quoting it.
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace lockstep::lesson {
 
-// Replaces the characters in text fields that YAML would take for syntax: a
-// colon before a space, the # in "#1", and punctuation that starts a value.
-// Every byte keeps its position, so error locations stay correct.
-std::string maskProse(std::string_view yaml);
+// YAML in which a placeholder stands for each line of a text field. The parser
+// would take some punctuation for syntax, and it is slow on long text. Every
+// value keeps its line and column, so error locations stay correct.
+class MaskedYaml {
+public:
+    // `yaml` must outlive this object.
+    explicit MaskedYaml(std::string_view yaml);
 
-// Restores a scalar parsed from masked text. `source` is the original text from
-// where the scalar starts.
-std::string unmaskProse(std::string value, std::string_view source);
+    const std::string& text() const { return text_; }
+    // Puts the prose back. Pass the scalars in the order of the document.
+    std::string restore(std::string_view scalar);
+
+private:
+    std::vector<std::string_view> prose_;
+    std::string text_;
+    std::size_t restored_ = 0;
+};
 
 }  // namespace lockstep::lesson

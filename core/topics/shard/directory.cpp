@@ -105,10 +105,10 @@ Area Directory::areaOf(ServerId owner) const {
 
 std::uint32_t Directory::epochIn(const Area& area) const {
     std::uint32_t highest = 0;
-    for (std::size_t i = 0; i < pieces().size(); ++i) {
-        const Span span{pieces()[i].first, endOf(pieces(), i)};
-        if (common(area, span).empty()) continue;
-        highest = std::max(highest, pieces()[i].epoch);
+    for (const Span& span : area.spans()) {
+        for (std::size_t i = find(pieces(), span.first);
+             i < pieces().size() && pieces()[i].first < span.end; ++i)
+            highest = std::max(highest, pieces()[i].epoch);
     }
     return highest;
 }
