@@ -64,6 +64,8 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
     look_.setTextSize(settings_.textSize(room.height() > 1700 ? 1.5 : 1.0));
     if (const auto reduced = settings_.reducedMotion()) look_.setReducedMotion(*reduced);
     look_.setChoice(settings_.themeChoice());
+    // Widgets are styled once, by applyLook(), after they have all been given their roles.
+    qApp->setStyleSheet({});
     build();
     connectParts();
     connectLearning();
@@ -284,10 +286,12 @@ void MainWindow::navigate(WindowCommands::Destination destination) {
 }
 
 void MainWindow::applyLook() {
+    const QString sheet = look_.styleSheet();
+    if (sheet == qApp->styleSheet()) return;
     QApplication::setPalette(theme::palette(look_.theme()));
     // From one sheet to another Qt polishes each widget once for each of its ancestors.
     qApp->setStyleSheet({});
-    qApp->setStyleSheet(look_.styleSheet());
+    qApp->setStyleSheet(sheet);
 }
 
 bool MainWindow::isOnStartPage() const { return pages_->currentWidget() == startPage_; }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "window/lesson/text.h"
 #include "window/widgets/button_frame.h"
 
 namespace lockstep::window {
@@ -22,12 +23,6 @@ constexpr int chipPaddingY = 2;
 constexpr int minWidthForPicture = 400;
 constexpr GroupedGrid::Metrics tileMetrics{.minCardWidth = 200, .maxColumns = 6, .gap = 10};
 constexpr GroupedGrid::Metrics rowMetrics{.minCardWidth = 460, .maxColumns = 3, .gap = 12};
-
-// Lines break between words only.
-QSize wrappedSize(const QString& text, const QFont& font, int width) {
-    constexpr int unlimited = 10'000;
-    return QFontMetrics(font).boundingRect(0, 0, width, unlimited, Qt::TextWordWrap, text).size();
-}
 
 }  // namespace
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "window/lesson/status_icon.h"
+#include "window/lesson/text.h"
 
 namespace lockstep::window {
 
@@ -69,10 +70,8 @@ QRect LessonChoice::textRect(const QRect& whole) const {
 }
 
 int LessonChoice::heightForWidth(int width) const {
-    constexpr int unlimited = 10'000;
-    const int text = QFontMetrics(look_.words(choiceTextSize))
-                         .boundingRect(textRect({0, 0, width, unlimited}), Qt::TextWordWrap, label_)
-                         .height();
+    const int room = textRect({0, 0, width, height()}).width();
+    const int text = wrappedSize(label_, look_.words(choiceTextSize), room).height();
     return text + 2 * look_.pixels(compact_ ? choicePadding / 2 : choicePadding);
 }
 

@@ -94,7 +94,8 @@ QPushButton[role="inline"]:focus, QPushButton[role="plain"]:focus { border-color
     // Qt keeps a minimum width after its rule is gone, so there is always one.
     sheet += u"QFrame[role=\"foot\"] QPushButton[role=\"primary\"] { min-width: %1px; }"_s.arg(
         px(isLarger ? 76 : 56));
-    column_.setStyleSheet(isLarger ? reading_.styleSheet() + sheet : sheet);
+    if (isLarger) sheet.prepend(reading_.styleSheet());
+    if (sheet != column_.styleSheet()) column_.setStyleSheet(sheet);
 }
 
 }  // namespace

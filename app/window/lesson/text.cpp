@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/lesson/text.h"
 
+#include <QCache>
 #include <QDesktopServices>
 #include <QGuiApplication>
 #include <QKeyEvent>
@@ -11,10 +12,13 @@
 #include <QUrl>
 #include <QWheelEvent>
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <memory>
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include "lesson/images.h"
 #include "slides/html.h"
 #include "svg/xml.h"
@@ -32,6 +36,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr double proseTextSize = 13.5;
 constexpr int cardImageWidth = 220;
 constexpr int lineHeightPercent = 122;
 constexpr int labelLineHeightPercent = 114;
@@ -78,7 +83,7 @@ void resetImageLineHeight(QTextDocument& document) {
 
 void styleDocument(QTextDocument& document, const Look& look) {
     document.setDocumentMargin(0);
-    document.setDefaultFont(look.words(13.5));
+    document.setDefaultFont(look.words(proseTextSize));
     document.setDefaultStyleSheet(
         u"p { margin-top: 0; margin-bottom: %1px; line-height: %3%; }"
         "li { line-height: %3%; margin-bottom: %2px; }"
@@ -99,11 +104,42 @@ bool hasLink(const std::vector<Node>& nodes) {
     });
 }
 
+// Qt's layouts ask for the same size many times, and each answer shapes the whole text again.
+// `layout` must spell out everything besides the text and font that the size depends on.
+QSize cachedSize(const QString& text, const QFont& font, const std::string& layout,
+                 const std::function<QSize()>& measure) {
+    constexpr qsizetype maxCharacters = 500'000;
+    static QCache<QString, QSize> sizes(maxCharacters);
+    const QString key = QString::fromStdString(layout) + u'\n' + font.key() + u'\n' + text;
+    if (const QSize* known = sizes.object(key)) return *known;
+    const QSize size = measure();
+    sizes.insert(key, new QSize(size), key.size());
+    return size;
+}
+
+// Measuring a screen asks for its images repeatedly, and a large one is slow to decode.
+std::shared_ptr<const drawing::Bitmap> cachedBitmap(const std::shared_ptr<const std::string>& file,
+                                                    QSize limit) {
+    struct Entry {
+        std::weak_ptr<const std::string> file;
+        QSize limit;
+        std::shared_ptr<const drawing::Bitmap> bitmap;
+    };
+    constexpr std::size_t maxEntries = 16;
+    static std::vector<Entry> recent;
+    for (const Entry& entry : recent) {
+        if (entry.limit == limit && entry.file.lock() == file) return entry.bitmap;
+    }
+    if (recent.size() == maxEntries) recent.erase(recent.begin());
+    recent.push_back({file, limit, theme::scaledBitmap(*file, limit)});
+    return recent.back().bitmap;
+}
+
 // An image that cannot be shown is replaced by its description.
 std::string embeddedImage(const Node& node, int width) {
     const double ratio = qGuiApp->devicePixelRatio();
     const QSize limit = QSize(width, 2 * width) * ratio;
-    const auto bitmap = node.image ? theme::scaledBitmap(*node.image, limit) : nullptr;
+    const auto bitmap = node.image ? cachedBitmap(node.image, limit) : nullptr;
     const std::string description = exporting::escaped(node.text);
     if (!bitmap) return "<i>" + description + "</i>";
     return fmt::format(R"(<img src="{}" width="{}" alt="{}">)",
@@ -135,6 +171,14 @@ void followLinksIn(QLabel& label, const FollowLink& follow) {
 
 QString plainOf(const std::vector<Node>& nodes) {
     return QString::fromStdString(lesson::plainText(nodes));
+}
+
+QSize wrappedSize(const QString& text, const QFont& font, int width) {
+    return cachedSize(text, font, fmt::format("plain {}", width), [&] {
+        constexpr int unlimited = 10'000;
+        const QRect room(0, 0, width, unlimited);
+        return QFontMetrics(font).boundingRect(room, Qt::TextWordWrap, text).size();
+    });
 }
 
 LessonText::LessonText(std::vector<Node> nodes, const Look& look, FollowLink follow,
@@ -179,12 +223,17 @@ void LessonText::render() {
 }
 
 int LessonText::heightOf(const std::vector<Node>& nodes, int width) const {
-    QTextDocument document;
-    styleDocument(document, look_);
-    document.setHtml(htmlOf(nodes, look_, imageWidthFor(width)));
-    resetImageLineHeight(document);
-    document.setTextWidth(width);
-    return static_cast<int>(std::ceil(document.size().height()));
+    const QString html = htmlOf(nodes, look_, imageWidthFor(width));
+    const auto measure = [&] {
+        QTextDocument document;
+        styleDocument(document, look_);
+        document.setHtml(html);
+        resetImageLineHeight(document);
+        document.setTextWidth(width);
+        return QSize(width, static_cast<int>(std::ceil(document.size().height())));
+    };
+    const std::string layout = fmt::format("document {} {}", width, look_.scale());
+    return cachedSize(html, look_.words(proseTextSize), layout, measure).height();
 }
 
 int LessonText::heightForWidth(int width) const {
@@ -233,6 +282,25 @@ QSize LessonText::minimumSizeHint() const { return {look_.pixels(120), 0}; }
 ReadLabel::ReadLabel(QWidget* parent) : QLabel(parent) {
     setWordWrap(true);
     setFocusPolicy(Qt::TabFocus);
+}
+
+int ReadLabel::heightForWidth(int width) const {
+    const QSize margins = QSize(0, 0).grownBy(contentsMargins());
+    const std::array inputs{width,
+                            minimumWidth(),
+                            minimumHeight(),
+                            margins.width(),
+                            margins.height(),
+                            margin(),
+                            indent(),
+                            frameWidth(),
+                            static_cast<int>(alignment()),
+                            static_cast<int>(textFormat()),
+                            static_cast<int>(textInteractionFlags()),
+                            static_cast<int>(wordWrap())};
+    const auto measure = [&] { return QSize(width, QLabel::heightForWidth(width)); };
+    const std::string layout = fmt::format("label {}", fmt::join(inputs, " "));
+    return cachedSize(text(), font(), layout, measure).height();
 }
 
 void ReadLabel::focusInEvent(QFocusEvent* event) {

@@ -17,6 +17,9 @@ namespace lockstep::window {
 QString htmlOf(const std::vector<lesson::Node>& nodes, const Look& look, int imageWidth = 0);
 QString plainOf(const std::vector<lesson::Node>& nodes);
 
+// The size of plain text whose lines break between words only.
+QSize wrappedSize(const QString& text, const QFont& font, int width);
+
 // Follows a link, "show:S3", when it is clicked or chosen by key. It is not called for web links,
 // which open in the browser.
 using FollowLink = std::function<void(lesson::LinkKind kind, const QString& target)>;
@@ -62,6 +65,8 @@ class ReadLabel final : public QLabel {
 
 public:
     explicit ReadLabel(QWidget* parent = nullptr);
+
+    int heightForWidth(int width) const override;
 
 protected:
     void focusInEvent(QFocusEvent* event) override;
