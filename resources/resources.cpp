@@ -9,6 +9,20 @@ static void initLockstepResources() {
     Q_INIT_RESOURCE(manual);
 }
 
+// Only LeakSanitizer calls the next two functions.
+//
+// Fontconfig leaks a few hundred bytes. Every Qt program links this file, so
+// the suppression also reaches programs that tests start with their own
+// environment.
+extern "C" Q_DECL_EXPORT const char* __lsan_default_suppressions() {
+    return "leak:libfontconfig.so\n";
+}
+
+// Tests compare what programs write to standard error.
+extern "C" Q_DECL_EXPORT const char* __lsan_default_options() {
+    return "print_suppressions=0";
+}
+
 namespace lockstep {
 
 void initResources() { initLockstepResources(); }
