@@ -96,7 +96,8 @@ bool opensFunction(const std::string& line) {
     static const std::regex head(
         R"(\)( const| noexcept| override| final|( -> [^{]*)|( : [^{]*))* \{$)");
     static const std::regex control(R"(^ *(\} )?(if|for|while|switch|else|do|catch|try)\b)");
-    return std::regex_search(line, head) && !std::regex_search(line, control);
+    return line.ends_with('{') && std::regex_search(line, head) &&
+           !std::regex_search(line, control);
 }
 
 // A head that was broken over lines is indented deeper than its end.
@@ -117,6 +118,7 @@ std::vector<Include> includesOf(std::string_view text) {
     int number = 0;
     for (const std::string& line : linesOf(withoutComments(text))) {
         ++number;
+        if (line.find("include") == std::string::npos) continue;
         std::smatch match;
         if (std::regex_search(line, match, include)) found.push_back({match[1], number});
     }

@@ -3,6 +3,7 @@
 // instead.
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <regex>
 
 #include "architecture/code_text.h"
@@ -12,6 +13,8 @@ namespace lockstep::testing {
 namespace {
 
 struct Banned {
+    // Every match must contain one of these. std::regex is too slow to run on every line.
+    std::vector<std::string> literals;
     std::regex pattern;
     const char* instead;
     // The paths where it counts, as the start of a path; empty: everywhere.
@@ -20,13 +23,19 @@ struct Banned {
     const char* except = "";
 };
 
-Banned banned(const std::string& pattern, const char* instead, const char* where = "",
-              const char* except = "") {
-    return {std::regex(pattern), instead, where, except};
+Banned banned(const std::vector<std::string>& literals, const std::string& pattern,
+              const char* instead, const char* where = "", const char* except = "") {
+    return {literals, std::regex(pattern), instead, where, except};
 }
 
 bool isExcepted(const SourceFile& file, const Banned& rule) {
     return file.path == rule.except || file.isUnder(rule.except);
+}
+
+bool mayMatch(const std::string& text, const Banned& rule) {
+    return std::any_of(rule.literals.begin(), rule.literals.end(), [&](const std::string& literal) {
+        return text.find(literal) != std::string::npos;
+    });
 }
 
 Complaints find(const std::vector<Banned>& rules, bool codeOnly) {
@@ -39,7 +48,9 @@ Complaints find(const std::vector<Banned>& rules, bool codeOnly) {
         const std::vector<std::string> lines = linesOf(text);
         for (const Banned& rule : rules) {
             if (file.path.rfind(rule.where, 0) != 0 || isExcepted(file, rule)) continue;
+            if (!mayMatch(text, rule)) continue;
             for (std::size_t i = 0; i < lines.size(); ++i) {
+                if (!mayMatch(lines[i], rule)) continue;
                 std::smatch match;
                 if (!std::regex_search(lines[i], match, rule.pattern)) continue;
                 wrong.add(file.path, static_cast<int>(i + 1), match.str() + ": " + rule.instead);
@@ -52,11 +63,14 @@ Complaints find(const std::vector<Banned>& rules, bool codeOnly) {
 TEST(Tidy, NothingIsLeftForLater) {
     const Complaints wrong = find(
         {
-            banned(R"(\bTODO(?!\([^)]+\): \S))", "write TODO(why it waits): what, or do it"),
-            banned(R"(\b(FIXME|XXX|HACK)\b)", "mend it, or say what is wrong and why it stays"),
-            banned(R"([Cc]oming soon|[Nn]ot (yet )?implemented|[Ll]orem ipsum|[Pp]laceholder text)",
+            banned({"TODO"}, R"(\bTODO(?!\([^)]+\): \S))",
+                   "write TODO(why it waits): what, or do it"),
+            banned({"FIXME", "XXX", "HACK"}, R"(\b(FIXME|XXX|HACK)\b)",
+                   "mend it, or say what is wrong and why it stays"),
+            banned({" soon", "implemented", "ipsum", "holder text"},
+                   R"([Cc]oming soon|[Nn]ot (yet )?implemented|[Ll]orem ipsum|[Pp]laceholder text)",
                    "leave out what is not there"),
-            banned(R"(^(<<<<<<<|>>>>>>>) )", "finish the merge"),
+            banned({"<<<", ">>>"}, R"(^(<<<<<<<|>>>>>>>) )", "finish the merge"),
         },
         false);
     EXPECT_TRUE(wrong.empty()) << wrong;
@@ -65,14 +79,18 @@ TEST(Tidy, NothingIsLeftForLater) {
 TEST(Tidy, NothingTiesItToOneMachine) {
     const Complaints wrong = find(
         {
-            banned(R"((^|[^\w.])/(work|home|root|Users)/)", "use a path relative to the checkout"),
-            banned(R"((^|[^\w.])/tmp/)", "ask for a temporary folder", "core"),
-            banned(R"((^|[^\w.])/tmp/)", "ask for a temporary folder", "app"),
+            banned({"/work/", "/home/", "/root/", "/Users/"},
+                   R"((^|[^\w.])/(work|home|root|Users)/)", "use a path relative to the checkout"),
+            banned({"/tmp/"}, R"((^|[^\w.])/tmp/)", "ask for a temporary folder", "core"),
+            banned({"/tmp/"}, R"((^|[^\w.])/tmp/)", "ask for a temporary folder", "app"),
             banned(
+                {".org", ".com"},
                 R"((deb\.debian|archive\.ubuntu|security\.debian|registry\.npmjs|pypi)\.(org|com))",
                 "the machine's own sources serve"),
-            banned(R"(\b(curl|wget) )", "nothing is fetched; a package has it", "app/"),
-            banned(R"(FetchContent|ExternalProject)", "nothing is fetched; a package has it"),
+            banned({"curl", "wget"}, R"(\b(curl|wget) )", "nothing is fetched; a package has it",
+                   "app/"),
+            banned({"FetchContent", "ExternalProject"}, R"(FetchContent|ExternalProject)",
+                   "nothing is fetched; a package has it"),
         },
         false);
     EXPECT_TRUE(wrong.empty()) << wrong;
@@ -81,18 +99,21 @@ TEST(Tidy, NothingTiesItToOneMachine) {
 TEST(Tidy, CodeKeepsToWhatBothCompilersAndThreePlatformsAgreeOn) {
     const Complaints wrong = find(
         {
-            banned(R"(#\s*include\s*<(ranges|format|expected|print|source_location)>)",
+            banned({"include"}, R"(#\s*include\s*<(ranges|format|expected|print|source_location)>)",
                    "GCC 12 or Clang 14 lacks it"),
-            banned(R"(std::(mt19937|minstd_rand|random_device|\w+_engine|\w+_distribution)\b)",
+            banned({"mt19937", "rand", "_engine", "_distribution"},
+                   R"(std::(mt19937|minstd_rand|random_device|\w+_engine|\w+_distribution)\b)",
                    "kernel/random.h gives the same numbers everywhere"),
             // The table of symbols is only looked up in; its numbers give the order.
-            banned(R"(std::hash\b|std::unordered_\w+)",
+            banned({"std::hash", "std::unordered_"}, R"(std::hash\b|std::unordered_\w+)",
                    "kernel/hash.h and ordered containers: order shows", "core/",
                    "core/kernel/symbols.h"),
             // The explorer says how fast it was.
-            banned(R"(\b(system|steady|high_resolution)_clock\b|\bstd::time\()",
+            banned({"_clock", "std::time"},
+                   R"(\b(system|steady|high_resolution)_clock\b|\bstd::time\()",
                    "core has simulated time only", "core/", "core/explorer"),
-            banned(R"(\b(s?rand|drand48)\()", "kernel/random.h gives the same numbers everywhere"),
+            banned({"rand"}, R"(\b(s?rand|drand48)\()",
+                   "kernel/random.h gives the same numbers everywhere"),
         },
         true);
     EXPECT_TRUE(wrong.empty()) << wrong;
@@ -101,16 +122,19 @@ TEST(Tidy, CodeKeepsToWhatBothCompilersAndThreePlatformsAgreeOn) {
 TEST(Tidy, CodeKeepsTheHouseStyle) {
     const Complaints wrong = find(
         {
-            banned(R"(\busing namespace std\b)", "write std::"),
-            banned(R"(\b(SIGNAL|SLOT)\()", "connect pointers to members"),
-            banned(R"((^|[^:])\b(foreach|forever|emit|slots|signals)\b\s*[(:]?\s*$)",
+            banned({"namespace std"}, R"(\busing namespace std\b)", "write std::"),
+            banned({"SIGNAL", "SLOT"}, R"(\b(SIGNAL|SLOT)\()", "connect pointers to members"),
+            banned({"foreach", "forever", "emit", "slots", "signals"},
+                   R"((^|[^:])\b(foreach|forever|emit|slots|signals)\b\s*[(:]?\s*$)",
                    "use Q_EMIT and its like", "app/"),
-            banned(R"(#\s*include\s*<Qt(Widgets|Gui|Core|Svg|Test|Charts)>)", "include narrowly"),
-            banned(R"(#\s*include\s*<bits/)", "include what the standard names"),
-            banned(R"(#\s*ifndef\s+\w+_H_?\s*$)", "use #pragma once"),
-            banned(R"(\bNULL\b)", "write nullptr"),
-            banned(R"(\bstd::endl\b)", "write '\\n'"),
-            banned(R"(\bgetInstance\(|\binstance\(\)\s*\{)", "hand it in: no singletons"),
+            banned({"<Qt"}, R"(#\s*include\s*<Qt(Widgets|Gui|Core|Svg|Test|Charts)>)",
+                   "include narrowly"),
+            banned({"<bits/"}, R"(#\s*include\s*<bits/)", "include what the standard names"),
+            banned({"ifndef"}, R"(#\s*ifndef\s+\w+_H_?\s*$)", "use #pragma once"),
+            banned({"NULL"}, R"(\bNULL\b)", "write nullptr"),
+            banned({"std::endl"}, R"(\bstd::endl\b)", "write '\\n'"),
+            banned({"nstance("}, R"(\bgetInstance\(|\binstance\(\)\s*\{)",
+                   "hand it in: no singletons"),
         },
         true);
     EXPECT_TRUE(wrong.empty()) << wrong;
@@ -127,6 +151,7 @@ TEST(Tidy, NoCodeIsCommentedOut) {
         int number = 0;
         for (const std::string& line : linesOf(file.text)) {
             ++number;
+            if (line.find("//") == std::string::npos) continue;
             if (std::regex_search(line, code) && !std::regex_search(line, prose)) {
                 wrong.add(file.path, number,
                           "code in a comment: delete it, version control keeps it");

@@ -328,6 +328,7 @@ bool namesTopic(const std::string& line, const std::string& topic) {
 }
 
 TEST(Walls, WindowAndCommandLineKnowNoTopicByName) {
+    const std::set<std::string> names = topics();
     Complaints wrong;
     for (const SourceFile& file : sourceTree()) {
         const bool walled = file.isUnder("app/window") || file.isUnder("app/cli") ||
@@ -337,8 +338,8 @@ TEST(Walls, WindowAndCommandLineKnowNoTopicByName) {
         int number = 0;
         for (const std::string& line : linesOf(withoutComments(file.text))) {
             ++number;
-            for (const std::string& topic : topics()) {
-                if (isTheDesktopsLook(line)) continue;
+            if (isTheDesktopsLook(line)) continue;
+            for (const std::string& topic : names) {
                 if (namesTopic(line, topic))
                     wrong.add(file.path, number, "names the topic " + topic);
             }

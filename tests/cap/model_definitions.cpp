@@ -2,6 +2,7 @@
 #include "model_definitions.h"
 
 #include <algorithm>
+#include <bit>
 
 namespace lockstep::cap::reference {
 namespace {
@@ -18,8 +19,14 @@ public:
         : initial_(recording.initial), ops_(std::move(ops)), sources_(ops_.size(), 0) {}
 
     bool satisfies(Model model) {
-        if (model != Model::linearizable && model != Model::sequential)
-            return someReadsFromFits(model, 0);
+        if (model != Model::linearizable && model != Model::sequential) {
+            std::vector<std::vector<OpSet>> choices;
+            for (std::size_t op = 0; op < ops_.size(); ++op) {
+                choices.push_back(possibleSources(op));
+                if (choices.back().empty()) return false;
+            }
+            return someReadsFromFits(model, choices, 0);
+        }
         const auto precedes = [&](std::size_t a, std::size_t b) {
             const bool endsFirst =
                 ops_[a].result != Result::timeout && ops_[a].completed < ops_[b].invoked;
@@ -99,23 +106,36 @@ private:
         return state;
     }
 
-    // Tries every set of writes as the source of every read.
-    bool someReadsFromFits(Model model, std::size_t read) {
-        if (read == ops_.size()) return everySessionFits(model);
-        if (!reads(read)) return someReadsFromFits(model, read + 1);
+    // Every set of writes that explains what the operation read.
+    std::vector<OpSet> possibleSources(std::size_t read) const {
+        if (!reads(read)) return {OpSet{0}};
+        std::vector<OpSet> possible;
         const OpSet candidates = where([&](std::size_t op) {
             return op != read && writes(op) && ops_[op].key == ops_[read].key;
         });
+        const OpSet overwrites =
+            where([&](std::size_t op) { return ops_[op].kind != Kind::append; });
         for (OpSet set = 0; set <= candidates; ++set) {
-            if ((set & ~candidates) != 0) continue;
+            // In any order, one of two overwrites erases the other.
+            if ((set & ~candidates) != 0 || std::popcount(set & overwrites) > 1) continue;
             const bool explains = someOrder(
                 set, [](std::size_t, std::size_t) { return false; },
                 [&](const OpOrder& order) {
                     const Replayed state = replay(order, read, set);
                     return state.sources == set && accepts(read, state.value);
                 });
-            sources_[read] = set;
-            if (explains && someReadsFromFits(model, read + 1)) return true;
+            if (explains) possible.push_back(set);
+        }
+        return possible;
+    }
+
+    // Tries every combination of the operations' possible sources.
+    bool someReadsFromFits(Model model, const std::vector<std::vector<OpSet>>& choices,
+                           std::size_t op) {
+        if (op == ops_.size()) return everySessionFits(model);
+        for (const OpSet set : choices[op]) {
+            sources_[op] = set;
+            if (someReadsFromFits(model, choices, op + 1)) return true;
         }
         return false;
     }

@@ -142,6 +142,8 @@ TEST(CliHelp, ItsExamplesWork) {
         std::istringstream lines(lockstep({"help", command}).output);
         for (std::string line; std::getline(lines, line);) {
             if (line.find("  lockstep ") != 0) continue;
+            // Cli.ChecksTheLessonsInside runs exactly this command, which plays every lesson.
+            if (line == "  lockstep check") continue;
             if (command == "publish") line += " --player player";
             const bool finds = line.find("explore --topic") != std::string::npos;
             const Ended ended = shell(line, folder.path(""));

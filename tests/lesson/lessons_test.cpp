@@ -29,12 +29,43 @@ TEST(Lessons, InTheProgramAreExcellent) {
         ADD_FAILURE() << toText(warning);
 }
 
+// Each file's name and a hash of its text.
+std::set<std::string> fingerprintsOf(const std::vector<LessonFile>& files) {
+    std::set<std::string> fingerprints;
+    for (const LessonFile& file : files) {
+        fingerprints.insert(file.packId + '/' + file.name.substr(file.name.rfind('/') + 1) + ' ' +
+                            std::to_string(std::hash<std::string>()(file.text)));
+    }
+    return fingerprints;
+}
+
+// The files are identical, so the test above has checked them as well.
 TEST(Lessons, OnTheDiskAreThoseInTheProgram) {
-    const Catalog catalog = allTopics();
-    const std::string folder = (lockstep::testing::sourceFolder() / "lessons").string();
-    const CheckResult result = check({folder}, {true}, catalog);
+    using ::testing::ContainerEq;
+    const OpenedPaths disk = openPaths({lockstep::testing::sourceFolder() / "lessons"});
+    EXPECT_THAT(disk.unreadable, IsEmpty());
+    EXPECT_EQ(disk.lessons.size(), embeddedLessonFiles().size());
+    EXPECT_THAT(fingerprintsOf(disk.lessons), ContainerEq(fingerprintsOf(embeddedLessonFiles())));
+    EXPECT_THAT(fingerprintsOf(disk.glossaries), ContainerEq(fingerprintsOf(embeddedGlossaries())));
+    EXPECT_THAT(fingerprintsOf(disk.courses), ContainerEq(fingerprintsOf(embeddedCourseFiles())));
+    EXPECT_THAT(fingerprintsOf(disk.sandboxes),
+                ContainerEq(fingerprintsOf(embeddedSandboxFiles())));
+    EXPECT_THAT(fingerprintsOf(disk.practice),
+                ContainerEq(fingerprintsOf(embeddedPracticeFiles())));
+}
+
+TEST(Lessons, ABuiltInCourseAlsoPassesFromItsFolder) {
+    const std::string folder = lockstep::testing::sourceFolder() / "lessons/clocks";
+    const CheckResult result = check({folder}, {true}, allTopics());
     EXPECT_THAT(toTexts(result), IsEmpty());
-    EXPECT_EQ(result.lessons, embeddedLessonFiles().size());
+    EXPECT_GE(result.lessons, 3U);
+}
+
+TEST(Lessons, AnEscapedControlCharacterDoesNotDisplaceProse) {
+    const Meta meta =
+        readLesson("a.md", "---\nsource: \"\\x01\"\ntitle: Raft: #1  # a comment\n---\n")
+            .lesson.meta;
+    EXPECT_EQ(meta.title, "Raft: #1");
 }
 
 TEST(Lessons, ACourseNeedsEachKindOfQuestion) {
