@@ -66,7 +66,8 @@ TEST(PaxosSetUp, EditsOneSlotOfARange) {
 }
 
 TEST(PaxosNodes, TheOthersKeepTheirStateWhenOneIsRemoved) {
-    Driver user("topic paxos\ngiven A1 accepted=1.P1=x\ngiven A3 accepted=2.P2=y");
+    Driver user(
+        "topic paxos\ngiven A1 accepted=1.P1=x\ngiven A3 accepted=2.P2=y\nlatency P2-A3 15 ms");
     for (const char* node : {"server/P1", "server/A2"}) {
         user.openMenu(node);
         user.press("Remove");
@@ -75,6 +76,7 @@ TEST(PaxosNodes, TheOthersKeepTheirStateWhenOneIsRemoved) {
     EXPECT_EQ(user.fact("A1.accepted"), "none");
     EXPECT_EQ(user.fact("A2.accepted"), "2.P1=y");
     EXPECT_EQ(user.fact("A3.accepted"), "none");
+    EXPECT_EQ(user.run.timeline().setup().scenario.dials.front().value, "P1-A2 15 ms");
 }
 
 TEST(PaxosSetUp, CapturesTheCurrentStep) {

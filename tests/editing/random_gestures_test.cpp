@@ -113,7 +113,7 @@ private:
 class EveryDiagram : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(EveryDiagram, RandomInputCanBeSavedAndUndone) {
-    const std::uint64_t seeds = std::getenv("LOCKSTEP_LONG") ? 24 : 3;
+    const std::uint64_t seeds = std::getenv("LOCKSTEP_LONG") ? 24 : 6;
     for (std::uint64_t seed = 1; seed <= seeds && !HasFailure(); ++seed) {
         SCOPED_TRACE("seed " + std::to_string(seed));
         RandomUser user(GetParam(), seed);

@@ -43,6 +43,15 @@ void renameInBallots(Scenario& scenario, const std::string& from, const std::str
     }
 }
 
+// A link's setting starts with its ends, as in "P1-A3 15 ms".
+void renameInLinks(Scenario& scenario, const std::string& from, const std::string& to) {
+    for (Setting& setting : scenario.dials) {
+        if (setting.value.starts_with(from + '-')) setting.value.replace(0, from.size(), to);
+        if (const auto dash = setting.value.find('-' + from + ' '); dash != std::string::npos)
+            setting.value.replace(dash + 1, from.size(), to);
+    }
+}
+
 // Later nodes of its kind move up, with their labels and their state.
 void dropParticipant(Scenario& scenario, Participant who, std::uint16_t count) {
     renameInBallots(scenario, who.name(), "");
@@ -52,6 +61,7 @@ void dropParticipant(Scenario& scenario, Participant who, std::uint16_t count) {
         ++who.number;
         const std::string from = who.name();
         renameInBallots(scenario, from, to);
+        renameInLinks(scenario, from, to);
         for (Given& given : scenario.givens)
             if (given.server == from) given.server = to;
         if (scenario.labels.contains(from)) scenario.labels[to] = scenario.labels[from];

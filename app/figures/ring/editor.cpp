@@ -323,8 +323,7 @@ void captureRing(const AnyWorld& world, Scenario& scenario) {
 TopicEditor ringEditor() {
     return {
         .diagram = ringEditorDiagram,
-        .hint =
-            "Click the ring to add a server, or just inside it to add a key. Drag to move them.",
+        .hint = "On a ring, click to add a server, or just inside to add a key. Drag to move them.",
         .problems = ringProblems,
         .capture = captureRing};
 }
