@@ -9,8 +9,9 @@ static void initLockstepResources() {
     Q_INIT_RESOURCE(manual);
 }
 
-// Only LeakSanitizer calls the next two functions.
-//
+// LeakSanitizer looks for the next two functions by name.
+// NOLINTBEGIN(bugprone-reserved-identifier, readability-identifier-naming)
+
 // Fontconfig leaks a few hundred bytes. Every Qt program links this file, so
 // the suppression also reaches programs that tests start with their own
 // environment.
@@ -22,6 +23,8 @@ extern "C" Q_DECL_EXPORT const char* __lsan_default_suppressions() {
 extern "C" Q_DECL_EXPORT const char* __lsan_default_options() {
     return "print_suppressions=0";
 }
+
+// NOLINTEND(bugprone-reserved-identifier, readability-identifier-naming)
 
 namespace lockstep {
 
