@@ -143,6 +143,9 @@ void SetUpController::resume(const figures::TopicFigures& topic) { openHistory(t
 void SetUpController::openHistory(const figures::TopicFigures& topic, bool resumes) {
     if (isOpen() || !canOpen(topic)) return;
     const Run& run = simulation_.run;
+    // Returning to the lesson then keeps the learner's work on a goal.
+    if (simulation_.flow.isOnPage() && simulation_.flow.isOwnWork())
+        simulation_.flow.holdPosition();
     simulation_.playback.pause();
     state_->wasOnPage = simulation_.flow.isOnPage();
     simulation_.flow.setLeft(true);

@@ -127,10 +127,10 @@ test('"Can this happen?" rules a state out, or shows a run to it', async ({ page
     await page.getByLabel('Timeline').press('End');
     await expect(item(page, 'cell/S1/2')).toBeVisible();
 
-    const staleRead = 'given C1 value=1 from=0 to=1\ngiven C2 op=read from=1 to=2\n';
-    await page.goto(linkTo(`topic cap\nmode quorum\n${staleRead}`) + '?setup');
+    // A question that the search cannot answer must not look like a "no".
+    await page.goto(linkTo('topic cap\ngiven C1 op=cas value=1 to=1\n') + '?setup');
     await button(page, 'Can this happen?').click();
-    await expect(page.locator('.answer.unknown')).toContainText('Not found');
+    await expect(page.locator('.answer.unknown')).toContainText('no CAS');
 });
 
 test('the run survives Set up and a reload, and the draft can be downloaded', async ({ page }) => {
@@ -184,7 +184,7 @@ test('a goal accepts a drag, and keeps it through Set up and a reload', async ({
     await button(page, /^Set up/).click();
     await item(page, 'entry/S1/1').click();
     await page.keyboard.type('7\n');
-    await expect.poll(() => page.evaluate(() => JSON.stringify(history.state))).toContain('term=7');
+    await expect.poll(() => page.evaluate(() => JSON.stringify(history.state))).toContain('log=7');
     await page.reload();
     await button(page, 'Run from here').click();
     await expect(server(page, 'S1')).toContainText('term 7');

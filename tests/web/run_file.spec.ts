@@ -56,6 +56,7 @@ test('a saved run opens at its violation, and refuses what it did not record', a
     await node.click();
     await button(page, 'Crash').click();
     await node.click();
+    await page.getByText('Unavailable actions').click();
     const restart = page.getByRole('dialog').getByRole('button', { name: /^Restart/ });
     await expect(restart).toBeDisabled();
     await expect(restart).toContainText(/saved run does not contain the node's reaction/);

@@ -70,6 +70,7 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
     const tools = useRef<HTMLDivElement>(null);
     const isPressedOutside = useRef(false);
     const isNumber = field.kind === 'number';
+    const suggestsNumbers = /^\d+$/.test(form.buttons[0]?.label ?? '');
     const hasButtons = isNumber || form.buttons.length > 0;
     useLayoutEffect(() => {
         const dialog = ref.current;
@@ -98,7 +99,7 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
         if (!(event.target instanceof HTMLInputElement) || event.isComposing) return;
         if (event.key === 'Enter') send({ call: 'submitForm' });
         // A log can be typed as "1 1 2".
-        else if (event.key === 'Tab' || (event.key === ' ' && isNumber && !field.unit))
+        else if (event.key === 'Tab' || (event.key === ' ' && suggestsNumbers))
             send({ call: 'submitAndMove', direction: event.shiftKey ? -1 : 1 });
         else if (event.key === 'ArrowDown') tools.current?.querySelector('button')?.focus();
         else return;

@@ -21,8 +21,7 @@ export function Narration({ stage }: { stage: Stage }) {
                 aria-atomic="true"
             >
                 <strong>{stage.what}</strong>{' '}
-                {/* Before the first step, the explanation only says how to start. */}
-                {stage.why && !(stage.isPlaying && stage.step === 0) && (
+                {stage.why && (
                     <>
                         <span>{stage.why}</span>
                         <i aria-hidden="true">More</i>

@@ -24,7 +24,7 @@ function Experiment({ page }: { page: Page }) {
     };
     return (
         <p class="hint row">
-            <span>You are experimenting outside the lesson.</span>
+            <span class="full-row">You are experimenting outside the lesson.</span>
             <CommandButton command={{ call: 'return' }}>Return</CommandButton>
             {page.goal && (
                 <button type="button" onClick={() => void openSandbox()}>
@@ -161,7 +161,7 @@ export function LessonPage({ page }: { page: Page }) {
                             Skip
                         </button>
                     )}
-                    {page.secondary && (
+                    {page.secondary && !(page.goal && page.hasLeft) && (
                         <button
                             type="button"
                             onClick={() => {
