@@ -39,6 +39,10 @@ if(EMSCRIPTEN)
   foreach(library base drawing figures_catalog figures_tables palette svg)
     target_compile_options(lockstep_${library} PRIVATE -O2)
   endforeach()
+  # These do little work per step, so they trade more speed for size.
+  foreach(library grading practice script session slides)
+    target_compile_options(lockstep_${library} PRIVATE -Oz)
+  endforeach()
   target_link_options(engine PRIVATE --no-entry "-Wl,--compress-relocations"
     -sALLOW_MEMORY_GROWTH -sSTACK_SIZE=8MB -sINITIAL_MEMORY=64MB -sALLOW_TABLE_GROWTH
     -sMODULARIZE "-sENVIRONMENT=web,worker" -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM
