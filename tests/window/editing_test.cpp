@@ -86,7 +86,7 @@ TEST_F(Editing, ALinePartitionsAndCtrlZTakesItBack) {
 
 TEST_F(Editing, AFingerDeliversAMessage) {
     start("timeout S1\n");
-    QPointingDevice* screen = QTest::createTouchDevice();
+    static QPointingDevice* const screen = QTest::createTouchDevice();
     const QPoint receiver = placeOf(u"server/S2"_s);
     QTest::touchEvent(canvas(), screen).press(0, placeOf(u"packet/1"_s));
     QTest::touchEvent(canvas(), screen).move(0, receiver);
