@@ -38,6 +38,9 @@ struct TopicFigures {
     // visible during a question unless it hides them by name.
     std::vector<std::string> stateFacts = {};
     TopicEditor editor = {};
+    std::vector<std::string> framePanels = {};  // of a new figure; by default, the essential ones
+    // Whether the panels implement ViewState::isBlank. Otherwise, a worksheet hides every fact.
+    bool drawsBlanks = false;
 };
 
 // Whether the run's first step uses one of a topic's verbs.

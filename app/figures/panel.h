@@ -25,6 +25,24 @@ enum class PanelKind : std::uint8_t {
     essential,
     optional,  // left out if it would make the text too small; earlier panels have priority
     table,     // optional, and left out by --no-logs
+    extra,     // shown only on request
+};
+
+// One item of the single line that explains a figure's symbols.
+struct LegendItem {
+    std::string text;  // "committed"; without an icon, a sentence: "Each entry shows its term."
+    std::function<void(drawing::Mark&)> icon = {};  // at most 18 by 14, around the mark's place
+};
+
+using DrawPanel = std::function<void(drawing::Figure&, const drawing::Rect&)>;
+
+// What a panel adds when it is drawn in a frame of the figure builder.
+struct FrameParts {
+    std::vector<LegendItem> legend = {};  // only the symbols that this frame uses
+    // Row names, in a gutter that is not part of the placements. Adjacent frames share the gutter
+    // if they draw the same in it. Its area has the top and height of the panel's.
+    double gutterWidth = 0;
+    DrawPanel drawGutter = {};
 };
 
 struct Panel {
@@ -33,14 +51,16 @@ struct Panel {
     std::vector<Placement> placements;
     // Called after the topic's function has returned, so it must not refer to that function's
     // locals. The moment is still valid.
-    std::function<void(drawing::Figure&, const drawing::Rect&)> draw;
+    DrawPanel draw;
     PanelKind kind = PanelKind::essential;
+    FrameParts frame = {};
 };
 
 struct Diagram {
     std::string initialCaption;   // before the first step
     drawing::Phrase description;  // the whole state, for screen readers
     std::vector<Panel> panels;
+    std::string heading = {};  // a word or two after a frame's label: "term 2", "4 servers"
 };
 
 struct Controls;
@@ -56,6 +76,11 @@ struct ViewState {
     // Where panels add their controls. Null if the diagram cannot be touched, as in an export.
     Controls* controls = nullptr;
     drawing::ItemId selected = {};  // the tab that the user has chosen in Set up
+    // A still frame of the figure builder: compact, without timers, hints or the last step's glow.
+    bool isFrame = false;
+    // A worksheet frame. It has the solution's placements, and blanks to write in. Nothing that it
+    // draws, including colors, outlines and the number of cells, depends on the answers.
+    bool isBlank = false;
 };
 
 }  // namespace lockstep::figures

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Draws a document's frames as one figure, for the preview and every file format.
+#pragma once
+
+#include "builder/document.h"
+#include "figures/catalog.h"
+
+namespace lockstep::builder {
+
+struct SizePreset {
+    drawing::Size size;     // the most that a figure takes, in pixels of 1/96 inch
+    double minPoints = 0;   // the smallest text that is legible there
+    double bestPoints = 0;  // the smallest text of a figure that has space to spare
+};
+SizePreset presetFor(slides::Use use);
+
+// Something that can be highlighted or given a callout.
+struct FrameItem {
+    std::string item;
+    std::size_t mark = 0;  // its index in the figure
+};
+
+// Where a frame is in the figure, and its text as it would be edited. Hidden parts have no area.
+struct PlacedFrame {
+    drawing::Rect area;
+    drawing::Rect headingArea;
+    drawing::Rect captionArea;
+    std::string heading;
+    std::string caption;  // of a blank frame, its question
+    bool isBlank = false;
+    std::vector<FrameItem> items;
+    std::vector<drawing::Rect> calloutAreas;  // one for each callout; empty if it is not drawn
+};
+
+struct Composition {
+    drawing::Figure figure;  // at its final size, cropped and still, with its alt text
+    std::vector<PlacedFrame> frames;
+    double smallestPoints = 0;
+    std::string warning;  // one sentence of advice if the text is too small
+};
+
+struct ComposeOptions {
+    bool isSolution = false;                 // fills in a worksheet, in the same layout
+    std::optional<drawing::Size> size = {};  // exactly this size, instead of the preset
+};
+
+// Requires at least one frame. Leaves out panels that the topic does not have.
+Composition compose(const Document& document, const figures::TopicFigures& topic,
+                    const ComposeOptions& options = {});
+
+struct PanelOption {
+    std::string name;
+    std::string title;  // "Logs", "Space-time diagram", "Chart: Failure rate"
+    bool isShown = false;
+};
+// Every panel that one of the frames has.
+std::vector<PanelOption> panelOptions(const Document& document, const figures::TopicFigures& topic);
+
+}  // namespace lockstep::builder

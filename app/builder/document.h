@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A figure that can be edited: a run, the moments to show, and how to show them.
+#pragma once
+
+#include "figures/emphasis.h"
+#include "lesson/page_player.h"
+#include "slides/uses.h"
+#include "theme/palette.h"
+
+namespace lockstep::builder {
+
+inline constexpr std::size_t maxFrames = 26;
+
+// Panels that every topic has besides its own.
+inline constexpr std::string_view spaceTimePanelName = "space-time";
+inline constexpr std::string_view chartPanelPrefix = "chart:";  // followed by the chart's id
+
+struct Frame {
+    lesson::RunPosition at;
+    std::optional<std::string> heading = {};   // after the label; by default, the topic's
+    std::optional<std::string> caption = {};   // may have **bold**; by default, the narration
+    std::vector<std::string> highlights = {};  // see figures::findItem()
+    std::vector<figures::Callout> callouts = {};
+    // Replaces the caption while the frame is blank, since a caption usually gives the answer.
+    std::string question = {};
+    Step firstStep = 0;  // of the space-time diagram
+};
+
+struct Document {
+    std::shared_ptr<Timeline> run;  // drawing moves it, so it is not shared with a live view
+    std::vector<Frame> frames = {};
+    std::vector<std::string> panels = {};  // if empty, the topic's default
+    std::string title = {};
+    std::string altText = {};  // if empty, it is generated
+    bool showsLabels = true;   // (a), (b) and the headings, if there are several frames
+    bool showsCaptions = true;
+    bool showsLegend = true;
+    bool showsBranches = true;  // either/or arrows between frames of different branches
+    bool isWorksheet = false;   // blanks the frames after the first, or a single frame
+    slides::Use size = slides::Use::slide;
+    theme::Kind theme = theme::Kind::light;
+};
+
+}  // namespace lockstep::builder
