@@ -65,7 +65,7 @@ foreach(room IN LISTS rooms)
   # Without Qt, the rooms above the figures are not there to be tested.
   set(needsQt FALSE)
   if(IS_DIRECTORY "${PROJECT_SOURCE_DIR}/app/${room}"
-     AND NOT room MATCHES "^(drawing|figures|platform|session|slides|svg)$")
+     AND NOT room MATCHES "^(builder|drawing|figures|platform|session|slides|svg)$")
     set(needsQt TRUE)
   endif()
   if(NOT (LOCKSTEP_CORE_ONLY AND needsQt))

@@ -42,6 +42,9 @@ struct Composition {
 struct ComposeOptions {
     bool isSolution = false;                 // fills in a worksheet, in the same layout
     std::optional<drawing::Size> size = {};  // exactly this size, instead of the preset
+    bool isNumbered = false;                 // labels the frames 1, 2, 3
+    // For frames of several runs. Each diagram must have the same number of panels.
+    std::function<figures::Diagram(std::size_t frame)> diagramOf = {};
 };
 
 // Requires at least one frame. Leaves out panels that the topic does not have.

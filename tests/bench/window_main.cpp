@@ -11,6 +11,7 @@
 
 #include "balance/world.h"
 #include "charts/chart_view.h"
+#include "figure_measures.h"
 #include "figures/view.h"
 #include "kernel/simulate.h"
 #include "raft/raft.h"
@@ -310,6 +311,7 @@ std::vector<Row> measure(const QStringList& wanted) {
     add(QLatin1String("stage servers"), [&] { return std::vector{manyServers(catalog, figures)}; });
     add(QLatin1String("stage events"), [&] { return std::vector{manyEvents(catalog, figures)}; });
     add(QLatin1String("charts"), [&] { return std::vector{longChart(catalog, figures)}; });
+    add(QLatin1String("figures"), [&] { return galleryFigures(catalog, figures); });
     add(QLatin1String("slides films"), [&] { return slidesAndFilms(catalog, figures); });
     return rows;
 }

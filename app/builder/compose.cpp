@@ -1,0 +1,431 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "builder/compose.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+#include "builder/forks.h"
+#include "builder/frame_panels.h"
+#include "builder/frame_text.h"
+#include "drawing/bounds.h"
+#include "drawing/motion.h"
+#include "drawing/transform.h"
+#include "figures/caption.h"
+#include "figures/marks.h"
+
+namespace lockstep::builder {
+namespace {
+
+using drawing::Figure;
+using drawing::Point;
+using drawing::Rect;
+using drawing::Size;
+
+constexpr double figureMargin = 6;  // after scaling
+constexpr double unscaledPoints = drawing::size::small * drawing::pointsPerPixel;
+constexpr double unlimitedWidth = 1e5;
+
+struct FrameText {
+    std::string heading;
+    std::string origin;  // "after (c)", for an alternative that gets no arrow
+    std::string caption;
+    std::string question;
+
+    std::string headingFor(bool isBlank, bool hasArrows) const {
+        const std::string own = isBlank ? "" : heading;
+        return hasArrows || origin.empty() ? own : own + (own.empty() ? "" : ", ") + origin;
+    }
+};
+
+// Makes each alternative large enough for this panel too.
+void growToFit(std::vector<figures::Placement>& shared, const figures::Panel& panel) {
+    const auto larger = [](Size a, Size b) {
+        return Size{std::max({1.0, a.width, b.width}), std::max({1.0, a.height, b.height})};
+    };
+    if (shared.empty()) shared.push_back({figures::Dock::center, {1, 1}});
+    if (panel.placements.empty()) return;
+    shared.resize(std::max(shared.size(), panel.placements.size()), shared.back());
+    for (std::size_t i = 0; i < shared.size(); ++i) {
+        const figures::Placement& own = panel.placements[std::min(i, panel.placements.size() - 1)];
+        shared[i].minimum = larger(shared[i].minimum, own.minimum);
+        shared[i].preferred = larger(larger(shared[i].preferred, own.preferred), own.minimum);
+    }
+}
+
+std::vector<drawing::Part> gutterParts(const figures::Panel& panel) {
+    Figure sample;
+    if (panel.frame.drawGutter) {
+        panel.frame.drawGutter(
+            sample, {0, 0, panel.frame.gutterWidth, panel.placements.front().preferred.height});
+    }
+    std::vector<drawing::Part> parts;
+    for (const drawing::Mark& mark : sample.marks)
+        parts.insert(parts.end(), mark.parts.begin(), mark.parts.end());
+    return parts;
+}
+
+// A cell's outline has a meaning of its own, so cells get a background, which joins their
+// neighbors'.
+void highlightInFrame(Figure& figure, const std::string& item) {
+    const drawing::Mark* target = figures::findItem(figure, item);
+    if (!target || target->id.kind() != "cell") return figures::addHighlight(figure, item);
+    const drawing::ItemId id = target->id.child("highlight");
+    if (findMark(figure, id.key())) return;
+    const drawing::Box box{grown(boundsOf(*target), 3), 4};
+    figures::addMark(figure, id, drawing::Role::decoration, drawing::Layer::links)
+        .add("glow", box, filled(drawing::Ink::lit));
+}
+
+// Names and descriptions end up in the exported file, where they would give the answers away.
+void anonymize(Figure& figure) {
+    std::size_t number = 0;
+    for (drawing::Mark& mark : figure.marks) {
+        mark.id = {"shape", ++number};
+        mark.of = {};
+        mark.description = mark.tip = {};
+        mark.lit = false;
+        for (std::size_t i = 0; i < mark.parts.size(); ++i)
+            mark.parts[i].key = "part-" + std::to_string(i);
+    }
+}
+
+Rect paintedBy(const Figure& figure) {
+    Rect painted;
+    for (const drawing::Mark& mark : figure.marks)
+        painted = united(painted, boundsOf(mark));
+    return painted;
+}
+
+// Centers `painted` on a page of this size.
+void placeOnPage(Composition& result, const Rect& painted, double scale, Size page) {
+    const Point offset = Point{page.width, page.height} * (0.5 / scale) - painted.center();
+    for (drawing::Mark& mark : result.figure.marks)
+        mark.place = mark.place + offset;
+    result.figure = scaled(std::move(result.figure), scale);
+    result.figure.size = page;
+    const auto place = [&](Rect& rect) {
+        const Point corner = (rect.corner() + offset) * scale;
+        rect = {corner.x, corner.y, rect.width * scale, rect.height * scale};
+    };
+    for (PlacedFrame& frame : result.frames) {
+        for (Rect* rect : {&frame.area, &frame.headingArea, &frame.captionArea})
+            place(*rect);
+        std::for_each(frame.calloutAreas.begin(), frame.calloutAreas.end(), place);
+    }
+}
+
+double smallestPointsIn(const Figure& figure, double limit) {
+    for (const drawing::Mark& mark : figure.marks)
+        for (const drawing::Part& part : mark.parts)
+            if (const auto* text = std::get_if<drawing::Text>(&part.shape))
+                limit = std::min(limit, text->size * drawing::pointsPerPixel);
+    return limit;
+}
+
+class Composer {
+public:
+    Composer(const Document& document, const figures::TopicFigures& topic,
+             const ComposeOptions& options, GridLimits limits)
+        : document_(document),
+          topic_(topic),
+          options_(options),
+          limits_(limits),
+          panels_(document, topic) {
+        needs_.frames = document.frames.size();
+        hasLabels_ = document.showsLabels && (needs_.frames > 1 || options.isNumbered);
+        if (hasLabels_ && document.showsBranches) forks_ = forksOf(document);
+        measurePanels();
+        measureText();
+        grid_ = chooseGrid(needs_, limits_);
+    }
+
+    double scale() const { return grid_.scale; }
+    bool calloutsFit() const { return calloutsFit_; }
+
+    void reserveSpaceForCallouts() {
+        needs_.calloutHeight = [this](double width) {
+            double most = 0;
+            for (const Frame& frame : document_.frames) {
+                double height = 0;
+                for (const figures::Callout& callout : frame.callouts)
+                    height += calloutStripHeight(callout, width);
+                most = std::max(most, height);
+            }
+            return most;
+        };
+        grid_ = chooseGrid(needs_, limits_);
+        calloutsFit_ = true;
+    }
+
+    // Before scaling.
+    Composition draw(bool isWorksheet) {
+        Composition result;
+        std::vector<figures::LegendItem> legend;
+        std::vector<std::string> descriptions;
+        for (std::size_t i = 0; i < needs_.frames; ++i) {
+            PlacedFrame& placed = result.frames.emplace_back();
+            placed.isBlank = isWorksheet && hasBlanks(i);
+            const figures::Diagram diagram = diagramOf(i, placed.isBlank);
+            for (const figures::Panel& panel : diagram.panels)
+                mergeLegend(legend, panel.frame.legend);
+            addFrame(result.figure, i, diagram, placed);
+            if (needs_.frames > 1) descriptions.push_back(labelOf(i));
+            descriptions.push_back(withoutMarkup(placed.caption));
+            descriptions.push_back(placed.isBlank ? "A diagram with blanks to fill in."
+                                                  : diagram.description.text);
+        }
+        if (isSingleRow()) addForkArrows(result.figure, forks_, grid_);
+        if (document_.showsLegend) {
+            addLegend(result.figure, legend,
+                      {grid_.origin.x, grid_.areaOf(needs_.frames - 1).bottom()},
+                      limits_.space.width / grid_.scale - needs_.gutter);
+        }
+        std::erase(descriptions, "");
+        // The author's alt text may describe the answers.
+        result.figure.description = document_.altText.empty() || isWorksheet
+                                        ? text::join(descriptions, " ")
+                                        : document_.altText;
+        result.figure.title =
+            document_.title.empty() ? document_.run->topic().info().title : document_.title;
+        return result;
+    }
+
+private:
+    figures::Diagram diagramOf(std::size_t frame, bool isBlank) {
+        return options_.diagramOf ? options_.diagramOf(frame) : panels_.diagramOf(frame, isBlank);
+    }
+    std::string labelOf(std::size_t frame) const {
+        return options_.isNumbered ? std::to_string(frame + 1) : frameLabel(frame);
+    }
+    bool isSingleRow() const { return grid_.columns == needs_.frames; }
+    bool hasBlanks(std::size_t frame) const {
+        return document_.isWorksheet && (frame > 0 || needs_.frames == 1);
+    }
+
+    void measurePanels() {
+        bool sharesGutter = true;
+        std::vector<drawing::Part> firstGutter;
+        for (std::size_t i = 0; i < needs_.frames; ++i) {
+            if (hasBlanks(i)) include(diagramOf(i, true));
+            const figures::Diagram diagram = diagramOf(i, false);
+            include(diagram);
+            const std::vector<drawing::Part> gutter = gutterParts(diagram.panels.front());
+            if (i == 0) firstGutter = gutter;
+            sharesGutter = sharesGutter && diagram.panels.size() == 1 && gutter == firstGutter;
+
+            const Frame& frame = document_.frames[i];
+            const Timeline& run = *document_.run;
+            const auto step = figures::captionOf(run.moment(), run.setup(), diagram.initialCaption);
+            texts_.push_back({frame.heading.value_or(diagram.heading), "",
+                              frame.caption.value_or(step.what),
+                              hasBlanks(i) ? frame.question : ""});
+        }
+        if (sharesGutter) std::swap(needs_.gutter, gutters_.front());
+        for (std::size_t i = 0; i < gutters_.size(); ++i) {
+            for (figures::Placement& placement : needs_.panels[i]) {
+                placement.minimum.width += gutters_[i];
+                placement.preferred.width += gutters_[i];
+            }
+        }
+    }
+
+    void include(const figures::Diagram& diagram) {
+        needs_.panels.resize(diagram.panels.size());
+        gutters_.resize(diagram.panels.size());
+        for (std::size_t i = 0; i < diagram.panels.size(); ++i) {
+            growToFit(needs_.panels[i], diagram.panels[i]);
+            gutters_[i] = std::max(gutters_[i], diagram.panels[i].frame.gutterWidth);
+            if (document_.showsLegend) mergeLegend(legend_, diagram.panels[i].frame.legend);
+        }
+    }
+
+    // The largest heading or caption of any frame, on the worksheet or in its solution.
+    Size headingSize(double width, bool hasArrows) const {
+        Rect all;
+        for (std::size_t i = 0; hasLabels_ && i < texts_.size(); ++i) {
+            const std::string heading = texts_[i].headingFor(false, hasArrows);
+            all = united(all, around({}, headingBlock(labelOf(i), heading, width).size));
+        }
+        return {all.width, all.height};
+    }
+    Size captionSize(double width) const {
+        Rect all;
+        for (std::size_t i = 0; document_.showsCaptions && i < texts_.size(); ++i)
+            for (const std::string& caption : {texts_[i].caption, texts_[i].question})
+                all = united(all, around({}, captionBlock(caption, width).size));
+        return {all.width, all.height};
+    }
+
+    void measureText() {
+        for (const Fork& fork : forks_) {
+            for (const std::size_t outcome : fork.outcomes)
+                texts_[outcome].origin = "after " + labelOf(fork.frame);
+            needs_.arrowHeight += forkHeight;
+        }
+        needs_.textWidth = 1 + std::max(headingSize(unlimitedWidth, false).width,
+                                        captionSize(unlimitedWidth).width);
+        needs_.headingHeight = [this](double width, bool hasArrows) {
+            return headingSize(width, hasArrows).height;
+        };
+        needs_.captionHeight = [this](double width) {
+            const auto [known, isNew] = captionHeights_.try_emplace(width);
+            if (isNew) known->second = captionSize(width).height;
+            return known->second;
+        };
+        needs_.legendHeight = [this](double width) { return legendHeight(legend_, width); };
+    }
+
+    Figure drawPanels(std::size_t index, const figures::Diagram& diagram, bool isBlank) const {
+        Figure figure;
+        figure.size = grid_.cell;
+        figure.time = document_.run->time().count();
+        for (std::size_t i = 0; i < diagram.panels.size(); ++i) {
+            const figures::Panel& panel = diagram.panels[i];
+            Rect area = grid_.panels[i];
+            area.x += gutters_[i];
+            area.width -= gutters_[i];
+            const double gutter = gutters_[i] + (index % grid_.columns == 0 ? needs_.gutter : 0);
+            if (gutter > 0 && panel.frame.drawGutter)
+                panel.frame.drawGutter(figure, {area.x - gutter, area.y, gutter, area.height});
+            if (panel.draw) panel.draw(figure, area);
+        }
+        std::vector<std::string> hidden;
+        if (isBlank && !topic_.drawsBlanks) hidden.emplace_back(drawing::everyFact);
+        hideFacts(figure, hidden);
+        return at(figure, figure.time);
+    }
+
+    void emphasize(Figure& figure, const Frame& frame, PlacedFrame& placed) {
+        for (const std::string& item : frame.highlights)
+            highlightInFrame(figure, item);
+        for (std::size_t i = 0; i < frame.callouts.size(); ++i) {
+            const std::size_t before = figure.marks.size();
+            calloutsFit_ = addCallout(figure, frame.callouts[i], grid_.body) && calloutsFit_;
+            if (figure.marks.size() == before) continue;
+            for (const drawing::Part& part : figure.marks.back().parts)
+                if (part.key == "box")
+                    placed.calloutAreas[i] = moved(boundsOf(part), placed.area.corner());
+        }
+    }
+
+    void addText(Figure& figure, std::size_t index, PlacedFrame& placed) const {
+        const FrameText& text = texts_[index];
+        const Rect& area = placed.area;
+        placed.heading = placed.isBlank ? "" : text.heading;
+        placed.caption = placed.isBlank ? text.question : text.caption;
+        if (hasLabels_) {
+            const std::string heading = text.headingFor(placed.isBlank, isSingleRow());
+            figure.marks.push_back(headingBlock(labelOf(index), heading, area.width).mark);
+            figure.marks.back().id = {"frame-label"};
+            if (!placed.isBlank) placed.headingArea = {area.x, area.y, area.width, grid_.body.y};
+        }
+        if (!document_.showsCaptions) return;
+        // An empty caption can still be clicked.
+        constexpr double minHeight = 18;
+        const double top = grid_.body.bottom();
+        placed.captionArea = {area.x, area.y + top, area.width,
+                              std::max(minHeight, area.height - top)};
+        if (placed.caption.empty()) return;
+        figure.marks.push_back(moved(captionBlock(placed.caption, area.width).mark, {0, top}));
+        figure.marks.back().id = {"frame-caption"};
+    }
+
+    void addFrame(Figure& page, std::size_t index, const figures::Diagram& diagram,
+                  PlacedFrame& placed) {
+        placed.area = grid_.areaOf(index);
+        placed.calloutAreas.resize(document_.frames[index].callouts.size());
+        Figure figure = drawPanels(index, diagram, placed.isBlank);
+        std::set<std::string> items;
+        if (placed.isBlank) {
+            anonymize(figure);
+        } else {
+            for (const drawing::Mark& mark : figure.marks)
+                if (mark.role != drawing::Role::decoration) items.insert(mark.id.key());
+            emphasize(figure, document_.frames[index], placed);
+        }
+        addText(figure, index, placed);
+        if (index % grid_.columns > 0) {
+            figures::addMark(figure, {"frame-divider"}, drawing::Role::decoration,
+                             drawing::Layer::backdrop, {-frameGap / 2, 0})
+                .add("line", drawing::segment({0, 2}, {0, grid_.cell.height}),
+                     stroked(drawing::Ink::line, 0.6));
+        }
+        for (drawing::Mark& mark : figure.marks) {
+            if (items.contains(mark.id.key()))
+                placed.items.push_back({mark.id.key(), page.marks.size()});
+            mark.place = mark.place + placed.area.corner();
+            mark.id = {"moment", index + 1, mark.id.key()};
+            if (!mark.of.empty()) mark.of = {"moment", index + 1, mark.of.key()};
+            page.marks.push_back(std::move(mark));
+        }
+    }
+
+    const Document& document_;
+    const figures::TopicFigures& topic_;
+    const ComposeOptions& options_;
+    GridLimits limits_;
+    FramePanels panels_;
+    bool hasLabels_ = false;
+    bool calloutsFit_ = true;
+    std::vector<Fork> forks_;
+    std::vector<FrameText> texts_;
+    std::vector<double> gutters_;  // of each panel, unless the frames share it
+    std::vector<figures::LegendItem> legend_;
+    std::map<double, double> captionHeights_;  // by width
+    GridNeeds needs_;
+    FrameGrid grid_;
+};
+
+}  // namespace
+
+SizePreset presetFor(slides::Use use) {
+    switch (use) {
+        case slides::Use::slide: return {{1181, 538}, 14, 20};
+        case slides::Use::halfSlide: return {{576, 538}, 12, 18};
+        case slides::Use::column: return {{328, 864}, 7, 9};
+        case slides::Use::poster: return {{2268, 1701}, 24, 44};
+    }
+    return {};
+}
+
+Composition compose(const Document& document, const figures::TopicFigures& topic,
+                    const ComposeOptions& options) {
+    const SizePreset preset = presetFor(document.size);
+    const Size page = options.size.value_or(preset.size);
+    const double zoom = page.width / preset.size.width;
+    const Size space{page.width - 2 * figureMargin, page.height - 2 * figureMargin};
+    Composer composer(document, topic, options,
+                      {space, preset.minPoints / unscaledPoints * std::min(1.0, zoom),
+                       preset.bestPoints / unscaledPoints * std::max(1.0, zoom)});
+    Composition result = composer.draw(false);
+    if (!composer.calloutsFit()) {
+        composer.reserveSpaceForCallouts();
+        result = composer.draw(false);
+    }
+    Rect painted = paintedBy(result.figure);
+    if (document.isWorksheet) {
+        Composition worksheet = composer.draw(true);
+        painted = united(painted, paintedBy(worksheet.figure));
+        if (!options.isSolution) result = std::move(worksheet);
+    }
+    // Outlines and highlights may reach into the margin, but not beyond it.
+    const double scale = std::min({composer.scale(), page.width / std::max(1.0, painted.width),
+                                   page.height / std::max(1.0, painted.height)});
+    const Size cropped{std::min(page.width, std::ceil(painted.width * scale) + 2 * figureMargin),
+                       std::min(page.height, std::ceil(painted.height * scale) + 2 * figureMargin)};
+    placeOnPage(result, painted, scale, options.size.value_or(cropped));
+
+    result.smallestPoints = smallestPointsIn(result.figure, scale * unscaledPoints);
+    if (!composer.calloutsFit()) result.warning = "A callout does not fit. Shorten its text.";
+    if (std::round(result.smallestPoints) < preset.minPoints * std::min(1.0, zoom)) {
+        result.warning = fmt::format(
+            "The smallest text is only {:.0f} pt. Use fewer frames or panels, or shorter captions.",
+            result.smallestPoints);
+    }
+    return result;
+}
+
+}  // namespace lockstep::builder

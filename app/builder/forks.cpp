@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "builder/forks.h"
+
+#include <algorithm>
+
+#include "figures/marks.h"
+
+namespace lockstep::builder {
+namespace {
+
+using lesson::RunPosition;
+
+// Whether a run passes through `earlier` on its way to `later`.
+bool leadsTo(const std::vector<BranchInfo>& branches, RunPosition earlier, RunPosition later) {
+    const auto ownerOfStep = [&](int branch) {
+        for (;;) {
+            const BranchInfo& info = branches[static_cast<std::size_t>(branch)];
+            if (info.parent < 0 || info.fork < earlier.step) return branch;
+            branch = info.parent;
+        }
+    };
+    return earlier.step <= later.step && ownerOfStep(earlier.branch) == ownerOfStep(later.branch);
+}
+
+}  // namespace
+
+std::vector<Fork> forksOf(const Document& document) {
+    const std::vector<BranchInfo> branches = document.run->branches();
+    const auto precedes = [&](std::size_t a, std::size_t b) {
+        return leadsTo(branches, document.frames[a].at, document.frames[b].at);
+    };
+    std::vector<Fork> forks(document.frames.size());
+    for (std::size_t frame = 0; frame < forks.size(); ++frame) {
+        forks[frame].frame = frame;
+        for (std::size_t origin = frame; origin-- > 0;) {
+            if (!precedes(origin, frame)) continue;
+            std::vector<std::size_t>& outcomes = forks[origin].outcomes;
+            // Frames of one branch are not alternatives, even if they are out of order.
+            const auto isLater = [&](std::size_t other) { return precedes(frame, other); };
+            if (std::none_of(outcomes.begin(), outcomes.end(), isLater)) outcomes.push_back(frame);
+            break;
+        }
+    }
+    std::erase_if(forks, [](const Fork& fork) { return fork.outcomes.size() < 2; });
+    return forks;
+}
+
+void addForkArrows(drawing::Figure& figure, const std::vector<Fork>& forks, const FrameGrid& grid) {
+    using drawing::Ink;
+    constexpr double radius = 5;
+    const double bottom = grid.origin.y;
+    double top = 1;
+    for (const Fork& fork : forks) {
+        drawing::Mark& mark = figures::addMark(figure, {"fork", fork.frame + 1},
+                                               drawing::Role::decoration, drawing::Layer::labels);
+        // An arrow leaves a label to the left of where one arrives.
+        const double from = grid.areaOf(fork.frame).x + 4;
+        for (const std::size_t outcome : fork.outcomes) {
+            const double to = grid.areaOf(outcome).x + 11;
+            const std::string key = std::to_string(outcome + 1);
+            drawing::Path path;
+            path.moveTo({from, bottom}).lineTo({from, top + radius});
+            path.curveTo({from, top}, {from, top}, {from + radius, top}).lineTo({to - radius, top});
+            path.curveTo({to, top}, {to, top}, {to, top + radius}).lineTo({to, bottom - 4});
+            mark.add("line-" + key, path, stroked(Ink::muted, 1.1));
+            mark.add("head-" + key, drawing::arrowHead({to, bottom - 3}, {0, 1}, 6, 5.5),
+                     filled(Ink::muted));
+            mark.label("word-" + key, outcome == fork.outcomes.front() ? "either" : "or",
+                       {to + 7, top + 10}, drawing::size::small, drawing::Weight::semibold,
+                       Ink::muted, drawing::Anchor::start);
+        }
+        top += forkHeight;
+    }
+}
+
+}  // namespace lockstep::builder

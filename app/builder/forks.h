@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Frames that are alternative outcomes of an earlier frame, and the arrows that show this.
+#pragma once
+
+#include "builder/document.h"
+#include "builder/frame_grid.h"
+
+namespace lockstep::builder {
+
+struct Fork {
+    std::size_t frame = 0;
+    std::vector<std::size_t> outcomes;  // at least two, each on a different branch
+};
+
+inline constexpr double forkHeight = 20;
+
+std::vector<Fork> forksOf(const Document& document);
+// Draws each fork in its own strip above a grid that has a single row.
+void addForkArrows(drawing::Figure& figure, const std::vector<Fork>& forks, const FrameGrid& grid);
+
+}  // namespace lockstep::builder

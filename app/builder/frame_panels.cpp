@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "builder/frame_panels.h"
+
+#include <algorithm>
+
+#include "figures/chart_panel.h"
+#include "figures/space_time.h"
+#include "figures/view.h"
+
+namespace lockstep::builder {
+namespace {
+
+std::string chartPanelName(const figures::ChartSpec& spec) {
+    return std::string(chartPanelPrefix) + spec.id;
+}
+
+// Does nothing if none of the names is an option.
+void showOnly(std::vector<PanelOption>& options, const std::vector<std::string>& names) {
+    const auto isNamed = [&](const PanelOption& option) {
+        return std::find(names.begin(), names.end(), option.name) != names.end();
+    };
+    if (std::none_of(options.begin(), options.end(), isNamed)) return;
+    for (PanelOption& option : options)
+        option.isShown = isNamed(option);
+}
+
+}  // namespace
+
+FramePanels::FramePanels(const Document& document, const figures::TopicFigures& topic)
+    : document_(document), topic_(topic) {
+    state_.isFrame = true;
+    listOptions();
+    const auto specs = figures::chartsOf(document.run->topic().info(), topic.charts);
+    const std::size_t firstChart = options_.size();
+    for (const figures::ChartSpec& spec : specs)
+        options_.push_back({chartPanelName(spec), "Chart: " + spec.title});
+    showOnly(options_, topic.framePanels);
+    showOnly(options_, document.panels);
+    for (std::size_t i = 0; i < specs.size(); ++i)
+        if (options_[firstChart + i].isShown) readCharts(specs[i], chartPanelName(specs[i]));
+}
+
+Moment FramePanels::momentOf(std::size_t frame) const {
+    lesson::moveTo(*document_.run, document_.frames[frame].at);
+    return document_.run->moment();
+}
+
+void FramePanels::listOptions() {
+    const auto add = [&](const std::string& name, bool isShown) {
+        const auto isSame = [&](const PanelOption& option) { return option.name == name; };
+        if (std::none_of(options_.begin(), options_.end(), isSame))
+            options_.push_back({name, figures::panelTitle(name), isShown});
+    };
+    for (std::size_t frame = 0; frame < document_.frames.size(); ++frame) {
+        const Moment moment = momentOf(frame);
+        const auto sizes = topic_.measure ? topic_.measure(*moment.after) : std::vector<double>();
+        state_.reserved.resize(std::max(state_.reserved.size(), sizes.size()));
+        for (std::size_t i = 0; i < sizes.size(); ++i)
+            state_.reserved[i] = std::max(state_.reserved[i], sizes[i]);
+        for (const figures::Panel& panel : topic_.diagram(moment, state_).panels)
+            add(panel.name, panel.kind == figures::PanelKind::essential);
+    }
+    add(std::string(spaceTimePanelName), false);
+}
+
+// The frames share their axes, so that they can be compared.
+void FramePanels::readCharts(const figures::ChartSpec& spec, const std::string& name) {
+    constexpr std::size_t resolution = 240;
+    std::vector<figures::Chart>& charts = charts_[name];
+    for (std::size_t frame = 0; frame < document_.frames.size(); ++frame) {
+        momentOf(frame);
+        figures::Chart& chart = charts.emplace_back(chartOf(*document_.run, spec, resolution));
+        if (chart.across.empty() && chart.present > chart.from) chart.until = chart.present;
+    }
+    for (figures::Chart& chart : charts) {
+        for (const figures::Chart& other : charts) {
+            chart.from = std::min(chart.from, other.from);
+            chart.until = std::max(chart.until, other.until);
+            chart.least = std::min(chart.least, other.least);
+            chart.most = std::max(chart.most, other.most);
+        }
+    }
+}
+
+figures::Diagram FramePanels::diagramOf(std::size_t frame, bool isBlank) {
+    state_.isBlank = isBlank;
+    moment_ = momentOf(frame);
+    figures::Diagram diagram = topic_.diagram(moment_, state_);
+    std::vector<figures::Panel> shown;
+    for (const PanelOption& option : options_) {
+        if (!option.isShown) continue;
+        const auto own = std::find_if(diagram.panels.begin(), diagram.panels.end(),
+                                      [&](const auto& panel) { return panel.name == option.name; });
+        if (own != diagram.panels.end()) {
+            shown.push_back(*own);
+        } else if (option.name == spaceTimePanelName) {
+            shown.push_back(spaceTimePanel(moment_, document_.frames[frame].firstStep, state_));
+        } else if (const auto charts = charts_.find(option.name); charts != charts_.end()) {
+            shown.push_back(chartPanel(charts->second[frame], isBlank));
+        } else {
+            shown.emplace_back();
+        }
+    }
+    diagram.panels = std::move(shown);
+    return diagram;
+}
+
+std::vector<PanelOption> panelOptions(const Document& document,
+                                      const figures::TopicFigures& topic) {
+    return FramePanels(document, topic).options();
+}
+
+}  // namespace lockstep::builder

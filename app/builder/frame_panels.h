@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The panels of a document's frames: the topic's own, the space-time diagram and charts.
+#pragma once
+
+#include <map>
+
+#include "builder/compose.h"
+
+namespace lockstep::builder {
+
+class FramePanels {
+public:
+    FramePanels(const Document& document, const figures::TopicFigures& topic);
+
+    const std::vector<PanelOption>& options() const { return options_; }
+    // Has one panel for each option that is shown; those that this frame lacks have no placements.
+    // Moves the run to the frame, and is valid until the run moves again.
+    figures::Diagram diagramOf(std::size_t frame, bool isBlank);
+
+private:
+    Moment momentOf(std::size_t frame) const;
+    void listOptions();
+    void readCharts(const figures::ChartSpec& spec, const std::string& name);
+
+    const Document& document_;
+    const figures::TopicFigures& topic_;
+    // Panels may refer to these two until they are drawn.
+    Moment moment_;
+    figures::ViewState state_;
+    std::vector<PanelOption> options_;
+    std::map<std::string, std::vector<figures::Chart>> charts_;  // by panel, one for each frame
+};
+
+}  // namespace lockstep::builder

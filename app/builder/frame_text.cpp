@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "builder/frame_text.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "drawing/text_width.h"
+#include "figures/marks.h"
+#include "slides/rich_text.h"
+
+namespace lockstep::builder {
+namespace {
+
+using drawing::Ink;
+using drawing::Weight;
+
+constexpr double frameTextSize = drawing::size::small;
+constexpr double frameLineHeight = 14.5;
+constexpr double frameTextGap = 6;
+constexpr double legendIconWidth = 22;
+constexpr double legendLineHeight = 17;
+
+std::vector<lesson::Node> captionNodes(std::string_view caption) {
+    lesson::Node paragraph;
+    paragraph.kind = lesson::NodeKind::paragraph;
+    while (!caption.empty()) {
+        const std::size_t open = caption.find("**");
+        const std::size_t close = open == std::string::npos ? open : caption.find("**", open + 3);
+        const bool hasBold = close != std::string::npos;
+        paragraph.children.emplace_back().text = hasBold ? caption.substr(0, open) : caption;
+        if (!hasBold) break;
+        lesson::Node& bold = paragraph.children.emplace_back();
+        bold.kind = lesson::NodeKind::strong;
+        bold.children.emplace_back().text = caption.substr(open + 2, close - open - 2);
+        caption.remove_prefix(close + 2);
+    }
+    return {paragraph};
+}
+
+// The left end of each item's center line.
+std::vector<drawing::Point> legendPlaces(const std::vector<figures::LegendItem>& legend,
+                                         double width) {
+    constexpr double itemGap = 14;
+    std::vector<drawing::Point> places;
+    drawing::Point next{0, frameTextGap + legendLineHeight / 2};
+    for (const figures::LegendItem& item : legend) {
+        const double needed =
+            (item.icon ? legendIconWidth : 0) + drawing::textWidth(item.text, frameTextSize);
+        if (next.x > 0 && next.x + needed > width) next = {0, next.y + legendLineHeight};
+        places.push_back(next);
+        next.x += needed + itemGap;
+    }
+    return places;
+}
+
+}  // namespace
+
+std::string frameLabel(std::size_t frame) {
+    constexpr std::size_t letters = 26;
+    std::string label;
+    for (std::size_t rest = frame + 1; rest > 0; rest = (rest - 1) / letters)
+        label.insert(label.begin(), static_cast<char>('a' + (rest - 1) % letters));
+    return '(' + label + ')';
+}
+
+TextBlock headingBlock(const std::string& label, const std::string& heading, double width) {
+    constexpr double labelSize = drawing::size::body;
+    drawing::Mark mark = figures::markAt({}, drawing::Role::note, drawing::Layer::labels);
+    const double indent = drawing::textWidth(label, labelSize, Weight::bold) + frameTextGap;
+    double baseline = labelSize;
+    mark.write("label", label, {0, baseline}, labelSize, Weight::bold, Ink::text);
+    const auto lines = drawing::wrapped(heading, width - indent, frameTextSize, Weight::medium,
+                                        std::numeric_limits<std::size_t>::max());
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        if (i > 0) baseline += frameLineHeight;
+        mark.write("line-" + std::to_string(i), lines[i], {indent, baseline}, frameTextSize,
+                   Weight::medium, Ink::muted);
+    }
+    return {std::move(mark),
+            {indent + drawing::textWidth(heading, frameTextSize, Weight::medium),
+             baseline + frameTextGap + 1}};
+}
+
+TextBlock captionBlock(const std::string& caption, double width) {
+    TextBlock block{figures::markAt({}, drawing::Role::note, drawing::Layer::labels), {}};
+    drawing::Text style;
+    style.size = frameTextSize;
+    double top = frameTextGap;
+    for (const auto& lines : slides::wrapParagraphs(captionNodes(caption), style, width)) {
+        for (const slides::TextLine& line : lines) {
+            for (drawing::Text run : line) {
+                run.at.y = top + frameTextSize;
+                block.size.width = std::max(block.size.width, run.at.x + drawing::textWidth(run));
+                block.mark.add("text-" + std::to_string(block.mark.parts.size()), run,
+                               filled(Ink::text));
+            }
+            block.size.height = top += frameLineHeight;
+        }
+    }
+    return block;
+}
+
+std::string withoutMarkup(const std::string& caption) {
+    return lesson::plainText(captionNodes(caption));
+}
+
+void mergeLegend(std::vector<figures::LegendItem>& legend,
+                 const std::vector<figures::LegendItem>& more) {
+    for (const figures::LegendItem& item : more) {
+        const auto isSame = [&](const auto& other) { return other.text == item.text; };
+        if (std::any_of(legend.begin(), legend.end(), isSame)) continue;
+        const auto follows = [&](const auto& other) { return other.icon && !item.icon; };
+        legend.insert(std::find_if(legend.begin(), legend.end(), follows), item);
+    }
+}
+
+double legendHeight(const std::vector<figures::LegendItem>& legend, double width) {
+    return legend.empty() ? 0 : legendPlaces(legend, width).back().y + legendLineHeight / 2;
+}
+
+void addLegend(drawing::Figure& figure, const std::vector<figures::LegendItem>& legend,
+               drawing::Point corner, double width) {
+    constexpr double iconCenter = 9;
+    const std::vector<drawing::Point> places = legendPlaces(legend, width);
+    for (std::size_t i = 0; i < legend.size(); ++i) {
+        drawing::Mark& mark =
+            figures::addMark(figure, {"legend", i + 1}, drawing::Role::note, drawing::Layer::labels,
+                             corner + places[i] + drawing::Point{iconCenter, 0}, legend[i].text);
+        if (legend[i].icon) legend[i].icon(mark);
+        figures::addMuted(mark, "meaning", legend[i].text,
+                          {(legend[i].icon ? legendIconWidth : 0) - iconCenter, 0},
+                          drawing::Anchor::start);
+    }
+}
+
+}  // namespace lockstep::builder

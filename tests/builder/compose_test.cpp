@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "builder/compose.h"
+
+#include <gmock/gmock.h>
+
+#include <set>
+
+#include "builder/document_file.h"
+#include "builder/forks.h"
+#include "builder/gallery.h"
+#include "drawing/bounds.h"
+#include "drawing/legibility.h"
+
+namespace lockstep::builder::compose_test {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+
+Document parse(const std::string& text) {
+    static const Catalog topics = allTopics();
+    std::vector<Fault> errors;
+    return readDocument(text, topics, errors).value();
+}
+
+const figures::TopicFigures& figuresOf(const Document& document) {
+    static const figures::FigureCatalog all = figures::allFigures();
+    return *all.find(document.run->topic().info().id);
+}
+
+Composition draw(const Document& document, const ComposeOptions& options = {}) {
+    return compose(document, figuresOf(document), options);
+}
+
+std::vector<std::string> textsIn(const drawing::Figure& figure) {
+    std::vector<std::string> texts;
+    for (const drawing::Mark& mark : figure.marks)
+        for (const drawing::Part& part : mark.parts)
+            if (const auto* text = std::get_if<drawing::Text>(&part.shape))
+                texts.push_back(text->words);
+    return texts;
+}
+
+Document figureEight() { return parse(findFigure("raft/figure-8")->text); }
+
+TEST(Compose, EveryGalleryFigureIsLegibleAtItsSizeAndHasAltText) {
+    EXPECT_GE(gallery().size(), 30U);
+    for (const GalleryEntry& entry : gallery()) {
+        SCOPED_TRACE(entry.id);
+        const Document document = parse(entry.text);
+        const SizePreset preset = presetFor(document.size);
+        for (const bool isSolution : {document.isWorksheet, false}) {
+            const Composition result = draw(document, {isSolution});
+            EXPECT_EQ(result.warning, "");
+            EXPECT_THAT(legibilityProblems(result.figure,
+                                           (preset.minPoints - 0.5) / drawing::pointsPerPixel),
+                        IsEmpty());
+            EXPECT_LE(result.figure.size.width, preset.size.width);
+            EXPECT_LE(result.figure.size.height, preset.size.height);
+            EXPECT_GT(result.figure.description.text.size(), 30U);
+        }
+    }
+}
+
+TEST(Compose, EveryGalleryFigureHasThePanelsAndItemsThatItNames) {
+    for (const GalleryEntry& entry : gallery()) {
+        SCOPED_TRACE(entry.id);
+        const Document document = parse(entry.text);
+        std::set<std::string> shown;
+        for (const PanelOption& option : panelOptions(document, figuresOf(document)))
+            if (option.isShown) shown.insert(option.name);
+        for (const std::string& name : document.panels)
+            EXPECT_TRUE(shown.contains(name)) << name;
+
+        const Composition result = draw(document, {.isSolution = true});
+        std::size_t named = 0;
+        for (const Frame& frame : document.frames)
+            named += frame.highlights.size() + frame.callouts.size();
+        std::size_t drawn = 0;
+        for (const drawing::Mark& mark : result.figure.marks)
+            if (mark.id.key().ends_with("/highlight") || mark.id.key().ends_with("/callout"))
+                ++drawn;
+        EXPECT_EQ(drawn, named);
+    }
+}
+
+TEST(Compose, FramesShareOneRowOfNamesAndOneLegend) {
+    const Composition result = draw(figureEight());
+    ASSERT_EQ(result.frames.size(), 5U);
+    EXPECT_EQ(result.frames.front().area.y, result.frames.back().area.y);
+    const std::vector<std::string> texts = textsIn(result.figure);
+    for (const char* once : {"S4", "(a)", "(e)", "either", "or", "leader"})
+        EXPECT_EQ(std::count(texts.begin(), texts.end(), once), 1) << once;
+}
+
+TEST(Compose, OnlyFramesOfDifferentBranchesAreAlternatives) {
+    Document document = figureEight();
+    const std::vector<Fork> forks = forksOf(document);
+    ASSERT_EQ(forks.size(), 1U);
+    EXPECT_EQ(forks[0].frame, 2U);
+    EXPECT_THAT(forks[0].outcomes, ElementsAre(3U, 4U));
+
+    document.frames = {document.frames[0], document.frames[3], document.frames[1]};
+    EXPECT_TRUE(forksOf(document).empty());
+}
+
+TEST(Compose, AColumnWrapsItsFramesAndNamesTheOriginOfAnAlternative) {
+    Document document = figureEight();
+    document.size = slides::Use::column;
+    const Composition result = draw(document);
+    EXPECT_EQ(result.warning, "");
+    EXPECT_GT(result.frames.back().area.y, result.frames.front().area.bottom());
+    EXPECT_THAT(textsIn(result.figure), testing::Contains(HasSubstr("after")));
+}
+
+TEST(Compose, AWorksheetHasItsSolutionsLayoutWithoutItsText) {
+    Document document = figureEight();
+    document.isWorksheet = true;
+    document.altText = "secret";
+    Frame& frame = document.frames[1];
+    frame.caption = frame.heading = "secret";
+    frame.callouts = {{"", "secret"}};
+    frame.question = "Why?";
+    const Composition worksheet = draw(document);
+    const Composition solution = draw(document, {.isSolution = true});
+    EXPECT_EQ(worksheet.figure.size, solution.figure.size);
+    EXPECT_EQ(worksheet.frames.back().area, solution.frames.back().area);
+    EXPECT_FALSE(worksheet.frames.front().isBlank);
+    EXPECT_THAT(textsIn(solution.figure), testing::Contains("secret").Times(3));
+    EXPECT_THAT(textsIn(worksheet.figure), testing::Each(Not(HasSubstr("secret"))));
+    EXPECT_THAT(textsIn(worksheet.figure), testing::Contains("Why?"));
+    EXPECT_THAT(worksheet.figure.description.text, Not(HasSubstr("secret")));
+}
+
+TEST(Compose, ACaptionIsLiteralExceptForBoldText) {
+    Document document = figureEight();
+    document.frames.resize(1);
+    document.frames[0].caption = "<i>2**bold**_a_ ** 3";
+    EXPECT_THAT(textsIn(draw(document).figure),
+                testing::IsSupersetOf({"<i>2", "bold", "_a_ ** 3"}));
+}
+
+TEST(Compose, TooMuchContentStaysOnThePageWithAWarning) {
+    Document document = figureEight();
+    document.frames.resize(maxFrames, document.frames.front());
+    document.panels = {"logs", "cluster"};
+    const Composition result = draw(document);
+    EXPECT_THAT(result.warning, HasSubstr("fewer frames"));
+    const drawing::Rect page{0, 0, result.figure.size.width, result.figure.size.height};
+    for (const drawing::Mark& mark : result.figure.marks)
+        EXPECT_TRUE(contains(grown(page, 1), boundsOf(mark))) << mark.id.key();
+}
+
+}  // namespace
+}  // namespace lockstep::builder::compose_test
