@@ -37,9 +37,11 @@ struct Ink {
     Tone tone = Tone::full;
     std::uint8_t number = 0;  // which of a series
 
+    static constexpr unsigned seriesCount = 12;
+
     // Terms, servers, ballots: the looks repeat, so the number or letter is always written as well.
     static constexpr Ink series(unsigned index) {
-        return {Meaning::series, Tone::full, static_cast<std::uint8_t>(index % 6)};
+        return {Meaning::series, Tone::full, static_cast<std::uint8_t>(index % seriesCount)};
     }
     constexpr Ink soft() const { return {meaning, Tone::soft, number}; }
     constexpr Ink on() const { return {meaning, Tone::on, number}; }

@@ -6,10 +6,12 @@ endif()
 lockstep_folders_with(LOCKSTEP_FIGURE_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}" CMakeLists.txt)
 
 add_library(lockstep_figures_catalog STATIC caption.cpp catalog.cpp chart.cpp legend.cpp
-  emphasis.cpp graph.cpp header_edits.cpp panel_layout.cpp view.cpp
+  emphasis.cpp graph.cpp header_edits.cpp panel_layout.cpp
   marks.cpp names.cpp packets.cpp plain.cpp widgets.cpp
-  sequence.cpp sequence_layout.cpp sequence_marks.cpp sequence_reader.cpp)
-target_sources(lockstep_figures_catalog PRIVATE graph_layout.cpp graph_traffic.cpp node_graph.cpp)
+  sequence.cpp sequence_layout.cpp sequence_marks.cpp sequence_reader.cpp
+  sequence_header.cpp sequence_panel.cpp sequence_story.cpp state_graph.cpp)
+target_sources(lockstep_figures_catalog PRIVATE graph_arrows.cpp graph_layout.cpp
+  graph_traffic.cpp node_graph.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
   PRIVATE lockstep_table)
 
@@ -17,7 +19,9 @@ target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_
 add_library(lockstep_figures_overlays STATIC drag_marks.cpp free_spot.cpp problem_card.cpp)
 target_link_libraries(lockstep_figures_overlays PUBLIC lockstep_figures_catalog)
 
-add_library(lockstep_figures_tables STATIC axis.cpp card.cpp count.cpp table.cpp tokens.cpp)
+add_library(lockstep_figures_tables STATIC axis.cpp card.cpp count.cpp frame_table.cpp
+  quorums.cpp table.cpp tokens.cpp)
+target_sources(lockstep_figures_tables PRIVATE chart_panel.cpp state_machine.cpp still_panel.cpp)
 target_link_libraries(lockstep_figures_tables PUBLIC lockstep_figures_catalog)
 
 # A topic without a folder here has the plain picture.
@@ -40,5 +44,5 @@ lockstep_write_calls("${CMAKE_CURRENT_BINARY_DIR}/all_figures.cpp"
 list(TRANSFORM LOCKSTEP_FIGURE_TOPICS PREPEND lockstep_figures_
      OUTPUT_VARIABLE figureLibraries)
 add_library(lockstep_figures STATIC "${CMAKE_CURRENT_BINARY_DIR}/all_figures.cpp"
-  space_time.cpp space_time_styles.cpp)
+  picture.cpp view.cpp space_time.cpp space_time_styles.cpp)
 target_link_libraries(lockstep_figures PUBLIC lockstep_figures_catalog PRIVATE ${figureLibraries})

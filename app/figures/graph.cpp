@@ -76,6 +76,14 @@ void addCard(Mark& mark, const Rect& rect, const Phrase& title, bool isLit) {
                Weight::semibold, Ink::text, Anchor::start);
 }
 
+ItemId unusedId(const Figure& figure, const ItemId& id, std::string_view child) {
+    return findMark(figure, id.key()) ? id.child(child) : id;
+}
+
+void addBlank(Mark& mark, const std::string& key, const Rect& rect) {
+    mark.add(key, Box{rect, 4}, outlined(Ink::panel, Ink::muted, 0.8));
+}
+
 void addTimerRing(Mark& mark, const std::string& key, Point center, double radius,
                   const Countdown& countdown, Ink ink) {
     mark.add(key + "-track", Circle{center, radius}, stroked(Ink::line, 3));

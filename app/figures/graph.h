@@ -35,6 +35,12 @@ void addPill(Mark& mark, const std::string& key, const Phrase& text, Point cente
 inline constexpr double cardTitleHeight = 24;
 void addCard(Mark& mark, const Rect& rect, const Phrase& title = {}, bool isLit = false);
 
+// The id, or its child if another panel has already drawn that item.
+ItemId unusedId(const Figure& figure, const ItemId& id, std::string_view child);
+
+// An empty box on a worksheet.
+void addBlank(Mark& mark, const std::string& key, const Rect& rect);
+
 // A ring that runs out as the timer does.
 void addTimerRing(Mark& mark, const std::string& key, Point center, double radius,
                   const Countdown& countdown, Ink ink);

@@ -257,6 +257,18 @@ void layOut(NodeGraph& graph) { GraphLayout(graph, false).run(); }
 
 bool tryLayOut(NodeGraph& graph) { return GraphLayout(graph, false).place({graph.spacing}); }
 
+Size smallestArea(NodeGraph graph, double height) {
+    constexpr int widthSteps = 36;
+    constexpr int heightSteps = 12;
+    for (int higher = 0; higher < heightSteps; ++higher, height *= 1.15) {
+        // A narrower area would stack the groups of a partition.
+        graph.area = {0, 0, 0.85 * height, height};
+        for (int wider = 0; wider < widthSteps; ++wider, graph.area.width *= 1.04)
+            if (tryLayOut(graph)) return {graph.area.width, height};
+    }
+    return {graph.area.width, graph.area.height};
+}
+
 void separateGroups(NodeGraph& graph) {
     GraphLayout layout(graph, true);
     if (layout.isPartitioned()) layout.run();

@@ -69,15 +69,6 @@ Flight linkToPartition(const NodeGraph& graph, std::size_t from, const Flight& l
     return {link.from, crossing};
 }
 
-// From the sender to the receiver, or to whatever blocks the message.
-Flight openPartOfLink(const NodeGraph& graph, const GraphMessage& message) {
-    Flight link = graph.link(message.from, message.to);
-    if (graph.isSeparated(message.from, message.to))
-        return linkToPartition(graph, message.from, link);
-    if (graph.isCut(message.from, message.to)) link.to = graph.cutPoint(message.from, message.to);
-    return link;
-}
-
 // A message keeps to the right, so that requests and replies pass each other. It starts where its
 // sender's links have fanned out.
 Flight routeOf(const NodeGraph& graph, const GraphMessage& message) {
@@ -174,24 +165,7 @@ private:
             if (message.state == MessageState::inFlight) ++omitted;
             return true;
         });
-        if (omitted == 0) return;
-        const std::string count = text::count(omitted, "more message");
-        Label label = labelFor({}, count);
-        label.mark.id = {"omitted", "messages", omitted};
-        label.mark.description = count + " in flight.";
-        label.wish.anchors = {graph_.area.corner()};
-        constexpr int steps = 16;
-        for (int row = steps; row > 0; --row) {
-            for (int column = steps; column > 0; --column)
-                label.wish.spots.push_back(
-                    {graph_.area.width * column / steps, graph_.area.height * row / steps});
-        }
-        // Unlike other labels, the count is shown even if it has to cover something.
-        const Point corner{label.wish.size.width / 2, label.wish.size.height / 2};
-        const auto spot = placeLabels({label.wish}, clear_).front();
-        label.mark.place = graph_.area.corner() + (spot ? spot->first : corner);
-        clear_.rects.push_back(around(label.mark.place, label.wish.size));
-        figure_.marks.push_back(std::move(label.mark));
+        if (omitted > 0) addOmittedMessages(figure_, graph_, omitted, clear_);
     }
 
     void addMessage(const GraphMessage& message) {
@@ -328,6 +302,35 @@ void addEndedMessages(GraphTraffic& traffic, const Moment& moment, const Message
 }
 
 }  // namespace
+
+void addOmittedMessages(Figure& figure, const NodeGraph& graph, std::size_t omitted,
+                        KeepClear& clear) {
+    const std::string count = text::count(omitted, "more message");
+    Label label = labelFor({}, count);
+    label.mark.id = {"omitted", "messages", omitted};
+    label.mark.description = count + " in flight.";
+    label.wish.anchors = {graph.area.corner()};
+    constexpr int steps = 16;
+    for (int row = steps; row > 0; --row) {
+        for (int column = steps; column > 0; --column)
+            label.wish.spots.push_back(
+                {graph.area.width * column / steps, graph.area.height * row / steps});
+    }
+    // Unlike other labels, the count is shown even if it has to cover something.
+    const Point corner{label.wish.size.width / 2, label.wish.size.height / 2};
+    const auto spot = placeLabels({label.wish}, clear).front();
+    label.mark.place = graph.area.corner() + (spot ? spot->first : corner);
+    clear.rects.push_back(around(label.mark.place, label.wish.size));
+    figure.marks.push_back(std::move(label.mark));
+}
+
+Flight openPartOfLink(const NodeGraph& graph, const GraphMessage& message) {
+    Flight link = graph.link(message.from, message.to);
+    if (graph.isSeparated(message.from, message.to))
+        return linkToPartition(graph, message.from, link);
+    if (graph.isCut(message.from, message.to)) link.to = graph.cutPoint(message.from, message.to);
+    return link;
+}
 
 GraphMessage messageIn(const Event& loss) {
     if (loss.fields.size() < 3) return {};

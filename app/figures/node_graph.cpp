@@ -56,7 +56,9 @@ public:
             addDivider(i);
         for (std::size_t i = 0; i < graph_.groups.size(); ++i)
             addGroupTitle(figure_.marks[firstBox + i], graph_.groups[i]);
-        addGraphTraffic(figure_, graph_, std::move(traffic), clear_);
+        if (graph_.isBlank) return;
+        (graph_.isFrame ? addGraphArrows : addGraphTraffic)(figure_, graph_, std::move(traffic),
+                                                            clear_);
     }
 
 private:
@@ -128,6 +130,9 @@ private:
         std::vector<Point> spots;
         for (int offset = 12; offset < distance(from, to); offset += 8)
             spots.push_back(from + unit(to - from) * offset);
+        // In a small frame, the top is needed for the titles.
+        if (graph_.isFrame)
+            std::rotate(spots.begin(), spots.begin() + std::ssize(spots) / 2, spots.end());
         if (const auto spot = reserve(pill, std::move(spots))) {
             addPill(addMark(figure_, "partition", Role::note, Layer::labels, *spot,
                             "No messages cross the network partition."),
@@ -138,7 +143,9 @@ private:
     void addLink(std::size_t a, std::size_t b) {
         const NodeGraph::Node& one = graph_.nodes[a];
         const NodeGraph::Node& other = graph_.nodes[b];
-        const LinkKind kind = graph_.linkKind ? graph_.linkKind(a, b) : LinkKind::plain;
+        const bool isImplied = graph_.isFrame && !graph_.linkEnds && !graph_.decorateLink;
+        LinkKind kind = isImplied ? LinkKind::none : LinkKind::plain;
+        if (graph_.linkKind) kind = graph_.linkKind(a, b);
         const bool isCut = graph_.isCut(a, b) || graph_.isCut(b, a);
         if (kind == LinkKind::none && (!isCut || graph_.linkEnds)) return;
         const ItemId id = ItemId::link(one.name, other.name);
@@ -157,7 +164,7 @@ private:
         const Flight ends = graph_.link(a, b);
         Style style = stroked(Ink::line, kind == LinkKind::strong ? 3.5 : 1.4);
         if (!graph_.isCut(a, b) && !graph_.isCut(b, a)) {
-            if (!graph_.nodes[a].machine.up || !graph_.nodes[b].machine.up)
+            if (!graph_.isBlank && (!graph_.nodes[a].machine.up || !graph_.nodes[b].machine.up))
                 style.dash = Dash::dotted;
             mark.add("line", segment(ends.from, ends.to), style);
             return;

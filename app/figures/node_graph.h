@@ -51,6 +51,10 @@ struct NodeGraph {
     std::function<void(std::size_t, std::size_t, Mark&)> decorateLink = {};
     double maxHeadStart = 60;      // how far along its link a message may first appear
     bool hasCornerBadges = false;  // labels avoid the bounding box of each node
+    // See ViewState. A frame has an arrow for each message, and only the links that are cut or that
+    // `linkKind` asks for. A blank frame has no messages or labels.
+    bool isFrame = false;
+    bool isBlank = false;
 
     // Set by the layout. If the nodes do not fit, it enlarges `area`, and drawGraph() scales the
     // result back down.
@@ -89,6 +93,8 @@ NodeGraph graphOf(const World& world, const Rect& area, double radius) {
 void layOut(NodeGraph& graph);
 // The same, but only if the nodes fit with the preferred spacing.
 bool tryLayOut(NodeGraph& graph);
+// The narrowest area in which they do. It is higher than requested if it would be very wide.
+Size smallestArea(NodeGraph graph, double height);
 // For nodes that the topic has placed: moves them only if there is a partition. Nodes in rows keep
 // their height, and nodes in columns their horizontal position.
 void separateGroups(NodeGraph& graph);

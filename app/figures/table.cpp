@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "figures/graph.h"
+
 namespace lockstep::figures {
 namespace {
 
@@ -54,6 +56,13 @@ public:
         grid.addRest(mark, row.reveals);
     }
 
+    void drawBlank(Mark& mark, const ValueTable::Row& row) const {
+        mark.label("name", names_.shortened(row.name, nameWidth_, textSize_, Weight::semibold),
+                   {tablePadding, 0}, textSize_, Weight::semibold, Ink::text, Anchor::start);
+        addBlank(mark, "blank",
+                 {graphic_.x, 1 - row_.height / 2, row_.width - graphic_.x, row_.height - 2});
+    }
+
 private:
     // A long value shrinks, and then moves below the name. Failing that, only the tooltip has it.
     void addText(Mark& mark, const ValueTable::Row& row) const {
@@ -99,6 +108,10 @@ void addTable(Figure& figure, const ValueTable& table, const Rect& area) {
     Point at{area.x, area.y + pitch / 2};
     for (std::size_t i = 0; i < shown; ++i, at.y += pitch) {
         const ValueTable::Row& row = table.rows[i];
+        if (table.isBlank) {
+            painter.drawBlank(addMark(figure, row.id, Role::note, at, row.name + '.'), row);
+            continue;
+        }
         Mark& mark = addMark(figure, row.id, Role::note, at,
                              row.name + (row.value.empty() ? "" : ": ") + row.value +
                                  (row.highlighted ? ", picked." : "."));
@@ -109,6 +122,13 @@ void addTable(Figure& figure, const ValueTable& table, const Rect& area) {
     }
     addOmitted(figure, total - shown, "more " + table.noun, at + Point{tablePadding, 0},
                Anchor::start);
+}
+
+void LogGrid::showEnd(std::uint32_t reserved, std::uint32_t used) {
+    last = used;
+    first = std::max(reserved, columns) - columns + 1;
+    while (first > 1 && first > last)
+        first -= std::min(columns, first - 1);
 }
 
 Mark LogGrid::header(ItemId id, const std::string& title, double baseline) const {

@@ -29,6 +29,7 @@ struct ValueTable {
     std::size_t omitted = 0;  // rows that the topic has already left out
     std::string noun = "row";
     std::string verdict = {};  // beside a highlighted value: "fewest"
+    bool isBlank = false;      // each row has only its name and a box to write in
 };
 
 inline constexpr double minTableRow = 16;
@@ -56,6 +57,8 @@ struct LogGrid {
     Rect cell(std::uint32_t index, std::size_t row) const {
         return {left(index), top(row), left(index + 1) - gap - left(index), cellHeight};
     }
+    // Shows the columns up to `reserved`, which frames share, or earlier ones if none is in use.
+    void showEnd(std::uint32_t reserved, std::uint32_t used);
     // The title and the indexes, with an arrow on each side that has more columns.
     Mark header(ItemId id, const std::string& title, double baseline) const;
     // "‹ 1 to 19 and 31 to 60 › not shown", or empty if every column is shown.

@@ -25,7 +25,7 @@ struct Pair {
 // The colours of one theme, in the order of Meaning without `none` and `series`.
 struct Colors {
     std::array<Pair, 14> meanings;
-    std::array<Pair, 6> series;
+    std::array<Pair, Ink::seriesCount> series;
     std::uint32_t on;  // words upon a full ink
 };
 
@@ -48,7 +48,13 @@ constexpr Colors light{{{{0xFFFBFAF7, 0xFFF3F2EE},    // ground, and the window 
                          {0xFF00775A, 0xFFDDF1EA},
                          {0xFF8A3FA0, 0xFFF3E6F6},
                          {0xFFA23B2A, 0xFFF8E5E1},
-                         {0xFF2C7285, 0xFFE1EFF3}}},
+                         {0xFF2C7285, 0xFFE1EFF3},
+                         {0xFFB81E72, 0xFFFCE2EF},
+                         {0xFF5C6B00, 0xFFEDF2CF},
+                         {0xFF14315E, 0xFFD9E3F0},
+                         {0xFF5E3D23, 0xFFEDE2D6},
+                         {0xFF5B21C9, 0xFFE9DFFD},
+                         {0xFF3A3F45, 0xFFE4E5E7}}},
                        0xFFFFFFFF};
 
 constexpr Colors dark{{{{0xFF14181F, 0xFF0F1318},
@@ -70,7 +76,13 @@ constexpr Colors dark{{{{0xFF14181F, 0xFF0F1318},
                         {0xFF3CCFA0, 0xFF12352B},
                         {0xFFD497E6, 0xFF372A40},
                         {0xFFFF9C87, 0xFF412924},
-                        {0xFF77C3D8, 0xFF1B333B}}},
+                        {0xFF77C3D8, 0xFF1B333B},
+                        {0xFFFF8FC7, 0xFF452238},
+                        {0xFFBCD154, 0xFF2D3315},
+                        {0xFFC4DCFF, 0xFF223047},
+                        {0xFFD9BC9C, 0xFF372D24},
+                        {0xFFB79CFF, 0xFF2F2552},
+                        {0xFFD5D8DC, 0xFF30343A}}},
                       0xFF14181F};
 
 // A projector washes pale colours out and loses thin lines: white, and everything a step darker.
@@ -93,7 +105,13 @@ constexpr Colors projector{{{{0xFFFFFFFF, 0xFFF4F4F2},
                              {0xFF00664C, 0xFFCDEBDF},
                              {0xFF77308C, 0xFFEEDCF3},
                              {0xFF8E2D1D, 0xFFF6DAD5},
-                             {0xFF1F6173, 0xFFD5E9EF}}},
+                             {0xFF1F6173, 0xFFD5E9EF},
+                             {0xFFA01260, 0xFFFAD6E8},
+                             {0xFF4E5C00, 0xFFE5EDBE},
+                             {0xFF0E274F, 0xFFCFDCEC},
+                             {0xFF50311A, 0xFFE7D8C8},
+                             {0xFF4C17B0, 0xFFE1D4FC},
+                             {0xFF2E3338, 0xFFDBDDE0}}},
                            0xFFFFFFFF};
 
 // Consecutive series differ in lightness as well as hue, for printers that have no color.
@@ -116,7 +134,13 @@ constexpr Colors print{{{{0xFFFFFFFF, 0xFFFFFFFF},
                          {0xFF00573F, 0xFFEDF8F4},
                          {0xFF9648AE, 0xFFF8F1FA},
                          {0xFF5E1C12, 0xFFFBF1EF},
-                         {0xFF276677, 0xFFEFF7F9}}},
+                         {0xFF276677, 0xFFEFF7F9},
+                         {0xFF70093F, 0xFFFDF0F6},
+                         {0xFF647400, 0xFFF6F9E6},
+                         {0xFF0E274F, 0xFFEEF3F9},
+                         {0xFF8A6240, 0xFFF8F3EE},
+                         {0xFF3D1094, 0xFFF5F0FE},
+                         {0xFF62676F, 0xFFF3F3F4}}},
                        0xFFFFFFFF};
 
 const Colors& colorsFor(Kind kind) {
@@ -177,7 +201,8 @@ Pattern Palette::pattern(Ink ink) const {
         return Pattern::plain;
     constexpr std::array patterns{Pattern::plain, Pattern::rising,  Pattern::falling,
                                   Pattern::level, Pattern::upright, Pattern::crossed};
-    return patterns[ink.number % patterns.size()];
+    // The second six are shifted, so that two series with the same pattern differ in lightness.
+    return patterns[(ink.number + ink.number / patterns.size()) % patterns.size()];
 }
 
 double contrast(Color a, Color b) {

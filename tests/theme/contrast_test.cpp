@@ -44,7 +44,7 @@ TEST_P(EachTheme, WordsCanBeReadWhereverTheyStand) {
 }
 
 TEST_P(EachTheme, TermsCanBeReadOnTheirCellsAndOnWhatIsLit) {
-    for (unsigned i = 0; i < 6; ++i) {
+    for (unsigned i = 0; i < Ink::seriesCount; ++i) {
         const Ink term = Ink::series(i);
         expectContrast(term, term.soft(), forWords);
         expectContrast(term, Ink::panel, forWords);
@@ -65,10 +65,10 @@ TEST_P(EachTheme, LargeMarksStandOutFromTheirGround) {
 
 TEST_P(EachTheme, TellsEverySeriesApart) {
     std::set<QRgb> colors;
-    for (unsigned i = 0; i < 6; ++i)
+    for (unsigned i = 0; i < Ink::seriesCount; ++i)
         colors.insert(theme_.color(Ink::series(i)).rgb());
-    EXPECT_EQ(colors.size(), 6U);
-    EXPECT_EQ(Ink::series(7), Ink::series(1));
+    EXPECT_EQ(colors.size(), 12U);
+    EXPECT_EQ(Ink::series(13), Ink::series(1));
 }
 
 INSTANTIATE_TEST_SUITE_P(All, EachTheme,
@@ -87,7 +87,7 @@ TEST(Theme, PrintHasPatternsBesideHues) {
 
 TEST(Theme, ConsecutiveSeriesDifferInGrayscalePrint) {
     const Palette print{Kind::print};
-    for (unsigned i = 0; i < 6; ++i)
+    for (unsigned i = 0; i < Ink::seriesCount; ++i)
         EXPECT_GT(contrast(print.rgba(Ink::series(i)), print.rgba(Ink::series(i + 1))), 1.5) << i;
 }
 

@@ -8,6 +8,8 @@ add_library(lockstep_figures_paxos STATIC
     draft.cpp
     draft_diagram.cpp
     draft_nodes.cpp
+    frame_cluster.cpp
+    frame_tables.cpp
     paxos_figure.cpp
     phases.cpp
     shapes.cpp

@@ -52,6 +52,10 @@ struct ClusterScene : StepOf<protocol::World> {
     ClusterLayout layout;
 };
 
+// For a graph whose nodes are the proposers, acceptors and learners, in that order.
+void styleGraphMessage(const protocol::World& world, const FlyingPacket& packet, bool isBrief,
+                       GraphMessage& message);
+
 void addClusterNodes(Figure& figure, const ClusterScene& scene);
 void drawCluster(Figure& figure, const Moment& moment, ClusterScene scene);
 

@@ -10,6 +10,14 @@
 namespace lockstep::figures::paxos {
 namespace {
 
+std::size_t nodeOf(const protocol::World&, const protocol::Proposer& role) { return role.number; }
+std::size_t nodeOf(const protocol::World& world, const protocol::Acceptor& role) {
+    return world.proposers.size() + role.number;
+}
+std::size_t nodeOf(const protocol::World& world, const protocol::Learner& role) {
+    return world.proposers.size() + world.acceptors.size() + role.number;
+}
+
 class ClusterGraph {
 public:
     explicit ClusterGraph(ClusterScene& scene)
@@ -36,7 +44,9 @@ public:
     void draw(Figure& figure, const Moment& moment) {
         traffic_ = trafficOf(
             moment, [&](const AnyWorld& world, const MessageView& view, GraphMessage& message) {
-                style(*world.as<protocol::World>().cluster.find(view.id), message);
+                const FlyingPacket& packet = *world.as<protocol::World>().cluster.find(view.id);
+                styleGraphMessage(world_, packet, hasBriefLabels(), message);
+                message.rank = isStale(packet) ? 2 : 1;
             });
         std::erase_if(traffic_.messages, [](const GraphMessage& message) {
             return message.state == GraphMessage::State::lost;
@@ -55,11 +65,6 @@ public:
 private:
     std::size_t firstAcceptor() const { return world_.proposers.size(); }
     std::size_t firstLearner() const { return firstAcceptor() + world_.acceptors.size(); }
-    static std::size_t nodeOf(const protocol::Proposer& role) { return role.number; }
-    std::size_t nodeOf(const protocol::Acceptor& role) const {
-        return firstAcceptor() + role.number;
-    }
-    std::size_t nodeOf(const protocol::Learner& role) const { return firstLearner() + role.number; }
 
     Rect extentOf(int tier) const {
         const double radius = layout_.radius;
@@ -158,8 +163,8 @@ private:
     template <class Left, class Right>
     void addLoss(const Left& left, const Right& right, const std::string& kind, bool isReply) {
         GraphMessage loss{{"lost", protocol::textOf(world_, left), protocol::textOf(world_, right)},
-                          nodeOf(left),
-                          nodeOf(right)};
+                          nodeOf(world_, left),
+                          nodeOf(world_, right)};
         const auto isSame = [&](const GraphMessage& other) { return other.id == loss.id; };
         if (std::any_of(traffic_.messages.begin(), traffic_.messages.end(), isSame)) return;
         if (isReply) std::swap(loss.from, loss.to);
@@ -187,27 +192,6 @@ private:
                (isPhaseOne && !world_.proposerOf(ballot).isIn(protocol::Phase::preparing, ballot));
     }
 
-    void style(const FlyingPacket& packet, GraphMessage& message) const {
-        if (protocol::isRequest(packet.body)) {
-            message.from = nodeOf(*world_.proposerOn(packet.from));
-            message.to = nodeOf(*world_.acceptorOn(packet.to));
-        } else {
-            const protocol::Learner* learner = world_.learnerOn(packet.to);
-            const bool isForLearner =
-                learner && std::holds_alternative<protocol::Learn>(packet.body);
-            message.from = nodeOf(*world_.acceptorOn(packet.from));
-            message.to = isForLearner ? nodeOf(*learner) : nodeOf(*world_.proposerOn(packet.to));
-            message.look = std::holds_alternative<protocol::Nack>(packet.body) ? PacketLook::no
-                                                                               : PacketLook::yes;
-        }
-        const MessageWords words = wordsOf(world_, packet);
-        message.description = words.sentence();
-        message.tip = words.tip(packet.sent, packet.due, packet.id);
-        message.ink = messageInk(world_, packet.body);
-        message.label = messageLabel(world_, packet.body, hasBriefLabels());
-        message.rank = isStale(packet) ? 2 : 1;
-    }
-
     const ClusterScene& scene_;
     const protocol::World& world_;
     ClusterLayout& layout_;
@@ -216,6 +200,27 @@ private:
 };
 
 }  // namespace
+
+void styleGraphMessage(const protocol::World& world, const FlyingPacket& packet, bool isBrief,
+                       GraphMessage& message) {
+    if (protocol::isRequest(packet.body)) {
+        message.from = nodeOf(world, *world.proposerOn(packet.from));
+        message.to = nodeOf(world, *world.acceptorOn(packet.to));
+    } else {
+        const protocol::Learner* learner = world.learnerOn(packet.to);
+        const bool isForLearner = learner && std::holds_alternative<protocol::Learn>(packet.body);
+        message.from = nodeOf(world, *world.acceptorOn(packet.from));
+        message.to =
+            isForLearner ? nodeOf(world, *learner) : nodeOf(world, *world.proposerOn(packet.to));
+        message.look =
+            std::holds_alternative<protocol::Nack>(packet.body) ? PacketLook::no : PacketLook::yes;
+    }
+    const MessageWords words = wordsOf(world, packet);
+    message.description = words.sentence();
+    message.tip = words.tip(packet.sent, packet.due, packet.id);
+    message.ink = messageInk(world, packet.body);
+    message.label = messageLabel(world, packet.body, isBrief);
+}
 
 void drawCluster(Figure& figure, const Moment& moment, ClusterScene scene) {
     ClusterGraph(scene).draw(figure, moment);

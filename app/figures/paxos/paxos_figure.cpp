@@ -4,8 +4,12 @@
 #include <algorithm>
 
 #include "figures/legend.h"
+#include "figures/paxos/ballots.h"
 #include "figures/paxos/cluster.h"
 #include "figures/paxos/draft.h"
+#include "figures/paxos/frames.h"
+#include "figures/sequence_panel.h"
+#include "figures/sequence_story.h"
 
 namespace lockstep::figures::paxos {
 namespace {
@@ -25,22 +29,50 @@ Panel clusterPanel(const Moment& moment, const Extent& extent, const SharedAttem
     return {"cluster", {clusterPlacement(world, extent)}, draw};
 }
 
+std::vector<Panel> livePanels(const Moment& moment, const Extent& extent) {
+    const bool isLog = moment.after->as<protocol::World>().dials.multi;
+    const SharedAttempts attempts = std::make_shared<std::vector<Attempt>>(attemptsOf(moment));
+    std::vector<Panel> panels{clusterPanel(moment, extent, attempts)};
+    if (isLog) panels.push_back(slotsPanel(moment, extent));
+    panels.push_back(phasesPanel(moment, extent, attempts));
+    // The first row of the slot table also shows what is chosen.
+    panels.push_back({"observer",
+                      {{Dock::bottom, {360, 26}, {360, 30}}},
+                      drawWith(addObserver, moment),
+                      isLog ? PanelKind::optional : PanelKind::essential});
+    panels.push_back(ballotsPanel(moment, attempts));
+    return panels;
+}
+
+std::vector<Panel> stillPanels(const Moment& moment, const Extent& extent, const ViewState& view) {
+    const auto& world = moment.after->as<protocol::World>();
+    std::vector<Panel> panels{frameClusterPanel(moment, extent, view)};
+    if (world.dials.multi) {
+        panels.front().kind = PanelKind::optional;
+        panels.push_back(tablePanel("slots", slotTable(world, extent), view, PanelKind::essential));
+    }
+    panels.push_back(tablePanel("phases", phaseTable(world, extent, attemptsOf(moment)), view));
+    panels.push_back(tablePanel("observer", chosenTable(world, extent), view));
+    panels.push_back(sequencePanel("ballots", readStory(moment, 0, sequenceStyle()), view));
+    panels.back().kind = PanelKind::extra;
+    return panels;
+}
+
 Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
     const auto& world = moment.after->as<protocol::World>();
     const Extent extent = extentOf(*moment.after, view.reserved);
-    const SharedAttempts attempts = std::make_shared<std::vector<Attempt>>(attemptsOf(moment));
     Diagram diagram{isFresh(world) ? "No value has been proposed yet."
                                    : "At least one acceptor has already promised a ballot.",
                     describe(world),
-                    {clusterPanel(moment, extent, attempts)}};
-    if (world.dials.multi) diagram.panels.push_back(slotsPanel(moment, extent));
-    diagram.panels.push_back(phasesPanel(moment, extent, attempts));
-    // The first row of the slot table also shows what is chosen.
-    diagram.panels.push_back({"observer",
-                              {{Dock::bottom, {360, 26}, {360, 30}}},
-                              drawWith(addObserver, moment),
-                              world.dials.multi ? PanelKind::optional : PanelKind::essential});
-    diagram.panels.push_back(ballotsPanel(moment, attempts));
+                    view.isFrame ? stillPanels(moment, extent, view) : livePanels(moment, extent)};
+    diagram.panels.push_back(tablePanel("acceptors", acceptorTable(world, extent), view));
+    diagram.panels.push_back(ballotQuorumsPanel(world, view));
+    if (view.isFrame) {
+        const ObserverWords observer = observerWords(world);
+        diagram.heading = observer.chosen == 0 ? "nothing chosen"
+                          : world.dials.multi  ? text::count(observer.chosen, "slot") + " chosen"
+                                               : observer.text;
+    }
     return diagram;
 }
 
@@ -92,6 +124,7 @@ void addTo(FigureCatalog& catalog) {
           acceptedFact, acceptedInSlotFact, learnedFact, learnedInSlotFact,
           countFact(Reply::promise), countFact(Reply::acceptance)})
         topic.stateFacts.emplace_back(fact);
+    topic.drawsBlanks = true;
     topic.editor = editor();
     catalog.add(std::move(topic));
 }

@@ -148,7 +148,7 @@ private:
         const Size size{Widgets::stepperWidth(term) + 6, Widgets::stepperHeight};
         Widget stepper =
             widgetFor("term", id, around(center + Point{0, radius}, size), "{server}'s term");
-        stepper.ink = inkOf(server.currentTerm);
+        stepper.ink = TermInks(draft_.world()).of(server.currentTerm);
         widgets_.stepper(stepper, term, inputFor(id, "term", server.currentTerm));
     }
 

@@ -79,7 +79,7 @@ void addLogCell(Figure& figure, Controls& controls, const LogCell& cell, const R
     if (log.stores(cell.index)) {
         const protocol::Entry& entry = log[cell.index];
         const std::string command = cell.draft.command(entry);
-        widget.ink = inkOf(entry.term);
+        widget.ink = TermInks(cell.draft.world()).of(entry.term);
         if (cell.index > cell.draft.world().server(cell.id).commitIndex)
             widget.frame = Widget::Frame::dashed;
         Control& control =
@@ -182,7 +182,8 @@ void addEditableLog(Figure& figure, Controls& controls, const Draft& draft, Serv
         snapshot.height -= foldHeight;
         addSnapshotBlock(addMark(figure, {"entry", draft.name(id), log.snapshotIndex()},
                                  Role::decoration, Layer::table),
-                         {log.snapshotTerm(), log.snapshotIndex()}, snapshot);
+                         {TermInks(draft.world()).of(log.snapshotTerm()), log.snapshotIndex()},
+                         snapshot);
     }
     addCommitBar(figure, controls, draft, id, grid.nameCell(id.index), stops, lowest);
 }

@@ -99,6 +99,8 @@ bool showWhole(Grid& grid, const Scene& scene, Size most, double usual) {
 
 double nameWidthFor(const Room& room) { return std::clamp(room.name + 18, 50.0, 120.0); }
 
+}  // namespace
+
 Index longest(const protocol::World& world) {
     Index last = 0;
     for (const Server& server : world.servers)
@@ -106,7 +108,12 @@ Index longest(const protocol::World& world) {
     return last;
 }
 
-}  // namespace
+protocol::Term highestTerm(const protocol::World& world) {
+    protocol::Term term = 0;
+    for (const Server& server : world.servers)
+        term = std::max({term, server.currentTerm, server.log.lastTerm()});
+    return term;
+}
 
 const Server* leaderOf(const protocol::World& world) {
     const Server* leader = nullptr;
@@ -128,10 +135,11 @@ std::vector<double> measure(const AnyWorld& any) {
         name =
             std::max(name, textWidth(world.setup->label(server.id), size::label, Weight::semibold));
     std::vector<double> numbers{static_cast<double>(world.servers.size()),
-
                                 static_cast<double>(last),
                                 cellWidthFor(world, last > looked ? last - looked : 1, last),
-                                appliedWidthFor(world), name};
+                                appliedWidthFor(world),
+                                name,
+                                static_cast<double>(highestTerm(world))};
     for (Index index = 1; index <= std::min(last, looked); ++index)
         numbers.push_back(kindOfColumn(world, index));
     return numbers;
@@ -147,7 +155,8 @@ Room roomFor(const AnyWorld& now, const std::vector<double>& page) {
             .cell = sizes[2],
             .applied = sizes[3],
             .name = sizes[4],
-            .columns = std::vector<double>(sizes.begin() + 5, sizes.end())};
+            .term = static_cast<protocol::Term>(sizes[5]),
+            .columns = std::vector<double>(sizes.begin() + 6, sizes.end())};
 }
 
 // In a cell the servers alone say that it is a configuration.

@@ -37,6 +37,9 @@ struct Grid : LogGrid {
     }
 };
 
+// The last index of the longest log.
+protocol::Index longest(const protocol::World& world);
+
 // The newest leader that is up, or null.
 const protocol::Server* leaderOf(const protocol::World& world);
 

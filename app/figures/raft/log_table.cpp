@@ -17,20 +17,6 @@ using protocol::Server;
 constexpr double maxWidthBeside = 440;
 constexpr double minWidth = 240;
 
-// While a question hides the logs or their terms, every cell looks the same, even an empty one.
-void addCovers(Mark& cell, const Rect& rect) {
-    const Box cover{grown(rect, 1), 5};
-    cell.add("terms-cover", cover, outlined(Ink::panel, Ink::line, 1.2)).standsInFor = termsFact;
-    cell.add("log-cover", cover, outlined(Ink::panel, Ink::line, 1.2)).standsInFor = logFact;
-    Part question =
-        words("terms-hidden", "?", {rect.center().x, baselineAt(rect.center().y, size::small)},
-              size::small, Weight::regular, Ink::muted, Anchor::middle);
-    cell.add(question).standsInFor = termsFact;
-    question.key = "log-hidden";
-    question.reveals = termsFact;  // one question mark is enough if both are hidden
-    cell.add(std::move(question)).standsInFor = logFact;
-}
-
 class Table {
 public:
     Table(Figure& figure, const Scene& scene, const Rect& area)
@@ -95,7 +81,7 @@ private:
         mark.description = "The snapshot on " + scene_.label(name) +
                            " replaces its entries up to index " + std::to_string(last) + '.';
         SnapshotLook look;
-        look.term = server.log.snapshotTerm();
+        look.ink = scene_.inks.of(server.log.snapshotTerm());
         look.last = last;
         look.lit = mark.lit;
         look.opacity = world_.up(server.id) ? 1 : 0.45;
@@ -130,6 +116,7 @@ private:
         Mark mark = markAt(id, Role::entry, Layer::table);
         CellLook look;
         look.term = entry.term;
+        look.ink = scene_.inks.of(entry.term);
         look.command = cellWords(world_, entry);
         look.committed = index <= server.commitIndex;
         look.lit = isNew(server.id, index);
@@ -303,8 +290,21 @@ void addEmptyNote(Figure& figure, const Rect& area) {
 
 }  // namespace
 
+void addCovers(Mark& cell, const Rect& rect) {
+    const Box cover{grown(rect, 1), 5};
+    cell.add("terms-cover", cover, outlined(Ink::panel, Ink::line, 1.2)).standsInFor = termsFact;
+    cell.add("log-cover", cover, outlined(Ink::panel, Ink::line, 1.2)).standsInFor = logFact;
+    Part question =
+        words("terms-hidden", "?", {rect.center().x, baselineAt(rect.center().y, size::small)},
+              size::small, Weight::regular, Ink::muted, Anchor::middle);
+    cell.add(question).standsInFor = termsFact;
+    question.key = "log-hidden";
+    question.reveals = termsFact;  // one question mark is enough if both are hidden
+    cell.add(std::move(question)).standsInFor = logFact;
+}
+
 void addCell(Mark& mark, const CellLook& look, const Rect& rect) {
-    const Ink ink = inkOf(look.term);
+    const Ink ink = look.ink;
     if (look.lit) mark.add("lit", Box{grown(rect, 3.5), 8}, filled(Ink::lit)).reveals = commitFact;
     Style style = outlined(ink.soft(), ink, 1.6, look.committed ? Dash::solid : Dash::dashed);
     style.opacity = look.opacity;
@@ -346,7 +346,7 @@ Panel logsPanel(const Scene& scene) {
 }
 
 void addSnapshotBlock(Mark& mark, const SnapshotLook& look, const Rect& rect) {
-    const Ink ink = inkOf(look.term);
+    const Ink ink = look.ink;
     if (look.lit) mark.add("lit", Box{grown(rect, 3.5), 8}, filled(Ink::lit));
     // Sheets behind the first one: there is more in it than is shown.
     for (int sheet = 2; sheet >= 0; --sheet) {

@@ -4,7 +4,7 @@
 
 #include "figures/legend.h"
 #include "figures/raft/draft.h"
-#include "figures/raft/scene.h"
+#include "figures/raft/frames.h"
 
 namespace lockstep::figures::raft {
 namespace {
@@ -88,13 +88,38 @@ void drawCluster(Figure& figure, const Moment& moment, Scene scene, const Rect& 
               [&] { addServers(figure, scene); });
 }
 
+Diagram raftFrame(const Moment& moment, const Scene& scene, const ViewState& view) {
+    Diagram diagram{quietWords(scene.after),
+                    describe(scene.after) + describeLogs(scene),
+                    {},
+                    termWords(highestTerm(scene.after))};
+    diagram.panels = {plainClusterPanel(moment, scene, view),
+                      tablePanel("logs", logTable(scene, false), view, PanelKind::table),
+                      tablePanel("commands", logTable(scene, true), view),
+                      tablePanel("variables", variablesTable(scene), view),
+                      tablePanel("progress", progressTable(scene), view),
+                      statesPanel(scene, view),
+                      electionQuorumsPanel(scene, view)};
+    // A new figure shows the logs, or the cluster if they are all empty.
+    if (scene.room.last > 0) {
+        diagram.panels[0].kind = PanelKind::optional;
+        diagram.panels[1].kind = PanelKind::essential;
+    }
+    return diagram;
+}
+
 Diagram raftDiagram(const Moment& moment, const ViewState& view) {
     const Scene scene{moment, view.firstColumn, roomFor(*moment.after, view.reserved)};
+    if (view.isFrame) return raftFrame(moment, scene, view);
     const Panel cluster{"cluster", clusterPlacements(scene.room),
                         [moment, scene](Figure& figure, const Rect& area) {
                             drawCluster(figure, moment, scene, area);
                         }};
-    return {quietWords(scene.after), describe(scene.after), {cluster, logsPanel(scene)}};
+    return {quietWords(scene.after),
+            describe(scene.after),
+            {cluster, logsPanel(scene), plainClusterPanel(moment, scene, view),
+             tablePanel("terms", logTable(scene, false), view), statesPanel(scene, view),
+             electionQuorumsPanel(scene, view)}};
 }
 
 }  // namespace
@@ -176,6 +201,7 @@ void addTo(FigureCatalog& catalog) {
          {roleFact, termFact, votedFact, logFact, termsFact, commitFact, appliedFact, storeFact,
           snapshotFact, configFact, matchFact, nextFact})
         topic.stateFacts.emplace_back(fact);
+    topic.drawsBlanks = true;
     topic.editor = editor();
     catalog.add(std::move(topic));
 }
@@ -187,7 +213,9 @@ std::function<void(Mark&)> server(Look look, const char* name) {
 }
 
 std::function<void(Mark&)> cell(bool committed, bool lit) {
-    return [=](Mark& mark) { addCell(mark, {2, "x=7", committed, lit, 1}, {-24, -13, 48, 26}); };
+    return [=](Mark& mark) {
+        addCell(mark, {2, Ink::series(1), "x=7", committed, lit, 1}, {-24, -13, 48, 26});
+    };
 }
 
 void addVotes(Mark& mark) {

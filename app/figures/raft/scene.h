@@ -7,6 +7,7 @@
 
 #include "figures/catalog.h"
 #include "figures/node_graph.h"
+#include "figures/raft/term_inks.h"
 #include "raft/world.h"
 
 namespace lockstep::figures::raft {
@@ -21,15 +22,18 @@ struct Room {
     double cell = 0;                   // the width of the widest entry
     double applied = 0;                // the same of what is applied
     double name = 0;                   // the same of the server names
+    protocol::Term term = 0;           // the highest
     std::vector<double> columns = {};  // by index: 1 for terms alone, 2 with a command
 };
 Room roomFor(const AnyWorld& now, const std::vector<double>& page);
 // The same as numbers, for TopicFigures::measure.
 std::vector<double> measure(const AnyWorld& world);
+protocol::Term highestTerm(const protocol::World& world);
 
 struct Scene : StepOf<protocol::World> {
     protocol::Index firstIndex = 0;  // wanted at the left of the log table; 0: see its end
     Room room = {};
+    TermInks inks = TermInks(after);
 
     // The cluster panel sets these when it is drawn.
     NodeGraph graph = {};
@@ -58,6 +62,7 @@ struct Scene : StepOf<protocol::World> {
 void addServers(Figure& figure, const Scene& scene);
 // Votes, packets and their labels: what must find room between the servers.
 GraphTraffic clusterTraffic(const Moment& moment, const Scene& scene);
+GraphTraffic stillTraffic(const Moment& moment, const Scene& scene);
 Panel logsPanel(const Scene& scene);
 
 Figure legend(Size room);
@@ -124,7 +129,6 @@ enum class Look { follower, learner, precandidate, candidate, leader, down };
 
 Look lookOf(const protocol::World& world, ServerId id);
 Ink inkOf(Look look);
-Ink inkOf(protocol::Term term);
 
 // The shape with the name and, if it fits, the role in words.
 void addServerShape(Mark& mark, Look look, double radius, const std::string& name,
@@ -140,16 +144,19 @@ inline constexpr double voteRadius = 5.5;
 // One cell of the log table.
 struct CellLook {
     protocol::Term term = 0;
+    Ink ink;
     std::string command;
     bool committed = false;
     bool lit = false;
     double opacity = 1;
 };
 void addCell(Mark& mark, const CellLook& look, const Rect& rect);
+// While a question hides the logs or their terms, every cell looks the same, even an empty one.
+void addCovers(Mark& cell, const Rect& rect);
 
 // What a snapshot replaced, folded into one block.
 struct SnapshotLook {
-    protocol::Term term = 0;   // of its last entry
+    Ink ink;                   // of its last entry
     protocol::Index last = 0;  // and its index
     bool lit = false;
     double opacity = 1;

@@ -77,8 +77,6 @@ Look lookOf(const protocol::World& world, ServerId id) {
     return Look::follower;
 }
 
-Ink inkOf(protocol::Term term) { return term == 0 ? Ink::muted : Ink::series(term - 1); }
-
 void addServerShape(Mark& mark, Look look, double radius, const std::string& name,
                     const std::string& role, const Names& names) {
     const std::size_t firstPart = mark.parts.size();
@@ -127,7 +125,7 @@ void addChip(Mark& mark, const Scene& scene, ServerId id) {
     const Rect chip = moved(scene.chip(id), scene.place(id) * -1);
     const bool isNew = scene.was(id).currentTerm != server.currentTerm;
     mark.add("chip", Box{chip, 9}, outlined(isNew ? Ink::lit : Ink::panel, Ink::line, 1));
-    const Ink ink = scene.after.up(id) ? inkOf(server.currentTerm) : Ink::down;
+    const Ink ink = scene.after.up(id) ? scene.inks.of(server.currentTerm) : Ink::down;
     const double line = baselineAt(chip.center().y, size::small);
     mark.write("term", scene.chipWords(id), {chip.center().x, line}, size::small, Weight::semibold,
                ink, Anchor::middle);

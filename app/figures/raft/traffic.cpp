@@ -152,6 +152,25 @@ void addVote(Mark& mark, const std::string& key, Vote vote, Point at) {
     }
 }
 
+GraphTraffic stillTraffic(const Moment& moment, const Scene& scene) {
+    return trafficOf(
+        moment, [&](const AnyWorld& world, const MessageView& view, GraphMessage& message) {
+            const FlyingPacket& packet = *world.as<protocol::World>().cluster.find(view.id);
+            message.look = lookOf(packet.body);
+            message.label = labelOf(scene.after, packet.body);
+            message.rank = rankOf(packet.body);
+            message.description = wordsOf(scene.after, packet).sentence();
+            if (const auto* request = std::get_if<protocol::RequestVote>(&packet.body)) {
+                message.label = request->preVote ? "PreVote" : "RequestVote";
+                message.ink = Ink::candidate;
+            } else if (const auto* append = std::get_if<protocol::AppendEntries>(&packet.body)) {
+                message.ink = scene.inks.of(append->term);
+                if (append->entries.size() == 1 && append->entries.front().command != Symbol::none)
+                    message.label = commandWords(scene.after, append->entries.front());
+            }
+        });
+}
+
 GraphTraffic clusterTraffic(const Moment& moment, const Scene& scene) {
     const auto style = [&](const AnyWorld& world, const MessageView& view, GraphMessage& message) {
         const FlyingPacket& packet = *world.as<protocol::World>().cluster.find(view.id);

@@ -22,7 +22,7 @@ Json colorsOf(theme::Palette palette) {
     std::vector<Ink> inks{Ink::ground,   Ink::panel,     Ink::line,   Ink::text, Ink::muted,
                           Ink::follower, Ink::candidate, Ink::leader, Ink::down, Ink::request,
                           Ink::yes,      Ink::no,        Ink::accent, Ink::lit};
-    for (unsigned index = 0; index < 6; ++index)
+    for (unsigned index = 0; index < Ink::seriesCount; ++index)
         inks.push_back(Ink::series(index));
     Json colors;
     for (const Ink ink : inks)

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The state of acceptors, proposers and slots, as plain tables and as quorums.
+#include <fmt/format.h>
+
+#include "figures/paxos/frames.h"
+#include "figures/quorums.h"
+#include "figures/table.h"
+
+namespace lockstep::figures::paxos {
+namespace {
+
+// An Extent measures text at size::label.
+double inCell(double width) { return width * size::small / size::label + 1; }
+
+FrameTable::Row roleRow(const protocol::World& world, const char* kind, const std::string& name,
+                        ServerId server) {
+    return {{kind, name},
+            world.setup->label(name),
+            {},
+            world.up(server) ? LegendItem() : crashedBadge(),
+            {"server", world.setup->name(server)}};
+}
+
+LogGrid slotsShown(const protocol::World& world, const Extent& extent) {
+    constexpr protocol::Slot minSlots = 3;
+    constexpr protocol::Slot maxSlots = 8;
+    const auto reserved = static_cast<protocol::Slot>(extent.slots);
+    LogGrid shown;
+    shown.columns = world.dials.multi ? std::clamp(reserved, minSlots, maxSlots) : 1;
+    shown.showEnd(reserved, lastSlot(world));
+    return shown;
+}
+
+void declareAcceptorAnswers(Mark& cell) {
+    const std::string_view fact = cell.id.name(1) == "promised" ? promisedFact : acceptedFact;
+    cell.description = revealing(fact, cell.description.text, "A hidden value.");
+    for (Part& one : cell.parts)
+        one.reveals = fact;
+    cell.add("blank", cell.parts.front().shape, stroked(Ink::line, 0.8)).standsInFor = fact;
+}
+
+}  // namespace
+
+FrameTable acceptorTable(const protocol::World& world, const Extent& extent) {
+    const double suffix = world.dials.multi
+                              ? cellTextWidth(" in slot " + text::decimal(extent.slots, 0))
+                              : inCell(extent.ballotWidth) + cellTextWidth(" ()");
+    FrameTable table{.columns = {{"promised", inCell(extent.ballotWidth)},
+                                 {"accepted", inCell(extent.valueWidth) + suffix}},
+                     .hasBadges = true,
+                     .decorateCell = declareAcceptorAnswers};
+    for (const protocol::Acceptor& acceptor : world.acceptors) {
+        const std::string name = protocol::textOf(world, acceptor);
+        const protocol::Slot slot = std::max<protocol::Slot>(1, acceptor.accepted.last());
+        const protocol::Vote& vote = acceptor.accepted[slot];
+        const std::string accepted =
+            world.dials.multi && !vote.none()
+                ? fmt::format("{} in slot {}", valueWords(world, vote.value), slot)
+                : voteWords(world, vote);
+        table.rows.push_back(roleRow(world, "acceptors", name, acceptor.server));
+        table.rows.back().cells = {
+            {{"cell", name, "promised"},
+             protocol::ballotText(acceptor.promised),
+             inkOf(world, acceptor.promised)},
+            {{"cell", name, "accepted"}, accepted, inkOf(world, vote.ballot)}};
+    }
+    return table;
+}
+
+FrameTable phaseTable(const protocol::World& world, const Extent& extent,
+                      const std::vector<Attempt>& attempts) {
+    FrameTable table{.columns = {{"ballot", inCell(extent.ballotWidth)},
+                                 {"promises"},
+                                 {"value", inCell(extent.valueWidth)},
+                                 {"acceptances"}},
+                     .hasBadges = true};
+    for (const protocol::Proposer& proposer : world.proposers) {
+        const std::string name = protocol::textOf(world, proposer);
+        FrameTable::Row& row =
+            table.rows.emplace_back(roleRow(world, "phases", name, proposer.server));
+        for (const Rung rung : {Rung::prepare, Rung::promise, Rung::accept, Rung::accepted})
+            row.cells.push_back({{"cell", name, phaseName(rung)}});
+        const auto latest = std::find_if(
+            attempts.rbegin(), attempts.rend(),
+            [&](const Attempt& one) { return one.ballot.proposer == proposer.number; });
+        if (latest == attempts.rend()) continue;
+        row.cells[0].text = protocol::ballotText(latest->ballot);
+        row.cells[1].text = outOf(world, Reply::promise, latest->promises).text;
+        if (latest->has(Rung::accept)) {
+            row.cells[2].text = valueWords(world, latest->value);
+            row.cells[3].text = outOf(world, Reply::acceptance, latest->accepts).text;
+        }
+        for (FrameTable::Cell& cell : row.cells) {
+            cell.ink = inkOf(world, latest->ballot);
+            if (latest->abandoned) cell.dash = Dash::dashed;
+        }
+        if (latest->abandoned) table.legend = {cellLegend("abandoned", Dash::dashed)};
+    }
+    return table;
+}
+
+FrameTable chosenTable(const protocol::World& world, const Extent& extent) {
+    const bool isLog = world.dials.multi;
+    const LogGrid shown = slotsShown(world, extent);
+    FrameTable table{.corner = isLog ? "slot" : "", .rows = {{"observer", "Chosen"}}};
+    // A flaw can get two values chosen.
+    const double width = isLog ? std::max(inCell(extent.valueWidth), extent.cellWidth - 12)
+                               : 2 * inCell(extent.valueWidth) + cellTextWidth(" and ");
+    for (protocol::Slot slot = shown.first; slot <= shown.end(); ++slot) {
+        table.columns.push_back({isLog ? std::to_string(slot) : "", width});
+        std::vector<std::string> values;
+        for (const Symbol value : world.chosenIn(slot))
+            values.push_back(valueWords(world, value));
+        FrameTable::Cell cell{{"cell", "observer", slot}, "none", Ink::muted};
+        if (!values.empty()) {
+            cell.text = text::join(values, isLog ? ", " : " and ");
+            cell.ink = values.size() > 1 ? Ink::no : Ink::leader;
+        }
+        table.rows.front().cells.push_back(std::move(cell));
+    }
+    if (extent.slots > shown.columns)
+        table.footer = shown.first > 1 ? shown.omittedText() : "All slots are shown.";
+    return table;
+}
+
+FrameTable slotTable(const protocol::World& world, const Extent& extent) {
+    const LogGrid shown = slotsShown(world, extent);
+    FrameTable table = chosenTable(world, extent);
+    table.hasBadges = true;
+    table.legend = {{"An acceptor's entry shows its value and ballot."}};
+    for (FrameTable::Column& column : table.columns)
+        column.width += inCell(extent.ballotWidth);
+    for (const protocol::Acceptor& acceptor : world.acceptors) {
+        const std::string name = protocol::textOf(world, acceptor);
+        FrameTable::Row row = roleRow(world, "slots", name, acceptor.server);
+        for (protocol::Slot slot = shown.first; slot <= shown.end(); ++slot) {
+            const protocol::Vote& vote = acceptor.accepted[slot];
+            row.cells.push_back({{"cell", name, slot}, "", inkOf(world, vote.ballot)});
+            if (vote.none()) continue;
+            row.cells.back().text = valueWords(world, vote.value);
+            row.cells.back().detail = protocol::ballotText(vote.ballot);
+        }
+        table.rows.insert(table.rows.end() - 1, std::move(row));
+    }
+    for (const protocol::Learner& learner : world.learners) {
+        const std::string name = protocol::textOf(world, learner);
+        FrameTable::Row& row =
+            table.rows.emplace_back(roleRow(world, "slots", name, learner.server));
+        for (protocol::Slot slot = shown.first; slot <= shown.end(); ++slot) {
+            const Symbol value = learner.learned(slot);
+            row.cells.push_back({{"cell", name, slot},
+                                 value == Symbol::none ? "" : valueWords(world, value),
+                                 Ink::leader});
+        }
+    }
+    return table;
+}
+
+Panel ballotQuorumsPanel(const protocol::World& world, const ViewState& view) {
+    const protocol::Slot slot = std::max<protocol::Slot>(1, lastSlot(world));
+    protocol::Ballot promised;
+    protocol::Vote vote;
+    for (const protocol::Acceptor& acceptor : world.acceptors) {
+        promised = std::max(promised, acceptor.promised);
+        if (acceptor.accepted[slot].ballot > vote.ballot) vote = acceptor.accepted[slot];
+    }
+    Quorums quorums{{}, "No value is accepted", "No ballot is promised", acceptedFact};
+    if (!vote.none())
+        quorums.firstTitle = "Accepted " + valueWords(world, vote.value) + " in " +
+                             protocol::ballotText(vote.ballot);
+    if (!promised.none()) quorums.secondTitle = "Promised " + protocol::ballotText(promised);
+    for (const protocol::Acceptor& acceptor : world.acceptors)
+        quorums.members.push_back({world.setup->name(acceptor.server), roleLabel(world, acceptor),
+                                   !vote.none() && acceptor.accepted[slot] == vote,
+                                   !promised.none() && acceptor.promised == promised});
+    return quorumsPanel(std::move(quorums), view);
+}
+
+}  // namespace lockstep::figures::paxos
