@@ -36,6 +36,8 @@ FramePanels::FramePanels(const Document& document, const figures::TopicFigures& 
         options_.push_back({chartPanelName(spec), "Chart: " + spec.title});
     showOnly(options_, topic.framePanels);
     showOnly(options_, document.panels);
+    for (const PanelOption& option : options_)
+        if (option.isShown) state_.framePanels.push_back(option.name);
     for (std::size_t i = 0; i < specs.size(); ++i)
         if (options_[firstChart + i].isShown) readCharts(specs[i], chartPanelName(specs[i]));
 }
@@ -53,7 +55,9 @@ void FramePanels::listOptions() {
     };
     for (std::size_t frame = 0; frame < document_.frames.size(); ++frame) {
         const Moment moment = momentOf(frame);
-        const auto sizes = topic_.measure ? topic_.measure(*moment.after) : std::vector<double>();
+        const auto sizes = topic_.measureFrame ? topic_.measureFrame(moment)
+                           : topic_.measure    ? topic_.measure(*moment.after)
+                                               : std::vector<double>();
         state_.reserved.resize(std::max(state_.reserved.size(), sizes.size()));
         for (std::size_t i = 0; i < sizes.size(); ++i)
             state_.reserved[i] = std::max(state_.reserved[i], sizes[i]);
@@ -92,7 +96,7 @@ figures::Diagram FramePanels::diagramOf(std::size_t frame, bool isBlank) {
         const auto own = std::find_if(diagram.panels.begin(), diagram.panels.end(),
                                       [&](const auto& panel) { return panel.name == option.name; });
         if (own != diagram.panels.end()) {
-            shown.push_back(*own);
+            if (own->draw) shown.push_back(*own);
         } else if (option.name == spaceTimePanelName) {
             shown.push_back(spaceTimePanel(moment_, document_.frames[frame].firstStep, state_));
         } else if (const auto charts = charts_.find(option.name); charts != charts_.end()) {

@@ -81,6 +81,8 @@ struct ViewState {
     // A worksheet frame. It has the solution's placements, and blanks to write in. Nothing that it
     // draws, including colors, outlines and the number of cells, depends on the answers.
     bool isBlank = false;
+    // The panels that a frame shows. One that only adds to another panel needs no `draw`.
+    std::vector<std::string> framePanels = {};
 };
 
 }  // namespace lockstep::figures

@@ -2,6 +2,7 @@
 #include "figures/graph.h"
 #include "figures/legend.h"
 #include "figures/node_graph.h"
+#include "figures/state_graph.h"
 
 namespace lockstep::figures {
 namespace {
@@ -151,7 +152,18 @@ Panel clusterPanel(Moment moment) {
     return {"cluster", {{Dock::center, {410, 300}, {720, 490}}}, draw};
 }
 
-Diagram plainDiagram(const Moment& moment, const ViewState&) {
+Panel plainFrame(const Moment& moment, const ViewState& view) {
+    StateGraph graph{.key = "Each box shows a server's state."};
+    for (const NodeGraph::Node& node : plainGraph(*moment.after, {0, 0, 720, 490}).nodes) {
+        graph.nodes.push_back({{node.name, node.label, node.server, node.machine}});
+        for (const auto& fact : factsOf(*moment.after, node.server))
+            graph.nodes.back().lines.push_back(lineOf(fact));
+    }
+    graph.splitIntoRows();
+    return stateGraphPanel(std::move(graph), moment, view);
+}
+
+Diagram plainDiagram(const Moment& moment, const ViewState& view) {
     const AnyWorld& world = *moment.after;
     std::vector<std::string> sentences;
     for (std::size_t i = 0; i < world.serverCount(); ++i) {
@@ -161,7 +173,8 @@ Diagram plainDiagram(const Moment& moment, const ViewState&) {
     Diagram diagram{"Nothing has happened yet.", text::join(sentences, " "), {}};
     if (const Facts facts = factsOfAll(world); !facts.empty())
         diagram.panels.push_back(factsPanel(facts));
-    diagram.panels.push_back(clusterPanel(moment));
+    if (view.isFrame && !diagram.panels.empty()) freezePanel(diagram.panels.front(), view);
+    diagram.panels.push_back(view.isFrame ? plainFrame(moment, view) : clusterPanel(moment));
     return diagram;
 }
 
@@ -170,6 +183,7 @@ Diagram plainDiagram(const Moment& moment, const ViewState&) {
 TopicFigures plainFigures(std::string topic) {
     TopicFigures figures{topic};
     figures.diagram = plainDiagram;
+    figures.drawsBlanks = true;
     figures.legend = [topic = std::move(topic)](Size room) {
         return legendOf(topic,
                         {{"",

@@ -41,7 +41,8 @@ void Sequence::focusOn(EventNumber number) {
 }
 
 bool Sequence::violatesCut(const SequenceMessage& message) const {
-    return !cut.empty() && message.status == SequenceMessage::Status::delivered &&
+    return !cut.empty() && !hidesCutVerdict &&
+           message.status == SequenceMessage::Status::delivered &&
            message.sentAt > cut[message.from] && message.endedAt <= cut[message.to];
 }
 
@@ -50,6 +51,8 @@ std::size_t SequenceExtent::laneAt(double y) const {
     return static_cast<std::size_t>(std::min_element(laneY.begin(), laneY.end(), isCloser) -
                                     laneY.begin());
 }
+
+SequenceText blankText() { return {{}, Ink::text, 20, 56}; }
 
 EventNumber eventsToList(double width) {
     return static_cast<EventNumber>(std::clamp(width / 8, 64.0, 240.0));

@@ -20,6 +20,9 @@ struct SequenceText {
     Phrase text;
     Ink ink = Ink::text;
     double size = size::small;
+    double minWidth = 0;
+
+    bool isBlank() const { return text.empty() && minWidth > 0; }  // a box to write in
 };
 using SequenceLines = std::vector<SequenceText>;
 
@@ -63,6 +66,10 @@ struct SequenceEvent {
     Phrase tip = {};
     Causality causality = Causality::none;
     std::uint32_t column = 0;  // from 1, if the user chose one; see Sequence::columns
+    bool isGiven = false;      // its state is an input, such as a crash, so a worksheet shows it
+    // From and to a client that is not simulated. Only readStory() draws them.
+    Phrase request = {};
+    Phrase response = {};
 };
 
 struct SequenceMessage {
@@ -87,6 +94,15 @@ struct SequenceMessage {
     drawing::Time sent = 0;
     drawing::Time due = 0;
     Causality causality = Causality::none;
+    bool isHeartbeat = false;  // or caused by one, unless the style says otherwise
+    bool isBlank = false;      // its label is a box to write in
+};
+
+// The lanes of a still picture, which has no more margin than its labels need.
+struct StillLanes {
+    double top = 0;  // above the first lane
+    double bottom = 0;
+    bool isCompact = false;
 };
 
 struct Sequence {
@@ -115,6 +131,15 @@ struct Sequence {
     std::size_t cutViolations = 0;  // messages received inside the cut but sent outside it
     std::string_view cutFact;       // what the verdict reveals
 
+    // See sequence_panel.h. A still picture shows all listed events, whose numbers may have gaps.
+    std::optional<StillLanes> still;
+    std::size_t earlierEvents = 0;
+    bool omitsHeartbeats = false;
+    bool hidesCutVerdict = false;
+
+    bool hasHeader() const {
+        return !still || earlierEvents > 0 || unlistedMessages > 0 || !cut.empty();
+    }
     void addLane(SequenceLane lane);
     // Moves the lanes of each partition group together. Each lane must be a server.
     void groupLanes(const auto& cluster) {
@@ -129,6 +154,8 @@ struct Sequence {
     void focusOn(EventNumber number);
     bool violatesCut(const SequenceMessage& message) const;
 };
+
+SequenceText blankText();
 
 // A run with at most this many events is always exported in full.
 inline constexpr EventNumber textbookEvents = 20;

@@ -56,6 +56,11 @@ SequenceLayout layOutLanes(const Sequence& sequence, Size space, double scale) {
         layout.pitch = std::min(layout.pitch, pitch);
     layout.laneY.resize(sequence.lanes.size());
     double y = SequenceLayout::headerHeight + (height - gaps * layout.pitch) / 2;
+    if (const auto& still = sequence.still) {
+        y = still->top;
+        layout.isCompact = still->isCompact;
+        layout.pitch = gaps > 0 ? (layout.size.height - y - still->bottom) / gaps : maxPitch;
+    }
     double name = 0;
     double notes = sequence.minHeadWidth;
     double card = 0;
@@ -71,7 +76,7 @@ SequenceLayout layOutLanes(const Sequence& sequence, Size space, double scale) {
     const double radius =
         std::min(sequence.headRadius, layout.pitch / 2 - (notes > 0 || isGrouped ? 7 : 3));
     const bool namesFit = radius >= 11 && name * size::small <= 2 * radius - 7;
-    const double maxName = std::max(150.0, layout.size.width * 0.3);
+    const double maxName = std::max(150.0, sequence.still ? 0 : layout.size.width * 0.3);
     layout.headRadius = namesFit ? radius : 0;
     layout.left =
         std::max(notes, namesFit ? 2 * radius + 4 : std::min(name * size::body + 12, maxName));
@@ -159,6 +164,7 @@ private:
     }
 
     Label labelOf(const SequenceMessage& message, std::size_t count, bool isAtSender) const {
+        if (message.isBlank) return {{blankText()}, &message, isAtSender};
         const bool isFilled = isAtSender && message.status != SequenceMessage::Status::planned;
         const Ink ink = isFilled ? message.ink.on() : message.ink;
         SequenceLines lines{{(count > 1 ? std::to_string(count) + " × " : "") + message.name, ink}};
@@ -200,6 +206,8 @@ private:
             const bool isPassing = !node.event && !layout_.arrows[node.incoming[0]].from &&
                                    message.status == SequenceMessage::Status::inFlight;
             if (!message.name.empty() && !isPassing) group.push_back(&node);
+            // The label then says how many messages it took to change the state.
+            if (sequence_.still && node.isBox) labelGroup(group);
         }
         for (std::vector<Node*>& group : groups)
             labelGroup(group);
@@ -329,7 +337,7 @@ private:
                 if (side != outward) cost += facesInward;
                 if (incoming[side] && left < 0) cost += coversArrow - 2 * left;
                 if (outgoing[side] && rect.right() > 0) cost += coversArrow + 2 * rect.right();
-                if (onLane.y < SequenceLayout::headerHeight - 2 ||
+                if (onLane.y < (sequence_.hasHeader() ? SequenceLayout::headerHeight : 0) - 2 ||
                     onLane.bottom() > layout_.size.height + 1)
                     cost += forbidden;
                 for (const Label* other = node.labels.data(); other != &label; ++other)
@@ -359,7 +367,7 @@ constexpr double normalEventSpacing = 28;
 // The scale at which the lanes' names and cards stay apart.
 double scaleForLanes(const Sequence& sequence, Size size) {
     const double needed = 60 + sequence.minPitch * static_cast<double>(sequence.rows.size());
-    return std::clamp(size.height / needed, 0.01, 1.0);
+    return sequence.still ? 1 : std::clamp(size.height / needed, 0.01, 1.0);
 }
 
 // Shrinks the diagram until the events fit, but not below `minScale`.
@@ -404,8 +412,8 @@ Point SequenceLayout::undecidedEnd(const Arrow& arrow) const {
 Size sizeOfLines(const SequenceLines& lines) {
     Size size{0, SequenceLayout::lineGap};
     for (const SequenceText& line : lines) {
-        size.width =
-            std::max(size.width, textWidth(line.text.text, line.size, Weight::semibold) + 8);
+        const double width = textWidth(line.text.text, line.size, Weight::semibold);
+        size.width = std::max(size.width, std::max(width, line.minWidth) + 8);
         size.height += line.size + SequenceLayout::lineGap;
     }
     return size;
@@ -418,7 +426,7 @@ SequenceLayout layOutSequence(const Sequence& sequence, Size size) {
         return EventPlacer(sequence, lanes, lanes.columnWidth(sequence.columns)).place(all);
     }
     const bool hasColumns = sequence.columns > 0;
-    const double tightest = hasColumns ? 10 : 16;
+    const double tightest = hasColumns ? 10 : minEventSpacing;
     SequenceLayout best = shrinkToFit(sequence, all, size, tightest, sequence.minScale);
     if (best.overflow <= 0) {
         const SequenceLayout lanes = layOutLanes(sequence, size, best.scale);
@@ -440,6 +448,10 @@ SequenceLayout layOutSequence(const Sequence& sequence, Size size) {
         (showing(count, 1).overflow <= 0 ? fitting : tooMany) = count;
     }
     return showing(fitting, 0);
+}
+
+SequenceLayout layOutAllEvents(const Sequence& sequence, Size size, double spacing) {
+    return EventPlacer(sequence, layOutLanes(sequence, size, 1), spacing).place(sequence.events);
 }
 
 double sequenceWidth(const Sequence& sequence, Size size) {

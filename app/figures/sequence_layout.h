@@ -31,6 +31,10 @@ struct SequenceLayout {
         std::vector<Label> labels = {};
         std::vector<std::size_t> incoming = {};  // arrows
         std::vector<std::size_t> outgoing = {};
+
+        bool isEventOn(std::size_t index) const {
+            return event && lane == index && event->kind == SequenceEvent::Kind::normal;
+        }
     };
     // An end without a node lies beyond the edge of the diagram.
     struct Arrow {
@@ -64,12 +68,20 @@ struct SequenceLayout {
     Point undecidedEnd(const Arrow& arrow) const;
 };
 
+inline constexpr double minEventSpacing = 16;
+
 // Includes padding.
 Size sizeOfLines(const SequenceLines& lines);
 
 // The result points into the sequence.
 SequenceLayout layOutSequence(const Sequence& sequence, Size size);
+// Places all listed events, however far they overflow. `spacing` is the width of a column, or else
+// of the steepest arrow.
+SequenceLayout layOutAllEvents(const Sequence& sequence, Size size, double spacing);
 // The width at which all listed events fit without shrinking.
 double sequenceWidth(const Sequence& sequence, Size size);
+
+// Draws the direction of time, the counts of what is left out, and the cut.
+void addSequenceHeader(Figure& figure, const Sequence& sequence, const SequenceLayout& layout);
 
 }  // namespace lockstep::figures

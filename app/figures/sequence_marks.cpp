@@ -62,7 +62,7 @@ public:
             for (const SequenceLayout::Label& label : node.labels)
                 addLabel(node, label);
         }
-        addHeader();
+        addSequenceHeader(figure_, sequence_, layout_);
         return std::move(figure_);
     }
 
@@ -71,17 +71,18 @@ private:
     using Kind = SequenceEvent::Kind;
     using Status = SequenceMessage::Status;
 
-    static bool isOn(const Node& node, std::size_t lane) {
-        return node.event && node.lane == lane && node.event->kind == Kind::normal;
-    }
-
     static void addLines(Mark& mark, const SequenceLines& lines, Point center) {
         double y = center.y - (sizeOfLines(lines).height - SequenceLayout::lineGap) / 2;
         for (const SequenceText& line : lines) {
             const double height = line.size + SequenceLayout::lineGap;
-            mark.label("text" + std::to_string(&line - lines.data()), line.text,
-                       {center.x, y + height / 2}, line.size,
-                       &line == lines.data() ? Weight::semibold : Weight::medium, line.ink);
+            const std::string key = "text" + std::to_string(&line - lines.data());
+            const Point middle{center.x, y + height / 2};
+            if (line.isBlank()) {
+                addBlank(mark, key, around(middle, {line.minWidth + 6, height + 1}));
+            } else {
+                mark.label(key, line.text, middle, line.size,
+                           &line == lines.data() ? Weight::semibold : Weight::medium, line.ink);
+            }
             y += height;
         }
     }
@@ -134,7 +135,7 @@ private:
             if (previous && previous->event->wasDown != isDown) extend(previous->center.x, !isDown);
         };
         for (const Node& node : layout_.nodes) {
-            if (!isOn(node, index)) continue;
+            if (!node.isEventOn(index)) continue;
             continueAs(node.event->wasDown);
             previous = &node;
         }
@@ -188,7 +189,7 @@ private:
         std::optional<Point> past;
         std::optional<Point> future;
         for (const Node& node : layout_.nodes) {
-            if (!isOn(node, lane)) continue;
+            if (!node.isEventOn(lane)) continue;
             const Causality causality = node.event->causality;
             if (causality == Causality::past) past = node.center;
             if (!future &&
@@ -266,6 +267,10 @@ private:
             message.isReply || isPlanned || (end && message.status == Status::inFlight);
         Style style =
             stroked(ink, message.isReply ? 1.2 : 1.8, isDashed ? Dash::dashed : Dash::solid);
+        if (sequence_.still && end && message.status == Status::inFlight) {
+            style = stroked(ink, 1.6, Dash::dotted);
+            curve.to = curve.at(1 - 10 / std::max(30.0, std::abs(curve.to.y - curve.from.y)));
+        }
         if (isViolation || message.causality != Causality::none)
             style.width += isViolation ? 1.6 : 0.8;
         if (isMoving || isPlanned || (sequence_.focus > 0 && message.causality == Causality::none))
@@ -331,14 +336,17 @@ private:
         if (node.isLoss) {
             mark.add("ring", circle, stroked(Ink::no, 1.2));
         } else if (node.isBox) {
-            mark.add("box", Box{rect, 5},
-                     event.changesState
-                         ? outlined(ink.soft(), ink, hasFocus ? 2.4 : 1.2)
-                         : outlined(Ink::panel, causalInk(event.causality, Ink::line), 1.2));
+            if (!event.state.front().isBlank())
+                mark.add("box", Box{rect, 5},
+                         event.changesState
+                             ? outlined(ink.soft(), ink, hasFocus ? 2.4 : 1.2)
+                             : outlined(Ink::panel, causalInk(event.causality, Ink::line), 1.2));
         } else {
             mark.add("dot", circle,
-                     sequence_.eventRadius > 0 ? outlined(ink.soft(), ink, hasFocus ? 3.2 : 2)
-                                               : filled(ink));
+                     sequence_.eventRadius > 0
+                         ? outlined(event.changesState ? ink.soft() : Ink::panel, ink,
+                                    hasFocus ? 3.2 : 2)
+                         : filled(ink));
         }
         addLines(mark, layout_.fitted(event.state), {});
     }
@@ -364,85 +372,6 @@ private:
         const Point badge = rect.corner() + Point{9, 7.5};
         mark.add("badge", Circle{badge, 6}, filled(Ink::no));
         mark.add("cross", crossGlyph(badge, 6), stroked(Ink::no.on(), 1.5));
-    }
-
-    // Counts what is left out on either side. The ids end in those counts.
-    void addHeader() {
-        constexpr double y = SequenceLayout::headerHeight / 2 - 1;
-        double left = 2;
-        double right = layout_.size.width - 2;
-        const auto add = [&](const ItemId& id, const std::string& text, Anchor anchor) {
-            const bool isLeft = anchor == Anchor::start;
-            addMark(figure_, id, Role::note, {isLeft ? left : right, y}, text)
-                .label("text", text, {}, size::small, Weight::medium, Ink::muted, anchor);
-            const double width = textWidth(text, size::small, Weight::medium) + 6;
-            (isLeft ? left : right) += isLeft ? width : -width;
-        };
-        if (const EventNumber count = layout_.first - 1; count > 0)
-            add({"earlier", count}, "← " + text::count(count, "earlier event"), Anchor::start);
-        if (const std::size_t count = layout_.omittedMessages + sequence_.unlistedMessages;
-            count > 0)
-            add({"omitted", count},
-                layout_.first > 1 ? "and " + text::count(count, "message")
-                                  : text::count(count, "other message") + " in flight",
-                Anchor::start);
-        if (const EventNumber count = sequence_.eventCount - layout_.last; count > 0) {
-            add({"later", count}, text::count(count, "later event") + " →", Anchor::end);
-        } else {
-            add("time", "Time →", Anchor::end);
-        }
-        if (!sequence_.cut.empty() && !sequence_.rows.empty()) addCut(left, right);
-    }
-
-    // Crosses each line between the last event inside the cut and the next one.
-    std::vector<Point> cutPoints() const {
-        const double reach = std::min(22.0, layout_.pitch * 0.35);
-        std::vector<Point> points;
-        for (const std::size_t lane : sequence_.rows) {
-            double from = layout_.left;
-            double to = layout_.right;
-            for (const Node& node : layout_.nodes) {
-                if (!isOn(node, lane)) continue;
-                const Rect rect = around(node.center, node.size);
-                if (node.event->number <= sequence_.cut[lane]) from = rect.right();
-                if (node.event->number > sequence_.cut[lane]) to = std::min(to, rect.x);
-            }
-            for (const double y : {layout_.laneY[lane] - reach, layout_.laneY[lane] + reach})
-                points.push_back({std::min(from + 18, (from + to) / 2), y});
-        }
-        points.front().y = SequenceLayout::headerHeight;
-        return points;
-    }
-
-    // The verdict goes in the header, between `left` and `right`.
-    void addCut(double left, double right) {
-        const std::size_t violations = sequence_.cutViolations;
-        const bool holds = violations == 0;
-        const Ink ink = holds ? Ink::yes : Ink::no;
-        std::vector<Point> points = cutPoints();
-        Path line = polygon(points);
-        line.steps.pop_back();
-        addMark(figure_, "cut", Role::note, Layer::links, {},
-                holds
-                    ? "The cut is consistent: every message received before the cut was also sent "
-                      "before it."
-                    : "The cut is inconsistent: " +
-                          text::count(violations, "message is", "messages are") +
-                          " received before the cut but sent after it.")
-            .add("line", line, stroked(ink, 2.6, holds ? Dash::solid : Dash::dashed));
-        points.push_back({layout_.left, points.back().y});
-        points.push_back({layout_.left, points.front().y});
-        addMark(figure_, {"cut", "inside"}, Role::decoration, Layer::backdrop)
-            .add("ground", polygon(points), filled(Ink::accent))
-            .style.opacity = 0.08;
-
-        const std::string verdict = holds ? "consistent cut" : "inconsistent cut";
-        const double half = pillSize(verdict).width / 2;
-        Mark& mark = addMark(figure_, {"cut", "verdict"}, Role::note, Layer::labels,
-                             {std::min(std::max(points.front().x, left + half), right - half), 9},
-                             holds ? "The cut is consistent." : "The cut is inconsistent.");
-        mark.reveals = sequence_.cutFact;
-        addPill(mark, "verdict", verdict, {}, ink);
     }
 
     const Sequence& sequence_;

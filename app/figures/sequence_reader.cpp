@@ -62,6 +62,9 @@ public:
             if (event.wasDown == after.up(serverAt(event.lane))) {
                 event.state = {{event.wasDown ? "restarts" : "crashes"}};
                 event.ink = event.wasDown ? Ink::yes : Ink::down;
+                event.isGiven = true;
+            } else if (style_.step) {
+                style_.step(event, {&before, &after, &events, step, after.now()}, action);
             } else if (style_.event) {
                 style_.event(event, before, after);
             }
@@ -84,7 +87,8 @@ public:
         if (style_.lanes) style_.lanes(sequence_, *moment.after);
         for (SequenceEvent& event : sequence_.events) {
             event.isNew = event.number == moment.step;
-            if (event.kind == Kind::global) event.lane = sequence_.rows.front();
+            if (event.kind == Kind::global && !sequence_.rows.empty())
+                event.lane = sequence_.rows.front();
         }
         const bool isCurrent = sequence_.events.empty() || sequence_.events.back().isNew;
         for (auto& [id, message] : messages_) {
@@ -167,6 +171,7 @@ private:
             if (!cause) message.ink = sequenceInk(static_cast<unsigned char>(party.back()));
         }
         message.name = message.kind = view.kind;
+        message.isHeartbeat = cause && cause->isHeartbeat;
         message.sent = view.sent.count();
         message.due = view.due.count();
         if (style_.message) style_.message(message, view, world);

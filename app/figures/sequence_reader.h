@@ -15,6 +15,8 @@ struct SequenceStyle {
     std::function<void(Sequence&, const AnyWorld&)> lanes = {};
     // Whether descriptions include the narration and all fields, which a question cannot hide.
     bool isDetailed = true;
+    // Like `event`, for a style that needs the step's events. The moment has no history.
+    std::function<void(SequenceEvent&, const Moment&, const Action&)> step = {};
 };
 
 // The lanes are the servers, followed by any clients and services. Events have ids such as

@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "figures/sequence_layout.h"
+#include "figures/sequence_panel.h"
+#include "figures/sequence_story.h"
 #include "figures/space_time_styles.h"
 
 namespace lockstep::figures {
@@ -91,6 +93,11 @@ Figure spaceTime(const Moment& moment, const SpaceTimeOptions& options) {
     if (options.overflow == Overflow::scroll)
         addNarration(figure, options.focus.value_or(last), area);
     return figure;
+}
+
+Panel spaceTimePanel(const Moment& moment, Step first, const ViewState& view) {
+    const SequenceStyle style = storyStyle(moment.after->setup().scenario.topic);
+    return sequencePanel("space-time", readStory(moment, first, style), view);
 }
 
 Step scrolledBack(const Moment& moment, SpaceTimeOptions options, int steps) {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "drawing/figure.h"
+#include "figures/panel.h"
 #include "kernel/moment.h"
 
 namespace lockstep::figures {
@@ -33,6 +33,10 @@ struct SpaceTimeOptions {
 // Marks are "event/41" for a step, "message/12" for an arrow, and "packet/12" for its head while
 // the message is in flight.
 drawing::Figure spaceTime(const Moment& moment, const SpaceTimeOptions& options);
+
+// The panel "space-time": a textbook figure of the steps from `first` (0: the start) to the moment.
+// It leaves out idle traffic, and of a long run it shows the end and counts the earlier events.
+Panel spaceTimePanel(const Moment& moment, Step first, const ViewState& view);
 
 // The value of `first` after scrolling back by some steps, or forward if they are negative.
 Step scrolledBack(const Moment& moment, SpaceTimeOptions options, int steps);

@@ -6,6 +6,7 @@
 #include <map>
 
 #include "figures/paxos/ballots.h"
+#include "figures/sequence_story.h"
 
 namespace lockstep::figures {
 namespace {
@@ -30,6 +31,7 @@ TopicStyle topicStyle(std::string_view topic) {
     if (topic == "cap") return {{"written", "value"}, {}, {"kv.*", "hints"}};
     if (topic == "clocks") return {{}, {"vector"}, {"lamport", "vector"}};
     if (topic == "eventual") return {{}, {"value"}, {"value"}};
+    if (topic == "observe") return {{"answer"}};
     if (topic == "maelstrom") return {{"error"}, {}, {"state.*"}};
     if (topic == "detector") {
         return {{"ack", "grant", "denial", "result"},
@@ -102,6 +104,28 @@ SequenceStyle spaceTimeStyle(std::string_view topic) {
             },
             [style](SequenceEvent& event, const AnyWorld& before, const AnyWorld& after) {
                 addStateChanges(style, event, before, after);
+            }};
+}
+
+SequenceStyle storyStyle(std::string_view topic) {
+    if (topic == "cap") return capStory();
+    if (topic == "detector") return detectorStory();
+    if (topic == "eventual") return eventualStory();
+    if (topic == "paxos") return paxos::sequenceStyle();
+    if (topic == "raft") return raftStory();
+    if (topic == "shard") return shardStory();
+    // Any value could be an answer, so it is hidden along with a fact that all topics have.
+    const TopicStyle style = topicStyle(topic);
+    return {[style](SequenceMessage& message, const MessageView& view, const AnyWorld&) {
+                styleMessage(style, message, view);
+                const bool isFromClient = view.toRole.empty() && !view.fromRole.empty();
+                if (!isFromClient || message.isReply)
+                    message.contents = storyText("step", message.contents.text);
+            },
+            [style](SequenceEvent& event, const AnyWorld& before, const AnyWorld& after) {
+                addStateChanges(style, event, before, after);
+                for (SequenceText& line : event.state)
+                    line.text = storyText("step", line.text.text);
             }};
 }
 

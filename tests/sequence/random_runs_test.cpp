@@ -97,6 +97,35 @@ Figure panelsOf(const Timeline& run, Size size, std::vector<std::string> panels)
                        {.size = size, .caption = false, .panels = std::move(panels)});
 }
 
+// A panel that is too small for its contents would shrink its text.
+void expectFitsItsMinimum(const Panel& panel) {
+    for (const Placement& placement : panel.placements) {
+        Figure figure;
+        figure.size = placement.minimum;
+        panel.draw(figure, {0, 0, figure.size.width, figure.size.height});
+        for (const Mark& mark : figure.marks) {
+            for (const Part& part : mark.parts) {
+                const auto* text = std::get_if<Text>(&part.shape);
+                if (!text) continue;
+                ASSERT_GE(text->size, size::small - 0.01) << panel.name << ": " << text->words;
+                ASSERT_TRUE(contains(grown({0, 0, figure.size.width, figure.size.height}, 3),
+                                     moved(textRect(*text), mark.place)))
+                    << panel.name << ": " << text->words;
+            }
+        }
+    }
+}
+
+void checkFrames(const Timeline& run, bool isBlank) {
+    static const FigureCatalog all = allFigures();
+    const Moment moment = run.moment();
+    const ViewState view{.isFrame = true, .isBlank = isBlank};
+    expectFitsItsMinimum(spaceTimePanel(moment, 0, view));
+    const std::string& topic = run.topic().info().id;
+    if (topic != "raft" && topic != "paxos")
+        expectFitsItsMinimum(all.find(topic)->diagram(moment, view).panels.front());
+}
+
 void checkDiagrams(const Timeline& run, Size size) {
     const auto check = [&](const char* name, const Figure& figure, const CausalOrder& order) {
         SCOPED_TRACE(name);
@@ -126,6 +155,7 @@ TEST_P(RandomSequences, AreCausalCompleteAndLegible) {
             SCOPED_TRACE(
                 fmt::format("seed {}, {}x{}:\n{}", seed, size.width, size.height, walk.script()));
             checkDiagrams(walk.timeline(), size);
+            if (round % 4 == 0) checkFrames(walk.timeline(), seed % 3 == 0);
             for (std::size_t i = 0; i <= round; ++i)
                 walk.advance();
         }

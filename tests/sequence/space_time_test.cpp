@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 
 #include "figures/raft_run.h"
-#include "figures/sequence_reader.h"
+#include "figures/sequence_story.h"
 #include "support/lab.h"
 
 namespace lockstep::figures {
@@ -52,6 +52,30 @@ TEST(SpaceTime, AMessageRunsFromItsSendingToItsEnd) {
     ASSERT_TRUE(answer);
     EXPECT_EQ(answer->sentAt, 2u);
     EXPECT_EQ(answer->status, Status::inFlight);
+}
+
+TEST(Story, IdleHeartbeatsAddNothingAndTheClientGetsOneResponse) {
+    testing::Lab lab(
+        "topic raft\nservers 3\ngiven S1 role=leader term=1\nrequest S1 x=5\nrun 300 ms");
+    const Sequence early = readStory(lab.timeline().moment(), 0, raftStory());
+    lab.plays("run 2 s");
+    const Sequence late = readStory(lab.timeline().moment(), 0, raftStory());
+    EXPECT_EQ(late.events.size(), early.events.size());
+    EXPECT_EQ(late.earlierEvents, 0u);
+    EXPECT_TRUE(late.omitsHeartbeats);
+    EXPECT_EQ(
+        std::count_if(late.messages.begin(), late.messages.end(),
+                      [&](const SequenceMessage& one) { return one.to == late.rows.front(); }),
+        1);
+}
+
+TEST(Story, CountsTheEventsBeyondItsLimit) {
+    testing::Lab lab("topic eventual");
+    for (std::size_t i = 0; i < maxStoryEvents + 7; ++i)
+        lab.plays("increment S1");
+    const Sequence story = readStory(lab.timeline().moment(), 3, eventualStory());
+    EXPECT_EQ(story.events.size(), maxStoryEvents);
+    EXPECT_EQ(story.earlierEvents, 5u);
 }
 
 TEST(SpaceTime, ALogHasTheMessagesThatItsVectorsTellOf) {

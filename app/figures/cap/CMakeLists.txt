@@ -13,7 +13,8 @@ add_library(lockstep_figures_cap STATIC
   overview.cpp
   points.cpp
   quorum_editor.cpp
-  replica_editor.cpp)
+  replica_editor.cpp
+  frame.cpp)
 target_link_libraries(lockstep_figures_cap
   PUBLIC lockstep_figures_tables
   PRIVATE lockstep_cap)

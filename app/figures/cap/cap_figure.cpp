@@ -98,11 +98,13 @@ std::vector<Panel> simulatedPanels(const Moment& moment, const ViewState& state)
 
 Diagram capDiagram(const Moment& moment, const ViewState& state) {
     const auto& world = moment.after->as<core::World>();
-    return {world.history.size() == 0
-                ? "No requests yet. Select a client to write or read."
-                : "Select a client to continue this history with a write or a read.",
-            describe(world),
-            isRecorded(world) ? recordedPanels(moment) : simulatedPanels(moment, state)};
+    Diagram diagram{world.history.size() == 0
+                        ? "No requests yet. Select a client to write or read."
+                        : "Select a client to continue this history with a write or a read.",
+                    describe(world),
+                    isRecorded(world) ? recordedPanels(moment) : simulatedPanels(moment, state)};
+    if (state.isFrame) makeFrame(diagram, moment, state);
+    return diagram;
 }
 
 std::function<void(Mark&)> bar(BarLook look, const char* text) {
@@ -178,6 +180,7 @@ void addTo(FigureCatalog& catalog) {
                beginsWith(moment, core::CapVerb::initial) ||
                beginsWith(moment, core::CapVerb::nemesis);
     };
+    figures.drawsBlanks = true;
     figures.editor = editor();
     catalog.add(std::move(figures));
 }

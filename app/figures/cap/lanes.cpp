@@ -3,11 +3,14 @@
 // others there is a gap, however short it was.
 #include <algorithm>
 #include <cmath>
+#include <numeric>
+#include <optional>
 
 #include "figures/axis.h"
 #include "figures/cap/imported.h"
 #include "figures/cap/scene.h"
 #include "figures/card.h"
+#include "figures/graph.h"
 #include "figures/table.h"
 
 namespace lockstep::figures::cap {
@@ -43,28 +46,62 @@ std::vector<std::uint32_t> shownOf(const core::History& history) {
     return places;
 }
 
+struct HistoryFrame {
+    bool isBlank = false;
+    std::uint32_t given = 0;  // the operations from before the run
+};
+
+std::vector<std::uint32_t> framePlaces(const core::History& history, bool isBlank) {
+    constexpr std::uint32_t maxOperations = 16;
+    if (history.size() > maxOperations && showsPartOnly(history) && !isBlank)
+        return shownOf(history);
+    std::vector<std::uint32_t> places(std::min(history.size(), maxOperations));
+    std::iota(places.begin(), places.end(),
+              history.size() - static_cast<std::uint32_t>(places.size()) + 1);
+    return places;
+}
+
 class Lanes {
 public:
-    Lanes(Figure& figure, const Step& step, const Rect& area)
+    Lanes(Figure& figure, const Step& step, const Rect& area,
+          std::optional<HistoryFrame> frame = {})
         : figure_(figure),
           step_(step),
           world_(step.after),
           history_(world_.history),
           area_(area),
-          showsAll_(history_.size() == 0 || !showsPartOnly(history_)),
-          places_(shownOf(history_)) {
+          frame_(frame),
+          showsAll_(frame || history_.size() == 0 || !showsPartOnly(history_)),
+          places_(frame ? framePlaces(history_, frame->isBlank) : shownOf(history_)) {
         // Leaves room for the lanes of given values, which no client wrote.
         if (!world_.setup->scenario.givens.empty()) nameWidth_ += 8;
         for (const core::Client& client : world_.clients) {
             const double width = textWidth(step.label(client.self), size::label, Weight::semibold);
             nameWidth_ = std::clamp(width + 14, nameWidth_, std::max(nameWidth_, area.width / 3));
         }
+        for (std::size_t i = 0; frame && i < places_.size(); ++i) {
+            const std::string name = valueOf(history_.at(places_[i]).client);
+            nameWidth_ = std::max(nameWidth_, textWidth(name, size::label, Weight::semibold) + 14);
+        }
         setColumns();
         setLanes();
     }
 
+    Placement framePlacement() const {
+        double text = 50;
+        for (const std::uint32_t place : places_)
+            text = std::max(text, textWidth(frameWords(place), size::small, Weight::medium));
+        const double columns = begins_.empty() ? 1 : begins_.back() + 1;
+        const double width =
+            std::max(places_.size() < history_.size() ? 310.0 : 190.0,
+                     nameWidth_ + columns * std::min(maxColumn, (text + 10) / 0.86));
+        const auto lanes = static_cast<double>(clients_.size());
+        return {
+            Dock::center, {width, headHeight + 26 * lanes}, {1.2 * width, headHeight + 38 * lanes}};
+    }
+
     void draw(bool showsPoints) {
-        addHeading();
+        frame_ ? addFrameHeading() : addHeading();
         for (std::size_t i = 0; i < clients_.size(); ++i)
             addLane(i);
         const double height = pitch_ * static_cast<double>(clients_.size());
@@ -75,6 +112,12 @@ public:
         for (std::size_t i = 0; i < places_.size(); ++i)
             addBar(i);
         if (showsPoints) addPoints(figure_, history_, bars_, area_.x + nameWidth_, area_);
+        if (frame_) {
+            // The legend has the key.
+            std::erase_if(figure_.marks,
+                          [](const Mark& mark) { return mark.id == ItemId("point", "key"); });
+            return;
+        }
         const double headingEnd = addOmittedCount();
         if (showsPoints || places_.empty()) return;
         const double x = std::min(xOf(begins_.back() + 0.94), area_.right() - 8);
@@ -86,6 +129,37 @@ public:
     }
 
 private:
+    bool isBlank() const { return frame_ && frame_->isBlank; }
+    bool hidesResult(std::uint32_t place) const {
+        return frame_ && frame_->isBlank && place > frame_->given && !history_.at(place).isReported;
+    }
+
+    std::string frameWords(std::uint32_t place) const {
+        const Operation& one = history_.at(place);
+        return hidesResult(place) && !one.changes() ? "read " + valueOf(one.key) + ": ___"
+                                                    : wordsOf(one).full();
+    }
+
+    void addFrameHeading() {
+        constexpr Rect chip{0, -1, 132, 18};
+        addMuted(addMark(figure_, "lanes", Role::decoration, area_.corner()), "time", "Time →",
+                 {area_.width, 8}, Anchor::end);
+        addOmitted(figure_, history_.size() - places_.size(), "other operation",
+                   area_.corner() + Point{chip.width + 8, 8}, Anchor::start);
+        Mark& verdict = addMark(figure_, {"lanes", "verdict"}, Role::note, area_.corner());
+        if (isBlank()) {
+            addMuted(verdict, "question", "Linearizable?", {0, 8}, Anchor::start);
+            return addBlank(verdict, "blank", {76, chip.y, chip.width - 76, chip.height});
+        }
+        const bool isUnknown = history_.isUndecided();
+        const std::string text = isUnknown               ? "undecided"
+                                 : history_.isViolated() ? "not linearizable"
+                                                         : "linearizable";
+        verdict.description = "The history is " + text + '.';
+        addChipShape(verdict, isUnknown ? std::nullopt : std::optional(!history_.isViolated()),
+                     chip, text);
+    }
+
     // Follows the title with the number of operations that have no bar. Returns where it ends.
     double addOmittedCount() {
         constexpr double titleWidth = 120;
@@ -132,8 +206,10 @@ private:
         }
         // A whole number of columns, so that bars are rarely cut off at the left edge.
         const double width = area_.width - nameWidth_;
-        const double room = std::clamp(at + 1, width / maxColumn,
-                                       std::max(width / maxColumn, std::floor(width / minColumn)));
+        const double room =
+            frame_ ? std::max(at + 1, width / maxColumn)
+                   : std::clamp(at + 1, width / maxColumn,
+                                std::max(width / maxColumn, std::floor(width / minColumn)));
         column_ = width / room;
         first_ = std::max(0.0, at + 1 - room);
     }
@@ -168,7 +244,7 @@ private:
 
     double endOf(std::size_t i) const {
         const std::uint32_t until = history_.at(places_[i]).until;
-        if (until == 0) return begins_.back() + 0.9;
+        if (until == 0 && !hidesResult(places_[i])) return begins_.back() + 0.9;
         double last = begins_[i];
         for (std::size_t j = i; j < places_.size() && places_[j] <= until; ++j)
             last = begins_[j];
@@ -235,7 +311,8 @@ private:
 
     BarLook lookOf(std::uint32_t place) const {
         const Operation& one = history_.at(place);
-        if (isOffending(history_, place)) return BarLook::offending;
+        if (hidesResult(place)) return one.changes() ? BarLook::write : BarLook::read;
+        if (!isBlank() && isOffending(history_, place)) return BarLook::offending;
         if (one.isWaiting()) return BarLook::open;
         if (one.outcome != Outcome::ok) return BarLook::unavailable;
         return one.changes() ? BarLook::write : BarLook::read;
@@ -268,7 +345,7 @@ private:
         for (std::size_t j = i + 1; one.until == 0 && j < places_.size(); ++j)
             if (history_.at(places_[j]).client == one.client) end = std::min(end, xOf(begins_[j]));
         addBarShape(mark, lookOf(place), {0, -height / 2, right - left, height},
-                    fittingWords(one, end - left));
+                    frame_ ? frameWords(place) : fittingWords(one, end - left));
         std::get<Text>(mark.parts.back().shape).at.x = (end - left) / 2;
         bars_.back().bottom = at.y + height / 2;
         bars_.back().isDrawn = true;
@@ -279,6 +356,7 @@ private:
     const core::World& world_;
     const core::History& history_;
     Rect area_;
+    std::optional<HistoryFrame> frame_;
     bool showsAll_;
     std::vector<std::uint32_t> places_;
     std::vector<double> begins_;  // in columns
@@ -311,6 +389,42 @@ void addBarShape(Mark& mark, BarLook look, const Rect& rect, const std::string& 
 
 void addLanes(Figure& figure, const Step& step, const Rect& area, bool showsPoints) {
     Lanes(figure, step, aboveNemesisLabels(step.after, area)).draw(showsPoints);
+}
+
+Panel historyFrame(const Moment& moment, bool isBlank) {
+    const Step step(moment);
+    const core::History& history = step.after.history;
+    HistoryFrame frame{isBlank, history.size()};
+    if (moment.history && moment.step > 0) {
+        moment.history->visitSteps(
+            1, 1, [&](lockstep::Step, const AnyWorld& start, const AnyWorld&, const Events&) {
+                frame.given = start.as<core::World>().history.size();
+            });
+    }
+    constexpr Rect unlimited{0, 0, 1e4, 1e4};
+    Figure unused;
+    Placement placement = Lanes(unused, step, unlimited, frame).framePlacement();
+    for (Size* size : {&placement.minimum, &placement.preferred})
+        size->height += unlimited.height - aboveNemesisLabels(step.after, unlimited).height;
+    Panel panel{
+        "history", {placement}, [step, frame](Figure& figure, const Rect& area) {
+            Lanes(figure, step, aboveNemesisLabels(step.after, area), frame).draw(!frame.isBlank);
+        }};
+    const auto addKey = [&](const char* text, BarLook look) {
+        panel.frame.legend.push_back({text, [look](Mark& mark) {
+                                          addBarShape(mark, look, around({}, {18, 12}), "");
+                                          mark.parts.pop_back();
+                                      }});
+    };
+    if (isBlank || history.size() == 0) return panel;
+    if (history.isViolated()) addKey("no ordering explains these", BarLook::offending);
+    if (history.isLinearizable())
+        panel.frame.legend.push_back({"linearization point", addPointShape});
+    const std::vector<std::uint32_t> places = framePlaces(history, false);
+    if (std::any_of(places.begin(), places.end(),
+                    [&](std::uint32_t place) { return history.at(place).outcome != Outcome::ok; }))
+        addKey("failed or no response", BarLook::unavailable);
+    return panel;
 }
 
 }  // namespace lockstep::figures::cap

@@ -81,10 +81,9 @@ void addChipShape(Mark& mark, std::optional<bool> kept, const Rect& rect, const 
                size::small, Weight::semibold, kept ? Ink::text : Ink::muted);
 }
 
-void addModels(Figure& figure, const core::World& world, const Rect& area) {
+static void addModelTree(Figure& figure, const core::Kept& kept, const Rect& area) {
     Mark& head = addMark(figure, "models", Role::decoration, area.corner());
     head.add(heading("title", "CONSISTENCY MODELS", {0, 9}));
-    const core::Kept kept = judged(world);
     // The tree becomes a list if two chips do not fit side by side.
     const bool isList = area.width < 2 * (chipWidth + 8);
     const double pitch = std::min((area.height - titleHeight) / (isList ? 7 : 5), 46.0);
@@ -110,6 +109,12 @@ void addModels(Figure& figure, const core::World& world, const Rect& area) {
     }
     for (const Entry& entry : entries)
         addModel(figure, entry, kept, around(placeOf(entry), {width, height}));
+}
+
+void addBlankModels(Figure& figure, const Rect& area) { addModelTree(figure, {}, area); }
+
+void addModels(Figure& figure, const core::World& world, const Rect& area) {
+    addModelTree(figure, judged(world), area);
 }
 
 void addCosts(Figure& figure, const core::World& world, const Rect& area) {

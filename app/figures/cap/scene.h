@@ -7,6 +7,7 @@
 #include "figures/marks.h"
 #include "figures/node_graph.h"
 #include "figures/packets.h"
+#include "figures/panel.h"
 
 namespace lockstep::figures::cap {
 
@@ -38,6 +39,8 @@ std::vector<Phrase> resultOf(const core::World& world, std::uint32_t place);
 
 // A lane for each client, with a bar for each operation from its request to its response.
 void addLanes(Figure& figure, const Step& step, const Rect& area, bool showsPoints);
+// The same for a frame. A worksheet hides the verdict, and the results that the run computed.
+Panel historyFrame(const Moment& moment, bool isBlank);
 // A bar of those lanes, which may reach beyond the left edge of the area.
 struct Bar {
     std::uint32_t place = 0;
@@ -51,6 +54,10 @@ struct Bar {
 void addPoints(Figure& figure, const core::History& history, const std::vector<Bar>& bars,
                double edge, const Rect& area);
 
+// Adapts the panels to the figure builder.
+void makeFrame(Diagram& diagram, const Moment& moment, const ViewState& view);
+
+void addBlankModels(Figure& figure, const Rect& area);
 void addModels(Figure& figure, const core::World& world, const Rect& area);
 // The average latency, and the counts of timeouts, stale reads and discarded writes.
 void addCosts(Figure& figure, const core::World& world, const Rect& area);

@@ -25,6 +25,7 @@ std::string describe(const World& world) {
 
 Diagram clocksDiagram(const Moment& moment, const ViewState& state) {
     const auto& world = moment.after->as<World>();
+    if (state.isFrame) return {"", describe(world), framePanels(moment, state)};
     // Up to four processes keep room for their timestamps. Even the largest minimum fits a slide.
     const auto processes = static_cast<double>(world.processes.size());
     const Size minimum{world.eventCount > 5 ? 420.0 : 372.0,
@@ -61,7 +62,8 @@ void addTo(FigureCatalog& catalog) {
 
                  .isImported = isImportedLog,
                  .stateFacts = {"lamport.EVENT", "vector.EVENT", "hybrid.EVENT", "SERVER.clock"},
-                 .editor = clocksEditor()});
+                 .editor = clocksEditor(),
+                 .drawsBlanks = true});
 }
 
 }  // namespace lockstep::figures::clocks

@@ -267,6 +267,13 @@ std::uint32_t columnsNeeded(const World& world) {
            world.given->lastColumn();
 }
 
+Sequence bareSequence(const Moment& moment, const ViewState& state, bool showsPhysicalClocks) {
+    constexpr Rect spaceFor40Events{0, 0, 1440, 2000};
+    return ClockSequence(moment, {.physical = showsPhysicalClocks}, {state.reserved},
+                         spaceFor40Events)
+        .sequence;
+}
+
 SequenceExtent drawGivenEvents(Figure& figure, const Moment& moment, const ViewState& state,
                                const Rect& area, double columns) {
     const ShownClocks clocks{true, true, shownClocks(figure, moment.after->as<World>()).hybrid};

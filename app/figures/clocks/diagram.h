@@ -14,6 +14,11 @@ inline constexpr double stampsPitch = 78;
 void drawDiagram(drawing::Figure& figure, const Moment& moment, const ViewState& state,
                  const drawing::Rect& area);
 
+// All events of a run of textbook size, or else its last ones, without timestamps.
+Sequence bareSequence(const Moment& moment, const ViewState& state, bool showsPhysicalClocks);
+// For the figure builder: "events", and a panel for each clock, which adds its timestamps to them.
+std::vector<Panel> framePanels(const Moment& moment, const ViewState& state);
+
 // The starting state for Set up, with every event exactly in its column.
 SequenceExtent drawGivenEvents(drawing::Figure& figure, const Moment& moment,
                                const ViewState& state, const drawing::Rect& area, double columns);

@@ -24,7 +24,7 @@ Phrase descriptionOf(const World& world) {
     return text;
 }
 
-Diagram detectorDiagram(const Moment& moment, const ViewState&) {
+Diagram protocolDiagram(const Moment& moment, bool isBlank) {
     const World& world = moment.after->as<World>();
     const auto withOnePanel = [&](const char* caption, auto* add, double height,
                                   double extra) -> Diagram {
@@ -48,9 +48,9 @@ Diagram detectorDiagram(const Moment& moment, const ViewState&) {
                  {"score", {{Dock::bottom, {370, 45}}}, score, PanelKind::optional}}};
     }
 
-    const auto card = [&moment](Detector detector) {
-        return [&moment, detector](Figure& figure, const Rect& area) {
-            addMonitorCard(figure, moment, area, detector);
+    const auto card = [&moment, isBlank](Detector detector) {
+        return [&moment, detector, isBlank](Figure& figure, const Rect& area) {
+            addMonitorCard(figure, moment, area, detector, isBlank);
         };
     };
     const auto rows = static_cast<double>(world.cluster.size() - 1);
@@ -68,6 +68,12 @@ Diagram detectorDiagram(const Moment& moment, const ViewState&) {
               {{Dock::bottom, scoreSize}, {Dock::center, scoreSize}},
               score,
               PanelKind::optional}}};
+}
+
+Diagram detectorDiagram(const Moment& moment, const ViewState& view) {
+    Diagram diagram = protocolDiagram(moment, view.isBlank);
+    if (view.isFrame) makeFrame(diagram, moment, view);
+    return diagram;
 }
 
 Figure detectorLegend(Size room) {
@@ -129,7 +135,9 @@ void addTo(FigureCatalog& catalog) {
                  .pace = 0.5,
                  .stateFacts = {"SERVER.process", "SERVER.by-timeout", "SERVER.by-phi",
                                 "SERVER.phi", "SERVER.deviation", "SERVER.sees.SERVER", "holder",
-                                "writer", "highest-token"}});
+                                "writer", "highest-token"},
+                 .framePanels = {"timeout"},
+                 .drawsBlanks = true});
 }
 
 }  // namespace lockstep::figures::detector

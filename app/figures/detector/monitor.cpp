@@ -54,7 +54,9 @@ public:
           heart_(std::max(2.0, std::min({isPhi_ ? 8.0 : 11.0, 0.18 * rows_.pitch + 2,
                                          0.3 * axis_.widthOf(world_.settings.interval)}))) {}
 
-    void draw() {
+    // A worksheet has only the heartbeats that arrived.
+    void draw(bool isBlank) {
+        isBlank_ = isBlank;
         addFrame();
         if (!world_.cluster.up(core::watcher)) return;
         addAxis();
@@ -146,11 +148,11 @@ private:
         const double y = isPhi_ ? track.bottom() - heart_ : track.center().y;
         mark.add("line", segment({axis_.left, y}, {axis_.xOf(world_.cluster.now), y}),
                  stroked(Ink::line, 1.4));
-        if (isPhi_) {
+        if (isPhi_ && !isBlank_) {
             addPhiCurve(mark, id, track.y + 2, y);
             if (hasHeads_) addPhiValue(mark, id, namePlace.y);
             if (hasNote) addUsualGap(mark, id, track.bottom() + laneNoteHeight / 2);
-        } else {
+        } else if (!isBlank_) {
             addSilences(mark, id, track, hasNote);
         }
         addHearts(mark, id, y);
@@ -164,6 +166,11 @@ private:
     Duration silenceOf(ServerId id) const { return world_.cluster.now - world_.watch(id).last(); }
 
     void addVerdict(ServerId id, Point left) {
+        if (isBlank_) {
+            return addBlank(addMark(figure_, {"verdict", step_.name(id), detectorName()},
+                                    Role::decoration, left),
+                            "blank", {0, -9, verdictWidth - 4, 18});
+        }
         const core::Doubt& doubt = world_.watch(id).by(detector_);
         const std::string verdict = doubt.suspects ? "suspected" : "trusted";
         const Ink ink = doubt.suspects ? Ink::no : Ink::yes;
@@ -202,7 +209,7 @@ private:
                 const lockstep::Time due = at + missed * interval;
                 const bool isUnderCross = !isPhi_ && doubt.suspects && i == count &&
                                           std::abs(axis_.xOf(due) - crossX) < heart_;
-                if (!axis_.shows(due) || isUnderCross) continue;
+                if (!axis_.shows(due) || isUnderCross || isBlank_) continue;
                 mark.add(key + "-missed-" + std::to_string(missed),
                          heartShape({axis_.xOf(due), y}, heart_),
                          outlined(Ink::panel, Ink::no, 1.2, Dash::dashed));
@@ -327,6 +334,7 @@ private:
     Rect inner_;
     TimeAxis axis_;
     double heart_;  // its radius
+    bool isBlank_ = false;
 };
 
 }  // namespace
@@ -348,8 +356,9 @@ ItemId monitorCardId(core::Detector detector) {
     return {"monitor", detector == core::Detector::phi ? "phi" : "timeout"};
 }
 
-void addMonitorCard(Figure& figure, const Step& step, const Rect& area, core::Detector detector) {
-    MonitorCard(figure, step, area, detector).draw();
+void addMonitorCard(Figure& figure, const Step& step, const Rect& area, core::Detector detector,
+                    bool isBlank) {
+    MonitorCard(figure, step, area, detector).draw(isBlank);
 }
 
 }  // namespace lockstep::figures::detector

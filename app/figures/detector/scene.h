@@ -13,6 +13,7 @@
 #include "figures/chart.h"
 #include "figures/graph.h"
 #include "figures/node_graph.h"
+#include "figures/panel.h"
 
 namespace lockstep::figures::detector {
 
@@ -22,13 +23,17 @@ using Step = StepOf<World>;
 
 // The panels.
 void addHeartbeatGraph(Figure& figure, const Moment& moment, const Rect& area);
-void addMonitorCard(Figure& figure, const Step& step, const Rect& area, core::Detector detector);
+void addMonitorCard(Figure& figure, const Step& step, const Rect& area, core::Detector detector,
+                    bool isBlank);
 void addSwimRing(Figure& figure, const Moment& moment, const Rect& area);
 void addGeneralsLadder(Figure& figure, const Moment& moment, const Rect& area);
 double generalsHeight(const World& world);
 void addLeaseGraph(Figure& figure, const Moment& moment, const Rect& room);
 // The mean detection time and the false alarms of the detectors that the figure shows.
 void addScore(Figure& figure, const World& world, const Rect& area);
+
+// Adapts the panels to the figure builder.
+void makeFrame(Diagram& diagram, const Moment& moment, const ViewState& view);
 
 // One row for each monitored server. In areas of the same height, the graph's servers line up with
 // their lanes in the monitor's card.

@@ -67,7 +67,7 @@ Placement clusterPlacement(const core::World& world) {
     return {Dock::center, servers <= 7 ? Size{620, 348} : Size{730, 418}, {800, 460}};
 }
 
-Diagram eventualDiagram(const Moment& moment, const ViewState&) {
+Diagram eventualDiagram(const Moment& moment, const ViewState& view) {
     const auto& world = moment.after->as<core::World>();
     const bool isField = world.cluster.size() > mostCopies;
     std::vector<Panel> panels{
@@ -83,8 +83,10 @@ Diagram eventualDiagram(const Moment& moment, const ViewState&) {
                       {{Dock::bottom, {330, 18}}},
                       drawWith(addMessageCount, std::cref(world)),
                       PanelKind::optional});
-    return {"The replicas start in the same state, with no updates.", descriptionOf(world),
-            std::move(panels)};
+    Diagram diagram{"The replicas start in the same state, with no updates.", descriptionOf(world),
+                    std::move(panels)};
+    if (view.isFrame) makeFrame(diagram, moment, view);
+    return diagram;
 }
 
 Figure eventualLegend(Size room) {
@@ -138,7 +140,8 @@ void addTo(FigureCatalog& catalog) {
                  .charts = charts(),
                  .emblem = emblem,
                  .stateFacts = {"SERVER.value", "SERVER.state", "SERVER.seen"},
-                 .editor = {.addLabel = "Add a replica"}});
+                 .editor = {.addLabel = "Add a replica"},
+                 .drawsBlanks = true});
 }
 
 }  // namespace lockstep::figures::eventual

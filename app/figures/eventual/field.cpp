@@ -71,6 +71,15 @@ public:
         });
     }
 
+    void drawFrame(bool isBlank) {
+        isFrame_ = graph_.isFrame = true;
+        isBlank_ = isBlank;
+        drawGraph(figure_, graph_, {}, [&] {
+            for (const NodeGraph::Node& node : graph_.nodes)
+                addServer(node.server);
+        });
+    }
+
 private:
     // A partition group has a margin and a title.
     Rect cellArea(const NodeGraph::Group& group) const {
@@ -133,7 +142,7 @@ private:
 
     void addServer(ServerId id) {
         const bool up = world_.cluster.up(id);
-        const bool has = isReached(world_, id);
+        const bool has = !isBlank_ && isReached(world_, id);
         const std::uint32_t wave = world_.at(id).wave;
         const std::string& name = step_.name(id);
         const std::string label = step_.label(id);
@@ -145,7 +154,8 @@ private:
                                              fmt::arg("arrival", arrival));
         Mark& mark = addMark(figure_, {"server", name}, Role::node, Layer::nodes,
                              graph_.nodes[id.index].center, up ? said : said + " It is down.");
-        mark.lit = has && !(isReached(step_.before, id) && step_.before.newest == world_.newest);
+        mark.lit = has && !isFrame_ &&
+                   !(isReached(step_.before, id) && step_.before.newest == world_.newest);
         const bool isNamed = cell_ >= leastForName;
         const double side = isNamed ? 0.84 * cell_ : cell_ - 1.5;
         const Rect rect = around({}, {side, side});
@@ -179,6 +189,8 @@ private:
     const core::World& world_;
     Rect area_;
     NodeGraph graph_;
+    bool isFrame_ = false;
+    bool isBlank_ = false;
     double cell_ = mostCell;
     std::uint32_t lastWave_ = serversByWave(world_).rbegin()->first;
 };
@@ -215,6 +227,28 @@ void addWaves(Figure& figure, const core::World& world, const Rect& area) {
                                     text::count(reached[wave], "replica"), unit, wave)});
     addHistogramBars(figure, bars,
                      {area.x, area.y + 20, wide * (last + 1 - first), area.height - 20}, "reached");
+}
+
+Panel fieldFrame(const Moment& moment, bool isBlank) {
+    constexpr std::size_t maxNumbered = 150;
+    const auto& world = moment.after->as<core::World>();
+    const bool hasNumbers = world.cluster.size() <= maxNumbered;
+    const double side = static_cast<double>(core::gridWidth(world.cluster.size())) *
+                        (hasNumbers ? leastForNumber + 1 : 7);
+    const Size minimum =
+        world.cluster.partitioned ? Size{1.6 * side + 110, side + 30} : Size{side, side};
+    const auto draw = [moment, isBlank](Figure& figure, const Rect& area) {
+        const Rect withHeading{area.x, area.y - headHeight, area.width, area.height + headHeight};
+        Field(figure, moment, withHeading).drawFrame(isBlank);
+    };
+    Panel panel{
+        "cluster", {{Dock::center, minimum, {1.3 * minimum.width, 1.3 * minimum.height}}}, draw};
+    panel.frame.legend.push_back(
+        {hasNumbers
+             ? fmt::format("Each cell is a replica, with the {} in which the update arrived.",
+                           waveUnit(world))
+             : "Each cell is a replica. Darker cells were reached earlier."});
+    return panel;
 }
 
 void addField(Figure& figure, const Moment& moment, const Rect& area) {

@@ -6,6 +6,7 @@
 #include "eventual/world.h"
 #include "figures/chart.h"
 #include "figures/marks.h"
+#include "figures/panel.h"
 
 namespace lockstep::figures::eventual {
 
@@ -36,6 +37,10 @@ inline bool isReached(const core::World& world, ServerId id) {
 
 void addCopies(Figure& figure, const Moment& moment, const Rect& area);
 void addField(Figure& figure, const Moment& moment, const Rect& area);
+// Only the cells, for a frame.
+Panel fieldFrame(const Moment& moment, bool isBlank);
+// Adapts the panels to the figure builder.
+void makeFrame(Diagram& diagram, const Moment& moment, const ViewState& view);
 // A bar chart of how many servers each wave of the newest update reached.
 void addWaves(Figure& figure, const core::World& world, const Rect& area);
 

@@ -6,6 +6,7 @@
 #include "figures/graph.h"
 #include "figures/legend.h"
 #include "figures/maelstrom/scene.h"
+#include "figures/state_graph.h"
 
 namespace lockstep::figures::maelstrom {
 namespace {
@@ -25,13 +26,35 @@ Phrase describeCluster(const Scene& scene) {
     return description;
 }
 
+Panel clusterFrame(const Moment& moment, const ViewState& view) {
+    const Scene scene(moment);
+    StateGraph graph{.key = "Each box shows a node's state and its last response to a client."};
+    for (const ServerId id : scene.after.cluster.servers()) {
+        std::vector<std::string>& lines = graph.add(scene.after, id).lines;
+        const std::string node = quotedPart(scene.name(id));
+        const std::string prefix = node + ".state.";
+        moment.after->visitFacts(
+            Glob(prefix + '*'), [&](std::string_view name, const Value& value) {
+                lines.push_back(std::string(name.substr(prefix.size())) + ": " + value.text());
+            });
+        lines.push_back("response: " + factText(*moment.after, node + ".response"));
+    }
+    graph.splitIntoRows();
+    return stateGraphPanel(std::move(graph), moment, view);
+}
+
 Diagram maelstromDiagram(const Moment& moment, const ViewState& view) {
     const Scene scene(moment);
     const auto reserved = static_cast<std::size_t>(view.reserved.empty() ? 0 : view.reserved[0]);
-    return {"The nodes have not started yet.",
-            describeCluster(scene),
-            {clusterPanel(moment, std::max(reserved, servicesUsed(scene.after).size())),
-             stepPanel(scene), historyPanel(scene)}};
+    Diagram diagram{"The nodes have not started yet.",
+                    describeCluster(scene),
+                    {clusterPanel(moment, std::max(reserved, servicesUsed(scene.after).size())),
+                     stepPanel(scene), historyPanel(scene)}};
+    if (!view.isFrame) return diagram;
+    for (Panel& panel : diagram.panels)
+        freezePanel(panel, view);
+    replaceCluster(diagram, clusterFrame(moment, view));
+    return diagram;
 }
 
 std::vector<double> measureServices(const AnyWorld& world) {
@@ -94,7 +117,8 @@ void addTo(FigureCatalog& catalog) {
                  .emblem = maelstromEmblem,
                  .pace = 0.05,
                  .stateFacts = {std::string(stateFact), std::string(statusFact), "stdin", "stdout",
-                                "stderr", "error"}});
+                                "stderr", "error"},
+                 .drawsBlanks = true});
 }
 
 }  // namespace lockstep::figures::maelstrom

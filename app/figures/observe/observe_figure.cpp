@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/legend.h"
 #include "figures/observe/scene.h"
+#include "figures/state_graph.h"
 #include "figures/table.h"
 #include "observe/skew.h"
 
@@ -101,7 +102,7 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
          PanelKind::optional}};
 }
 
-Diagram diagram(const Moment& moment, const ViewState& view) {
+Diagram liveDiagram(const Moment& moment, const ViewState& view) {
     const Step step(moment);
     const shop::RequestNumber request = shownRequest(step.after);
     const std::uint32_t scrolled = view.firstColumn;
@@ -114,6 +115,32 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     }
     return {"No requests yet.", descriptionOf(step.after),
             simulatedPanels(moment, request, std::move(trace))};
+}
+
+// A worksheet gives the spans and the buckets, and asks for what follows from them.
+void adaptToFrame(Panel& panel, const ViewState& view) {
+    const bool isGiven = panel.name == "trace" || panel.name == "histogram";
+    freezePanel(panel, isGiven ? ViewState() : view);
+    if (panel.name == "services" || panel.name == "summary") panel.kind = PanelKind::extra;
+    if (panel.name == "trace") {
+        panel.placements = {{Dock::center, {320, 152}, {560, 220}}};
+        panel.frame.legend.push_back(
+            {view.isBlank ? "shade the critical path" : "critical path", [](Mark& mark) {
+                 mark.add("bar", Box{around({}, {18, 10})}, filled(Ink::accent));
+             }});
+    }
+    if (!isGiven || !view.isBlank) return;
+    panel.draw = [draw = panel.draw](Figure& figure, const Rect& area) {
+        draw(figure, area);
+        hideFacts(figure, {everyFact});
+    };
+}
+
+Diagram diagram(const Moment& moment, const ViewState& view) {
+    Diagram result = liveDiagram(moment, view);
+    for (Panel& panel : result.panels)
+        if (view.isFrame) adaptToFrame(panel, view);
+    return result;
 }
 
 Figure legend(Size room) {
@@ -169,6 +196,7 @@ void addTo(FigureCatalog& catalog) {
     figures.emblem = emblem;
     figures.stateFacts = {"took.REQUEST", "log.REQUEST", "SERVER.PERCENTILE",
                           "budget",       "page",        "ticket"};
+    figures.drawsBlanks = true;
     figures.pace = 0.1;
     figures.isImported = [](const Moment& moment) {
         return moment.after->as<lockstep::observe::World>().isRecorded();

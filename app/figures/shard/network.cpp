@@ -65,18 +65,6 @@ void describeLinks(Scene& scene) {
     };
 }
 
-void styleMessage(const AnyWorld& any, const MessageView& view, GraphMessage& message) {
-    const auto& world = any.as<core::World>();
-    const FlyingPacket& packet = *world.cluster.find(view.id);
-    const MessageWords words = wordsOf(world, packet);
-    message.description = words.sentence();
-    message.tip = words.tip(packet.sent, packet.due, packet.id);
-    message.look = lookOf(packet.body);
-    if (message.look == PacketLook::row) message.ink = inkOf(world, packet.from);
-    // Heartbeats are frequent and all alike.
-    message.label = message.look == PacketLook::beat ? "" : labelOf(world, packet.body);
-}
-
 // Connects a node to its row's lane while a message uses it.
 void addLaneStems(Figure& figure, const Scene& scene) {
     std::set<ServerId> ends;
@@ -90,6 +78,18 @@ void addLaneStems(Figure& figure, const Scene& scene) {
 }
 
 }  // namespace
+
+void styleMessage(const AnyWorld& any, const MessageView& view, GraphMessage& message) {
+    const auto& world = any.as<core::World>();
+    const FlyingPacket& packet = *world.cluster.find(view.id);
+    const MessageWords words = wordsOf(world, packet);
+    message.description = words.sentence();
+    message.tip = words.tip(packet.sent, packet.due, packet.id);
+    message.look = lookOf(packet.body);
+    if (message.look == PacketLook::row) message.ink = inkOf(world, packet.from);
+    // Heartbeats are frequent and all alike.
+    message.label = message.look == PacketLook::beat ? "" : labelOf(world, packet.body);
+}
 
 void addCluster(Figure& figure, const Moment& moment, const Rect& area) {
     Scene scene{StepOf<core::World>(moment), {area}, focusOf(moment)};

@@ -10,6 +10,7 @@
 
 #include "figures/graph.h"
 #include "figures/node_graph.h"
+#include "figures/panel.h"
 #include "shard/world.h"
 
 namespace lockstep::figures::shard {
@@ -79,6 +80,10 @@ void addShards(Figure& figure, const Scene& scene);
 void addCluster(Figure& figure, const Moment& moment, const Rect& area);
 // A panel of its own: the requests that each shard has received, in the tables' columns.
 void addLoad(Figure& figure, const core::World& world, const Rect& area);
+
+// Adapts the panels to the figure builder.
+void makeFrame(Diagram& diagram, const Moment& moment, const ViewState& view);
+void styleMessage(const AnyWorld& any, const MessageView& view, GraphMessage& message);
 
 // Marks a node that a partition separates from the router.
 void addCutOff(Figure& figure, const Scene& scene, ServerId id, Point center);

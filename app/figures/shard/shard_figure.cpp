@@ -7,14 +7,16 @@
 namespace lockstep::figures::shard {
 namespace {
 
-Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
+Diagram diagram(const Moment& moment, const ViewState& view) {
     const core::World& world = moment.after->as<core::World>();
     const auto cluster = drawWith(addCluster, moment);
     const auto load = drawWith(addLoad, std::cref(world));
-    return {"No requests yet. Each shard owns part of the key space.",
-            describe(world),
-            {{"cluster", {{Dock::center, minimumSize(world), {650, 350}}}, cluster},
-             {"load", {{Dock::bottom, {300, 28}}}, load, PanelKind::optional}}};
+    Diagram result{"No requests yet. Each shard owns part of the key space.",
+                   describe(world),
+                   {{"cluster", {{Dock::center, minimumSize(world), {650, 350}}}, cluster},
+                    {"load", {{Dock::bottom, {300, 28}}}, load, PanelKind::optional}}};
+    if (view.isFrame) makeFrame(result, moment, view);
+    return result;
 }
 
 // One table on three servers, and a row on its way.
@@ -108,7 +110,8 @@ void addTo(FigureCatalog& catalog) {
                  .stateFacts = {"cached.CLIENT.KEY", "slot.KEY", "value.KEY", "rows.SERVER",
                                 "role.SERVER", "epoch.SERVER", "held.SERVER", "state.SERVER",
                                 "moving", "open", "scan.waits"},
-                 .editor = {.addLabel = "Add a shard"}});
+                 .editor = {.addLabel = "Add a shard"},
+                 .drawsBlanks = true});
 }
 
 }  // namespace lockstep::figures::shard

@@ -4,6 +4,7 @@
 #include "balance/events.h"
 #include "figures/breaker/scene.h"
 #include "figures/legend.h"
+#include "figures/state_graph.h"
 #include "figures/system/scene.h"
 #include "system/events.h"
 
@@ -44,7 +45,25 @@ Phrase descriptionOf(const core::World& world) {
     return text;
 }
 
-Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
+Panel clusterFrame(const Scene& scene, const Moment& moment, const ViewState& view) {
+    const core::World& world = scene.world;
+    const auto fact = [&](const std::string& name) { return factText(*moment.after, name); };
+    StateGraph graph{.key = "Boxes count each server's requests and the clients' calls.",
+                     .linksRows = true};
+    for (std::size_t i = 0; i < world.pool.servers.size(); ++i) {
+        const std::string name = quotedPart(world.setup->name(serverAt(i)));
+        graph.add(world, serverAt(i)).lines = {fact("picks." + name) + " sent",
+                                               fact("active." + name) + " open"};
+    }
+    StateGraph::Node clients{{"clients", "Clients", outsideNetwork},
+                             {text::count(world.calls(), "call"), fact("goodput") + " succeeded"}};
+    clients.node.tier = 1;
+    if (world.settings.guarded) clients.lines.push_back("breaker " + fact("state"));
+    graph.nodes.push_back(std::move(clients));
+    return stateGraphPanel(std::move(graph), moment, view);
+}
+
+Diagram diagram(const Moment& moment, const ViewState& view) {
     const Scene scene = sceneOf(moment);
     std::vector<Panel> panels{requestsPanel(scene)};
     if (scene.world.hasShards()) {
@@ -59,7 +78,13 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
         panels.push_back(
             {"load", {{Dock::bottom, {350, 86}}}, drawWith(addLoad, scene), PanelKind::optional});
     }
-    return {"No calls have been made yet.", descriptionOf(scene.world), std::move(panels)};
+    Diagram result{"No calls have been made yet.", descriptionOf(scene.world), std::move(panels)};
+    if (!view.isFrame) return result;
+    for (Panel& panel : result.panels)
+        freezePanel(panel, view);
+    replaceCluster(result, clusterFrame(scene, moment, view));
+    result.heading = shortTime(moment.time);
+    return result;
 }
 
 Figure legend(Size room) {
@@ -118,7 +143,8 @@ void addTo(FigureCatalog& catalog) {
                  .emblem = emblem,
                  .pace = 0.5,
                  .stateFacts = {"state", "state.SERVER", "health.SERVER", "active.SERVER",
-                                "role.SERVER", "rows.SERVER", "orders.open"}});
+                                "role.SERVER", "rows.SERVER", "orders.open"},
+                 .drawsBlanks = true});
 }
 
 }  // namespace lockstep::figures::system

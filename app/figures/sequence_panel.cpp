@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/sequence_panel.h"
+
+#include <algorithm>
+#include <cmath>
+#include <memory>
+#include <set>
+
+#include "figures/sequence_layout.h"
+
+namespace lockstep::figures {
+namespace {
+
+constexpr double stillHeadRadius = 14;
+
+void blankAnswers(Sequence& sequence) {
+    std::set<EventNumber> caused{0};  // a message from before the diagram may be a reply
+    std::set<EventNumber> asked;
+    for (const SequenceMessage& message : sequence.messages) {
+        if (message.status != SequenceMessage::Status::delivered) continue;
+        caused.insert(message.endedAt);
+        if (!message.isReply) asked.insert(message.endedAt);
+    }
+    for (SequenceMessage& message : sequence.messages) {
+        message.isBlank = !message.name.empty() &&
+                          (caused.contains(message.sentAt) || !message.name.spoilers.empty());
+        if (message.isBlank) message.name = "?";
+        if (message.isBlank || !message.contents.spoilers.empty()) message.contents = {};
+        message.ink = Ink::follower;
+        message.isRejection = false;
+    }
+    for (SequenceEvent& event : sequence.events) {
+        if (event.isGiven) continue;
+        // Every request gets a box, or the boxes would tell which requests had an effect.
+        if (!event.state.empty() || asked.contains(event.number)) event.state = {blankText()};
+        event.ink = Ink::follower;
+    }
+    for (SequenceLane& lane : sequence.lanes) {
+        lane.ink = Ink::follower;
+        lane.card.clear();
+        for (SequenceText& note : lane.notes)
+            note = {note.text.text, Ink::muted};
+    }
+}
+
+struct StillShape {
+    StillLanes lanes;
+    Placement placement;
+};
+
+Size stillSize(Sequence& sequence, StillLanes lanes, double pitch, double spacing) {
+    sequence.still = lanes;
+    const double height =
+        lanes.top + lanes.bottom + pitch * static_cast<double>(sequence.rows.size() - 1);
+    const double minWidth = sequence.earlierEvents + sequence.unlistedMessages > 0 ? 290 : 160;
+    const double overflow = layOutAllEvents(sequence, {minWidth, height}, spacing).overflow;
+    return {minWidth + std::max(0.0, std::ceil(overflow) + 1), height};
+}
+
+// Lays the diagram out with space to spare, to see how far its labels reach from their lanes.
+StillShape measureStill(Sequence& sequence, bool isCompact) {
+    constexpr double spare = 120;
+    constexpr double noteHeight = 15;
+    constexpr double minMargin = 17;
+    const bool hasColumns = sequence.columns > 0;
+    const double spacing = hasColumns ? 22 : minEventSpacing;
+    sequence.still = StillLanes{spare, spare, isCompact};
+    const SequenceLayout trial = layOutAllEvents(
+        sequence, {spare, spare * static_cast<double>(sequence.rows.size() + 1)}, spacing);
+    StillLanes lanes{minMargin, minMargin, isCompact};
+    double pitch = isCompact ? 28 : 40;
+    for (const SequenceLayout::Node& node : trial.nodes) {
+        for (const SequenceLayout::Label& label : node.labels) {
+            const Rect rect = moved(label.rect, {0, node.center.y - trial.laneY[node.lane]});
+            const bool isAbove = label.rect.y < 0;
+            const double reach = isAbove ? -rect.y : rect.bottom();
+            if (node.lane == (isAbove ? sequence.rows.front() : sequence.rows.back())) {
+                double& outside = isAbove ? lanes.top : lanes.bottom;
+                outside = std::max(outside, reach);
+            } else {
+                pitch = std::max(pitch, reach + std::max(6.0, sequence.eventRadius + 4));
+            }
+        }
+    }
+    if (!sequence.lanes[sequence.rows.back()].notes.empty())
+        lanes.bottom = std::max(lanes.bottom, stillHeadRadius + noteHeight);
+    if (sequence.hasHeader()) lanes.top += SequenceLayout::headerHeight;
+    const Size minimum = stillSize(sequence, lanes, pitch, spacing);
+    Size preferred = stillSize(sequence, lanes, std::max(pitch + 8, 52.0), hasColumns ? 46 : 38);
+    preferred.width = std::max(preferred.width, minimum.width);
+    return {lanes, {Dock::center, minimum, preferred}};
+}
+
+LegendItem arrowLegend(const char* text, Dash dash) {
+    return {text, [dash](Mark& mark) {
+                mark.add("line", segment({-9, 0}, {3, 0}), stroked(Ink::follower, 1.3, dash));
+                mark.add("head", arrowHead({6, 0}, {1, 0}, 6, 6), filled(Ink::follower));
+            }};
+}
+
+std::vector<LegendItem> sequenceLegend(const Sequence& sequence) {
+    bool hasReply = false;
+    std::set<SequenceMessage::Status> statuses;
+    for (const SequenceMessage& message : sequence.messages) {
+        hasReply = hasReply || message.isReply;
+        statuses.insert(message.status);
+    }
+    std::vector<LegendItem> legend;
+    if (hasReply)
+        legend = {arrowLegend("request", Dash::solid), arrowLegend("reply", Dash::dashed)};
+    if (statuses.contains(SequenceMessage::Status::inFlight))
+        legend.push_back(arrowLegend("in flight", Dash::dotted));
+    if (statuses.contains(SequenceMessage::Status::lost))
+        legend.push_back({"lost", [](Mark& mark) {
+                              mark.add("cross", crossGlyph({}, 10), stroked(Ink::no, 2));
+                          }});
+    if (sequence.omitsHeartbeats) legend.push_back({"Heartbeats with no effect are not shown."});
+    return legend;
+}
+
+void drawStill(Figure& figure, Sequence& sequence, const std::vector<StillShape>& shapes,
+               const Rect& area) {
+    constexpr double tolerance = 0.01;
+    constexpr double maxStretch = 1.5;
+    const StillShape& shape =
+        *std::find_if(shapes.begin(), shapes.end() - 1, [&](const StillShape& one) {
+            const Size minimum = one.placement.minimum;
+            return minimum.width <= area.width + tolerance &&
+                   minimum.height <= area.height + tolerance;
+        });
+    sequence.still = shape.lanes;
+    Size size{area.width, std::min(area.height, maxStretch * shape.placement.preferred.height)};
+    // Labels can change sides with the height, and only the minimum height is known to fit.
+    if (layOutAllEvents(sequence, size, minEventSpacing).overflow > 0)
+        size.height = shape.placement.minimum.height;
+    drawSequence(figure, sequence, around(area.center(), size));
+}
+
+}  // namespace
+
+Panel stillSequencePanel(std::string name, Sequence sequence) {
+    sequence.minScale = 0;
+    sequence.minHeadWidth = 0;
+    sequence.headRadius = stillHeadRadius;
+    for (SequenceLane& lane : sequence.lanes)
+        lane.action.clear();
+    for (SequenceEvent& event : sequence.events)
+        event.isNew = false;
+    for (SequenceMessage& message : sequence.messages)
+        message.packet = 0;
+    std::vector<StillShape> shapes{measureStill(sequence, false)};
+    if (sequence.eventRadius == 0) shapes.push_back(measureStill(sequence, true));
+
+    Panel panel{std::move(name), {}, {}, PanelKind::extra, {sequenceLegend(sequence)}};
+    for (const StillShape& shape : shapes)
+        panel.placements.push_back(shape.placement);
+    panel.draw = [shapes, shared = std::make_shared<Sequence>(std::move(sequence))](
+                     Figure& figure, const Rect& area) {
+        drawStill(figure, *shared, shapes, area);
+    };
+    return panel;
+}
+
+Panel sequencePanel(std::string name, Sequence sequence, const ViewState& view) {
+    if (view.isBlank) blankAnswers(sequence);
+    return stillSequencePanel(std::move(name), std::move(sequence));
+}
+
+}  // namespace lockstep::figures

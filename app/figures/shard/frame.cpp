@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Sharding in the figure builder: as a small cluster, and as a space-time diagram.
+#include "figures/sequence_story.h"
+#include "figures/shard/scene.h"
+#include "figures/state_graph.h"
+#include "shard/events.h"
+
+namespace lockstep::figures::shard {
+namespace {
+
+// The rows, without spelling out the thousands that an imported table can have.
+std::vector<std::string> frameRows(const core::World& world, const core::Shard& shard,
+                                   std::size_t limit) {
+    std::vector<std::string> lines;
+    for (const core::Prepared& held : shard.prepared)
+        lines.push_back(symbolText(world, held.key) + " locked");
+    if (shard.store.live() > limit) {
+        lines.push_back(text::count(shard.store.live(), "row"));
+        return lines;
+    }
+    for (const core::Row& row : shard.store.rows())
+        if (row.live()) lines.push_back(rowWords(world, row));
+    return lines;
+}
+
+void styleStoryMessage(SequenceMessage& message, const MessageView& view, const AnyWorld& any) {
+    const core::Message& body = any.as<core::World>().cluster.find(view.id)->body;
+    GraphMessage styled;
+    styleMessage(any, view, styled);
+    message.isHeartbeat = styled.look == PacketLook::beat;
+    message.isRejection =
+        styled.look == PacketLook::no && !std::holds_alternative<core::Abort>(body);
+    message.isReply = message.isRejection || styled.look == PacketLook::yes ||
+                      styled.look == PacketLook::redirect;
+    message.name = storyText("answer", labelOf(any.as<core::World>(), body));
+    if (styled.look == PacketLook::request) message.name.spoilers.clear();
+    // Each phase of two-phase commit is one broadcast with one color.
+    const auto setPhase = [&](const Phrase& name, Ink ink) {
+        message.name = name;
+        message.ink = ink;
+    };
+    if (std::holds_alternative<core::Prepare>(body)) setPhase("prepare", sequenceInk(0));
+    if (std::holds_alternative<core::Commit>(body))
+        setPhase(storyText("transaction", "commit"), Ink::leader);
+    if (std::holds_alternative<core::Abort>(body))
+        setPhase(storyText("transaction", "abort"), Ink::no);
+    if (std::holds_alternative<core::Done>(body)) message.name = "ack";
+}
+
+void styleStoryStep(SequenceEvent& event, const Moment& moment, const Action&) {
+    constexpr std::size_t maxCompared = 30;
+    const StepOf<core::World> step(moment);
+    const auto show = [&](const EventKind& kind, const char* text, Ink ink) {
+        if (!hasEvent(step.events, kind)) return;
+        event.state = {{storyText("transaction", text)}};
+        event.ink = ink;
+    };
+    show(core::events.pairPrepared, "prepared", event.ink);
+    show(core::events.pairDecided, "logs commit", Ink::leader);
+    show(core::events.halfWritten, "committed", Ink::leader);
+    show(core::events.pairAborted, event.received > 0 ? "aborts" : "times out", Ink::no);
+    show(core::events.halfForgotten, "aborted", Ink::no);
+    show(core::events.blocked, "in doubt", Ink::candidate);
+    show(core::replicaEvents.promoted, "primary", Ink::leader);
+    const core::Shard* before = step.before.shardOn(serverAt(event.lane));
+    const core::Shard* after = step.after.shardOn(serverAt(event.lane));
+    if (before && after)
+        addNewLines(event, "value.KEY", frameRows(step.before, *before, maxCompared),
+                    frameRows(step.after, *after, maxCompared));
+}
+
+void styleStoryLanes(Sequence& story, const AnyWorld& any) {
+    std::stable_partition(story.rows.begin(), story.rows.end(), [&](std::size_t lane) {
+        return !any.as<core::World>().shardOn(serverAt(lane));
+    });
+}
+
+}  // namespace
+
+void makeFrame(Diagram& diagram, const Moment& moment, const ViewState& view) {
+    constexpr std::size_t maxListed = 4;
+    const auto& world = moment.after->as<core::World>();
+    StateGraph graph{.key = "Boxes show each shard's keys and rows, and each client's last result.",
+                     .style = styleMessage};
+    for (const core::Shard& shard : world.shards) {
+        StateGraph::Node& node = graph.add(world, shard.server);
+        node.ink = inkOf(world, shard.server);
+        node.lines = frameRows(world, shard, maxListed);
+        node.lines.insert(node.lines.begin(), world.dials.replicas > 1
+                                                  ? std::string(roleText(world, shard))
+                                                  : fittedText(ownedWords(world, shard), 120));
+    }
+    for (const core::Client& client : world.clients) {
+        StateGraph::Node& node = graph.add(world, client.server);
+        const Status status = clientStatus(world, client);
+        node.node.tier = 1;
+        if (!status.texts.empty()) node.lines = {status.texts.front()};
+    }
+    StateGraph::Node& router = graph.add(world, world.router.server);
+    router.node.tier = 1;
+    const std::string transaction = factText(*moment.after, "transaction");
+    router.lines = {transaction == "none" ? "router" : transaction};
+    for (Panel& panel : diagram.panels)
+        freezePanel(panel, view);
+    replaceCluster(diagram, stateGraphPanel(std::move(graph), moment, view));
+}
+
+}  // namespace lockstep::figures::shard
+
+lockstep::figures::SequenceStyle lockstep::figures::shardStory() {
+    return {.message = shard::styleStoryMessage,
+            .lanes = shard::styleStoryLanes,
+            .step = shard::styleStoryStep};
+}

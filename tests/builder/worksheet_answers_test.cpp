@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Two runs that pose the same question but have different answers must give the same worksheet.
+#include <gmock/gmock.h>
+
+#include "builder/compose.h"
+#include "builder/document_file.h"
+#include "figures/space_time.h"
+
+namespace lockstep::builder {
+namespace {
+
+Document endOfScript(const std::string& script, const std::string& panel) {
+    static const Catalog catalog = allTopics();
+    std::vector<Fault> errors;
+    const auto document = readDocument(
+        "---\ntitle: Test\npanels: [" + panel + "]\nframes:\n  - at: end\n---\n" + script + '\n',
+        catalog, errors);
+    EXPECT_TRUE(document) << (errors.empty() ? "" : errors.front().message);
+    return document.value_or(Document());
+}
+
+const figures::TopicFigures& figuresOfRun(const Document& document) {
+    static const figures::FigureCatalog all = figures::allFigures();
+    return *all.find(document.run->topic().info().id);
+}
+
+// Everything that the panel paints, at its preferred size.
+std::vector<drawing::Mark> paintedPanel(const std::string& script, const std::string& name,
+                                        bool isBlank) {
+    const Document document = endOfScript(script, name);
+    if (!document.run) return {};
+    lesson::moveTo(*document.run, document.frames.front().at);
+    const Moment moment = document.run->moment();
+    const figures::ViewState view{.isFrame = true, .isBlank = isBlank, .framePanels = {name}};
+    std::vector<figures::Panel> panels = figuresOfRun(document).diagram(moment, view).panels;
+    panels.push_back(figures::spaceTimePanel(moment, 0, view));
+    drawing::Figure figure;
+    for (const figures::Panel& panel : panels) {
+        if (panel.name != name) continue;
+        figure.size = panel.placements.front().preferred;
+        panel.draw(figure, {0, 0, figure.size.width, figure.size.height});
+    }
+    for (drawing::Mark& mark : figure.marks) {
+        mark.description = mark.tip = {};
+        mark.lit = false;
+    }
+    return figure.marks;
+}
+
+TEST(WorksheetAnswers, DoNotAffectTheBlankFrame) {
+    struct Case {
+        std::string header;
+        std::string change;
+        std::string commands;
+        std::vector<std::string> panels;
+    };
+    const Case cases[] = {
+        {"topic clocks",
+         "given A lamport=900 vector=700,0,0 clock=12345",
+         "send A B\nsettle\nsend B C",
+         {"lamport", "vector", "hybrid", "physical", "space-time"}},
+        {"topic cap\nmode local\nlatency 5 ms",
+         "given S1 kv.x=something",
+         "read C1 x\nsettle",
+         {"cluster", "space-time"}},
+        {"topic cap\nmode local",
+         "conflict siblings",
+         "write C1 x=1\nwrite C2 x=2\nsettle\nsync S1\nsync S2\nsettle\nread C1 x\nsettle",
+         {"history", "details"}},
+        {"topic eventual",
+         "flaw sums-counters",
+         "increment S1 70\nsync S1 S2\nsync S1 S2\nsettle",
+         {"cluster", "space-time", "details"}},
+        {"topic eventual\nservers 25\nspread gossip",
+         "fanout 4",
+         "increment S1\nround\nsettle",
+         {"cluster", "waves", "messages"}},
+        {"topic shard", "directory range", "put ann 1\nsettle", {"cluster", "details"}},
+        {"topic detector\nlatency 5 ms",
+         "acceptable-pause 60 s",
+         "run 3 s\ncrash S2\nrun 9 s",
+         {"phi", "score"}},
+        {"topic raft\nservers 3",
+         "given S2 term=1 voted=S3\ngiven S3 term=1 voted=S3",
+         "timeout S1\ndeliver 1\ndeliver 2",
+         {"space-time"}},
+        {"topic system\narrivals 20", "seed 5", "run 1 s", {"cluster", "requests"}},
+    };
+    for (const Case& one : cases) {
+        const std::string first = one.header + '\n' + one.commands;
+        const std::string second = one.header + '\n' + one.change + '\n' + one.commands;
+        for (const std::string& panel : one.panels) {
+            SCOPED_TRACE(panel + " of " + second);
+            EXPECT_FALSE(paintedPanel(first, panel, true).empty());
+            EXPECT_TRUE(paintedPanel(first, panel, true) == paintedPanel(second, panel, true));
+            EXPECT_FALSE(paintedPanel(first, panel, false) == paintedPanel(second, panel, false));
+        }
+    }
+}
+
+// What a file would contain: all text, names and descriptions.
+std::string allTextOf(const drawing::Figure& figure) {
+    std::string all = figure.title + figure.description.text;
+    for (const drawing::Mark& mark : figure.marks) {
+        all += mark.id.key() + mark.description.text + mark.tip.text;
+        for (const drawing::Part& part : mark.parts)
+            if (const auto* text = std::get_if<drawing::Text>(&part.shape))
+                all += '\n' + text->words;
+    }
+    return all;
+}
+
+TEST(WorksheetAnswers, NoTimestampOrVerdictIsAnywhereInAClockWorksheet) {
+    Document document = endOfScript(
+        "topic clocks\ngiven A lamport=9870 vector=6540,0,0\nsend A B\nsettle\nsend B C\nsnapshot "
+        "A=0 B=1 C=0",
+        "events, lamport, vector, space-time");
+    ASSERT_TRUE(document.run);
+    document.isWorksheet = true;
+    const std::string blank = allTextOf(compose(document, figuresOfRun(document)).figure);
+    const std::string solved = allTextOf(compose(document, figuresOfRun(document), {true}).figure);
+    for (const char* answer : {"987", "654", "consistent"}) {
+        EXPECT_THAT(solved, ::testing::HasSubstr(answer));
+        EXPECT_THAT(blank, ::testing::Not(::testing::HasSubstr(answer)));
+    }
+}
+
+}  // namespace
+}  // namespace lockstep::builder
