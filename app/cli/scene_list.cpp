@@ -5,13 +5,13 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "builder/strip.h"
 #include "cli/console.h"
 #include "cli/moments.h"
 #include "lesson/images.h"
 #include "lesson/reader.h"
 #include "script/text.h"
 #include "script/words.h"
-#include "slides/strip.h"
 
 namespace lockstep::cli {
 namespace {
@@ -140,7 +140,7 @@ std::vector<Slide> stepsBetween(const Opened& opened, Each each, const std::opti
     std::vector<Step> steps = slides::stepsOf(*run, each, start, end);
     if (strip > 0) {
         std::vector<Step> chosen;
-        for (const std::size_t index : slides::spreadOver(steps.size(), strip))
+        for (const std::size_t index : builder::spreadOver(steps.size(), strip))
             chosen.push_back(steps[index]);
         steps = std::move(chosen);
     }
@@ -151,7 +151,50 @@ std::vector<Slide> stepsBetween(const Opened& opened, Each each, const std::opti
     return slides::slidesOf(run, steps, end);
 }
 
+// In a lesson, steps and times refer to the run of the first stop in the list, or else
+// to the page that a single image would show.
+std::vector<Slide> namedFrames(const NamedScenes& asked, Opened opened, const Catalog& catalog) {
+    lesson::View view = viewOfPage(asked.file, asked.page);
+    const auto stop = std::find_if(asked.frames.begin(), asked.frames.end(), isStop);
+    if (stop != asked.frames.end()) {
+        const auto place = placeOf("--frames", *stop, opened);
+        if (!place) return {};
+        opened.run = place->run;
+        view.panels = opened.stops[*place->stop].view.panels;
+    } else if (int ignored = 0; isLesson(asked.file)) {
+        opened.run = openMoment({asked.file, asked.page, {}}, catalog, ignored);
+        if (!opened.run) return {};
+    }
+    const RunPosition end = lesson::positionOf(*opened.run);
+    std::vector<Slide> frames;
+    for (const std::string& name : asked.frames) {
+        const auto place = placeOf("--frames", name, opened);
+        if (!place) return {};
+        lesson::moveTo(*place->run, place->at);
+        frames.push_back(place->stop ? slides::slideOf(opened.stops[*place->stop])
+                                     : slides::slideOf(place->run, view));
+        lesson::moveTo(*opened.run, end);
+    }
+    return frames;
+}
+
 }  // namespace
+
+std::optional<RunPosition> findPoint(const std::string& option, const std::string& text,
+                                     const std::shared_ptr<Timeline>& run) {
+    const auto place = placeOf(option, text, {{}, {}, lesson::stopsOf(run), run});
+    return place ? std::optional(place->at) : std::nullopt;
+}
+
+lesson::View viewOfPage(const std::string& file, const std::optional<std::string>& page) {
+    lesson::View view;
+    if (const auto lesson = isLesson(file) ? readLesson(file) : std::nullopt) {
+        const std::size_t last = lesson->pages.size() - 1;
+        const std::size_t index = page ? pageNumbered(*page, *lesson).value_or(last) : last;
+        view.panels = viewAt(*lesson, index, lesson->pages[index].pieces.size()).panels;
+    }
+    return view;
+}
 
 bool isStop(const std::string& text) { return text.rfind(stopWord, 0) == 0; }
 
@@ -170,7 +213,7 @@ std::optional<SceneList> openCourseScenes(const LessonSource& source, bool withT
             complain(lesson::toText({file.name, faults.front()}));
             return std::nullopt;
         }
-        if (withTitles && !stops.empty()) {
+        if (withTitles && !stops.empty() && !slides::slideOf(stops.front()).isCover()) {
             const lesson::Meta& meta = reading.lesson.meta;
             Slide& title = list.scenes.emplace_back(slides::titleSlide(meta.title, meta.subtitle));
             // Formats without slides draw a diagram in its place.
@@ -213,8 +256,9 @@ std::optional<SceneList> openScenes(const NamedScenes& asked, const Catalog& cat
     if (asked.from && !(from = placeOf("--from", *asked.from, opened))) return std::nullopt;
     if (asked.to && !(to = placeOf("--to", *asked.to, opened))) return std::nullopt;
     const Each each = asked.each.value_or(opened.stops.empty() ? Each::milestone : Each::stop);
-    list.scenes = each == Each::stop ? stopsBetween(opened, from, to)
-                                     : stepsBetween(opened, each, from, to, asked.strip);
+    list.scenes = !asked.frames.empty() ? namedFrames(asked, opened, catalog)
+                  : each == Each::stop  ? stopsBetween(opened, from, to)
+                                        : stepsBetween(opened, each, from, to, asked.strip);
     if (list.scenes.empty()) return std::nullopt;
     status = succeeded;
     return list;

@@ -18,4 +18,7 @@ inline bool isSlideText(const Mark& mark) {
     return mark.id.kind() == slideTitleKind || mark.id.kind() == slideTextKind;
 }
 
+// Also true of choices' cards, formulas, the footer and the slide number.
+inline bool isOutsideDiagram(const Mark& mark) { return mark.id.kind().starts_with("slide-"); }
+
 }  // namespace lockstep::drawing

@@ -36,7 +36,9 @@ bool hasJump(const Figure& figure, const std::optional<Figure>& before) {
 
 // Captions and slide text switch at once, instead of sliding or fading in.
 Figure withTextOf(Figure picture, const Figure& now) {
-    const auto isText = [](const Mark& mark) { return mark.id == "caption" || isSlideText(mark); };
+    const auto isText = [](const Mark& mark) {
+        return mark.id == "caption" || isOutsideDiagram(mark);
+    };
     std::erase_if(picture.marks, isText);
     std::copy_if(now.marks.begin(), now.marks.end(), std::back_inserter(picture.marks), isText);
     return picture;

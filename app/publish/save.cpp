@@ -5,10 +5,12 @@
 #include <QFileInfo>
 #include <QRegularExpression>
 
+#include "builder/strip.h"
+#include "drawing/transform.h"
 #include "exporting/figure_batch.h"
 #include "exporting/series.h"
+#include "figures/picture.h"
 #include "lesson/link.h"
-#include "slides/strip.h"
 #include "slides/way.h"
 #include "theme/bitmaps.h"
 
@@ -46,26 +48,25 @@ drawing::Figure drawStrip(const Order& order, const std::vector<Slide>& all,
                           const figures::FigureCatalog& figures) {
     const Look look = lookFor(order);
     std::vector<Slide> chosen;
-    std::vector<std::string> titles;
-    for (const std::size_t index : slides::spreadOver(all.size(), order.strip)) {
-        const Slide& slide = chosen.emplace_back(all[index]);
-        titles.push_back(!order.text ? "" : slide.caption.empty() ? slide.title : slide.caption);
-    }
-    drawing::Size page{look.layout.size.width, 0};
-    if (order.use) {
-        const slides::Room room = slides::roomFor(*order.use);
-        page.height = page.width * room.pageHeight / room.size.width;
-    }
-    const slides::StripGrid grid = slides::gridOf(page, titles);
-    Renderer renderer(figures,
-                      {grid.picture, false, order.tables, order.crop, order.use.has_value()});
-    renderer.prepare(chosen);
-    std::vector<slides::StripPicture> pictures;
-    for (std::size_t i = 0; i < chosen.size(); ++i)
-        pictures.push_back({renderer.draw(chosen[i]).front(), titles[i]});
-    drawing::Figure strip = stripOf(pictures, grid);
+    std::vector<const Slide*> diagrams;
+    for (const Slide& slide : all)
+        if (slide.hasDiagram()) diagrams.push_back(&slide);
+    if (diagrams.empty()) diagrams.push_back(&all.back());
+    for (const std::size_t index : builder::spreadOver(diagrams.size(), order.strip))
+        chosen.push_back(*diagrams[index]);
+    const bool isPptx = order.file.format == Format::pptx;
+    const Use use = isPptx ? Use::slide : order.use.value_or(Use::slide);
+    const slides::Room room = slides::roomFor(use);
+    // Without a use, the page grows to a square for every four frames.
+    const double aspect = order.use || isPptx
+                              ? room.pageHeight / room.size.width
+                              : std::max(0.5, static_cast<double>(chosen.size()) / 4);
+    drawing::Figure strip = builder::stripOf(
+        chosen, figures,
+        {use, {room.size.width, room.size.width * aspect}, order.text, order.tables});
+    if (order.crop) strip = figures::cropped(strip);
     strip.title = order.title;
-    return strip;
+    return scaled(std::move(strip), look.layout.size.width / room.size.width);
 }
 
 Result saveNumbered(const Order& order, const std::vector<Slide>& all, Renderer& renderer,
@@ -128,6 +129,22 @@ bool addSlide(exporting::Series& series, const Order& order, const Slide& slide,
     return true;
 }
 
+bool needsTitleSlide(const Order& order, const std::vector<Slide>& all) {
+    const bool isDeck = lookFor(order, all.size()).layout.isSlide && holdsAll(order, all.size()) &&
+                        order.text && all.size() > 1;
+    // A course pack starts with its first lesson's generated title slide, and still needs its own.
+    const bool hasOwn = all.front().isCover() && all.front().view.layout == all.front().layout;
+    return isDeck && !hasOwn && !order.title.empty();
+}
+
+std::vector<Slide> withTitleSlide(const Order& order, std::vector<Slide> all) {
+    if (!needsTitleSlide(order, all)) return all;
+    const std::string& topic = all.front().run->topic().info().title;
+    all.insert(all.begin(),
+               slides::titleSlide(order.title, order.subtitle.empty() ? topic : order.subtitle));
+    return all;
+}
+
 Result saveSeries(const Order& order, const std::vector<Slide>& all, Renderer& renderer,
                   const Look& look, const Progress& progress) {
     if (const Result can = exporting::canWrite(order.file.path); !can) return can;
@@ -148,12 +165,6 @@ Result saveSeries(const Order& order, const std::vector<Slide>& all, Renderer& r
     };
     const auto series = exporting::makeSeries(order.file.format, options);
     bool isFine = true;
-    if (look.layout.isSlide && order.text && all.size() > 1 && !order.title.empty()) {
-        const std::string& topic = all.front().run->topic().info().title;
-        const Slide title =
-            slides::titleSlide(order.title, order.subtitle.empty() ? topic : order.subtitle);
-        isFine = addSlide(*series, order, title, nullptr, renderer);
-    }
     for (; isFine && done < all.size(); ++done) {
         const bool moves = exporting::hasMotion(order.file.format) && done + 1 < all.size();
         isFine = addSlide(*series, order, all[done], moves ? &all[done + 1] : nullptr, renderer);
@@ -199,8 +210,8 @@ Look lookFor(const Order& order, std::size_t slideCount) {
 }
 
 slides::ImageDecoder imageDecoder() {
-    // Large enough to be sharp beside a diagram on a 4K projector.
-    return [](const std::string& file) { return theme::scaledBitmap(file, {1600, 1600}); };
+    // Large enough to be sharp as a whole slide.
+    return [](const std::string& file) { return theme::scaledBitmap(file, {2560, 2560}); };
 }
 
 bool isNumbered(const QString& path) { return QFileInfo(path).fileName().count(numberForm()) == 1; }
@@ -221,8 +232,11 @@ Result save(const Order& order, const std::vector<Slide>& slides,
     const Look look = lookFor(order, slides.size());
     Renderer renderer(figures, look.layout, imageDecoder());
     renderer.prepare(slides);
-    if (isNumbered(order.file.path)) return saveNumbered(order, slides, renderer, look, progress);
-    if (holdsAll(order, slides.size())) return saveSeries(order, slides, renderer, look, progress);
+    if (isNumbered(order.file.path))
+        return saveNumbered(order, renderer.arrange(slides, order.title), renderer, look, progress);
+    if (holdsAll(order, slides.size()))
+        return saveSeries(order, renderer.arrange(withTitleSlide(order, slides), order.title),
+                          renderer, look, progress);
     return saveFigure(order, renderer.draw(slides.back()).front());
 }
 
@@ -235,7 +249,12 @@ drawing::Figure preview(const Order& order, const std::vector<Slide>& slides,
     if (order.strip > 0) return drawStrip(order, slides, figures);
     Renderer renderer(figures, lookFor(order, slides.size()).layout, imageDecoder());
     renderer.prepare({slides.front()});
-    return renderer.draw(slides.front()).front();
+    Slide first = slides.front();
+    if (slides.size() > 1) {
+        first.footer = order.title;
+        first.number = needsTitleSlide(order, slides) ? 2 : 1;
+    }
+    return renderer.draw(first).front();
 }
 
 }  // namespace lockstep::publish

@@ -14,6 +14,17 @@ namespace lockstep::session {
 using lesson::RunPosition;
 using lesson::Stop;
 
+namespace {
+
+std::string wordingOf(const lesson::Ask& ask) {
+    std::string wording = lesson::plainText(ask.text);
+    for (const auto& choice : ask.choices)
+        wording += '\n' + lesson::plainText(choice.text);
+    return wording;
+}
+
+}  // namespace
+
 int Votes::most() const {
     int most = 0;
     for (const Round& counts : rounds) {
@@ -30,7 +41,8 @@ PresentationController::PresentationController(Simulation& simulation, Presentat
       flow_(simulation.flow),
       setUp_(simulation.setUp),
       presentation_(std::move(presentation)),
-      animates_(std::move(animates)) {
+      animates_(std::move(animates)),
+      votesByQuestion_(presentation_.start.votes) {
     run_.moved.subscribe(lifetime_, [this](Move) { noticeMove(); });
     flow_.presentDuring(lifetime_);
     setUp_.changed.subscribe(lifetime_, [this] {
@@ -43,7 +55,7 @@ PresentationController::PresentationController(Simulation& simulation, Presentat
     run_.replaced.subscribe(lifetime_, [this] { noticeRun(); });
     if (!hasStops()) return;
     const bool isOnScreen = run_.sharedTimeline() == presentation_.stops.front().run;
-    isOnScreen ? findNote() : goTo(static_cast<int>(presentation_.first));
+    isOnScreen ? findNote() : goTo(static_cast<int>(presentation_.start.stop));
 }
 
 const Stop* PresentationController::stopAt(int number) const {
@@ -57,14 +69,33 @@ void PresentationController::setNumber(int number) {
     if (!stop() || !stop()->ask) return;
     const lesson::Ask& ask = *stop()->ask;
     if (ask.kind == lesson::AskKind::number || ask.kind == lesson::AskKind::click) return;
-    votes_ = &votesByQuestion_[stop()->kind == Stop::Kind::answer ? number - 1 : number];
+    // A lecture can ask the same question twice.
+    const std::string wording = wordingOf(ask);
+    const auto timesAsked = std::count_if(stopAt(0), stop() + 1, [&](const Stop& other) {
+        return other.kind == Stop::Kind::question && wordingOf(*other.ask) == wording;
+    });
+    votes_ = &votesByQuestion_[wording + '\n' + std::to_string(timesAsked)];
     for (Votes::Round& round : votes_->rounds)
         round.resize(ask.choices.size());
 }
 
 int PresentationController::elapsedSeconds() const {
     const auto now = std::chrono::steady_clock::now();
-    return static_cast<int>((now - started_.value_or(now)) / std::chrono::seconds(1));
+    return presentation_.start.seconds +
+           static_cast<int>((now - started_.value_or(now)) / std::chrono::seconds(1));
+}
+
+PresentationProgress PresentationController::progress() const {
+    return {static_cast<std::size_t>(std::max(0, view_.number)), votesByQuestion_,
+            elapsedSeconds()};
+}
+
+void PresentationController::startOver() {
+    votes_ = nullptr;
+    votesByQuestion_.clear();
+    presentation_.start = {};
+    started_.reset();
+    hasStops() ? goTo(0) : run_.goToStart();
 }
 
 // --- From stop to stop --------------------------------------------------------------------------
@@ -88,7 +119,8 @@ void PresentationController::forward() {
     if (wake()) return;
     if (!next()) return run_.tell("End of presentation. Press Esc to exit.");
     enter(view_.number + 1, true);
-    if (!animates_() || lesson::positionOf(run_.timeline()) >= stop()->at) return arrive();
+    const bool isSeen = animates_() && lesson::showsDiagram(stop()->view.layout);
+    if (!isSeen || lesson::positionOf(run_.timeline()) >= stop()->at) return arrive();
     playback_.playRecording({lesson::Recording::Kind::event, run_.timeline().step(), stop()->at});
 }
 

@@ -15,16 +15,6 @@
 
 namespace lockstep::session {
 
-struct Presentation {
-    std::string title;
-    // Without stops, the presenter steps through the run.
-    std::vector<lesson::Stop> stops;
-    // The same stops on separate runs, for previews that must not move the audience's diagram.
-    std::vector<lesson::Stop> ahead;
-    std::size_t first = 0;
-    int minutes = 0;  // the planned length, or 0
-};
-
 // The votes for each choice of a question, before and after the audience has discussed it.
 struct Votes {
     using Round = std::vector<std::optional<int>>;
@@ -36,6 +26,24 @@ struct Votes {
 
     int most() const;
     bool isAny() const { return most() > 0; }
+};
+
+// What is kept of a presentation after the presenter leaves it.
+struct PresentationProgress {
+    std::size_t stop = 0;
+    std::map<std::string, Votes> votes = {};  // by question, so that they survive an edit
+    int seconds = 0;
+};
+
+struct Presentation {
+    std::string title;
+    // Without stops, the presenter steps through the run.
+    std::vector<lesson::Stop> stops;
+    // The same stops on separate runs, for previews that must not move the audience's diagram.
+    std::vector<lesson::Stop> ahead;
+    PresentationProgress start = {};
+    int minutes = 0;  // the planned length, or 0
+    bool isResumed = false;
 };
 
 struct PresentationView {
@@ -61,6 +69,9 @@ public:
     std::string describeNext() const;
     // Since the first key press.
     int elapsedSeconds() const;
+    PresentationProgress progress() const;
+    // Returns to the first stop, and clears the votes and the timer.
+    void startOver();
 
     // Plays to the next stop. A second call on the way jumps there.
     void forward();
@@ -107,7 +118,7 @@ private:
     PresentationView view_;
     double idleSeconds_ = 0;  // spent on the time after the stop's last step
     std::optional<std::chrono::steady_clock::time_point> started_;
-    std::map<int, Votes> votesByQuestion_;
+    std::map<std::string, Votes> votesByQuestion_;
     Votes* votes_ = nullptr;
     bool isRestarting_ = false;  // the next run is an experiment with the current one
     Lifetime lifetime_;

@@ -4,10 +4,14 @@ add_library(lockstep_slides STATIC
     diagram_check.cpp
     html.cpp
     lesson_view.cpp
+    page_layout.cpp
+    placement.cpp
+    placement_search.cpp
+    math_delimiters.cpp
+    math_layout.cpp
     renderer.cpp
     rich_text.cpp
     slide.cpp
-    strip.cpp
     text_column.cpp
     uses.cpp
     way.cpp)

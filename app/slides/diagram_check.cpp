@@ -58,23 +58,38 @@ public:
         const std::vector<Slide> slides = slidesOf(stops);
         Renderer renderer(figures_, {.size = drawing::slideSize, .isSlide = true});
         renderer.prepare(slides);
+        std::vector<Slide> arranged;
         for (std::size_t i = 0; i < slides.size(); ++i) {
-            if (slides[i].isTextOnly) continue;
+            if (!slides[i].hasDiagram()) continue;
+            // An automatic placement is never worse than the standard one, and is slower to find.
+            if (slides[i].layout != lesson::SlideLayout::wide &&
+                problemsOf(slides[i], standardPlacement(drawing::slideSize), renderer).empty())
+                continue;
+            if (arranged.empty()) arranged = renderer.arrange(slides, {});
             page_ = stops[i].page;
-            const std::string where = fmt::format("on slide {}", i + 1);
-            checkText(renderer.drawBesideText(slides[i]),
-                      slideDiagramScale * figures::slideMinScale * drawing::size::small, where);
-            if (!lesson_.meta.isLecture) continue;
-            const std::vector<std::string> shown = renderer.panelsBesideText(slides[i]);
-            for (const Reference& panel : slides[i].view.panels) {
-                if (!isAmong(shown, panel.name))
-                    report(where, "the panel " + script::shown(panel.name) + " does not fit");
-            }
+            const Slide& slide = arranged[i];
+            for (const std::string& problem : problemsOf(slide, *slide.placement, renderer))
+                report(fmt::format("on slide {}", std::max(slide.number, i + 1)), problem);
         }
     }
 
 private:
+    std::vector<std::string> problemsOf(const Slide& slide, const Placement& placement,
+                                        const Renderer& renderer) const {
+        const SlideDiagram diagram = renderer.drawDiagram(slide, placement);
+        std::vector<std::string> problems =
+            legibilityProblems(scaled(diagram.figure, placement.diagramScale()),
+                               minLabelPoints / drawing::pointsPerPixel);
+        if (problems.size() > 1) problems.resize(1);
+        for (const Reference& panel : slide.view.panels) {
+            if (lesson_.meta.isLecture && !isAmong(diagram.panels, panel.name))
+                problems.push_back("the panel " + script::shown(panel.name) + " does not fit");
+        }
+        return problems;
+    }
+
     void checkPage() {
+        if (lesson::isStatic(lesson_.pages[page_])) return;
         std::vector<Fault> known;
         run_ = lesson::openPage(lesson_, page_, catalog_, known);
         topic_ = figures_.find(run_->topic().info().id);
@@ -166,7 +181,7 @@ private:
     void checkNames(const lesson::View& wanted, const figures::View& view,
                     const drawing::Figure& figure) {
         std::vector<std::string> panels;
-        for (const figures::Panel& panel : topic_->diagram(run_->moment(), view.state).panels)
+        for (const figures::Panel& panel : diagramFor(*topic_, run_->moment(), view).panels)
             panels.push_back(panel.name);
         for (const Reference& panel : wanted.panels)
             lookFor(panel, "panel", isAmong(panels, panel.name), panels);

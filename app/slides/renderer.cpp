@@ -2,9 +2,7 @@
 #include "slides/renderer.h"
 
 #include "drawing/bounds.h"
-#include "drawing/slide_page.h"
 #include "drawing/transform.h"
-#include "lesson/images.h"
 #include "session/narration.h"
 #include "slides/lesson_view.h"
 
@@ -28,8 +26,7 @@ void Renderer::prepare(const std::vector<Slide>& slides) {
 }
 
 figures::View Renderer::viewOf(const Slide& slide, drawing::Size size) const {
-    const double scale = diagramScale();
-    figures::View view{{size.width / scale, size.height / scale}, layout_.text && !layout_.isSlide};
+    figures::View view{size, layout_.text && !layout_.isSlide};
     view.captionText = slide.caption;
     view.tables = layout_.tables;
     if (layout_.isSlide || layout_.keepsTextSize) view.minScale = figures::slideMinScale;
@@ -44,58 +41,72 @@ figures::View Renderer::viewOf(const Slide& slide, drawing::Size size) const {
     return view;
 }
 
-drawing::Figure Renderer::drawDiagram(const Slide& slide, drawing::Size size) const {
+drawing::Figure Renderer::drawFigure(const Slide& slide, drawing::Size size) const {
     const figures::TopicFigures* topic = figures_.find(slide.run->topic().info().id);
     if (!topic) return {};
     const figures::View view = viewOf(slide, size);
-    return scaled(figures::buildFigure(*topic, slide.run->moment(), view), diagramScale());
+    return figures::buildFigure(*topic, slide.run->moment(), view);
 }
 
-drawing::Size Renderer::sizeBesideText() const {
-    return {layout_.size.width * diagramShare, layout_.size.height};
-}
-
-drawing::Figure Renderer::drawBesideText(const Slide& slide) const {
-    return drawDiagram(slide, sizeBesideText());
-}
-
-std::vector<std::string> Renderer::panelsBesideText(const Slide& slide) const {
+SlideDiagram Renderer::drawDiagram(const Slide& slide, const Placement& placement) const {
     const figures::TopicFigures* topic = figures_.find(slide.run->topic().info().id);
     if (!topic) return {};
-    const figures::View view = viewOf(slide, sizeBesideText());
-    return panelsShown(topic->diagram(slide.run->moment(), view.state), view);
+    const figures::View view = viewOf(slide, placement.diagramSize());
+    const Moment moment = slide.run->moment();
+    return {figures::buildFigure(*topic, moment, view),
+            panelsShown(figures::diagramFor(*topic, moment, view), view)};
+}
+
+Placement Renderer::placementOf(std::span<const Slide> slides) {
+    if (!slides.front().hasDiagram()) return {{}, bodyArea(layout_.size)};
+    return choosePlacement(slides, pages_, [this](const Slide& slide, const Placement& placement) {
+        return drawDiagram(slide, placement);
+    });
+}
+
+std::vector<Slide> Renderer::arrange(std::vector<Slide> slides, const std::string& footer) {
+    if (!showsText()) return slides;
+    std::size_t number = slides.size() > 1 ? 1 : 0;
+    for (std::size_t first = 0, end = 0; first < slides.size(); first = end) {
+        end = first + 1;
+        while (end < slides.size() && sharePlacement(slides[first], slides[end]))
+            ++end;
+        const std::span<Slide> group(&slides[first], end - first);
+        const Placement placement = placementOf(group);
+        for (Slide& slide : group) {
+            slide.placement = placement;
+            slide.footer = footer;
+            slide.number = number;
+            slide.pageCount = pages_.pageCount(slide, placement);
+            number += slide.pageCount;
+        }
+    }
+    return slides;
 }
 
 std::vector<drawing::Figure> Renderer::drawUncropped(const Slide& slide) {
-    const drawing::Size page = layout_.size;
-    const bool showsText = layout_.isSlide && layout_.text;
-    // A picture has a caption instead of the text, but it keeps the text's images.
-    std::vector<Block> blocks = showsText ? slide.blocks : std::vector<Block>();
-    if (layout_.text && !showsText) {
-        for (const Block& block : slide.blocks)
-            for (const lesson::Node& image : lesson::imagesIn(block.nodes))
-                blocks.push_back({Block::Kind::text, {image}});
-    }
-    if (!showsText && blocks.empty()) return {drawDiagram(slide, page)};
-
-    const bool fillsPage = showsText && slide.isTextOnly;
-    const double left = fillsPage ? 0 : sizeBesideText().width;
-    drawing::Figure base = fillsPage ? drawing::Figure() : drawBesideText(slide);
-    base.size = page;
-    if (showsText) {
-        base.title = slide.title;
-        base.description = plainText(blocks) + '\n' + base.description;
-    }
-    const double scale =
-        std::min(page.width / drawing::slideSize.width, page.height / drawing::slideSize.height);
+    const drawing::Size size = layout_.size;
     std::vector<drawing::Figure> pages;
-    for (drawing::Figure& text :
-         column_.layOut(blocks, {(page.width - left) / scale, page.height / scale}, fillsPage)) {
-        drawing::Figure& figure = pages.emplace_back(base);
-        text = scaled(std::move(text), scale);
-        for (const drawing::Mark& mark : text.marks)
-            figure.marks.push_back(moved(mark, {left, 0}));
+    drawing::Figure diagram;
+    drawing::Rect area;
+    if (showsText()) {
+        const Placement placement = slide.placement ? *slide.placement : placementOf({&slide, 1});
+        pages = pages_.layOut(slide, placement);
+        area = placement.diagram;
+        if (slide.hasDiagram()) diagram = drawFigure(slide, placement.diagramSize());
+    } else if (layout_.isSlide) {
+        constexpr double scale = slideDiagramScale;
+        return {scaled(drawFigure(slide, {size.width / scale, size.height / scale}), scale)};
+    } else {
+        // A picture has a caption instead of the text, but it keeps the text's images.
+        area = {0, 0, size.width * 21 / 32, size.height};
+        const drawing::Rect beside{area.right(), 0, size.width - area.width, size.height};
+        if (layout_.text) pages = pages_.layOutImages(slide, grown(beside, -size.width / 50));
+        if (pages.empty()) return {drawFigure(slide, size)};
+        diagram = drawFigure(slide, {area.width, area.height});
     }
+    for (drawing::Figure& page : pages)
+        addDiagram(page, diagram, area);
     return pages;
 }
 

@@ -5,11 +5,11 @@
 #include <map>
 
 #include "figures/view.h"
-#include "slides/text_column.h"
+#include "slides/placement_search.h"
 
 namespace lockstep::slides {
 
-// At this scale, a diagram's smallest text is as large as a slide's smallest body text.
+// How much a slide without text enlarges its diagram.
 inline constexpr double slideDiagramScale =
     minBodyPoints / drawing::pointsPerPixel / drawing::size::small;
 
@@ -26,28 +26,30 @@ struct Layout {
 class Renderer {
 public:
     Renderer(const figures::FigureCatalog& figures, Layout layout, ImageDecoder decode = {})
-        : figures_(figures), layout_(layout), column_(std::move(decode)) {}
+        : figures_(figures), layout_(layout), pages_(layout.size, std::move(decode)) {}
 
     // Measures everything that will be drawn.
     void prepare(const std::vector<Slide>& slides);
+    // Gives each slide of a deck its placement, footer and number. Call prepare() first.
+    std::vector<Slide> arrange(std::vector<Slide> slides, const std::string& footer);
     // One figure, or several if the slide's text does not fit on one page. Moves the slide's run.
     std::vector<drawing::Figure> draw(const Slide& slide);
 
-    // Only the diagram of a slide that has text, and the names of its panels.
-    drawing::Figure drawBesideText(const Slide& slide) const;
-    std::vector<std::string> panelsBesideText(const Slide& slide) const;
+    // The two halves of a slide, for a caller that needs only one.
+    SlideDiagram drawDiagram(const Slide& slide, const Placement& placement) const;
+    PageLayout& pages() { return pages_; }
 
 private:
-    double diagramScale() const { return layout_.isSlide ? slideDiagramScale : 1; }
-    drawing::Size sizeBesideText() const;
+    bool showsText() const { return layout_.isSlide && layout_.text; }
+    Placement placementOf(std::span<const Slide> slides);
     // Also moves the slide's run to its position.
     figures::View viewOf(const Slide& slide, drawing::Size size) const;
-    drawing::Figure drawDiagram(const Slide& slide, drawing::Size size) const;
+    drawing::Figure drawFigure(const Slide& slide, drawing::Size size) const;
     std::vector<drawing::Figure> drawUncropped(const Slide& slide);
 
     const figures::FigureCatalog& figures_;
     Layout layout_;
-    TextColumn column_;
+    PageLayout pages_;
     std::map<const Timeline*, std::vector<double>> reserved_;
     drawing::Rect painted_;  // by any of the slides
 };

@@ -3,10 +3,14 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "base/text.h"
 #include "lesson/grader.h"
+#include "lesson/images.h"
 #include "lesson/results.h"
 #include "session/narration.h"
+#include "session/presentation_controller.h"
 
 namespace lockstep::slides {
 namespace {
@@ -41,11 +45,21 @@ void addChoices(std::vector<Block>& blocks, const lesson::Ask& ask, const lesson
 
 std::vector<Block> headingAndQuestion(const Stop& stop, const lesson::AnswerKey* key) {
     std::vector<Block> blocks;
-    addPlain(blocks, Block::Kind::heading, stop.title);
+    addPlain(blocks, Block::Kind::heading,
+             stop.kind == Stop::Kind::end ? "Key takeaways" : stop.title);
     if (!stop.ask) return blocks;
-    blocks.push_back({Block::Kind::lead, stop.ask->text});
+    blocks.push_back({Block::Kind::question, stop.ask->text});
     addChoices(blocks, *stop.ask, key);
     return blocks;
+}
+
+lesson::Node bulletsOf(const std::vector<lesson::Node>& paragraphs) {
+    lesson::Node list;
+    list.kind = lesson::NodeKind::bullets;
+    list.children = paragraphs;
+    for (lesson::Node& item : list.children)
+        item.kind = lesson::NodeKind::item;
+    return list;
 }
 
 }  // namespace
@@ -54,13 +68,16 @@ Slide slideOf(const Stop& stop) {
     const bool isEnd = stop.kind == Stop::Kind::end;
     Slide slide;
     slide.run = stop.run;
-    slide.isTextOnly = isEnd;
+    slide.layout = stop.view.layout;
+    const bool lacksImage =
+        slide.layout == lesson::SlideLayout::image && lesson::imagesIn(stop.text).empty();
+    if (isEnd || lacksImage) slide.layout = lesson::SlideLayout::text;
     slide.at = stop.at;
     slide.view = stop.view;
     slide.blocksOnTheWay = headingAndQuestion(stop, nullptr);
     slide.blocks = headingAndQuestion(stop, stop.key ? &*stop.key : nullptr);
-    for (const lesson::Node& node : stop.text)
-        slide.blocks.push_back({isEnd ? Block::Kind::takeaway : Block::Kind::text, {node}});
+    for (const lesson::Node& node : isEnd ? std::vector{bulletsOf(stop.text)} : stop.text)
+        slide.blocks.push_back({Block::Kind::text, {node}});
     slide.title = lesson::headlineOf(stop);
     slide.caption =
         stop.ask && stop.key ? "Answer: " + rightAnswer(*stop.ask, *stop.key) : slide.title;
@@ -96,11 +113,41 @@ std::vector<Slide> slidesOf(const std::vector<Stop>& stops) {
 
 Slide titleSlide(const std::string& title, const std::string& subtitle) {
     Slide slide;
-    slide.isTextOnly = true;
+    slide.layout = lesson::SlideLayout::title;
     slide.title = title;
-    addPlain(slide.blocks, Block::Kind::lead, title);
-    if (subtitle != title) addPlain(slide.blocks, Block::Kind::heading, subtitle);
+    addPlain(slide.blocks, Block::Kind::heading, title);
+    if (subtitle != title) addPlain(slide.blocks, Block::Kind::text, subtitle);
     return slide;
+}
+
+void addVotes(Slide& slide, const session::Votes& votes) {
+    if (!votes.isAny()) return;
+    const bool hasSecond = std::any_of(votes.rounds[1].begin(), votes.rounds[1].end(),
+                                       [](const auto& count) { return count.has_value(); });
+    for (Block& block : slide.blocks) {
+        for (std::size_t round = 0; block.choice && round < (hasSecond ? 2U : 1U); ++round) {
+            const int count = votes.rounds[round][*block.choice].value_or(0);
+            block.votes.push_back({count, 1.0 * count / votes.most()});
+        }
+    }
+}
+
+std::vector<Block> blocksOfKind(const std::vector<Block>& blocks, Block::Kind kind) {
+    std::vector<Block> found;
+    for (const Block& block : blocks)
+        if (block.kind == kind) found.push_back(block);
+    return found;
+}
+
+std::string plainText(const std::vector<Block>& blocks) {
+    std::vector<std::string> lines;
+    lines.reserve(blocks.size());
+    for (const Block& block : blocks) {
+        lines.push_back((block.choice ? letterOf(*block.choice) + ' ' : "") +
+                        lesson::plainText(block.nodes) +
+                        (block.kind == Block::Kind::rightChoice ? " (correct)" : ""));
+    }
+    return text::join(lines, "\n");
 }
 
 std::string letterOf(std::size_t choice) { return {static_cast<char>('A' + choice)}; }

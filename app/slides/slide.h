@@ -8,29 +8,33 @@
 
 #include "figures/panel.h"
 #include "lesson/stops.h"
+#include "slides/placement.h"
+
+namespace lockstep::session {
+struct Votes;
+}
 
 namespace lockstep::slides {
 
 // How many in the audience picked a choice.
 struct VoteBar {
     int count = 0;
-    double fraction = 0;     // of the longest bar
-    bool isOutline = false;  // an earlier round
+    double fraction = 0;  // of the longest bar
 };
 
 // A piece of a slide's text.
 struct Block {
-    enum class Kind { heading, lead, text, choice, rightChoice, wrongChoice, answer, takeaway };
+    enum class Kind { heading, lead, question, text, choice, rightChoice, wrongChoice, answer };
     Kind kind = Kind::text;
     std::vector<lesson::Node> nodes;
     std::optional<std::size_t> choice = {};  // its index in the question
-    std::vector<VoteBar> votes = {};
+    std::vector<VoteBar> votes = {};         // one for each round
 };
 
 struct Slide {
     std::shared_ptr<Timeline> run;  // null on a title slide
     lesson::RunPosition at;
-    bool isTextOnly = false;
+    lesson::SlideLayout layout = lesson::SlideLayout::automatic;
     lesson::View view;
     figures::ViewState state = {};  // if it reserves no space, a series measures its own
     std::vector<Block> blocks;
@@ -39,6 +43,16 @@ struct Slide {
     std::string title;    // one sentence, for outlines
     std::string caption;  // for a diagram without the blocks; if empty, the step's narration
     std::string notes;    // for the speaker, one paragraph per line
+
+    // Renderer::arrange() sets these.
+    std::optional<Placement> placement = {};
+    std::string footer = {};
+    std::size_t number = 0;  // of its first page; 0 for none
+    std::size_t pageCount = 1;
+
+    bool hasDiagram() const { return lesson::showsDiagram(layout); }
+    // Whether a deck that starts with this slide needs no other title slide.
+    bool isCover() const { return !hasDiagram() && layout != lesson::SlideLayout::text; }
 };
 
 Slide slideOf(const lesson::Stop& stop);
@@ -46,6 +60,11 @@ Slide slideOf(const lesson::Stop& stop);
 Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view = {});
 std::vector<Slide> slidesOf(const std::vector<lesson::Stop>& stops);
 Slide titleSlide(const std::string& title, const std::string& subtitle);
+
+void addVotes(Slide& slide, const session::Votes& votes);
+std::vector<Block> blocksOfKind(const std::vector<Block>& blocks, Block::Kind kind);
+// The blocks as plain text, one per line, for screen readers.
+std::string plainText(const std::vector<Block>& blocks);
 
 // "A" for the first choice.
 std::string letterOf(std::size_t choice);

@@ -5,13 +5,12 @@
 #include <cmath>
 #include <utility>
 
-#include "base/text.h"
 #include "drawing/shapes.h"
 #include "drawing/slide_page.h"
 #include "drawing/text_width.h"
 #include "lesson/images.h"
 #include "script/text.h"
-#include "slides/rich_text.h"
+#include "slides/math_layout.h"
 
 namespace lockstep::slides {
 namespace {
@@ -19,224 +18,301 @@ namespace {
 using drawing::Ink;
 using drawing::pointsPerPixel;
 using Kind = Block::Kind;
+using Paragraphs = std::vector<std::vector<TextLine>>;
 
-constexpr int maxPoints = 30;
-constexpr int maxPointsAlone = 40;
-constexpr double minLabelSize = 16 / pointsPerPixel;
+constexpr double voteTextSize = minBodyPoints / pointsPerPixel;
 // The rest are multiples of the text size.
-constexpr double bodyScale = 0.85;
-constexpr double leading = 1.22;
-constexpr double paragraphGap = 0.55;
-constexpr double badgeDiameter = 1.35;
-constexpr double columnMargin = 0.85;
-constexpr double pageMargin = 1.6;
+constexpr double paragraphGap = 0.6;
+constexpr double cardGap = 0.4;
+constexpr double cardPadding = 0.4;
+constexpr double cardCorner = 0.5;
+constexpr double badgeRadius = 0.7;
+constexpr double choiceIndent = 2.3;
+constexpr double formulaScale = 1.375;
 
-// The longest line of code, as a multiple of its text size, with slack for rounding that size.
-double widestListing(const std::vector<Block>& blocks) {
-    double widest = 0;
-    for (const Block& block : blocks) {
-        if (block.nodes.empty() || block.nodes[0].kind != lesson::NodeKind::listing) continue;
-        for (const std::string_view line : script::linesOf(block.nodes[0].text))
-            widest = std::max(widest,
-                              textWidth(line, 1.03, drawing::Weight::regular, drawing::Face::code));
-    }
-    return widest;
+// Code keeps its own line breaks if a legible size allows that.
+double pointsForListing(const std::string& code, double width, double points) {
+    double widest = 1;
+    for (const std::string_view line : script::linesOf(code))
+        widest =
+            std::max(widest, textWidth(line, 1, drawing::Weight::regular, drawing::Face::code));
+    return std::min(points, std::max(minBodyPoints, std::floor(width * pointsPerPixel / widest)));
 }
 
-// Places blocks from top to bottom at one size, and starts a new page whenever one is full.
+// Splits a paragraph at the end of the sentence that is closest to its middle.
+std::vector<lesson::Node> halvesOf(const lesson::Node& paragraph) {
+    const std::size_t middle = lesson::plainText(paragraph).size() / 2;
+    std::size_t bestChild = 0;
+    std::size_t bestOffset = 0;
+    std::size_t bestDistance = middle;
+    for (std::size_t child = 0, before = 0; child < paragraph.children.size(); ++child) {
+        const lesson::Node& node = paragraph.children[child];
+        for (std::size_t at = 2; node.kind == lesson::NodeKind::text && at <= node.text.size();
+             ++at) {
+            const std::string_view end(&node.text[at - 2], 2);
+            const bool continues = node.text[at] >= 'a' && node.text[at] <= 'z';
+            const std::size_t away = std::max(before + at, middle) - std::min(before + at, middle);
+            if ((end != ". " && end != "? " && end != "! ") || continues || away >= bestDistance)
+                continue;
+            bestChild = child;
+            bestOffset = at;
+            bestDistance = away;
+        }
+        before += lesson::plainText(node).size();
+    }
+    if (bestOffset == 0) return {};
+    std::vector<lesson::Node> halves(2, paragraph);
+    halves[0].children.resize(bestChild + 1);
+    halves[0].children.back().text.resize(bestOffset - 1);
+    std::vector<lesson::Node>& rest = halves[1].children;
+    rest.erase(rest.begin(), rest.begin() + static_cast<std::ptrdiff_t>(bestChild));
+    rest.front().text.erase(0, bestOffset);
+    return halves;
+}
+
+// Places blocks from top to bottom, and starts a new page whenever one is full.
 class Typesetter {
 public:
-    Typesetter(TextColumn& images, drawing::Size column, bool fillsPage, double points,
-               double imageHeight)
+    Typesetter(TextColumn& images, const drawing::Rect& area, const ColumnStyle& style,
+               double imageShare)
         : images_(images),
-          column_(column),
-          points_(points),
-          margin_(points / pointsPerPixel * columnMargin),
-          left_(fillsPage ? points / pointsPerPixel * pageMargin : margin_),
-          imageHeight_(imageHeight),
-          isCentered_(fillsPage) {}
+          area_(area),
+          style_(style),
+          size_(style.points / pointsPerPixel),
+          imageHeight_(area.height * imageShare) {}
 
     std::vector<drawing::Figure> set(const std::vector<Block>& blocks) {
-        const bool hasHeading = !blocks.empty() && blocks.front().kind == Kind::heading;
-        if (hasHeading) heading_ = &blocks.front();
-        startPage();
-        for (std::size_t i = hasHeading ? 1 : 0; i < blocks.size(); ++i)
-            addBlock(blocks[i]);
-        if (isCentered_ && pages_.size() == 1) {
-            for (drawing::Mark& mark : pages_.back().marks)
-                mark.place.y += std::max(0.0, column_.height - margin_ - y_) / 2;
-        }
+        for (const Block& block : blocks)
+            addBlock(block);
         return std::move(pages_);
     }
+    double height() const { return y_; }
 
 private:
-    // Every page repeats the heading, unless that would leave too little room for the rest.
-    void startPage() {
-        pages_.emplace_back().size = column_;
-        y_ = top_ = margin_;
-        hasTitle_ = false;
-        if (const Block* heading = std::exchange(heading_, nullptr)) {
-            const std::size_t count = pages_.size();
-            Block repeated = *heading;
-            if (count > 1) repeated.nodes.emplace_back().text = " (continued)";
-            addBlock(repeated);
-            if (count == pages_.size() && y_ < column_.height / 3) heading_ = heading;
-            top_ = y_;
-        }
+    bool fits(double height) const { return height <= area_.height + 0.01; }
+    // Leaves a gap below what came before, or starts a new page if the height does not fit there.
+    void makeRoom(double height, double gap) {
+        if (pages_.back().marks.empty()) return;
+        y_ += gap * size_;
+        if (fits(y_ + height)) return;
+        pages_.emplace_back();
+        y_ = 0;
     }
 
-    bool fits(double height) const { return y_ + height <= column_.height - margin_; }
-    void makeRoom(double height) {
-        if (!fits(height) && y_ > top_) startPage();
-    }
-
-    drawing::Mark& addMark(const char* kind, double x) {
+    drawing::Mark& addMark(const char* kind, double x = 0) {
         drawing::Mark& mark = pages_.back().marks.emplace_back();
-        mark.id = {kind, pages_.back().marks.size()};
-        mark.layer = drawing::Layer::front;
-        mark.place = {x, y_};
+        mark.id = kind;
+        mark.place = area_.corner() + drawing::Point{x, y_};
         return mark;
     }
 
-    drawing::Text styleOf(Kind kind) const {
-        const bool isLarge = kind == Kind::lead || kind == Kind::takeaway;
-        const bool isBold = kind == Kind::heading || kind == Kind::lead ||
-                            kind == Kind::rightChoice || kind == Kind::answer;
-        const double points = points_ * (isLarge ? 1 : kind == Kind::heading ? 0.7 : bodyScale);
-        drawing::Text style;
-        style.size = std::max(minBodyPoints, std::round(points)) / pointsPerPixel;
-        style.weight = isBold ? drawing::Weight::semibold : drawing::Weight::regular;
-        return style;
-    }
-
-    static Ink inkOf(Kind kind) {
-        if (kind == Kind::heading || kind == Kind::wrongChoice) return Ink::muted;
-        return kind == Kind::rightChoice || kind == Kind::answer ? Ink::yes : Ink::text;
+    drawing::Text textStyle(Kind kind) const {
+        const bool isBold = kind == Kind::lead || kind == Kind::answer;
+        return {{}, {}, size_, isBold ? drawing::Weight::semibold : drawing::Weight::regular};
     }
 
     void addBlock(const Block& block) {
-        const drawing::Text style = styleOf(block.kind);
-        const double x = left_ + (block.choice ? style.size * (badgeDiameter + 0.5) : 0);
-        const double width = std::max(2 * style.size, column_.width - left_ - x);
-        const auto paragraphs = wrapParagraphs(block.nodes, style, width);
-        const double lineHeight = style.size * leading;
-        if (block.choice) {
-            const std::size_t lines = paragraphs.empty() ? 1 : paragraphs.front().size();
-            makeRoom(lineHeight * static_cast<double>(lines + block.votes.size()));
-            addBadge(block, style.size);
-            if (paragraphs.empty()) y_ += lineHeight + style.size * paragraphGap;
-        }
-        for (const std::vector<TextLine>& lines : paragraphs) {
-            // A paragraph is split only if it would not fit on a page of its own.
-            const double height = lineHeight * static_cast<double>(lines.size());
-            const bool fitsAlone = top_ + height <= column_.height - margin_;
-            if (!block.choice) makeRoom(fitsAlone ? height : 2 * lineHeight);
-            addLines(lines, x, lineHeight, inkOf(block.kind), !block.choice);
-            if (&lines == &paragraphs.back()) addVotes(block.votes, x, width);
-            y_ += style.size * paragraphGap;
+        const auto isOnly = [&](lesson::NodeKind kind) {
+            return block.nodes.size() == 1 && block.nodes[0].kind == kind;
+        };
+        if (block.choice || block.kind == Kind::answer) {
+            addCard(block);
+        } else if (isOnly(lesson::NodeKind::displayMath)) {
+            addFormula(block.nodes[0]);
+        } else {
+            drawing::Text style = textStyle(block.kind);
+            if (isOnly(lesson::NodeKind::listing))
+                style.size = pointsForListing(block.nodes[0].text, area_.width, style_.points) /
+                             pointsPerPixel;
+            const Paragraphs paragraphs = wrapParagraphs(block.nodes, style, area_.width);
+            if (isOnly(lesson::NodeKind::paragraph) && !fits(heightOf(paragraphs))) {
+                const std::vector<lesson::Node> halves = halvesOf(block.nodes[0]);
+                for (const lesson::Node& half : halves)
+                    addBlock({block.kind, {half}});
+                if (!halves.empty()) return;
+            }
+            for (const std::vector<TextLine>& lines : paragraphs)
+                addParagraph(lines, style.size);
         }
         for (const lesson::Node& image : lesson::imagesIn(block.nodes))
-            addImage(image, x, width, style.size * paragraphGap);
+            addImage(image);
     }
 
-    void addLines(const std::vector<TextLine>& lines, double x, double lineHeight, Ink ink,
-                  bool mayBeTitle) {
-        drawing::Mark* mark = nullptr;
+    double heightOf(const Paragraphs& paragraphs) const {
+        std::size_t count = 0;
+        for (const std::vector<TextLine>& lines : paragraphs)
+            count += lines.size();
+        return size_ * bodyLeading * static_cast<double>(count);
+    }
+
+    // A paragraph is split only if it would not fit on a page of its own.
+    void addParagraph(const std::vector<TextLine>& lines, double size) {
+        const double height = size * bodyLeading * static_cast<double>(lines.size());
+        makeRoom(fits(height) ? height : 2 * size * bodyLeading, paragraphGap);
+        const bool isSubtitle = style_.role == drawing::TextRole::subtitle;
+        addLines(lines, size, {style_.role, {0, 0, area_.width, 0}}, 0,
+                 isSubtitle ? Ink::muted : Ink::text);
+    }
+
+    void addLines(const std::vector<TextLine>& lines, double size, const drawing::TextBox& box,
+                  double x, Ink ink) {
+        const double lineHeight = size * bodyLeading;
         for (const TextLine& line : lines) {
-            if (mark && !fits(lineHeight)) {
-                startPage();
-                mark = nullptr;
-            }
-            if (!mark) {
-                const bool isTitle = mayBeTitle && !std::exchange(hasTitle_, true);
-                mark = &addMark(isTitle ? drawing::slideTitleKind : drawing::slideTextKind, x);
-            }
-            for (drawing::Text run : line) {
-                run.at.y = drawing::baselineAt(y_ - mark->place.y + lineHeight / 2, run.size);
-                mark->add(std::to_string(mark->parts.size()), std::move(run), drawing::filled(ink));
-            }
+            makeRoom(lineHeight, 0);
+            if (&line == &lines.front() || pages_.back().marks.empty())
+                addMark(drawing::slideTextKind, x).textBox = box;
+            drawing::Mark& mark = pages_.back().marks.back();
+            double& height = mark.textBox.area.height;
+            addLine(mark, line, drawing::baselineAt(height + lineHeight / 2, size), ink);
+            height += lineHeight;
             y_ += lineHeight;
         }
     }
 
-    // The choice's letter in a circle, or a check mark once it is known to be right.
-    void addBadge(const Block& block, double size) {
-        const bool isRight = block.kind == Kind::rightChoice;
-        const Ink ink = block.kind == Kind::choice ? Ink::accent : inkOf(block.kind);
-        const drawing::Point center{size * badgeDiameter / 2, size * leading / 2};
-        const std::string letter = letterOf(block.choice.value_or(0));
-        drawing::Mark& mark = addMark("slide-choice", left_);
-        mark.description = "Choice " + letter + (isRight ? " is correct." : ".");
-        mark.add("circle", drawing::Circle{center, center.x - 1},
-                 drawing::outlined(isRight ? ink : Ink::ground, ink, size / 14));
-        mark.label("letter", isRight ? "✓" : letter, center, std::max(minLabelSize, size * 0.8),
-                   drawing::Weight::semibold, isRight ? ink.on() : ink);
+    // A choice with its letter and votes, or the answer to a question that has no choices.
+    void addCard(const Block& block) {
+        const bool isRight = block.kind == Kind::rightChoice || block.kind == Kind::answer;
+        const bool isWrong = block.kind == Kind::wrongChoice;
+        const Ink ink = isRight ? Ink::yes : isWrong ? Ink::muted : Ink::accent;
+        const double padding = size_ * cardPadding;
+        const double x = size_ * choiceIndent;
+        std::string votes;
+        for (const VoteBar& round : block.votes)
+            votes += (votes.empty() ? "" : " → ") + std::to_string(round.count);
+        const double votesWidth =
+            votes.empty() ? 0 : textWidth(votes, voteTextSize, drawing::Weight::bold) + padding;
+        const double width = std::max(2 * size_, area_.width - x - padding - votesWidth);
+        const Paragraphs paragraphs = wrapParagraphs(block.nodes, textStyle(block.kind), width);
+        const double height = std::max(size_ * bodyLeading, heightOf(paragraphs)) + 2 * padding;
+        makeRoom(height, cardGap);
+
+        const drawing::Rect card{0, 0, area_.width, std::min(height, area_.height)};
+        drawing::Mark& mark = addMark("slide-choice");
+        mark.add("card", drawing::Box{card, size_ * cardCorner},
+                 drawing::outlined(isRight ? ink.soft() : Ink::panel, isRight ? ink : Ink::line,
+                                   isRight ? 3 : 2));
+        addBadge(mark, block, {padding + size_ * badgeRadius, card.height / 2}, ink);
+        if (!votes.empty()) {
+            drawing::Mark& tally = addMark("slide-votes");
+            addBars(tally, block.votes,
+                    {x, card.height - padding, card.width - x - padding, padding - 3}, ink);
+            tally.label("count", votes, {card.width - padding, card.height / 2}, voteTextSize,
+                        drawing::Weight::bold, ink, drawing::Anchor::end);
+        }
+        // The text moves up to make room for the bars.
+        const double lift = votes.empty() ? 0 : padding / 3;
+        y_ += padding - lift;
+        for (const std::vector<TextLine>& lines : paragraphs)
+            addLines(lines, size_, {drawing::TextRole::plain, {0, 0, width, 0}}, x,
+                     isWrong ? Ink::muted : Ink::text);
+        y_ += padding + lift + (paragraphs.empty() ? size_ * bodyLeading : 0);
     }
 
-    void addVotes(const std::vector<VoteBar>& votes, double x, double width) {
-        constexpr double size = minBodyPoints / pointsPerPixel;
-        constexpr double row = size * leading;
-        for (const VoteBar& bar : votes) {
-            const double length = std::max(3.0, (width - 2 * row) * bar.fraction);
-            drawing::Mark& mark = addMark("slide-votes", x);
-            mark.add("bar", drawing::Box{{0, row * 0.2, length, row * 0.6}, 3},
-                     drawing::outlined(bar.isOutline ? Ink::none : Ink::accent, Ink::accent, 2));
-            mark.label("count", std::to_string(bar.count), {length + row * 0.3, row / 2}, size,
-                       drawing::Weight::regular, Ink::text, drawing::Anchor::start);
-            y_ += row;
+    // A correct choice keeps its letter, which the audience has voted for, and gains a check mark.
+    void addBadge(drawing::Mark& mark, const Block& block, drawing::Point center, Ink ink) const {
+        const bool isRight = ink == Ink::yes;
+        double radius = size_ * badgeRadius;
+        if (block.choice) {
+            const std::string letter = letterOf(*block.choice);
+            mark.description = "Choice " + letter + (isRight ? " is correct." : ".");
+            mark.add("circle", drawing::Circle{center, radius},
+                     drawing::filled(isRight ? ink : ink.soft()));
+            mark.label("letter", letter, center, size_ * 0.9, drawing::Weight::bold,
+                       isRight ? ink.on() : ink);
+            radius = size_ * 0.45;
+            center = {area_.width - radius / 2, radius / 2};
+        }
+        if (!isRight) return;
+        mark.add("seal", drawing::Circle{center, radius}, drawing::filled(ink));
+        mark.add("check", drawing::checkGlyph(center, radius),
+                 drawing::stroked(ink.on(), radius / 5));
+    }
+
+    // The latest round is the thick bar, and the round before it is a thin one above that.
+    static void addBars(drawing::Mark& mark, const std::vector<VoteBar>& rounds,
+                        const drawing::Rect& strip, Ink ink) {
+        for (const VoteBar& round : rounds) {
+            if (round.count == 0) continue;
+            const bool isLatest = &round == &rounds.back();
+            const drawing::Rect bar{strip.x, strip.y - (isLatest ? 0 : 4.5),
+                                    strip.width * round.fraction, isLatest ? strip.height - 1 : 3};
+            mark.add(isLatest ? "bar" : "earlier", drawing::Box{bar, 1.5},
+                     drawing::filled(isLatest ? ink : Ink::line));
         }
     }
 
+    void addFormula(const lesson::Node& node) {
+        const drawing::Size limit{area_.width - size_, std::max(size_, area_.height - 2 * size_)};
+        const drawing::Figure formula = drawFormula(node, size_ * formulaScale, limit);
+        const drawing::Rect card{0, 0, area_.width, formula.size.height + 2 * size_};
+        makeRoom(card.height, paragraphGap);
+        addMark("slide-card")
+            .add("card", drawing::Box{card, size_ * cardCorner},
+                 drawing::filled(Ink::panel.soft()));
+        const drawing::Point corner =
+            pages_.back().marks.back().place + around(card.center(), formula.size).corner();
+        for (drawing::Mark mark : formula.marks) {
+            mark.id = "slide-formula";
+            mark.place = mark.place + corner;
+            pages_.back().marks.push_back(std::move(mark));
+        }
+        y_ += card.height;
+    }
+
     // An image is enlarged to at most one of its pixels per point. A damaged one is described.
-    void addImage(const lesson::Node& image, double x, double width, double gap) {
+    void addImage(const lesson::Node& image) {
         const auto bitmap = images_.bitmapOf(image);
         if (!bitmap) {
             lesson::Node description;
             description.text = image.text;
             return addBlock({Kind::text, {description}});
         }
-        const double scale = std::min(
-            {1 / pointsPerPixel, width / bitmap->size.width, imageHeight_ / bitmap->size.height});
-        const drawing::Rect area{0, 0, bitmap->size.width * scale, bitmap->size.height * scale};
-        makeRoom(area.height);
-        drawing::Mark& mark = addMark("image", x);
+        const double scale = std::min({1 / pointsPerPixel, area_.width / bitmap->size.width,
+                                       imageHeight_ / bitmap->size.height});
+        const drawing::Rect box{0, 0, bitmap->size.width * scale, bitmap->size.height * scale};
+        makeRoom(box.height, paragraphGap);
+        drawing::Mark& mark = addMark("image", (area_.width - box.width) / 2);
         mark.description = image.text;
-        mark.add("image", drawing::Box{area, 0}, {}).bitmap = bitmap;
-        y_ += area.height + gap;
+        mark.add("image", drawing::Box{box, 0}, {}).bitmap = bitmap;
+        y_ += box.height;
     }
 
     TextColumn& images_;
-    drawing::Size column_;
-    double points_;
-    double margin_;
-    double left_;
+    drawing::Rect area_;
+    ColumnStyle style_;
+    double size_;
     double imageHeight_;
-    bool isCentered_;
-    const Block* heading_ = nullptr;
-    std::vector<drawing::Figure> pages_;
-    double top_ = 0;  // where this page's content starts, below its heading
-    double y_ = 0;
-    bool hasTitle_ = false;
+    std::vector<drawing::Figure> pages_ = std::vector<drawing::Figure>(1);
+    double y_ = 0;  // from the top of the area
 };
 
 }  // namespace
 
-std::vector<drawing::Figure> TextColumn::layOut(const std::vector<Block>& blocks,
-                                                drawing::Size column, bool fillsPage) {
-    const auto pagesAt = [&](double points, double imageShare) {
-        return Typesetter(*this, column, fillsPage, points, column.height * imageShare).set(blocks);
-    };
-    constexpr double largeImage = 0.5;
-    for (int points = fillsPage ? maxPointsAlone : maxPoints; points > minBodyPoints; --points) {
-        // Code should keep its own line breaks.
-        const double width = column.width * pointsPerPixel / points - 2 * columnMargin;
-        if (widestListing(blocks) * bodyScale > width) continue;
-        if (auto pages = pagesAt(points, largeImage); pages.size() == 1) return pages;
+void addLine(drawing::Mark& mark, const TextLine& line, double baseline, Ink ink) {
+    for (drawing::Text run : line) {
+        run.at.y += baseline;
+        mark.add(std::to_string(mark.parts.size()), std::move(run), drawing::filled(ink));
     }
-    auto pages = pagesAt(minBodyPoints, largeImage);
-    if (pages.size() == 1) return pages;
-    auto withSmallImages = pagesAt(minBodyPoints, largeImage / 2);
-    return withSmallImages.size() < pages.size() ? std::move(withSmallImages) : std::move(pages);
+}
+
+std::vector<drawing::Figure> TextColumn::layOut(const std::vector<Block>& blocks,
+                                                const drawing::Rect& area,
+                                                const ColumnStyle& style) {
+    std::vector<drawing::Figure> pages = Typesetter(*this, area, style, 1).set(blocks);
+    // Images shrink if that saves a page.
+    for (const double share : {0.8, 0.6, 0.45, 0.3}) {
+        if (pages.size() == 1 || bitmaps_.empty()) break;
+        std::vector<drawing::Figure> tried = Typesetter(*this, area, style, share).set(blocks);
+        if (tried.size() < pages.size()) pages = std::move(tried);
+    }
+    return pages;
+}
+
+double TextColumn::heightOf(const std::vector<Block>& blocks, double width) {
+    constexpr double unlimited = 1e9;
+    Typesetter typesetter(*this, {0, 0, width, unlimited}, {}, 1);
+    typesetter.set(blocks);
+    return typesetter.height();
 }
 
 std::shared_ptr<const drawing::Bitmap> TextColumn::bitmapOf(const lesson::Node& image) {
@@ -244,17 +320,6 @@ std::shared_ptr<const drawing::Bitmap> TextColumn::bitmapOf(const lesson::Node& 
     const auto [found, isNew] = bitmaps_.try_emplace(image.image);
     if (isNew) found->second = decode_(*image.image);
     return found->second;
-}
-
-std::string plainText(const std::vector<Block>& blocks) {
-    std::vector<std::string> lines;
-    lines.reserve(blocks.size());
-    for (const Block& block : blocks) {
-        lines.push_back((block.choice ? letterOf(*block.choice) + ' ' : "") +
-                        lesson::plainText(block.nodes) +
-                        (block.kind == Kind::rightChoice ? " (correct)" : ""));
-    }
-    return text::join(lines, "\n");
 }
 
 }  // namespace lockstep::slides

@@ -1,29 +1,34 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Lays out a slide's text: beside the diagram, or across the page if there is none.
+// Sets blocks of text, choices, formulas and images in one area of a slide.
 #pragma once
 
 #include <functional>
 #include <map>
 
+#include "slides/rich_text.h"
 #include "slides/slide.h"
 
 namespace lockstep::slides {
 
-// The diagram's share of a slide's width.
-inline constexpr double diagramShare = 21.0 / 32;
-inline constexpr double minBodyPoints = 18;
+inline constexpr double bodyLeading = 1.3;
 
 // Decodes an image file; null if it cannot be decoded.
 using ImageDecoder = std::function<std::shared_ptr<const drawing::Bitmap>(const std::string&)>;
+
+struct ColumnStyle {
+    double points = bodyPoints;
+    drawing::TextRole role = drawing::TextRole::body;
+};
 
 class TextColumn {
 public:
     explicit TextColumn(ImageDecoder decode = {}) : decode_(std::move(decode)) {}
 
-    // The text at the largest size that fits, in pixels of drawing::slideSize. What does not fit
-    // at the smallest size continues on further pages, so there is at least one.
-    std::vector<drawing::Figure> layOut(const std::vector<Block>& blocks, drawing::Size column,
-                                        bool fillsPage);
+    // What does not fit continues on further pages, so there is at least one. The pages have no
+    // size, and their marks' ids have only a kind.
+    std::vector<drawing::Figure> layOut(const std::vector<Block>& blocks, const drawing::Rect& area,
+                                        const ColumnStyle& style = {});
+    double heightOf(const std::vector<Block>& blocks, double width);
     // Decodes each file once. Null for an image that is missing or damaged.
     std::shared_ptr<const drawing::Bitmap> bitmapOf(const lesson::Node& image);
 
@@ -32,7 +37,7 @@ private:
     std::map<std::shared_ptr<const std::string>, std::shared_ptr<const drawing::Bitmap>> bitmaps_;
 };
 
-// The blocks as plain text, one per line, for screen readers.
-std::string plainText(const std::vector<Block>& blocks);
+// Adds a line's runs to a mark, with the baseline relative to the mark's place.
+void addLine(drawing::Mark& mark, const TextLine& line, double baseline, drawing::Ink ink);
 
 }  // namespace lockstep::slides

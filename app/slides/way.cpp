@@ -50,7 +50,7 @@ void paceAsOnAWall(std::vector<Passage>& way) {
 std::vector<Passage> wayBetween(const Slide& from, const Slide& to, std::optional<double> speed) {
     std::vector<Passage> way{{from.at, from.at.time, 0}};
     const bool leadsThere =
-        from.run == to.run && !to.isTextOnly && from.at.branch == to.at.branch && from.at < to.at;
+        from.run == to.run && to.hasDiagram() && from.at.branch == to.at.branch && from.at < to.at;
     if (!leadsThere) return way;
     Timeline& run = *to.run;
     lesson::moveTo(run, to.at);

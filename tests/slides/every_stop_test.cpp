@@ -14,8 +14,14 @@ namespace lockstep::slides {
 namespace {
 
 std::string legibilityFlaws(drawing::Figure slide) {
-    std::vector<std::string> problems = legibilityProblems(slide, 16 / drawing::pointsPerPixel);
+    std::vector<std::string> problems =
+        legibilityProblems(slide, minLabelPoints / drawing::pointsPerPixel);
     std::erase_if(slide.marks, [](const drawing::Mark& mark) { return !isSlideText(mark); });
+    for (drawing::Mark& mark : slide.marks) {
+        std::erase_if(mark.parts, [](const drawing::Part& part) {
+            return std::get<drawing::Text>(part.shape).flow.script != drawing::Flow::Script::none;
+        });
+    }
     for (std::string& problem : legibilityProblems(slide, 18 / drawing::pointsPerPixel))
         problems.push_back(std::move(problem));
     return text::join(problems, "\n");
@@ -26,22 +32,27 @@ std::string withoutSpaces(std::string text) {
     return text;
 }
 
-std::string bodyText(const std::vector<drawing::Figure>& pages) {
-    std::string all;
+// The titles come last, so that they do not interrupt a paragraph that spans two pages.
+std::string bodyText(const std::vector<drawing::Figure>& pages,
+                     const drawing::Rect& repeated = {}) {
+    std::string body;
+    std::string titles;
     for (const drawing::Figure& page : pages) {
         for (const drawing::Mark& mark : page.marks) {
             if (!isSlideText(mark)) continue;
+            const bool isTitle =
+                mark.id.kind() == drawing::slideTitleKind || mark.place.y < repeated.bottom();
             for (const drawing::Part& part : mark.parts)
-                all += std::get<drawing::Text>(part.shape).words;
+                (isTitle ? titles : body) += std::get<drawing::Text>(part.shape).words;
         }
     }
-    return withoutSpaces(all);
+    return withoutSpaces(body + titles);
 }
 
 // A page break or a list marker may come between two nodes, so each is looked for separately.
 void expectShown(const std::vector<lesson::Node>& nodes, const std::string& body) {
     for (const lesson::Node& node : nodes) {
-        if (node.kind == lesson::NodeKind::image) continue;
+        if (node.kind == lesson::NodeKind::image || lesson::isMath(node)) continue;
         EXPECT_THAT(body, ::testing::HasSubstr(withoutSpaces(node.text)));
         expectShown(node.children, body);
     }
@@ -49,7 +60,7 @@ void expectShown(const std::vector<lesson::Node>& nodes, const std::string& body
 
 // A slide's diagram is narrower than the window's, so it can lose the item under discussion.
 void expectEmphasizedItems(const Slide& slide, const drawing::Figure& page) {
-    if (slide.isTextOnly) return;
+    if (!slide.hasDiagram()) return;
     std::vector<lesson::Reference> items = slide.view.emphasis.highlights;
     for (const lesson::Callout& callout : slide.view.emphasis.callouts)
         if (!callout.item.name.empty()) items.push_back(callout.item);
@@ -67,9 +78,11 @@ TEST_P(EveryStop, IsLegibleAndComplete) {
         if (file.folder.filename() != GetParam()) continue;
         const lesson::Lesson lesson = lesson::readLesson(file.name, file.text).lesson;
         std::vector<Fault> faults;
-        const std::vector<Slide> slides = slidesOf(lesson::stopsOf(lesson, catalog, faults));
+        const std::vector<lesson::Stop> stops = lesson::stopsOf(lesson, catalog, faults);
+        std::vector<Slide> slides = slidesOf(stops);
         Renderer renderer(figures, {.size = drawing::slideSize, .isSlide = true});
         renderer.prepare(slides);
+        slides = renderer.arrange(slides, lesson.meta.title);
         lectures += lesson.meta.isLecture ? 1 : 0;
         for (std::size_t i = 0; i < slides.size(); ++i) {
             SCOPED_TRACE(file.name + ", stop " + std::to_string(i + 1));
@@ -78,8 +91,14 @@ TEST_P(EveryStop, IsLegibleAndComplete) {
                 EXPECT_EQ(legibilityFlaws(page), "");
             EXPECT_TRUE(!lesson.meta.isLecture || pages.size() == 1);
             if (lesson.meta.isLecture) expectEmphasizedItems(slides[i], pages.front());
-            for (const Block& block : slides[i].blocks)
-                expectShown(block.nodes, bodyText(pages));
+            EXPECT_TRUE(stops[i].kind != lesson::Stop::Kind::question || pages.size() == 1);
+            const std::string shown = bodyText(pages, slides[i].placement->question);
+            for (const Block& block : slides[i].blocks) {
+                // An answer need not repeat what its question's slide has shown.
+                const bool isRepeated = block.kind == Block::Kind::wrongChoice ||
+                                        (block.kind == Block::Kind::question && stops[i].key);
+                if (!isRepeated) expectShown(block.nodes, shown);
+            }
         }
     }
     EXPECT_GE(lectures, 1);
@@ -109,9 +128,9 @@ std::vector<std::string> labelsBeside(const std::string& id, const std::string& 
     Renderer renderer(figures, {.size = drawing::slideSize, .isSlide = true});
     renderer.prepare(slides);
     std::vector<std::string> labels;
-    for (const Slide& slide : slides) {
+    for (const Slide& slide : renderer.arrange(slides, {})) {
         if (plainText(slide.blocks).find(phrase) == std::string::npos) continue;
-        const drawing::Figure diagram = renderer.drawBesideText(slide);
+        const drawing::Figure diagram = renderer.drawDiagram(slide, *slide.placement).figure;
         for (const drawing::Mark& mark : diagram.marks)
             for (const drawing::Part& part : mark.parts)
                 if (const auto* label = std::get_if<drawing::Text>(&part.shape))
@@ -132,7 +151,10 @@ TEST(SlideDiagram, ShowsWhatItsTextRefersTo) {
 TEST(TextColumn, BreaksAVeryLongWordAndKeepsEveryLetter) {
     lesson::Node word;
     word.text = std::string(3000, 'W');
-    const auto pages = TextColumn().layOut({{Block::Kind::text, {word}}}, {440, 720}, false);
+    Slide slide;
+    slide.blocks = {{Block::Kind::text, {word}}};
+    const auto pages =
+        PageLayout(drawing::slideSize).layOut(slide, standardPlacement(drawing::slideSize));
     EXPECT_GT(pages.size(), 1U);
     EXPECT_EQ(bodyText(pages), word.text);
     for (const drawing::Figure& page : pages)

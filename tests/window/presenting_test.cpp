@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lecture, as somebody gives it: with a clicker, and with keys in either window.
+#include <QClipboard>
 #include <QLabel>
+#include <QMimeData>
 
 #include "drawing/slide_page.h"
 #include "window/dialogs/export_dialog.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
 #include "window/panels/action_line.h"
+#include "window/panels/settings_panel.h"
 #include "window/presenting/presenting.h"
 #include "window/presenting/talk_picker.h"
 #include "window/presenting/wall_commands.h"
@@ -72,7 +75,7 @@ TEST_F(Presenting, PageDownGoesFromStopToStop) {
     while (player().next())
         press(Qt::Key_PageDown);
     EXPECT_THAT(words(), HasSubstr("A majority elects one leader per term"));
-    EXPECT_TRUE(wall().words().wantsAll());
+    EXPECT_TRUE(wall().view().isHidden());
     press(Qt::Key_PageDown);
     EXPECT_FALSE(player().next());
 }
@@ -162,6 +165,52 @@ TEST_F(Presenting, HandsAreCountedBeforeAndAfter) {
     EXPECT_EQ(player().votes()->rounds[0][0], 12) << "the answer still shows them";
 }
 
+TEST_F(Presenting, LeavingKeepsThePlaceAndTheVotesUntilStartingOver) {
+    give("raft/lecture");
+    for (const Qt::Key key : {Qt::Key_PageDown, Qt::Key_PageDown, Qt::Key_7, Qt::Key_Escape})
+        press(key);
+    ASSERT_TRUE(hasEnded());
+    give("raft/lecture");
+    ASSERT_EQ(player().view().number, 2);
+    EXPECT_EQ(player().votes()->rounds[0][0], 7);
+    press(Qt::Key_Home, Qt::ControlModifier);
+    EXPECT_EQ(player().view().number, 0);
+    player().goTo(2);
+    EXPECT_FALSE(player().votes()->isAny());
+}
+
+TEST_F(Presenting, ASettingChangesOnlyTheWhatIf) {
+    give("raft/lecture");
+    press(Qt::Key_O);
+    auto* panel = wall().findChild<window::SettingsPanel*>();
+    ASSERT_TRUE(panel->isVisible());
+    EXPECT_FALSE(panel->geometry().intersects(wall().view().geometry()));
+    panel->servers()->setValue(6);
+    EXPECT_TRUE(player().view().isExploring);
+    EXPECT_NE(findMark(wall().slideFigure(), "server/S6"), nullptr);
+    press(Qt::Key_PageUp);
+    EXPECT_FALSE(panel->isVisible());
+    EXPECT_EQ(findMark(wall().slideFigure(), "server/S6"), nullptr);
+    EXPECT_THAT(words(), HasSubstr("Five servers store"));
+}
+
+TEST_F(Presenting, ToolsLeaveTheDiagramAloneAndTheSlideCanBeCopied) {
+    presentRun();
+    const QRect diagram = wall().view().geometry();
+    for (const Qt::Key key : {Qt::Key_Q, Qt::Key_Q, Qt::Key_G, Qt::Key_Escape, Qt::Key_1}) {
+        press(key);
+        settle();
+        EXPECT_EQ(wall().view().geometry(), diagram);
+        EXPECT_EQ(wall().words().chart().marks.empty(), key != Qt::Key_G);
+    }
+    ASSERT_NE(wall().forms().widget(), nullptr);
+    EXPECT_GE(wall().mapFromGlobal(wall().forms().widget()->pos()).x(), diagram.right());
+    QTest::keyClick(wall().forms().widget(), Qt::Key_Escape);
+    QGuiApplication::clipboard()->setText(u"old"_s);
+    wall().commands().find(u"copySlide"_s)->trigger();
+    EXPECT_TRUE(QGuiApplication::clipboard()->mimeData()->hasImage());
+}
+
 TEST_F(Presenting, TheKeysWorkInThePresentersWindowToo) {
     give("raft/lecture");
     window::PresenterWindow& presenter = notes();
@@ -203,17 +252,23 @@ TEST_F(Presenting, TheProjectorShowsTheExportedSlide) {
     wall().showNormal();
     wall().resize(1280, 720);
     settle();
+    const session::Presentation& talk = player().presentation();
+    slides::Renderer renderer(figures, {.size = drawing::slideSize, .isSlide = true});
+    renderer.prepare(slides::slidesOf(talk.ahead));
+    const auto deck = renderer.arrange(slides::slidesOf(talk.ahead), talk.title);
     for (;; press(Qt::Key_PageDown)) {
         settle();
         const auto number = static_cast<std::size_t>(player().view().number);
-        const drawing::Figure exported = wall().figureOf(player().presentation().ahead[number]);
+        const drawing::Figure exported = renderer.draw(deck[number]).front();
         EXPECT_EQ(linesOf(wall().words().page()), linesOf(exported)) << "stop " << number + 1;
         if (!player().next()) break;
         for (const drawing::Mark& mark : wall().view().stage()->figure()->marks) {
             const drawing::Mark* same = findMark(exported, mark.id.key());
             ASSERT_NE(same, nullptr) << mark.id.key();
-            EXPECT_LT(distance(mark.place * slides::slideDiagramScale, same->place), 2)
-                << mark.id.key();
+            const QPointF shown =
+                QPointF(wall().view().pos()) +
+                QPointF(mark.place.x, mark.place.y) * wall().view().stage()->zoom();
+            EXPECT_LT(drawing::distance({shown.x(), shown.y()}, same->place), 2) << mark.id.key();
         }
     }
 }

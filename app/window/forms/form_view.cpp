@@ -75,12 +75,15 @@ void FormView::refresh() {
     const session::OpenForm* open = session_.diagram().form();
     if (!open || shown_ || !isActive()) return;
     item_ = QString::fromStdString(open->item);
-    shown_ = widgetFactoryFor(open->form)(session_, look_, window_);
+    const bool isDocked =
+        dock_ && !session_.isSettingUp() && open->form.style != figures::Form::Style::inPlace;
+    const Dock dock = isDocked ? dock_() : Dock{window_, {}};
+    shown_ = widgetFactoryFor(open->form)(session_, look_, dock.window);
     // At a presentation's text size, a server's menu would fill the screen.
     if (!window_->styleSheet().isEmpty() && widget()->isWindow())
         widget()->setStyleSheet(
-            theme::styleSheet(look_.theme(), std::max(1.0, window_->height() / 620.0)));
-    shown_->openAt(anchorOf(*open));
+            theme::styleSheet(look_.theme(), std::max(1.0, dock.window->height() / 720.0)));
+    shown_->openAt(isDocked ? QRect(dock.area.topLeft(), QSize(1, 1)) : anchorOf(*open));
 }
 
 void FormView::closeWidget() {

@@ -135,12 +135,12 @@ void NextCard::addChoices() {
         }
         connect(choice, &QAbstractButton::clicked, this,
                 [this, at] { asker_.answer(static_cast<std::size_t>(at)); });
-        grid->addWidget(choice, at / 2, at % 2);
+        grid->addWidget(choice, at / columns_, at % columns_);
         choices_.push_back(choice);
         ++at;
     }
     grid->setColumnStretch(0, 1);
-    grid->setColumnStretch(1, 1);
+    grid->setColumnStretch(columns_ - 1, 1);
     column_->addLayout(grid);
 }
 

@@ -23,6 +23,8 @@ public:
     NextCard(NextAsker& asker, Session& session, const Look& look, double enlargement = 1,
              QWidget* parent = nullptr);
 
+    void setColumns(int count) { columns_ = count; }
+
     // What stands on it, for tests.
     const std::vector<LessonChoice*>& choices() const { return choices_; }
     QString words() const;
@@ -41,6 +43,7 @@ private:
     const Look& windowLook_;
     Look look_;
     double enlargement_;
+    int columns_ = 2;  // of choices
     QWidget* content_ = nullptr;
     QVBoxLayout* column_ = nullptr;
     std::vector<LessonChoice*> choices_;

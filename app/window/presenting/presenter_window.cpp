@@ -12,6 +12,7 @@
 #include "window/lesson/text.h"
 #include "window/presenting/wall.h"
 #include "window/presenting/wall_commands.h"
+#include "window/presenting/wall_words.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -114,6 +115,10 @@ PresenterWindow::PresenterWindow(PresentationWindow& audience, Session& session,
     connect(&seconds_, &QTimer::timeout, this, &PresenterWindow::refreshTimes);
     connect(&looks_, &QTimer::timeout, this, &PresenterWindow::refreshPresentation);
     connect(&audience_.player(), &StopPlayer::changed, this, &PresenterWindow::refresh);
+    connect(&audience_.words(), &PresentationText::pageTurned, this, &PresenterWindow::refresh);
+    now_->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(now_, &QWidget::customContextMenuRequested, this,
+            [this](QPoint at) { audience_.openSlideMenu(now_->mapToGlobal(at), this); });
 }
 
 QLayout* PresenterWindow::buildNow() {
@@ -134,7 +139,7 @@ QLayout* PresenterWindow::buildNext() {
     stops_->setWordWrap(true);
     const auto& stops = audience_.player().presentation().stops;
     for (std::size_t i = 0; i < stops.size(); ++i)
-        stops_->addItem(u"%1  %2"_s.arg(i + 1).arg(lineOf(stops[i])));
+        stops_->addItem(u"%1  %2"_s.arg(audience_.words().numberOf(i)).arg(lineOf(stops[i])));
     stops_->setVisible(!stops.empty());
     connect(stops_, &QListWidget::itemClicked, this,
             [this](QListWidgetItem* item) { audience_.player().goTo(stops_->row(item)); });
@@ -166,11 +171,14 @@ QLayout* PresenterWindow::buildTimes() {
     };
     addButton(tr("− 1 min"), tr("Subtract one minute"), -1);
     addButton(tr("+ 1 min"), tr("Add one minute"), 1);
+    auto* startOver = new QPushButton(tr("Start over"), this);
+    startOver->setFocusPolicy(Qt::NoFocus);
+    startOver->setToolTip(tr("Go to the first slide, and clear the votes and the timer"));
+    connect(startOver, &QPushButton::clicked, this, [this] { audience_.player().startOver(); });
     row->addStretch(1);
-    auto* keys =
-        makeLabel(tr("PgDn: next   PgUp: back   B: black screen   ?: shortcuts"), "muted", this);
+    auto* keys = makeLabel(tr("PgDn: next   PgUp: back   ?: shortcuts"), "muted", this);
     keys->setWordWrap(false);
-    row->addWidget(keys);
+    addToBox(row, {keys, startOver});
     return row;
 }
 
@@ -194,8 +202,8 @@ void PresenterWindow::hideEvent(QHideEvent* event) {
 void PresenterWindow::refresh() {
     if (!isVisible()) return;
     const StopPlayer& player = audience_.player();
-    const int count = static_cast<int>(player.presentation().stops.size());
-    QString place = player.hasStops() ? tr("%1 of %2").arg(player.view().number + 1).arg(count)
+    const std::size_t count = audience_.words().numberOf(player.presentation().stops.size()) - 1;
+    QString place = player.hasStops() ? tr("%1 of %2").arg(audience_.words().number()).arg(count)
                                       : tr("Step %1").arg(session_.timeline().step());
     if (player.view().isBlack) place += tr(" · Screen is black");
     if (player.view().isExploring) place += tr(" · Exploring (PgUp to return)");
@@ -208,11 +216,7 @@ void PresenterWindow::refresh() {
 }
 
 void PresenterWindow::refreshNext() {
-    const StopPlayer& player = audience_.player();
-    const auto next = static_cast<std::size_t>(player.view().number) + 1;
-    const auto& ahead = player.presentation().ahead;
-    const auto figure =
-        next < ahead.size() ? std::optional(audience_.figureOf(ahead[next])) : std::nullopt;
+    const auto figure = audience_.words().drawNext();
     ahead_->setVisible(figure.has_value());
     if (figure) {
         ahead_->setPicture(painted(*figure, audience_.look().theme(), devicePixelRatioF()));
@@ -264,6 +268,10 @@ void PresenterWindow::changeMinutes(int by) {
 }
 
 void PresenterWindow::refreshPresentation() { now_->setPicture(audience_.picture()); }
+
+QRect PresenterWindow::menuArea() const {
+    return {mapToGlobal(now_->geometry().topRight()), mapToGlobal(rect().bottomRight())};
+}
 
 std::optional<QPointF> PresenterWindow::pointer() const {
     const QRect place = now_->place();

@@ -46,6 +46,8 @@ public:
     QString time() const { return since_->text(); }
     QListWidget* stops() { return stops_; }
 
+    // Beside the current slide, in global coordinates.
+    QRect menuArea() const;
     // The mouse position in the preview, from 0 to 1, or nothing if it is outside.
     std::optional<QPointF> pointer() const;
 

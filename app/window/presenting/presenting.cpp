@@ -2,6 +2,7 @@
 #include "window/presenting/presenting.h"
 
 #include <QComboBox>
+#include <QFileInfo>
 #include <QGuiApplication>
 #include <QScreen>
 #include <set>
@@ -11,6 +12,7 @@
 #include "session/lesson_status.h"
 #include "session/playback.h"
 #include "window/dialogs/export_dialog.h"
+#include "window/forms/form_view.h"
 #include "window/hand_in/confirm_forfeit.h"
 #include "window/lesson/panel.h"
 #include "window/next/asker.h"
@@ -46,6 +48,10 @@ std::optional<lesson::PieceKey> revealedQuestion(const lesson::Lesson& shown,
     return {};
 }
 
+std::string bookmarkKey(const ShelfLesson& shown) {
+    return shown.lesson.meta.id + '\n' + shown.file.name;
+}
+
 }  // namespace
 
 Presenting::Presenting(Parts parts) : QObject(&parts.window), parts_(std::move(parts)) {
@@ -68,14 +74,18 @@ void Presenting::start() {
     if (audience_) return;
     if (!parts_.isRunShown()) return choose();
     const auto lesson = lessonOnScreen();
-    lesson ? presentLesson(*lesson, parts_.lessons.pageNumber()) : presentRun();
+    if (!lesson) return presentRun();
+    const std::size_t page = parts_.lessons.pageNumber();
+    const auto left = bookmarks_.find(bookmarkKey(*lesson));
+    const bool resumes = left != bookmarks_.end() && left->second.pageOnScreen == page;
+    resumes ? presentLesson(*lesson) : presentLesson(*lesson, page);
 }
 
 void Presenting::exportRun() {
     if (!parts_.session.hasRun()) return;
     parts_.session.playback().pause();
     const auto lesson = lessonOnScreen();
-    openExport({parts_.session.catalog(), parts_.stage.slide(),
+    openExport({parts_.session.catalog(), parts_.stage.screenView(),
                 lesson ? std::optional(lesson->lesson) : std::nullopt},
                lesson.get());
 }
@@ -168,7 +178,10 @@ void Presenting::presentFile() {
 
 void Presenting::presentRun() {
     const auto& run = parts_.session.run().sharedTimeline();
-    session::Presentation talk{parts_.session.run().file().path, lesson::stopsOf(run), {}};
+    const QString name = QFileInfo(parts_.session.runName()).completeBaseName();
+    session::Presentation talk{name.isEmpty() ? parts_.session.topic().title : name.toStdString(),
+                               lesson::stopsOf(run),
+                               {}};
     // A copy of it shows what comes next.
     if (!talk.stops.empty()) {
         const OpenedRun copy =
@@ -180,16 +193,17 @@ void Presenting::presentRun() {
             &Presenting::exportRun);
 }
 
-void Presenting::presentLesson(const ShelfLesson& lesson, std::size_t page) {
+void Presenting::presentLesson(const ShelfLesson& lesson, std::optional<std::size_t> page) {
     confirmForfeit(parts_.window, session::RevealingAction::present, pointsAtStake(lesson),
                    [this, lesson, page] { openLesson(lesson, page, true); });
 }
 
-void Presenting::presentDraft(const ShelfLesson& lesson, std::size_t page) {
+void Presenting::presentDraft(const ShelfLesson& lesson, std::optional<std::size_t> page) {
     openLesson(lesson, page, false);
 }
 
-void Presenting::openLesson(const ShelfLesson& lesson, std::size_t page, bool isGraded) {
+void Presenting::openLesson(const ShelfLesson& lesson, std::optional<std::size_t> page,
+                            bool isGraded) {
     std::vector<Fault> faults;
     const Catalog& catalog = parts_.session.catalog();
     session::Presentation talk{lesson.lesson.meta.title,
@@ -201,13 +215,22 @@ void Presenting::openLesson(const ShelfLesson& lesson, std::size_t page, bool is
     }
     if (talk.stops.empty()) return;
     talk.minutes = lesson.lesson.meta.minutes;
-    while (talk.first + 1 < talk.stops.size() && talk.stops[talk.first].page < page)
-        ++talk.first;
+    const std::string key = bookmarkKey(lesson);
+    talk.start = bookmarks_[key].progress;
+    std::size_t& first = talk.start.stop;
+    if (page) first = 0;
+    talk.isResumed = first > 0;
+    while (page && first + 1 < talk.stops.size() && talk.stops[first].page < *page)
+        ++first;
     session_ = std::make_unique<Session>(catalog);
     session_->playback().setSpeed(parts_.session.playback().speed());
     asker_ = std::make_unique<NextAsker>(*session_, [] { return false; });
     open(*session_, *asker_, std::move(talk));
     if (isGraded) watchForAnswers(lesson);
+    connect(audience_, &PresentationWindow::ended, this, [this, key] {
+        bookmarks_[key] = {audience_->player().progress(), {}};
+        if (lessonOnScreen()) bookmarks_[key].pageOnScreen = parts_.lessons.pageNumber();
+    });
     connect(&audience_->commands(), &PresentationCommands::exportAsked, this,
             [this, shown = lesson, isGraded] {
                 openExport({parts_.session.catalog(), std::nullopt, shown.lesson},
@@ -226,6 +249,12 @@ void Presenting::open(Session& session, NextAsker& asker, session::Presentation 
     connect(audience_, &PresentationWindow::ended, this, &Presenting::finish, Qt::QueuedConnection);
     connect(&audience_->commands(), &PresentationCommands::notesAsked, this,
             [this] { presenter_->setVisible(!presenter_->isVisible()); });
+    // A menu opens where the presenter is looking, which with two screens is not the projector.
+    audience_->forms().setDock([this] {
+        const bool isPrivate = presenter_ && presenter_->isVisible() && !audience_->underMouse();
+        return isPrivate ? FormView::Dock{presenter_.get(), presenter_->menuArea()}
+                         : FormView::Dock{audience_, audience_->menuArea()};
+    });
     audience_->cover().setPointer(
         [this] { return presenter_ ? presenter_->pointer() : std::nullopt; });
     place();
@@ -253,6 +282,8 @@ void Presenting::end() {
 
 void Presenting::finish() {
     if (!audience_) return;
+    // The presenter view may own an open menu.
+    (session_ ? *session_ : parts_.session).diagram().closeForm();
     presenter_.reset();
     delete audience_;
     asker_.reset();

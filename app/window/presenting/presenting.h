@@ -4,6 +4,7 @@
 
 #include <QObject>
 #include <QPointer>
+#include <map>
 #include <memory>
 #include <optional>
 
@@ -48,10 +49,11 @@ public:
     // Asks what to present.
     void choose();
     void presentRun();
-    // Records the answers that it shows, and asks first if that can cost points.
-    void presentLesson(const ShelfLesson& lesson, std::size_t page = 0);
+    // Records the answers that it shows, and asks first if that can cost points. Without a page,
+    // the presentation resumes where the presenter left it.
+    void presentLesson(const ShelfLesson& lesson, std::optional<std::size_t> page = {});
     // For a lesson that the user is editing. It neither asks nor records anything.
-    void presentDraft(const ShelfLesson& lesson, std::size_t page = 0);
+    void presentDraft(const ShelfLesson& lesson, std::optional<std::size_t> page = {});
     void end();
     // Opens the export dialog for the run or the lesson on screen.
     void exportRun();
@@ -65,10 +67,15 @@ Q_SIGNALS:
     void topicAsked();  // to be chosen, started and then presented
 
 private:
+    struct Bookmark {
+        session::PresentationProgress progress;
+        std::optional<std::size_t> pageOnScreen;  // in the main window, when the presenter left
+    };
+
     std::shared_ptr<const ShelfLesson> lessonOnScreen() const;
     // `shown` is the lesson that is exported, if any.
     void openExport(ExportSource source, const ShelfLesson* shown = nullptr);
-    void openLesson(const ShelfLesson& lesson, std::size_t page, bool isGraded);
+    void openLesson(const ShelfLesson& lesson, std::optional<std::size_t> page, bool isGraded);
     std::size_t pointsAtStake(const ShelfLesson& lesson) const;
     void watchForAnswers(const ShelfLesson& shown);
     void open(Session& session, NextAsker& asker, session::Presentation talk);
@@ -77,6 +84,7 @@ private:
     void presentFile();
 
     Parts parts_;
+    std::map<std::string, Bookmark> bookmarks_;
     // Of a lecture: the run and the lesson that are open in the window stay as they are.
     std::unique_ptr<Session> session_;
     std::unique_ptr<NextAsker> asker_;

@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "drawing/slide_page.h"
-#include "publish/save.h"
 #include "session/playback.h"
 #include "theme/style_sheet.h"
 #include "window/call_later.h"
@@ -19,13 +18,14 @@
 #include "window/next/asker.h"
 #include "window/next/card.h"
 #include "window/panels/action_line.h"
-#include "window/panels/charts_panel.h"
 #include "window/panels/set_up_bars.h"
+#include "window/panels/settings_panel.h"
 #include "window/panels/space_time_view.h"
 #include "window/presenting/wall_commands.h"
 #include "window/presenting/wall_cover.h"
 #include "window/presenting/wall_words.h"
 #include "window/stage_view.h"
+#include "window/widgets/picture_menu.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -35,10 +35,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int diagramStretch = static_cast<int>(slides::diagramShare * 1024);
-constexpr int textStretch = 1024 - diagramStretch;
+// Controls have the text size of a diagram in the standard placement.
+constexpr double controlScale =
+    slides::standardLabelPoints / drawing::pointsPerPixel / drawing::size::small;
 // What is said in passing can be read, and then it is gone.
 constexpr int toldMilliseconds = 7000;
+constexpr double setUpShare = 0.87;  // Set up has too many controls for that size
 constexpr double smallestZoom = 0.6;
 constexpr double largestZoom = 2;
 
@@ -56,27 +58,33 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
     session_.setInputWindow(this);
     forms_ = std::make_unique<FormView>(session_, look_, this);
     sheets_ = std::make_unique<Sheets>(look_, this);
-    build();
-    question_ = new NextCard(asker, session_, look_, 1, content_);
-    static_cast<QVBoxLayout*>(content_->layout())->insertWidget(2, question_);
+    build(asker);
     cover_ = new PresentationOverlay(look_, this);
     commands_ = new PresentationCommands(*this, session_, asker, figures_);
     connect(player_, &StopPlayer::changed, this, &PresentationWindow::refresh);
     connect(player_, &StopPlayer::stopChanged, cover_, &PresentationOverlay::wipe);
     connect(player_, &StopPlayer::stopChanged, told_, &QWidget::hide);
     connect(&session_, &Session::told, this, &PresentationWindow::say);
-    connect(&session_, &Session::runChanged, this, [this] {
-        if (view_->isHidden()) showInstead(*view_);
+    connect(player_, &StopPlayer::stopChanged, this, [this] {
+        settings_->hide();
+        showDiagram();
     });
+    connect(&asker, &NextAsker::changed, this, &PresentationWindow::refresh);
+    connect(view_, &StageView::menuOpening, this,
+            [this](QMenu& menu) { addSlideActions(menu, this); });
     setUpDelay(toldTimer_, toldMilliseconds, told_, &QWidget::hide);
     connect(&session_, &Session::setUpToggled, this, &PresentationWindow::applySetUp);
     session_.isSettingUp() ? applySetUp() : refresh();
-    if (!player_->hasStops()) return;
-    // Other presentation programs change slides with the arrow keys, so explain ours at the start
-    // and the first time that they leave a slide.
-    say(
-        tr("Page Down: next slide. Page Up: previous slide. Arrow keys: step the simulation. "
-           "Press ? for all keys."));
+    if (player_->hasStops()) explainKeys();
+}
+
+// Other presentation programs change slides with the arrow keys, so explain ours at the start and
+// the first time that they leave a slide.
+void PresentationWindow::explainKeys() {
+    say(player_->presentation().isResumed
+            ? tr("Resumed where you left off. Press Ctrl+Home to start over and clear the votes.")
+            : tr("Page Down: next slide. Page Up: previous slide. Arrow keys: step the simulation. "
+                 "Press ? for all keys."));
     const auto explainStep = [this, isExplained = std::make_shared<bool>(false)] {
         if (!player_->view().isExploring || cover_->isFrozen() || std::exchange(*isExplained, true))
             return;
@@ -93,30 +101,22 @@ PresentationWindow::~PresentationWindow() {
     session_.setInputWindow(nullptr);
 }
 
-void PresentationWindow::build() {
+void PresentationWindow::build(NextAsker& asker) {
     auto* toolbar = new SetUpToolbar(session_, look_, content_);
-    pictures_ = new QSplitter(Qt::Horizontal, content_);
-    pictures_->setChildrenCollapsible(false);
-    view_ = new StageView(session_, look_, figures_, forms_.get(), pictures_);
-    spaceTime_ = new SpaceTimeView(session_, look_, *forms_, *view_->stage(), pictures_);
-    charts_ = new ChartsPanel(session_, look_, figures_, pictures_);
-    for (QWidget* part : std::initializer_list<QWidget*>{view_, spaceTime_, charts_})
-        pictures_->addWidget(part);
-    spaceTime_->hide();
-    charts_->hide();
+    words_ = new PresentationText(*player_, session_, look_, figures_, content_);
+    view_ = new StageView(session_, look_, figures_, forms_.get(), words_);
+    spaceTime_ = new SpaceTimeView(session_, look_, *forms_, *view_->stage(), words_);
+    question_ = new NextCard(asker, session_, look_, 1, words_);
+    question_->setColumns(1);
+    settings_ = new SettingsPanel(session_, look_, words_);
+    settings_->hide();
+    actionLine_ = new ActionLine(session_, look_, words_);
+    words_->installEventFilter(this);
     // Nobody reads a tip in a room, and it would cover the picture.
     view_->stage()->viewport()->installEventFilter(this);
     spaceTime_->stage()->viewport()->installEventFilter(this);
-    words_ = new PresentationText(*player_, session_, look_, content_);
-    for (QWidget* part : std::initializer_list<QWidget*>{pictures_, words_})
-        part->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    auto* parts = rowIn(nullptr, {}, 0);
-    parts->addWidget(pictures_, diagramStretch);
-    parts->addWidget(words_, textStretch);
-    actionLine_ = new ActionLine(session_, look_, content_);
-    actionLine_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     addToBox(columnIn(content_),
-             {toolbar, {parts, 1}, actionLine_, new SetUpFooter(session_, look_, content_)});
+             {toolbar, {words_, 1}, new SetUpFooter(session_, look_, content_)});
     columnIn(this)->addWidget(content_);
     told_ = new QLabel(this);
     told_->setWordWrap(true);
@@ -134,19 +134,48 @@ void PresentationWindow::fill(const QScreen& screen) {
 
 // --- Sizes --------------------------------------------------------------------------------------
 
+double PresentationWindow::slideScale() const {
+    return std::min(width() / drawing::slideSize.width, height() / drawing::slideSize.height);
+}
+
 // Text scales with the window, as on a slide.
 void PresentationWindow::applySize() {
-    const double pixels =
-        zoom_ * std::min(width() / drawing::slideSize.width, height() / drawing::slideSize.height);
-    words_->setScale(pixels);
-    // Set up has too many controls for the text size of a slide.
-    const double scale = pixels * slides::slideDiagramScale * (session_.isSettingUp() ? 0.65 : 1);
+    const double scale =
+        zoom_ * slideScale() * controlScale * (session_.isSettingUp() ? setUpShare : 1);
     look_.setTextSize(std::floor(scale / look_.theme().textScale() * 10) / 10);
-    view_->setPresentationScale(scale);
-    // The picture is seen whole, unless somebody asks for larger words.
+    // The whole diagram is visible, unless the presenter has asked for larger text.
     view_->stage()->setTextSize(zoom_ > 1 ? scale : 1);
     constexpr double ofStyle = 13;  // the usual size of words in a window
     setStyleSheet(theme::styleSheet(look_.theme(), scale * drawing::size::small / ofStyle));
+    refresh();
+}
+
+void PresentationWindow::placeWidgets() {
+    const slides::Placement& placement = words_->placement();
+    const QRect diagram = words_->toWidget(placement.diagram);
+    if (session_.isSettingUp()) {
+        const double scale = zoom_ * slideScale() * controlScale * setUpShare;
+        view_->setPresentationRoom(
+            {std::max(words_->width() / scale, figures::slideDiagramSize.width),
+             std::max(words_->height() / scale, figures::slideDiagramSize.height)});
+    } else if (words_->hasDiagram()) {
+        view_->setPresentationRoom(placement.diagramSize());
+    }
+    if (session_.isSettingUp() || words_->hasDiagram())
+        view_->setGeometry(session_.isSettingUp() ? words_->rect() : diagram);
+    spaceTime_->setGeometry(diagram);
+    QRect column = words_->toWidget(slides::standardPlacement(drawing::slideSize).text);
+    settings_->setGeometry(column);
+    if (session_.isSettingUp() || !settings_->isHidden()) column.setSize({0, 0});
+    question_->setGeometry(column);
+    actionLine_->setGeometry(words_->toWidget(slides::footerArea(drawing::slideSize)));
+}
+
+QRect PresentationWindow::menuArea() const {
+    QRect area = words_->toWidget(slides::bodyArea(drawing::slideSize));
+    area.setLeft(view_->geometry().right());
+    area.setRight(words_->width());
+    return area.translated(words_->mapToGlobal(QPoint()));
 }
 
 void PresentationWindow::changeZoom(double by) {
@@ -166,41 +195,109 @@ void PresentationWindow::applySetUp() {
     commands_->enable(true, false, session_.isSettingUp());
     actionLine_->hide();
     told_->hide();
-    refresh();
-    showInstead(*view_);
+    settings_->hide();
+    showDiagram();
     applySize();
 }
 
 void PresentationWindow::refresh() {
-    pictures_->setVisible(session_.isSettingUp() || !words_->wantsAll());
-    words_->setVisible(!session_.isSettingUp());
+    const bool needsColumn = !settings_->isHidden() || !question_->isHidden();
+    words_->refresh({zoom_, showsSpaceTime_ || chart_.has_value(), needsColumn, chart_});
+    placeWidgets();
+    view_->setVisible(session_.isSettingUp() ||
+                      (words_->hasDiagram() && !showsSpaceTime_ && !chart_));
+    spaceTime_->setVisible(showsSpaceTime_);
     cover_->setBlack(player_->view().isBlack);
 }
 
-drawing::Figure PresentationWindow::figureOf(const lesson::Stop& stop) const {
-    const slides::Slide slide = slides::slideOf(stop);
-    slides::Renderer renderer(figures_, {.size = drawing::slideSize, .isSlide = true},
-                              publish::imageDecoder());
-    renderer.prepare({slide});
-    return renderer.draw(slide).front();
+void PresentationWindow::showDiagram() {
+    showsSpaceTime_ = false;
+    chart_.reset();
+    refresh();
+    view_->isHidden() ? setFocus() : view_->stage()->setFocus();
 }
 
 void PresentationWindow::toggleSpaceTime() {
-    if (session_.topic().network) return showInstead(*spaceTime_);
-    say(tr("This topic has no messages between servers."));
+    if (showsSpaceTime_) return showDiagram();
+    if (!session_.topic().network) return say(tr("This topic has no messages between servers."));
+    showsSpaceTime_ = true;
+    chart_.reset();
+    setFocus();
+    refresh();
 }
 
-void PresentationWindow::toggleCharts() {
-    if (!session_.topic().gauges.empty()) return showInstead(*charts_);
-    say(tr("This topic has no charts."));
+void PresentationWindow::showNextChart() {
+    const std::size_t count = words_->charts().size();
+    if (count == 0) return say(tr("This topic has no charts."));
+    const std::size_t next = chart_ ? *chart_ + 1 : 0;
+    told_->hide();
+    if (next >= count) return showDiagram();
+    showsSpaceTime_ = false;
+    chart_ = next;
+    setFocus();
+    refresh();
+    if (next + 1 < count)
+        say(tr("Chart %1 of %2. Press G for the next chart, or Esc for the diagram.")
+                .arg(next + 1)
+                .arg(count));
 }
 
-// In the picture's place, or back: two beside each other could not be read from the last row.
-void PresentationWindow::showInstead(QWidget& part) {
-    QWidget* shown = part.isHidden() ? &part : view_;
-    for (QWidget* one : std::initializer_list<QWidget*>{view_, spaceTime_, charts_})
-        one->setVisible(one == shown);
-    shown == view_ ? view_->stage()->setFocus() : setFocus();
+void PresentationWindow::toggleSettings() {
+    settings_->setVisible(settings_->isHidden());
+    refresh();
+    settings_->isHidden() ? setFocus() : settings_->setFocus();
+}
+
+drawing::Figure PresentationWindow::slideFigure() const {
+    drawing::Figure page = words_->page();
+    const drawing::Rect area = words_->placement().diagram;
+    if (showsSpaceTime_ && spaceTime_->stage()->figure()) {
+        slides::addDiagram(page, *spaceTime_->stage()->figure(), area);
+    } else if (const auto diagram = view_->figureFor(view_->roomForFigure(), false);
+               diagram && !view_->isHidden()) {
+        slides::addDiagram(page, *diagram, area);
+        page.time = std::max(page.time, view_->stage()->time());
+    }
+    return page;
+}
+
+void PresentationWindow::copySlide() {
+    copyPicture({slideFigure(), look_.theme().kind});
+    say(tr("Slide copied."));
+}
+
+void PresentationWindow::addSlideActions(QMenu& menu, QWidget* parent) {
+    if (session_.isSettingUp()) return;
+    const theme::Kind kind = look_.theme().kind;
+    if (chart_) {
+        addPictureActions(
+            menu, tr("chart"),
+            [this, kind] {
+                return Picture{words_->chart(), kind, u"chart"_s};
+            },
+            parent);
+    }
+    addPictureActions(
+        menu, tr("slide"),
+        [this, kind] {
+            return Picture{slideFigure(), kind, u"slide"_s};
+        },
+        parent);
+    menu.addSeparator();
+    menu.addAction(commands_->find(u"settings"_s));
+}
+
+void PresentationWindow::openSlideMenu(QPoint globalPosition, QWidget* parent) {
+    if (session_.isSettingUp()) return;
+    auto* menu = new QMenu(parent);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    addSlideActions(*menu, parent);
+    menu->addAction(commands_->find(u"startOver"_s));
+    menu->popup(globalPosition);
+}
+
+void PresentationWindow::contextMenuEvent(QContextMenuEvent* event) {
+    if (!player_->view().isBlack && !cover_->isFrozen()) openSlideMenu(event->globalPos(), this);
 }
 
 void PresentationWindow::toggleFreeze() {
@@ -217,9 +314,10 @@ void PresentationWindow::say(const QString& sentence) {
         look_.color(Ink::ground).name(), look_.color(Ink::text).name(),
         QString::number(margin / 2)));
     told_->setText(sentence);
-    const int wide = static_cast<int>(width() * slides::diagramShare) - 2 * margin;
-    const int high = told_->heightForWidth(wide);
-    told_->setGeometry(margin, height() - high - margin, wide, high);
+    // Messages take the footer's place.
+    const QRect footer = words_->toWidget(slides::footerArea(drawing::slideSize));
+    const int high = told_->heightForWidth(footer.width());
+    told_->setGeometry(footer.left(), height() - high - margin, footer.width(), high);
     told_->show();
     told_->raise();
     toldTimer_.start();
@@ -234,10 +332,14 @@ void PresentationWindow::escape() {
         actionLine_->hide();
         return view_->stage()->setFocus();
     }
+    if (!settings_->isHidden()) return toggleSettings();
+    told_->hide();
+    if (showsSpaceTime_ || chart_) return showDiagram();
     close();
 }
 
 bool PresentationWindow::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == words_ && event->type() == QEvent::Resize) placeWidgets();
     return event->type() == QEvent::ToolTip || QWidget::eventFilter(watched, event);
 }
 

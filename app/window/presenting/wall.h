@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// For a room: the picture full screen in the projector theme, and beside it the words of the stop.
+// The audience's window: the slide, its live diagram, and the presenter's tools.
 #pragma once
 
 #include <QLabel>
-#include <QSplitter>
+#include <QMenu>
 #include <QTimer>
 #include <QWidget>
 #include <memory>
+#include <optional>
 
 #include "figures/catalog.h"
 #include "window/look.h"
@@ -18,7 +19,7 @@ namespace lockstep::window {
 
 class ActionLine;
 class FormView;
-class ChartsPanel;
+class SettingsPanel;
 class NextAsker;
 class NextCard;
 class SpaceTimeView;
@@ -49,11 +50,18 @@ public:
     FormView& forms() { return *forms_; }
     Sheets& sheets() { return *sheets_; }
     Look& look() { return look_; }
-    // A stop's whole slide, for the presenter's preview.
-    drawing::Figure figureOf(const lesson::Stop& stop) const;
+    // The slide as the audience sees it now.
+    drawing::Figure slideFigure() const;
+    // Offers to copy or save the slide. `parent` is the window that the presenter has clicked in.
+    void openSlideMenu(QPoint globalPosition, QWidget* parent);
+    void copySlide();
+    // Beside the diagram, in global coordinates.
+    QRect menuArea() const;
 
     void toggleSpaceTime();
-    void toggleCharts();
+    // Shows each chart in turn, and then the diagram again.
+    void showNextChart();
+    void toggleSettings();
     void toggleFreeze();
     // All words, in parts of their usual size.
     void changeZoom(double by);
@@ -66,17 +74,22 @@ Q_SIGNALS:
     void ended();
 
 protected:
+    void contextMenuEvent(QContextMenuEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void build();
+    void build(NextAsker& asker);
+    void explainKeys();
+    void addSlideActions(QMenu& menu, QWidget* parent);
+    double slideScale() const;
     void applySize();
     void applySetUp();
     void refresh();
-    void showInstead(QWidget& part);
+    void placeWidgets();
+    void showDiagram();
     void say(const QString& sentence);
 
     Session& session_;
@@ -87,10 +100,9 @@ private:
     StopPlayer* player_;
     PresentationCommands* commands_ = nullptr;
     QWidget* content_;
-    QSplitter* pictures_ = nullptr;
     StageView* view_ = nullptr;
     SpaceTimeView* spaceTime_ = nullptr;
-    ChartsPanel* charts_ = nullptr;
+    SettingsPanel* settings_ = nullptr;
     PresentationText* words_ = nullptr;
     NextCard* question_ = nullptr;
     ActionLine* actionLine_ = nullptr;
@@ -98,6 +110,8 @@ private:
     QLabel* told_ = nullptr;
     QTimer toldTimer_;
     double zoom_ = 1;
+    bool showsSpaceTime_ = false;
+    std::optional<std::size_t> chart_;
 };
 
 }  // namespace lockstep::window

@@ -75,12 +75,15 @@ void PresentationCommands::addShowCommands() {
         player.hasStops() ? player.goTo(static_cast<int>(player.presentation().stops.size()) - 1)
                           : s.run().goToTip();
     });
+    addOnce(u"startOver"_s, tr("Start over and clear the votes"), {u"Ctrl+Home"_s},
+            [&] { player.startOver(); });
     add(u"next"_s, tr("Next milestone"), {u"]"_s}, [&s] { s.run().nextMilestone(); });
     add(u"previous"_s, tr("Previous milestone"), {u"["_s}, [&s] { s.run().previousMilestone(); });
     add(u"faster"_s, tr("Faster"), {u"+"_s, u"="_s}, [&s] { s.playback().faster(); });
     add(u"slower"_s, tr("Slower"), {u"-"_s}, [&s] { s.playback().slower(); });
     addOnce(u"askNext"_s, tr("Ask the audience to predict"), {u"Q"_s}, [this] { asker_.toggle(); });
     addOnce(u"notes"_s, tr("Presenter view"), {u"N"_s}, [this] { Q_EMIT notesAsked(); });
+    addOnce(u"copySlide"_s, tr("Copy slide"), {u"Ctrl+C"_s}, [this] { audience_.copySlide(); });
     addOnce(u"export"_s, tr("Export slides…"), {u"Ctrl+E"_s}, [this] { Q_EMIT exportAsked(); });
     addOnce(u"end"_s, tr("End presentation"), {u"Esc"_s, u"F5"_s}, [this] { audience_.escape(); });
 }
@@ -104,6 +107,7 @@ void PresentationCommands::addActCommands() {
     beginGroup(tr("Actions"), true);
     addOnce(u"setUp"_s, tr("Switch between Set up and Run"), {u"T"_s},
             [&input] { input.toggleSetUp(); });
+    addOnce(u"settings"_s, tr("Settings"), {u"O"_s}, [this] { audience_.toggleSettings(); });
     add(u"undo"_s, tr("Undo"), {u"Ctrl+Z"_s}, [this] { session_.diagram().undo(); });
     add(u"redo"_s, tr("Redo in Set up"), {u"Ctrl+Shift+Z"_s}, [this] {
         if (session_.isSettingUp()) session_.setUp().redo();
@@ -161,7 +165,7 @@ void PresentationCommands::addViewCommands() {
     });
     addOnce(u"spaceTime"_s, tr("Space-time diagram"), {u"S"_s},
             [this] { audience_.toggleSpaceTime(); });
-    addOnce(u"charts"_s, tr("Charts"), {u"G"_s}, [this] { audience_.toggleCharts(); });
+    addOnce(u"charts"_s, tr("Next chart"), {u"G"_s}, [this] { audience_.showNextChart(); });
     add(u"fit"_s, tr("Zoom to fit"), {u"F"_s}, [&] { view.stage()->zoomToFit(); });
     add(u"zoomIn"_s, tr("Zoom in"), {u"Z"_s}, [&] { view.stage()->zoomIn(); });
     add(u"zoomOut"_s, tr("Zoom out"), {u"Shift+Z"_s}, [&] { view.stage()->zoomOut(); });

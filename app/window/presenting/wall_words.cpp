@@ -3,60 +3,95 @@
 
 #include <QPainter>
 #include <algorithm>
+#include <utility>
 
+#include "drawing/slide_page.h"
+#include "figures/chart_panel.h"
 #include "publish/save.h"
 #include "theme/figure_painter.h"
 
 namespace lockstep::window {
-namespace {
-
-// One bar per round of voting. Once the second round has begun, the first is only outlined.
-void addVotes(std::vector<slides::Block>& blocks, const session::Votes& hands) {
-    const bool hasSecond = std::any_of(hands.rounds[1].begin(), hands.rounds[1].end(),
-                                       [](const auto& count) { return count.has_value(); });
-    for (slides::Block& block : blocks) {
-        for (std::size_t round = 0; block.choice && round < (hasSecond ? 2U : 1U); ++round) {
-            const int count = hands.rounds[round][*block.choice].value_or(0);
-            block.votes.push_back({count, 1.0 * count / hands.most(), hasSecond && round == 0});
-        }
-    }
-}
-
-}  // namespace
 
 PresentationText::PresentationText(const StopPlayer& player, Session& session, const Look& look,
-                                   QWidget* parent)
+                                   const figures::FigureCatalog& figures, QWidget* parent)
     : QWidget(parent),
       player_(player),
       session_(session),
       look_(look),
-      column_(publish::imageDecoder()) {
+      figures_(figures),
+      renderer_(figures, {.size = drawing::slideSize, .isSlide = true}, publish::imageDecoder()),
+      deck_(slides::slidesOf(player.presentation().ahead)) {
     setFocusPolicy(Qt::NoFocus);
+    renderer_.prepare(deck_);
+    deck_ = renderer_.arrange(deck_, player.presentation().title);
     connect(&player_, &StopPlayer::stopChanged, this, [this] { page_ = 0; });
-    connect(&player_, &StopPlayer::changed, this, &PresentationText::refresh);
     connect(&look_, &Look::changed, this, qOverload<>(&QWidget::update));
-    refresh();
+    refresh({});
 }
 
-void PresentationText::setScale(double scale) {
-    scale_ = scale;
-    refresh();
-}
-
-void PresentationText::refresh() {
-    slide_ = {};
-    if (player_.stop() && !player_.view().isExploring) {
-        slide_ = slides::slideOf(*player_.stop());
-        if (player_.view().isMoving) slide_.blocks = slide_.blocksOnTheWay;
-        if (const session::Votes* hands = player_.votes(); hands && hands->isAny())
-            addVotes(slide_.blocks, *hands);
-    } else if (session_.hasRun()) {
-        slide_ = slides::slideOf(session_.run().sharedTimeline(), session_.lesson().view());
+slides::Slide PresentationText::currentSlide() const {
+    slides::Slide slide;
+    slide.footer = player_.presentation().title;
+    if (const lesson::Stop* stop = player_.stop()) {
+        const auto index = static_cast<std::size_t>(player_.view().number);
+        slide = index < deck_.size() ? deck_[index] : slides::slideOf(*stop);
+        if (player_.view().isMoving) slide.blocks = slide.blocksOnTheWay;
+        if (player_.votes()) slides::addVotes(slide, *player_.votes());
+        if (!player_.view().isExploring) return slide;
     }
-    pages_ = column_.layOut(slide_.blocks, {width() / scale_, height() / scale_}, wantsAll());
+    if (!session_.hasRun()) return slide;
+    // A "what if" keeps the slide's heading, and narrates each step in place of its text.
+    slides::Slide step = slides::slideOf(session_.run().sharedTimeline(), session_.lesson().view());
+    for (const slides::Block& heading : blocksOfKind(slide.blocks, slides::Block::Kind::heading))
+        step.blocks.insert(step.blocks.begin(), heading);
+    step.footer = slide.footer;
+    step.number = slide.number;
+    return step;
+}
+
+void PresentationText::refresh(const Options& options) {
+    slide_ = currentSlide();
+    const bool lacksDiagram = !hasDiagram() && (options.needsDiagram || options.needsColumn);
+    if (lacksDiagram) slide_.layout = lesson::SlideLayout::beside;
+    const slides::Placement standard = slides::standardPlacement(drawing::slideSize);
+    placement_ =
+        lacksDiagram || options.needsColumn ? standard : slide_.placement.value_or(standard);
+    if (options.zoom > 1 && hasDiagram() && !placement_.hasFullHeightColumn())
+        placement_ = standard;
+    placement_.labelPoints *= options.zoom;
+    if (options.needsColumn)
+        slide_.blocks = blocksOfKind(slide_.blocks, slides::Block::Kind::heading);
+    pages_ = renderer_.pages().layOut(slide_, placement_, options.zoom);
+    chart_ = options.chart && *options.chart < charts().size() ? drawChart(charts()[*options.chart])
+                                                               : drawing::Figure();
+    for (drawing::Figure& page : pages_)
+        slides::addDiagram(page, chart_, placement_.diagram);
     page_ = std::min(page_, pages_.size() - 1);
     setAccessibleName(words());
+    setAccessibleDescription(QString::fromStdString(chart_.title));
     update();
+}
+
+std::vector<figures::ChartSpec> PresentationText::charts() const {
+    const figures::TopicFigures* topic = figures_.find(session_.topic().id);
+    return figures::chartsOf(session_.topic(),
+                             topic ? topic->charts : std::vector<figures::ChartSpec>());
+}
+
+drawing::Figure PresentationText::drawChart(const figures::ChartSpec& spec) const {
+    constexpr std::size_t columns = 300;
+    constexpr double margin = 6;
+    const figures::Panel panel =
+        figures::chartPanel(figures::chartOf(session_.timeline(), spec, columns), false);
+    const drawing::Size least = panel.placements.front().minimum;
+    const drawing::Size space = placement_.diagramSize();
+    const double growth = std::max({1.0, (least.width + 2 * margin) / space.width,
+                                    (least.height + 2 * margin) / space.height});
+    drawing::Figure figure;
+    figure.size = {space.width * growth, space.height * growth};
+    figure.title = spec.title;
+    panel.draw(figure, drawing::grown({0, 0, figure.size.width, figure.size.height}, -margin));
+    return figure;
 }
 
 bool PresentationText::turnPage(int by) {
@@ -65,17 +100,55 @@ bool PresentationText::turnPage(int by) {
         return false;
     page_ = static_cast<std::size_t>(wanted);
     update();
+    Q_EMIT pageTurned();
     return true;
 }
 
-void PresentationText::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    refresh();
+std::size_t PresentationText::numberOf(std::size_t stop) const {
+    std::size_t first = 1;
+    for (std::size_t i = 0; i < stop; ++i)
+        first += i < deck_.size() ? deck_[i].pageCount : 1;
+    return first;
+}
+
+std::size_t PresentationText::number() const {
+    if (!player_.stop()) return 0;
+    return numberOf(static_cast<std::size_t>(player_.view().number)) +
+           std::min(page_, slide_.pageCount - 1);
+}
+
+std::optional<drawing::Figure> PresentationText::drawNext() {
+    const std::size_t next = static_cast<std::size_t>(player_.view().number) + 1;
+    if (slide_.placement && page_ + 1 < pages_.size()) {
+        drawing::Figure continued = pages_[page_ + 1];
+        if (hasDiagram() && chart_.marks.empty()) {
+            slides::addDiagram(continued, renderer_.drawDiagram(slide_, placement_).figure,
+                               placement_.diagram);
+        }
+        return continued;
+    }
+    if (!player_.hasStops() || next >= deck_.size()) return {};
+    return renderer_.draw(deck_[next]).front();
+}
+
+// The slide keeps its shape on any screen, so that it has the same pages as its export.
+QTransform PresentationText::slideTransform() const {
+    const drawing::Size page = drawing::slideSize;
+    const double scale = std::min(width() / page.width, height() / page.height);
+    return QTransform::fromTranslate((width() - page.width * scale) / 2,
+                                     (height() - page.height * scale) / 2)
+        .scale(scale, scale);
+}
+
+QRect PresentationText::toWidget(const drawing::Rect& area) const {
+    return slideTransform().mapRect(QRectF(area.x, area.y, area.width, area.height)).toRect();
 }
 
 void PresentationText::paintEvent(QPaintEvent*) {
+    if (session_.isSettingUp()) return;
     QPainter painter(this);
-    painter.scale(scale_, scale_);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setTransform(slideTransform());
     theme::FigurePainter(painter, look_.theme()).paint(page(), false);
 }
 

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "slides/page_layout.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "drawing/shapes.h"
+#include "drawing/slide_page.h"
+#include "drawing/text_width.h"
+#include "lesson/images.h"
+
+namespace lockstep::slides {
+namespace {
+
+using drawing::Figure;
+using drawing::TextRole;
+using lesson::SlideLayout;
+
+constexpr double coverPoints = 48;
+constexpr double minTitlePoints = 27;
+constexpr double footerPoints = 16;
+constexpr double titleLeading = 1.15;
+
+std::vector<Block> without(std::vector<Block> blocks, Block::Kind kind) {
+    std::erase_if(blocks, [kind](const Block& block) { return block.kind == kind; });
+    return blocks;
+}
+
+// A title at the largest size, up to `points`, at which it fits. Its last baseline never moves.
+std::optional<drawing::Mark> fitTitle(const std::string& title, const drawing::Rect& area,
+                                      double points = titlePoints) {
+    constexpr int pointsPerStep = 3;
+    lesson::Node node;
+    node.text = title;
+    for (int tried = static_cast<int>(points); tried >= minTitlePoints; tried -= pointsPerStep) {
+        const drawing::Text style{{}, {}, tried / drawing::pointsPerPixel, drawing::Weight::bold};
+        const auto paragraphs = wrapParagraphs({node}, style, area.width);
+        if (paragraphs.empty()) break;
+        const double lineHeight = style.size * titleLeading;
+        const double height = lineHeight * static_cast<double>(paragraphs.front().size());
+        if (height > area.height) continue;
+        drawing::Mark mark;
+        mark.id = drawing::slideTitleKind;
+        mark.place = area.corner();
+        mark.textBox = {TextRole::title, {0, 0, area.width, area.height}};
+        double baseline = area.height - height - points / 2;
+        for (const TextLine& line : paragraphs.front())
+            addLine(mark, line, baseline += lineHeight, drawing::Ink::text);
+        return mark;
+    }
+    return {};
+}
+
+struct TitleAndBody {
+    std::string title;
+    std::vector<Block> body;
+};
+
+// A script's note or a step has no heading, so its first paragraph serves as one. Whatever is too
+// long for a title goes into the body, below the topic's name.
+TitleAndBody separateTitle(const Slide& slide, const drawing::Rect& area) {
+    if (!slide.blocks.empty()) {
+        const Block& first = slide.blocks.front();
+        const std::string title = lesson::plainText(first.nodes);
+        const bool isTitle = first.kind == Block::Kind::heading ||
+                             (first.kind != Block::Kind::question && title == slide.title);
+        if (isTitle && fitTitle(title, area))
+            return {title, {slide.blocks.begin() + 1, slide.blocks.end()}};
+    }
+    return {slide.run ? slide.run->topic().info().title : std::string(), slide.blocks};
+}
+
+void addFooterText(Figure& page, const std::string& text, TextRole role,
+                   const drawing::Rect& area) {
+    constexpr double size = footerPoints / drawing::pointsPerPixel;
+    const bool isNumber = role == TextRole::number;
+    drawing::Mark& mark = page.marks.emplace_back();
+    mark.id = isNumber ? "slide-number" : "slide-footer";
+    mark.place = area.corner();
+    mark.textBox = {role,
+                    {0, 0, area.width, area.height},
+                    isNumber ? drawing::Anchor::end : drawing::Anchor::start};
+    mark.label("text", drawing::elided(text, area.width, size),
+               {isNumber ? area.width : 0, area.height / 2}, size, drawing::Weight::regular,
+               drawing::Ink::muted, mark.textBox.alignment);
+}
+
+void addFooter(Figure& page, const Slide& slide, std::size_t index, drawing::Rect area) {
+    constexpr double numberWidth = 100;
+    area.width -= numberWidth;
+    if (!slide.footer.empty()) addFooterText(page, slide.footer, TextRole::footer, area);
+    if (slide.number == 0) return;
+    // Votes and larger text can add pages, which must not take the next slide's number.
+    addFooterText(page, std::to_string(slide.number + std::min(index, slide.pageCount - 1)),
+                  TextRole::number, {area.right(), area.y, numberWidth, area.height});
+}
+
+// Numbers the marks of each kind, and puts them in front of the diagram.
+void finishPage(Figure& page, drawing::Size size) {
+    page.size = size;
+    std::map<std::string, int> counts;
+    for (drawing::Mark& mark : page.marks) {
+        const std::string kind(mark.id.kind());
+        mark.id = {kind.c_str(), ++counts[kind]};
+        mark.layer = drawing::Layer::front;
+    }
+}
+
+std::vector<Block> imageBlocks(const Slide& slide) {
+    std::vector<Block> images;
+    for (const Block& block : slide.blocks)
+        for (const lesson::Node& image : lesson::imagesIn(block.nodes))
+            images.push_back({Block::Kind::text, {image}});
+    return images;
+}
+
+std::vector<Block> captionBlocks(const Slide& slide) {
+    std::vector<Block> caption = without(slide.blocks, Block::Kind::heading);
+    for (Block& block : caption)
+        block.nodes = lesson::withoutImages(block.nodes);
+    return caption;
+}
+
+}  // namespace
+
+double PageLayout::bodyHeight(const Slide& slide, double width) {
+    return column_.heightOf(separateTitle(slide, titleArea(page_)).body, width);
+}
+
+double PageLayout::questionHeight(const Slide& slide) {
+    return column_.heightOf(blocksOfKind(slide.blocks, Block::Kind::question),
+                            bodyArea(page_).width);
+}
+
+std::vector<Figure> PageLayout::layOutBody(std::vector<Block> blocks, const drawing::Rect& area,
+                                           double points) {
+    using enum Block::Kind;
+    const auto has = [&](Block::Kind kind) { return !blocksOfKind(blocks, kind).empty(); };
+    const bool hasVotes = std::any_of(blocks.begin(), blocks.end(),
+                                      [](const Block& block) { return !block.votes.empty(); });
+    std::vector<Figure> pages = column_.layOut(blocks, area, {points});
+    if (pages.size() == 1) return pages;
+    if (has(choice) || hasVotes) {
+        // The audience has to see all the choices at once, so a poll shrinks before it splits.
+        const std::vector<Block> poll = without(blocks, text);
+        for (const double share : {1.0, 0.875, minBodyPoints / bodyPoints}) {
+            pages = column_.layOut(poll, area, {points * share});
+            if (pages.size() == 1) break;
+        }
+        for (Figure& page : column_.layOut(blocksOfKind(blocks, text), area, {points}))
+            if (!page.marks.empty()) pages.push_back(std::move(page));
+    } else if (has(rightChoice) || has(answer)) {
+        // The previous slide has shown the whole poll, so parts of it can yield to the explanation.
+        for (const Block::Kind repeated : {wrongChoice, question}) {
+            blocks = without(blocks, repeated);
+            std::vector<Figure> shorter = column_.layOut(blocks, area, {points});
+            if (shorter.size() < pages.size()) pages = std::move(shorter);
+        }
+    }
+    return pages;
+}
+
+std::vector<Figure> PageLayout::layOutContent(const Slide& slide, const Placement& placement,
+                                              double points) {
+    const drawing::Rect top = titleArea(page_);
+    TitleAndBody parts = separateTitle(slide, top);
+    std::vector<drawing::Mark> question;
+    if (!placement.question.isEmpty()) {
+        question =
+            column_.layOut(blocksOfKind(parts.body, Block::Kind::question), placement.question)
+                .front()
+                .marks;
+        parts.body = without(parts.body, Block::Kind::question);
+    }
+    std::vector<Figure> pages = layOutBody(parts.body, placement.text, points);
+    const std::string continued = parts.title + " (continued)";
+    const bool continuedFits = textWidth(continued, titlePoints / drawing::pointsPerPixel,
+                                         drawing::Weight::bold) <= top.width;
+    for (std::size_t i = 0; i < pages.size(); ++i) {
+        std::vector<drawing::Mark>& marks = pages[i].marks;
+        marks.insert(marks.begin(), question.begin(), question.end());
+        if (const auto title = fitTitle(i > 0 && continuedFits ? continued : parts.title, top))
+            marks.insert(marks.begin(), *title);
+        addFooter(pages[i], slide, i, footerArea(page_));
+    }
+    return pages;
+}
+
+std::vector<Figure> PageLayout::layOutCover(const Slide& slide) {
+    constexpr drawing::Size rule{120, 6};
+    constexpr double gap = 34;
+    const drawing::Rect body = bodyArea(page_);
+    const double middle = page_.height / 2;
+    const drawing::Rect top{body.x, body.y, body.width, middle - body.y - rule.height};
+    const TitleAndBody parts = separateTitle(slide, top);
+    std::vector<Figure> pages =
+        column_.layOut(parts.body, {body.x, middle + gap, body.width, body.bottom() - middle - gap},
+                       {bodyPoints, TextRole::subtitle});
+    for (Figure& page : pages) {
+        if (const auto title = fitTitle(parts.title, top, coverPoints))
+            page.marks.insert(page.marks.begin(), *title)->textBox.role = TextRole::deckTitle;
+        drawing::Mark& mark = page.marks.emplace_back();
+        mark.id = "slide-rule";
+        mark.add("rule", drawing::Box{{body.x, middle, rule.width, rule.height}, rule.height / 2},
+                 drawing::filled(drawing::Ink::accent));
+    }
+    return pages;
+}
+
+drawing::Rect PageLayout::captionArea(const Slide& slide) {
+    drawing::Rect area = bodyArea(page_);
+    area.height = std::min(column_.heightOf(captionBlocks(slide), area.width), page_.height / 4);
+    area.y = footerArea(page_).bottom() - area.height;
+    return area;
+}
+
+// Each image gets a page. A caption that is too long for one page continues below the last image.
+std::vector<Figure> PageLayout::layOutFullImage(const Slide& slide) {
+    const drawing::Rect below = captionArea(slide);
+    const std::vector<Block> images = imageBlocks(slide);
+    std::vector<Figure> pages =
+        column_.layOut(captionBlocks(slide), below, {bodyPoints, TextRole::plain});
+    pages.resize(std::max(pages.size(), images.size()));
+    for (std::size_t i = 0; i < pages.size() && !images.empty(); ++i) {
+        std::vector<drawing::Mark>& marks = pages[i].marks;
+        const double gap = page_.height - below.bottom();
+        const drawing::Rect area{0, 0, page_.width, marks.empty() ? page_.height : below.y - gap};
+        const Block& image = images[std::min(i, images.size() - 1)];
+        const auto bitmap = column_.bitmapOf(image.nodes.front());
+        if (!bitmap) {
+            const Figure description = column_.layOut({image}, bodyArea(page_)).front();
+            marks.insert(marks.begin(), description.marks.begin(), description.marks.end());
+            continue;
+        }
+        const double scale =
+            std::min(area.width / bitmap->size.width, area.height / bitmap->size.height);
+        const drawing::Size size{bitmap->size.width * scale, bitmap->size.height * scale};
+        drawing::Mark& mark = *marks.emplace(marks.begin());
+        mark.id = "image";
+        mark.description = image.nodes.front().text;
+        mark.add("image", drawing::Box{around(area.center(), size), 0}, {}).bitmap = bitmap;
+    }
+    return pages;
+}
+
+std::vector<Figure> PageLayout::layOut(const Slide& slide, const Placement& placement,
+                                       double zoom) {
+    std::vector<Figure> pages = slide.layout == SlideLayout::title ? layOutCover(slide)
+                                : slide.layout == SlideLayout::image
+                                    ? layOutFullImage(slide)
+                                    : layOutContent(slide, placement, bodyPoints * zoom);
+    for (Figure& page : pages) {
+        finishPage(page, page_);
+        page.title = slide.title;
+        page.description = plainText(slide.blocks) + '\n';
+    }
+    return pages;
+}
+
+std::size_t PageLayout::pageCount(const Slide& slide, const Placement& placement) {
+    if (slide.layout != SlideLayout::image) return layOut(slide, placement).size();
+    // Decoding every page of an inserted PDF would delay the start of a presentation.
+    return std::max(imageBlocks(slide).size(),
+                    column_.layOut(captionBlocks(slide), captionArea(slide)).size());
+}
+
+std::vector<Figure> PageLayout::layOutImages(const Slide& slide, const drawing::Rect& area) {
+    const std::vector<Block> images = imageBlocks(slide);
+    if (images.empty()) return {};
+    std::vector<Figure> pages = column_.layOut(
+        images, area, {drawing::size::body * drawing::pointsPerPixel, TextRole::plain});
+    for (Figure& page : pages)
+        finishPage(page, page_);
+    return pages;
+}
+
+}  // namespace lockstep::slides

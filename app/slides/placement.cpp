@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "slides/placement.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+#include <vector>
+
+#include "drawing/transform.h"
+
+namespace lockstep::slides {
+namespace {
+
+constexpr double sideMarginShare = 0.06;
+constexpr double titleTop = 24;
+constexpr double titleHeight = 88;
+constexpr double bodyTop = 128;
+constexpr double bodyBottomMargin = 72;
+constexpr double footerHeight = 44;
+// A diagram has a margin of its own, so its area extends this far beyond the body.
+constexpr double diagramBleed = 10;
+constexpr double gapBesideDiagram = 26;
+constexpr double gapBetweenRows = 14;
+
+Placement besideText(drawing::Size page, double diagramShare) {
+    const drawing::Rect body = bodyArea(page);
+    drawing::Rect diagram = grown(body, diagramBleed);
+    diagram.width = page.width * diagramShare;
+    const double left = diagram.right() + gapBesideDiagram;
+    return {diagram, {left, body.y, body.right() - left, body.height}};
+}
+
+}  // namespace
+
+double Placement::diagramScale() const {
+    return labelPoints / drawing::pointsPerPixel / drawing::size::small;
+}
+
+// Whole units, so that a rounding error cannot decide whether a panel fits.
+drawing::Size Placement::diagramSize() const {
+    const auto units = [&](double pixels) { return std::floor(pixels / diagramScale() + 1e-6); };
+    return {units(diagram.width), units(diagram.height)};
+}
+
+drawing::Rect bodyArea(drawing::Size page) {
+    const double margin = std::round(page.width * sideMarginShare);
+    return {margin, bodyTop, page.width - 2 * margin, page.height - bodyTop - bodyBottomMargin};
+}
+
+drawing::Rect titleArea(drawing::Size page) {
+    const drawing::Rect body = bodyArea(page);
+    return {body.x, titleTop, body.width, titleHeight};
+}
+
+drawing::Rect footerArea(drawing::Size page) {
+    const drawing::Rect body = bodyArea(page);
+    return {body.x, body.bottom() + diagramBleed, body.width, footerHeight};
+}
+
+Placement standardPlacement(drawing::Size page) { return besideText(page, 630.0 / 1280); }
+
+Placement shortTextPlacement(drawing::Size page) { return besideText(page, 770.0 / 1280); }
+
+Placement widePlacement(drawing::Size page, double textHeight) {
+    const drawing::Rect body = bodyArea(page);
+    drawing::Rect diagram = grown(body, diagramBleed);
+    if (textHeight > 0) diagram.height -= textHeight + gapBetweenRows;
+    return {diagram, {body.x, body.bottom() - textHeight, body.width, textHeight}};
+}
+
+Placement pollPlacement(drawing::Size page, double questionHeight) {
+    Placement placement = standardPlacement(page);
+    placement.question = bodyArea(page);
+    placement.question.height = questionHeight;
+    for (drawing::Rect* area : {&placement.diagram, &placement.text}) {
+        area->y += questionHeight + gapBetweenRows;
+        area->height -= questionHeight + gapBetweenRows;
+    }
+    return placement;
+}
+
+void addDiagram(drawing::Figure& page, const drawing::Figure& diagram, const drawing::Rect& area) {
+    if (diagram.marks.empty()) return;
+    drawing::Figure fitted = scaled(
+        diagram, std::min(area.width / diagram.size.width, area.height / diagram.size.height));
+    for (drawing::Mark& mark : fitted.marks)
+        mark = moved(mark, around(area.center(), fitted.size).corner());
+    fitted.marks.insert(fitted.marks.end(), page.marks.begin(), page.marks.end());
+    page.marks = std::move(fitted.marks);
+    page.time = diagram.time;
+    if (page.title.empty()) page.title = diagram.title;
+    page.description = page.description.text + diagram.description;
+}
+
+}  // namespace lockstep::slides

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Where a slide's parts go, in pixels of a page that is at least drawing::slideSize.
+#pragma once
+
+#include "drawing/figure.h"
+
+namespace lockstep::slides {
+
+inline constexpr double titlePoints = 36;
+inline constexpr double bodyPoints = 24;
+// Only code and polls, which must not be split, are set below `bodyPoints`.
+inline constexpr double minBodyPoints = 18;
+// The size of a diagram's smallest labels in standardPlacement(), and how far they may shrink.
+inline constexpr double standardLabelPoints = 13.5;
+inline constexpr double minLabelPoints = 12;
+
+struct Placement {
+    drawing::Rect diagram;
+    drawing::Rect text;
+    drawing::Rect question = {};  // above both; if empty, a poll's question is part of the text
+    double labelPoints = standardLabelPoints;
+
+    // Pixels per unit of the diagram, and its size in those units.
+    double diagramScale() const;
+    drawing::Size diagramSize() const;
+    bool hasFullHeightColumn() const { return question.isEmpty() && text.x > diagram.right(); }
+
+    bool operator==(const Placement&) const = default;
+};
+
+// The three bands between the side margins.
+drawing::Rect titleArea(drawing::Size page);
+drawing::Rect bodyArea(drawing::Size page);
+drawing::Rect footerArea(drawing::Size page);
+
+// The diagram gets figures::slideDiagramSize, which every topic can fill, with the text beside it.
+Placement standardPlacement(drawing::Size page);
+Placement shortTextPlacement(drawing::Size page);
+Placement widePlacement(drawing::Size page, double textHeight);
+Placement pollPlacement(drawing::Size page, double questionHeight);
+
+// Scales a diagram to fit the area, and adds it behind the page's text.
+void addDiagram(drawing::Figure& page, const drawing::Figure& diagram, const drawing::Rect& area);
+
+}  // namespace lockstep::slides

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "slides/placement_search.h"
+
+#include <algorithm>
+#include <variant>
+
+#include "drawing/legibility.h"
+#include "figures/view.h"
+
+namespace lockstep::slides {
+namespace {
+
+std::size_t letterCount(const drawing::Figure& figure) {
+    std::size_t count = 0;
+    for (const drawing::Mark& mark : figure.marks) {
+        for (const drawing::Part& part : mark.parts) {
+            const auto* text = std::get_if<drawing::Text>(&part.shape);
+            if (!text) continue;
+            for (const char letter : text->words)
+                count += letter == ' ' ? 0 : 1;
+        }
+    }
+    return count;
+}
+
+// A panel with little space summarizes its contents, and the slide's text may refer to them.
+bool showsAsMuch(const SlideDiagram& tried, const SlideDiagram& standard, const Slide& slide) {
+    const auto loses = [&](const lesson::Reference& item) {
+        return figures::findItem(standard.figure, item.name) &&
+               !figures::findItem(tried.figure, item.name);
+    };
+    const lesson::Emphasis& emphasis = slide.view.emphasis;
+    return tried.panels.size() >= std::max(standard.panels.size(), slide.view.panels.size()) &&
+           letterCount(tried.figure) >= letterCount(standard.figure) &&
+           std::none_of(emphasis.highlights.begin(), emphasis.highlights.end(), loses) &&
+           std::none_of(emphasis.callouts.begin(), emphasis.callouts.end(),
+                        [&](const lesson::Callout& callout) { return loses(callout.item); }) &&
+           legibilityProblems(tried.figure, drawing::size::small * figures::slideMinScale).empty();
+}
+
+// The placements that the text allows, in order of preference. The last is the fallback.
+std::vector<Placement> placementsForText(std::span<const Slide> slides, PageLayout& pages) {
+    constexpr double line = bodyPoints / drawing::pointsPerPixel * bodyLeading;
+    const drawing::Size page = pages.size();
+    const lesson::SlideLayout layout = slides.front().layout;
+    const auto tallest = [&](double width) {
+        double height = 0;
+        for (const Slide& slide : slides)
+            height = std::max(height, pages.bodyHeight(slide, width));
+        return height;
+    };
+    std::vector<Placement> allowed;
+    const Placement standard = standardPlacement(page);
+    if (const double question = pages.questionHeight(slides.front()); question > 0) {
+        const Placement poll = pollPlacement(page, question);
+        const auto fits = [&](const Slide& slide) {
+            return pages.pageCount(slide, poll) <= pages.pageCount(slide, standard);
+        };
+        if (layout != lesson::SlideLayout::beside && question < 3.5 * line &&
+            std::all_of(slides.begin(), slides.end(), fits))
+            allowed.push_back(poll);
+    } else {
+        const double below = tallest(bodyArea(page).width);
+        const Placement wide = widePlacement(page, std::min(below, 3.5 * line));
+        if (layout == lesson::SlideLayout::wide) return {wide};
+        const Placement shortText = shortTextPlacement(page);
+        if (tallest(shortText.text.width) < 9.5 * line) allowed.push_back(shortText);
+        if (layout == lesson::SlideLayout::automatic && below < 2.5 * line)
+            allowed.insert(below < 1.5 * line ? allowed.begin() : allowed.end(), wide);
+    }
+    allowed.push_back(standard);
+    return allowed;
+}
+
+}  // namespace
+
+bool sharePlacement(const Slide& first, const Slide& second) {
+    const auto haveSame = [&](Block::Kind kind) {
+        return plainText(blocksOfKind(first.blocks, kind)) ==
+               plainText(blocksOfKind(second.blocks, kind));
+    };
+    const bool isPoll = !blocksOfKind(first.blocks, Block::Kind::question).empty();
+    return first.run == second.run && first.layout == second.layout &&
+           first.view.panels == second.view.panels && haveSame(Block::Kind::question) &&
+           (isPoll || haveSame(Block::Kind::heading));
+}
+
+Placement choosePlacement(std::span<const Slide> slides, PageLayout& pages,
+                          const DrawSlideDiagram& draw) {
+    // Each attempt draws every slide, which is too slow for the steps of a whole run.
+    constexpr std::size_t maxSlidesToTry = 24;
+    const Placement standard = standardPlacement(pages.size());
+    if (slides.size() > maxSlidesToTry && slides.front().layout != lesson::SlideLayout::wide)
+        return standard;
+    std::vector<SlideDiagram> references;
+    const auto suitsAll = [&](const Placement& placement) {
+        for (std::size_t i = 0; i < slides.size(); ++i) {
+            if (i == references.size()) references.push_back(draw(slides[i], standard));
+            if (!showsAsMuch(draw(slides[i], placement), references[i], slides[i])) return false;
+        }
+        return true;
+    };
+    const std::vector<Placement> allowed = placementsForText(slides, pages);
+    for (const double points : {18.0, 15.75, standardLabelPoints}) {
+        for (Placement placement : allowed) {
+            placement.labelPoints = points;
+            if (placement == allowed.back() || suitsAll(placement)) return placement;
+        }
+    }
+    return allowed.back();
+}
+
+}  // namespace lockstep::slides
