@@ -107,15 +107,20 @@ protected:
         return QString::fromUtf8(process.readAllStandardError());
     }
 
-    // The slide as Lockstep itself paints it.
-    QImage expected(const Slide& scene) const {
+    // The slides as Lockstep itself paints them.
+    std::vector<QImage> expected() const {
         const Look look = lookFor(order_);
         Renderer renderer(figures_, look.layout);
         renderer.prepare(scenes_);
         exporting::ExportOptions options;
         options.theme = order_.file.theme;
         options.larger = look.larger;
-        return exporting::toImage(renderer.draw(scene).front(), options);
+        std::vector<Slide> deck{titleSlide(order_.title, scenes_[0].run->topic().info().title)};
+        deck.insert(deck.end(), scenes_.begin(), scenes_.end());
+        std::vector<QImage> images;
+        for (const Slide& slide : renderer.arrange(deck, order_.title))
+            images.push_back(exporting::toImage(renderer.draw(slide).front(), options));
+        return images;
     }
 
     const Catalog catalog_ = allTopics();
@@ -136,10 +141,11 @@ TEST_F(Others, LibreOfficeTurnsSlidesIntoAsManyPagesAsStops) {
     const QStringList pages =
         QDir(folder_.path()).entryList({u"page-*.png"_s}, QDir::Files, QDir::Name);
     ASSERT_EQ(pages.size(), static_cast<qsizetype>(scenes_.size()) + 1);
-    for (qsizetype i = 1; i < pages.size(); ++i) {
+    const std::vector<QImage> painted = expected();
+    for (qsizetype i = 0; i < pages.size(); ++i) {
         const QImage page = QImage(folder_.filePath(pages[i]))
                                 .scaled(1280, 720, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
-        EXPECT_LT(difference(page, expected(scenes_[static_cast<std::size_t>(i - 1)])), 0.04)
+        EXPECT_LT(difference(page, painted[static_cast<std::size_t>(i)]), 0.04)
             << pages[i].toStdString();
     }
 }
