@@ -1,7 +1,26 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Figures of several frames: their layout, files and gallery, and the builder's controller. No Qt.
+set(gallery "${PROJECT_SOURCE_DIR}/resources/gallery")
+file(GLOB_RECURSE galleryFiles CONFIGURE_DEPENDS "${gallery}/*.lockstep-figure")
+lockstep_embed_files("${CMAKE_CURRENT_BINARY_DIR}/embedded_gallery.cpp"
+    FUNCTION embeddedGallery ROOT "${gallery}" FILES ${galleryFiles})
+
 add_library(lockstep_builder STATIC
+    "${CMAKE_CURRENT_BINARY_DIR}/embedded_gallery.cpp"
+    branch_timeline.cpp
+    controller.cpp
+    positions.cpp
+    renaming.cpp
+    targets.cpp
+    text_forms.cpp
+    timeline_figure.cpp
+    timeline_layout.cpp
     compose.cpp
+    forks.cpp
+    frame_grid.cpp
+    frame_panels.cpp
+    frame_text.cpp
     document_file.cpp
+    strip.cpp
     gallery.cpp)
 target_link_libraries(lockstep_builder PUBLIC lockstep_slides lockstep_palette)

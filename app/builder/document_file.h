@@ -13,6 +13,9 @@ std::optional<Document> readDocument(const std::string& text, const Catalog& cat
                                      std::vector<Fault>& errors);
 std::string writeDocument(const Document& document);
 
+// A copy with all branches and the same position. It replays what the run has recorded, so it never
+// executes a user's program.
+std::shared_ptr<Timeline> copyOfRun(const Timeline& run);
 // A copy of the run with all its branches, and one frame at its current position.
 std::optional<Document> documentOf(const Timeline& run, const Catalog& catalog);
 

@@ -101,6 +101,20 @@ std::vector<std::string> Arguments::values(std::string_view option) const {
     return all;
 }
 
+Words splitAtCommas(std::string_view list) {
+    Words items(1);
+    for (const char letter : list) {
+        if (letter == ',') {
+            items.emplace_back();
+        } else if (letter != ' ' || !items.back().empty()) {
+            items.back() += letter;
+        }
+    }
+    for (std::string& item : items)
+        item.erase(item.find_last_not_of(' ') + 1);
+    return items;
+}
+
 std::optional<Setting> settingOf(std::string_view command, const std::string& text) {
     const std::size_t equals = text.find('=');
     if (equals == std::string::npos || equals == 0 || equals + 1 == text.size()) {

@@ -38,6 +38,9 @@ private:
     std::vector<std::string> rest_;
 };
 
+// The items of a list such as "3, 9,15", without spaces around them. Keeps empty items.
+Words splitAtCommas(std::string_view list);
+
 // What "--set DIAL=VALUE" says; nothing, and a line on standard error, if it is not of that form.
 std::optional<Setting> settingOf(std::string_view command, const std::string& text);
 

@@ -5,6 +5,7 @@
 #include <iomanip>
 
 #include "base/message.h"
+#include "builder/gallery.h"
 #include "catalog/catalog.h"
 #include "cli/arguments.h"
 #include "cli/console.h"
@@ -148,6 +149,7 @@ void addOfTopic(Source source, const TopicInfo& topic, Proposals& proposals) {
         case Source::ownWords:
         case Source::words:
         case Source::files:
+        case Source::figures:
         case Source::commands: return;
     }
 }
@@ -159,17 +161,22 @@ void addChoice(const Choice& choice, const Line& line, Proposals& proposals) {
             for (const std::string& word : wordsOf(choice.words))
                 proposals.add(word);
             return;
+        case Source::figures:
+            // Before the first letter, the ids would bury the user's own files.
+            for (const builder::GalleryEntry& entry : builder::gallery())
+                if (!proposals.typed().empty()) proposals.add(entry.id, entry.title);
+            [[fallthrough]];
         case Source::files: return proposals.addFiles(choice.words);
         case Source::commands:
             for (const CommandSpec& one : allCommands())
                 proposals.add(one.name, one.summary);
             return;
+        case Source::milestones:
         case Source::budgets: proposals.skip(proposals.typed().rfind(',') + 1); break;
         case Source::topics:
         case Source::flaws:
         case Source::dials:
-        case Source::invariants:
-        case Source::milestones: break;
+        case Source::invariants: break;
     }
     const Catalog catalog = allTopics();
     const bool anyTopic = choice.source == Source::topics;

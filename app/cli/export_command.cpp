@@ -11,7 +11,9 @@
 #include "charts/chart_files.h"
 #include "cli/arguments.h"
 #include "cli/console.h"
+#include "cli/export_document.h"
 #include "cli/export_order.h"
+#include "cli/export_panels.h"
 #include "cli/headless.h"
 #include "cli/moments.h"
 #include "cli/scene_list.h"
@@ -110,10 +112,13 @@ int exportSpaceTime(const slides::Slide* first, const slides::Slide& last,
         publish::saveFigure(order, scaled(figures::spaceTime(last.run->moment(), options), scale)));
 }
 
-int saveWatched(const publish::Order& order, const std::vector<slides::Slide>& scenes) {
+int saveWatched(const Arguments& arguments, const publish::Order& order,
+                std::vector<slides::Slide> scenes) {
+    figures::FigureCatalog figures = figures::allFigures();
+    if (!choosePanels(arguments, scenes, figures)) return unreadable;
     const auto save = [&] {
         TerminalProgress progress;
-        return publish::save(order, scenes, figures::allFigures(),
+        return publish::save(order, scenes, figures,
                              [&](double done) { return progress.update(done); });
     };
     return tell(save());
@@ -154,14 +159,7 @@ std::optional<SceneList> openOneSlide(const NamedMoment& moment, const Catalog& 
                                       int& status) {
     const auto timeline = openMoment(moment, catalog, status);
     if (!timeline) return std::nullopt;
-    lesson::View view;
-    if (const auto lesson = isLesson(moment.file) ? readLesson(moment.file) : std::nullopt) {
-        const std::size_t last = lesson->pages.size() - 1;
-        const std::size_t page =
-            moment.page ? pageNumbered(*moment.page, *lesson).value_or(last) : last;
-        view.panels = viewAt(*lesson, page, lesson->pages[page].pieces.size()).panels;
-    }
-    return SceneList{{}, {slides::slideOf(timeline, view)}};
+    return SceneList{{}, {slides::slideOf(timeline, viewOfPage(moment.file, moment.page))}};
 }
 
 std::optional<SceneList> openSlides(const Arguments& arguments, const publish::Order& order,
@@ -173,6 +171,11 @@ std::optional<SceneList> openSlides(const Arguments& arguments, const publish::O
                       arguments.value("--to"),
                       slides::eachNamed(arguments.value("--each").value_or("")),
                       order.strip};
+    if (const auto frames = arguments.value("--frames")) {
+        asked.frames = splitAtCommas(*frames);
+        asked.from.reset();
+        return openScenes(asked, catalog, status);
+    }
     const bool isSpaceTime = arguments.has("--space-time");
     const bool hasRange = isSpaceTime && (asked.from || asked.to);
     if (!wantsMany(arguments, order) && !hasRange && !isStop(asked.at.value_or("")))
@@ -220,7 +223,8 @@ bool namesCourse(const std::string& name) {
 int exportCourse(const Arguments& arguments) {
     const auto source = openSource("export", arguments.rest().front());
     if (!source) return unreadable;
-    for (const char* option : {"--page", "--at", "--from", "--to", "--chart", "--space-time"}) {
+    for (const char* option : {"--page", "--at", "--from", "--to", "--chart", "--space-time",
+                               "--frames", "--worksheet"}) {
         if (!arguments.has(option)) continue;
         complainOf("export", fmt::format("{} does not apply to a whole course; remove it, or "
                                          "export a single lesson",
@@ -230,7 +234,7 @@ int exportCourse(const Arguments& arguments) {
     auto order = readOrder(arguments);
     if (!order) return unreadable;
     const bool isOnePicture = order->file.format != Format::pdf && !wantsMany(arguments, *order);
-    if (isOnePicture || isCsv(order->file.path) ||
+    if (isOnePicture || wantsDocument(arguments) || isCsv(order->file.path) ||
         arguments.value("--each").value_or("stop") != "stop") {
         complainOf("export",
                    "a course is exported with one slide per stop; use a .pptx, .pdf or "
@@ -243,7 +247,7 @@ int exportCourse(const Arguments& arguments) {
     order->title = list->title;
     order->subtitle = list->subtitle;
     const HeadlessApplication application;
-    return saveWatched(*order, list->scenes);
+    return saveWatched(arguments, *order, list->scenes);
 }
 
 }  // namespace
@@ -262,16 +266,20 @@ int exportFigure(const Words& words) {
     }
     if (const auto course = courseOfSummaryId(arguments->rest().front()))
         return exportSummary(*arguments, *course);
+    if (namesFigure(arguments->rest().front())) return exportSavedFigure(*arguments);
     if (namesCourse(arguments->rest().front())) return exportCourse(*arguments);
     if (isUnknownLessonId("export", arguments->rest().front())) return unreadable;
     const Catalog catalog = allTopics();
     const auto writers = writersFor(target, catalog);
-    if (!writers.empty()) return exportText(*arguments, writers, catalog);
+    const bool isDocument = wantsDocument(*arguments);
+    if (!writers.empty() && !isDocument && !arguments->has("--panels"))
+        return exportText(*arguments, writers, catalog);
     auto order = readOrder(*arguments);
     if (!order) return unreadable;
     int status = unreadable;
     const auto list = openSlides(*arguments, *order, catalog, status);
     if (!list) return status;
+    if (isDocument) return exportAsDocument(*arguments, *order, *list);
     order->title = list->title;
     order->subtitle = list->subtitle;
     const HeadlessApplication application;
@@ -283,7 +291,7 @@ int exportFigure(const Words& words) {
     if (arguments->has("--space-time"))
         return exportSpaceTime(arguments->has("--from") ? &list->scenes.front() : nullptr, last,
                                *order);
-    return saveWatched(*order, list->scenes);
+    return saveWatched(*arguments, *order, list->scenes);
 }
 
 }  // namespace lockstep::cli

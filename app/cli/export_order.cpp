@@ -6,8 +6,10 @@
 #include <charconv>
 
 #include "cli/console.h"
+#include "cli/export_document.h"
 #include "cli/moments.h"
 #include "cli/scene_list.h"
+#include "publish/save_document.h"
 #include "script/text.h"
 
 namespace lockstep::cli {
@@ -58,14 +60,15 @@ bool readFile(const Arguments& arguments, publish::Order& order) {
     order.file.transparent = arguments.has("--transparent");
     order.file.outlines = arguments.has("--outlines");
     const bool isChart = arguments.has("--chart");
-    if (isChart && isCsv(order.file.path)) return true;
+    if ((isChart && isCsv(order.file.path)) || publish::isDocumentPath(order.file.path))
+        return true;
     const auto format = exporting::formatOf(order.file.path);
     if (!format)
         return refuse(text::message("{file} has no supported file extension; use {extensions}",
                                     {{"file", script::shown(path)}, {"extensions", endings()}}));
     order.file.format = *format;
     const bool isSingle = isChart || arguments.has("--space-time");
-    if (isSingle && !exporting::isPicture(*format))
+    if (isSingle && !exporting::isPicture(*format) && !wantsDocument(arguments))
         return refuse(isChart
                           ? "a chart is a single image; use the file extension .svg, .pdf or .png"
                           : "the space-time diagram is a single image; use the file extension "
@@ -102,8 +105,8 @@ bool readSize(const Arguments& arguments, publish::Order& order) {
 // What is made for a wall begins with the theme for it.
 bool readTheme(const Arguments& arguments, publish::Order& order) {
     using slides::Use;
-    const bool isPages = order.file.format == Format::pdf && !order.use &&
-                         !arguments.has("--strip") && !arguments.has("--at") &&
+    const bool isPages = !wantsDocument(arguments) && order.file.format == Format::pdf &&
+                         !order.use && !arguments.has("--strip") && !arguments.has("--at") &&
                          !publish::isNumbered(order.file.path) && wantsMany(arguments, order);
     const bool isForWall = isPages || !exporting::isPicture(order.file.format) ||
                            order.use == Use::slide || order.use == Use::halfSlide;
@@ -146,12 +149,39 @@ bool readSeries(const Arguments& arguments, publish::Order& order) {
     return true;
 }
 
+bool checkFrames(const Arguments& arguments) {
+    const auto list = arguments.value("--frames");
+    if (!list) return true;
+    for (const std::string option : {"--at", "--each", "--strip", "--from", "--to"}) {
+        if (!arguments.has(option) || (option == "--from" && arguments.has("--space-time")))
+            continue;
+        return refuse("--frames already selects the points to draw; remove " + option);
+    }
+    for (const std::string& point : splitAtCommas(*list)) {
+        if (point.empty())
+            return refuse("invalid value " + script::shown(*list) +
+                          " for --frames; expected a list of points, such as 3,9,15");
+    }
+    return true;
+}
+
+bool readNotes(const Arguments& arguments, publish::Order& order) {
+    if (!arguments.has("--notes")) return true;
+    if (!order.notes) return refuse("--notes cannot be combined with --no-notes; remove one");
+    const Format format = order.file.format;
+    order.notesPages = format == Format::pdf;
+    const bool isDeck = order.strip == 0 && !publish::isNumbered(order.file.path) &&
+                        !wantsDocument(arguments) && wantsMany(arguments, order);
+    return (isDeck && (order.notesPages || format == Format::pptx || format == Format::html)) ||
+           refuse("--notes applies only to slides in a .pdf, .pptx or .html file; remove it");
+}
+
 // One picture has no room for many moments.
 bool checkRoom(const Arguments& arguments, const publish::Order& order) {
     const bool isOne = order.file.format == Format::svg || order.file.format == Format::png;
     const bool isMany = arguments.has("--each") || arguments.has("--from") || arguments.has("--to");
     if (!isOne || !isMany || arguments.has("--space-time") || order.strip > 0 ||
-        publish::isNumbered(order.file.path))
+        publish::isNumbered(order.file.path) || wantsDocument(arguments))
         return true;
     const std::string ending = exporting::endingOf(order.file.format).toStdString();
     return refuse(
@@ -170,19 +200,22 @@ std::optional<publish::Order> readOrder(const Arguments& arguments) {
     publish::Order order;
     const bool isRead = readFile(arguments, order) && readSize(arguments, order) &&
                         readTheme(arguments, order) && readSeries(arguments, order) &&
+                        checkFrames(arguments) && readNotes(arguments, order) &&
                         checkRoom(arguments, order);
     return isRead ? std::optional(order) : std::nullopt;
 }
 
 bool wantsMany(const Arguments& arguments, const publish::Order& order) {
     if (arguments.has("--chart") || arguments.has("--space-time")) return false;
+    const bool hasRange =
+        arguments.has("--each") || arguments.has("--from") || arguments.has("--to");
+    if (wantsDocument(arguments)) return hasRange || order.strip > 0;
     // A built-in lesson as a PDF is a handout.
     if (order.file.format == Format::pdf && !arguments.has("--at") &&
         builtInLesson(arguments.rest().front()))
         return true;
     return !exporting::isPicture(order.file.format) || order.strip > 0 ||
-           publish::isNumbered(order.file.path) || arguments.has("--each") ||
-           arguments.has("--from") || arguments.has("--to");
+           publish::isNumbered(order.file.path) || hasRange || arguments.has("--notes");
 }
 
 }  // namespace lockstep::cli

@@ -6,6 +6,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "builder/gallery.h"
 #include "cli/complaints.h"
 #include "cli/console.h"
 #include "kernel/characters.h"
@@ -59,13 +60,16 @@ bool isUnknownLessonId(std::string_view command, const std::string& name) {
     const std::filesystem::path path(name);
     const bool looksLikeId = path.is_relative() && path.has_parent_path() && !path.has_extension();
     if (!looksLikeId || exists(path, ignored) || builtInLesson(name)) return false;
-    const std::vector<std::string> ids = lesson::embeddedLessonIds();
-    complainOf(
-        command,
-        text::message(
-            "no file or built-in lesson named {name}{hint}",
-            {{"name", script::shown(name)},
-             {"hint", script::didYouMean(name, ids, "run 'lockstep lessons' for a list of ids")}}));
+    std::vector<std::string> ids = lesson::embeddedLessonIds();
+    std::string hint = "run 'lockstep lessons' for a list of ids";
+    if (command == "export") {
+        for (const builder::GalleryEntry& entry : builder::gallery())
+            ids.push_back(entry.id);
+        hint += ", or 'lockstep figures' for the standard figures";
+    }
+    complainOf(command, text::message("no file or built-in lesson named {name}{hint}",
+                                      {{"name", script::shown(name)},
+                                       {"hint", script::didYouMean(name, ids, hint)}}));
     return true;
 }
 
@@ -149,6 +153,25 @@ bool goToMilestone(const std::string& option, const std::string& text, Timeline&
     return true;
 }
 
+// By name, or else by number from 1.
+bool goToBranch(const std::string& name, Timeline& timeline) {
+    std::vector<std::string> names;
+    for (const BranchInfo& branch : timeline.branches())
+        names.push_back(branch.name);
+    const auto found = std::find(names.begin(), names.end(), name);
+    const int branch =
+        found != names.end()
+            ? static_cast<int>(found - names.begin())
+            : static_cast<int>(script::wholeNumber(name, names.size()).value_or(0)) - 1;
+    if (branch < 0) {
+        return complainOf(
+            "export", "there is no branch " + script::shown(name) +
+                          script::didYouMean(name, names, "expected " + text::list(names, "or")));
+    }
+    timeline.switchTo(branch, 0);
+    return true;
+}
+
 std::shared_ptr<Timeline> openLesson(const NamedMoment& moment, const Catalog& catalog) {
     const auto lesson = readLesson(moment.file);
     if (!lesson) return nullptr;
@@ -173,6 +196,13 @@ std::shared_ptr<Timeline> openLesson(const NamedMoment& moment, const Catalog& c
 }  // namespace
 
 bool goTo(const std::string& option, const std::string& text, Timeline& timeline) {
+    if (const std::size_t at = text.find('@'); at != std::string::npos)
+        return goToBranch(text.substr(at + 1), timeline) &&
+               goTo(option, text.substr(0, at), timeline);
+    if (text == "end") {
+        timeline.switchTo(timeline.branch(), timeline.stepCount());
+        return true;
+    }
     if (script::isDigits(text)) return goToStep(text, timeline);
     if (const auto time = parseDuration(text)) return goToTime(*time, timeline);
     return goToMilestone(option, text, timeline);

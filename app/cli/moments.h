@@ -24,8 +24,8 @@ struct NamedMoment {
 std::shared_ptr<Timeline> openMoment(const NamedMoment& moment, const Catalog& catalog,
                                      int& status);
 
-// Goes to a step, a milestone or a time. False, and a line on standard error that names the option,
-// if there is none such.
+// Goes to a step, a milestone, a time or "end", which "@BRANCH" may follow. Prints an error that
+// names the option and returns false if there is no such point.
 bool goTo(const std::string& option, const std::string& text, Timeline& timeline);
 
 // The built-in lesson with this id, unless there is a file of the same name.

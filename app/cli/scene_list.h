@@ -20,6 +20,7 @@ struct NamedScenes {
     std::optional<std::string> to;
     std::optional<slides::Each> each;  // else the stops, and where there are none the milestones
     std::size_t strip = 0;             // if not 0, only this many are needed, evenly spaced
+    std::vector<std::string> frames = {};  // exactly these moments, instead of a range
 };
 
 struct SceneList {
@@ -30,6 +31,12 @@ struct SceneList {
 
 // Nothing, a line on standard error and the exit code in `status`, if there are none.
 std::optional<SceneList> openScenes(const NamedScenes& asked, const Catalog& catalog, int& status);
+
+// A point of a run as `--at` names it. Prints an error and returns nothing if there is none.
+std::optional<lesson::RunPosition> findPoint(const std::string& option, const std::string& text,
+                                             const std::shared_ptr<Timeline>& run);
+// The panels with which a lesson's page ends, by default its last page. A script has none.
+lesson::View viewOfPage(const std::string& file, const std::optional<std::string>& page);
 
 // The stops of all lessons in order, optionally with a title slide before each lesson. Nothing, and
 // a line on standard error, if a lesson has errors.

@@ -135,87 +135,6 @@ constexpr Example fitExamples[] = {
     {"lockstep fit --json load-test.csv", "print the fitted parameters as JSON"},
 };
 
-constexpr OptionSpec exportOptions[] = {
-    {.name = "-o",
-     .value = "OUT",
-     .summary = "output file. The file extension selects the format: .pptx, .html, .mp4, .gif, "
-                ".pdf, .svg, .png, or .csv for chart data. Put %03d in the name to write one "
-                "numbered file per frame",
-     .choice = {Source::files, ".pptx .html .mp4 .gif .pdf .svg .png .csv"},
-     .needed = true,
-     .alsoCalled = "--out --output --file"},
-    {.name = "--at",
-     .value = "STEP|MILESTONE|TIME|STOP",
-     .summary = "export a single point in the run, such as 12, 200ms or 'stop 3'. Add .2 to a "
-                "milestone for its second occurrence",
-     .choice = {Source::milestones},
-     .heading = "Content"},
-    {.name = "--from",
-     .value = "POINT",
-     .summary = "start at this point (same syntax as --at)",
-     .choice = {Source::milestones}},
-    {.name = "--to",
-     .value = "POINT",
-     .summary = "end at this point",
-     .choice = {Source::milestones}},
-    {.name = "--each",
-     .value = "UNIT",
-     .summary = "export one frame per stop, milestone or step, up to 2,000. A stop is a note in a "
-                "script, or an explanation, question or answer in a lesson",
-     .choice = {Source::words, "stop milestone step"}},
-    {.name = "--strip",
-     .value = "N",
-     .summary = "put N numbered, captioned frames side by side on one page"},
-    {.name = "--page",
-     .value = "N",
-     .summary = "lesson page, starting at 1 (default: the last page for a single image, otherwise "
-                "all pages)"},
-    {.name = "--space-time",
-     .summary = "draw a space-time diagram of the messages, up to --at or between --from and --to"},
-    {.name = "--chart",
-     .value = "ID",
-     .summary = "draw a chart; an unknown ID lists the available charts"},
-    {.name = "--for",
-     .value = "LAYOUT",
-     .summary = "slide draws complete slides with their text; half-slide, column and poster size "
-                "the diagram and its labels for that layout",
-     .choice = {Source::words, "slide half-slide column poster"},
-     .heading = "Appearance"},
-    {.name = "--size", .value = "WxH", .summary = "size in points (default: 960x640)"},
-    {.name = "--scale", .value = "FACTOR", .summary = "scale factor, from 0.1 to 16"},
-    {.name = "--theme",
-     .value = "NAME",
-     .summary = "light, dark, projector or print",
-     .choice = {Source::words, "light dark projector print"}},
-    {.name = "--diagram-only", .summary = "omit the slide text and the caption"},
-    {.name = "--no-caption", .summary = "same as --diagram-only"},
-    {.name = "--no-notes", .summary = "omit the speaker notes, for example in a student handout"},
-    {.name = "--no-logs", .summary = "omit logs and other tables"},
-    {.name = "--crop", .summary = "trim the empty space around the diagram"},
-    {.name = "--transparent", .summary = "use a transparent background"},
-    {.name = "--outlines",
-     .summary = "convert text to outlines, for office programs that ignore embedded fonts"},
-    {.name = "--speed",
-     .value = "SPEED",
-     .summary = "playback speed; at 1/50, one second of video shows 20 ms (default: automatic)",
-     .heading = "Video"},
-    {.name = "--hold",
-     .value = "SECONDS",
-     .summary = "how long to pause at each stop (default: 2)"},
-};
-constexpr Example exportExamples[] = {
-    {"lockstep export run.lockstep -o run.svg", "save the diagram at the end of a script"},
-    {"lockstep export election.md -o election.pptx", "create editable slides, one per stop"},
-    {"lockstep export election.md -o election.pdf --each stop",
-     "turn your own lesson into a handout"},
-    {"lockstep export {topic}/summary -o summary.pdf", "save a course's one-page summary"},
-    {"lockstep export run.lockstep -o run.html", "create a web page that steps through the run"},
-    {"lockstep export run.lockstep -o run.mp4 --to 200ms", "record a video of the first 200 ms"},
-    {"lockstep export run.lockstep -o run-%03d.svg --each step", "write one file per step"},
-    {"lockstep export run.lockstep -o run.pdf --strip 4 --for column",
-     "make a four-panel figure for a paper"},
-};
-
 constexpr OptionSpec rowsOptions[] = {
     {.name = "--load",
      .value = "FILE",
@@ -351,24 +270,6 @@ constexpr CommandSpec commands[] = {
      .options = listOptions,
      .examples = fitExamples,
      .alsoCalled = "usl regress"},
-    {.name = "export",
-     .run = exportFigure,
-     .summary = "export slides, a web page, a video, an image or a chart",
-     .description =
-         "Exports a script or a lesson. Slides, web pages and videos follow the presentation: they "
-         "show every stop in the run, or every milestone if the run has no stops. An image shows "
-         "the end of a script or lesson page, unless you choose an earlier point. No display is "
-         "required.\n\nAn ID such as TOPIC/lecture selects a built-in lesson. TOPIC/summary "
-         "selects a course's one-page summary, which is exported as a PDF. A course pack is "
-         "exported with all of its lessons, in order.",
-     .rest = {"SCRIPT|LESSON.md|ID|PACK",
-              1,
-              1,
-              "a script, a lesson file or a built-in lesson's id",
-              {Source::files, ".lockstep .txt .md .zip"}},
-     .options = exportOptions,
-     .examples = exportExamples,
-     .alsoCalled = "save draw picture image render plot"},
     {.name = "rows",
      .run = rows,
      .summary = "load table rows into a script, or save them to a file",
@@ -427,10 +328,9 @@ constexpr CommandSpec commands[] = {
 std::span<const CommandSpec> allCommands() {
     static const std::vector<CommandSpec> all = [] {
         std::vector<CommandSpec> list(std::begin(commands), std::end(commands));
-        const auto isExport = [](const CommandSpec& command) { return command.name == "export"; };
-        const std::span<const CommandSpec> added = courseCommands();
-        list.insert(std::find_if(list.begin(), list.end(), isExport) + 1, added.begin(),
-                    added.end());
+        const auto isRows = [](const CommandSpec& command) { return command.name == "rows"; };
+        for (const std::span<const CommandSpec> added : {exportCommands(), courseCommands()})
+            list.insert(std::find_if(list.begin(), list.end(), isRows), added.begin(), added.end());
         const auto isExplore = [](const CommandSpec& command) { return command.name == "explore"; };
         list.insert(std::find_if(list.begin(), list.end(), isExplore) + 1, nodesCommand());
         return list;

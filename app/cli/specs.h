@@ -17,6 +17,7 @@ using Words = std::vector<std::string>;
 // The commands: arguments in, exit code out.
 int listTopics(const Words& words);
 int listLessons(const Words& words);
+int listFigures(const Words& words);
 int runScript(const Words& words);
 int checkLessons(const Words& words);
 int explore(const Words& words);
@@ -38,6 +39,7 @@ enum class Source : std::uint8_t {
     ownWords,  // a number or a name of one's own: nothing is proposed
     words,     // one of `words`
     files,     // a file that ends in one of `words`, or a folder
+    figures,   // such a file, or the id of a standard figure
     commands,
     topics,
     // These are a topic's: of the one that the line names, or of all.
@@ -92,7 +94,8 @@ struct CommandSpec {
 inline constexpr std::size_t anyNumber = ~std::size_t{0};
 
 std::span<const CommandSpec> allCommands();
-// The part of allCommands() for running a course.
+// The parts of allCommands() for exporting and for running a course.
+std::span<const CommandSpec> exportCommands();
 std::span<const CommandSpec> courseCommands();
 
 // The command with this name, or null.
@@ -102,7 +105,7 @@ const OptionSpec* findOption(const CommandSpec& command, std::string_view name);
 
 // What a window can open: scripts, lessons, and what other programs write.
 inline constexpr std::string_view openableFiles =
-    ".lockstep .txt .md .log .edn .json .jsonl .csv .tsv .zip";
+    ".lockstep .txt .md .log .edn .json .jsonl .csv .tsv .zip .lockstep-figure";
 
 // The words of a list with spaces between.
 std::vector<std::string> wordsOf(std::string_view list);

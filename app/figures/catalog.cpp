@@ -12,7 +12,10 @@ FigureCatalog::FigureCatalog() {
         add(plainFigures(topic));
 }
 
-void FigureCatalog::add(TopicFigures figures) { all_.push_back(std::move(figures)); }
+void FigureCatalog::add(TopicFigures figures) {
+    std::erase_if(all_, [&](const TopicFigures& entry) { return entry.topic == figures.topic; });
+    all_.push_back(std::move(figures));
+}
 
 const TopicFigures* FigureCatalog::find(const std::string& topic) const {
     const auto found = std::find_if(

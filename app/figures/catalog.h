@@ -41,6 +41,8 @@ struct TopicFigures {
     std::vector<std::string> framePanels = {};  // of a new figure; by default, the essential ones
     // Whether the panels implement ViewState::isBlank. Otherwise, a worksheet hides every fact.
     bool drawsBlanks = false;
+    // Replaces `measure` in the figure builder, so that lessons do not pay for it.
+    std::function<std::vector<double>(const Moment&)> measureFrame = {};
 };
 
 // Whether the run's first step uses one of a topic's verbs.
@@ -55,6 +57,7 @@ public:
     // Has the plain picture of each topic without one of its own.
     FigureCatalog();
 
+    // Replaces any that the topic already has.
     void add(TopicFigures figures);
     // Nothing for a topic without a picture.
     const TopicFigures* find(const std::string& topic) const;

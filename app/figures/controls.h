@@ -52,6 +52,7 @@ struct Control {
     drawing::ItemId destination = {};  // highlighted during a drag
     // Called once the drag's edit has been applied. The form opens at the pointer.
     std::function<Form(const Drag&)> afterDrag = {};
+    bool isButton = false;  // its mark shows no state, so exported pictures leave it out
 };
 
 struct Controls {

@@ -8,6 +8,7 @@
 #include "figures/caption.h"
 #include "figures/controls.h"
 #include "figures/panel_layout.h"
+#include "figures/space_time.h"
 #include "kernel/timeline.h"
 
 namespace lockstep::figures {
@@ -42,8 +43,10 @@ Panels choosePanels(const Diagram& diagram, const View& view, double footer) {
 
     Panels essential;
     Panels optional;
-    for (const Panel& panel : diagram.panels)
+    for (const Panel& panel : diagram.panels) {
+        if (panel.kind == PanelKind::extra) continue;
         (panel.kind == PanelKind::essential ? essential : optional).push_back(&panel);
+    }
     return withOptional(std::move(essential), optional, view, footer);
 }
 
@@ -52,7 +55,7 @@ public:
     FigureBuilder(const TopicFigures& topic, const Moment& moment, const View& view)
         : moment_(moment),
           view_(view),
-          diagram_(topic.diagram(moment, view.state)),
+          diagram_(diagramFor(topic, moment, view)),
           caption_(captionOf(moment, moment.after->setup(), diagram_.initialCaption)),
           footer_(view.caption ? captionHeight : 0),
           panels_(choosePanels(diagram_, view, footer_)),
@@ -84,7 +87,33 @@ public:
         return figure;
     }
 
+    PanelFigure buildPanelAt(drawing::Point point) {
+        if (panels_.empty()) return {{}, build()};
+        const PanelLayout layout = layOutPanels(panels_, view_.size, footer_);
+        point = point * (1 / layout.scale);
+        const auto gapTo = [&](const drawing::Rect& area) {
+            return std::max({area.x - point.x, point.x - area.right(), area.y - point.y,
+                             point.y - area.bottom()});
+        };
+        std::size_t nearest = 0;
+        for (std::size_t i = 1; i < panels_.size(); ++i)
+            if (gapTo(layout.areas[i]) < gapTo(layout.areas[nearest])) nearest = i;
+        only_ = panels_[nearest];
+        return {only_->name, build()};
+    }
+
 private:
+    // A panel may depend on what the earlier ones have drawn, so those are removed afterward.
+    void drawPanels(drawing::Figure& figure, const PanelLayout& layout) const {
+        for (std::size_t i = 0; i < panels_.size(); ++i) {
+            const auto earlier = std::ssize(figure.marks);
+            panels_[i]->draw(figure, layout.areas[i]);
+            if (panels_[i] != only_) continue;
+            figure.marks.erase(figure.marks.begin(), figure.marks.begin() + earlier);
+            return;
+        }
+    }
+
     drawing::Figure draw(const PanelLayout& layout) const {
         if (Controls* controls = view_.state.controls) {
             controls->areas.clear();  // of an earlier layout
@@ -95,8 +124,7 @@ private:
         figure.time = moment_.time.count();
         figure.title = caption_.what;
         figure.description = diagram_.description;
-        for (std::size_t i = 0; i < panels_.size(); ++i)
-            panels_[i]->draw(figure, layout.areas[i]);
+        drawPanels(figure, layout);
         if (view_.caption) {
             figure.marks.push_back(captionMark(
                 caption_, {0, figure.size.height - footer_, figure.size.width, footer_}));
@@ -115,6 +143,7 @@ private:
         bool allFit = true;
         double strip = 0;
         for (const Callout& callout : view_.callouts) {
+            if (only_ && callout.item.empty()) continue;
             allFit = addCallout(figure, callout, area) && allFit;
             strip += calloutStripHeight(callout, area.width);
         }
@@ -127,6 +156,7 @@ private:
     CaptionWords caption_;
     double footer_;
     Panels panels_;
+    const Panel* only_ = nullptr;
     std::vector<std::string> shownFacts_;
 };
 
@@ -134,6 +164,35 @@ private:
 
 drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, const View& view) {
     return FigureBuilder(topic, moment, view).build();
+}
+
+Diagram diagramFor(const TopicFigures& topic, const Moment& moment, const View& view) {
+    Diagram diagram = topic.diagram(moment, view.state);
+    const auto isSpaceTime = [](const Panel& panel) { return panel.name == "space-time"; };
+    if (std::count(view.panels.begin(), view.panels.end(), "space-time") > 0 &&
+        std::none_of(diagram.panels.begin(), diagram.panels.end(), isSpaceTime))
+        diagram.panels.push_back(spaceTimePanel(moment, 0, view.state));
+    return diagram;
+}
+
+PanelFigure buildPanelAt(const TopicFigures& topic, const Moment& moment, const View& view,
+                         drawing::Point point) {
+    return FigureBuilder(topic, moment, view).buildPanelAt(point);
+}
+
+std::string panelTitle(std::string_view name) {
+    constexpr std::pair<std::string_view, const char*> titles[] = {
+        {"space-time", "Space-time diagram"}, {"states", "State machine"},
+        {"lamport", "Lamport clocks"},        {"vector", "Vector clocks"},
+        {"hybrid", "Hybrid clocks"},          {"physical", "Physical clocks"},
+        {"models", "Consistency models"},     {"quorums", "Quorum overlap"}};
+    for (const auto& [known, title] : titles)
+        if (name == known) return title;
+    std::string title(name);
+    std::replace(title.begin(), title.end(), '-', ' ');
+    if (!title.empty() && title[0] >= 'a' && title[0] <= 'z')
+        title[0] = static_cast<char>(title[0] - 'a' + 'A');
+    return title;
 }
 
 std::vector<std::string> panelsShown(const Diagram& diagram, const View& view) {

@@ -28,6 +28,20 @@ struct View {
 
 drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, const View& view);
 
+// The topic's diagram, with the space-time panel if the view names it.
+Diagram diagramFor(const TopicFigures& topic, const Moment& moment, const View& view);
+
+struct PanelFigure {
+    std::string name;
+    drawing::Figure figure;
+};
+// The same figure with only the panel nearest to a point of it.
+PanelFigure buildPanelAt(const TopicFigures& topic, const Moment& moment, const View& view,
+                         drawing::Point point);
+
+// For menus: "Logs", "Vector clocks".
+std::string panelTitle(std::string_view name);
+
 // The names of the panels that buildFigure() draws.
 std::vector<std::string> panelsShown(const Diagram& diagram, const View& view);
 
@@ -40,7 +54,7 @@ inline constexpr double screenScale = screenTextSize / drawing::size::small;
 // The least space that a lesson's diagram gets in a window of 1366 by 768 pixels.
 inline constexpr drawing::Size lessonDiagramPixels{880, 560};
 
-// The diagram's part of a slide, where drawing::size::small is 18 pt and may shrink to 16 pt.
+// The diagram's part of a slide, where drawing::size::small is 13.5 pt and may shrink to 12 pt.
 inline constexpr drawing::Size slideDiagramSize{385, 330};
 inline constexpr double slideMinScale = 16.0 / 18;
 

@@ -261,7 +261,7 @@ Control& Widgets::stepper(const Widget& widget, const std::string& label, Number
                      {isPlus ? -1.0 : 1.0, 0}, isPlus, next == value ? Ink::line : Ink::muted);
         addControl(side.id, {}, Cursor::hand, [set = input.set, next, value] {
             return Response{next == value ? Edit{} : set(next)};
-        });
+        }).isButton = true;
     }
     return addControl(widget.id, "Click to change this number.", Cursor::text,
                       [name = widget.name, number = std::move(input)] {
@@ -286,15 +286,19 @@ Control& Widgets::button(const Widget& widget, Response response) {
         mark.parts.front().style.stroke = ink;
         addSignGlyph(mark, {-width / 2 - 3, 0}, true, ink);
     }
-    return addControl(widget.id, {}, Cursor::hand,
-                      [result = std::move(response)] { return result; });
+    Control& control =
+        addControl(widget.id, {}, Cursor::hand, [result = std::move(response)] { return result; });
+    control.isButton = true;
+    return control;
 }
 
 Control& Widgets::plusCell(const Widget& widget, Response response) {
     if (widget.rect.isEmpty()) return unused_;
     addSignGlyph(addFrame(widget, {}), {}, true, Ink::muted);
-    return addControl(widget.id, {}, Cursor::hand,
-                      [result = std::move(response)] { return result; });
+    Control& control =
+        addControl(widget.id, {}, Cursor::hand, [result = std::move(response)] { return result; });
+    control.isButton = true;
+    return control;
 }
 
 Control& Widgets::editableName(const Widget& widget, const std::string& label,
@@ -334,7 +338,7 @@ void Widgets::addPageArrow(const ItemId& id, const Rect& rect, int direction, st
         Response response;
         response.firstColumn = static_cast<std::uint32_t>(column + 1);
         return response;
-    });
+    }).isButton = true;
 }
 
 void Widgets::grid(const ItemId& id, EditGrid& table, const Rect& area, std::uint32_t firstColumn) {

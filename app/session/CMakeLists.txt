@@ -56,4 +56,5 @@ add_library(lockstep_session STATIC
     set_up_controller.cpp
     task_state.cpp)
 target_link_libraries(lockstep_session
-    PUBLIC lockstep_lesson lockstep_practice lockstep_figures_overlays PRIVATE lockstep_io lockstep_reach)
+    PUBLIC lockstep_lesson lockstep_practice lockstep_figures lockstep_figures_overlays
+    PRIVATE lockstep_io lockstep_reach)

@@ -140,6 +140,8 @@ std::shared_ptr<const drawing::Figure> DiagramController::build(const figures::T
     return std::make_shared<const drawing::Figure>(state.drag->withFeedback(scene->figure, edit));
 }
 
+const figures::View& DiagramController::draftView() const { return state_->builder.draftView; }
+
 std::vector<const drawing::Mark*> DiagramController::focusableMarks() const {
     return state_->built ? state_->built->focusableMarks() : std::vector<const drawing::Mark*>();
 }

@@ -46,6 +46,8 @@ public:
     // to the figure that was built last.
     std::shared_ptr<const drawing::Figure> build(const figures::TopicFigures& topic,
                                                  figures::View view);
+    // How Set up drew that figure, including its open tab and page.
+    const figures::View& draftView() const;
     // The marks of that figure that the keyboard can reach, in order.
     std::vector<const drawing::Mark*> focusableMarks() const;
     // False while a lesson's question is open.

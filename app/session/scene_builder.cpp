@@ -77,6 +77,8 @@ void SceneBuilder::drawDraft(DiagramScene& scene, const Moment& moment, bool isP
                                 view_.size.height > 2 * strip;
         if (std::exchange(needsStrip_, needsStrip) == needsStrip) break;
     }
+    draftView = view;
+    draftView.state.controls = nullptr;
     addButton(scene, !isPreview);
     scene.figure.size = view_.size;
 

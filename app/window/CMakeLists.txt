@@ -6,7 +6,7 @@ add_library(lockstep_window STATIC
     columns.cpp commands.cpp comparison.cpp course_actions.cpp diagram_input.cpp
     focus_keys.cpp look.cpp main_window.cpp reach_thread.cpp run.cpp settings.cpp stage_view.cpp
     folder_lock.cpp live_lesson.cpp panel_choice.cpp session.cpp side_by_side.cpp
-    start_page.cpp window_commands.cpp workspace.cpp workspace_columns.cpp
+    stage_menu.cpp start_page.cpp window_commands.cpp workspace.cpp workspace_columns.cpp
     dialogs/export_dialog.cpp dialogs/export_source.cpp dialogs/help_pages.cpp
     dialogs/picture_data.cpp
     forms/field_editor.cpp forms/form_menu.cpp forms/form_popup.cpp forms/form_view.cpp
@@ -37,7 +37,7 @@ add_library(lockstep_window STATIC
     runs/pack_files.cpp runs/recorded_copy.cpp runs/run_opening.cpp
     widgets/announce.cpp widgets/banner.cpp widgets/button_frame.cpp widgets/choice_box.cpp
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp
-    widgets/grouped_grid.cpp widgets/menu_button.cpp
+    widgets/grouped_grid.cpp widgets/menu_button.cpp widgets/picture_menu.cpp
     widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/topic_picker.cpp)
 target_link_libraries(lockstep_window
     PUBLIC lockstep_publish lockstep_session lockstep_theme

@@ -2,7 +2,6 @@
 #include "window/panel_choice.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace lockstep::window {
 
@@ -13,20 +12,14 @@ std::vector<PanelChoice::Entry> PanelChoice::list(const figures::Diagram& diagra
     entries.reserve(diagram.panels.size());
     for (const figures::Panel& panel : diagram.panels) {
         const bool fits = std::count(automatic.begin(), automatic.end(), panel.name) > 0;
-        const bool isOptional = panel.kind != figures::PanelKind::essential || !fits;
         const auto choice = chosen_.find(panel.name);
-        const bool isChosen = isOptional && choice != chosen_.end();
-        entries.push_back({panel.name, isChosen ? choice->second : fits, isOptional});
+        entries.push_back({panel.name, choice != chosen_.end() ? choice->second : fits, fits});
     }
+    // The only chosen panel may not exist at this step.
+    const auto isShown = [](const Entry& entry) { return entry.isShown; };
+    if (!isAutomatic() && std::none_of(entries.begin(), entries.end(), isShown))
+        return PanelChoice().list(diagram, view);
     return entries;
-}
-
-void PanelChoice::apply(const figures::Diagram& diagram, figures::View& view) const {
-    std::vector<std::string> shown;
-    for (const Entry& entry : list(diagram, view))
-        if (entry.isShown) shown.push_back(entry.name);
-    view.panels = std::move(shown);
-    view.minScale = 0;
 }
 
 }  // namespace lockstep::window

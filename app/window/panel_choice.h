@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The diagram panels that the user has switched on or off in the sandbox.
+// The diagram panels that the user has switched on or off.
 #pragma once
 
 #include <map>
@@ -15,7 +15,7 @@ public:
     struct Entry {
         std::string name;
         bool isShown = false;
-        bool isOptional = false;
+        bool isDefault = false;  // shown without any choice
     };
 
     void set(const std::string& panel, bool shown) { chosen_[panel] = shown; }
@@ -24,8 +24,6 @@ public:
 
     // All of a diagram's panels. Those that the user has not chosen are shown as `view` shows them.
     std::vector<Entry> list(const figures::Diagram& diagram, const figures::View& view) const;
-    // Makes `view` show exactly the listed panels, even if their text gets small.
-    void apply(const figures::Diagram& diagram, figures::View& view) const;
 
 private:
     std::map<std::string, bool> chosen_;

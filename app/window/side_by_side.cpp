@@ -2,13 +2,16 @@
 #include "window/side_by_side.h"
 
 #include <QGridLayout>
+#include <QKeyEvent>
 #include <QPainter>
 #include <QShortcut>
 
+#include "figures/picture.h"
 #include "session/narration.h"
 #include "window/stage_view.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/icons.h"
+#include "window/widgets/picture_menu.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -32,6 +35,10 @@ SideBySide::SideBySide(const Catalog& catalog, const figures::FigureCatalog& fig
         QWidget* caption = makeCaption(*side.session);
         side.session->run().adopt(runs[static_cast<std::size_t>(column)], {});
         side.stage = new StageView(*side.session, look_, figures, nullptr, this);
+        connect(side.stage, &StageView::menuOpening, this, [this](QMenu& menu) {
+            addPictureActions(
+                menu, tr("both runs"), [both = picture()] { return both; }, this);
+        });
         grid->addWidget(side.header->parentWidget(), 0, column);
         grid->addWidget(side.stage, 1, column);
         grid->addWidget(caption, 2, column);
@@ -41,6 +48,30 @@ SideBySide::SideBySide(const Catalog& catalog, const figures::FigureCatalog& fig
     buildFooter();
     frameTimer_.setTimerType(Qt::PreciseTimer);
     connect(&frameTimer_, &QTimer::timeout, this, &SideBySide::tick);
+}
+
+Picture SideBySide::picture() const {
+    const auto figureOf = [](const Side& side) {
+        drawing::Figure figure = figures::cropped(side.stage->screenView().figure);
+        figure.title = side.heading.toStdString();
+        return figure;
+    };
+    return {figures::sideBySide(figureOf(sides_[0]), figureOf(sides_[1])), theme::Kind::print,
+            u"comparison"_s};
+}
+
+// A lesson's comparison covers the main window, whose shortcuts would export the diagram below it.
+bool SideBySide::event(QEvent* event) {
+    if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress)
+        return QWidget::event(event);
+    const QKeyCombination key = static_cast<QKeyEvent*>(event)->keyCombination();
+    const bool copies = key == QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_C);
+    if (!copies && key != QKeyCombination(Qt::ControlModifier, Qt::Key_E))
+        return QWidget::event(event);
+    if (event->type() == QEvent::KeyPress)
+        copies ? copyPicture(picture()) : savePicture(picture(), this);
+    event->accept();
+    return true;
 }
 
 QVBoxLayout* SideBySide::makePanel(int top, int bottom) {
@@ -102,6 +133,7 @@ void SideBySide::buildFooter() {
 
 QLabel* SideBySide::addHeader(std::size_t side, const QString& text, const char* role,
                               const char* state) {
+    if (qstrcmp(role, "heading") == 0) sides_[side].heading = text;
     QVBoxLayout* header = sides_[side].header;
     QLabel* label = plainLabel(text, role, state, header->parentWidget());
     header->insertWidget(header->count() - 1, label);

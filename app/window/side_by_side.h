@@ -19,6 +19,7 @@
 namespace lockstep::window {
 
 class StageView;
+struct Picture;
 
 class SideBySide : public QWidget {
     Q_OBJECT
@@ -28,6 +29,8 @@ public:
     Session& session(std::size_t side) const { return *sides_[side].session; }
     StageView& stage(std::size_t side) const { return *sides_[side].stage; }
     QString difference() const { return difference_->text(); }
+    // Both diagrams, below their headings.
+    Picture picture() const;
     QPushButton* restartButton() { return restart_; }
 
     // These pause, and return false if there is no step to take.
@@ -56,6 +59,7 @@ protected:
                       const char* state = nullptr);
     QPushButton* addButton(const QString& text, const char* role, const QString& name,
                            const QString& key);
+    bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
     const Look& look_;
@@ -68,6 +72,7 @@ private:
         std::unique_ptr<Session> session;
         StageView* stage = nullptr;
         QVBoxLayout* header = nullptr;
+        QString heading;
     };
 
     QVBoxLayout* makePanel(int top, int bottom);

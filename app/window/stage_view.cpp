@@ -5,9 +5,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "drawing/motion.h"
+#include "drawing/transform.h"
+#include "figures/picture.h"
 #include "figures/view.h"
 #include "slides/lesson_view.h"
 #include "window/forms/form_view.h"
+#include "window/stage_menu.h"
+#include "window/widgets/picture_menu.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -46,7 +51,10 @@ StageView::StageView(Session& session, const Look& look, const figures::FigureCa
     connect(&session_, &Session::timeShown, this,
             [this](Time time) { stage_->setTime(time.count()); });
     connect(&session_, &Session::pointed, this, &StageView::pointAt);
-    connect(&session_, &Session::askingChanged, this, &StageView::startTransition);
+    connect(&session_, &Session::askingChanged, this, [this] {
+        if (session_.lesson().isOnPage()) panelChoices_[lessonMode].reset();
+        startTransition();
+    });
     transition_.setSingleShot(true);
     connect(&transition_, &QTimer::timeout, this, [this] { rebuild(true); });
     connect(&session_, &Session::focusChanged, this, [this] { rebuild(false); });
@@ -54,7 +62,8 @@ StageView::StageView(Session& session, const Look& look, const figures::FigureCa
         tableFirst_ = 0;
         pointed_ = {};
         const bool isSameTopic = std::exchange(topic_, &session_.topic()) == &session_.topic();
-        if (!isSameTopic) panelChoice_.reset();
+        if (!isSameTopic) panelChoices_ = {};
+        panelChoices_[lessonMode].reset();
         stage_->highlight({});
         if (isSameTopic && session_.lesson().isOnPage() && !look_.reducedMotion())
             startTransition();
@@ -72,6 +81,8 @@ StageView::StageView(Session& session, const Look& look, const figures::FigureCa
         stage_->setFocusPolicy(Qt::NoFocus);
         connect(stage_, &stage::Stage::activated, this, &StageView::isTaken);
     }
+    // After the input, which opens the menu of the item.
+    connect(stage_, &stage::Stage::contextRequested, this, &StageView::openMenu);
     applyLook();
 }
 
@@ -140,22 +151,22 @@ void StageView::applyLook() {
     rebuild(false);
 }
 
-void StageView::setPresentationScale(double scale) {
-    wallScale_ = scale;
-    rebuild(false);
+void StageView::setPresentationRoom(drawing::Size size) {
+    if (std::exchange(presentationRoom_, size) != size) rebuild(false);
 }
 
 drawing::Size StageView::roomForFigure() const {
-    const double scale = wallScale_.value_or(
-        look_.textSize() * std::max(figures::screenScale, look_.theme().textScale()));
-    const double narrow = wallScale_ ? figures::slideDiagramSize.width : narrowest;
+    if (presentationRoom_) return *presentationRoom_;
+    const double scale =
+        look_.textSize() * std::max(figures::screenScale, look_.theme().textScale());
     const double wide = stage_->viewport()->width() / scale;
     const double high = stage_->viewport()->height() / scale;
     // With larger text a low room scrolls. The picture keeps its width, to go up and down only.
-    if (!wallScale_ && look_.textSize() > 1 && high < lowest)
-        return {std::max(wide, narrow), std::clamp(0.7 * wide, lowest, 1.5 * lowest)};
+    if (look_.textSize() > 1 && high < lowest)
+        return {std::max(wide, narrowest), std::clamp(0.7 * wide, lowest, 1.5 * lowest)};
     // The same shape as the room, so that the picture fills it.
-    const double grow = std::max({1.0, narrow / std::max(1.0, wide), lowest / std::max(1.0, high)});
+    const double grow =
+        std::max({1.0, narrowest / std::max(1.0, wide), lowest / std::max(1.0, high)});
     return {wide * grow, high * grow};
 }
 
@@ -173,8 +184,10 @@ figures::View StageView::viewWithChosenPanels(drawing::Size size, bool caption) 
         return view;
     }
     figures::View view = viewFor(size, caption);
-    if (isSandbox_ && hasChosenPanels() && !editorView_)
-        panelChoice_.apply(topicFigures()->diagram(session_.timeline().moment(), view.state), view);
+    if (hasChosenPanels()) {
+        view.panels = shownPanels();
+        view.minScale = 0;
+    }
     return view;
 }
 
@@ -184,7 +197,7 @@ figures::View StageView::viewFor(drawing::Size size, bool caption) const {
     if (isSandbox_ && !session_.lesson().isOnPage()) view.minScale = 1;
     // On a projector, legible text matters more than optional panels, unless a lesson needs them.
     const bool isProjected = look_.theme().kind == theme::Kind::projector;
-    if (wallScale_ || (isProjected && !session_.lesson().isOnPage()))
+    if (presentationRoom_ || (isProjected && !session_.lesson().isOnPage()))
         view.minScale = figures::slideMinScale;
     if (editorView_ && !editorView_->panels.empty()) view.minScale = 0;
     slides::applyLessonView(view, editorView_.value_or(session_.lesson().view()), session_.topic());
@@ -202,22 +215,102 @@ void StageView::setSandbox(bool isSandbox) {
     rebuild(false);
 }
 
+StageView::Mode StageView::mode() const {
+    return session_.isSettingUp() ? setUpMode : isSandbox_ ? sandboxMode : lessonMode;
+}
+
+std::pair<figures::TopicFigures, figures::View> StageView::automaticPicture() const {
+    if (session_.isSettingUp())
+        return {setUpPicture(*topicFigures()), session_.diagram().draftView()};
+    return {*topicFigures(), viewFor(roomForFigure(), false)};
+}
+
 std::vector<PanelChoice::Entry> StageView::panels() const {
-    const figures::TopicFigures* topic = figures_.find(session_.topic().id);
-    if (!topic) return {};
-    const Moment moment = session_.timeline().moment();
-    const figures::View view = viewFor(roomForFigure(), false);
-    return panelChoice_.list(topic->diagram(moment, view.state), view);
+    if (!topicFigures()) return {};
+    const auto [topic, view] = automaticPicture();
+    const Moment moment = session_.shownTimeline()->moment();
+    return (editorView_ ? PanelChoice() : panelChoices_[mode()])
+        .list(diagramFor(topic, moment, view), view);
+}
+
+std::vector<std::string> StageView::shownPanels() const {
+    std::vector<std::string> names;
+    for (const PanelChoice::Entry& panel : panels())
+        if (panel.isShown) names.push_back(panel.name);
+    return names;
 }
 
 void StageView::showPanel(const std::string& name, bool shown) {
-    panelChoice_.set(name, shown);
+    panelChoices_[mode()].set(name, shown);
     rebuild(true);
 }
 
 void StageView::resetPanels() {
-    panelChoice_.reset();
+    panelChoices_[mode()].reset();
     rebuild(true);
+}
+
+void StageView::addPanelActions(QMenu& menu) {
+    const bool hasSeveral = shownPanels().size() > 1;
+    // A panel that a question leaves out could show its answer.
+    const bool isAsking = mode() == lessonMode && !session_.diagram().isInteractive();
+    for (const PanelChoice::Entry& panel : panels()) {
+        QAction* entry = menu.addAction(QString::fromStdString(figures::panelTitle(panel.name)));
+        entry->setCheckable(true);
+        entry->setChecked(panel.isShown);
+        entry->setEnabled(panel.isShown ? hasSeveral : panel.isDefault || !isAsking);
+        connect(entry, &QAction::triggered, this,
+                [this, name = panel.name](bool on) { showPanel(name, on); });
+    }
+    QAction* reset = menu.addAction(tr("Reset to default"));
+    reset->setEnabled(hasChosenPanels());
+    connect(reset, &QAction::triggered, this, &StageView::resetPanels);
+}
+
+std::pair<figures::TopicFigures, figures::View> StageView::picture() const {
+    auto [topic, view] = automaticPicture();
+    view.panels.clear();
+    if (hasChosenPanels()) view.minScale = 0;
+    if (!stage_->highlighted().isEmpty())
+        view.highlights.push_back(stage_->highlighted().toStdString());
+    return {withPanels(std::move(topic), shownPanels()), std::move(view)};
+}
+
+drawing::Figure StageView::asShown(drawing::Figure figure) const {
+    // Unlike the step's own narration, a slide's title never answers an open question.
+    figure.title = session_.isSettingUp() ? "The starting state" : slide().title;
+    if (!session_.isSettingUp())
+        figure.time = std::max(figure.time, session_.run().shownTime().count());
+    return scaled(drawing::at(figure, figure.time), figures::screenScale);
+}
+
+ScreenView StageView::screenView() const {
+    if (!topicFigures()) return {{}, figures::plainFigures(session_.topic().id), slide()};
+    const auto [topic, view] = picture();
+    ScreenView screen{asShown(buildFigure(topic, session_.shownTimeline()->moment(), view)), topic,
+                      slide(), hasChosenPanels() && mode() == sandboxMode};
+    screen.slide.view.panels.clear();
+    screen.slide.state = view.state;
+    if (replaceScreenView_) replaceScreenView_(screen);
+    return screen;
+}
+
+// The picture is taken now, because the run and the pointer may move while the menu is open.
+void StageView::openMenu(const QString& markId, std::optional<drawing::Point> at) {
+    if (!topicFigures() || !stage_->figure()) return;
+    const drawing::Point point = at.value_or(menuPointOf(*stage_, markId));
+    showStageMenu(*stage_, forms_, point, [&](QMenu& menu) {
+        const auto [topic, view] = picture();
+        const Moment moment = session_.shownTimeline()->moment();
+        const figures::PanelFigure panel = buildPanelAt(topic, moment, view, point);
+        const Picture taken{figures::cropped(asShown(panel.figure)), theme::Kind::print,
+                            QString::fromStdString(session_.topic().id + '-' + panel.name)};
+        const QString title = QString::fromStdString(figures::panelTitle(panel.name));
+        addPictureActions(
+            menu, tr("%1 panel").arg(title), [taken] { return taken; }, this);
+        Q_EMIT menuOpening(menu);
+        if (!editorView_ && panels().size() > 1) addPanelActions(*menu.addMenu(tr("Panels")));
+    });
 }
 
 figures::ViewState StageView::viewState() const {
@@ -257,6 +350,9 @@ std::shared_ptr<const drawing::Figure> StageView::build() {
     const figures::TopicFigures* topic = topicFigures();
     if (!topic || width() < 40 || height() < 40) return nullptr;
     stale_ = false;
+    std::optional<figures::TopicFigures> chosen;
+    if (session_.isSettingUp() && hasChosenPanels())
+        topic = &chosen.emplace(withPanels(*topic, shownPanels()));
     if (forms_ && forms_->isActive())
         return session_.diagram().build(*topic, viewWithChosenPanels(roomForFigure(), false));
     return std::make_shared<const drawing::Figure>(*figureFor(roomForFigure(), false));

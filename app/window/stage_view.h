@@ -5,6 +5,7 @@
 #include <QElapsedTimer>
 #include <QTimer>
 #include <QWidget>
+#include <array>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -17,7 +18,18 @@
 #include "window/panel_choice.h"
 #include "window/session.h"
 
+class QMenu;
+
 namespace lockstep::window {
+
+// What a diagram shows right now, without its controls.
+struct ScreenView {
+    drawing::Figure figure;  // still, and at its size on screen
+    // Together, these draw the same panels at any other size.
+    figures::TopicFigures topic = {};
+    slides::Slide slide = {};
+    bool hasChosenPanels = false;  // so `topic` is meant for the other steps too
+};
 
 class StageView final : public QWidget {
     Q_OBJECT
@@ -44,17 +56,26 @@ public:
     std::optional<drawing::Figure> figureFor(drawing::Size size, bool caption) const;
     // The current step as the stage shows it, for an export. Requires a run.
     slides::Slide slide() const;
+    // For Copy and Export. Requires a run.
+    ScreenView screenView() const;
+    // Lets another diagram, while it is open, take this one's place in screenView().
+    void setScreenViewOverride(std::function<void(ScreenView&)> replace) {
+        replaceScreenView_ = std::move(replace);
+    }
     drawing::Size roomForFigure() const;
-    // In a presentation, the diagram is this many times as large and may leave out panels.
-    void setPresentationScale(double scale);
+    // In a presentation, the diagram has this size, in its own units, and may leave out panels.
+    void setPresentationRoom(drawing::Size size);
 
     // The sandbox leaves out optional panels that would make text too small, unless the user
-    // chooses them. The choice lasts until the topic changes.
+    // chooses them. The choice lasts until the topic changes. Set up and a lesson's page have their
+    // own choices.
     void setSandbox(bool isSandbox);
     std::vector<PanelChoice::Entry> panels() const;
     void showPanel(const std::string& name, bool shown);
     void resetPanels();
-    bool hasChosenPanels() const { return !panelChoice_.isAutomatic(); }
+    bool hasChosenPanels() const { return !panelChoices_[mode()].isAutomatic() && !editorView_; }
+    // Adds a switch for each panel.
+    void addPanelActions(QMenu& menu);
 
     // While a lesson is being edited, the diagram shows this view of a stop instead.
     void setEditorView(std::optional<lesson::View> view);
@@ -63,11 +84,24 @@ public:
         editorPicker_ = std::move(picker);
     }
 
+Q_SIGNALS:
+    // For adding entries to the context menu.
+    void menuOpening(QMenu& menu);
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:
+    enum Mode : std::uint8_t { sandboxMode, lessonMode, setUpMode, modeCount };
+
+    Mode mode() const;
+    // The topic and the view of the picture on screen, before the user's choice of panels.
+    std::pair<figures::TopicFigures, figures::View> automaticPicture() const;
+    std::vector<std::string> shownPanels() const;
+    std::pair<figures::TopicFigures, figures::View> picture() const;
+    drawing::Figure asShown(drawing::Figure figure) const;
+    void openMenu(const QString& markId, std::optional<drawing::Point> at);
     void connectInput();
     const figures::TopicFigures* topicFigures() const;
     std::shared_ptr<const drawing::Figure> build();
@@ -101,9 +135,10 @@ private:
     bool stale_ = true;
     QTimer transition_;
     const TopicInfo* topic_ = nullptr;  // of the run on screen
-    std::optional<double> wallScale_;
+    std::optional<drawing::Size> presentationRoom_;
     bool isSandbox_ = false;
-    PanelChoice panelChoice_;
+    std::array<PanelChoice, modeCount> panelChoices_;
+    std::function<void(ScreenView&)> replaceScreenView_;
     std::uint32_t tableFirst_ = 0;  // as ViewState has it
     drawing::ItemId pointed_;       // the same
     // The room that a lesson's page needs, and the page that it was measured on.

@@ -295,8 +295,12 @@ void WindowCommands::addFileCommands() {
     add(u"loadRows"_s, tr("Import rows…"), {}, [&rows] { rows.chooseAndLoad(); });
     add(u"saveRows"_s, tr("Export rows…"), {}, [&rows] { rows.chooseAndSave(); });
     add(u"copyText"_s, tr("Copy as script"), {u"Ctrl+Shift+T"_s}, [&files] { files.copyAsText(); });
-    add(u"export"_s, tr("Export…"), {u"Ctrl+E"_s},
-        [this] { author_.isEditing() ? author_.exportSlides() : parts_.presenting.exportRun(); });
+    add(u"export"_s, tr("Export…"), {u"Ctrl+E"_s}, [this] {
+        if (author_.isEditing()) return author_.exportSlides();
+        parts_.presenting.exportRun();
+        if (auto* dialog = parts_.window.findChild<ExportDialog*>())
+            dialog->offerBuilder(find(u"makeFigure"_s));
+    });
     add(u"copyImage"_s, tr("Copy as image"), {u"Ctrl+Shift+C"_s},
         [this] { copyPicture(workspace_.stage(), parts_.banner); });
     beginGroup(tr("File"), false);

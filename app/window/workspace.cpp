@@ -8,7 +8,6 @@
 #include <utility>
 
 #include <QMenu>
-#include "session/sandbox_settings.h"
 #include "window/columns.h"
 #include "window/lesson/page.h"
 #include "window/lesson/panel.h"
@@ -96,17 +95,8 @@ void fillPanelsMenu(QMenu& menu, Workspace& workspace, const Session& session) {
         entry->setCheckable(true);
         entry->setChecked(isOn);
         QObject::connect(entry, &QAction::triggered, &workspace, toggle);
-        return entry;
     };
-    StageView& stage = workspace.stage();
-    for (const PanelChoice::Entry& panel : stage.panels()) {
-        addSwitch(QString::fromStdString(session::labelFromName(panel.name)), panel.isShown,
-                  [&stage, name = panel.name](bool on) { stage.showPanel(name, on); })
-            ->setEnabled(panel.isOptional);
-    }
-    QAction* reset = menu.addAction(Workspace::tr("Reset to default"));
-    reset->setEnabled(stage.hasChosenPanels());
-    QObject::connect(reset, &QAction::triggered, &stage, &StageView::resetPanels);
+    workspace.stage().addPanelActions(menu);
     menu.addSeparator();
     if (session.topic().network) {
         addSwitch(Workspace::tr("Space-time diagram"), workspace.isSpaceTimeShown(),
@@ -141,6 +131,13 @@ Workspace::Workspace(Session& session, const Look& look, const figures::FigureCa
         if (isVisible()) narration_->readAloud();
     });
     connect(&look_, &Look::changed, this, &Workspace::layOut);
+    for (const auto signal : {&Session::askingChanged, &Session::lessonChanged}) {
+        connect(&session_, signal, this, [this] {
+            if (showsOnlyText() != columns_->isInSight(centre_)) return;
+            showColumns();
+            layOut();
+        });
+    }
     connect(&session_, &Session::setUpToggled, this, &Workspace::applySetUp);
     connect(&session_, &Session::runChanged, this, &Workspace::applyImportLayout);
     connect(&session_, &Session::runChanged, this, &Workspace::noticeLesson);
@@ -172,6 +169,7 @@ QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, FormView&
     connect(stage_->stage(), &stage::Stage::hintChanged, status_, &StatusLine::setHint);
     spaceTime_ = new SpaceTimeView(session_, look_, forms, *stage_->stage(), pictures_);
     spaceTime_->hide();
+    stage_->setScreenViewOverride([this](ScreenView& view) { spaceTime_->replaceIfOpen(view); });
     pictures_->addWidget(stage_);
     pictures_->addWidget(spaceTime_);
     charts_ = new ChartsPanel(session_, look_, figures, pictures_);

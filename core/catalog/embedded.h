@@ -23,6 +23,10 @@ std::span<const EmbeddedFile> embeddedLessons();
 // released questions. See lesson/outline.h.
 std::span<const EmbeddedFile> releasedLessons();
 
+// The standard figures, as "TOPIC/NAME.lockstep-figure". They are linked with
+// the figure builder, so that programs without it do not contain them.
+std::span<const EmbeddedFile> embeddedGallery();
+
 // The text of one of them. It lives as long as the program; a path that is not
 // there gives an empty view with a null data().
 std::string_view embeddedSource(std::string_view path);

@@ -88,7 +88,9 @@ private:
         if (key.empty()) return readValue(start, column, false);
         const std::size_t value = skip(start + key.size() + 1, " ");
         if (!holdsProseList(key)) {
-            readValue(value, column, holdsProse(key));
+            const bool isFigureText =
+                isAnyOf(key, {"alt", "caption", "heading", "question"});
+            readValue(value, column, holdsProse(key) || isFigureText);
             if (key == "value" && isPlainStart(value)) addLine(value);
         } else if (isFinished(value)) {
             listColumn_ = column;

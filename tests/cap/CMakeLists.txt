@@ -15,4 +15,4 @@ lockstep_test(test_cap
   random_walk_test.cpp
   repair_test.cpp
   session_test.cpp
-  LIBS lockstep_lab lockstep_explorer lockstep_figures_cap lockstep_cap)
+  LIBS lockstep_lab lockstep_explorer lockstep_figures lockstep_figures_cap lockstep_cap)

@@ -9,6 +9,7 @@ lockstep_test(test_cli
   completion_test.cpp
   encoding_test.cpp
   export_test.cpp
+  figures_test.cpp
   files_test.cpp
   fit_test.cpp
   help_test.cpp

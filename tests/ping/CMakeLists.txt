@@ -5,4 +5,4 @@ lockstep_test(test_ping
   figure.cpp
   ping_test.cpp
   topic.cpp
-  LIBS lockstep_lab lockstep_explorer lockstep_figures_catalog lockstep_lesson)
+  LIBS lockstep_lab lockstep_explorer lockstep_figures lockstep_lesson)

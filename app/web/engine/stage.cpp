@@ -176,15 +176,18 @@ void Stage::preferPanel(std::string name) {
     invalidate();
 }
 
-// The panels that the lesson asks for, or else all of them.
+// The panels that the lesson asks for, or else all but the extra ones.
 std::vector<std::string> Stage::panelNames(const figures::Diagram& drawn) const {
     std::vector<std::string> all;
-    for (const figures::Panel& panel : drawn.panels)
+    std::vector<std::string> standard;
+    for (const figures::Panel& panel : drawn.panels) {
         all.push_back(panel.name);
+        if (panel.kind != figures::PanelKind::extra) standard.push_back(panel.name);
+    }
     std::vector<std::string> wanted;
     for (const lesson::Reference& panel : flow.view().panels)
         if (std::count(all.begin(), all.end(), panel.name) > 0) wanted.push_back(panel.name);
-    return wanted.empty() ? all : wanted;
+    return wanted.empty() ? standard : wanted;
 }
 
 figures::View Stage::figureView(drawing::Size pixels) const {
@@ -207,7 +210,7 @@ figures::View Stage::figureView(drawing::Size pixels) const {
     view.highlights.insert(view.highlights.end(), highlights_.begin(), highlights_.end());
     if (preferredPanel_.empty()) return view;
     std::vector<std::string> names =
-        panelNames(topicFigures().diagram(timeline().moment(), view.state));
+        panelNames(diagramFor(topicFigures(), timeline().moment(), view));
     const auto preferred = std::find(names.begin(), names.end(), preferredPanel_);
     if (preferred == names.end()) return view;
     std::rotate(names.begin(), preferred, preferred + 1);

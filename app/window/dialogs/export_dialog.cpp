@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/dialogs/export_dialog.h"
 
+#include <QAction>
 #include <QApplication>
-#include <QClipboard>
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
@@ -10,6 +10,7 @@
 #include <QGridLayout>
 #include <cmath>
 
+#include "figures/picture.h"
 #include "window/call_later.h"
 #include "window/settings.h"
 #include "window/stage_view.h"
@@ -31,6 +32,8 @@ constexpr qint64 patienceMilliseconds = 500;
 
 // Of the entry for office programs, beside the one for the web.
 constexpr int outlined = 100;
+// In the list of sizes: the current view as it is, and a slide for anything else.
+constexpr int screenSize = -1;
 
 template <class Value>
 int dataOf(Value value) {
@@ -61,6 +64,7 @@ ExportDialog::ExportDialog(const Look& look, const figures::FigureCatalog& figur
       crop_(new QCheckBox(tr("Crop empty space"), this)),
       transparent_(new QCheckBox(tr("Transparent background"), this)),
       notes_(new QCheckBox(tr("Speaker notes"), this)),
+      notesPages_(new QCheckBox(notes_->text(), this)),
       path_(new QLineEdit(this)),
       fault_(new QLabel(this)),
       size_(new QLabel(this)),
@@ -81,7 +85,7 @@ ExportDialog::ExportDialog(const Look& look, const figures::FigureCatalog& figur
 }
 
 void ExportDialog::fillChoices() {
-    if (source_.hasRun()) extent_->addItem(tr("Current step"), dataOf(Extent::moment));
+    if (source_.hasRun()) extent_->addItem(tr("Current view"), dataOf(Extent::moment));
     extent_->addItem(tr("All slides"), dataOf(Extent::stops));
     if (source_.hasRun()) {
         extent_->addItem(tr("Every milestone"), dataOf(Extent::milestones));
@@ -96,6 +100,7 @@ void ExportDialog::fillChoices() {
     format_->addItem(tr("SVG for the web"), dataOf(Format::svg));
     format_->addItem(tr("SVG for office apps"), dataOf(Format::svg) + outlined);
     format_->addItem(tr("PNG"), dataOf(Format::png));
+    if (source_.screen()) use_->addItem(tr("As on screen"), screenSize);
     use_->addItem(tr("Full slide"), dataOf(Use::slide));
     use_->addItem(tr("Half slide"), dataOf(Use::halfSlide));
     use_->addItem(tr("Paper column"), dataOf(Use::column));
@@ -151,6 +156,7 @@ void ExportDialog::build() {
     checks->addWidget(crop_, 1, 0);
     checks->addWidget(transparent_, 1, 1);
     checks->addWidget(notes_, 2, 0);
+    checks->addWidget(notesPages_, 2, 0);
     form->addRow(QString(), checks);
     auto* pathRow = rowIn(nullptr, {}, 8);
     addToBox(pathRow, {{path_, 1}, choosePath});
@@ -162,8 +168,18 @@ void ExportDialog::build() {
     auto* top = rowIn(nullptr, {}, 24);
     addToBox(top, {{form, 1}, picture});
     auto* buttons = new QHBoxLayout;
-    addToBox(buttons, {{progress_, 1}, flexibleSpace, cancel, save_});
+    builder_ = makeButton(tr("Make a figure with several frames, or a worksheet…"), "link", this);
+    builder_->setAutoDefault(false);
+    builder_->hide();
+    addToBox(buttons, {builder_, {progress_, 1}, flexibleSpace, cancel, save_});
     addToBox(columnIn(this, {24, 20, 24, 20}, 14), {top, fault_, buttons});
+}
+
+void ExportDialog::offerBuilder(QAction* command) {
+    if (!command) return;
+    builder_->show();
+    connect(builder_, &QPushButton::clicked, this, &ExportDialog::reject);
+    connect(builder_, &QPushButton::clicked, command, &QAction::trigger, Qt::QueuedConnection);
 }
 
 // In the order of choices().
@@ -226,16 +242,49 @@ publish::Order ExportDialog::order() const {
         order.file.path += u'.' + exporting::endingOf(order.file.format);
     order.file.theme = static_cast<theme::Kind>(theme_->currentData().toInt());
     order.file.transparent = transparent_->isChecked();
-    if (exporting::isPicture(order.file.format))
-        order.use = static_cast<Use>(use_->currentData().toInt());
+    const int use = use_->currentData().toInt();
+    if (isAsOnScreen()) {
+        if (order.file.format == Format::png) order.scale = pictureResolution;
+    } else if (exporting::isPicture(order.file.format)) {
+        order.use = use == screenSize ? Use::slide : static_cast<Use>(use);
+    }
     order.text = caption_->isChecked();
-    order.notes = notes_->isChecked();
+    order.notesPages =
+        order.file.format == Format::pdf && notesPages_->isEnabled() && notesPages_->isChecked();
+    order.notes = notes_->isChecked() || order.notesPages;
     order.tables = tables_->isChecked();
     order.crop = crop_->isChecked();
     order.title = source_.title();
     order.subtitle = source_.subtitle();
     if (extent() == Extent::strip) order.strip = momentsOnAStrip;
     return order;
+}
+
+bool ExportDialog::isAsOnScreen() const {
+    const auto format = static_cast<Format>(format_->currentData().toInt() % outlined);
+    return extent() == Extent::moment && use_->currentData().toInt() == screenSize &&
+           exporting::isPicture(format);
+}
+
+drawing::Figure ExportDialog::screenFigure() const {
+    const drawing::Figure& shown = source_.screen()->figure;
+    return figures::withCaption(crop_->isChecked() ? figures::cropped(shown) : shown,
+                                caption_->isChecked() ? shown.title : "");
+}
+
+void ExportDialog::enableChoices() {
+    const Format format = order().file.format;
+    const bool isDeck = extent() != Extent::moment && extent() != Extent::strip;
+    use_->setEnabled(exporting::isPicture(format));
+    notes_->setEnabled(format == Format::pptx || format == Format::html);
+    notes_->setVisible(format != Format::pdf);
+    notesPages_->setVisible(format == Format::pdf);
+    notesPages_->setEnabled(isDeck);
+    tables_->setEnabled(!source_.usesScreenPanels(extent()));
+    tables_->setToolTip(tables_->isEnabled() ? QString()
+                                             : tr("To choose panels, right-click the diagram."));
+    const bool isView = extent() == Extent::moment && exporting::isPicture(format);
+    if (source_.screen()) use_->setItemText(0, isView ? tr("As on screen") : tr("Automatic"));
 }
 
 // The name has the ending, and a number where there is a file for each moment.
@@ -248,8 +297,7 @@ void ExportDialog::formatChosen() {
     if (isNumbered && !publish::isNumbered(name)) name += u"-%03d"_s;
     if (!isNumbered) name.remove(u"-%03d"_s);
     path_->setText(file.dir().filePath(name + u'.' + exporting::endingOf(format)));
-    use_->setEnabled(exporting::isPicture(format));
-    notes_->setEnabled(format == Format::pptx || format == Format::html);
+    enableChoices();
     for (QSpinBox* box : {from_, to_})
         box->setVisible(extent() != Extent::moment && source_.lastStep());
     previewTimer_.start();
@@ -264,6 +312,7 @@ void ExportDialog::pathTyped(const QString& path) {
     if (format && format != order().file.format) {
         const QSignalBlocker quiet(format_);
         select(format_, QString::number(dataOf(*format)));
+        enableChoices();
         previewTimer_.start();
     }
 }
@@ -280,7 +329,9 @@ void ExportDialog::showPreview() {
     fault_->hide();
     exporting::ExportOptions file = asked.file;
     file.larger = look.larger;
-    const drawing::Figure figure = publish::preview(asked, chosen, figures_);
+    const drawing::Figure figure =
+        isAsOnScreen() ? screenFigure()
+                       : publish::preview(asked, chosen, source_.figuresFor(extent(), figures_));
     preview_->show(figure, file);
     const double pixels = look.larger * look.scale;
     const QString size = tr("%1 × %2 pixels")
@@ -338,8 +389,11 @@ void ExportDialog::writeFiles() {
     save_->setEnabled(false);
     isCancelled_ = false;
     saving_.start();
-    const exporting::Result result = publish::save(
-        asked, chosenSlides(), figures_, [this](double done) { return noteProgress(done); });
+    const exporting::Result result =
+        isAsOnScreen()
+            ? publish::saveFigure(asked, screenFigure())
+            : publish::save(asked, chosenSlides(), source_.figuresFor(extent(), figures_),
+                            [this](double done) { return noteProgress(done); });
     saving_.invalidate();
     progress_->hide();
     save_->setEnabled(true);
@@ -379,11 +433,7 @@ ExportDialog* openExportDialog(ExportSource source, const figures::FigureCatalog
 }
 
 void copyPicture(const StageView& stage, Banner& banner) {
-    const auto figure = stage.figureFor(stage.roomForFigure(), true);
-    if (!figure) return;
-    exporting::ExportOptions options;
-    options.theme = theme::Kind::print;
-    QApplication::clipboard()->setMimeData(pictureData(*figure, options));
+    copyPicture({figures::cropped(stage.screenView().figure)});
     banner.inform(ExportDialog::tr("Diagram copied to the clipboard in the Print theme."));
 }
 

@@ -39,6 +39,8 @@ public:
     // Runs before anything is written. The export happens only if it calls `proceed`.
     using Confirmation = std::function<void(const std::function<void()>& proceed)>;
     void setConfirmation(Confirmation confirm) { confirm_ = std::move(confirm); }
+    // Shows a link that closes the dialog and triggers this command.
+    void offerBuilder(QAction* command);
 
     QComboBox* extents() { return extent_; }
     QComboBox* formats() { return format_; }
@@ -60,6 +62,9 @@ private:
     Extent extent() const;
     std::vector<slides::Slide> chosenSlides();
     publish::Order order() const;
+    bool isAsOnScreen() const;
+    drawing::Figure screenFigure() const;
+    void enableChoices();
     void formatChosen();
     void pathTyped(const QString& path);
     void showPreview();
@@ -82,12 +87,14 @@ private:
     QCheckBox* crop_;
     QCheckBox* transparent_;
     QCheckBox* notes_;
+    QCheckBox* notesPages_;  // replaces `notes_` for a PDF, where it is off by default
     QLineEdit* path_;
     QLabel* fault_;
     QLabel* size_;
     PicturePreview* preview_;
     QProgressBar* progress_;
     QPushButton* save_;
+    QPushButton* builder_ = nullptr;
     Confirmation confirm_;
     QTimer previewTimer_;
     QElapsedTimer saving_;

@@ -5,11 +5,19 @@
 
 #include <algorithm>
 
-#include "nodes/program.h"
 #include "window/runs/recorded_copy.h"
-#include "window/runs/run_files.h"
 
 namespace lockstep::window {
+
+bool ExportSource::usesScreenPanels(Extent extent) const {
+    return screen_ && (extent == Extent::moment || (screen_->hasChosenPanels && !lesson_));
+}
+
+figures::FigureCatalog ExportSource::figuresFor(Extent extent,
+                                                figures::FigureCatalog figures) const {
+    if (usesScreenPanels(extent)) figures.add(screen_->topic);
+    return figures;
+}
 
 const std::vector<slides::Slide>& ExportSource::slidesFor(Extent extent) {
     const auto found = slides_.find(extent);
@@ -25,8 +33,7 @@ std::vector<slides::Slide> ExportSource::findSlides(Extent extent) {
     }
     if (!current_) return {};
     if (extent == Extent::moment) return {*current_};
-    if (!copy_ && nodes::usesOwnProgram(*current_->run)) copy_ = recordedCopyOf(*current_->run);
-    if (!copy_) copy_ = openRun(sessionOf(*current_->run), {}, catalog_).timeline;
+    if (!copy_) copy_ = recordedCopyOf(*current_->run);
     if (!copy_) return {};
     const lesson::RunPosition end{
         copy_->branch(), copy_->stepCount(),

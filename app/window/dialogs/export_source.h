@@ -6,7 +6,7 @@
 #include <memory>
 
 #include "catalog/catalog.h"
-#include "slides/slide.h"
+#include "window/stage_view.h"
 
 namespace lockstep::window {
 
@@ -18,7 +18,14 @@ public:
     ExportSource(const Catalog& catalog, std::optional<slides::Slide> current,
                  std::optional<lesson::Lesson> lesson)
         : catalog_(catalog), current_(std::move(current)), lesson_(std::move(lesson)) {}
+    ExportSource(const Catalog& catalog, const ScreenView& screen,
+                 std::optional<lesson::Lesson> lesson)
+        : catalog_(catalog), current_(screen.slide), lesson_(std::move(lesson)), screen_(screen) {}
 
+    const std::optional<ScreenView>& screen() const { return screen_; }
+    // Whether the export has exactly the panels on screen.
+    bool usesScreenPanels(Extent extent) const;
+    figures::FigureCatalog figuresFor(Extent extent, figures::FigureCatalog figures) const;
     bool hasRun() const { return current_.has_value(); }
     // Computed on first use, from a copy, so that the run on screen stays where it is.
     const std::vector<slides::Slide>& slidesFor(Extent extent);
@@ -35,6 +42,7 @@ private:
     const Catalog& catalog_;
     std::optional<slides::Slide> current_;
     std::optional<lesson::Lesson> lesson_;
+    std::optional<ScreenView> screen_;
     std::map<Extent, std::vector<slides::Slide>> slides_;
     std::shared_ptr<Timeline> copy_;
 };

@@ -11,24 +11,6 @@ namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-// Sharp on a slide and in print.
-constexpr double dots = 2;
-
-}  // namespace
-
-QMimeData* pictureData(const drawing::Figure& figure, const exporting::ExportOptions& options) {
-    exporting::ExportOptions shapes = options;
-    shapes.outlines = true;  // office programs pass over the fonts in a file
-    exporting::ExportOptions bitmap = options;
-    bitmap.scale = dots;
-    auto* data = new QMimeData;
-    data->setData(u"image/svg+xml"_s, exporting::toSvg(figure, shapes));
-    data->setImageData(exporting::toImage(figure, bitmap));
-    return data;
-}
-
 PicturePreview::PicturePreview(QWidget* parent) : QLabel(parent) {
     setAlignment(Qt::AlignCenter);
     setCursor(Qt::OpenHandCursor);
@@ -59,7 +41,7 @@ void PicturePreview::mouseMoveEvent(QMouseEvent* event) {
     QMimeData* dragged = pictureData(figure_, options_);
     exporting::ExportOptions file = options_;
     file.format = exporting::Format::png;
-    file.scale = dots;
+    file.scale = pictureResolution;
     file.path = folder_.filePath(u"lockstep.png"_s);
     if (exporting::exportFigure(figure_, file)) dragged->setUrls({QUrl::fromLocalFile(file.path)});
     auto* drag = new QDrag(this);

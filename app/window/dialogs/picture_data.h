@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A picture on its way into another program, by the clipboard or by the mouse: as shapes for who
-// takes them, and as dots for all others.
 #pragma once
 
 #include <QLabel>
@@ -9,12 +7,9 @@
 #include <QTemporaryDir>
 
 #include "drawing/figure.h"
-#include "exporting/exporting.h"
+#include "window/widgets/picture_menu.h"
 
 namespace lockstep::window {
-
-// Its owner is who takes it: a clipboard or a drag.
-QMimeData* pictureData(const drawing::Figure& figure, const exporting::ExportOptions& options);
 
 // Shows a picture, and hands it to another program when it is dragged there.
 class PicturePreview final : public QLabel {

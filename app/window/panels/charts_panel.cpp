@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/panels/charts_panel.h"
 
+#include <QAction>
+#include <QApplication>
+#include <QClipboard>
 #include <QFileDialog>
 #include <QGridLayout>
 
 #include "charts/chart_files.h"
 #include "exporting/exporting.h"
+#include "window/widgets/picture_menu.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -40,6 +44,10 @@ QWidget* ChartsPanel::buildRow(std::size_t index) {
     button->setToolTip(tr("Save as an image (SVG, PDF, PNG) or as data (CSV)"));
     connect(button, &QToolButton::clicked, this, [this, index] { askAndSave(index); });
     connect(view, &charts::ChartView::timeChosen, this, &ChartsPanel::goTo);
+    row->setContextMenuPolicy(Qt::ActionsContextMenu);
+    connect(row->addAction(tr("Copy chart")), &QAction::triggered, this,
+            [this, index] { copy(index); });
+    connect(row->addAction(tr("Save chart as…")), &QAction::triggered, button, &QToolButton::click);
     // The button stands in the corner beside the title.
     auto* corner = new QGridLayout(row);
     corner->setContentsMargins(0, 0, 0, 0);
@@ -102,6 +110,16 @@ QString ChartsPanel::save(std::size_t index, const QString& path) const {
                              : *format == Format::pdf ? charts::toPdf(chart, theme, file)
                                                       : charts::toPng(chart, theme, file);
     return exporting::writeFile(path, bytes).error;
+}
+
+void ChartsPanel::copy(std::size_t index) const {
+    constexpr drawing::Size size{640, 320};
+    const auto chart =
+        figures::chartOf(session_.timeline(), specs_[index], static_cast<std::size_t>(size.width));
+    const theme::Theme theme = theme::makeTheme(theme::Kind::print);
+    QApplication::clipboard()->setMimeData(
+        pictureData(charts::toSvg(chart, theme, {size}),
+                    charts::toPng(chart, theme, {size, pictureResolution})));
 }
 
 void ChartsPanel::askAndSave(std::size_t index) {

@@ -36,6 +36,7 @@ private:
     void rebuild();
     void refresh();
     QWidget* buildRow(std::size_t index);
+    void copy(std::size_t index) const;
     void askAndSave(std::size_t index);
     void goTo(double milliseconds);
 

@@ -5,9 +5,14 @@
 #include <QWheelEvent>
 #include <algorithm>
 
+#include "drawing/motion.h"
+#include "drawing/transform.h"
+#include "figures/picture.h"
 #include "session/narration.h"
 #include "window/forms/form_view.h"
+#include "window/stage_menu.h"
 #include "window/stage_view.h"
+#include "window/widgets/picture_menu.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
@@ -67,7 +72,7 @@ SpaceTimeView::SpaceTimeView(Session& session, const Look& look, FormView& forms
     connect(stage_, &stage::Stage::hovered, this, &SpaceTimeView::lightUp);
     connect(stage_, &stage::Stage::focusedMarkChanged, this, &SpaceTimeView::lightUp);
     connect(stage_, &stage::Stage::activated, this, &SpaceTimeView::activate);
-    connect(stage_, &stage::Stage::contextRequested, this, &SpaceTimeView::openMenu);
+    connect(stage_, &stage::Stage::contextRequested, this, &SpaceTimeView::openContextMenu);
     // What is pointed at in the one picture is ringed in the other.
     connect(&mainStage_, &stage::Stage::hovered, this, [this](const QString& markId) {
         if (isVisible()) stage_->highlight(markId);
@@ -104,6 +109,29 @@ void SpaceTimeView::pressKey(const QString& markId, const QKeyEvent&) {
 void SpaceTimeView::openMenu(const QString& markId) {
     if (markId.isEmpty() || stepOf(stage_->itemOf(markId)) != 0) return;
     forms_.activate(stage_->globalRectOf(markId).center()).openMenu(markId.toStdString());
+}
+
+void SpaceTimeView::openContextMenu(const QString& markId, std::optional<drawing::Point> at) {
+    if (!stage_->figure()) return;
+    const Picture taken{figures::cropped(picture()), theme::Kind::print,
+                        QString::fromStdString(session_.topic().id + "-space-time")};
+    openMenu(markId);
+    showStageMenu(*stage_, &forms_, at.value_or(menuPointOf(*stage_, markId)), [&](QMenu& menu) {
+        addPictureActions(
+            menu, tr("space-time diagram"), [taken] { return taken; }, this);
+    });
+}
+
+drawing::Figure SpaceTimeView::picture() const {
+    return scaled(drawing::at(*stage_->figure(), stage_->time()), figures::screenScale);
+}
+
+void SpaceTimeView::replaceIfOpen(ScreenView& view) const {
+    if (isHidden() || !stage_->figure()) return;
+    view.figure = picture();
+    view.hasChosenPanels = false;
+    // Another layout would show other events, so the picture is only scaled.
+    view.topic = figures::fixedPicture(session_.topic().id, figures::cropped(view.figure));
 }
 
 void SpaceTimeView::rebuild(bool animate) {

@@ -15,6 +15,7 @@
 namespace lockstep::window {
 
 class FormView;
+struct ScreenView;
 
 class SpaceTimeView final : public QWidget, private stage::InputHandler {
     Q_OBJECT
@@ -30,6 +31,8 @@ public:
     void scroll(int steps);
     // The event whose causes and effects are lit; 0 for none.
     Step focus() const { return options_.focus.value_or(0); }
+    // Puts this diagram, with its filters and its cut, in the place of the main one.
+    void replaceIfOpen(ScreenView& view) const;
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -45,6 +48,8 @@ private:
     void pressKey(const QString& markId, const QKeyEvent& key) override;
 
     void openMenu(const QString& markId);
+    void openContextMenu(const QString& markId, std::optional<drawing::Point> at);
+    drawing::Figure picture() const;
     void rebuild(bool animate = false);
     void fillFilter(QMenu* menu);
     void lightUp(const QString& markId);

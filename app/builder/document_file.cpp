@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "builder/document_file.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <limits>
+#include <map>
+
+#include "base/text.h"
+#include "lesson/front_matter.h"
+#include "script/lines.h"
+#include "script/player.h"
+#include "script/reader.h"
+#include "script/recording.h"
+#include "script/released.h"
+#include "script/text.h"
+
+namespace lockstep::builder {
+namespace {
+
+constexpr int figureFormat = 1;
+// In the order of theme::Kind.
+constexpr const char* figureThemes[] = {"light", "dark", "projector", "print"};
+constexpr std::pair<const char*, bool Document::*> figureSwitches[] = {
+    {"labels", &Document::showsLabels},
+    {"captions", &Document::showsCaptions},
+    {"legend", &Document::showsLegend},
+    {"branches", &Document::showsBranches},
+    {"worksheet", &Document::isWorksheet}};
+
+class DocumentReader final : private script::Listener {
+public:
+    explicit DocumentReader(lesson::Faults& errors) : errors_(errors) {}
+
+    Document read(std::string_view text, const Catalog& catalog) {
+        const auto header = lesson::cutFrontMatter(text, "'frames:'", errors_);
+        if (!header || !header->fields) return {};
+        lesson::Fields fields(*header->fields, "a figure", errors_);
+        if (fields.has("format") &&
+            fields.number("format", 1, std::numeric_limits<int>::max()) > figureFormat) {
+            errors_.add(fields.placeOf("format"),
+                        "this figure was saved by a newer version; update Lockstep to open it");
+            return {};
+        }
+        readOptions(fields);
+        const std::vector<lesson::YamlNode> frames = fields.list("frames");
+        fields.finish();
+        if (errors_.none() && (frames.empty() || frames.size() > maxFrames)) {
+            errors_.add(
+                fields.placeOf("frames"),
+                fmt::format("'frames:' must list 1 to {} frames, such as '- at: end'", maxFrames));
+        }
+        script_ = {header->nextLine, 1};
+        if (errors_.none()) play(text, catalog);
+        if (!errors_.none()) return {};
+        for (const lesson::YamlNode& frame : frames)
+            document_.frames.push_back(readFrame(frame));
+        return std::move(document_);
+    }
+
+private:
+    void noted(const Timeline& run, const std::string& text) override {
+        notes_.try_emplace(text, lesson::positionOf(run));
+    }
+    void expected(const script::Command&, const script::Expression& expression, bool holds,
+                  const script::FactList& got) override {
+        if (holds) return;
+        errors_.add(script_.place(expression.place()),
+                    script::tellFacts(got) + ", but the script expects: " + expression.text());
+    }
+    void refused(const script::Command& command, const std::string& why) override {
+        errors_.add(script_.place(command.place),
+                    script::shown(command.text) + " was refused: " + why);
+    }
+
+    void readOptions(lesson::Fields& fields) {
+        document_.title = fields.textIfAny("title");
+        document_.altText = fields.textIfAny("alt");
+        fields.texts("keywords");  // only the gallery uses them
+        for (const lesson::YamlNode& panel : fields.texts("panels"))
+            document_.panels.push_back(panel.text);
+        for (const auto& [name, member] : figureSwitches)
+            if (!fields.textIfAny(name).empty()) document_.*member = fields.yesNo(name);
+        if (!fields.textIfAny("size").empty()) {
+            std::vector<std::string> names;
+            for (const slides::Use use : slides::allUses)
+                names.emplace_back(nameOf(use));
+            document_.size = slides::allUses[fields.oneOf("size", names).value_or(0)];
+        }
+        if (!fields.textIfAny("theme").empty()) {
+            const std::vector<std::string> names(std::begin(figureThemes), std::end(figureThemes));
+            document_.theme = static_cast<theme::Kind>(fields.oneOf("theme", names).value_or(0));
+        }
+    }
+
+    void play(std::string_view text, const Catalog& catalog) {
+        std::vector<Fault> errors;
+        const auto parsed = script::readScript(text, catalog, errors);
+        for (const Fault& error : errors)
+            errors_.add(script_.place(error.place), error.message);
+        if (!parsed) return;
+        document_.run = script::open(*parsed);
+        script::Player(*document_.run, *this).play(parsed->commands);
+        notes_.try_emplace("start");
+        noted(*document_.run, "end");
+    }
+
+    lesson::RunPosition readNote(lesson::Fields& fields, const char* field) {
+        const std::string name = fields.text(field);
+        if (const auto found = notes_.find(name); found != notes_.end()) return found->second;
+        if (name.empty() && !errors_.none()) return {};
+        std::vector<std::string> names;
+        for (const auto& note : notes_)
+            names.push_back(note.first);
+        errors_.add(fields.placeOf(field),
+                    "the script has no note " + script::shown(name) +
+                        didYouMean(name, names, "add the note, or use start or end"));
+        return {};
+    }
+
+    lesson::RunPosition readStep(lesson::Fields& fields) {
+        Timeline& run = *document_.run;
+        const std::vector<BranchInfo> branches = run.branches();
+        lesson::RunPosition at;
+        if (fields.has("branch"))
+            at.branch = fields.number("branch", 1, static_cast<int>(branches.size())) - 1;
+        const BranchInfo& branch = branches[static_cast<std::size_t>(at.branch)];
+        at.step = static_cast<Step>(fields.number("step", 0, static_cast<int>(branch.tip)));
+        lesson::moveTo(run, at);
+        at.time = run.time();
+        const std::string written = fields.textIfAny("wait");
+        if (written.empty()) return at;
+        const auto wait = parseDuration(written);
+        const auto due = run.world().next();
+        const Time next = run.atTip() ? branch.tipTime : run.timeAt(at.step + 1);
+        at.time += wait.value_or(Duration{});
+        errors_.require(wait && (!due || at.time <= std::max(next, due->time)),
+                        fields.placeOf("wait"),
+                        "'wait' must be a duration that ends by the next step, such as 5 ms");
+        return at;
+    }
+
+    Frame readFrame(const lesson::YamlNode& node) {
+        lesson::Fields fields(node, "a frame", errors_);
+        Frame frame{fields.has("step") ? readStep(fields) : readNote(fields, "at")};
+        if (fields.has("first-step")) {
+            frame.firstStep = static_cast<Step>(
+                fields.number("first-step", 0, static_cast<int>(script::mostSteps)));
+        } else if (!fields.textIfAny("from").empty()) {
+            const Step before = readNote(fields, "from").step;
+            errors_.require(before <= frame.at.step || !errors_.none(), fields.placeOf("from"),
+                            "'from' is after the frame; name an earlier note");
+            frame.firstStep = before == 0 ? 0 : std::min<Step>(before + 1, frame.at.step);
+        }
+        // An empty text differs from a missing one, which is generated.
+        const auto optionalText = [&](const char* name) {
+            const std::string text = fields.textIfAny(name);
+            return fields.has(name) ? std::optional(text) : std::nullopt;
+        };
+        frame.heading = optionalText("heading");
+        frame.caption = optionalText("caption");
+        frame.question = fields.textIfAny("question");
+        for (const lesson::YamlNode& item : fields.texts("highlight"))
+            frame.highlights.push_back(item.text);
+        for (const lesson::YamlNode& item : fields.list("callouts")) {
+            lesson::Fields callout(item, "a callout", errors_);
+            frame.callouts.push_back({callout.textIfAny("item"), callout.text("text")});
+            callout.finish();
+        }
+        fields.finish();
+        return frame;
+    }
+
+    lesson::Faults& errors_;
+    lesson::Origin script_;
+    Document document_;
+    std::map<std::string, lesson::RunPosition> notes_;
+};
+
+// Control characters are escaped, because a file with them cannot be opened.
+std::string yamlQuoted(const std::string& text) {
+    std::string result = "\"";
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const auto byte = static_cast<unsigned char>(text[i]);
+        if (byte == 0xc2 && i + 1 < text.size() &&
+            static_cast<unsigned char>(text[i + 1]) <= 0xa0) {
+            result += fmt::format("\\u{:04x}", static_cast<unsigned char>(text[++i]));
+        } else if (byte < 0x20 || byte == 0x7f) {
+            result += fmt::format("\\u{:04x}", byte);
+        } else {
+            if (byte == '"' || byte == '\\') result += '\\';
+            result += text[i];
+        }
+    }
+    return result + '"';
+}
+
+std::string yamlList(std::vector<std::string> items) {
+    std::transform(items.begin(), items.end(), items.begin(), yamlQuoted);
+    return '[' + text::join(items, ", ") + ']';
+}
+
+std::string frameYaml(const Frame& frame, const Timeline& run) {
+    const lesson::RunPosition& at = frame.at;
+    std::string yaml = fmt::format("  - step: {}\n", at.step);
+    const auto add = [&](const char* name, const std::string& value) {
+        yaml += fmt::format("    {}: {}\n", name, value);
+    };
+    const Time stepTime = at.step == 0 ? Time{} : run.recordedOn(at.branch, at.step).time;
+    if (at.branch > 0) add("branch", std::to_string(at.branch + 1));
+    if (at.time > stepTime) add("wait", toText(at.time - stepTime));
+    if (frame.firstStep > 0) add("first-step", std::to_string(frame.firstStep));
+    if (frame.heading) add("heading", yamlQuoted(*frame.heading));
+    if (frame.caption) add("caption", yamlQuoted(*frame.caption));
+    if (!frame.question.empty()) add("question", yamlQuoted(frame.question));
+    if (!frame.highlights.empty()) add("highlight", yamlList(frame.highlights));
+    if (!frame.callouts.empty()) yaml += "    callouts:\n";
+    for (const figures::Callout& callout : frame.callouts) {
+        yaml += fmt::format("      - item: {}\n        text: {}\n", yamlQuoted(callout.item),
+                            yamlQuoted(callout.text));
+    }
+    return yaml;
+}
+
+// The same text wherever drawing has left the run. It has no digest, which would keep the figure
+// from opening after a correction to its topic.
+std::string figureScript(Timeline& run) {
+    const lesson::RunPosition position = lesson::positionOf(run);
+    const std::vector<BranchInfo> branches = run.branches();
+    lesson::moveTo(
+        run, {static_cast<int>(branches.size()) - 1, branches.back().tip, branches.back().tipTime});
+    std::string text = script::writeSession(run);
+    lesson::moveTo(run, position);
+    const std::string_view last = script::linesOf(text).back();
+    if (script::isDigestCheck(last))
+        text.resize(static_cast<std::size_t>(last.data() - text.data()));
+    return text;
+}
+
+}  // namespace
+
+std::optional<Document> readDocument(const std::string& text, const Catalog& catalog,
+                                     std::vector<Fault>& errors) {
+    Fault encodingError;
+    const auto clean = script::cleanText(text, encodingError);
+    if (!clean) {
+        errors.push_back(encodingError);
+        return std::nullopt;
+    }
+    lesson::Faults found;
+    Document document = DocumentReader(found).read(*clean, catalog);
+    errors.insert(errors.end(), found.list().begin(), found.list().end());
+    if (!found.none()) return std::nullopt;
+    return document;
+}
+
+std::string writeDocument(const Document& document) {
+    std::string text = fmt::format("---\nformat: {}\n", figureFormat);
+    if (!document.title.empty()) text += "title: " + yamlQuoted(document.title) + '\n';
+    if (!document.altText.empty()) text += "alt: " + yamlQuoted(document.altText) + '\n';
+    if (!document.panels.empty()) text += "panels: " + yamlList(document.panels) + '\n';
+    text += fmt::format("size: {}\ntheme: {}\n", nameOf(document.size),
+                        figureThemes[static_cast<std::size_t>(document.theme)]);
+    for (const auto& [name, member] : figureSwitches)
+        text += fmt::format("{}: {}\n", name, document.*member);
+    text += "frames:\n";
+    for (const Frame& frame : document.frames)
+        text += frameYaml(frame, *document.run);
+    return text + "---\n" + figureScript(*document.run);
+}
+
+std::shared_ptr<Timeline> copyOfRun(const Timeline& run) {
+    std::vector<Fault> errors;  // stays empty, because this run has been played before
+    std::shared_ptr<Timeline> copy = Timeline::start(run.topic(), run.setup().scenario, errors);
+    if (!copy) return nullptr;
+    // The header, which holds a program's outputs, ends at the first empty line.
+    const std::string text = script::snapshotSession(run)();
+    const std::string_view body = std::string_view(text).substr(text.find("\n\n"));
+    script::Listener listener;
+    if (const auto commands = script::readCommands(body, *copy, errors))
+        script::Player(*copy, listener).play(*commands);
+    return copy;
+}
+
+std::optional<Document> documentOf(const Timeline& run, const Catalog&) {
+    const std::shared_ptr<Timeline> copy = copyOfRun(run);
+    if (!copy || copy->branch() != run.branch() || copy->step() != run.step()) return std::nullopt;
+    return Document{copy, {Frame{lesson::positionOf(run)}}};
+}
+
+}  // namespace lockstep::builder

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "builder/gallery.h"
+
+#include <algorithm>
+#include <span>
+
+#include "catalog/embedded.h"
+#include "kernel/suggestion.h"
+#include "lesson/course.h"
+#include "lesson/front_matter.h"
+#include "lesson/search_words.h"
+#include "script/words.h"
+
+namespace lockstep::builder {
+namespace {
+
+using lesson::SearchWord;
+
+GalleryEntry galleryEntryOf(const EmbeddedFile& file) {
+    GalleryEntry entry;
+    entry.id = file.path.substr(0, file.path.rfind('.'));
+    entry.topic = file.path.substr(0, file.path.find('/'));
+    entry.text = file.bytes;
+    lesson::Faults ignored;  // readDocument() reports them
+    std::string_view text = file.bytes;
+    const auto header = lesson::cutFrontMatter(text, {}, ignored);
+    if (!header || !header->fields) return entry;
+    lesson::Fields fields(*header->fields, {}, ignored);
+    entry.title = fields.textIfAny("title");
+    entry.altText = fields.textIfAny("alt");
+    for (const lesson::YamlNode& keyword : fields.texts("keywords"))
+        entry.keywords += (entry.keywords.empty() ? "" : ", ") + keyword.text;
+    return entry;
+}
+
+auto galleryCourseOf(const GalleryEntry& entry) {
+    const std::vector<lesson::Course>& courses = lesson::embeddedCourses();
+    return std::find_if(courses.begin(), courses.end(),
+                        [&](const lesson::Course& course) { return course.topic == entry.topic; });
+}
+
+// The words of an entry, by importance.
+class GalleryWords {
+public:
+    explicit GalleryWords(const GalleryEntry& entry) {
+        const auto course = galleryCourseOf(entry);
+        const std::string subject = course == lesson::embeddedCourses().end() ? "" : course->title;
+        for (const std::string& text :
+             {entry.altText, subject, entry.keywords, entry.id, entry.title})
+            fields_.push_back(lesson::splitSearchWords(text));
+    }
+
+    // Zero unless every word that matters occurs.
+    std::size_t score(std::span<const SearchWord> query, bool allowsTypos) const {
+        std::size_t total = 0;
+        bool hasAll = true;
+        for (std::size_t i = 0; i < query.size(); ++i) {
+            const std::size_t found =
+                std::max({2 * phraseScore(query.subspan(i, 1)), similarScore(query[i], allowsTypos),
+                          i > 0 ? phraseScore(query.subspan(i - 1, 2)) : 0});
+            total += found;
+            const bool isGeneric = query[i].lower == "figure" || query[i].lower == "diagram";
+            hasAll = hasAll && (found > 0 || isGeneric || isFillerWord(query[i]));
+        }
+        return 2 * query.size() * phraseScore(query) + (hasAll ? total : 0);
+    }
+
+private:
+    std::size_t phraseScore(std::span<const SearchWord> query) const {
+        const lesson::SearchPhrase phrase(query);
+        // A number in the alt text is only a value in the picture.
+        const std::size_t skipped = script::isDigits(query.front().lower) ? 1 : 0;
+        for (std::size_t weight = fields_.size(); weight > skipped; --weight) {
+            const std::span<const SearchWord> words = fields_[weight - 1];
+            for (std::size_t i = 0; i < words.size(); ++i)
+                if (phrase.matchLength(words.subspan(i)) > 0) return weight;
+        }
+        return 0;
+    }
+
+    std::size_t similarScore(const SearchWord& typed, bool allowsTypos) const {
+        if (script::isDigits(typed.lower)) return 0;
+        const auto isSimilar = [&](const SearchWord& word) {
+            if (word.lower.starts_with(typed.lower)) return true;
+            if (!allowsTypos || std::min(typed.lower.size(), word.lower.size()) < 4) return false;
+            return typed.lower.starts_with(word.lower) ||
+                   nearest(typed.lower, {word.lower}).has_value();
+        };
+        for (std::size_t weight = fields_.size(); weight > 0; --weight) {
+            const std::vector<SearchWord>& words = fields_[weight - 1];
+            if (std::any_of(words.begin(), words.end(), isSimilar)) return weight;
+        }
+        return 0;
+    }
+
+    std::vector<std::vector<SearchWord>> fields_;
+};
+
+}  // namespace
+
+const std::vector<GalleryEntry>& gallery() {
+    static const std::vector<GalleryEntry> all = [] {
+        std::vector<GalleryEntry> entries;
+        for (const EmbeddedFile& file : embeddedGallery())
+            entries.push_back(galleryEntryOf(file));
+        std::stable_sort(entries.begin(), entries.end(), [](const auto& a, const auto& b) {
+            return galleryCourseOf(a) < galleryCourseOf(b);
+        });
+        return entries;
+    }();
+    return all;
+}
+
+const GalleryEntry* findFigure(std::string_view id) {
+    for (const GalleryEntry& entry : gallery())
+        if (entry.id == id) return &entry;
+    return nullptr;
+}
+
+std::vector<const GalleryEntry*> searchGallery(std::string_view query) {
+    static const std::vector<GalleryWords> index(gallery().begin(), gallery().end());
+    const std::vector<SearchWord> words = lesson::splitSearchWords(query);
+    std::vector<const GalleryEntry*> found;
+    std::vector<std::size_t> scores;
+    for (const bool allowsTypos : {false, true}) {
+        for (std::size_t i = 0; i < index.size(); ++i) {
+            const std::size_t score = words.empty() ? 1 : index[i].score(words, allowsTypos);
+            if (score == 0) continue;
+            const auto place =
+                std::upper_bound(scores.begin(), scores.end(), score, std::greater<>());
+            found.insert(found.begin() + (place - scores.begin()), &gallery()[i]);
+            scores.insert(place, score);
+        }
+        if (!found.empty()) break;
+    }
+    return found;
+}
+
+}  // namespace lockstep::builder

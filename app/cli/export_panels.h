@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Applies `export --panels`. Both functions print an error and return false for an unknown name.
+#pragma once
+
+#include "builder/document.h"
+#include "cli/arguments.h"
+#include "figures/catalog.h"
+#include "slides/slide.h"
+
+namespace lockstep::cli {
+
+bool choosePanels(const Arguments& arguments, std::vector<slides::Slide>& slides,
+                  figures::FigureCatalog& catalog);
+// Here, --space-time and --chart name panels too.
+bool choosePanels(const Arguments& arguments, builder::Document& document,
+                  const figures::TopicFigures& topic);
+
+}  // namespace lockstep::cli

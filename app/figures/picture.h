@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Turns what is on screen into a picture for a file or the clipboard.
+#pragma once
+
+#include "figures/catalog.h"
+
+namespace lockstep::figures {
+
+// The topic with exactly these panels, however small they get. At a moment that has none of them,
+// the diagram is unchanged.
+TopicFigures withPanels(TopicFigures topic, const std::vector<std::string>& names);
+// Set up's diagram without its buttons, handles and hints.
+TopicFigures setUpPicture(const TopicFigures& topic);
+// A topic that draws this figure at every moment.
+TopicFigures fixedPicture(const std::string& topic, const drawing::Figure& picture);
+
+// Still, and without the empty space around it.
+drawing::Figure cropped(const drawing::Figure& figure);
+drawing::Figure withCaption(drawing::Figure figure, const std::string& caption);
+// Two figures, each below its title.
+drawing::Figure sideBySide(const drawing::Figure& left, const drawing::Figure& right);
+
+}  // namespace lockstep::figures

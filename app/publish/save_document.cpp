@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "publish/save_document.h"
+
+#include "builder/document_file.h"
+#include "exporting/figure_batch.h"
+#include "figures/picture.h"
+
+namespace lockstep::publish {
+
+using namespace Qt::StringLiterals;
+
+bool isDocumentPath(const QString& path) {
+    return path.endsWith(QLatin1String(builder::figureExtension), Qt::CaseInsensitive);
+}
+
+QString solutionPath(const QString& path) {
+    const qsizetype dot = path.lastIndexOf(u'.');
+    return QString(path).insert(dot > path.lastIndexOf(u'/') ? dot : path.size(), u"-solution"_s);
+}
+
+exporting::Result saveDocument(const builder::Document& document,
+                               const figures::TopicFigures& topic, const DocumentOutput& output,
+                               std::string* warning) {
+    if (isDocumentPath(output.path))
+        return exporting::writeFile(output.path,
+                                    QByteArray::fromStdString(writeDocument(document)));
+    const auto format = exporting::formatOf(output.path);
+    if (!format || format == exporting::Format::mp4 || format == exporting::Format::gif) {
+        return {
+            u"%1: a figure is a still image; use the file extension .svg, .pdf, .png, .pptx "
+            u"or .html"_s.arg(output.path)};
+    }
+    exporting::ExportOptions file;
+    file.format = *format;
+    file.theme = document.theme;
+    const bool usesPresetDots = format == exporting::Format::png && !output.size;
+    file.scale = output.scale.value_or(usesPresetDots ? slides::roomFor(document.size).dots : 1);
+    file.transparent = output.transparent;
+    file.outlines = output.outlines;
+    exporting::FigureBatch batch;
+    for (const bool isSolution : {false, true}) {
+        if (isSolution && !document.isWorksheet) break;
+        builder::Composition composition = compose(document, topic, {isSolution, output.size});
+        if (warning && warning->empty()) *warning = composition.warning;
+        if (output.crop && output.size) composition.figure = figures::cropped(composition.figure);
+        file.path = isSolution ? solutionPath(output.path) : output.path;
+        if (const auto added = batch.add(composition.figure, file); !added) return added;
+    }
+    return batch.write();
+}
+
+}  // namespace lockstep::publish

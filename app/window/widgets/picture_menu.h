@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Copies or saves one picture, from a button or a context menu.
+#pragma once
+
+#include <QString>
+#include <functional>
+
+#include "drawing/figure.h"
+#include "exporting/exporting.h"
+
+class QMenu;
+class QMimeData;
+class QWidget;
+
+namespace lockstep::window {
+
+struct Picture {
+    drawing::Figure figure;  // at its final size
+    theme::Kind theme = theme::Kind::print;
+    QString fileName = {};  // the suggested name, without an extension
+};
+
+// Pixels per unit of a figure, for a bitmap that is sharp on a slide and in print.
+inline constexpr double pictureResolution = 2;
+
+// For the clipboard or a drag, which takes ownership.
+QMimeData* pictureData(const QByteArray& svg, const QByteArray& png);
+QMimeData* pictureData(const drawing::Figure& figure, const exporting::ExportOptions& options);
+
+void copyPicture(const Picture& picture);
+// Opens a file dialog for PNG, SVG, PDF and PowerPoint, and reports errors itself.
+void savePicture(const Picture& picture, QWidget* parent);
+
+// Adds "Copy NAME" and "Save NAME as…". `draw` is called when one of them is chosen.
+void addPictureActions(QMenu& menu, const QString& name, const std::function<Picture()>& draw,
+                       QWidget* parent);
+// An empty menu that deletes itself after use.
+QMenu& makeContextMenu(QWidget* parent);
+
+}  // namespace lockstep::window

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// lockstep figures, and the exports that the figure builder lays out.
+#include <gmock/gmock.h>
+
+#include <filesystem>
+
+#include "cli/process.h"
+#include "support/paths.h"
+
+namespace lockstep::testing {
+namespace {
+
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+class CliFigures : public ::testing::Test {
+protected:
+    Ended save(const std::string& source, const std::string& name,
+               std::vector<std::string> options = {}) {
+        options.insert(options.begin(), {"export", source, "-o", folder_.path(name)});
+        return lockstep(options);
+    }
+    std::string svgOf(const std::string& source, const std::vector<std::string>& options = {}) {
+        const Ended ended = save(source, "out.svg", options);
+        EXPECT_EQ(ended.status, 0) << ended.errors;
+        return contentOf(folder_.path("out.svg"));
+    }
+
+    const Folder folder_;
+    const std::string script_ = folder_.write("a.lockstep",
+                                              "topic raft\nservers 3\ntimeout S1\nsettle\nnote "
+                                              "\"Elected\"\ngo 1\nbranch down\ncrash S1\n");
+};
+
+TEST_F(CliFigures, ListsSearchesAndExportsTheGallery) {
+    EXPECT_THAT(lockstep({"figures"}).output, HasSubstr("raft/figure-8-logs\t"));
+    EXPECT_THAT(lockstep({"figures", "paxos"}).output, Not(HasSubstr("raft/")));
+    EXPECT_THAT(lockstep({"figures", "--search", "figure 8", "--json"}).output,
+                ::testing::StartsWith(R"({"id":"raft/figure-8-logs","title":)"));
+    EXPECT_EQ(lockstep({"figures", "rafts"}).status, 2);
+    EXPECT_THAT(svgOf("raft/figure-8-logs"), HasSubstr(">(e)<"));
+    EXPECT_THAT(svgOf("raft/figure-8-logs", {"--frames", "c,e"}), Not(HasSubstr(">(c)<")));
+}
+
+TEST_F(CliFigures, DrawsOnlyTheNamedPanels) {
+    EXPECT_THAT(svgOf(script_), HasSubstr(">follower"));
+    EXPECT_THAT(svgOf(script_, {"--panels", "logs"}), Not(HasSubstr(">follower")));
+}
+
+TEST_F(CliFigures, FramesOfTwoBranchesSurviveInAFigureFile) {
+    const std::vector<std::string> frames{"--frames", "1, stop 1,end@down", "--panels", "logs"};
+    const std::string direct = svgOf(script_, frames);
+    for (const char* text : {">(c)<", ">either<", ">Elected<"})
+        EXPECT_THAT(direct, HasSubstr(text));
+    ASSERT_EQ(save(script_, "a.lockstep-figure", frames).status, 0);
+    EXPECT_EQ(svgOf(folder_.path("a.lockstep-figure")), direct);
+}
+
+TEST_F(CliFigures, AWorksheetIsWrittenWithItsSolutionOrNotAtAll) {
+    EXPECT_THAT(svgOf(script_, {"--worksheet", "--at", "stop 1"}), Not(HasSubstr("Elected")));
+    EXPECT_THAT(contentOf(folder_.path("out-solution.svg")), HasSubstr("Elected"));
+    std::filesystem::create_directory(folder_.path("quiz-solution.svg"));
+    EXPECT_EQ(save(script_, "quiz.svg", {"--worksheet"}).status, 2);
+    EXPECT_FALSE(std::filesystem::exists(folder_.path("quiz.svg")));
+}
+
+TEST_F(CliFigures, BadOptionsWriteNothing) {
+    const std::pair<std::vector<std::string>, const char*> cases[] = {
+        {{"--panels", "log"}, "available panels: cluster logs"},
+        {{"--frames", "1,,2"}, "such as 3,9,15"},
+        {{"--frames", "1,99"}, "no step 99"},
+        {{"--frames", "1@elsewhere"}, "main or down"},
+        {{"--frames", "1", "--strip", "2"}, "remove --strip"}};
+    for (const auto& [options, message] : cases) {
+        const Ended ended = save(script_, "bad.svg", options);
+        EXPECT_EQ(ended.status, 2);
+        EXPECT_THAT(ended.errors, HasSubstr(message));
+    }
+    EXPECT_FALSE(std::filesystem::exists(folder_.path("bad.svg")));
+}
+
+}  // namespace
+}  // namespace lockstep::testing

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Copy and Export give what is on screen.
+#include <QClipboard>
+#include <QFile>
+
+#include "window/dialogs/export_dialog.h"
+#include "window/opened_window.h"
+#include "window/panels/space_time_view.h"
+
+namespace lockstep::testing {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+class Copying : public OpenedWindow {
+protected:
+    static QByteArray clipboardSvg() {
+        return QApplication::clipboard()->mimeData()->data(u"image/svg+xml"_s);
+    }
+    QByteArray copied() {
+        key(Qt::Key_C, Qt::ControlModifier | Qt::ShiftModifier);
+        return clipboardSvg();
+    }
+    QByteArray exported(const QString& name) {
+        key(Qt::Key_E, Qt::ControlModifier);
+        auto* dialog = window->findChild<window::ExportDialog*>();
+        QFile file(home.filePath(name));
+        dialog->path()->setText(file.fileName());
+        dialog->saveButton()->click();
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    bool shows(const char* item) {
+        const window::ScreenView view = workspace().stage().screenView();
+        return findMark(view.figure, item) != nullptr;
+    }
+};
+
+TEST_F(Copying, AnyPanelButTheLastCanBeTurnedOffAndStaysOffInASlide) {
+    enter();
+    EXPECT_TRUE(copied().contains("\"follower"));
+    entry(menuOf(workspace().panelsButton()), u"Cluster"_s)->trigger();
+    EXPECT_FALSE(entry(menuOf(workspace().panelsButton()), u"Logs"_s)->isEnabled());
+    EXPECT_FALSE(copied().contains("\"follower"));
+    const QByteArray slide = exported(u"logs.html"_s);
+    EXPECT_TRUE(slide.contains(">S5<"));
+    EXPECT_FALSE(slide.contains(">follower"));
+}
+
+TEST_F(Copying, TheContextMenuCopiesOnePanelCropped) {
+    enter();
+    copied();
+    const QSize whole = QApplication::clipboard()->image().size();
+    workspace().stage().stage()->requestMenu(u"log/header"_s);
+    auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+    ASSERT_TRUE(menu && entry(menu, u"Copy Logs panel"_s));
+    entry(menu, u"Copy Logs panel"_s)->trigger();
+    menu->close();
+    const QSize panel = QApplication::clipboard()->image().size();
+    EXPECT_LT(panel.width() * panel.height(), whole.width() * whole.height());
+    EXPECT_TRUE(clipboardSvg().contains("\"S5\""));
+    EXPECT_FALSE(clipboardSvg().contains("\"follower"));
+}
+
+TEST_F(Copying, TheOpenSpaceTimeDiagramIsExportedWithItsFilter) {
+    enter();
+    elect();
+    workspace().setSpaceTimeShown(true);
+    settle();
+    EXPECT_TRUE(shows("event/1"));
+    QMenu* filter = workspace().spaceTime().filter()->menu();
+    Q_EMIT filter->aboutToShow();
+    entry(filter, u"S5"_s)->trigger();
+    const QByteArray svg = exported(u"messages.svg"_s);
+    EXPECT_TRUE(svg.contains(">S4<"));
+    EXPECT_FALSE(svg.contains(">S5<"));
+}
+
+TEST_F(Copying, SetUpIsCopiedWithoutItsButtons) {
+    for (const char* topic : {"raft", "clocks", "balance"}) {
+        enter(topic);
+        workspace().stage().input().toggleSetUp();
+        settle();
+        EXPECT_TRUE(findMark(*workspace().stage().stage()->figure(), "add-node")) << topic;
+        EXPECT_FALSE(shows("add-node")) << topic;
+        EXPECT_TRUE(copied().contains("The starting state")) << topic;
+        workspace().stage().input().toggleSetUp();
+    }
+}
+
+}  // namespace
+}  // namespace lockstep::testing
