@@ -29,6 +29,7 @@ dependencies:
   - libopengl-devel
   - libsqlite
   - libzip
+  - poppler
   # Tests
   - gmock
   - gtest

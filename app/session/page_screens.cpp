@@ -166,6 +166,8 @@ lesson::View PageScreens::view() const {
     }
     // A callout describes one moment of the page's own run, not what the learner did for a goal.
     if (!isAtRest || (!goal() && !player_.isHome())) view.emphasis.callouts.clear();
+    // A screen can hold several slides, and any one of them may need the diagram.
+    if (!lesson::isStatic(page())) view.layout = lesson::SlideLayout::automatic;
     return view;
 }
 

@@ -38,8 +38,16 @@ std::shared_ptr<const drawing::Bitmap> scaledBitmap(const std::string& file, QSi
     const QImage image = decodeImage(file, limit);
     const std::string format = formatOf(file);
     QBuffer encoded;
-    if (!image.save(&encoded, format.c_str(), format == "jpeg" ? jpegQuality : defaultQuality))
-        return nullptr;
+    encoded.setData(QByteArray::fromStdString(file));
+    // Compressing a PNG again takes far longer than decoding it.
+    const bool isUnchanged =
+        format == "png" && QImageReader(&encoded, "png").size() == image.size();
+    if (!isUnchanged) {
+        encoded.close();
+        encoded.setData(QByteArray());
+        if (!image.save(&encoded, format.c_str(), format == "jpeg" ? jpegQuality : defaultQuality))
+            return nullptr;
+    }
     const QSizeF size = image.size();
     return std::make_shared<const drawing::Bitmap>(
         drawing::Bitmap{encoded.data().toStdString(), format, {size.width(), size.height()}});

@@ -154,6 +154,8 @@ private:
     void layOut();
     void sharePictures();
     void showColumns();
+    // A title, text or image slide of a lesson has no diagram beside it.
+    bool showsOnlyText() const;
 
     Session& session_;
     const Look& look_;

@@ -48,7 +48,13 @@ void Workspace::applyImportLayout() {
     setUserLayout(isImport ? Settings::Layout{false, false, static_cast<int>(Tab::log)} : saved);
 }
 
+bool Workspace::showsOnlyText() const {
+    return face_ == Face::lesson && leftWanted_ && !session_.isSettingUp() &&
+           !session_.lesson().hasLeft() && !lesson::showsDiagram(session_.lesson().view().layout);
+}
+
 void Workspace::showColumns() {
+    columns_->setWanted(centre_, !showsOnlyText());
     const bool isRun = !session_.isSettingUp();
     columns_->setWanted(left_, isRun && (leftWanted_ || editing_));
     columns_->setWanted(right_, isRun && rightWanted_ && face_ == Face::sandbox);
@@ -176,6 +182,10 @@ void Workspace::layOut() {
     columns_->setMost(total < look_.pixels(640)                 ? 1
                       : isLesson || total >= look_.pixels(1000) ? 3
                                                                 : 2);
+    // At this width, a 4:3 image still fits between the heading and the footer.
+    const int textWidth = std::max(look_.pixels(720), (height() - look_.pixels(130)) * 4 / 3);
+    const int margin = showsOnlyText() ? std::max(0, (total - textWidth) / 2) : 0;
+    left_->layout()->setContentsMargins(margin, 0, margin, 0);
     // The timeline is taller while it has flags for the stops.
     foot_->findChild<QGridLayout*>()->setRowMinimumHeight(0, strip_->minimumHeight());
     if (editing_) {
@@ -214,6 +224,7 @@ std::vector<QWidget*> Workspace::areas() {
     std::vector<QWidget*> areas;
     if (editing_) areas.push_back(editor_.toolbar);
     if (leftWanted_ || editing_) areas.push_back(left_);
+    if (showsOnlyText()) return areas;
     for (QWidget* area : std::initializer_list<QWidget*>{sandboxParts_.front(), pictures_})
         if (area->isVisibleTo(centre_)) areas.push_back(area);
     areas.push_back(foot_);

@@ -4,9 +4,12 @@ lockstep_optimise(g)
 add_library(lockstep_authoring STATIC
   document.cpp document.h
   document_questions.cpp
+  document_slides.cpp
   document_stops.cpp
   facts.cpp facts.h
   markup.cpp markup.h
+  other_seeds.cpp other_seeds.h
+  premise.cpp premise.h
   proposals.cpp proposals.h
   run_path.cpp run_path.h
   scenes.cpp scenes.h

@@ -169,6 +169,7 @@ Stop Document::stop(std::size_t index) const {
     if (const std::size_t views = written.namedInLeadIn("view").size())
         stop.emphasis = parsed.views[views - 1].emphasis;
     stop.hasGoal = !written.named("goal").empty();
+    describeSlides(index, stop);
 
     const auto asks = written.named("ask");
     auto keys = state_.played->pages[index].keys;

@@ -19,6 +19,20 @@
 
 namespace lockstep::authoring {
 
+struct Image {
+    std::string path;  // relative to the lesson's folder
+    std::string description;
+};
+// The description becomes literal text.
+std::string toMarkdown(const Image& image);
+
+// A title, text or full-image slide to add.
+struct NewSlide {
+    lesson::SlideLayout layout = lesson::SlideLayout::text;
+    std::string title;
+    std::optional<Image> image = {};
+};
+
 // One page of the lesson. Its texts are as the author would type them.
 struct Stop {
     struct Text {
@@ -52,6 +66,10 @@ struct Stop {
     lesson::Emphasis emphasis;
     std::vector<Question> questions;
     bool hasGoal = false;
+    lesson::SlideLayout layout = {};  // of its first slide
+    // By view block; empty where the block does not replace the heading.
+    std::vector<std::string> slideTitles;
+    std::optional<Image> image;  // of a full-image slide without other text
 };
 
 // Names one text of a question.
@@ -85,6 +103,8 @@ public:
     const lesson::Lesson& lesson() const { return state_.reading.lesson; }
     std::size_t size() const { return source().pages().size(); }
     Stop stop(std::size_t index) const;
+    // Whether the stop is a slide that does not show the simulation.
+    bool isStatic(std::size_t index) const;
     // The valid paths of the lesson's images, relative to its folder.
     std::set<std::string> images() const;
     // The path has no header if the stop's scenario has errors.
@@ -109,6 +129,9 @@ public:
     Error setTitle(std::string_view title);
     // Adds the feedback that a lesson needs and a lecture does not.
     Error setLecture(bool isLecture);
+    // With 0, the duration is estimated.
+    Error setMinutes(int minutes);
+    bool hasOwnMinutes() const;
     // A copy must not take the place of its original.
     void removeId();
 
@@ -116,6 +139,8 @@ public:
     // Inserts after the selected stop, or in order if stops share its run.
     Error addStop(const RunPath& moment,
                   const std::vector<std::string>& panels);
+    // Inserts before the stop at `index`, as one undo step.
+    Error addSlides(const std::vector<NewSlide>& slides, std::size_t index);
     Error duplicateStop();
     Error removeStop();
     Error moveStop(std::size_t to);
@@ -125,6 +150,10 @@ public:
 
     // --- The selected stop.
     Error setStopTitle(std::string_view title);
+    Error setSlideTitle(std::size_t view, std::string_view title);
+    Error setLayout(lesson::SlideLayout layout);
+    // Requires a stop with Stop::image.
+    Error setImageDescription(std::string_view description);
     // Text can go in the slots before, between and after the page's blocks.
     std::size_t slotCount() const { return page().fences.size() + 1; }
     Error setText(std::size_t slot, std::string_view typed);
@@ -173,6 +202,8 @@ private:
     Error editTyped(const std::string& typing,
                     const std::function<Splices(Escaping)>& splices);
 
+    void describeSlides(std::size_t index, Stop& stop) const;
+    std::size_t nextLiveStop() const;
     Error checkPlayable() const;
     std::vector<PagePlan> plans() const;
     std::string withPages(const std::vector<std::string>& pages) const;

@@ -10,6 +10,13 @@ namespace lockstep::authoring {
 
 using lesson::YamlNode;
 
+std::size_t Document::nextLiveStop() const {
+    std::size_t next = selected_ + 1;
+    while (next < size() && isStatic(next))
+        ++next;
+    return next;
+}
+
 std::vector<Proposal> Document::proposals(const RunPath& explored) const {
     const RunPath& here = moment(selected_);
     std::vector<Proposal> found;
@@ -19,11 +26,12 @@ std::vector<Proposal> Document::proposals(const RunPath& explored) const {
     };
     // The author may have just acted in order to ask about the result.
     const RunPath& planned = sceneEnd(selected_);
-    const bool hasNext = selected_ + 1 < size();
+    const std::size_t next = nextLiveStop();
+    const bool hasNext = next < size();
     const bool leavesLecture = hasNext && !planned.continues(explored) &&
-                               !explored.continues(moment(selected_ + 1));
+                               !explored.continues(moment(next));
     if (leavesLecture) look(explored, false);
-    if (hasNext) look(moment(selected_ + 1), true);
+    if (hasNext) look(moment(next), true);
     look(explored, false);
     look(planned, false);
     look(here, false);

@@ -53,15 +53,31 @@ std::string newPage(const Timeline& run) {
            escapedInline(body, Escaping::links) + '\n';
 }
 
+std::string newPage(const NewSlide& slide) {
+    const std::string title = escapedLiteral(slide.title);
+    const std::string& layout =
+        lesson::layoutNames()[static_cast<std::size_t>(slide.layout)];
+    return "## " + (title.empty() ? "Untitled slide" : title) + "\n\n" +
+           fenced("view", "layout: " + layout + '\n') +
+           (slide.image ? '\n' + toMarkdown(*slide.image) + '\n' : "");
+}
+
+std::string withLineEndings(const std::string& lines, const Source& source) {
+    std::string result;
+    for (const char c : lines)
+        c == '\n' ? result += source.lineEnding() : result += c;
+    return result;
+}
+
 bool followsPlan(const PlayedLesson& played,
                  const std::vector<PagePlan>& plans) {
     return played.faults.empty() &&
-           std::equal(played.pages.begin(), played.pages.end(), plans.begin(),
-                      plans.end(),
-                      [](const PlayedPage& page, const PagePlan& plan) {
-                          return page.moment == plan.played.moment &&
-                                 page.end == plan.played.end;
-                      });
+           std::equal(
+               played.pages.begin(), played.pages.end(), plans.begin(),
+               plans.end(), [](const PlayedPage& page, const PagePlan& plan) {
+                   return plan.isStatic || (page.moment == plan.played.moment &&
+                                            page.end == plan.played.end);
+               });
 }
 
 Document::Error checkLength(const RunPath& moment) {
@@ -93,7 +109,9 @@ std::vector<PagePlan> Document::plans() const {
         const PlayedPage& one = state_.played->pages[index];
         all.push_back({one, panelsOf(source(), index),
                        hasGeneratedLeadIn(source().pages()[index], one), false,
-                       false});
+                       false,
+                       isStatic(index) &&
+                           source().pages()[index].named("lockstep").empty()});
     }
     return all;
 }
@@ -135,13 +153,21 @@ std::string Document::withPanelsAndTopic(
         const auto run = replay(path, catalog_);
         return run ? panels_(*run) : std::vector<std::string>();
     });
-    const auto first = plans.empty()
+    const auto live =
+        std::find_if(plans.begin(), plans.end(),
+                     [](const PagePlan& plan) { return !plan.isStatic; });
+    const auto first = live == plans.end()
                            ? nullptr
-                           : replay(plans[0].played.start.start(), catalog_);
+                           : replay(live->played.start.start(), catalog_);
     const auto& fields = connected.frontMatter();
     if (first && fields && first->topic().info().id != lesson().meta.topic) {
         splices.push_back(YamlEditor(connected, *fields)
                               .setText("topic", first->topic().info().id));
+    }
+    // Without a scenario, only the front matter can name the topic.
+    if (!first && !plans.empty() && fields && !fields->find("topic")) {
+        splices.push_back(YamlEditor(connected, *fields)
+                              .setText("topic", lesson().meta.topic));
     }
     return connected.with(std::move(splices));
 }
@@ -172,6 +198,7 @@ Document::Error Document::restructure(std::string text,
 
 std::size_t Document::positionFor(const RunPath& added) const {
     if (size() == 0) return 0;
+    if (isStatic(selected_)) return selected_ + 1;
     const auto isBefore = [&](std::size_t index) {
         return added.continues(moment(index));
     };
@@ -197,9 +224,7 @@ Document::Error Document::addStop(const RunPath& moment,
     if (!run || pathOf(*run) != moment)
         return "This run cannot be written as a script, so it cannot be a "
                "stop.";
-    std::string added;
-    for (const char c : newPage(*run) + '\n')
-        c == '\n' ? added += source().lineEnding() : added += c;
+    const std::string added = withLineEndings(newPage(*run) + '\n', source());
     const std::size_t index = positionFor(moment);
     std::vector<std::string> pages = pageTexts();
     std::vector<PagePlan> planned = plans();
@@ -207,6 +232,21 @@ Document::Error Document::addStop(const RunPath& moment,
     planned.insert(positionIn(planned, index), planFor(moment, panels));
     markNewPredecessor(planned, index + 1);
     return restructure(withPages(pages), planned, index);
+}
+
+Document::Error Document::addSlides(const std::vector<NewSlide>& slides,
+                                    std::size_t index) {
+    if (slides.empty()) return {};
+    std::vector<std::string> pages = pageTexts();
+    std::vector<PagePlan> planned = plans();
+    PagePlan plan;
+    plan.isStatic = true;
+    for (const NewSlide& slide : slides) {
+        pages.insert(positionIn(pages, index),
+                     withLineEndings(newPage(slide) + '\n', source()));
+        planned.insert(positionIn(planned, index++), plan);
+    }
+    return restructure(withPages(pages), planned, index - 1);
 }
 
 std::string Document::unusedId(const std::vector<std::string>& taken) const {

@@ -9,11 +9,11 @@
 
 #include "authoring/facts.h"
 #include "authoring/markup.h"
+#include "authoring/other_seeds.h"
+#include "authoring/premise.h"
 #include "authoring/wording.h"
 #include "authoring/yaml_editor.h"
 #include "base/message.h"
-#include "base/text.h"
-#include "kernel/short_text.h"
 #include "kernel/step_words.h"
 
 #include "lesson/next_question.h"
@@ -50,16 +50,50 @@ bool isScriptNotation(const std::string& value) {
     return value.find(':') != value.npos && value.find('=') != value.npos;
 }
 
+// "S1 crashes. Is S1 down?" gives its answer away. The sentence about a
+// delivery does not say what the receiver does.
+bool narrates(const Premise& premise, Step step) {
+    return std::any_of(premise.givens.begin(), premise.givens.end(),
+                       [&](const Premise::Given& given) {
+                           return given.step == step &&
+                                  given.due.action.verb != Verb::deliver;
+                       });
+}
+
+// The first of 10 ms, 20 ms, 50 ms, 100 ms and so on that is at least as long.
+Duration roundedUp(Duration length) {
+    for (Duration unit = std::chrono::milliseconds(10);; unit *= 10) {
+        for (const int factor : {1, 2, 5})
+            if (unit * factor >= length) return unit * factor;
+    }
+}
+
+// The first step after which no message is in flight, or 0.
+Step firstQuietStep(const Timeline& run, Step from) {
+    Step found = 0;
+    run.visitSteps(from + 1, std::min(run.stepCount(), from + maxLookahead),
+                   [&](Step step, const AnyWorld& old, const AnyWorld& now,
+                       const Events&) {
+                       if (found == 0 && hasMessages(old) && !hasMessages(now))
+                           found = step;
+                   });
+    return found;
+}
+
 class Proposer {
 public:
     Proposer(const RunPath& moment, const Timeline& before, Timeline& after)
-        : moment_(moment), before_(before), after_(after) {}
+        : moment_(moment),
+          before_(before),
+          after_(after),
+          seeds_(moment, after) {}
 
     // Asks about the moment at which `after` stands.
     void askAboutFacts() {
         outcome_ = pathOf(after_);
-        const auto premise = describePremise();
-        if (!premise) return;
+        const auto premise = premiseOf(moment_, outcome_, after_);
+        if (!premise || proposals_.size() >= maxProposals) return;
+        seeds_.suppose(*premise);
         std::set<std::string> kinds;
         std::size_t strong = 0;
         for (const Contrast& change : rankedChanges()) {
@@ -69,18 +103,38 @@ public:
                 kindsAsked_.contains(change.fact.name) ||
                 areAlike(change.fact, change.left, change.right))
                 continue;
-            if (!asked_.insert(factName(change) + '=' + change.right).second)
+            if (asked_.contains(factName(change) + '=' + change.right))
                 continue;
             kinds.insert(change.fact.name);
             if (askAbout(change, *premise)) ++strong;
         }
     }
 
+    // The exact time of a step is usually random, so this asks about a round
+    // time well after it.
+    void askAboutStep(Step step) {
+        after_.seek(step);
+        const auto premise = premiseOf(moment_, pathOf(after_), after_);
+        if (premise && premise->until == Premise::Until::elapsed) {
+            const Time end = after_.time() - premise->length +
+                             roundedUp(premise->length * 3 / 2);
+            Step last = step;
+            while (last < after_.stepCount() && after_.timeAt(last + 1) <= end)
+                ++last;
+            if (last < after_.stepCount()) {
+                after_.seek(last);
+                after_.wait(end);
+            }
+        }
+        askAboutFacts();
+    }
+
     // The correct choice is tied to a fact that the next milestone changes.
     void askWhatIsNext(Step lastStep) {
         seek(after_, moment_);
+        if (!seeds_.agreeOnMilestone(after_.world())) return;
         const auto next = lesson::askWhatIsNext(after_);
-        if (!next || next->steps == 0 ||
+        if (!next || next->steps == 0 || !next->given.empty() ||
             moment_.steps() + next->steps > lastStep)
             return;
         after_.seek(moment_.steps() + next->steps);
@@ -93,11 +147,7 @@ public:
             lesson::readCondition({when, {}}, after_, faults);
         if (!condition || !condition->holds(after_)) return;
         Proposal proposal;
-        proposal.text =
-            next->given.empty()
-                ? "What happens next?"
-                : text::message("What happens after the action `{action}`?",
-                                {{"action", next->given}});
+        proposal.text = "What happens next?";
         for (const lesson::NextChoice& choice : next->choices) {
             proposal.choices.push_back({choice.text, "",
                                         choice.right ? when : "",
@@ -129,34 +179,6 @@ private:
                              return rankOf(a) < rankOf(b);
                          });
         return changes;
-    }
-
-    // Students cannot foresee the author's actions, so the question names them.
-    std::optional<std::string> describePremise() const {
-        Words actions;
-        bool hasDeliveries = false;
-        for (const RunPath::UserAction& action : outcome_.actions) {
-            if (action.step <= moment_.steps()) continue;
-            hasDeliveries = hasDeliveries || action.isDelivery;
-            if (!action.isDelivery) actions.push_back('`' + action.line + '`');
-        }
-        if (actions.size() > maxNamedActions) return std::nullopt;
-        const Duration elapsed = outcome_.time - moment_.time;
-        const Step steps = outcome_.steps() - moment_.steps();
-        const bool isTimed = elapsed >= std::chrono::milliseconds(1);
-        if (!isTimed && steps == actions.size() && steps > 0) {
-            return text::message("After we run {actions}",
-                                 {{"actions", text::list(actions)}});
-        }
-        const bool usesTime = isTimed && !hasDeliveries;
-        if (!usesTime && steps == 1) return "After the next step";
-        return text::message(actions.empty()
-                                 ? "After another {length}"
-                                 : "Suppose we run {actions} during the next "
-                                   "{length}. At the end",
-                             {{"length", usesTime ? toShortText(elapsed)
-                                                  : text::count(steps, "step")},
-                              {"actions", text::list(actions)}});
     }
 
     // Prefers an event that names one of the subjects.
@@ -203,13 +225,6 @@ private:
     // The step that last changed the fact.
     Step causeOf(const std::string& fact) const {
         const Glob glob(fact);
-        const auto valueIn = [&](const AnyWorld& world) {
-            std::string found;
-            world.visitFacts(glob, [&](std::string_view, const Value& value) {
-                found = value.text();
-            });
-            return found;
-        };
         const Step last = outcome_.steps();
         Step cause = last;
         after_.visitSteps(
@@ -217,7 +232,7 @@ private:
             last,
             [&](Step step, const AnyWorld& old, const AnyWorld& now,
                 const Events&) {
-                if (valueIn(old) != valueIn(now)) cause = step;
+                if (factValue(old, glob) != factValue(now, glob)) cause = step;
             });
         return cause;
     }
@@ -258,7 +273,7 @@ private:
     }
 
     // Returns true if the question is a strong one.
-    bool askAbout(const Contrast& change, const std::string& premise) {
+    bool askAbout(const Contrast& change, Premise premise) {
         if (isScriptNotation(change.left) || isScriptNotation(change.right))
             return false;
         Proposal proposal;
@@ -272,15 +287,20 @@ private:
         const Telling reason = reasonFor(change, cause);
         proposal.choices = choicesFor(change, reason);
         if (proposal.choices.size() < 2) return false;
-        proposal.text = text::message(
-            "{premise}, {question}?",
-            {{"premise", premise},
-             {"question", questionAbout(change, after_.setup())}});
+        const std::string question = questionAbout(change, after_.setup());
+        if (!seeds_.agreeOn(change)) {
+            // Chance often decides only when a state changes, and not how.
+            const bool canAskForNext = change.fact.kind == FactKind::word &&
+                                       premise.until == Premise::Until::elapsed;
+            if (!canAskForNext || !seeds_.agreeOnNext(change)) return false;
+            premise.until = Premise::Until::changed;
+        }
+        asked_.insert(proposal.answer + '=' + change.right);
+        proposal.text = premise.ask(question);
         proposal.explanation = inFull(reason);
         proposal.outcome = outcome_;
-        // "Crash S1. Is S1 down?" gives its answer away.
         const bool isStrong =
-            !isUserAction(outcome_, cause) &&
+            !narrates(premise, cause) &&
             (proposal.choices.size() > 2 || change.fact.kind == FactKind::word);
         if (!isStrong) {
             weak_.emplace_back(change.fact.name, std::move(proposal));
@@ -295,6 +315,7 @@ private:
     const RunPath& moment_;
     const Timeline& before_;
     Timeline& after_;
+    OtherSeeds seeds_;
     RunPath outcome_;
     std::set<std::string> asked_;
     std::set<std::string> kindsAsked_;
@@ -342,10 +363,11 @@ std::vector<Proposal> proposeQuestions(const RunPath& moment,
     Proposer proposer(moment, *before, *after);
     if (endsAtStop) proposer.askAboutFacts();
     proposer.askWhatIsNext(last);
-    for (const Step step : outcomes) {
-        after->seek(step);
-        proposer.askAboutFacts();
-    }
+    if (const Step quiet = firstQuietStep(*after, from))
+        proposer.askAboutStep(quiet);
+    outcomes.insert(from + 1);
+    for (const Step step : outcomes)
+        proposer.askAboutStep(step);
     return proposer.take();
 }
 

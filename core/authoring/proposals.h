@@ -30,7 +30,7 @@ struct Proposal {
 
 // `future` continues `moment`, and the clock takes over where it ends. If
 // `endsAtStop`, the outcomes stay within `future`, and one of them is its end.
-// The best proposals come first.
+// The best proposals come first. Each has the same answer with other seeds.
 std::vector<Proposal> proposeQuestions(const RunPath& moment,
                                        const RunPath& future, bool endsAtStop,
                                        const Catalog& catalog);

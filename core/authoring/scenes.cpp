@@ -159,24 +159,30 @@ bool hasGeneratedLeadIn(const PageSource& page, const PlayedPage& played) {
 Splices connectPages(const Source& source, const std::vector<PagePlan>& plans,
                      bool mayContinue) {
     Splices splices;
+    const PagePlan* lastLive = nullptr;
+    bool hasNewPredecessor = false;
     for (std::size_t index = 0; index < plans.size(); ++index) {
-        const PagePlan& plan = plans[index];
+        PagePlan plan = plans[index];
+        hasNewPredecessor = hasNewPredecessor || plan.hasNewPredecessor;
+        if (plan.isStatic) continue;
+        plan.hasNewPredecessor = std::exchange(hasNewPredecessor, false);
         const PageSource& page = source.pages()[index];
         const bool isChanged = plan.hasNewPredecessor || plan.hasNewMoment;
         // The scenario above the first page stays if that page can use it.
         const auto& shared = source.scenario();
-        const bool usesShared = index == 0 && shared &&
+        const bool usesShared = !lastLive && shared &&
                                 shared->text == plan.played.scenario &&
                                 page.named("lockstep").empty();
         RunPath previous;
         if (usesShared) {
             previous = plan.played.start.start();
-        } else if (index > 0 && (mayContinue || !isChanged)) {
-            previous = plans[index - 1].played.end;
+        } else if (lastLive && (mayContinue || !isChanged)) {
+            previous = lastLive->played.end;
         }
-        if (index == 0 && shared && !usesShared)
+        if (!lastLive && shared && !usesShared)
             splices.push_back(source.removeBlock(shared->whole));
         connectPage(source, page, plan, previous, splices);
+        lastLive = &plans[index];
     }
     return splices;
 }
@@ -195,6 +201,10 @@ Splices pinPanels(const Source& source, const std::vector<PagePlan>& plans,
     std::vector<std::string> panels;
     for (std::size_t index = 0; index < plans.size(); ++index) {
         const PageSource& page = source.pages()[index];
+        if (plans[index].isStatic) {
+            applyViews(page.named("view"), panels);
+            continue;
+        }
         const auto leadIn = page.namedInLeadIn("view");
         applyViews(leadIn, panels);
         std::vector<std::string> wanted = plans[index].panels;

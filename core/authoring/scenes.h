@@ -41,6 +41,8 @@ struct PagePlan {
     bool isGenerated = false;
     bool hasNewPredecessor = false;
     bool hasNewMoment = false;
+    // The run passes through the page, which shows no moment of its own.
+    bool isStatic = false;
 };
 
 bool hasGeneratedLeadIn(const PageSource& page, const PlayedPage& played);

@@ -27,6 +27,8 @@ struct Rewrite {
 
 // These match what follows "the number of".
 constexpr Rewrite countRewrites[] = {
+    {"~'s ~ that are *", "how many of $1 $2 will be $3"},
+    {"* that would *", "how many $1 would $2"},
     {"* that are *", "how many $1 will be $2"},
     {"* that were *", "how many $1 will have been $2"},
     {"* that have *", "how many $1 will have $2"},
@@ -38,6 +40,14 @@ constexpr Rewrite countRewrites[] = {
     {"* that the ~ ~ed *", "how many $1 will the $2 have $3 $4"},
     {"times * has *", "how many times will $1 have $2"},
     {"~ waiting *", "how many $1 will be waiting $2"},
+    {"~ awaiting *", "how many $1 will be awaiting $2"},
+    {"~ sent *", "how many $1 will have been sent $2"},
+    {"~ let through", "how many $1 will have been let through"},
+    {"~ lost *", "how many $1 will have been lost $2"},
+    {"~ made so far", "how many $1 will have been made"},
+    {"* so far", "how many $1 will there have been"},
+    {"~ in the ~ queue", "how many $1 will be in the $2 queue"},
+    {"* that SERVER ~s", "how many $1 will SERVER $2"},
     {"~ ~ed *", "how many $1 will have been $2 $3"},
     {"* ~ed by *", "how many $1 will have been $2 by $3"},
     {"~ on ~", "how many $1 will be on $2"},
@@ -49,10 +59,20 @@ constexpr Rewrite countRewrites[] = {
 constexpr Rewrite labelRewrites[] = {
     {"how many times * has *", "how many times will $1 have $2"},
     {"how long * has *", "how long will $1 have $2"},
+    {"how far * has *", "how far will $1 have $2"},
+    {"how far * was *", "how far will $1 have been $2"},
+    {"what the * node *", "what will the $1 node have $2"},
+    {"why * cannot *", "why will $1 be unable to $2"},
+    {"whether SERVER ~s *", "will SERVER $1 $2"},
+    {"whether the * were *", "will the $1 have been $2"},
     {"whether the * is *", "will the $1 be $2"},
     {"whether all ~ have *", "will all $1 have $2"},
     {"whether *", "will it be true that $1"},
     {"the * that consider *", "which $1 will consider $2"},
+    {"the ~ that prove *", "which $1 will prove $2"},
+    {"the ~ that store *", "which $1 will store $2"},
+    {"the ~ that are still *", "which $1 will still be $2"},
+    {"the ~ that ~ is still *", "which $1 will $2 still be $3"},
     {"the ~ that are *", "which $1 will be $2"},
     {"the ~ that is *", "which $1 will be $2"},
     {"the ~ that has *", "which $1 will have $2"},
@@ -62,6 +82,22 @@ constexpr Rewrite labelRewrites[] = {
     {"the ~ that ~s *", "which $1 will $2 $3"},
     {"the ~ that ~ ~s", "which $1 will $2 $3"},
     {"the ~ whose ~ * has *", "whose $2 will $3 have $4"},
+    {"the ~ whose ~ is *", "whose $2 will be $3"},
+    {"the ~ that ~ knows *", "which $1 will $2 know $3"},
+    {"the value that a read * returns", "which value will a read $1 return"},
+    {"the ~ in progress", "which $1 will be in progress"},
+    {"the ~ in the cluster", "which $1 will be in the cluster"},
+    {"the ~ ~ed on *", "which $1 will be $2 on $3"},
+    {"the ~ ~ed by *", "which $1 will have been $2 by $3"},
+    {"the ~ ~ed so far, *", "which $1 will have been $2 $3"},
+    {"the tokens left *", "how many tokens will be left $1"},
+    {"the attempts per *", "how many attempts per $1 will there be"},
+    {"the requests per *", "how many requests per $1 will there be"},
+    {"the time when * opened", "when will $1 have opened"},
+    {"the fraction of * that succeeded",
+     "what fraction of $1 will have succeeded"},
+    {"the fraction of the ~ ~ed *",
+     "what fraction of the $1 will have been $2 $3"},
 };
 
 bool matchPhrase(Phrase pattern, Phrase words,
@@ -117,14 +153,15 @@ std::string nounPhraseOf(const FactSpec& fact) {
         return label;
     label[0] = static_cast<char>(std::tolower(label[0]));
     const std::string first = label.substr(0, label.find(' '));
-    for (const char* word : {"the", "a", "an", "whether", "how", "what"})
+    for (const char* word : {"the", "a", "an", "whether", "how", "what", "why"})
         if (first == word) return label;
-    const bool isCount = fact.kind == FactKind::number && first != "number";
+    const bool isCount = fact.kind == FactKind::number &&
+                         label.find("number of") == std::string::npos;
     return (isCount ? "the number of " : "the ") + label;
 }
 
 std::string questionWithPlaceholders(const lesson::Contrast& change) {
-    constexpr std::size_t maxShortLabelWords = 6;
+    constexpr std::size_t maxShortLabelWords = 9;
     const std::string label = nounPhraseOf(change.fact);
     // The fact "owners", labeled "… the owner", when it names only one server.
     const std::string name = change.fact.name;
@@ -143,7 +180,10 @@ std::string questionWithPlaceholders(const lesson::Contrast& change) {
             question = rewritten(countRewrites, label.substr(count.size()));
     }
     if (question) return *question;
-    return isOneClause && wordsIn(label).size() <= maxShortLabelWords
+    const bool hasVerb = label.find(" that ") != std::string::npos ||
+                         label.find(" which ") != std::string::npos;
+    return isOneClause && !hasVerb &&
+                   wordsIn(label).size() <= maxShortLabelWords
                ? "what will " + label + " be"
                : "what will be " + label;
 }

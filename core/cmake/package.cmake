@@ -17,6 +17,7 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_MAINTAINER "${LOCKSTEP_MAINTAINER}")
 set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS poppler-utils) # for inserting PDF pages
 set(CPACK_DEBIAN_PACKAGE_DESCRIPTION
 "Lockstep teaches distributed systems with interactive simulations. Its
 courses cover clocks, consistency, consensus, load balancing, fault tolerance,

@@ -121,7 +121,7 @@ void checkFile(const LessonFile& file, const Reading& reading,
     std::vector<Fault> found = checkReading(file, reading, around, options);
     Faults warnings;
     const Lesson& lesson = reading.lesson;
-    if (!lesson.pages.empty()) warnAboutMath(file.text, warnings);
+    warnAboutMath(lesson, warnings);
     warnAboutIdleActions(lesson, around.catalog, warnings);
     if (found.empty() && options.checkDiagrams) {
         Faults errors;
@@ -284,10 +284,13 @@ CheckResult check(const std::vector<std::string>& paths,
 
 std::vector<Diagnostic> diagnoseLesson(const std::string& path,
                                        const Catalog& catalog,
-                                       const std::optional<std::string>& text) {
+                                       const std::optional<std::string>& text,
+                                       const std::string& draftFolder) {
     CheckResult result;
-    checkFiles(text ? openUnsaved(path, *text) : openPaths({path}), {}, catalog,
-               result);
+    OpenedPaths opened = text ? openUnsaved(path, *text) : openPaths({path});
+    for (LessonFile& file : opened.lessons)
+        file.draftFolder = draftFolder;
+    checkFiles(std::move(opened), {}, catalog, result);
     std::vector<Diagnostic> diagnostics;
     for (std::string& reason : result.unreadable)
         diagnostics.push_back({path, {}, std::move(reason)});

@@ -63,7 +63,8 @@ struct Diagnostic {
 // in for the file's contents, and the file need not exist.
 std::vector<Diagnostic> diagnoseLesson(
     const std::string& path, const Catalog& catalog,
-    const std::optional<std::string>& text = {});
+    const std::optional<std::string>& text = {},
+    const std::string& draftFolder = {});
 
 // What a lesson may refer to beyond its own file.
 struct Surroundings {

@@ -298,6 +298,10 @@ std::optional<std::string> readImage(const LessonFile& lesson,
         return {};
     }
     std::error_code error;
+    if (!lesson.draftFolder.empty() &&
+        !fs::exists(lesson.folder / path, error) &&
+        fs::exists(lesson.draftFolder / path, error))
+        return readImage({{}, {}, false, lesson.draftFolder}, path, why);
     const fs::path folder = fs::weakly_canonical(lesson.folder, error);
     const fs::path whole =
         fs::weakly_canonical(storedPath(lesson.folder, path), error);

@@ -19,6 +19,8 @@ struct LessonFile {
     // lesson's id, so pass the whole LessonFile to readLesson.
     std::string packId = {};
     std::string pathInPack = {};  // such as "week1/intro.md"
+    // Has the images that were added in the editor and are not saved yet.
+    std::filesystem::path draftFolder = {};
 };
 
 // Whether a file is called like a lesson: election.md, or ELECTION.MD.

@@ -21,6 +21,25 @@ std::size_t outcomeOf(const Page& page, std::size_t ask) {
     return page.pieces.size();
 }
 
+bool isStatic(const Page& page) {
+    for (const ViewBlock& block : page.views) {
+        const auto layout = block.layout.value_or(SlideLayout::automatic);
+        if (block.startsSlide() && showsDiagram(layout)) return false;
+    }
+    for (const Piece& piece : page.pieces) {
+        if (!std::holds_alternative<Prose>(piece) &&
+            !std::holds_alternative<Notes>(piece))
+            return false;
+    }
+    return startsSlide(page, 0);
+}
+
+bool startsSlide(const Page& page, std::size_t piece) {
+    for (const ViewBlock& block : page.views)
+        if (block.before == piece && block.startsSlide()) return true;
+    return false;
+}
+
 std::size_t firstPageOfRun(const Lesson& lesson, std::size_t page) {
     while (page > 0 && lesson.pages[page].scenario.empty())
         --page;

@@ -148,6 +148,12 @@ const Goal* goalAt(const Page& page, std::size_t piece);
 // other question or goal. The page's number of pieces if there is none.
 std::size_t outcomeOf(const Page& page, std::size_t ask);
 
+// Whether the page has only title, text or image slides. Such a page needs no
+// scenario and leaves the run alone.
+bool isStatic(const Page& page);
+// Whether a view block directly above this piece starts a slide.
+bool startsSlide(const Page& page, std::size_t piece);
+
 // The page that page `page` goes on from: itself, if it has a scenario.
 std::size_t firstPageOfRun(const Lesson& lesson, std::size_t page);
 

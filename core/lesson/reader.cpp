@@ -9,8 +9,10 @@
 #include "base/message.h"
 #include "lesson/front_matter.h"
 #include "lesson/ids.h"
+#include "lesson/images.h"
 #include "lesson/limits.h"
 #include "lesson/markdown.h"
+#include "lesson/math_spans.h"
 #include "lesson/stopwatch.h"
 #include "lesson/task_reader.h"
 #include "lesson/view_reader.h"
@@ -21,8 +23,6 @@
 namespace lockstep::lesson {
 
 namespace {
-
-constexpr int maxMinutes = 60;
 
 // An id is a path: lower case words with hyphens, with slashes between.
 void checkId(const std::string& word, Place place, Faults& faults) {
@@ -67,7 +67,7 @@ Meta readMeta(const YamlNode& node, Faults& faults) {
     meta.termsPlace = fields.placeOf("terms");
     meta.source = fields.textIfAny("source");
     for (const YamlNode& sentence : fields.texts("remember")) {
-        meta.remember.push_back(sentence.text);
+        meta.remember.push_back(plainText(splitMath(sentence.text)));
     }
     faults.require(
         meta.remember.size() <= 3, fields.placeOf("remember"),
@@ -89,11 +89,17 @@ std::string topicOf(const Code& scenario) {
 // Does not run the simulation, so it leaves out the time spent watching.
 int estimateMinutes(const Lesson& lesson) {
     Stopwatch stopwatch;
+    // A lecturer takes about a minute for a page, and two for a poll.
+    int spoken = 0;
     for (const Page& page : lesson.pages) {
-        for (const Piece& piece : page.pieces)
+        ++spoken;
+        for (const Piece& piece : page.pieces) {
             stopwatch.read(piece);
+            if (std::holds_alternative<Ask>(piece)) spoken += 2;
+        }
     }
-    return std::min(stopwatch.minutes(), maxMinutes);
+    if (!lesson.meta.isLecture) spoken = 0;
+    return std::min(std::max(stopwatch.minutes(), spoken), maxMinutes);
 }
 
 // Fills in the front matter that an author may leave out.
@@ -143,7 +149,7 @@ public:
         if (lesson_.pages.empty()) {
             faults_.add({firstLine, 1},
                         "the lesson has no pages; start one with '## Heading'");
-        } else if (lesson_.pages.front().scenario.empty()) {
+        } else if (!shareFirstScenario()) {
             faults_.add({firstLine, 1},
                         "the lesson has no scenario; add a ```lockstep block "
                         "on or before the first page");
@@ -154,6 +160,43 @@ public:
     }
 
 private:
+    // Every page has a run, so static pages at the start borrow the scenario of
+    // the first live page. Returns false if there is none to use.
+    bool shareFirstScenario() {
+        std::vector<Page>& pages = lesson_.pages;
+        Code& opening = pages.front().scenario;
+        if (!scenario_.empty()) opening = {};
+        for (Page& page : pages) {
+            if (isStatic(page) && page.scenario.empty()) continue;
+            if (page.scenario.empty()) page.scenario = scenario_;
+            opening = scenario_.empty() ? page.scenario : scenario_;
+            return !opening.empty();
+        }
+        opening = scenario_;
+        if (opening.empty() && !lesson_.meta.topic.empty())
+            opening = {"topic " + lesson_.meta.topic + '\n', {}};
+        faults_.require(!opening.empty(), {1, 1},
+                        "a lesson without a scenario needs a topic; add a line "
+                        "such as 'topic: raft' to the front matter");
+        return true;
+    }
+
+    void checkImageSlides(const Page& page) {
+        for (const ViewBlock& view : page.views) {
+            if (view.layout != SlideLayout::image) continue;
+            bool hasImage = false;
+            for (std::size_t at = view.before; at < page.pieces.size(); ++at) {
+                if (at > view.before && startsSlide(page, at)) break;
+                const auto* prose = std::get_if<Prose>(&page.pieces[at]);
+                if (prose && !imagesIn(prose->nodes).empty()) hasImage = true;
+            }
+            faults_.require(hasImage, view.place,
+                            "the full-image slide has no image; add one, such "
+                            "as ![A server rack](rack.png), or change the "
+                            "layout");
+        }
+    }
+
     void take(Block& block) {
         switch (block.kind) {
             case Block::Kind::title: takeTitle(block); break;
@@ -197,7 +240,7 @@ private:
         auto& pieces = lesson_.pages.back().pieces;
         Prose* last =
             pieces.empty() ? nullptr : std::get_if<Prose>(&pieces.back());
-        if (!last) {
+        if (!last || startsSlide(lesson_.pages.back(), pieces.size())) {
             pieces.emplace_back(Prose{});
             last = &std::get<Prose>(pieces.back());
         }
@@ -263,6 +306,7 @@ private:
     // them; and a question with an outcome is a prediction, unless it says
     // otherwise.
     void finishPage(Page& page) {
+        checkImageSlides(page);
         bool hadGoal = false;
         for (std::size_t at = 0; at < page.pieces.size(); ++at) {
             if (goalAt(page, at)) hadGoal = true;

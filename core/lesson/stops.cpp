@@ -73,6 +73,8 @@ private:
                 answer(player.questions().back());
             }
         }
+        piece_ = player.shown();
+        if (piece_ > 0) startSlideIfAny();
         close();
         const auto found = player.takeFaults();
         faults_.insert(faults_.end(), found.begin(), found.end());
@@ -80,6 +82,9 @@ private:
 
     void take(const Piece& piece, PagePlayer& player) {
         piece_ = player.shown() - 1;
+        // An answer keeps its stop until its outcome has played.
+        const bool awaitsOutcome = stop_.kind == Kind::answer && !stop_.key;
+        if (piece_ > 0 && !awaitsOutcome) startSlideIfAny();
         if (const auto* prose = std::get_if<Prose>(&piece)) {
             say(prose->nodes);
         } else if (const auto* goal = std::get_if<Goal>(&piece)) {
@@ -87,7 +92,7 @@ private:
         } else if (takeIfNotes(piece)) {
             return;
         } else if (const auto* ask = std::get_if<Ask>(&piece)) {
-            close();
+            close(true);
             open(Kind::question);
             stop_.ask = *ask;
             stop_.view = viewOfQuestion(lesson_, page_, piece_);
@@ -98,6 +103,12 @@ private:
         } else {
             watch(player);
         }
+    }
+
+    void startSlideIfAny() {
+        if (!startsSlide(lesson_.pages[page_], piece_)) return;
+        close();
+        open(Kind::page);
     }
 
     bool takeIfNotes(const Piece& piece) {
@@ -118,9 +129,15 @@ private:
         isOver_ = false;
     }
 
-    // A page that asks at once begins with its question.
-    void close() {
-        if (stop_.ask || !stop_.text.empty()) stops_.push_back(stop_);
+    // A page that asks at once begins with its question. Otherwise, a slide
+    // with an explicit layout is shown even without text.
+    void close(bool isLeadIn = false) {
+        const SlideLayout layout = stop_.view.layout;
+        const bool needsNoText = isLeadIn ? layout == SlideLayout::title
+                                          : layout != SlideLayout::automatic;
+        if (!stop_.ask && stop_.text.empty() && !needsNoText) return;
+        stops_.push_back(stop_);
+        if (!stop_.view.title.empty()) stops_.back().title = stop_.view.title;
     }
 
     void say(const std::vector<Node>& words) {
@@ -133,6 +150,8 @@ private:
         // The text below an answer shares its stop, and keeps its emphasis.
         if (stop_.ask && view.emphasis.empty())
             view.emphasis = stop_.view.emphasis;
+        if (stop_.ask && !showsDiagram(view.layout))
+            view.layout = SlideLayout::text;
         stop_.view = std::move(view);
     }
 
@@ -179,7 +198,7 @@ private:
             if (notes.empty()) continue;
             std::size_t& read = notesRead_[{branch, step}];
             for (; read < notes.size(); ++read) {
-                close();
+                close(true);
                 open(Kind::note);
                 stop_.text = textFrom(notes[read].text);
                 stop_.at = {branch, step, notes[read].time};

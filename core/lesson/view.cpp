@@ -34,6 +34,10 @@ View viewOfBlocks(const Lesson& lesson, std::size_t page, std::size_t piece) {
         for (const ViewBlock& block : lesson.pages[number].views) {
             if (number == page && block.before > piece) break;
             if (!block.panels.empty()) view.panels = block.panels;
+            if (number == page && block.startsSlide()) {
+                view.layout = block.layout.value_or(SlideLayout::automatic);
+                view.title = block.title;
+            }
             // Emphasis ends with its page, or when a question is answered.
             const bool isCurrent =
                 number == page &&
@@ -42,6 +46,10 @@ View viewOfBlocks(const Lesson& lesson, std::size_t page, std::size_t piece) {
         }
     }
     return view;
+}
+
+void makeRoomForQuestion(View& view) {
+    if (!showsDiagram(view.layout)) view.layout = SlideLayout::text;
 }
 
 // A question that hides the flaws asks the learner to diagnose one, so nothing
@@ -56,6 +64,12 @@ void hideFlawsAskedFrom(const Page& page, std::size_t piece, View& view) {
 }
 
 }  // namespace
+
+const std::vector<std::string>& layoutNames() {
+    static const std::vector<std::string> names{"auto",  "title",  "text",
+                                                "image", "beside", "wide"};
+    return names;
+}
 
 std::vector<std::string> factsReadBy(const Code& code) {
     std::vector<Fault> ignored;
@@ -93,6 +107,7 @@ View viewOfQuestion(const Lesson& lesson, std::size_t page, std::size_t piece) {
     const Page& here = lesson.pages[page];
     const Ask& ask = *askAt(here, piece);
     View view = viewOfBlocks(lesson, page, piece);
+    makeRoomForQuestion(view);
     view.hiddenFacts = ask.hiddenFacts;
     hideFlawsAskedFrom(here, piece + 1, view);
     view.shownFacts = ask.shownFacts;
@@ -116,6 +131,7 @@ View viewOfFeedback(const Lesson& lesson, std::size_t page, std::size_t piece) {
     const bool isPrediction = ask.role == AskRole::predict;
     View view = viewOfBlocks(lesson, page,
                              isPrediction ? outcomeOf(here, piece) : piece);
+    makeRoomForQuestion(view);
     if (!ask.cause.empty()) view.emphasis = ask.cause;
     hideFlawsAskedFrom(here, piece + 1, view);
     return view;

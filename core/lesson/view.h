@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -36,11 +37,32 @@ struct Emphasis {
     bool operator==(const Emphasis&) const = default;
 };
 
-// A ```view block. It is not a piece, so adding one renumbers nothing.
+enum class SlideLayout {
+    automatic,  // beside or wide, whichever suits the diagram and the text
+    title,      // a large title, with the text as its subtitle
+    text,       // the title and the text
+    image,      // the text's first image fills the slide
+    beside,     // the diagram, with the text beside it
+    wide,       // the diagram at full width, with the text below it
+};
+// The values of `layout:`, in the order of the enum.
+const std::vector<std::string>& layoutNames();
+
+constexpr bool showsDiagram(SlideLayout layout) {
+    return layout != SlideLayout::title && layout != SlideLayout::text &&
+           layout != SlideLayout::image;
+}
+
+// A ```view block, which is not one of the page's pieces.
 struct ViewBlock {
     std::size_t before = 0;  // the piece that follows it
     std::vector<Reference> panels;
     Emphasis emphasis;
+    std::optional<SlideLayout> layout = {};
+    std::string title = {};
+    Place place = {};
+
+    bool startsSlide() const { return layout || !title.empty(); }
 };
 
 // What the diagram shows at one point of a lesson. The default shows
@@ -54,6 +76,10 @@ struct View {
     bool hidesInvariants = false;  // the question is about them
     std::vector<Reference> hiddenFacts;
     std::vector<Reference> shownFacts;  // exceptions to hidesResults
+
+    // Both last until the page ends or another block starts a slide.
+    SlideLayout layout = SlideLayout::automatic;
+    std::string title = {};  // replaces the page's heading on a slide
 
     bool operator==(const View&) const = default;
 };

@@ -39,6 +39,12 @@ ViewBlock readViewBlock(const Block& block, Faults& faults) {
     Fields fields(*node, "a view", faults);
     view.panels = readReferences(fields, "panels");
     view.emphasis = readEmphasis(fields, faults);
+    view.title = fields.textIfAny("title");
+    view.place = block.place;
+    if (!fields.textIfAny("layout").empty()) {
+        if (const auto index = fields.oneOf("layout", layoutNames()))
+            view.layout = static_cast<SlideLayout>(*index);
+    }
     fields.finish();
     return view;
 }

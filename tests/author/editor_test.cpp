@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The lesson editor in the real window.
 #include <QAccessible>
+#include <QClipboard>
 #include <QDir>
 #include <QFile>
 #include <QImage>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QMenu>
 #include <QMessageBox>
+#include <QMimeData>
+#include <QPainter>
+#include <QPdfWriter>
 #include <QTextEdit>
 #include <algorithm>
 #include <stdexcept>
@@ -68,6 +73,15 @@ protected:
         for (std::size_t i = 0; i < document().size(); ++i)
             steps.push_back(document().moment(i).steps());
         return steps;
+    }
+
+    void drop(const QString& file) {
+        QMimeData data;
+        data.setUrls({QUrl::fromLocalFile(file)});
+        QDragEnterEvent enter({}, Qt::CopyAction, &data, Qt::LeftButton, {});
+        QDropEvent release({}, Qt::CopyAction, &data, Qt::LeftButton, {});
+        QApplication::sendEvent(window.get(), &enter);
+        QApplication::sendEvent(window.get(), &release);
     }
 
     QMessageBox* prompt() {
@@ -323,6 +337,82 @@ TEST_F(LessonEditor, SaveAsCopiesImagesWithoutReplacingFiles) {
     EXPECT_EQ(QImage(folder.filePath(u"copy/art/rack.png"_s)).width(), 4);
     EXPECT_EQ(QImage(folder.filePath(u"copy/logo.png"_s)).width(), 9);
     EXPECT_THAT(window->banner().text().toStdString(), HasSubstr("logo.png already exists"));
+}
+
+TEST_F(LessonEditor, APastedImageSurvivesACrashBeforeTheFirstSave) {
+    startLecture();
+    QImage image(40, 30, QImage::Format_RGB32);
+    for (const QString& target : {u"text"_s, u"stops"_s}) {
+        image.fill(target == u"text"_s ? Qt::red : Qt::blue);
+        QApplication::clipboard()->setImage(image);
+        QTest::keyClick(find(target), Qt::Key_V, Qt::ControlModifier);
+    }
+    ASSERT_EQ(document().size(), 4U);
+    EXPECT_EQ(document().images().size(), 2U);
+    author().keepNow();
+    window.reset();
+    open();
+    author().offerRecovery();
+    answer(u"Continue editing"_s);
+    author().files().findProblems();
+    EXPECT_TRUE(author().files().problems().empty());
+    ASSERT_TRUE(author().files().saveAs(path()));
+    EXPECT_EQ(QImage(home.filePath(QString::fromStdString(document().stop(3).image.value().path))),
+              image);
+    window.reset();
+    EXPECT_EQ(lesson::check({path().toStdString()}, {}, catalog).exitCode(), 0);
+    EXPECT_TRUE(QDir(window::Settings::dataFolder() + u"/drafts"_s).isEmpty());
+}
+
+TEST_F(LessonEditor, ATextSlideIsPreviewedAndHasNoDiagramForStudents) {
+    startLecture();
+    author().editor().select(0);
+    find<QPushButton>(u"addSlide"_s)->menu()->actions().at(1)->trigger();
+    typeInto(u"text"_s, u"Majorities overlap"_s);
+    EXPECT_TRUE(QTest::qWaitFor([this] {
+        return find(u"slidePreview"_s)->accessibleDescription().contains(u"Majorities overlap"_s);
+    }));
+    click(find(u"preview"_s));
+    auto* preview = window->findChild<window::author::Preview*>();
+    const QWidget& diagram = preview->findChild<window::Workspace*>()->stage();
+    EXPECT_FALSE(diagram.isVisible());
+    preview->panel().openPage(2);
+    EXPECT_TRUE(diagram.isVisible());
+}
+
+TEST_F(LessonEditor, InsertsChosenPdfPagesBetweenStopsAndRefusesADamagedFile) {
+    const QString deck = home.filePath(u"deck.pdf"_s);
+    {
+        QPdfWriter writer(deck);
+        writer.setPageSize(QPageSize({800, 100}, QString(), QPageSize::ExactMatch));
+        QPainter painter(&writer);
+        for (const QString& word : {u"Alpha"_s, u"Beta"_s, u"Gamma"_s}) {
+            painter.drawText(500, 500, word);
+            writer.newPage();
+        }
+    }
+    startLecture();
+    author().editor().select(0);
+    drop(deck);
+    ASSERT_TRUE(QTest::qWaitFor([this] { return find<QListWidget>(u"pdfPages"_s)->count() == 4; }));
+    typeInto(u"pdfRange"_s, u"2-5"_s);
+    EXPECT_FALSE(find(u"insertPages"_s)->isEnabled());
+    typeInto(u"pdfRange"_s, u"2, 4"_s);
+    click(find(u"insertPages"_s));
+    ASSERT_TRUE(QTest::qWaitFor([this] { return document().size() == 5; }, 60'000));
+    EXPECT_THAT(stopSteps(), ElementsAre(0, 0, 0, 6, 14));
+    const authoring::Image page = document().stop(1).image.value();
+    EXPECT_EQ(page.description, "Beta");
+    EXPECT_EQ(document().stop(2).title, "deck, page 4");
+    ASSERT_TRUE(author().files().saveAs(path()));
+    EXPECT_GE(QImage(home.filePath(QString::fromStdString(page.path))).width(), 2560);
+
+    ASSERT_TRUE(QFile::resize(deck, 100));
+    drop(deck);
+    EXPECT_TRUE(QTest::qWaitFor(
+        [this] { return window->banner().text().contains(u"deck.pdf: it is damaged"_s); }));
+    author().editor().undo();
+    EXPECT_EQ(document().size(), 3U);
 }
 
 TEST_F(LessonEditor, APresentationExplainsItsKeys) {

@@ -174,6 +174,10 @@ TEST_F(Authoring, EveryTopicsScenariosCanBeCapturedAndAskedAbout) {
             std::set<std::string> texts;
             for (const auto& proposal : proposals)
                 EXPECT_TRUE(texts.insert(proposal.text).second) << proposal.text;
+            EXPECT_THAT(texts, ::testing::Each(::testing::MatchesRegex("[A-Z][^`]*\\?")));
+            for (const auto& p : proposals)
+                printf("Q %s: %s => %s\n", id.c_str(), p.text.c_str(),
+                       p.correctChoice().text.c_str());  // TEMP
             // One scenario per topic tries all of its proposals.
             const std::size_t tried = proposed == 0 ? proposals.size() : 1;
             for (std::size_t i = 0; i < std::min(tried, proposals.size()); ++i, ++proposed) {
@@ -205,7 +209,7 @@ TEST_F(Authoring, AProposalNamesTheAuthorsActionsAndUsesLabels) {
     const auto role = std::find_if(proposals.begin(), proposals.end(),
                                    [](const auto& one) { return one.answer == "S1.role"; });
     ASSERT_NE(role, proposals.end());
-    EXPECT_THAT(role->text, ::testing::HasSubstr("`timeout S1`"));
+    EXPECT_THAT(role->text, ::testing::ContainsRegex("^Suppose[^?]*Oslo[^?]*election"));
     EXPECT_THAT(role->text, ::testing::HasSubstr("what will the role of Oslo be?"));
     EXPECT_EQ(role->correctChoice().text, "Leader");
     std::vector<std::string> values;
@@ -220,6 +224,25 @@ TEST_F(Authoring, AProposalNamesTheAuthorsActionsAndUsesLabels) {
     // The answer follows the simulation, not the wording.
     document.reload(replaced(document.bytes(), "timeout S1\n", "timeout S2\n"));
     EXPECT_EQ(document.stop(0).questions[0].answer, "follower");
+}
+
+TEST_F(Authoring, NoProposalAsksWhoWinsARandomElection) {
+    for (int seed = 1; seed <= 8; ++seed) {
+        const auto timeline = run("topic raft\nseed " + std::to_string(seed) +
+                                  "\nrun until leaders != none\nrun 100 ms\n");
+        std::string leader;
+        timeline->visitFacts(Glob("leaders"),
+                             [&](std::string_view, const Value& value) { leader = value.text(); });
+        const authoring::RunPath elected = authoring::pathOf(*timeline);
+        lesson::play({"crash " + leader + "\nrun 1 s\n", {}}, *timeline);
+        for (const auto& proposal :
+             authoring::proposeQuestions(elected, authoring::pathOf(*timeline), true, catalog)) {
+            SCOPED_TRACE("seed " + std::to_string(seed) + ": " + proposal.text);
+            EXPECT_THAT(proposal.answer,
+                        ::testing::AnyOf("leaders", ::testing::StartsWith(leader)));
+            EXPECT_TRUE(proposal.answer != "leaders" || proposal.correctChoice().value == "none");
+        }
+    }
 }
 
 TEST_F(Authoring, FactLabelsBecomeQuestions) {

@@ -13,6 +13,7 @@ std::vector<Row> seekingInAMillion();
 Row simulatedMinute();
 std::vector<Row> gradingAClass();
 std::vector<Row> reachPaperStates();
+Row nextQuestion();
 Row exploredStates();
 Row exploredMemory();
 std::vector<Row> exploredPaxos();

@@ -44,6 +44,7 @@ constexpr Measure measures[] = {
     {"clocks order", one<lockstep::bench::clocksOrder>},
     {"clocks import", one<lockstep::bench::clocksImport>},
     {"observe trace", lockstep::bench::observeLongTrace},
+    {"next question", one<lockstep::bench::nextQuestion>},
     {"grading", lockstep::bench::gradingAClass},
 };
 

@@ -29,6 +29,5 @@ lockstep_test(test_lesson
   trial_test.cpp
   view_test.cpp
   LIBS lockstep_lesson lockstep_lab lockstep_catalog)
-target_compile_definitions(test_lesson PRIVATE "SLOWDOWN=${slowdown}")
 # Its files have many small texts, and the same names for them.
 set_target_properties(test_lesson PROPERTIES UNITY_BUILD_BATCH_SIZE 10)

@@ -135,7 +135,7 @@ const std::vector<Wrong> wrongLessons{
       "the top"}},
     {"BadMinutes",
      "---\nid: raft/a\ntitle: T\ntopic: raft\nminutes: soon\nsource: S\n---\n" + opening,
-     {"5:10: 'minutes' must be a whole number from 1 to 60"}},
+     {"5:10: 'minutes' must be a whole number from 1 to 240"}},
     {"UnknownField",
      "---\nid: raft/a\ntitel: T\ntitle: T\ntopic: raft\nminutes: 5\n"
      "source: S\n---\n" +

@@ -137,7 +137,8 @@ Json LessonPage::pageView() {
               {"hasLeft", stage_.flow.hasLeft()}};
     const session::PageScreens* screens = page_.screens();
     if (!screens) return view;
-    view["stage"] = stage_.view();
+    const bool hasDiagram = lesson::showsDiagram(screens->view().layout) || stage_.flow.hasLeft();
+    if (hasDiagram) view["stage"] = stage_.view();
     if (page_.screen() == PageScreen::goal || stage_.flow.hasLeft()) setUp_.addTo(view);
     const lesson::Page& written = page_.lesson()->lesson.pages[page_.taskKey().first];
     view["share"] = static_cast<double>(screens->section() + 1) /

@@ -2,7 +2,6 @@
 #include "window/author/author.h"
 
 #include <QDir>
-#include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <optional>
@@ -34,9 +33,9 @@ void Author::createEditor() {
     editor_ = std::make_unique<author::Editor>(parts_);
     files_ = std::make_unique<author::Files>(*editor_);
     const Workspace::EditorPanes panes{
-        new author::Toolbar(*this, *editor_, *files_), new author::StopList(*editor_),
+        new author::Toolbar(*this, *editor_, *files_), new author::StopList(*editor_, *files_),
         new author::DiagramBar(*editor_), new author::NotesBar(*editor_),
-        new author::Inspector(*editor_)};
+        new author::Inspector(*editor_, *files_)};
     parts_.workspace.setEditorPanes(panes);
 }
 
@@ -136,7 +135,7 @@ void Author::offerRecovery() {
                    tr("Lockstep kept your work from the last session."),
                    {{tr("Continue editing"), QMessageBox::AcceptRole, restore},
                     {tr("Discard"), QMessageBox::DestructiveRole,
-                     [file = found->draftFile] { QFile::remove(file); }},
+                     [file = found->draftFile] { author::discardDraft(file); }},
                     {tr("Not now"), QMessageBox::RejectRole, {}}});
 }
 

@@ -172,7 +172,7 @@ void DiagramBar::refresh() {
     highlight_->setChecked(editor_.tool() == Editor::Tool::highlight);
     callout_->setChecked(editor_.tool() == Editor::Tool::callout);
     for (QPushButton* button : {highlight_, callout_})
-        button->setEnabled(editor_.hasStops());
+        button->setEnabled(editor_.hasStops() && !editor_.isStaticSelected());
     if (std::vector<std::string> names = editor_.availablePanels(); names != names_) {
         names_ = std::move(names);
         clearLayout(*chipRow_->layout());

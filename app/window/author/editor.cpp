@@ -122,6 +122,17 @@ void Editor::addStop() {
     Q_EMIT stopAdded();
 }
 
+void Editor::addSlides(const std::vector<authoring::NewSlide>& slides, std::size_t index) {
+    // The sandbox stays where it is, because the author may be on the way to the next stop.
+    parts_.session.playback().pause();
+    if (!apply([&](Document& lesson) { return lesson.addSlides(slides, index); })) return;
+    parts_.workspace.showInspector();
+    parts_.session.tell(slides.size() == 1 ? tr("Added a slide.")
+                                           : tr("Added %1 slides.").arg(slides.size()));
+    Q_EMIT selectionShown();
+    Q_EMIT stopAdded();
+}
+
 void Editor::useCurrentMoment() {
     const RunPath moment = currentMoment();
     applyAndShow([&](Document& lesson) { return lesson.setMoment(moment, existingPanels()); });
@@ -175,6 +186,14 @@ RunPath Editor::currentMoment() {
 
 void Editor::showSelected() {
     if (!hasStops()) return;
+    bool hasLiveStop = false;
+    for (std::size_t stop = 0; stop < document_->size(); ++stop)
+        hasLiveStop = hasLiveStop || !document_->isStatic(stop);
+    if (hasLiveStop) showMoment();
+    Q_EMIT selectionShown();
+}
+
+void Editor::showMoment() {
     Session& session = parts_.session;
     const std::size_t selected = document_->selected();
     const RunPath& moment = document_->moment(selected);
@@ -227,7 +246,7 @@ void Editor::locateStops() {
     std::vector<TimelineStrip::StopFlag> flags;
     for (std::size_t stop = 0; stop < document_->size(); ++stop) {
         const RunPath& moment = document_->moment(stop);
-        isOnBranch_.push_back(branch.continues(moment));
+        isOnBranch_.push_back(!document_->isStatic(stop) && branch.continues(moment));
         if (isOnBranch_.back())
             flags.push_back({stop, moment.steps(), stop == document_->selected()});
     }
@@ -243,7 +262,7 @@ void Editor::updateView() {
     const bool isHere = isAtStop();
     if (isHere && !wasAtStop_) {
         panels_ = document_->stop(document_->selected()).panels;
-        if (panels_.empty()) panels_ = availablePanels();
+        if (panels_.empty()) panels_ = panelsOf(parts_.session.timeline());
     }
     wasAtStop_ = isHere;
     if (!isHere) tool_ = Tool::act;
@@ -256,16 +275,16 @@ void Editor::updateView() {
 
 // --- Panels and emphasis ------------------------------------------------------------------------
 
-std::vector<std::string> Editor::panelsOf(const Timeline& run) const {
+std::vector<std::string> Editor::panelsOf(const Timeline& run, bool withExtras) const {
     std::vector<std::string> names;
     if (const figures::TopicFigures* topic = parts_.figures.find(run.topic().info().id))
         for (const figures::Panel& panel : topic->diagram(run.moment(), {}).panels)
-            names.push_back(panel.name);
+            if (withExtras || panel.kind != figures::PanelKind::extra) names.push_back(panel.name);
     return names;
 }
 
 std::vector<std::string> Editor::availablePanels() const {
-    return panelsOf(parts_.session.timeline());
+    return panelsOf(parts_.session.timeline(), true);
 }
 
 std::vector<std::string> Editor::existingPanels() const {

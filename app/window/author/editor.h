@@ -50,7 +50,13 @@ public:
     // Whether the sandbox is at the selected stop's step.
     bool isAtStop() const;
 
+    // Whether the selected stop is a slide without a diagram.
+    bool isStaticSelected() const {
+        return hasStops() && document_->isStatic(document_->selected());
+    }
+
     void addStop();
+    void addSlides(const std::vector<authoring::NewSlide>& slides, std::size_t index);
     void useCurrentMoment();
     void duplicateStop();
     void removeStop();
@@ -75,6 +81,7 @@ Q_SIGNALS:
     void typed();
     // The position in the sandbox, its panels or the tool may have changed.
     void viewChanged();
+    void selectionShown();
     void stopAdded();
     void calloutAdded();
 
@@ -83,9 +90,10 @@ protected:
 
 private:
     bool report(const Document::Error& error);
-    std::vector<std::string> panelsOf(const Timeline& run) const;
+    std::vector<std::string> panelsOf(const Timeline& run, bool withExtras = false) const;
     std::vector<std::string> existingPanels() const;
     authoring::RunPath currentMoment();
+    void showMoment();
     void followRun();
     void locateStops();
     void updateView();

@@ -20,6 +20,7 @@
 #include "lesson/limits.h"
 #include "slides/diagram_check.h"
 #include "window/author/editor.h"
+#include "window/author/image_files.h"
 #include "window/author/lesson_buttons.h"
 #include "window/session.h"
 #include "window/settings.h"
@@ -32,6 +33,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 QDir draftFolder() { return {Settings::dataFolder() + u"/drafts"_s}; }
+
+QString imageFolderOf(const QString& draftFile) {
+    return draftFile.isEmpty() ? QString() : draftFile + u".images"_s;
+}
 
 // Null if a running window has the lock. A crashed window's lock is taken over.
 std::shared_ptr<QLockFile> lockDraft(const QString& draftFile) {
@@ -55,34 +60,20 @@ io::ReadResult readLessonBytes(const QString& path) {
     return io::readFile(path.toStdString(), lesson::maxLessonBytes + 1);
 }
 
-// Never replaces a file. Returns the first error, or an empty string.
-QString copyImages(const Document& document, const QString& from, const QString& to) {
-    const lesson::LessonFile original{{}, {}, false, from.toStdString()};
-    QStringList errors;
-    for (const std::string& image : document.images()) {
-        std::string ignored;  // a missing image is already among the problems
-        const auto bytes = lesson::readImage(original, image, ignored);
-        if (!bytes) continue;
-        const QFileInfo copy(to + u'/' + QString::fromStdString(image));
-        const std::string path = copy.filePath().toStdString();
-        if (!copy.exists() && !copy.isSymLink()) {
-            QDir().mkpath(copy.path());
-            if (const auto error = io::writeFile(path, *bytes))
-                errors << QString::fromStdString(error->message());
-        } else if (!copy.isFile() || io::readFile(path, bytes->size() + 1).bytes != *bytes) {
-            errors << Files::tr(
-                          "%1 already exists and is a different file. Rename it and copy the "
-                          "image from %2.")
-                          .arg(QDir::toNativeSeparators(copy.filePath()),
-                               QDir::toNativeSeparators(from));
-        }
-    }
-    return errors.value(0);
-}
-
 }  // namespace
 
+void discardDraft(const QString& draftFile) {
+    if (draftFile.isEmpty()) return;
+    QFile::remove(draftFile);
+    QDir(imageFolderOf(draftFile)).removeRecursively();
+}
+
 std::optional<Draft> findAbandonedDraft() {
+    // A window that crashes after saving leaves images without a draft.
+    for (const QFileInfo& images : draftFolder().entryInfoList({u"*.json.images"_s}, QDir::Dirs)) {
+        const QString owner = draftFolder().filePath(images.completeBaseName());
+        if (!QFile::exists(owner) && lockDraft(owner)) discardDraft(owner);
+    }
     for (const QFileInfo& entry :
          draftFolder().entryInfoList({u"*.json"_s}, QDir::Files, QDir::Time)) {
         auto lock = lockDraft(entry.filePath());
@@ -143,7 +134,10 @@ Files::Files(Editor& editor) : editor_(editor) {
     connect(&editor_, &Editor::typed, this, &Files::noteEdit);
 }
 
-Files::~Files() { delete conflict_; }
+Files::~Files() {
+    delete conflict_;
+    if (!QFile::exists(draftFile_)) discardDraft(draftFile_);
+}
 
 void Files::track(const QString& path, std::string saved) {
     path_ = path.isEmpty() ? path : QFileInfo(path).absoluteFilePath();
@@ -156,8 +150,10 @@ void Files::track(const QString& path, std::string saved) {
 }
 
 void Files::adopt(const Draft& draft) {
+    discardDraft(draftFile_);
+    draftFile_ = draft.draftFile;
+    draftLock_ = draft.lock;
     track(draft.path, draft.saved);
-    if (!hasDraftFailed_) QFile::remove(draft.draftFile);
     checkDisk();
 }
 
@@ -183,6 +179,14 @@ QString Files::suggestedPath() const {
 }
 
 bool Files::write(const QString& path) {
+    // New images go first, because saving ends the draft that holds them.
+    if (!draftFile_.isEmpty() && !io::checkWritable(path.toStdString())) {
+        const QString error = copyImages(editor_.document(), imageFolder(), QFileInfo(path).path());
+        if (!error.isEmpty()) {
+            editor_.parts().banner.complain(tr("Not saved. %1").arg(error));
+            return false;
+        }
+    }
     const std::string bytes = editor_.document().bytes();
     if (const auto error = io::writeFile(path.toStdString(), bytes)) {
         editor_.parts().banner.complain(QString::fromStdString(error->message()));
@@ -250,18 +254,35 @@ void Files::confirmDiscard(const Continuation& then) {
             {tr("Cancel"), QMessageBox::RejectRole, {}}});
 }
 
+void Files::claimDraft() {
+    if (draftLock_) return;
+    QDir().mkpath(draftFolder().path());
+    if (draftFile_.isEmpty())
+        draftFile_ =
+            draftFolder().filePath(QUuid::createUuid().toString(QUuid::Id128) + u".json"_s);
+    draftLock_ = lockDraft(draftFile_);
+}
+
+QString Files::imageFolder() {
+    claimDraft();
+    return imageFolderOf(draftFile_);
+}
+
+lesson::LessonFile Files::lessonFile() const {
+    const QFileInfo location(suggestedPath());
+    lesson::LessonFile file{location.filePath().toStdString(), editor_.document().bytes(), false,
+                            location.path().toStdString()};
+    file.draftFolder = imageFolderOf(draftFile_).toStdString();
+    return file;
+}
+
 void Files::writeDraft() {
     draftTimer_.stop();
     if (!isModified()) {
         if (!draftFile_.isEmpty()) QFile::remove(draftFile_);
         return;
     }
-    if (!draftLock_) {
-        QDir().mkpath(draftFolder().path());
-        draftFile_ =
-            draftFolder().filePath(QUuid::createUuid().toString(QUuid::Id128) + u".json"_s);
-        draftLock_ = lockDraft(draftFile_);
-    }
+    claimDraft();
     const Document& document = editor_.document();
     const QJsonObject fields{{u"title"_s, QString::fromStdString(document.lesson().meta.title)},
                              {u"path"_s, path_},
@@ -359,7 +380,8 @@ void Files::findProblems() {
     };
     const Catalog& catalog = editor_.parts().session.catalog();
     bool hasErrors = false;
-    for (const lesson::Diagnostic& found : lesson::diagnoseLesson(path, catalog, bytes)) {
+    for (const lesson::Diagnostic& found :
+         lesson::diagnoseLesson(path, catalog, bytes, imageFolderOf(draftFile_).toStdString())) {
         hasErrors = hasErrors || !found.isWarning;
         if (found.file == path) add(found.place, found.message);
     }
@@ -382,8 +404,7 @@ std::shared_ptr<const session::ShelfLesson> Files::toLesson() const {
     }
     const QFileInfo location(suggestedPath());
     auto result = std::make_shared<session::ShelfLesson>();
-    result->file = {location.filePath().toStdString(), editor_.document().bytes(), false,
-                    location.path().toStdString()};
+    result->file = lessonFile();
     lesson::Reading reading = lesson::readLesson(result->file);
     if (!reading.faults.empty()) {
         banner.complain(QString::fromStdString(

@@ -33,6 +33,8 @@ struct Draft {
 };
 // The newest draft that no running window owns.
 std::optional<Draft> findAbandonedDraft();
+// Deletes a draft and its images.
+void discardDraft(const QString& draftFile);
 
 struct Answer {
     QString label;
@@ -71,6 +73,10 @@ public:
     void confirmDiscard(const Continuation& then);
 
     void writeDraft();
+    // New images wait in this folder, beside the draft, until the document is saved.
+    QString imageFolder();
+    // The document's text, and where its images are.
+    lesson::LessonFile lessonFile() const;
     // Reloads the file if it has changed, or asks if there are unsaved edits.
     void checkDisk(const Continuation& afterKeeping = {});
 
@@ -85,6 +91,7 @@ Q_SIGNALS:
 
 private:
     void noteEdit();
+    void claimDraft();
     void watch();
     bool write(const QString& path);
     void reload(const std::string& bytes);

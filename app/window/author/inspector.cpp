@@ -2,12 +2,13 @@
 #include "window/author/inspector.h"
 
 #include <QApplication>
-#include <QMouseEvent>
 #include <QRadioButton>
 #include <QScrollBar>
 #include <algorithm>
 #include <utility>
 
+#include "window/author/proposal_card.h"
+#include "window/author/slide_preview.h"
 #include "window/author/text_field.h"
 #include "window/call_later.h"
 #include "window/lesson/flow_layout.h"
@@ -37,32 +38,15 @@ QString itemLabel(std::string item) {
     return item.find(' ') == item.npos ? label : label.left(1).toUpper() + label.mid(1);
 }
 
-// A click anywhere on this card presses the button in it.
-class ClickableCard final : public QFrame {
-public:
-    explicit ClickableCard(QWidget* parent) : QFrame(parent) {
-        setRole(this, "card");
-        setCursor(Qt::PointingHandCursor);
-    }
-
-protected:
-    // The second half of a double click on "Add question" must not choose a card.
-    void mouseDoubleClickEvent(QMouseEvent*) override {}
-    // The click is queued because the button's action removes the card.
-    void mousePressEvent(QMouseEvent* event) override {
-        if (event->button() == Qt::LeftButton)
-            QMetaObject::invokeMethod(findChild<QPushButton*>(), "click", Qt::QueuedConnection);
-    }
-};
-
 }  // namespace
 
-Inspector::Inspector(Editor& editor) : editor_(editor), content_(new QWidget) {
+Inspector::Inspector(Editor& editor, Files& files) : editor_(editor), content_(new QWidget) {
     setAccessibleName(tr("Selected stop"));
     setMinimumWidth(260);
+    auto* preview = new SlidePreview(editor, files, this);
     scroll_ = makeScrollArea(content_, this);
     scroll_->setFocusPolicy(Qt::NoFocus);
-    columnIn(this)->addWidget(scroll_);
+    addToBox(columnIn(this), {preview, {scroll_, 1}});
     keepFocusInSight(scroll_, 24);
     connect(&editor_, &Editor::changed, this, [this] {
         proposals_.reset();
@@ -109,6 +93,7 @@ void Inspector::rebuild() {
     } else {
         const authoring::Stop stop = editor_.document().stop(selected);
         addHeader(stop);
+        addTitles(stop);
         addTexts(stop);
     }
     column_->addStretch(1);
@@ -136,7 +121,7 @@ void Inspector::focusOn(const QString& name) {
 }
 
 void Inspector::showPosition() {
-    if (awayNote_) awayNote_->setVisible(!editor_.isAtStop());
+    if (awayNote_) awayNote_->setVisible(!editor_.isAtStop() && !editor_.isStaticSelected());
 }
 
 // --- Building blocks ----------------------------------------------------------------------------
@@ -197,7 +182,7 @@ void Inspector::addIntroduction() {
     column_->addWidget(makeLabel(
         tr("Step or play the simulation, and take any actions you like. When the diagram shows "
            "something that you want to talk about, click “Add stop here”. Each stop becomes a "
-           "slide."),
+           "slide. For titles, text, images and PDF pages, click “Add slide”."),
         "body", content_));
 }
 
@@ -238,9 +223,25 @@ void Inspector::addHeader(const authoring::Stop& stop) {
     awayNote_ = note;
 }
 
-void Inspector::addTexts(const authoring::Stop& stop) {
+void Inspector::addTitles(const authoring::Stop& stop) {
     addCaption(tr("Title"));
     column_->addWidget(makeField(u"title"_s, tr("Title"), stop.title, 1, &Document::setStopTitle));
+    for (std::size_t view = 0; view < stop.slideTitles.size(); ++view) {
+        if (stop.slideTitles[view].empty()) continue;
+        addCaption(tr("Slide title"));
+        column_->addWidget(makeField(u"slideTitle%1"_s.arg(view), tr("Slide title"),
+                                     stop.slideTitles[view], 1,
+                                     [view](Document& document, const std::string& typed) {
+                                         return document.setSlideTitle(view, typed);
+                                     }));
+    }
+    if (!stop.image) return;
+    addCaption(tr("Alt text"));
+    column_->addWidget(makeField(u"altText"_s, tr("Alt text"), stop.image->description, 3,
+                                 &Document::setImageDescription));
+}
+
+void Inspector::addTexts(const authoring::Stop& stop) {
     const auto addText = [&](const authoring::Stop::Text& text) {
         const bool isFirst = &text == stop.texts.data();
         const QString label = isFirst                ? tr("Text")
@@ -252,12 +253,14 @@ void Inspector::addTexts(const authoring::Stop& stop) {
                       [slot = text.slot](Document& document, const std::string& typed) {
                           return document.setText(slot, typed);
                       });
-        if (isFirst && stop.questions.empty())
+        field->setProperty("takesImages", true);
+        if (stop.layout == lesson::SlideLayout::title) field->setPlaceholderText(tr("Subtitle"));
+        if (isFirst && stop.questions.empty() && stop.layout == lesson::SlideLayout::automatic)
             field->setPlaceholderText(tr("A presentation skips a stop that has no text."));
         column_->addWidget(field);
     };
     for (const authoring::Stop::Text& text : stop.texts)
-        if (!text.followsQuestion) addText(text);
+        if (!text.followsQuestion && !stop.image) addText(text);
     addEmphasis(stop.emphasis);
     for (std::size_t index = 0; index < stop.questions.size(); ++index)
         addQuestion(stop.questions[index], index);
@@ -276,7 +279,7 @@ void Inspector::addTexts(const authoring::Stop& stop) {
         column_->addWidget(
             makeLabel(tr("This stop also has a goal, which you can change in a text editor."),
                       "small", content_));
-    } else if (stop.questions.empty()) {
+    } else if (stop.questions.empty() && !editor_.isStaticSelected()) {
         column_->addWidget(makeButton(u"addQuestion"_s, tr("Add question"), "quiet", [this] {
             proposals_ = editor_.proposals();
             rebuild();
@@ -445,26 +448,13 @@ void Inspector::addProposals(const std::vector<authoring::Proposal>& proposals) 
         "muted", content_));
     for (std::size_t index = 0; index < proposals.size(); ++index) {
         const authoring::Proposal& proposal = proposals[index];
-        const QString text = QString::fromStdString(proposal.text).remove(u'`');
-        auto* card = new ClickableCard(content_);
-        auto* inside = columnIn(card, {10, 8, 6, 4}, 2);
-        inside->addWidget(makeLabel(text, "body", card));
-        QLabel* answer =
-            makeLabel(tr("Answer: %1").arg(QString::fromStdString(proposal.correctChoice().text)),
-                      "small", card);
         QPushButton* use =
             makeButton(u"proposal%1"_s.arg(index), tr("Use"), "link", [this, proposal] {
                 editor_.applyAndShow(
                     [&](Document& document) { return document.addQuestion(proposal); });
                 focusOn(u"question0.0"_s);
             });
-        use->setAccessibleName(tr("Use this question: %1").arg(text));
-        use->setAccessibleDescription(answer->text());
-        auto* bottom = new QHBoxLayout;
-        bottom->addWidget(answer, 1);
-        bottom->addWidget(use);
-        inside->addLayout(bottom);
-        column_->addWidget(card);
+        column_->addWidget(new ProposalCard(proposal, use, content_));
     }
 }
 

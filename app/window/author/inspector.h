@@ -22,7 +22,7 @@ class Inspector final : public QWidget {
     Q_OBJECT
 
 public:
-    explicit Inspector(Editor& editor);
+    Inspector(Editor& editor, Files& files);
 
 private:
     using Setter = std::function<Document::Error(Document&, const std::string&)>;
@@ -33,6 +33,7 @@ private:
     void showPosition();
     void addIntroduction();
     void addHeader(const authoring::Stop& stop);
+    void addTitles(const authoring::Stop& stop);
     void addTexts(const authoring::Stop& stop);
     void addEmphasis(const lesson::Emphasis& emphasis);
     void addQuestion(const Question& question, std::size_t index);

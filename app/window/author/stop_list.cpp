@@ -7,6 +7,7 @@
 #include <QPainterPath>
 #include <QPixmapCache>
 #include <QPushButton>
+#include <QRegularExpressionValidator>
 #include <QStyledItemDelegate>
 #include <algorithm>
 
@@ -14,9 +15,12 @@
 #include "slides/lesson_view.h"
 #include "theme/figure_painter.h"
 #include "window/author/editor.h"
+#include "window/author/inserter.h"
+#include "window/author/slide_preview.h"
 #include "window/call_later.h"
 #include "window/look.h"
 #include "window/session.h"
+#include "window/widgets/menu_button.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window::author {
@@ -30,7 +34,11 @@ namespace {
 constexpr int pictureRole = Qt::UserRole;
 constexpr int hasQuestionRole = Qt::UserRole + 1;
 
-QPixmap drawThumbnail(Editor& editor, std::size_t index, QSize size) {
+QPixmap drawThumbnail(Editor& editor, const Files& files, std::size_t index, QSize size) {
+    if (editor.document().isStatic(index)) {
+        const std::vector<drawing::Figure> drawn = drawSlides(editor, files, index);
+        if (!drawn.empty()) return paintSlide(editor, drawn.front(), size);
+    }
     const Author::Parts& parts = editor.parts();
     QPixmap picture(size);
     picture.fill(parts.look.color(Ink::ground));
@@ -59,8 +67,8 @@ QPixmap drawThumbnail(Editor& editor, std::size_t index, QSize size) {
 
 class StopDelegate final : public QStyledItemDelegate {
 public:
-    StopDelegate(Editor& editor, QObject* parent)
-        : QStyledItemDelegate(parent), editor_(editor), look_(editor.parts().look) {}
+    StopDelegate(Editor& editor, const Files& files, QObject* parent)
+        : QStyledItemDelegate(parent), editor_(editor), files_(files), look_(editor.parts().look) {}
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
         return {look_.pixels(120), look_.pixels(114)};
@@ -111,7 +119,7 @@ private:
                             index.data(pictureRole).toString();
         QPixmap picture;
         if (!QPixmapCache::find(key, &picture)) {
-            picture = drawThumbnail(editor_, row, size);
+            picture = drawThumbnail(editor_, files_, row, size);
             QPixmapCache::insert(key, picture);
         }
         QPainterPath outline;
@@ -133,6 +141,7 @@ private:
     }
 
     Editor& editor_;
+    const Files& files_;
     const Look& look_;
 };
 
@@ -143,7 +152,6 @@ public:
         setDragDropMode(InternalMove);
         setVerticalScrollMode(ScrollPerPixel);
         setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-        setItemDelegate(new StopDelegate(editor, this));
     }
 
 protected:
@@ -167,8 +175,12 @@ private:
 
 }  // namespace
 
-StopList::StopList(Editor& editor)
-    : editor_(editor), count_(makeLabel({}, "caps", this)), list_(new DraggableList(editor, this)) {
+StopList::StopList(Editor& editor, Files& files)
+    : editor_(editor),
+      count_(makeLabel({}, "caps", this)),
+      minutes_(new QLineEdit(this)),
+      list_(new DraggableList(editor, this)) {
+    list_->setItemDelegate(new StopDelegate(editor, files, list_));
     list_->setObjectName(u"stops"_s);
     list_->setAccessibleName(tr("Stops"));
     list_->setAccessibleDescription(
@@ -179,11 +191,14 @@ StopList::StopList(Editor& editor)
     add->setAccessibleName(tr("Add stop here"));
     add->setToolTip(tr("Capture the moment that the diagram shows (Ctrl+Enter)"));
     setRole(add, "quiet");
-    count_->setIndent(8);
+    auto* addSlide = new MenuButton(tr("+ Add slide"), editor.parts().look, this);
+    addSlide->setObjectName(u"addSlide"_s);
+    addSlide->setAccessibleName(tr("Add slide"));
+    addSlide->setToolTip(tr("Add a title, text, an image or pages from a PDF"));
+    setRole(addSlide, "quiet");
+    (new Inserter(editor, files, &editor))->fill(*addSlide->menu());
     auto* column = columnIn(this, {8, 12, 8, 12}, 8);
-    column->addWidget(count_);
-    column->addWidget(list_, 1);
-    column->addWidget(add);
+    addToBox(column, {buildHeader(), {list_, 1}, add, addSlide});
     addActions();
 
     const auto selectRow = [this](int row) {
@@ -196,8 +211,36 @@ StopList::StopList(Editor& editor)
     connect(&editor_, &Editor::changed, this, &StopList::rebuild);
     connect(&editor_, &Editor::typed, this, [this] {
         if (editor_.hasStops()) describe(static_cast<int>(editor_.document().selected()));
+        showDuration();
     });
     connect(&editor_.parts().look, &Look::changed, list_, &QListWidget::doItemsLayout);
+}
+
+QLayout* StopList::buildHeader() {
+    count_->setWordWrap(false);
+    minutes_->setObjectName(u"minutes"_s);
+    minutes_->setAccessibleName(tr("Duration in minutes"));
+    minutes_->setToolTip(
+        tr("The duration, which the presenter view counts down. Leave it empty for an estimate."));
+    minutes_->setProperty("editsLesson", true);
+    minutes_->setAlignment(Qt::AlignRight);
+    minutes_->setValidator(
+        new QRegularExpressionValidator(QRegularExpression(u"([1-9][0-9]{0,2})?"_s), this));
+    connect(minutes_, &QLineEdit::textEdited, this, [this](const QString& typed) {
+        editor_.type([&](Document& document) { return document.setMinutes(typed.toInt()); });
+        showDuration();
+    });
+    auto* row = rowIn(nullptr, {8, 0, 4, 0}, 6);
+    addToBox(row, {count_, {minutes_, 1}, makeLabel(tr("min"), "muted", this)});
+    return row;
+}
+
+void StopList::showDuration() {
+    if (!editor_.hasDocument()) return;
+    const QString minutes = QString::number(editor_.document().lesson().meta.minutes);
+    const QString own = editor_.document().hasOwnMinutes() ? minutes : QString();
+    minutes_->setPlaceholderText(tr("About %1").arg(minutes));
+    if (minutes_->text() != own) minutes_->setText(own);
 }
 
 void StopList::addActions() {
@@ -229,6 +272,7 @@ void StopList::rebuild() {
         list_->addItem(QString());
     for (int row = 0; row < size; ++row)
         describe(row);
+    showDuration();
     count_->setText(size == 0 ? tr("STOPS") : size == 1 ? tr("1 STOP") : tr("%1 STOPS").arg(size));
     if (size > 0) list_->setCurrentRow(static_cast<int>(editor_.document().selected()));
 }
@@ -242,6 +286,10 @@ void StopList::describe(int row) {
         picture += panel + ',';
     for (const lesson::Reference& item : stop.emphasis.highlights)
         picture += item.name + ';';
+    if (editor_.document().isStatic(index)) {
+        picture = std::to_string(static_cast<int>(stop.layout)) +
+                  (stop.image ? stop.image->path : stop.title + '\n' + stop.texts.front().text);
+    }
     const QString title = QString::fromStdString(stop.title);
     const bool hasQuestion = !stop.questions.empty();
     QListWidgetItem* item = list_->item(row);

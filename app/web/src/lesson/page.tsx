@@ -129,7 +129,7 @@ export function LessonPage({ page }: { page: Page }) {
         <>
             {comparison && <ComparisonView comparison={comparison} />}
             <main
-                class={`lesson ${isFolded ? 'folded' : ''}`}
+                class={`lesson ${isFolded ? 'folded' : ''} ${stage ? '' : 'text-only'}`}
                 hidden={isComparing}
                 data-watching={page.isWatching || undefined}
             >

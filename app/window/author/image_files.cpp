@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/author/image_files.h"
+
+#include <QBuffer>
+#include <QCryptographicHash>
+#include <QDir>
+#include <QFileInfo>
+#include <QImageReader>
+#include <algorithm>
+
+#include "io/atomic_write.h"
+#include "io/read_file.h"
+#include "lesson/files.h"
+#include "lesson/ids.h"
+#include "lesson/images.h"
+
+namespace lockstep::window::author {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int maxStoredPixels = 3840;
+
+bool isOpaque(const QImage& image) {
+    if (!image.hasAlphaChannel()) return true;
+    const QImage alpha = image.convertToFormat(QImage::Format_Alpha8);
+    for (int y = 0; y < alpha.height(); ++y) {
+        const uchar* line = alpha.constScanLine(y);
+        if (std::count(line, line + alpha.width(), 255) != alpha.width()) return false;
+    }
+    return true;
+}
+
+}  // namespace
+
+std::string encodeImage(QImage image) {
+    constexpr qint64 largePngBytes = 500'000;
+    constexpr int jpegQuality = 88;
+    if (std::max(image.width(), image.height()) > maxStoredPixels)
+        image = image.scaled(maxStoredPixels, maxStoredPixels, Qt::KeepAspectRatio,
+                             Qt::SmoothTransformation);
+    QBuffer png;
+    QBuffer jpeg;
+    image.save(&png, "png");
+    const bool isPhoto = png.size() > largePngBytes && isOpaque(image) &&
+                         image.save(&jpeg, "jpeg", jpegQuality) && jpeg.size() < png.size();
+    return (isPhoto ? jpeg : png).data().toStdString();
+}
+
+std::string readImageFile(const QString& path, QString& error) {
+    constexpr qint64 maxKeptBytes = 2'000'000;
+    const QFileInfo file(path);
+    const auto refuse = [&](const QString& reason) {
+        error = QObject::tr("Cannot insert %1: %2.").arg(file.fileName(), reason);
+        return std::string();
+    };
+    if (!file.isFile() || !file.isReadable())
+        return refuse(QObject::tr("it is not a readable file"));
+    QImageReader reader(path);
+    reader.setDecideFormatFromContent(true);
+    reader.setAutoTransform(true);
+    const QSize size = reader.size();
+    const QByteArray format = reader.format();
+    if (qint64{size.width()} * size.height() > qint64{lesson::maxImageMegapixels} * 1'000'000) {
+        return refuse(QObject::tr("it exceeds the limit of %1 megapixels. Scale it down")
+                          .arg(lesson::maxImageMegapixels));
+    }
+    const bool isLarge = std::max(size.width(), size.height()) > maxStoredPixels;
+    if (format.startsWith("svg"))
+        reader.setScaledSize(size.scaled(slideImagePixels, slideImagePixels, Qt::KeepAspectRatio));
+    const QImage image = reader.read();
+    if (image.isNull())
+        return refuse(
+            QObject::tr("it is damaged or is not an image. Save it again as PNG or JPEG"));
+    if ((format == "png" || format == "jpeg") && !isLarge && file.size() <= maxKeptBytes)
+        return io::readFile(file.absoluteFilePath().toStdString(), maxKeptBytes).bytes;
+    return encodeImage(image);
+}
+
+std::string storeImage(const QString& folder, const QString& name, const std::string& bytes,
+                       QString& error) {
+    const QByteArray hash =
+        QCryptographicHash::hash(QByteArray::fromStdString(bytes), QCryptographicHash::Sha256);
+    std::string path = "images/" + lesson::slugOf(name.toStdString(), 40) + '-' +
+                       hash.toHex().left(8).toStdString() +
+                       (bytes.starts_with("\xff\xd8") ? ".jpg" : ".png");
+    QDir().mkpath(folder + u"/images"_s);
+    if (const auto failure = io::writeFile(folder.toStdString() + '/' + path, bytes))
+        error = QString::fromStdString(failure->message());
+    return path;
+}
+
+QString copyImages(const authoring::Document& document, const QString& from, const QString& to) {
+    const lesson::LessonFile original{{}, {}, false, from.toStdString()};
+    QStringList errors;
+    for (const std::string& image : document.images()) {
+        std::string ignored;  // a missing image is already among the problems
+        const auto bytes = lesson::readImage(original, image, ignored);
+        if (!bytes) continue;
+        const QFileInfo copy(to + u'/' + QString::fromStdString(image));
+        const std::string path = copy.filePath().toStdString();
+        if (!copy.exists() && !copy.isSymLink()) {
+            QDir().mkpath(copy.path());
+            if (const auto error = io::writeFile(path, *bytes))
+                errors << QString::fromStdString(error->message());
+        } else if (!copy.isFile() || io::readFile(path, bytes->size() + 1).bytes != *bytes) {
+            errors << QObject::tr(
+                          "%1 already exists and is a different file. Rename it and copy the "
+                          "image from %2.")
+                          .arg(QDir::toNativeSeparators(copy.filePath()),
+                               QDir::toNativeSeparators(from));
+        }
+    }
+    return errors.value(0);
+}
+
+}  // namespace lockstep::window::author
