@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "charts/chart_painter.h"
+#include "figures/chart_panel.h"
 
 #include <QGraphicsLayout>
 #include <QtCharts/QAreaSeries>
@@ -8,7 +9,6 @@
 #include <QtCharts/QBarSet>
 #include <QtCharts/QCategoryAxis>
 #include <QtCharts/QLegend>
-#include <QtCharts/QLegendMarker>
 #include <QtCharts/QLineSeries>
 #include <QtCharts/QScatterSeries>
 #include <QtCharts/QValueAxis>
@@ -39,9 +39,8 @@ Qt::PenStyle dashOf(unsigned number) {
 
 class Painter {
 public:
-    Painter(const figures::Chart& value, const theme::Theme& theme, double scale, bool bare,
-            QSizeF room)
-        : value_(value), theme_(theme), scale_(scale), bare_(bare), room_(room) {}
+    Painter(const figures::Chart& value, const theme::Theme& theme, double scale, QSizeF room)
+        : value_(value), theme_(theme), scale_(scale), room_(room) {}
 
     std::unique_ptr<QChart> paint() {
         begin();
@@ -52,7 +51,7 @@ public:
         } else {
             addLines();
         }
-        if (bare_) chart_->legend()->setVisible(false);
+        chart_->legend()->setVisible(false);
         return std::move(chart_);
     }
 
@@ -84,33 +83,23 @@ private:
         chart_->setBackgroundPen(Qt::NoPen);
         chart_->setBackgroundBrush(theme_.color(Ink::ground));
         chart_->setAnimationOptions(QChart::NoAnimation);
-        if (!bare_) chart_->setTitle(u"<b>%1</b>"_s.arg(asHtml(value_.title)));
-        chart_->setTitleFont(font(13));
-        chart_->setTitleBrush(theme_.color(Ink::text));
-        chart_->legend()->setFont(font(11));
-        chart_->legend()->setLabelColor(theme_.color(Ink::text));
-        chart_->legend()->setAlignment(Qt::AlignBottom);
-        chart_->legend()->setMarkerShape(QLegend::MarkerShapeFromSeries);
     }
 
     QFont font(double size) const { return chartFont(size, scale_); }
 
-    void dress(QAbstractAxis* made, const QString& title) {
+    void dress(QAbstractAxis* made) {
         made->setLabelsFont(font(11));
         made->setLabelsColor(theme_.color(Ink::muted));
         made->setTruncateLabels(false);
         made->setTitleFont(font(11));
         made->setTitleBrush(theme_.color(Ink::muted));
-        if (!bare_) made->setTitleText(title);
         made->setGridLineColor(theme_.color(Ink::line));
         made->setLinePenColor(theme_.color(Ink::line));
     }
 
     // What is left for the lines.
     double plotWidth() const { return std::max(60.0, room_.width() - 64 * scale_); }
-    double plotHeight() const {
-        return std::max(40.0, room_.height() - (bare_ ? 40 : 104) * scale_);
-    }
+    double plotHeight() const { return std::max(40.0, room_.height() - 40 * scale_); }
 
     // As many numbers as an axis has room for; one that has less is not shown at all by Qt Charts.
     double numbersAlong(Qt::Alignment side) const {
@@ -119,10 +108,10 @@ private:
         return std::clamp(std::floor(most), 2.0, 6.0);
     }
 
-    QValueAxis* axis(double from, double until, const QString& title, Qt::Alignment side) {
+    QValueAxis* axis(double from, double until, Qt::Alignment side) {
         auto* made = new QValueAxis;
         made->setRange(from, until);
-        dress(made, title);
+        dress(made);
         const double step = figures::axisTop((until - from) / numbersAlong(side));
         made->setTickType(QValueAxis::TicksDynamic);
         made->setTickAnchor(0);
@@ -130,12 +119,6 @@ private:
         made->setLabelFormat(step == std::floor(step) ? u"%.0f"_s : u"%.3g"_s);
         chart_->addAxis(made, side);
         return made;
-    }
-
-    // Without a name in the legend.
-    void hideFromLegend(QAbstractSeries* series) {
-        for (QLegendMarker* marker : chart_->legend()->markers(series))
-            marker->setVisible(false);
     }
 
     void attach(QAbstractSeries* series) {
@@ -147,32 +130,13 @@ private:
         const bool seconds = value_.until >= 2000;
         unit_ = seconds ? 1000 : 1;
         until_ = (value_.until > 0 ? value_.until : 1) / unit_;
-        QValueAxis* const time = axis(0, until_, seconds ? u"s"_s : u"ms"_s, Qt::AlignBottom);
-        if (bare_) time->setLabelFormat(time->labelFormat() + (seconds ? u" s"_s : u" ms"_s));
+        QValueAxis* const time = axis(0, until_, Qt::AlignBottom);
+        time->setLabelFormat(time->labelFormat() + (seconds ? u" s"_s : u" ms"_s));
         across_ = time;
-        up_ = axis(value_.least, value_.most, asHtml(value_.unit), Qt::AlignLeft);
+        up_ = axis(value_.least, value_.most, Qt::AlignLeft);
         addBands();
         for (const figures::ChartLine& line : value_.lines)
             addLine(line);
-        if (!bare_) addFuture();
-        chart_->legend()->setVisible(value_.lines.size() > 1 || !value_.bands.empty());
-    }
-
-    QAreaSeries* addArea(double from, double until, const QColor& color) {
-        auto* top = new QLineSeries;
-        auto* bottom = new QLineSeries;
-        for (const double x : {from, until}) {
-            top->append(x / unit_, value_.most);
-            bottom->append(x / unit_, value_.least);
-        }
-        auto* area = new QAreaSeries(top, bottom);
-        top->setParent(area);
-        bottom->setParent(area);
-        area->setPen(Qt::NoPen);
-        area->setBrush(color);
-        chart_->addSeries(area);
-        attach(area);
-        return area;
     }
 
     // One area a state, high where the state is: so the legend names each once. Told apart on grey
@@ -211,7 +175,6 @@ private:
         return found == all.end() || place == 0 ? noEdge : place - 1;
     }
 
-    // Whole before it is added: the legend takes its name and colours then.
     void addState(const figures::ChartBand& state) {
         auto* top = new QLineSeries;
         auto* bottom = new QLineSeries;
@@ -232,15 +195,6 @@ private:
         area->setPen(statePen(state));
         chart_->addSeries(area);
         attach(area);
-        for (QLegendMarker* marker : chart_->legend()->markers(area))
-            dress(marker, area->brush(), area->pen());
-    }
-
-    // Shaped after an area or a bar a marker is drawn empty, and leaves its name no room.
-    static void dress(QLegendMarker* marker, const QBrush& brush, const QPen& pen) {
-        marker->setShape(QLegend::MarkerShapeRectangle);
-        marker->setBrush(brush);
-        marker->setPen(pen);
     }
 
     void addLine(const figures::ChartLine& line) {
@@ -281,7 +235,7 @@ private:
                 free = place + (made->max() - made->min()) * width / plotWidth();
             }
         }
-        dress(made, asHtml(value_.across));
+        dress(made);
         made->setTitleText(asHtml(value_.across));  // nothing else says it
         chart_->addAxis(made, Qt::AlignBottom);
         across_ = made;
@@ -297,7 +251,7 @@ private:
 
     void addSweep() {
         addSweepAxis();
-        up_ = axis(value_.least, value_.most, asHtml(value_.unit), Qt::AlignLeft);
+        up_ = axis(value_.least, value_.most, Qt::AlignLeft);
         for (const figures::ChartLine& line : value_.lines) {
             QXYSeries* series = line.dots ? dotsOf(line) : new QLineSeries;
             series->setName(asHtml(line.name));
@@ -309,7 +263,6 @@ private:
         }
         if (value_.present >= value_.from && value_.present <= value_.until)
             addHere(placeOf(value_.present));
-        chart_->legend()->setVisible(value_.lines.size() > 1);
     }
 
     void addHere(double at) {
@@ -319,17 +272,6 @@ private:
         here->setPen(QPen(theme_.color(Ink::muted), scale_));
         chart_->addSeries(here);
         attach(here);
-        hideFromLegend(here);
-    }
-
-    // What lies ahead of where one stands is paler.
-    void addFuture() {
-        if (value_.present < value_.until) {
-            QColor veil = theme_.color(Ink::ground);
-            veil.setAlphaF(futureVeilOpacity);
-            hideFromLegend(addArea(value_.present, value_.until, veil));
-        }
-        addHere(value_.present / unit_);
     }
 
     // Which gauge a bar is of, as the legend names it.
@@ -374,17 +316,12 @@ private:
         chart_->addSeries(series);
         chart_->addAxis(names, Qt::AlignBottom);
         series->attachAxis(names);
-        series->attachAxis(axis(0, figures::axisTop(most), asHtml(value_.unit), Qt::AlignLeft));
-        const auto markers = chart_->legend()->markers(series);
-        for (int i = 0; i < std::min(markers.size(), sets.size()); ++i)
-            dress(markers[i], sets[i]->brush(), sets[i]->pen());
-        chart_->legend()->setVisible(sets.size() > 1);
+        series->attachAxis(axis(0, figures::axisTop(most), Qt::AlignLeft));
     }
 
     const figures::Chart& value_;
     const theme::Theme& theme_;
     const double scale_;
-    const bool bare_;
     const QSizeF room_;
     std::unique_ptr<QChart> chart_;
     QAbstractAxis* across_ = nullptr;
@@ -402,21 +339,15 @@ QFont chartFont(double size, double scale) {
 }
 
 std::unique_ptr<QChart> makeChart(const figures::Chart& chart, const theme::Theme& theme,
-                                  double scale, bool bare, QSizeF room) {
-    return Painter(chart, theme, scale, bare, room).paint();
+                                  double scale, QSizeF room) {
+    return Painter(chart, theme, scale, room).paint();
 }
 
 std::vector<LegendItem> legendOf(const figures::Chart& chart, const theme::Theme& theme,
                                  double scale) {
-    return Painter(chart, theme, scale, true, {}).legend();
+    return Painter(chart, theme, scale, {}).legend();
 }
 
-QString descriptionOf(const figures::Chart& chart) {
-    QStringList words{say(chart.title)};
-    for (const figures::ChartLine& line : chart.lines) {
-        words << u"%1 %2"_s.arg(say(line.name), QString::number(line.now, 'g', 4));
-    }
-    return words.join(u", "_s);
-}
+QString descriptionOf(const figures::Chart& chart) { return say(figures::describeChart(chart)); }
 
 }  // namespace lockstep::charts

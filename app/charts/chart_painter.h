@@ -17,10 +17,10 @@ namespace lockstep::charts {
 // The part of a chart after the current time is paler.
 inline constexpr float futureVeilOpacity = 0.62F;
 
-// `scale` is the text size, where 1 is the default. For a bare chart, the caller draws the title,
+// `scale` is the text size, where 1 is the default. The caller draws the title,
 // unit, legend and current time. Axes have as many numbers as `room` allows.
 std::unique_ptr<QChart> makeChart(const figures::Chart& chart, const theme::Theme& theme,
-                                  double scale, bool bare = false, QSizeF room = {960, 540});
+                                  double scale, QSizeF room = {960, 540});
 
 // For words of a chart, so many pixels high at scale 1.
 QFont chartFont(double size, double scale);

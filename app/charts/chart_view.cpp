@@ -123,7 +123,7 @@ public:
         const QColor ground = theme.color(drawing::Ink::ground);
         if (!hasSameCurves || pen != pen_ || ground != ground_ || room != room_) {
             const std::unique_ptr<QChart> previous(chart());
-            setChart(makeChart(value, theme, scale, true, room).release());
+            setChart(makeChart(value, theme, scale, room).release());
             std::tie(pen_, ground_, room_) = std::tie(pen, ground, room);
         }
         QRectF changed = future();

@@ -10,7 +10,7 @@ namespace lockstep::figures {
 namespace {
 
 std::string tickLabel(const Axis& axis, double value) {
-    return text::decimal(value, 3) + axis.unit;
+    return text::decimal(axis.isLogarithmic ? std::pow(10, value) : value, 3) + axis.unit;
 }
 
 // Round values that are at least `spacing` apart on screen.
@@ -18,6 +18,14 @@ std::vector<double> ticksOf(const Axis& axis, double spacing) {
     const double count = std::clamp(std::abs(axis.to - axis.from) / spacing, 2.0, 10.0);
     const double step = std::max(axis.minStep, axisTop((axis.last - axis.first) / count));
     std::vector<double> ticks;
+    if (axis.isLogarithmic) {
+        double value = axisTop(std::pow(10, axis.first));
+        while (std::log10(value) <= axis.last + 0.001) {
+            ticks.push_back(std::log10(value));
+            value = axisTop(1.5 * value);
+        }
+        return ticks;
+    }
     for (auto i = std::llround(std::ceil(axis.first / step));
          static_cast<double>(i) <= axis.last / step + 0.001 && ticks.size() <= 10; ++i)
         ticks.push_back(static_cast<double>(i) * step);
@@ -61,6 +69,42 @@ Path seriesPath(const std::vector<double>& values, const Axis& x, const Axis& y)
     for (std::size_t i = 0; i < values.size(); ++i)
         path.lineTo({x.at(static_cast<double>(i)), y.at(values[i])});
     return path;
+}
+
+void spreadApart(std::vector<LabelSlot>& slots, double from, double to) {
+    struct Block {  // of labels that touch
+        double start;
+        double length;
+        std::size_t count;
+    };
+    std::vector<LabelSlot*> order;
+    for (LabelSlot& slot : slots) {
+        const auto isLater = [&](const LabelSlot* other) { return other->middle > slot.middle; };
+        order.insert(std::find_if(order.begin(), order.end(), isLater), &slot);
+    }
+    const auto startOf = [&](const Block& block) {
+        return std::max(from, std::min(block.start, to - block.length));
+    };
+    std::vector<Block> blocks;
+    for (const LabelSlot* slot : order) {
+        Block block{slot->middle - slot->length / 2, slot->length, 1};
+        while (!blocks.empty() && startOf(blocks.back()) + blocks.back().length > startOf(block)) {
+            const Block& last = blocks.back();
+            const double length = last.length + block.length;
+            block = {std::lerp(last.start, block.start - last.length, block.length / length),
+                     length, last.count + block.count};
+            blocks.pop_back();
+        }
+        blocks.push_back(block);
+    }
+    auto next = order.begin();
+    for (const Block& block : blocks) {
+        double at = startOf(block);
+        for (std::size_t i = 0; i < block.count; ++i, ++next) {
+            (*next)->middle = at + (*next)->length / 2;
+            at += (*next)->length;
+        }
+    }
 }
 
 void addTimeAxis(Mark& mark, const TimeScale& scale, const Rect& area) {

@@ -16,7 +16,8 @@ struct Axis {
     double from = 0;
     double to = 0;
     std::string unit = {};
-    double minStep = 0.001;  // between two ticks
+    double minStep = 0.001;      // between two ticks
+    bool isLogarithmic = false;  // the values are base-10 logarithms of the labels
 
     double at(double value) const { return from + (to - from) * (value - first) / (last - first); }
 };
@@ -27,6 +28,13 @@ void addHorizontalAxis(Mark& mark, const Axis& axis, double y, double left, doub
 void addVerticalAxis(Mark& mark, const Axis& axis, double left, double right);
 // A line through values whose indexes are on the x axis.
 Path seriesPath(const std::vector<double>& values, const Axis& x, const Axis& y);
+
+struct LabelSlot {
+    double middle = 0;
+    double length = 0;
+};
+// Moves labels along a line as little as possible, until they are apart and within its ends.
+void spreadApart(std::vector<LabelSlot>& slots, double from, double to);
 
 struct TimeScale {
     lockstep::Time first{};

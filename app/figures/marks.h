@@ -40,6 +40,9 @@ struct StepOf {
           before(moment.before ? moment.before->as<World>() : after),
           events(moment.events ? *moment.events : none),
           names(*after.setup) {}
+    // A step in which nothing happened.
+    explicit StepOf(const World& world)
+        : after(world), before(world), events(none), names(*world.setup) {}
 
     const std::string& name(ServerId id) const { return after.setup->name(id); }
     // For text that is shown. Item ids use the name.

@@ -3,15 +3,15 @@
 
 #include <QChartView>
 #include <QImage>
-#include <QLegendMarker>
 #include <QLineSeries>
 #include <QSignalSpy>
 #include <QTest>
 #include <QXmlStreamReader>
 
-#include "charts/chart_files.h"
 #include "charts/chart_painter.h"
 #include "charts/chart_view.h"
+#include "exporting/exporting.h"
+#include "figures/chart_panel.h"
 
 namespace lockstep::charts {
 namespace {
@@ -50,18 +50,12 @@ TEST(ChartPicture, LinesDifferByMoreThanColour) {
     EXPECT_NE(a->pen().color(), b->pen().color());
 }
 
-TEST(ChartPicture, TheLegendNamesEachStateOnce) {
-    QChartView view(makeChart(twoLines(), theme::makeTheme(theme::Kind::light), 1).release());
-    view.show();
-    const QChart* chart = view.chart();
-    QStringList names;
-    for (const auto* series : chart->series()) {
-        for (const QLegendMarker* marker :
-             chart->legend()->markers(const_cast<QAbstractSeries*>(series))) {
-            if (marker->isVisible()) names << marker->label();
-        }
-    }
-    EXPECT_EQ(names, (QStringList{u"closed"_s, u"open"_s, u"a"_s, u"b"_s}));
+TEST(ChartFiles, EachStateAndLineIsNamedOnce) {
+    std::vector<std::string> names;
+    for (const drawing::Mark& mark : chartFigure(twoLines(), {960, 400}).marks)
+        if (mark.id.kind() == "legend" || mark.id.kind() == "chart-name")
+            names.push_back(std::get<drawing::Text>(mark.parts.back().shape).words);
+    EXPECT_EQ(names, (std::vector<std::string>{"closed", "open", "a", "b"}));
 }
 
 TEST(ChartPicture, TheLegendOnScreenNamesThemToo) {
@@ -77,16 +71,18 @@ TEST(ChartPicture, TheLegendOnScreenNamesThemToo) {
 }
 
 TEST(ChartFiles, EachFormatIsWhatItSaysAndTheSameEachTime) {
-    const auto theme = theme::makeTheme(theme::Kind::print);
-    const auto svg = toSvg(twoLines(), theme, {});
+    const auto figure = [] { return chartFigure(twoLines(), {480, 200}); };
+    exporting::ExportOptions options;
+    options.scale = 2;
+    const auto svg = toSvg(figure(), options);
     EXPECT_TRUE(svg.contains("<svg"));
     EXPECT_TRUE(svg.contains("Requests waiting"));
-    EXPECT_EQ(svg, toSvg(twoLines(), theme, {}));
-    EXPECT_TRUE(toPdf(twoLines(), theme, {}).startsWith("%PDF"));
-    EXPECT_EQ(toPdf(twoLines(), theme, {}), toPdf(twoLines(), theme, {}));
-    const QByteArray png = toPng(twoLines(), theme, {{480, 200}, 2, false});
+    EXPECT_EQ(svg, toSvg(figure(), options));
+    EXPECT_TRUE(toPdf(figure(), options).startsWith("%PDF"));
+    EXPECT_EQ(toPdf(figure(), options), toPdf(figure(), options));
+    const QByteArray png = toPng(figure(), options);
     EXPECT_EQ(QImage::fromData(png).size(), QSize(960, 400));
-    EXPECT_EQ(png, toPng(twoLines(), theme, {{480, 200}, 2, false}));
+    EXPECT_EQ(png, toPng(figure(), options));
 }
 
 // The file is read as any other program reads it.
@@ -95,7 +91,7 @@ TEST(ChartFiles, NamesStandInThemAsTheyWereTyped) {
     chart.title = "R&D <waiting>";
     chart.lines[0].name = "R&D";
     chart.lines[1].name = "<b>x</b>";
-    QXmlStreamReader reader(toSvg(chart, theme::makeTheme(theme::Kind::light), {}));
+    QXmlStreamReader reader(exporting::toSvg(chartFigure(chart, {960, 400}), {}));
     QStringList texts;
     while (!reader.atEnd()) {
         if (reader.readNext() == QXmlStreamReader::Characters) {

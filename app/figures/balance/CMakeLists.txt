@@ -3,7 +3,9 @@ add_library(lockstep_figures_balance STATIC
   balance_figure.cpp
   decision.cpp
   field.cpp
+  frames.cpp
   nodes.cpp
+  pick_table.cpp
   requests.cpp
   run_controls.cpp
   scene.cpp

@@ -77,6 +77,11 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
                    {{"servers",
                      {{Dock::center, {372, std::max(270.0, minServerRow * rows)}, {712, 400}}},
                      draw}}};
+    if (view.isFrame) {
+        result.panels = framePanels(moment, view);
+        result.heading = text::count(scene.after.asked, "request");
+        return result;
+    }
     if (auto lookup = lookupPanel(scene)) result.panels.push_back(std::move(*lookup));
     result.panels.push_back(picksPanel(scene));
     result.panels.push_back(totalsPanel(scene));
@@ -170,7 +175,9 @@ void addTo(FigureCatalog& catalog) {
                             .hint = "Click any name or value in the table to change it.",
                             .problems = findProblems,
                             .capture = captureState,
-                            .target = reachTarget}});
+                            .target = reachTarget},
+                 .drawsBlanks = true,
+                 .measureFrame = measureFrame});
 }
 
 }  // namespace lockstep::figures::balance

@@ -65,11 +65,6 @@ PolicyText policyText(Policy policy) {
     return {"", "", ""};
 }
 
-bool countsConnections(Policy policy) {
-    return policy == Policy::leastConnections || policy == Policy::weightedLeastConnections ||
-           policy == Policy::twoChoices;
-}
-
 struct CardLayout {
     std::vector<std::string> title;
     double titleSize = size::heading;
@@ -105,10 +100,6 @@ CardLayout layOutCard(const Scene& scene, Size available) {
     card.rows = std::min(card.rows, static_cast<std::size_t>(std::max(2.0, space() / minTableRow)));
     card.rowHeight = std::clamp(space() / static_cast<double>(card.rows), minTableRow, maxTableRow);
     return card;
-}
-
-std::string signedText(std::int64_t value) {
-    return value < 0 ? "−" + std::to_string(-value) : std::to_string(value);
 }
 
 // Round robin's next server. One in slow start skips turns until it has saved up a whole pick,
@@ -379,5 +370,14 @@ void addDecisionCard(Figure& figure, const Scene& scene, Point corner, Size avai
 }
 
 std::string policyName(core::Policy policy) { return policyText(policy).name; }
+
+bool countsConnections(Policy policy) {
+    return policy == Policy::leastConnections || policy == Policy::weightedLeastConnections ||
+           policy == Policy::twoChoices;
+}
+
+std::string signedText(std::int64_t value) {
+    return value < 0 ? "−" + std::to_string(-value) : std::to_string(value);
+}
 
 }  // namespace lockstep::figures::balance

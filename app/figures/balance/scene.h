@@ -96,6 +96,15 @@ Panel totalsPanel(const Scene& scene);
 // How the ring or Maglev's table led to the server; empty for the other policies.
 std::optional<Panel> lookupPanel(const Scene& scene);
 
+// In a frame of the figure builder, more servers than this become a histogram.
+inline constexpr std::size_t maxFrameServers = 12;
+std::vector<double> measureFrame(const Moment& moment);
+std::vector<Panel> framePanels(const Moment& moment, const ViewState& view);
+Panel pickTablePanel(const Moment& moment, const ViewState& view);
+
+bool hasWeights(const core::World& world);
+bool countsConnections(core::Policy policy);
+std::string signedText(std::int64_t value);
 std::string policyName(core::Policy policy);
 // How a server really differs from the others, such as "slow ×4"; empty if it does not.
 Phrase conditionOf(const core::World& world, ServerId id);

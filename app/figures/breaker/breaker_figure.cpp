@@ -4,6 +4,7 @@
 
 #include "figures/breaker/editing.h"
 #include "figures/breaker/scene.h"
+#include "figures/still_panel.h"
 
 namespace lockstep::figures::breaker {
 namespace {
@@ -24,6 +25,13 @@ Phrase describe(const core::World& world) {
            revealing("state.BREAKER", ", " + std::to_string(open) + " of them open") + calls;
 }
 
+std::vector<Panel> framePanels(const Scene& scene, const ViewState& view) {
+    Panel rule = scene.throttles() ? throttlePanel(scene) : statesFramePanel(scene, view);
+    if (scene.throttles() && view.isBlank) rule.draw = blankArea("throttle");
+    return {graphFramePanel(scene, view.isBlank), rule, callsFramePanel(scene, view.isBlank),
+            tracePanel(scene, view)};
+}
+
 Diagram diagram(const Moment& moment, const ViewState& view) {
     const AnyWorld& before = moment.before ? *moment.before : *moment.after;
     const Scene scene{moment, before.as<core::World>(), moment.after->as<core::World>()};
@@ -35,8 +43,12 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
         };
     }
     const bool isSetUp = !scene.after.setup->scenario.givens.empty();
+    const char* caption = isSetUp ? "This is the starting state." : "No calls have been made yet.";
+    if (view.isFrame)
+        return {caption, describe(scene.after), framePanels(scene, view),
+                "at " + shortTime(moment.time)};
     return {
-        isSetUp ? "This is the starting state." : "No calls have been made yet.",
+        caption,
         describe(scene.after),
         {graph, scene.throttles() ? throttlePanel(scene) : statesPanel(scene), callsPanel(scene)}};
 }
@@ -103,7 +115,8 @@ void addTo(FigureCatalog& catalog) {
                  .emblem = emblem,
                  .pace = 0.5,
                  .stateFacts = {"state", "state.BREAKER", "dependency.HOST", "calls", "last"},
-                 .editor = breakerEditor()});
+                 .editor = breakerEditor(),
+                 .drawsBlanks = true});
 }
 
 }  // namespace lockstep::figures::breaker

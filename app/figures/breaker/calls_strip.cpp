@@ -7,6 +7,8 @@
 
 #include "breaker/events.h"
 #include "figures/breaker/scene.h"
+#include "figures/frame_table.h"
+#include "figures/graph.h"
 #include "figures/recent.h"
 #include "figures/table.h"
 
@@ -28,6 +30,10 @@ struct Seen {
     std::optional<State> state;  // empty if the call never reached a breaker
     bool throttled = false;      // a throttle decided instead
     Step step = 0;
+    lockstep::Time began{};
+    const char* given = "";  // what the dependency would do, if the run says so
+    State stateAfter = State::closed;
+    std::uint32_t failuresAfter = 0;
 };
 
 using Calls = std::map<std::int64_t, Seen>;
@@ -77,7 +83,16 @@ void answerFromStore(Seen& seen) {
     seen.more = "fallback";
 }
 
-Calls callsOf(const Scene& scene) {
+const char* givenResponse(const Action& action, const core::World& world) {
+    const auto is = [&](core::BreakerVerb verb) { return action.verb == topicAction(verb).verb; };
+    if (is(core::BreakerVerb::fail) ||
+        (core::hostCount(world) == 1 && !core::isUp(world, serverAt(0))))
+        return "error";
+    if (is(core::BreakerVerb::slow)) return "slow";
+    return is(core::BreakerVerb::succeed) ? "OK" : "";
+}
+
+Calls callsOf(const Scene& scene, bool countsFailures = false) {
     Calls calls;
     Seen* last = nullptr;
     const auto read = [&](const Event& event, Step step, const auto&, const core::World& world) {
@@ -85,6 +100,17 @@ Calls callsOf(const Scene& scene) {
         const CallStatus* status = callStatusIn(event);
         if (!status) return;
         last = &calls[event.fields[0].value];
+        if (last->step == 0) {
+            last->began = world.cluster.now;
+            last->given = givenResponse(scene.moment.history->actionAt(step), world);
+        }
+        const core::Breaker& breaker = core::shownBreaker(world);
+        last->stateAfter = breaker.state;
+        if (countsFailures)
+            last->failuresAfter =
+                world.rules.trip == core::Trip::consecutive
+                    ? breaker.failuresInARow
+                    : core::tallyOf(breaker, world.rules, world.cluster.now).failures;
         last->sign = status->sign;
         last->word = status->word;
         note(*last, event, world);
@@ -170,6 +196,41 @@ void addCalls(Figure& figure, const Scene& scene, const Rect& area) {
     addBand(figure, shown, {area.x + 1, area.y + 94});
 }
 
+constexpr std::size_t maxFrameCalls = 10;
+
+std::string callTime(const Seen& seen) {
+    return text::decimal(static_cast<double>(seen.began.count()) / 1e6, 2) + " s";
+}
+
+void addFrameCalls(Figure& figure, const Calls& calls, const Rect& area, bool isBlank) {
+    std::vector<Calls::const_iterator> shown;
+    for (auto one = calls.begin(); one != calls.end(); ++one)
+        shown.push_back(one);
+    keepNewest(shown, area.width + 1, cellWidth);
+    Point at{area.x + cellWidth / 2, area.y};
+    for (const auto& call : shown) {
+        const Seen& seen = call->second;
+        Mark& mark = addMark(figure, {"call", call->first}, Role::entry, at, seen.sentence);
+        at.x += cellWidth;
+        mark.label("number", "call " + std::to_string(call->first), {0, 7}, size::small,
+                   Weight::semibold, Ink::text);
+        addMuted(mark, "time", callTime(seen), {0, 21});
+        if (isBlank) {
+            addBlank(mark, "result", around({0, 45}, {cellWidth - 4, 26}));
+            addBlank(mark, "state", around({0, 72}, {cellWidth - 4, 18}));
+        } else {
+            addSign(mark, seen.sign, {0, 45}, signRadius);
+        }
+    }
+    if (!isBlank) addBand(figure, shown, {area.x + 1.5, area.y + 63});
+}
+
+Calls frameCalls(const Scene& scene) {
+    Calls calls = callsOf(scene, true);
+    keepNewest(calls, maxFrameCalls, 1);
+    return calls;
+}
+
 }  // namespace
 
 Panel callsPanel(const Scene& scene) {
@@ -177,6 +238,50 @@ Panel callsPanel(const Scene& scene) {
             {{Dock::bottom, {6 * cellWidth, 112}}},
             drawWith(addCalls, scene),
             PanelKind::optional};
+}
+
+Panel callsFramePanel(const Scene& scene, bool isBlank) {
+    const Calls calls = frameCalls(scene);
+    const double width = cellWidth * static_cast<double>(std::max<std::size_t>(2, calls.size()));
+    Panel panel{"calls",
+                {{Dock::center, {std::min(width, 5 * cellWidth), 84}, {width, 84}}},
+                [calls, isBlank](Figure& figure, const Rect& area) {
+                    addFrameCalls(figure, calls, area, isBlank);
+                },
+                PanelKind::optional};
+    for (const auto& call : calls)
+        if (!isBlank) panel.frame.legend.push_back(signLegend(call.second.sign));
+    return panel;
+}
+
+Panel tracePanel(const Scene& scene, const ViewState& view) {
+    FrameTable table{.corner = "call (response)"};
+    for (const char* title : {"decision", "failure count", "state after"})
+        table.columns.push_back({title, cellTextWidth("forced open") + 6});
+    const Calls calls = frameCalls(scene);
+    for (const auto& [number, seen] : calls) {
+        const bool isSent = seen.sign != Sign::refused && seen.sign != Sign::starved;
+        const char* decision = seen.probe                   ? "probe"
+                               : isSent                     ? "pass"
+                               : seen.sign == Sign::refused ? "reject"
+                                                            : "no thread";
+        std::string name = std::to_string(number) + " at " + callTime(seen);
+        if (*seen.given) name += std::string(" (") + seen.given + ')';
+        table.rows.push_back(
+            {{"trace", number},
+             name,
+             {{{"decision", number}, decision, Ink::text, "", isSent ? Dash::solid : Dash::dashed},
+              {{"failures", number}, std::to_string(seen.failuresAfter)},
+              {{"state-after", number},
+               core::stateText(seen.stateAfter),
+               inkOf(seen.stateAfter)}}});
+    }
+    if (calls.empty())
+        table.footer = "No calls yet";
+    else if (calls.begin()->first > 1)
+        table.footer = text::count(calls.begin()->first - 1, "earlier call") + " not shown";
+    table.reservedRows = 1;
+    return tablePanel("trace", std::move(table), view);
 }
 
 }  // namespace lockstep::figures::breaker

@@ -175,4 +175,6 @@ void addReason(Figure& figure, const Scene& scene, const Rect& area) {
     addOutcomes(figure, scene, row);
 }
 
+std::string reasonTitle(const Scene& scene) { return reasonOf(scene).title.text; }
+
 }  // namespace lockstep::figures::breaker

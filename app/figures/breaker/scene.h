@@ -54,9 +54,17 @@ Panel callsPanel(const Scene& scene);
 // With adaptive throttling, this replaces the states.
 Panel throttlePanel(const Scene& scene);
 
+// The same in a frame of the figure builder.
+Panel graphFramePanel(const Scene& scene, bool isBlank);
+Panel statesFramePanel(const Scene& scene, const ViewState& view);
+Panel callsFramePanel(const Scene& scene, bool isBlank);
+// A row for each recent call, with what the breaker did and its state afterward.
+Panel tracePanel(const Scene& scene, const ViewState& view);
+
 // The card that says why the breaker is in its state.
 inline constexpr double reasonHeight = 73;
 void addReason(Figure& figure, const Scene& scene, const Rect& area);
+std::string reasonTitle(const Scene& scene);  // "3 failures in a row"
 
 Ink inkOf(State state);
 // Closed and disabled let pass; open and forced open do not.
@@ -69,6 +77,7 @@ enum class Sign : std::uint8_t { waiting, good, bad, slow, refused, starved };
 Ink inkOf(Sign sign);
 void addSign(Mark& mark, Sign sign, Point at, double radius, bool probe = false);
 Sign signOf(const core::Outcome& outcome);
+LegendItem signLegend(Sign sign);
 
 // What an event says about the call whose number is its first field.
 struct CallStatus {

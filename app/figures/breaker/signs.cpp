@@ -79,6 +79,13 @@ void addSign(Mark& mark, Sign sign, Point at, double radius, bool probe) {
     addGlyph(mark, sign, at, radius, ink);
 }
 
+LegendItem signLegend(Sign sign) {
+    const char* const names[] = {"in progress", "succeeded", "failed",
+                                 "slow",        "rejected",  "no free thread"};
+    return {names[static_cast<std::size_t>(sign)],
+            [sign](Mark& mark) { addSign(mark, sign, {}, 7); }};
+}
+
 void addSwitch(Mark& mark, State state, Point at, double width) {
     const Ink ink = inkOf(state);
     const double half = width / 2;

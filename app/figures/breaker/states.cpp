@@ -9,6 +9,7 @@
 #include "breaker/events.h"
 #include "figures/breaker/scene.h"
 #include "figures/graph.h"
+#include "figures/state_machine.h"
 
 namespace lockstep::figures::breaker {
 namespace {
@@ -38,8 +39,7 @@ const char* idOf(State place) {
 // what those do, and only the user ends them.
 class Machine {
 public:
-    Machine(Figure& figure, const Scene& scene, const Rect& area)
-        : figure_(figure), scene_(scene), grid_(scene) {
+    Machine(const Scene& scene, const Rect& area) : scene_(scene), grid_(scene) {
         const double depth = scene.many() ? grid_.depth(scene.after.guards.size()) : 0;
         area_ = around(area.center(),
                        {std::min(area.width, 620.0), std::min(area.height, 300 + depth)});
@@ -54,15 +54,39 @@ public:
         half_ = {area_.center().x, area_.bottom() - depth - capsule_.height / 2 - 4};
     }
 
-    void draw() {
-        addWays();
-        addState(State::closed);
-        addState(State::open);
-        addState(State::halfOpen);
-        addTokens();
+    void draw(Figure& figure) const {
+        addWays(figure);
+        for (const State place : places)
+            addState(figure, place);
+        addTokens(figure);
+    }
+
+    // Without `showsRun`, it is the textbook diagram, in which no state is the current one.
+    StateMachine summary(bool showsRun) const {
+        StateMachine machine;
+        for (const State place : places) {
+            const State shown = showsRun ? shownAt(place) : place;
+            machine.states.push_back({{"state", idOf(place)},
+                                      core::stateText(shown),
+                                      wordsOf(shown),
+                                      inkOf(place),
+                                      showsRun && countIn(place) > 0});
+        }
+        const auto indexOf = [](State place) {
+            return static_cast<std::size_t>(std::find(places.begin(), places.end(), place) -
+                                            places.begin());
+        };
+        for (const Way& way : ways())
+            machine.transitions.push_back({{"way", idOf(way.from), idOf(way.to)},
+                                           indexOf(way.from),
+                                           indexOf(way.to),
+                                           way.words});
+        return machine;
     }
 
 private:
+    static constexpr std::array places{State::closed, State::open, State::halfOpen};
+
     double spaced(double tight, double roomy) const { return std::lerp(tight, roomy, slack_); }
 
     Point placeOf(State state) const {
@@ -212,13 +236,13 @@ private:
         return way.words;
     }
 
-    void addWays() {
+    void addWays(Figure& figure) const {
         const auto now = taken();
         bool shown = false;
         for (const Way& way : ways()) {
             const bool lit = wasTaken(way);
             shown = shown || lit;
-            addWay({"way", idOf(way.from), idOf(way.to)}, way, lit);
+            addWay(figure, {"way", idOf(way.from), idOf(way.to)}, way, lit);
         }
         // Only the user or a flaw closes an open breaker.
         if (!now || shown || placeOf(now->first) == placeOf(now->second)) return;
@@ -227,25 +251,22 @@ private:
         const Point from = open_ + Point{-dx - 3, 12};
         const Point to = (down ? half_ : closed_) + Point{dx + 8, 12};
         const bool skipsProbe = hasEvent(*scene_.moment.events, core::events.closedAgain);
-        addWay({"way", "by-hand"},
+        addWay(figure, {"way", "by-hand"},
                {now->first, now->second, from, between(from, to, 0.3), between(from, to, 0.7), to,
                 between(from, to, 0.5) + Point{0, 15}, Anchor::middle,
                 skipsProbe ? "no probe" : "manually"},
                true);
     }
 
-    void addWay(const ItemId& id, const Way& way, bool lit) {
+    void addWay(Figure& figure, const ItemId& id, const Way& way, bool lit) const {
         const std::string text = lit ? takenWords(way) : way.words;
         const std::string route =
             std::string("From ") + core::stateText(way.from) + " to " + core::stateText(way.to);
-        Mark& mark = addMark(figure_, id, Role::link, Layer::links, {0, 0},
+        Mark& mark = addMark(figure, id, Role::link, Layer::links, {0, 0},
                              route + revealing("dial.trip", ": " + text) + '.');
         mark.lit = lit;
         const Ink ink = lit ? inkOf(way.to) : Ink::muted;
-        mark.add("line", Path{}.moveTo(way.start).curveTo(way.control1, way.control2, way.end),
-                 stroked(ink, lit ? 3 : 1.3));
-        mark.add("head", arrowHead(way.end, way.end - way.control2, lit ? 14 : 10, lit ? 12 : 8),
-                 filled(ink));
+        addTransitionArrow(mark, {way.start, way.control1, way.control2, way.end}, ink, lit);
         const double fontSize = spaced(size::small, size::label);
         const Weight weight = lit ? Weight::bold : Weight::regular;
         const double half = textWidth(text, fontSize, weight) / 2;
@@ -307,29 +328,28 @@ private:
         return {};
     }
 
-    void addState(State place) {
+    // A place is named "disabled" or "forced open" if that is true of every breaker.
+    State shownAt(State place) const {
         const State state = scene_.breaker().state;
-        const bool now = !scene_.many() && placeOf(state) == placeOf(place);
-        // A place is named "disabled" or "forced open" if that is true of every breaker.
         const auto& guards = scene_.after.guards;
         const bool isUniform = std::all_of(guards.begin(), guards.end(), [&](const auto& guard) {
             return guard.breaker.state == state;
         });
-        const State shown = isUniform && placeOf(state) == placeOf(place) ? state : place;
+        return isUniform && placeOf(state) == placeOf(place) ? state : place;
+    }
+
+    void addState(Figure& figure, State place) const {
+        const State state = scene_.breaker().state;
+        const bool now = !scene_.many() && placeOf(state) == placeOf(place);
+        const State shown = shownAt(place);
         const std::string name = core::stateText(shown);
         const bool lit = scene_.many() ? countIn(place) > 0 : now;
         Mark& mark =
-            addMark(figure_, {"state", idOf(place)}, Role::node, Layer::nodes, placeOf(place),
+            addMark(figure, {"state", idOf(place)}, Role::node, Layer::nodes, placeOf(place),
                     name + (now ? " (the current state): " : ": ") + wordsOf(shown));
         mark.reveals = "state";
         mark.lit = taken() && placeOf(taken()->second) == placeOf(place);
-        const Ink ink = inkOf(place);
-        mark.add("body", Box{around({}, capsule_), capsule_.height / 2},
-                 lit ? outlined(ink.soft(), ink, 3) : outlined(Ink::ground, Ink::line, 1.8));
-        mark.write("name", name, {0, -3}, size::heading, Weight::bold, lit ? Ink::text : Ink::muted,
-                   Anchor::middle);
-        mark.write("words", wordsOf(shown), {0, spaced(13, 15)}, size::small, Weight::medium,
-                   lit ? Ink::text : Ink::muted, Anchor::middle);
+        addStateCapsule(mark, {mark.id, name, wordsOf(shown), inkOf(place), lit}, capsule_, !lit);
         if (now && state == State::open && scene_.breaker().openedAt != core::never) addWait(mark);
     }
 
@@ -356,13 +376,13 @@ private:
                                       capsule_.height / 2 + 5 + tokenRadius() + grid_.pitch * row};
     }
 
-    void addTokens() {
+    void addTokens(Figure& figure) const {
         std::array<std::size_t, 3> ranks{};
         for (std::size_t i = 0; i < scene_.after.guards.size(); ++i) {
             const State state = scene_.after.guards[i].breaker.state;
             const std::size_t index = state == State::halfOpen ? 2 : isOpenLike(state) ? 1 : 0;
             const std::string name = core::nameOf(scene_.after, i);
-            Mark& mark = addMark(figure_, {"breaker", name}, Role::entry, Layer::packets,
+            Mark& mark = addMark(figure, {"breaker", name}, Role::entry, Layer::packets,
                                  tokenPlace(state, ranks[index]++),
                                  "The breaker for " + name + " is " + core::stateText(state) + ".");
             mark.lit = scene_.before.guards[i].breaker.state != state;
@@ -380,7 +400,6 @@ private:
         }
     }
 
-    Figure& figure_;
     const Scene& scene_;
     TokenGrid grid_;
     Rect area_;
@@ -400,8 +419,15 @@ Panel statesPanel(const Scene& scene) {
     return {"states",
             {{Dock::bottom, {minMachine.width, height}, preferredMachine},
              {Dock::right, {minMachine.width, height}}},
-            [scene](Figure& figure, const Rect& area) { Machine(figure, scene, area).draw(); },
+            [scene](Figure& figure, const Rect& area) { Machine(scene, area).draw(figure); },
             PanelKind::optional};
+}
+
+Panel statesFramePanel(const Scene& scene, const ViewState& view) {
+    const bool hasStarted = scene.moment.step > 0 || !scene.after.setup->scenario.givens.empty();
+    const Machine machine(scene, around({}, preferredMachine));
+    return stateMachinePanel("states", machine.summary(hasStarted && !view.isBlank), view,
+                             PanelKind::optional);
 }
 
 }  // namespace lockstep::figures::breaker

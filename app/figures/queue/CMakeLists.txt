@@ -2,6 +2,7 @@
 add_library(lockstep_figures_queue STATIC
   calls_panel.cpp
   dead_letters.cpp
+  message_table.cpp
   queue_figure.cpp
   queue_panel.cpp
   results.cpp)

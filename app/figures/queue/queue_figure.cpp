@@ -3,6 +3,7 @@
 
 #include "figures/legend.h"
 #include "figures/queue/scene.h"
+#include "figures/still_panel.h"
 
 namespace lockstep::figures::queue {
 namespace {
@@ -22,13 +23,57 @@ Phrase descriptionOf(const core::World& world) {
     return text;
 }
 
-Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
+// Draws a panel of a world with the same settings, but without any work.
+DrawPanel withoutWork(const core::World& world, Panel (*panelOf)(const Step&)) {
+    return withoutFacts([&world, panelOf](Figure& figure, const Rect& area) {
+        core::World empty = world;
+        empty.asked = 0;
+        empty.chain = {};
+        empty.queue = {};
+        empty.queue.consumers.resize(world.cluster.size());
+        core::repartition(empty, {});
+        panelOf(Step(empty)).draw(figure, area);
+    });
+}
+
+ValueTable frameTotals(const core::World& world) {
+    ValueTable table;
+    const auto add = [&](const char* fact, const char* name, std::uint64_t count) {
+        table.rows.push_back({{"total", fact}, name, text::grouped(count)});
+    };
+    if (world.runsCalls()) {
+        add("calls.done", "Calls answered", world.chain.answers.served);
+        add("calls.failed", "Calls failed", world.chain.answers.failed);
+    }
+    if (!world.runsQueue()) return table;
+    add("waiting", "Waiting", core::waitingIn(world.queue));
+    add("done", "Processed", world.queue.done);
+    add("twice", "Duplicated", world.queue.twice);
+    add("lost", "Lost", world.queue.lost);
+    return table;
+}
+
+Panel framePanel(Panel panel, const core::World& world, const ViewState& view) {
+    if (panel.name == "totals") return valuesPanel("totals", "", frameTotals(world), view);
+    if (view.isBlank)
+        panel.draw = panel.name == "log"
+                         ? blankArea("log")
+                         : withoutWork(world, panel.name == "calls" ? callsPanel : queuePanel);
+    return stillPanel(std::move(panel));
+}
+
+Diagram diagram(const Moment& moment, const ViewState& view) {
     const Step step(moment);
     Diagram diagram{"No requests yet.", descriptionOf(step.after), {}};
     if (step.after.runsCalls()) diagram.panels.push_back(callsPanel(step));
     if (step.after.runsQueue()) diagram.panels.push_back(queuePanel(step));
     if (!step.after.runsCalls()) diagram.panels.push_back(logPanel(moment));
     diagram.panels.push_back(totalsPanel(step));
+    if (!view.isFrame) return diagram;
+    diagram.heading = "at " + shortTime(moment.time);
+    for (Panel& panel : diagram.panels)
+        panel = framePanel(std::move(panel), step.after, view);
+    if (step.after.runsQueue()) diagram.panels.push_back(messagesPanel(step.after, view));
     return diagram;
 }
 
@@ -109,7 +154,8 @@ void addTo(FigureCatalog& catalog) {
                  .pace = 0.5,
                  .stateFacts = {"waiting", "in-flight", "blocked", "dead", "calls.waiting",
                                 "SERVER.message", "SERVER.threads"},
-                 .editor = {.addLabel = "Add a consumer", .countSetting = "consumers"}});
+                 .editor = {.addLabel = "Add a consumer", .countSetting = "consumers"},
+                 .drawsBlanks = true});
 }
 
 }  // namespace lockstep::figures::queue

@@ -19,6 +19,8 @@ Panel queuePanel(const Step& step);
 // The latest messages to finish, in the order in which they did.
 Panel logPanel(const Moment& moment);
 Panel totalsPanel(const Step& step);
+// The queue and its consumers as a table, for frames of the figure builder.
+Panel messagesPanel(const core::World& world, const ViewState& view);
 
 // Draws below the queue's `box`. The height includes the arrow that leads down at `arrowX`.
 inline constexpr double deadLetterHeight = 68;

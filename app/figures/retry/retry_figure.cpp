@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/frame_table.h"
 #include "figures/legend.h"
 #include "figures/retry/scene.h"
+#include "figures/still_panel.h"
 
 namespace lockstep::figures::retry {
 namespace {
@@ -15,21 +17,106 @@ Phrase descriptionOf(const core::World& world) {
            revealing("gaveup", std::to_string(world.gaveUp) + " gave up.");
 }
 
-Diagram retryDiagram(const Moment& moment, const ViewState&) {
-    const auto scene = std::make_shared<const Scene>(sceneOf(moment));
+bool drawsRates(const core::World& world) {
+    return world.settings.arrivals.value_or(0) > maxDrawnArrivals;
+}
+
+// In the order graph, timeline, layers.
+std::vector<Panel> panelsOf(const SharedScene& scene) {
     const auto drawTimeline = [scene](Figure& figure, const Rect& area) {
-        if (scene->world.settings.arrivals.value_or(0) > maxDrawnArrivals) {
-            addLoadChart(figure, *scene, area);
-        } else {
-            addTimeline(figure, *scene, area);
-        }
+        (drawsRates(scene->world) ? addLoadChart : addTimeline)(figure, *scene, area);
     };
-    Diagram diagram{
-        "No calls have been made yet.",
-        descriptionOf(scene->world),
-        {graphPanel(scene), {"timeline", {{Dock::center, {370, 180}, {600, 215}}}, drawTimeline}}};
-    if (scene->world.settings.layers > 1) diagram.panels.push_back(layerTreePanel(scene));
-    return diagram;
+    std::vector<Panel> panels{graphPanel(scene),
+                              {"timeline", {{Dock::center, {370, 180}, {600, 215}}}, drawTimeline}};
+    if (scene->world.settings.layers > 1) panels.push_back(layerTreePanel(scene));
+    return panels;
+}
+
+std::vector<LegendItem> timelineLegend(const Scene& scene) {
+    const char* const names[] = {"pending", "success", "error", "timeout", "no response"};
+    std::map<Result, const char*> used;
+    bool hasBackoff = false;
+    for (const auto& call : scene.calls) {
+        for (const auto& attempt : call.second.attempts) {
+            used[attempt.second.result] = names[static_cast<std::size_t>(attempt.second.result)];
+            hasBackoff = hasBackoff || attempt.second.backoff;
+        }
+    }
+    std::vector<LegendItem> items;
+    for (const auto& entry : used)
+        items.push_back({entry.second, [result = entry.first](Mark& mark) {
+                             addResult(mark, "result", result, {}, 6.5);
+                         }});
+    if (hasBackoff)
+        items.push_back({"backoff", shapeIcon(Box{{-9, -5, 18, 10}, 3},
+                                              outlined(Ink::candidate.soft(), Ink::candidate, 1))});
+    return items;
+}
+
+// The latest call's attempts. There is a column for each that is allowed, made or not.
+Panel attemptsPanel(const Scene& scene, const ViewState& view) {
+    constexpr std::int64_t maxColumns = 10;
+    const auto allowed = static_cast<std::int64_t>(core::attemptsAllowed(scene.world.settings));
+    const CallView* call = scene.calls.empty() ? nullptr : &scene.calls.rbegin()->second;
+    const auto inMs = [](Duration time) {
+        return text::decimal(static_cast<double>(time.count()) / 1000, 0);
+    };
+    FrameTable table{.corner = "attempt",
+                     .rows = {{"sent", "Sent at (ms)"}, {"backoff", "Backoff (ms)"}}};
+    for (std::int64_t number = 1; number <= std::min(allowed, maxColumns); ++number) {
+        const AttemptView* attempt =
+            call && call->attempts.contains(number) ? &call->attempts.at(number) : nullptr;
+        table.columns.push_back({std::to_string(number), cellTextWidth("444444")});
+        table.rows[0].cells.push_back({{"sent", number}, attempt ? inMs(attempt->sent) : ""});
+        table.rows[1].cells.push_back({{"backoff", number},
+                                       attempt && attempt->backoff ? inMs(*attempt->backoff) : "",
+                                       Ink::candidate});
+    }
+    if (allowed > maxColumns) table.footer = "Later attempts not shown";
+    return tablePanel("attempts", std::move(table), view);
+}
+
+// Draws a panel of a world with the same settings, but without any calls.
+DrawPanel withoutCalls(const core::World& world, std::size_t panel) {
+    return withoutFacts([&world, panel](Figure& figure, const Rect& area) {
+        core::World empty;
+        empty.cluster = world.cluster;
+        empty.settings = world.settings;
+        empty.setup = world.setup;
+        const auto scene = std::make_shared<const Scene>(Scene{{}, empty});
+        const Panel drawn = panelsOf(scene)[panel];
+        drawn.name == "timeline" ? addBlankTimeline(figure, *scene, area)
+                                 : drawn.draw(figure, area);
+    });
+}
+
+std::vector<double> measureFrame(const Moment& moment) {
+    const Scene scene = sceneOf(moment);
+    return {static_cast<double>(timelineSpan(scene).count()),
+            static_cast<double>(scene.world.peak)};
+}
+
+std::vector<Panel> framePanels(Scene scene, const ViewState& view) {
+    scene.isFrame = true;
+    scene.minSpan = Duration(static_cast<std::int64_t>(reservedOr(view, 0, 0)));
+    scene.minPeak = static_cast<std::size_t>(reservedOr(view, 1, 2));
+    std::vector<Panel> panels = panelsOf(std::make_shared<const Scene>(scene));
+    for (std::size_t i = 0; i < panels.size(); ++i) {
+        if (view.isBlank) panels[i].draw = withoutCalls(scene.world, i);
+        panels[i] = stillPanel(std::move(panels[i]));
+    }
+    Panel& timeline = panels[1];
+    timeline.placements = {{Dock::center, {220, 165}, {560, 215}}};
+    if (!view.isBlank && !drawsRates(scene.world)) timeline.frame.legend = timelineLegend(scene);
+    panels.push_back(attemptsPanel(scene, view));
+    return panels;
+}
+
+Diagram retryDiagram(const Moment& moment, const ViewState& view) {
+    return {"No calls have been made yet.", descriptionOf(moment.after->as<core::World>()),
+            view.isFrame ? framePanels(sceneOf(moment), view)
+                         : panelsOf(std::make_shared<const Scene>(sceneOf(moment))),
+            "at " + shortTime(moment.time)};
 }
 
 Figure legend(Size room) {
@@ -97,7 +184,10 @@ void addTo(FigureCatalog& catalog) {
          .charts = charts(),
          .emblem = emblem,
          .pace = 0.5,
-         .stateFacts = {"attempts", "delays", "open", "queue", "load", "tokens", "budget-left"}});
+         .stateFacts = {"attempts", "delays", "open", "queue", "load", "tokens", "budget-left"},
+         .framePanels = {"timeline"},
+         .drawsBlanks = true,
+         .measureFrame = measureFrame});
 }
 
 }  // namespace lockstep::figures::retry

@@ -55,6 +55,10 @@ struct Scene {
     std::map<std::int64_t, CallView> calls = {};
     Traffic requests = {};
     Traffic responses = {};
+    // Frames of the figure builder share the length of their time axes and their histograms' scale.
+    bool isFrame = false;
+    Duration minSpan{};
+    std::size_t minPeak = 2;
 
     bool hasOneClient() const { return world.settings.clients == 1 && !world.settings.arrivals; }
     // Layer 0 is the client, and the one below the last layer is the server. Scenarios can label
@@ -73,6 +77,10 @@ Panel graphPanel(const SharedScene& scene);
 Panel layerTreePanel(const SharedScene& scene);
 // Each recent call with its attempts and backoffs, to scale.
 void addTimeline(Figure& figure, const Scene& scene, const Rect& area);
+// The length of its time axis.
+Duration timelineSpan(const Scene& scene);
+// Lanes and an axis without numbers, to draw the attempts on.
+void addBlankTimeline(Figure& figure, const Scene& scene, const Rect& area);
 // Attempts and goodput per second, for when there are too many calls to draw each one.
 void addLoadChart(Figure& figure, const Scene& scene, const Rect& area);
 

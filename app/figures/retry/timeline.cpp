@@ -48,10 +48,10 @@ public:
 
     void draw() {
         Mark& axis = addMark(figure_, "axis", Role::decoration, Layer::backdrop);
-        addCard(axis, area_);
+        if (!scene_.isFrame) addCard(axis, area_);
         addTimeAxis(axis, scale_, area_);
         const double nowX = scale_.x(scene_.moment.time);
-        if (scene_.moment.time <= scale_.last)
+        if (scene_.moment.time <= scale_.last && !scene_.isFrame)
             addNowLine(figure_, "now", {nowX, lanes_.y}, lanes_.height - 24);
         const bool isLeft = nowX > area_.center().x;
         addOmitted(figure_, scene_.world.made - calls_.size(), "earlier call",
@@ -63,6 +63,24 @@ public:
             addRows();
             addHistogram();
         }
+    }
+
+    Duration span() const { return scale_.last - scale_.first; }
+
+    void drawBlank() {
+        const std::uint32_t clients = std::min(scene_.world.settings.clients, 6U);
+        const double pitch = lanes_.height / (clients + 1);
+        for (std::uint32_t i = 0; i <= clients; ++i)
+            addLane(addMark(figure_, {"lane", i}, Role::decoration, Layer::links),
+                    i == clients   ? serverLabel()
+                    : clients == 1 ? scene_.layerLabel(0)
+                                   : fmt::format("Call {}", i + 1),
+                    lanes_.y + pitch * (i + 0.5));
+        Mark& axis = addMark(figure_, "axis", Role::decoration, Layer::links, {0, lanes_.bottom()});
+        const Point end{area_.right() - 14, 0};
+        axis.add("line", segment({scale_.left, 0}, end), stroked(Ink::muted, 1));
+        axis.add("head", arrowHead(end, {1, 0}, 8, 7), filled(Ink::muted));
+        addMuted(axis, "title", "Time", {area_.x + 8, 0}, Anchor::start);
     }
 
 private:
@@ -96,7 +114,8 @@ private:
             if (call.view->retry) last = std::max(last, call.view->retry->due);
         }
         // The axis has room for the first backoff before there is one.
-        const Duration minSpan = std::max(scene_.world.settings.base * 3 / 2, Duration(1000));
+        const Duration minSpan =
+            std::max({scene_.world.settings.base * 3 / 2, Duration(1000), scene_.minSpan});
         const double names =
             std::max({52.0, textWidth(scene_.layerLabel(0), size::label, Weight::bold),
                       textWidth(serverLabel(), size::label, Weight::bold)});
@@ -291,7 +310,7 @@ private:
             const double top = -radius - (hasRoomAbove ? 15 : 0);
             if (namedEvery == 1)
                 mark.add("row", Box{{area_.x + 5, top, area_.width - 10, radius - top}, radius / 2},
-                         filled(Ink::ground));
+                         filled(scene_.isFrame ? Ink::none : Ink::ground));
             if (row % namedEvery == 0)
                 mark.label("name", fmt::format("Call {}", call.number), {area_.x + 8, 0},
                            size::small, Weight::semibold, Ink::text, Anchor::start);
@@ -336,7 +355,7 @@ private:
             figure_, "crowd", Role::note, {0, ground},
             revealing("peak", "The tallest spike has " + text::count(tallest, "attempt") + '.'));
         const double unitHeight =
-            (histogramHeight_ - 6) / static_cast<double>(std::max<std::size_t>(tallest, 2));
+            (histogramHeight_ - 6) / static_cast<double>(std::max(tallest, scene_.minPeak));
         double freeFrom = 0;
         for (const auto& [bin, count] : bins) {
             const double x = scale_.left + binWidth * static_cast<double>(bin);
@@ -369,6 +388,15 @@ private:
 
 void addTimeline(Figure& figure, const Scene& scene, const Rect& area) {
     TimelinePicture(figure, scene, area).draw();
+}
+
+Duration timelineSpan(const Scene& scene) {
+    Figure unused;
+    return TimelinePicture(unused, scene, {0, 0, 500, 220}).span();
+}
+
+void addBlankTimeline(Figure& figure, const Scene& scene, const Rect& area) {
+    TimelinePicture(figure, scene, area).drawBlank();
 }
 
 }  // namespace lockstep::figures::retry

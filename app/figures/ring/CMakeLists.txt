@@ -5,12 +5,14 @@ add_library(lockstep_figures_ring STATIC
     circle.cpp
     editor.cpp
     edits.cpp
+    frames.cpp
     gestures.cpp
     keys.cpp
     lookup.cpp
     point_labels.cpp
     problems.cpp
     ring_figure.cpp
+    ring_frame.cpp
     shares.cpp
     words.cpp)
 target_link_libraries(lockstep_figures_ring PUBLIC lockstep_figures_tables)

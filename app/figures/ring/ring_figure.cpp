@@ -6,6 +6,7 @@
 #include "figures/count.h"
 #include "figures/legend.h"
 #include "figures/ring/editor.h"
+#include "figures/ring/frames.h"
 #include "figures/ring/gestures.h"
 #include "figures/ring/scene.h"
 
@@ -20,6 +21,7 @@ constexpr double minNameRoom = 110;    // on each side of the ring, if the names
 constexpr double minBoxesWidth = 378;  // four boxes
 
 Diagram diagram(const Moment& moment, const ViewState& view) {
+    if (view.isFrame) return frameDiagram(moment, view);
     const Scene scene = sceneOf(moment, view);
     return {"Each key belongs to one server. Add a server and see which keys move.",
             describe(scene.after),
@@ -200,7 +202,9 @@ void addTo(FigureCatalog& catalog) {
                  .emblem = emblem,
                  .pace = 0.02,
                  .stateFacts = {"keys.SERVER"},
-                 .editor = ringEditor()});
+                 .editor = ringEditor(),
+                 .drawsBlanks = true,
+                 .measureFrame = measureFrame});
 }
 
 }  // namespace lockstep::figures::ring

@@ -4,6 +4,7 @@
 #include "figures/legend.h"
 #include "figures/scale/scene.h"
 #include "figures/scale/split_job.h"
+#include "figures/still_panel.h"
 #include "scale/topic.h"
 
 namespace lockstep::figures::scale {
@@ -31,13 +32,14 @@ Placement queueGraphPlacement(const World& world) {
             {590, std::clamp(40 + 60 * rows, 160.0, 340.0) + loop}};
 }
 
-Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
+Diagram liveDiagram(const Moment& moment) {
     const Step step(moment);
     const World& world = step.after;
     Diagram diagram{"No jobs have arrived yet.", descriptionOf(world), {}};
     if (showsSplitJob(world)) {
-        diagram.panels.push_back(
-            {"workers", {{Dock::center, {372, 310}, {700, 430}}}, drawWith(addSplitJob, moment)});
+        diagram.panels.push_back({"workers",
+                                  {{Dock::center, {372, 310}, {700, 430}}},
+                                  drawWith(addSplitJob, std::cref(world))});
         return diagram;
     }
     const bool hasPoints = !core::pointsOf(world).empty();
@@ -66,6 +68,48 @@ Diagram diagram(const Moment& moment, const ViewState& /*view*/) {
                                   PanelKind::optional});
     }
     return diagram;
+}
+
+// The workers of a world with the same settings, but without any jobs.
+void addEmptyWorkers(Figure& figure, const World& world, const Rect& area) {
+    World empty;
+    empty.flaws = world.flaws;
+    empty.setup = world.setup;
+    empty.settings = world.settings;
+    empty.workers.resize(world.settings.workers);
+    showsSplitJob(world) ? addSplitJob(figure, empty, area)
+                         : addQueueGraph(figure, Step(empty), area);
+}
+
+void addCurveAxes(Figure& figure, const World& world, const Rect& area) {
+    addCurve(figure, world, area);
+    while (figure.marks.back().id != "axes")
+        figure.marks.pop_back();
+}
+
+Panel framePanel(Panel panel, const World& world, const ViewState& view) {
+    if (panel.name == "metrics") return metricsFramePanel(world, view, panel.kind);
+    DrawPanel blank = blankArea("timeline");
+    if (panel.name == "curve") {
+        panel.placements = {{Dock::center, {220, 150}, {480, 230}}};
+        blank = drawWith(addCurveAxes, std::cref(world));
+    } else if (panel.name == "workers") {
+        Size& minimum = panel.placements.front().minimum;
+        minimum = showsSplitJob(world) ? Size{minimum.width, 260} : Size{335, minimum.height};
+        blank = withoutFacts(drawWith(addEmptyWorkers, std::cref(world)));
+    }
+    if (view.isBlank) panel.draw = blank;
+    return stillPanel(std::move(panel));
+}
+
+Diagram diagram(const Moment& moment, const ViewState& view) {
+    Diagram result = liveDiagram(moment);
+    if (!view.isFrame) return result;
+    const World& world = moment.after->as<World>();
+    result.heading = text::count(world.settings.workers, "worker");
+    for (Panel& panel : result.panels)
+        panel = framePanel(std::move(panel), world, view);
+    return result;
 }
 
 Figure scaleLegend(Size room) {
@@ -122,6 +166,7 @@ void addTo(FigureCatalog& catalog) {
     figures.stateFacts = {"throughput", "busy",    "wait",     "p99",
                           "waiting",    "working", "finished", "rejected"};
     figures.pace = 0.2;
+    figures.drawsBlanks = true;
     figures.isImported = [](const Moment& moment) {
         return beginsWith(moment, lockstep::scale::ScaleVerb::points);
     };

@@ -8,6 +8,7 @@
 #include "figures/axis.h"
 #include "figures/card.h"
 #include "figures/chart.h"
+#include "figures/panel.h"
 #include "scale/measure.h"
 #include "scale/topic.h"
 
@@ -36,6 +37,8 @@ void addQueueGraph(Figure& figure, const Step& step, const Rect& area);
 void addJobTimeline(Figure& figure, const Moment& moment, const Rect& area);
 
 void addTiles(Figure& figure, const World& world, const Rect& area);
+// The same measurements as a table, for a frame of the figure builder.
+Panel metricsFramePanel(const World& world, const ViewState& view, PanelKind kind);
 
 // The curve below; nothing where there is none to show.
 bool hasCurve(const World& world);

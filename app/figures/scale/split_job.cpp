@@ -351,8 +351,8 @@ Style taskStyle(Phase phase) {
 
 Style idleStyle() { return outlined(Ink::lit, Ink::muted, 1.2, Dash::dashed); }
 
-void addSplitJob(Figure& figure, const Moment& moment, const Rect& area) {
-    SplitTimeline(figure, moment.after->as<World>(), area).draw();
+void addSplitJob(Figure& figure, const World& world, const Rect& area) {
+    SplitTimeline(figure, world, area).draw();
 }
 
 }  // namespace lockstep::figures::scale

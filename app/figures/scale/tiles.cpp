@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The measurements, each with the theoretical value below it.
 #include "figures/scale/scene.h"
+#include "figures/still_panel.h"
 
 namespace lockstep::figures::scale {
 namespace {
@@ -53,6 +54,13 @@ std::vector<MetricCard> tilesOf(const World& world) {
 
 void addTiles(Figure& figure, const World& world, const Rect& area) {
     addMetricCards(figure, tilesOf(world), area);
+}
+
+Panel metricsFramePanel(const World& world, const ViewState& view, PanelKind kind) {
+    ValueTable table;
+    for (const MetricCard& card : tilesOf(world))
+        table.rows.push_back({card.id, card.title, card.value});
+    return valuesPanel("metrics", "", std::move(table), view, kind);
 }
 
 }  // namespace lockstep::figures::scale

@@ -7,8 +7,8 @@
 #include <QFileDialog>
 #include <QGridLayout>
 
-#include "charts/chart_files.h"
 #include "exporting/exporting.h"
+#include "figures/chart_panel.h"
 #include "window/widgets/picture_menu.h"
 #include "window/widgets/roles.h"
 
@@ -101,15 +101,10 @@ QString ChartsPanel::save(std::size_t index, const QString& path) const {
     const auto format = exporting::formatOf(path);
     if (!format || !exporting::isPicture(*format))
         return tr("Could not save %1. Use the file extension .svg, .pdf, .png or .csv.").arg(path);
-    const charts::ChartFile file;
+    constexpr drawing::Size fileSize{960, 400};
     const auto chart = figures::chartOf(session_.timeline(), specs_[index],
-                                        static_cast<std::size_t>(file.size.width));
-    const theme::Theme theme = theme::makeTheme(theme::Kind::print);
-    using exporting::Format;
-    const QByteArray bytes = *format == Format::svg   ? charts::toSvg(chart, theme, file)
-                             : *format == Format::pdf ? charts::toPdf(chart, theme, file)
-                                                      : charts::toPng(chart, theme, file);
-    return exporting::writeFile(path, bytes).error;
+                                        static_cast<std::size_t>(fileSize.width));
+    return exporting::exportFigure(figures::chartFigure(chart, fileSize), {path, *format}).error;
 }
 
 void ChartsPanel::copy(std::size_t index) const {
