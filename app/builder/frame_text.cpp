@@ -6,6 +6,7 @@
 
 #include "drawing/text_width.h"
 #include "figures/marks.h"
+#include "lesson/math_spans.h"
 #include "slides/rich_text.h"
 
 namespace lockstep::builder {
@@ -27,11 +28,12 @@ std::vector<lesson::Node> captionNodes(std::string_view caption) {
         const std::size_t open = caption.find("**");
         const std::size_t close = open == std::string::npos ? open : caption.find("**", open + 3);
         const bool hasBold = close != std::string::npos;
-        paragraph.children.emplace_back().text = hasBold ? caption.substr(0, open) : caption;
+        paragraph.children.emplace_back().children =
+            lesson::splitMath(hasBold ? caption.substr(0, open) : caption);
         if (!hasBold) break;
         lesson::Node& bold = paragraph.children.emplace_back();
         bold.kind = lesson::NodeKind::strong;
-        bold.children.emplace_back().text = caption.substr(open + 2, close - open - 2);
+        bold.children = lesson::splitMath(caption.substr(open + 2, close - open - 2));
         caption.remove_prefix(close + 2);
     }
     return {paragraph};
@@ -89,7 +91,7 @@ TextBlock captionBlock(const std::string& caption, double width) {
     for (const auto& lines : slides::wrapParagraphs(captionNodes(caption), style, width)) {
         for (const slides::TextLine& line : lines) {
             for (drawing::Text run : line) {
-                run.at.y = top + frameTextSize;
+                run.at.y += top + frameTextSize;
                 block.size.width = std::max(block.size.width, run.at.x + drawing::textWidth(run));
                 block.mark.add("text-" + std::to_string(block.mark.parts.size()), run,
                                filled(Ink::text));
@@ -97,6 +99,9 @@ TextBlock captionBlock(const std::string& caption, double width) {
             block.size.height = top += frameLineHeight;
         }
     }
+    block.mark.textBox = {
+        drawing::TextRole::plain,
+        {0, frameTextGap, std::min(width, block.size.width + frameTextSize), top - frameTextGap}};
     return block;
 }
 

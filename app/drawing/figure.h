@@ -80,6 +80,20 @@ struct Path {
     friend bool operator==(const Path&, const Path&) = default;
 };
 
+// A run's place in its paragraph, for formats that wrap text themselves.
+struct Flow {
+    enum class Start : std::uint8_t { none, paragraph, forcedLine };
+    enum class Script : std::uint8_t { none, subscript, superscript };
+    static constexpr double scriptScale = 0.72;
+
+    Start start = Start::none;
+    Script script = Script::none;
+    std::uint8_t listDepth = 0;
+    bool isListMarker = false;  // a bullet or an item's number
+    bool isMath = false;
+    friend bool operator==(const Flow&, const Flow&) = default;
+};
+
 struct Text {
     std::string words;
     Point at;  // on the baseline
@@ -88,6 +102,7 @@ struct Text {
     Face face = Face::words;
     Anchor anchor = Anchor::start;
     double spacing = 0;  // added after each letter, for small capitals
+    Flow flow = {};
     friend bool operator==(const Text&, const Text&) = default;
 };
 
@@ -153,6 +168,26 @@ enum class Role : std::uint8_t {
 // Painted from the lowest to the highest, within a layer in the order of the figure.
 enum class Layer : std::uint8_t { backdrop, links, nodes, table, packets, labels, front };
 
+// All but `none` and `plain` become placeholders in PowerPoint. A `deckTitle` makes a title slide.
+enum class TextRole : std::uint8_t {
+    none,
+    plain,
+    deckTitle,
+    title,
+    subtitle,
+    body,
+    footer,
+    number
+};
+
+// Declares that a mark's parts are runs of text in reading order, which form editable paragraphs.
+struct TextBox {
+    TextRole role = TextRole::none;
+    Rect area = {};  // the space for the text, relative to the mark's place
+    Anchor alignment = Anchor::start;
+    friend bool operator==(const TextBox&, const TextBox&) = default;
+};
+
 struct Mark {
     ItemId id;
     ItemId of;  // the mark meant when this one is touched; empty: itself
@@ -165,6 +200,7 @@ struct Mark {
     Phrase description;        // one sentence for those who do not see it
     Phrase tip;                // shown while hovering, lines separated by \n; empty: description
     std::string_view reveals;  // the mark disappears while this fact is hidden
+    TextBox textBox = {};
 
     Part& add(Part part);
     Part& add(std::string key, Shape shape, Style style);

@@ -41,12 +41,15 @@ std::vector<std::string> legibilityProblems(const Figure& figure, double minText
     std::vector<std::string> problems;
     const PlacedText* smallest = nullptr;
     for (auto one = texts.begin(); one != texts.end() && problems.size() < maxProblems; ++one) {
-        if (!smallest || one->text->size < smallest->text->size) smallest = &*one;
-        if (one->text->words.find("…") != std::string::npos)
+        // A formula has small scripts, stacked parts and ellipses by design.
+        const bool isMath = one->text->flow.isMath;
+        if (!isMath && (!smallest || one->text->size < smallest->text->size)) smallest = &*one;
+        if (!isMath && one->text->words.find("…") != std::string::npos)
             problems.push_back(one->name() + " is truncated");
         if (!contains({0, 0, figure.size.width, figure.size.height}, one->letters))
             problems.push_back(one->name() + " is cut off at the edge");
         for (auto other = texts.begin(); other != one; ++other) {
+            if (one->mark == other->mark && (isMath || other->text->flow.isMath)) continue;
             if (overlap(one->letters, other->letters))
                 problems.push_back(one->name() + " overlaps " + other->name());
         }

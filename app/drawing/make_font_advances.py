@@ -3,16 +3,15 @@
 """Writes font_advances.cpp: how far each letter of the bundled fonts moves the pen.
 
 Figures are laid out without Qt, so they need the widths of words as numbers. Run it when a font
-changes (needs python3-fonttools; the paths are those of Debian's fonts-inter and
-fonts-jetbrains-mono):
+changes (needs python3-fonttools):
 
     python3 app/drawing/make_font_advances.py > app/drawing/font_advances.cpp
 """
 
 from fontTools.ttLib import TTFont
 
-INTER = "/usr/share/fonts/opentype/inter/Inter-%s.otf"
-MONO = "/usr/share/fonts/truetype/jetbrains-mono/JetBrainsMono-%s.ttf"
+INTER = "resources/fonts/Inter-%s.otf"
+MONO = "resources/fonts/JetBrainsMono-%s.ttf"
 FACES = [
     ("interRegular", INTER % "Regular"),
     ("interMedium", INTER % "Medium"),
@@ -24,13 +23,16 @@ FACES = [
 RANGES = [(0x20, 0x24F), (0x370, 0x45F), (0x2010, 0x2044), (0x2070, 0x209C), (0x20AC, 0x20AC),
           (0x2190, 0x21FF), (0x2200, 0x22FF), (0x2500, 0x25FF), (0x2600, 0x2606),
           (0x2713, 0x2718)]
+# For formulas: accents, spaces, letters, brackets and long arrows.
+RANGES += [(0x302, 0x307), (0x1D62, 0x1D62), (0x2003, 0x2003), (0x2009, 0x2009), (0x2113, 0x2113),
+           (0x2308, 0x230B), (0x27E8, 0x27E9), (0x27F5, 0x27FA), (0x2C7C, 0x2C7C)]
 
 
 def advances(path):
     font = TTFont(path)
     cmap, hmtx = font.getBestCmap(), font["hmtx"]
     units = font["head"].unitsPerEm
-    for first, last in RANGES:
+    for first, last in sorted(RANGES):
         for letter in range(first, last + 1):
             if letter in cmap:
                 # In thousandths of the font's size, times 8: exact enough for a long line.

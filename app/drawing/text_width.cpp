@@ -22,12 +22,12 @@ const AdvanceTable& tableFor(Weight weight, Face face) {
 // A letter that neither font has is taken to be as wide as it is high, as most such letters are.
 constexpr int unknownAdvance = 8000;
 
-int advanceOf(const AdvanceTable& table, char32_t letter) {
+int advanceOf(const AdvanceTable& table, char32_t letter, int fallback = unknownAdvance) {
     const AdvanceRun* end = table.runs + table.count;
     const AdvanceRun* run =
         std::upper_bound(table.runs, end, letter,
                          [](char32_t wanted, const AdvanceRun& row) { return wanted < row.first; });
-    if (run == table.runs || letter > (run - 1)->last) return unknownAdvance;
+    if (run == table.runs || letter > (run - 1)->last) return fallback;
     return (run - 1)->advance;
 }
 
@@ -67,6 +67,11 @@ double textWidth(const Text& text) {
         for (std::size_t i = 0; i < text.words.size(); i += letterAt(text.words, i).bytes)
             width += text.spacing;
     return width;
+}
+
+bool hasGlyph(std::string_view utf8, Face face) {
+    return !utf8.empty() &&
+           advanceOf(tableFor(Weight::regular, face), letterAt(utf8, 0).code, -1) >= 0;
 }
 
 Rect textRect(const Text& text) {

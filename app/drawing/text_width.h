@@ -15,6 +15,9 @@ double textWidth(std::string_view utf8, double size, Weight weight = Weight::reg
                  Face face = Face::words);
 double textWidth(const Text& text);
 
+// Whether the bundled font has the first character of this text.
+bool hasGlyph(std::string_view utf8, Face face);
+
 // From the baseline to the top of capitals, as a share of the size.
 inline constexpr double capHeight = 2048.0 / 2816;
 // The baseline that centres a line of capitals on y.

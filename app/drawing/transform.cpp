@@ -44,6 +44,7 @@ Figure scaled(Figure figure, double factor) {
     figure.size = {figure.size.width * factor, figure.size.height * factor};
     for (Mark& mark : figure.marks) {
         mark.place = mark.place * factor;
+        scale(mark.textBox.area);
         if (mark.flight) {
             mark.flight->from = mark.flight->from * factor;
             mark.flight->to = mark.flight->to * factor;

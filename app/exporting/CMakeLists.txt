@@ -18,15 +18,20 @@ add_library(lockstep_exporting STATIC
     film.cpp
     gif.cpp
     mp4.cpp
+    notes_page.cpp
     palette.cpp
     pdf.cpp
     pdf_colors.cpp
     pdf_file.cpp
+    pdf_tags.cpp
     png.cpp
     pptx.cpp
+    pptx_colors.cpp
     pptx_geometry.cpp
+    pptx_master.cpp
     pptx_parts.cpp
     pptx_shapes.cpp
+    pptx_text.cpp
     series.cpp
     svg.cpp
     web_page.cpp)

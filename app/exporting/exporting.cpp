@@ -31,6 +31,7 @@ QByteArray bytesOf(const drawing::Figure& figure, const ExportOptions& options,
     series.theme = options.theme;
     series.title = figure.title;
     series.scale = options.scale * options.larger;
+    series.isFigure = true;
     const auto file = makeSeries(options.format, series);
     Frame frame;
     frame.figure = figure;

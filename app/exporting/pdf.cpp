@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "exporting/formats.h"
+#include "exporting/notes_page.h"
 #include "exporting/pdf_file.h"
 #include "theme/figure_painter.h"
 
@@ -17,11 +18,14 @@ public:
     bool add(const Frame& frame) override {
         if (options_.goesOn && !options_.goesOn(0)) return false;
         if (!frame.isStop) return true;
-        return file_.addPage(frame.figure.size, options_.scale, [&](QPainter& painter) {
-            theme::FigurePainter brush(painter, theme_);
-            brush.setOutlines(options_.outlines);
-            brush.paint(frame.figure, !options_.transparent);
-        });
+        const drawing::Figure page =
+            options_.notesPages ? notesPage(frame.figure, frame.notes) : frame.figure;
+        return file_.addPage(page.size, options_.notesPages ? 1 : options_.scale,
+                             [&](QPainter& painter) {
+                                 theme::FigurePainter brush(painter, theme_);
+                                 brush.setOutlines(options_.outlines);
+                                 brush.paint(page, !options_.transparent);
+                             });
     }
 
     QByteArray finish() override { return file_.finish(); }
@@ -41,13 +45,15 @@ QByteArray pagePdf(drawing::Size size, double scale, const QString& title,
 }
 
 QByteArray toPdf(const drawing::Figure& figure, const ExportOptions& options) {
-    const QString title = QString::fromStdString(figure.title);
-    return pagePdf(figure.size, options.scale * options.larger, title, [&](QPainter& painter) {
+    PdfFile file(QString::fromStdString(figure.title));
+    const auto paint = [&](QPainter& painter) {
         const theme::Theme theme = theme::makeTheme(options.theme);
         theme::FigurePainter brush(painter, theme);
         brush.setOutlines(options.outlines);
         brush.paint(figure, !options.transparent);
-    });
+    };
+    if (!file.addPage(figure.size, options.scale * options.larger, paint)) return {};
+    return file.finish(QString::fromStdString(figure.description.text));
 }
 
 std::unique_ptr<Series> makePages(const SeriesOptions& options) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "exporting/pdf_file.h"
+#include "exporting/pdf_tags.h"
 
 namespace lockstep::exporting {
 namespace {
@@ -67,7 +68,8 @@ QByteArray withPlainNames(const QByteArray& drawing) {
 
 // The object with another stream, if its stream draws in colours. `length` is then what the object
 // that has the stream's length, `lengthIn`, has to say.
-QByteArray recolored(const QByteArray& object, int& lengthIn, qsizetype& length) {
+QByteArray recolored(const QByteArray& object, const FigureTags& tags, int& lengthIn,
+                     qsizetype& length) {
     const qsizetype begin = object.indexOf("stream\n");
     const qsizetype end = object.lastIndexOf("\nendstream");
     const qsizetype reference = object.indexOf("/Length ");
@@ -79,14 +81,14 @@ QByteArray recolored(const QByteArray& object, int& lengthIn, qsizetype& length)
     const QList<QByteArray> words = object.mid(reference + 8, 20).split(' ');
     if (words.size() < 3 || !words[2].startsWith('R')) return object;
     lengthIn = words[0].toInt();
-    const QByteArray packed = qCompress(withPlainNames(drawing)).mid(4);
+    const QByteArray packed = qCompress(tags.taggedDrawing(withPlainNames(drawing))).mid(4);
     length = packed.size();
     return object.left(data) + packed + object.mid(end);
 }
 
 }  // namespace
 
-QByteArray withPlainColors(const QByteArray& pdf) {
+QByteArray withPlainColors(const QByteArray& pdf, const QString& altText) {
     const qsizetype told = pdf.lastIndexOf("startxref");
     const qsizetype trailer = pdf.lastIndexOf("trailer");
     if (told < 0 || trailer < 0) return pdf;
@@ -98,11 +100,13 @@ QByteArray withPlainColors(const QByteArray& pdf) {
     std::map<int, qsizetype> lengths;
     std::map<int, qsizetype> starts;
     int last = 0;
+    for (const PdfObject& object : objects)
+        last = std::max(last, object.number);
+    FigureTags tags(altText, last + 1);
     for (std::size_t i = 0; i < objects.size(); ++i) {
         const PdfObject& object = objects[i];
         const qsizetype end = i + 1 < objects.size() ? objects[i + 1].start : table;
         starts[object.number] = result.size();
-        last = std::max(last, object.number);
         if (const auto known = lengths.find(object.number); known != lengths.end()) {
             result += QByteArray::number(object.number) + " 0 obj\n" +
                       QByteArray::number(known->second) + "\nendobj\n";
@@ -110,9 +114,18 @@ QByteArray withPlainColors(const QByteArray& pdf) {
         }
         int lengthIn = 0;
         qsizetype length = 0;
-        result += recolored(pdf.mid(object.start, end - object.start), lengthIn, length);
+        const QByteArray original = pdf.mid(object.start, end - object.start);
+        result += recolored(tags.taggedObject(original, object.number), tags, lengthIn, length);
         if (lengthIn > 0) lengths[lengthIn] = length;
     }
+    for (const QByteArray& object : tags.newObjects()) {
+        starts[++last] = result.size();
+        result += QByteArray::number(last) + " 0 obj\n" + object + "\nendobj\n";
+    }
+    QByteArray ending = pdf.mid(trailer, told - trailer);
+    if (const qsizetype size = ending.indexOf("/Size "); size >= 0)
+        ending.replace(size, ending.indexOf('\n', size) - size,
+                       "/Size " + QByteArray::number(last + 1) + ' ');
     const qsizetype newTable = result.size();
     result += "xref\n0 " + QByteArray::number(last + 1) + "\n0000000000 65535 f \n";
     for (int number = 1; number <= last; ++number) {
@@ -121,8 +134,7 @@ QByteArray withPlainColors(const QByteArray& pdf) {
         result += QByteArray::number(isThere ? start->second : 0).rightJustified(10, '0') +
                   (isThere ? " 00000 n \n" : " 65535 f \n");
     }
-    return result + pdf.mid(trailer, told - trailer) + "startxref\n" +
-           QByteArray::number(newTable) + "\n%%EOF\n";
+    return result + ending + "startxref\n" + QByteArray::number(newTable) + "\n%%EOF\n";
 }
 
 }  // namespace lockstep::exporting

@@ -61,12 +61,12 @@ bool PdfFile::addPage(drawing::Size size, double scale,
     return true;
 }
 
-QByteArray PdfFile::finish() {
+QByteArray PdfFile::finish(const QString& altText) {
     if (!painter_.isActive()) return {};
     painter_.end();
     writer_.reset();
     settleDates(bytes_);
-    return withPlainColors(bytes_);
+    return withPlainColors(bytes_, altText);
 }
 
 }  // namespace lockstep::exporting

@@ -28,8 +28,8 @@ public:
 
     // Painted in pixels of the size; the page is `scale` times as large. False if it cannot be.
     bool addPage(drawing::Size size, double scale, const std::function<void(QPainter&)>& paint);
-    // Empty without any page.
-    QByteArray finish();
+    // Empty without any page. Only a file of one page can have alt text.
+    QByteArray finish(const QString& altText = {});
 
 private:
     SteadyHashing steady_;
@@ -40,7 +40,8 @@ private:
 };
 
 // Colours as plain numbers of red, green and blue. Qt names a space of colours first; office
-// programs that take such a page apart lose it, and draw lines black.
-QByteArray withPlainColors(const QByteArray& pdf);
+// programs that take such a page apart lose it, and draw lines black. The same pass adds the alt
+// text.
+QByteArray withPlainColors(const QByteArray& pdf, const QString& altText);
 
 }  // namespace lockstep::exporting

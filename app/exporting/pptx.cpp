@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <map>
 #include <sstream>
+#include <utility>
 
+#include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "drawing/slide_page.h"
 #include "drawing/transform.h"
@@ -55,6 +57,18 @@ std::string notesSlide(const std::string& notes) {
            "</p:spTree></p:cSld><p:clrMapOvr><a:masterClrMapping/></p:clrMapOvr></p:notes>";
 }
 
+bool isWholeSlide(const Figure& figure) {
+    return std::any_of(figure.marks.begin(), figure.marks.end(),
+                       [](const Mark& mark) { return mark.textBox.role > TextRole::plain; });
+}
+
+Mark figureTitleMark(const std::string& title) {
+    Mark mark;
+    mark.textBox = {TextRole::title, figureTitleArea};
+    mark.label("title", title, figureTitleArea.center(), figureTitleSize, Weight::bold, Ink::text);
+    return mark;
+}
+
 class Pptx final : public Series {
 public:
     explicit Pptx(const SeriesOptions& options)
@@ -64,19 +78,30 @@ public:
         if (options_.goesOn && !options_.goesOn(0)) return false;
         if (!frame.isStop) return true;
         ++count_;
-        const ShapeWriter shapes = shapesOf(frame);
+        Figure figure = placedOnSlide(frame);
+        const Placeholders& text = placeholders_.emplace_back(Placeholders::takeFrom(figure.marks));
+        const ShapeWriter shapes =
+            shapesOf(figure, options_.isFigure && !isWholeSlide(frame.figure));
         std::vector<std::string> imagePaths;
         for (const auto& bitmap : shapes.bitmaps())
             imagePaths.push_back(storeImage(bitmap));
-        slides_.push_back({slidePath(count_), slideXml(shapes)});
-        slides_.push_back(slideRelations(count_, imagePaths));
+        shapes_.push_back(shapes.xml());
+        slides_.push_back(slideRelations(count_, text.layout(), imagePaths));
         slides_.push_back({notesPath(count_), notesSlide(frame.notes)});
         slides_.push_back(notesRelations(count_));
         return true;
     }
 
     QByteArray finish() override {
-        std::vector<ZipEntry> parts = packageParts(theme_, options_.title, count_);
+        const SlideMaster master(placeholders_, theme_);
+        std::vector<ZipEntry> parts = packageParts(theme_, master, options_.title, count_);
+        for (std::size_t i = 0; i < count_; ++i) {
+            // The title comes first, for screen readers. Other text may lie on top of shapes.
+            parts.push_back(
+                {slidePath(i + 1), slideXml(master.placeholdersXml(placeholders_[i], true) +
+                                            std::exchange(shapes_[i], {}) +
+                                            master.placeholdersXml(placeholders_[i], false))});
+        }
         parts.insert(parts.end(), std::make_move_iterator(slides_.begin()),
                      std::make_move_iterator(slides_.end()));
         return QByteArray::fromStdString(zipped(parts).value_or(""));
@@ -92,33 +117,51 @@ private:
         return found->second;
     }
 
-    // The figure, as large as fits and centered. The title comes first, for screen readers.
-    ShapeWriter shapesOf(const Frame& frame) const {
+    // A slide is as large as fits. A figure goes below a title and is never enlarged, unless it
+    // was drawn to fill the slide.
+    Figure placedOnSlide(const Frame& frame) const {
         const Size size = frame.figure.size;
-        const double scale = std::min(slideSize.width / size.width, slideSize.height / size.height);
-        const Point corner{(slideSize.width - size.width * scale) / 2,
-                           (slideSize.height - size.height * scale) / 2};
-        const Figure figure = scaled(at(frame.figure, frame.figure.time), scale);
-        std::vector<std::size_t> order = paintingOrder(figure);
-        std::stable_partition(order.begin(), order.end(), [&](std::size_t index) {
-            return figure.marks[index].id.kind() == slideTitleKind;
-        });
+        const bool getsTitle = options_.isFigure && !isWholeSlide(frame.figure) &&
+                               size.width * options_.scale < slideSize.width - 1;
+        const Rect area =
+            getsTitle ? figureContentArea : Rect{0, 0, slideSize.width, slideSize.height};
+        const double fit = std::min(area.width / size.width, area.height / size.height);
+        Figure figure = scaled(at(frame.figure, frame.figure.time),
+                               getsTitle ? std::min(fit, options_.scale) : fit);
+        const Point corner = around(area.center(), figure.size).corner();
+        for (Mark& mark : figure.marks)
+            mark = moved(mark, corner);
+        if (getsTitle) figure.marks.push_back(figureTitleMark(frame.title));
+        return figure;
+    }
+
+    ShapeWriter shapesOf(const Figure& figure, bool isGroup) const {
         ShapeWriter shapes(theme_);
-        for (const std::size_t index : order)
-            shapes.add(moved(figure.marks[index], corner));
+        if (isGroup) {
+            Rect area;
+            for (const Mark& mark : figure.marks)
+                area = united(area, isTextBox(mark) ? boxStyleOf(mark).area : boundsOf(mark));
+            shapes.beginGroup("Figure",
+                              figure.description.empty() ? figure.title : figure.description.text,
+                              area);
+        }
+        for (const std::size_t index : paintingOrder(figure))
+            shapes.add(figure.marks[index]);
+        if (isGroup) shapes.endGroup();
         return shapes;
     }
 
-    static std::string slideXml(const ShapeWriter& shapes) {
+    static std::string slideXml(const std::string& shapes) {
         return std::string(xmlHead) + "<p:sld" + namespaces + "><p:cSld><p:spTree>" + treeHead +
-               shapes.xml() +
-               "</p:spTree></p:cSld><p:clrMapOvr><a:masterClrMapping/></p:clrMapOvr>" + transition +
-               "</p:sld>";
+               shapes + "</p:spTree></p:cSld><p:clrMapOvr><a:masterClrMapping/></p:clrMapOvr>" +
+               transition + "</p:sld>";
     }
 
     SeriesOptions options_;
     theme::Theme theme_;
     std::size_t count_ = 0;
+    std::vector<Placeholders> placeholders_;
+    std::vector<std::string> shapes_;
     std::vector<ZipEntry> slides_;
     std::map<std::shared_ptr<const Bitmap>, std::string> imagePaths_;
 };

@@ -35,6 +35,10 @@ std::string relations(const std::vector<Relation>& all) {
     return xml + "</Relationships>";
 }
 
+std::string layoutFile(std::size_t index) {
+    return "slideLayout" + std::to_string(index + 1) + ".xml";
+}
+
 std::string contentTypes(std::size_t slides) {
     std::string xml =
         std::string(xmlHead) +
@@ -51,7 +55,8 @@ std::string contentTypes(std::size_t slides) {
     const std::string theme = "application/vnd.openxmlformats-officedocument.theme+xml";
     add("ppt/presentation.xml", officeTypes + "presentation.main+xml");
     add("ppt/slideMasters/slideMaster1.xml", officeTypes + "slideMaster+xml");
-    add("ppt/slideLayouts/slideLayout1.xml", officeTypes + "slideLayout+xml");
+    for (std::size_t i = 0; i < masterLayoutCount; ++i)
+        add("ppt/slideLayouts/" + layoutFile(i), officeTypes + "slideLayout+xml");
     add("ppt/notesMasters/notesMaster1.xml", officeTypes + "notesMaster+xml");
     add("ppt/theme/theme1.xml", theme);
     add("ppt/theme/theme2.xml", theme);
@@ -111,10 +116,10 @@ std::string themePart(const theme::Theme& theme) {
                       "name=\"Lockstep\"><a:themeElements><a:clrScheme name=\"Lockstep\">" +
                       color("dk1", isDark ? Ink::ground : Ink::text) +
                       color("lt1", isDark ? Ink::text : Ink::ground) +
-                      color("dk2", isDark ? Ink::ground.soft() : Ink::muted) +
-                      color("lt2", isDark ? Ink::muted : Ink::ground.soft());
+                      color("dk2", isDark ? Ink::panel.soft() : Ink::muted) +
+                      color("lt2", isDark ? Ink::muted : Ink::panel.soft());
     for (unsigned i = 0; i < 6; ++i)
-        xml += color("accent" + std::to_string(i + 1), Ink::series(i));
+        xml += color("accent" + std::to_string(i + 1), i == 0 ? Ink::accent : Ink::series(i));
     xml += color("hlink", Ink::accent) + color("folHlink", Ink::muted) + "</a:clrScheme>";
     // The layout is measured in Inter, which few computers have. Arial is everywhere, and it is
     // narrower, which leaves slack for a substitute font too.
@@ -134,54 +139,6 @@ std::string themePart(const theme::Theme& theme) {
            "</a:bgFillStyleLst></a:fmtScheme></a:themeElements></a:theme>";
 }
 
-std::string colorMap(bool isDark) {
-    const std::string grounds = isDark ? "bg1=\"dk1\" tx1=\"lt1\" bg2=\"dk2\" tx2=\"lt2\""
-                                       : "bg1=\"lt1\" tx1=\"dk1\" bg2=\"lt2\" tx2=\"dk2\"";
-    return "<p:clrMap " + grounds +
-           " accent1=\"accent1\" accent2=\"accent2\" accent3=\"accent3\" accent4=\"accent4\" "
-           "accent5=\"accent5\" accent6=\"accent6\" hlink=\"hlink\" folHlink=\"folHlink\"/>";
-}
-
-// `size` in hundredths of a point.
-std::string levelStyle(int size, bool isBold) {
-    return "<a:lvl1pPr marL=\"0\" algn=\"l\" defTabSz=\"914400\" rtl=\"0\" eaLnBrk=\"1\" "
-           "latinLnBrk=\"0\" hangingPunct=\"1\"><a:buNone/><a:defRPr" +
-           attribute("sz", std::to_string(size)) + attribute("b", isBold ? "1" : "0") +
-           " kern=\"1200\"><a:solidFill><a:schemeClr val=\"tx1\"/></a:solidFill><a:latin "
-           "typeface=\"+mn-lt\"/><a:ea typeface=\"+mn-ea\"/><a:cs typeface=\"+mn-cs\"/></a:defRPr>"
-           "</a:lvl1pPr>";
-}
-
-std::string titlePlace() {
-    const drawing::Rect room{40, 14, drawing::slideSize.width - 80, 86};
-    return "<p:sp><p:nvSpPr><p:cNvPr id=\"2\" name=\"Title\"/><p:cNvSpPr><a:spLocks noGrp=\"1\"/>"
-           "</p:cNvSpPr><p:nvPr><p:ph type=\"title\"/></p:nvPr></p:nvSpPr><p:spPr>" +
-           geometryOf(drawing::Box{room, 0}, {}) +
-           "</p:spPr><p:txBody><a:bodyPr lIns=\"0\" tIns=\"0\" rIns=\"0\" bIns=\"0\" "
-           "anchor=\"ctr\"><a:normAutofit/></a:bodyPr><a:lstStyle/><a:p><a:r><a:rPr "
-           "lang=\"en-US\"/>"
-           "<a:t>Title</a:t></a:r></a:p></p:txBody></p:sp>";
-}
-
-std::string slideMaster(const theme::Theme& theme) {
-    return std::string(xmlHead) + "<p:sldMaster" + namespaces +
-           "><p:cSld><p:bg><p:bgPr><a:solidFill><a:schemeClr val=\"bg1\"/></a:solidFill>"
-           "<a:effectLst/></p:bgPr></p:bg><p:spTree>" +
-           treeHead + titlePlace() + "</p:spTree></p:cSld>" + colorMap(theme.isDark()) +
-           "<p:sldLayoutIdLst><p:sldLayoutId id=\"2147483649\" r:id=\"rId1\"/></p:sldLayoutIdLst>"
-           "<p:txStyles><p:titleStyle>" +
-           levelStyle(2600, true) + "</p:titleStyle><p:bodyStyle>" + levelStyle(2000, false) +
-           "</p:bodyStyle><p:otherStyle>" + levelStyle(1800, false) +
-           "</p:otherStyle></p:txStyles></p:sldMaster>";
-}
-
-std::string slideLayout() {
-    return std::string(xmlHead) + "<p:sldLayout" + namespaces +
-           " type=\"titleOnly\" preserve=\"1\"><p:cSld name=\"Title and picture\"><p:spTree>" +
-           treeHead + titlePlace() +
-           "</p:spTree></p:cSld><p:clrMapOvr><a:masterClrMapping/></p:clrMapOvr></p:sldLayout>";
-}
-
 std::string notesMaster() {
     const std::string locks = "<a:spLocks noGrp=\"1\" noRot=\"1\" noChangeAspect=\"1\"/>";
     return std::string(xmlHead) + "<p:notesMaster" + namespaces +
@@ -198,8 +155,8 @@ std::string notesMaster() {
            "cy=\"3600450\"/></a:xfrm><a:prstGeom prst=\"rect\"><a:avLst/></a:prstGeom></p:spPr>"
            "<p:txBody><a:bodyPr/><a:lstStyle/><a:p><a:r><a:rPr lang=\"en-US\"/><a:t>Notes</a:t>"
            "</a:r></a:p></p:txBody></p:sp></p:spTree></p:cSld>" +
-           colorMap(false) + "<p:notesStyle>" + levelStyle(1200, false) +
-           "</p:notesStyle></p:notesMaster>";
+           colorMapXml(false) + "<p:notesStyle>" +
+           levelStyleXml({{}, 12 / drawing::pointsPerPixel}) + "</p:notesStyle></p:notesMaster>";
 }
 
 std::string coreProperties(const std::string& title) {
@@ -223,9 +180,11 @@ std::string notesPath(std::size_t number) {
     return "ppt/notesSlides/notesSlide" + std::to_string(number) + ".xml";
 }
 
-ZipEntry slideRelations(std::size_t number, const std::vector<std::string>& imagePaths) {
-    std::vector<Relation> all{{"slideLayout", "../slideLayouts/slideLayout1.xml"},
-                              {"notesSlide", ".." + notesPath(number).substr(3)}};
+ZipEntry slideRelations(std::size_t number, MasterLayout layout,
+                        const std::vector<std::string>& imagePaths) {
+    std::vector<Relation> all{
+        {"slideLayout", "../slideLayouts/" + layoutFile(static_cast<std::size_t>(layout))},
+        {"notesSlide", ".." + notesPath(number).substr(3)}};
     for (const std::string& path : imagePaths)
         all.push_back({"image", ".." + path.substr(3)});
     return {"ppt/slides/_rels/slide" + std::to_string(number) + ".xml.rels", relations(all)};
@@ -239,13 +198,13 @@ ZipEntry notesRelations(std::size_t number) {
                        {"slide", ".." + slidePath(number).substr(3)}})};
 }
 
-std::vector<ZipEntry> packageParts(const theme::Theme& theme, const std::string& title,
-                                   std::size_t slides) {
+std::vector<ZipEntry> packageParts(const theme::Theme& theme, const SlideMaster& master,
+                                   const std::string& title, std::size_t slides) {
     const std::string coreRelation =
         "http://schemas.openxmlformats.org/package/2006/relationships/metadata/core-properties";
     // Notes are printed, on white.
     const theme::Theme paper = theme::makeTheme(theme::Kind::print);
-    return {
+    std::vector<ZipEntry> parts{
         {"[Content_Types].xml", contentTypes(slides)},
         {"_rels/.rels", relations({{"officeDocument", "ppt/presentation.xml"},
                                    {coreRelation, "docProps/core.xml"},
@@ -265,17 +224,22 @@ std::vector<ZipEntry> packageParts(const theme::Theme& theme, const std::string&
              "def=\"{5C22544A-7EE6-4342-B048-85BDC9FD1C3A}\"/>"},
         {"ppt/theme/theme1.xml", themePart(theme)},
         {"ppt/theme/theme2.xml", themePart(paper)},
-        {"ppt/slideMasters/slideMaster1.xml", slideMaster(theme)},
-        {"ppt/slideMasters/_rels/slideMaster1.xml.rels",
-         relations({{"slideLayout", "../slideLayouts/slideLayout1.xml"},
-                    {"theme", "../theme/theme1.xml"}})},
-        {"ppt/slideLayouts/slideLayout1.xml", slideLayout()},
-        {"ppt/slideLayouts/_rels/slideLayout1.xml.rels",
-         relations({{"slideMaster", "../slideMasters/slideMaster1.xml"}})},
+        {"ppt/slideMasters/slideMaster1.xml", master.masterXml()},
         {"ppt/notesMasters/notesMaster1.xml", notesMaster()},
         {"ppt/notesMasters/_rels/notesMaster1.xml.rels",
          relations({{"theme", "../theme/theme2.xml"}})},
     };
+    std::vector<Relation> ofMaster;
+    for (std::size_t i = 0; i < masterLayoutCount; ++i) {
+        ofMaster.push_back({"slideLayout", "../slideLayouts/" + layoutFile(i)});
+        parts.push_back(
+            {"ppt/slideLayouts/" + layoutFile(i), master.layoutXml(static_cast<MasterLayout>(i))});
+        parts.push_back({"ppt/slideLayouts/_rels/" + layoutFile(i) + ".rels",
+                         relations({{"slideMaster", "../slideMasters/slideMaster1.xml"}})});
+    }
+    ofMaster.push_back({"theme", "../theme/theme1.xml"});
+    parts.push_back({"ppt/slideMasters/_rels/slideMaster1.xml.rels", relations(ofMaster)});
+    return parts;
 }
 
 }  // namespace lockstep::exporting

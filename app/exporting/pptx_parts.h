@@ -1,23 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a presentation has besides its slides: the list of its parts, their relations, the theme,
-// the masters and a layout.
+// the masters and the layouts.
 #pragma once
 
 #include <cstddef>
 #include <string>
 #include <vector>
 
+#include "exporting/pptx_master.h"
 #include "exporting/zip.h"
 #include "theme/theme.h"
 
 namespace lockstep::exporting {
 
 // All of it for this many slides. The slides and their notes, which the list names, come after.
-std::vector<ZipEntry> packageParts(const theme::Theme& theme, const std::string& title,
-                                   std::size_t slides);
+std::vector<ZipEntry> packageParts(const theme::Theme& theme, const SlideMaster& master,
+                                   const std::string& title, std::size_t slides);
 
 // The relations of slide `number`, from 1, and of its notes.
-ZipEntry slideRelations(std::size_t number, const std::vector<std::string>& imagePaths);
+ZipEntry slideRelations(std::size_t number, MasterLayout layout,
+                        const std::vector<std::string>& imagePaths);
 ZipEntry notesRelations(std::size_t number);
 // How a slide refers to the image at this index of its `imagePaths`.
 std::string imageRelationId(std::size_t index);

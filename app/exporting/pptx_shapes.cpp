@@ -10,8 +10,8 @@
 
 #include "drawing/bounds.h"
 #include "drawing/shapes.h"
-#include "drawing/slide_page.h"
 #include "drawing/text_width.h"
+#include "exporting/pptx_colors.h"
 #include "exporting/pptx_geometry.h"
 #include "exporting/pptx_parts.h"
 #include "svg/xml.h"
@@ -29,8 +29,6 @@ struct LineHeight {
 constexpr LineHeight heightOf(Face face) {
     return face == Face::words ? LineHeight{0.905, 0.245} : LineHeight{0.833, 0.3};
 }
-
-std::string hundredths(double points) { return std::to_string(std::lround(points * 100)); }
 
 const Text& textIn(const Part& part) { return std::get<Text>(part.shape); }
 
@@ -86,6 +84,7 @@ bool hasColumns(const Line& line) {
 // left-aligned paragraph that happens to fill the shape's width.
 bool canBeShapeText(const Line& line, const Part& host, bool isOnlyLine) {
     const bool isAlignedToSide = textIn(*line.words.front()).anchor != Anchor::middle;
+    if (textIn(*line.words.front()).flow.isMath) return false;
     if (hasColumns(line) || (isAlignedToSide && !isOnlyLine)) return false;
     const Rect room = boundsOf(host);
     return std::abs(line.rect.center().x - room.center().x) < 1.5 + 0.02 * room.width;
@@ -163,21 +162,24 @@ std::size_t ShapeWriter::mainItem(const std::vector<Item>& items) {
     return first == items.end() ? 0 : static_cast<std::size_t>(first - items.begin());
 }
 
+void ShapeWriter::beginGroup(const std::string& name, const std::string& description,
+                             const Rect& area) {
+    const std::string offset = attribute("x", emu(area.x)) + attribute("y", emu(area.y));
+    const std::string extent = attribute("cx", emu(area.width)) + attribute("cy", emu(area.height));
+    xml_ += fmt::format(
+        "<p:grpSp><p:nvGrpSpPr>{0}<p:cNvGrpSpPr/><p:nvPr/></p:nvGrpSpPr><p:grpSpPr><a:xfrm>"
+        "<a:off{1}/><a:ext{2}/><a:chOff{1}/><a:chExt{2}/></a:xfrm></p:grpSpPr>",
+        propertiesOf(uniqueName(name), description), offset, extent);
+}
+
 void ShapeWriter::add(const Mark& mark) {
-    if (isSlideText(mark)) return writeParagraph(mark);
+    if (isTextBox(mark)) return writeTextBox(mark);
     const std::vector<Item> items = itemsOf(mark);
-    const bool isGroup = mark.role == Role::node && items.size() > 1;
-    if (isGroup) {
-        const Rect area = boundsOf(mark);
-        const std::string offset = attribute("x", emu(area.x)) + attribute("y", emu(area.y));
-        const std::string extent =
-            attribute("cx", emu(area.width)) + attribute("cy", emu(area.height));
-        xml_ += fmt::format(
-            "<p:grpSp><p:nvGrpSpPr>{0}<p:cNvGrpSpPr/><p:nvPr/></p:nvGrpSpPr><p:grpSpPr><a:xfrm>"
-            "<a:off{1}/><a:ext{2}/><a:chOff{1}/><a:chExt{2}/></a:xfrm></p:grpSpPr>",
-            propertiesOf(uniqueName("!!" + nameOf(mark) + " group"), mark.description.text), offset,
-            extent);
-    }
+    const bool isFormula = std::any_of(mark.parts.begin(), mark.parts.end(), [](const Part& part) {
+        return std::holds_alternative<Text>(part.shape) && textIn(part).flow.isMath;
+    });
+    const bool isGroup = (mark.role == Role::node || isFormula) && items.size() > 1;
+    if (isGroup) beginGroup("!!" + nameOf(mark) + " group", mark.description.text, boundsOf(mark));
     const std::size_t main = mainItem(items);
     for (std::size_t i = 0; i < items.size(); ++i) {
         const Part& part = items[i].part ? *items[i].part : *items[i].words.front();
@@ -187,42 +189,17 @@ void ShapeWriter::add(const Mark& mark) {
         write(items[i], mark.place,
               propertiesOf(uniqueName(name), i == main ? mark.description.text : ""));
     }
-    if (isGroup) xml_ += "</p:grpSp>";
+    if (isGroup) endGroup();
 }
 
-// One text box with the projector's line breaks and spacing. It reaches the edge of the slide,
-// so that a wider font does not wrap.
-void ShapeWriter::writeParagraph(const Mark& mark) {
-    constexpr double leading = 1.22;
-    const Text& first = textIn(mark.parts.front());
-    std::string runs;
-    double baseline = first.at.y;
-    double indent = first.at.x;  // of the lines after the first
-    for (const Part& part : mark.parts) {
-        const Text& text = textIn(part);
-        if (baseline != text.at.y) indent = text.at.x;
-        if (std::exchange(baseline, text.at.y) != text.at.y)
-            runs += "<a:br><a:rPr" + attribute("sz", hundredths(text.size * pointsPerPixel)) +
-                    "/></a:br>";
-        runs += runOf(part, text.words);
-    }
-    const bool isTitle = mark.id.kind() == slideTitleKind;
-    const Rect area{0, 0, slideSize.width - mark.place.x,
-                    baseline - first.at.y + first.size * leading};
+void ShapeWriter::writeTextBox(const Mark& mark) {
+    const BoxStyle style = boxStyleOf(mark);
     xml_ += fmt::format(
-        "<p:sp><p:nvSpPr><p:cNvPr id=\"{}\" "
-        "name=\"{}\"/>{}</p:nvSpPr><p:spPr>{}<a:noFill/></p:spPr>"
-        "<p:txBody><a:bodyPr wrap=\"square\" lIns=\"0\" tIns=\"0\" rIns=\"0\" bIns=\"0\" "
-        "anchor=\"t\">"
-        "<a:noAutofit/></a:bodyPr><a:lstStyle/><a:p><a:pPr marL=\"{}\" indent=\"{}\" "
-        "algn=\"l\"><a:lnSpc>"
-        "<a:spcPts val=\"{}\"/></a:lnSpc></a:pPr>{}</a:p></p:txBody></p:sp>",
-        ++id_, uniqueName(isTitle ? "Title" : "Text"),
-        isTitle ? "<p:cNvSpPr><a:spLocks noGrp=\"1\"/></p:cNvSpPr><p:nvPr><p:ph "
-                  "type=\"title\"/></p:nvPr>"
-                : "<p:cNvSpPr txBox=\"1\"/><p:nvPr/>",
-        geometryOf(Box{area, 0}, mark.place), emu(indent), emu(first.at.x - indent),
-        hundredths(first.size * leading * pointsPerPixel), runs);
+        R"(<p:sp><p:nvSpPr><p:cNvPr id="{}" name="{}"/><p:cNvSpPr txBox="1"/><p:nvPr/>)"
+        "</p:nvSpPr><p:spPr>{}<a:noFill/></p:spPr><p:txBody>{}<a:lstStyle/>{}</p:txBody></p:sp>",
+        ++id_, escaped(uniqueName(nameOf(mark))), geometryOf(Box{style.area, 0}, {}),
+        bodyPropertiesXml(style, false),
+        paragraphsXml(mark, style, theme_, isOnFixedColor(style.area.center())));
 }
 
 std::string ShapeWriter::uniqueName(const std::string& name) {
@@ -273,6 +250,8 @@ void ShapeWriter::writePicture(const Part& part, Point place, const std::string&
 void ShapeWriter::writeShape(const Item& item, Point place, const std::string& properties) {
     xml_ += "<p:sp><p:nvSpPr>" + properties;
     if (item.part) {
+        if (const Style& style = item.part->style; style.fill && style.opacity > 0.5)
+            fills_.push_back({moved(boundsOf(*item.part), place), !themeColorName(style.fill.ink)});
         xml_ += "<p:cNvSpPr/><p:nvPr/></p:nvSpPr><p:spPr>" + geometryOf(item.part->shape, place) +
                 fillOf(item.part->style) + strokeOf(item.part->style);
     } else {
@@ -284,27 +263,26 @@ void ShapeWriter::writeShape(const Item& item, Point place, const std::string& p
                 geometryOf(Box{around(middle, {rect.width, 1.3 * text.size}), 0}, place) +
                 "<a:noFill/>";
     }
-    xml_ += "</p:spPr>" + textOf(item) + "</p:sp>";
+    xml_ += "</p:spPr>" + textOf(item, place) + "</p:sp>";
 }
 
-std::string ShapeWriter::colorOf(const Paint& paint, double opacity) const {
-    const QColor color = theme_.color(paint);
-    const double alpha = color.alphaF() * opacity;
-    std::string xml = "<a:srgbClr" + attribute("val", color.name().mid(1).toUpper().toStdString());
-    if (alpha > 0.995) return xml + "/>";
-    return xml + "><a:alpha" + attribute("val", std::to_string(std::lround(alpha * 100000))) +
-           "/></a:srgbClr>";
+// Text on such a fill needs a fixed color too, or a dark template would make it white on pale.
+bool ShapeWriter::isOnFixedColor(Point point) const {
+    const auto top = std::find_if(fills_.rbegin(), fills_.rend(), [&](const FilledArea& fill) {
+        return contains(fill.area, point);
+    });
+    return top != fills_.rend() && top->isFixed;
 }
 
 std::string ShapeWriter::fillOf(const Style& style) const {
     if (!style.fill) return "<a:noFill/>";
     const Pattern pattern = theme_.pattern(style.fill.ink);
-    const std::string ground = colorOf(style.fill, style.opacity);
+    const std::string ground = colorXml(theme_, style.fill, style.opacity);
     if (pattern == Pattern::plain) return "<a:solidFill>" + ground + "</a:solidFill>";
     // As faint as the painted pattern, so that words upon it can be read.
     const Paint lines(style.fill.ink, Ink::series(style.fill.ink.number), patternOpacity);
     return "<a:pattFill" + attribute("prst", patternName(pattern)) + "><a:fgClr>" +
-           colorOf(lines, style.opacity) + "</a:fgClr><a:bgClr>" + ground +
+           colorXml(theme_, lines, style.opacity) + "</a:fgClr><a:bgClr>" + ground +
            "</a:bgClr></a:pattFill>";
 }
 
@@ -313,29 +291,30 @@ std::string ShapeWriter::strokeOf(const Style& style) const {
     const bool isSolid = style.dash == Dash::solid;
     std::string xml = "<a:ln" + attribute("w", emu(style.width)) +
                       attribute("cap", isSolid ? "rnd" : "flat") + "><a:solidFill>" +
-                      colorOf(style.stroke, style.opacity) + "</a:solidFill>";
+                      colorXml(theme_, style.stroke, style.opacity) + "</a:solidFill>";
     if (style.dash == Dash::dashed) xml += "<a:prstDash val=\"dash\"/>";
     if (style.dash == Dash::dotted) xml += "<a:prstDash val=\"sysDot\"/>";
     return xml + "<a:round/></a:ln>";
 }
 
-std::string ShapeWriter::runOf(const Part& words, const std::string& content) const {
+std::string ShapeWriter::runOf(const Part& words, const std::string& content, Point place) const {
     const Text& text = textIn(words);
     const bool isBold = text.weight == Weight::semibold || text.weight == Weight::bold;
-    std::string xml =
-        "<a:r><a:rPr lang=\"en-US\"" +
-        attribute("sz", hundredths(std::max(1.0, text.size * drawing::pointsPerPixel)));
+    std::string xml = "<a:r><a:rPr lang=\"en-US\"" +
+                      attribute("sz", centipoints(std::max(1 / pointsPerPixel, text.size)));
     xml += attribute("b", isBold ? "1" : "0");
-    if (text.spacing != 0)
-        xml += attribute("spc", hundredths(text.spacing * drawing::pointsPerPixel));
-    xml += " dirty=\"0\"><a:solidFill>" + colorOf(words.style.fill, words.style.opacity) +
+    if (text.spacing != 0) xml += attribute("spc", centipoints(text.spacing));
+    xml += " dirty=\"0\"><a:solidFill>" +
+           colorXml(theme_, words.style.fill, words.style.opacity,
+                    isOnFixedColor(place + textRect(text).center())) +
            "</a:solidFill>";
-    xml += text.face == Face::words ? "<a:latin typeface=\"+mn-lt\"/>" : codeFont;
+    xml +=
+        text.face == Face::words || text.flow.isMath ? "<a:latin typeface=\"+mn-lt\"/>" : codeFont;
     return xml + "</a:rPr><a:t>" + escaped(content) + "</a:t></a:r>";
 }
 
 // Every shape has a text, if an empty one: without it PowerPoint calls the file damaged.
-std::string ShapeWriter::textOf(const Item& item) const {
+std::string ShapeWriter::textOf(const Item& item, Point place) const {
     if (item.words.empty())
         return "<p:txBody><a:bodyPr/><a:lstStyle/><a:p><a:endParaRPr lang=\"en-US\"/></a:p>"
                "</p:txBody>";
@@ -356,16 +335,16 @@ std::string ShapeWriter::textOf(const Item& item) const {
         const double gap = isFirst ? 0 : std::max(0.0, wanted - height - tallest.above);
         if (isFirst) lastBaseline = tallest.above;
         height += gap + tallest.above + tallest.below;
-        const Anchor anchor = item.part ? Anchor::middle : textIn(*line.words.front()).anchor;
+        const Text& first = textIn(*line.words.front());
+        const Anchor anchor = item.part || first.flow.isMath ? Anchor::middle : first.anchor;
         const char* const align = anchor == Anchor::start    ? "l"
                                   : anchor == Anchor::middle ? "ctr"
                                                              : "r";
         paragraphs += "<a:p><a:pPr" + attribute("algn", align) + "><a:spcBef><a:spcPts" +
-                      attribute("val", hundredths(gap * drawing::pointsPerPixel)) +
-                      "/></a:spcBef></a:pPr>";
+                      attribute("val", centipoints(gap)) + "/></a:spcBef></a:pPr>";
         for (const Part* part : line.words) {
             const std::string& text = textIn(*part).words;
-            paragraphs += runOf(*part, part == line.words.front() ? text : " " + text);
+            paragraphs += runOf(*part, part == line.words.front() ? text : " " + text, place);
         }
         paragraphs += "</a:p>";
     }

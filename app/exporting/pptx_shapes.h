@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "drawing/figure.h"
+#include "exporting/pptx_master.h"
 #include "theme/theme.h"
 
 namespace lockstep::exporting {
@@ -22,6 +23,10 @@ public:
 
     // A mark that stands still, in pixels of the slide.
     void add(const drawing::Mark& mark);
+    // What is added between these two calls moves as one object.
+    void beginGroup(const std::string& name, const std::string& description,
+                    const drawing::Rect& area);
+    void endGroup() { xml_ += "</p:grpSp>"; }
 
     const std::string& xml() const { return xml_; }
     // The images that the XML refers to, in the order of imageRelationId.
@@ -34,9 +39,14 @@ private:
         std::vector<const drawing::Part*> words;
     };
 
+    struct FilledArea {
+        drawing::Rect area;
+        bool isFixed = false;  // its color does not follow the template
+    };
+
     static std::vector<Item> itemsOf(const drawing::Mark& mark);
     static std::size_t mainItem(const std::vector<Item>& items);
-    void writeParagraph(const drawing::Mark& mark);
+    void writeTextBox(const drawing::Mark& mark);
     void write(const Item& item, drawing::Point place, const std::string& properties);
     void writeLine(const drawing::Part& part, drawing::Point place, const std::string& properties);
     void writePicture(const drawing::Part& part, drawing::Point place,
@@ -46,12 +56,14 @@ private:
     std::string uniqueName(const std::string& name);
     std::string fillOf(const drawing::Style& style) const;
     std::string strokeOf(const drawing::Style& style) const;
-    std::string textOf(const Item& item) const;
-    std::string runOf(const drawing::Part& words, const std::string& text) const;
-    std::string colorOf(const drawing::Paint& paint, double opacity) const;
+    std::string textOf(const Item& item, drawing::Point place) const;
+    std::string runOf(const drawing::Part& words, const std::string& text,
+                      drawing::Point place) const;
+    bool isOnFixedColor(drawing::Point point) const;
 
     const theme::Theme& theme_;
-    int id_ = 1;  // the last one taken on this slide
+    int id_ = Placeholders::firstFreeId - 1;  // the last one taken on this slide
+    std::vector<FilledArea> fills_;
     std::set<std::string> names_;
     std::string xml_;
     std::vector<std::shared_ptr<const drawing::Bitmap>> bitmaps_;

@@ -44,6 +44,8 @@ struct SeriesOptions {
     // Asked every few hundredths of a second, with the share of the slide at hand that is done;
     // false ends the work.
     std::function<bool(double done)> goesOn = {};
+    bool notesPages = false;  // a PDF page has the speaker notes below its slide
+    bool isFigure = false;    // in PowerPoint, one group at its true size, below a title
 };
 
 class Series {

@@ -34,7 +34,7 @@ const QRegularExpression& numberForm() {
 bool holdsAll(const Order& order, std::size_t slideCount) {
     if (order.strip > 0 || isNumbered(order.file.path)) return false;
     return !exporting::isPicture(order.file.format) ||
-           (order.file.format == Format::pdf && slideCount > 1);
+           (order.file.format == Format::pdf && (slideCount > 1 || order.notesPages));
 }
 
 exporting::ExportOptions pictureOptions(const Order& order, const Look& look) {
@@ -158,6 +158,7 @@ Result saveSeries(const Order& order, const std::vector<Slide>& all, Renderer& r
     options.outlines = order.file.outlines;
     options.modules = order.modules;
     options.hold = order.hold;
+    options.notesPages = order.notesPages;
     options.goesOn = [&](double part) {
         const double share = (static_cast<double>(done) + part) / static_cast<double>(all.size());
         isCancelled = isCancelled || (progress && !progress(share));

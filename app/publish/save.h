@@ -27,6 +27,7 @@ struct Order {
     double hold = 2;              // seconds that a video stays at a stop
     QString modules = {};         // see exporting::SeriesOptions
     std::string subtitle = {};    // on the title slide; defaults to the topic's name
+    bool notesPages = false;      // in a PDF, prints the speaker notes below each slide
 };
 
 // How the slides are laid out, and how much the file enlarges them.

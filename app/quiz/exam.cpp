@@ -8,6 +8,7 @@
 #include <QTextDocument>
 #include <algorithm>
 #include <functional>
+#include <list>
 #include <map>
 #include <memory>
 #include <optional>
@@ -23,6 +24,7 @@
 #include "lesson/images.h"
 #include "quiz/formats.h"
 #include "quiz/html.h"
+#include "slides/math_layout.h"
 #include "slides/slide.h"
 #include "svg/xml.h"
 #include "theme/bitmaps.h"
@@ -65,6 +67,7 @@ struct Block {
 struct Resources {
     theme::Theme theme = theme::makeTheme(theme::Kind::print);
     std::map<std::string, QImage> images = {};  // by the contents of the file
+    std::list<drawing::Figure> formulas = {};
 };
 
 // Paper cannot be clicked, so each web link is followed by its address.
@@ -132,6 +135,18 @@ public:
 
     // The text, wrapped in `tag`, with its images below it.
     void addText(const RichText& nodes, const char* tag = "div") {
+        auto start = nodes.begin();
+        for (auto node = start; node != nodes.end(); ++node) {
+            if (node->kind != lesson::NodeKind::displayMath) continue;
+            addProse({std::exchange(start, node + 1), node}, tag);
+            resources_.formulas.push_back(
+                slides::drawFormula(*node, layoutFontPixels * textScale, {width_, width_}));
+            addDiagram(resources_.formulas.back(), 1);
+        }
+        addProse({start, nodes.end()}, tag);
+    }
+
+    void addProse(const RichText& nodes, const char* tag) {
         const std::string html =
             toHtml(withAddresses(nodes), [](const lesson::Node&) { return std::string(); });
         if (!lesson::withoutImages(nodes).empty()) addHtml(element(tag, html));

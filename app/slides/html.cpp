@@ -5,6 +5,7 @@
 
 #include <string_view>
 
+#include "lesson/math_text.h"
 #include "svg/xml.h"
 
 namespace lockstep::slides {
@@ -42,10 +43,27 @@ std::string listingHtml(std::string_view code) {
     }
 }
 
+// Unlike MathML, these elements work in Qt and in any learning platform.
+std::string mathHtml(const lesson::Node& formula) {
+    std::string html;
+    for (const lesson::MathRun& run : lesson::mathRuns(lesson::parseMath(formula.target).math)) {
+        std::string piece = exporting::escaped(run.text);
+        if (run.isBold) piece = "<strong>" + piece + "</strong>";
+        if (run.level != 0)
+            piece = fmt::format("<{0}>{1}</{0}>", run.level > 0 ? "sup" : "sub", piece);
+        html += piece;
+    }
+    return html;
+}
+
 std::string nodeHtml(const lesson::Node& node, const HtmlOptions& options) {
     using exporting::escaped;
     using lesson::NodeKind;
     if (node.kind == NodeKind::image && options.image) return options.image(node);
+    if (node.kind == NodeKind::math) return mathHtml(node);
+    if (node.kind == NodeKind::displayMath)
+        return R"(<p align="center">)" +
+               (options.formula ? options.formula(node) : mathHtml(node)) + "</p>";
     if (node.kind == NodeKind::lineBreak) return "<br/>";
     if (node.kind == NodeKind::rule) return "<hr/>";
     // A paragraph's margins would spread a list out.

@@ -18,6 +18,8 @@ struct HtmlOptions {
     // A link's attributes after `href`. A link that gets none becomes plain text.
     Markup link = {};
     std::string codeStyle = {};  // inline CSS
+    // A displayed formula's markup. Without this, it is written on one line.
+    Markup formula = {};
 };
 
 // Escapes all of the author's text. The result is also well-formed XML, if the images are.

@@ -7,10 +7,13 @@
 
 #include "drawing/text_width.h"
 #include "kernel/characters.h"
+#include "lesson/math_text.h"
+#include "slides/math_layout.h"
 
 namespace lockstep::slides {
 namespace {
 
+using drawing::Flow;
 using drawing::Text;
 using lesson::NodeKind;
 
@@ -31,6 +34,8 @@ public:
         switch (node.kind) {
             case NodeKind::image: return;
             case NodeKind::lineBreak: return addText("\n", style);
+            case NodeKind::math: return addMath(node, style);
+            case NodeKind::displayMath: addMath(node, style); return endParagraph();
             case NodeKind::bullets:
             case NodeKind::numbers: return addList(node, style);
             case NodeKind::heading:
@@ -54,15 +59,41 @@ public:
     }
 
 private:
-    void addList(const lesson::Node& list, const Text& style) {
+    void addList(const lesson::Node& list, Text style) {
         endParagraph();
+        ++style.flow.listDepth;
+        Text marker = style;
+        marker.flow.isListMarker = true;
         const double outer = indent_;
         int number = 0;
         for (const lesson::Node& item : list.children) {
-            addText(list.kind == NodeKind::bullets ? "• " : std::to_string(++number) + ". ", style);
+            addText(list.kind == NodeKind::bullets ? "• " : std::to_string(++number) + ". ",
+                    marker);
             indent_ = std::min(x_, width_ / 2);
             add(item, style);
             x_ = indent_ = outer;
+        }
+    }
+
+    void addMath(const lesson::Node& formula, const Text& style) {
+        // A short formula stays on one line.
+        const bool isShort = drawing::textWidth(formula.text, style.size) < width_ / 2;
+        for (const lesson::MathRun& run :
+             lesson::mathRuns(lesson::parseMath(formula.target).math)) {
+            Text piece = style;
+            piece.flow.isMath = true;
+            piece.weight = std::max(style.weight,
+                                    run.isBold ? drawing::Weight::bold : drawing::Weight::medium);
+            if (run.level != 0) {
+                piece.flow.script =
+                    run.level > 0 ? Flow::Script::superscript : Flow::Script::subscript;
+                piece.at.y += style.size * (run.level > 0 ? -0.36 : 0.18);
+                piece.size *= Flow::scriptScale;
+            }
+            std::string content;
+            for (const char byte : run.text)
+                content += byte == ' ' && isShort ? "\u00A0" : std::string(1, byte);
+            addText(content, piece);
         }
     }
 
@@ -73,8 +104,14 @@ private:
             style.words = text.substr(0, std::max<std::size_t>(1, firstCharacter(text).length));
             text.remove_prefix(style.words.size());
             if (first != '\n') word_.push_back(style);
+            if (style.face == drawing::Face::words && faceForSymbol(style.words) != style.face) {
+                word_.back().face = drawing::Face::code;
+                word_.back().flow.isMath = true;
+            }
             if (first == '\n' || first == ' ') placeWord();
-            if (first == '\n') endLine();
+            if (first != '\n') continue;
+            endLine();
+            if (start_ == Flow::Start::none) start_ = Flow::Start::forcedLine;
         }
     }
 
@@ -91,15 +128,20 @@ private:
             if (visibleWidth(character) > 0 && x_ + visibleWidth(character) > width_) endLine();
             character.at.x = x_;
             x_ += drawing::textWidth(character);
-            const bool continuesRun = !line_.empty() && line_.back().face == character.face &&
-                                      line_.back().weight == character.weight;
-            if (continuesRun) {
+            if (!line_.empty() && hasSameStyle(line_.back(), character)) {
                 line_.back().words += character.words;
             } else {
+                character.flow.start = std::exchange(start_, Flow::Start::none);
                 line_.push_back(character);
             }
         }
         word_.clear();
+    }
+
+    static bool hasSameStyle(const Text& run, const Text& next) {
+        Flow flow = run.flow;
+        flow.start = next.flow.start;
+        return run.face == next.face && run.weight == next.weight && flow == next.flow;
     }
 
     void endLine() {
@@ -111,12 +153,14 @@ private:
         placeWord();
         endLine();
         if (!lines_.empty()) paragraphs_.push_back(std::exchange(lines_, {}));
+        start_ = Flow::Start::paragraph;
     }
 
     double width_;
     double indent_ = 0;
     double x_ = 0;
-    std::vector<Text> word_;  // one character each
+    Flow::Start start_ = Flow::Start::paragraph;  // of the next run
+    std::vector<Text> word_;                      // one character each
     TextLine line_;
     std::vector<TextLine> lines_;
     std::vector<std::vector<TextLine>> paragraphs_;

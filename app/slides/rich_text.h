@@ -7,7 +7,8 @@
 
 namespace lockstep::slides {
 
-// Runs of one style each, from left to right, on the baseline y = 0.
+// Runs of one style each, from left to right, on the baseline y = 0. Subscripts and superscripts
+// are off that line, so add to a run's position instead of replacing it.
 using TextLine = std::vector<drawing::Text>;
 
 // The lines of each paragraph. `style` has the size and weight of plain text. Images are left out.

@@ -16,6 +16,7 @@ add_library(lockstep_web STATIC EXCLUDE_FROM_ALL
     engine/lesson_screen.cpp
     engine/library.cpp
     engine/review_screen.cpp
+    engine/mathml.cpp
     engine/rich_text.cpp
     engine/sandbox_panels.cpp
     engine/sandbox_screen.cpp

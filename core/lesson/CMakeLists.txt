@@ -27,6 +27,10 @@ add_library(lockstep_lesson STATIC
   limits.h
   link.cpp link.h
   markdown.cpp markdown.h
+  math.cpp math.h
+  math_spans.cpp math_spans.h
+  math_symbols.cpp math_symbols.h
+  math_text.cpp math_text.h
   misconceptions.cpp misconceptions.h
   next_others.cpp next_others.h
   next_question.cpp next_question.h

@@ -10,6 +10,7 @@
 
 #include "base/message.h"
 #include "lesson/link.h"
+#include "lesson/math_spans.h"
 #include "script/text.h"
 
 namespace lockstep::lesson {
@@ -52,17 +53,19 @@ std::string withSpacesCovered(std::string_view markdown) {
 }
 
 Document parseMarkdown(std::string_view markdown) {
-    const std::string covered = withSpacesCovered(markdown);
+    const std::string covered = withSpacesCovered(maskMath(markdown));
     return Document(cmark_parse_document(covered.data(), covered.size(),
                                          CMARK_OPT_DEFAULT));
 }
 
 // A text of cmark's; empty for null.
-std::string textOf(const char* text) {
+std::string maskedTextOf(const char* text) {
     std::string copy = text ? text : "";
     std::replace(copy.begin(), copy.end(), coveredSpace, ' ');
     return copy;
 }
+
+std::string textOf(const char* text) { return unmaskMath(maskedTextOf(text)); }
 
 // Turns cmark's tree into ours. cmark's columns of links are unreliable in
 // paragraphs of several lines, so targets are looked for in the source, each
@@ -102,7 +105,7 @@ public:
                 nodes.push_back(std::move(node));
             }
         }
-        return nodes;
+        return withFormulas(std::move(nodes));
     }
 
     Node convert(cmark_node* from, int depth) {
@@ -152,6 +155,37 @@ public:
     }
 
 private:
+    // Text stays masked until its neighbors are joined to it, because a formula
+    // can span several lines.
+    std::vector<Node> withFormulas(std::vector<Node> nodes) {
+        std::vector<Node> result;
+        for (Node& node : nodes) {
+            if (node.kind != NodeKind::text) {
+                for (Node& block : splitAtDisplayMath(std::move(node)))
+                    result.push_back(std::move(block));
+                continue;
+            }
+            for (Node& piece : splitMaskedMath(node.text)) {
+                piece.place = node.place;
+                if (isMath(piece)) locateFormula(piece);
+                result.push_back(std::move(piece));
+            }
+        }
+        return result;
+    }
+
+    // Moves its place from the start of the surrounding text to its source.
+    void locateFormula(Node& formula) const {
+        constexpr std::size_t maxDistance = 2000;
+        const auto line =
+            static_cast<std::size_t>(formula.place.line - origin_.line);
+        if (line >= lines_.size()) return;
+        const std::size_t found =
+            source_.substr(lines_[line], maxDistance).find(formula.target);
+        if (found != std::string::npos)
+            formula.place = placeOfByte(lines_[line] + found);
+    }
+
     // cmark's kinds are variables, not constants, so a switch cannot have
     // them all. What is not here is text.
     void takeSimple(cmark_node_type type, cmark_node* from, Node& node) {
@@ -174,12 +208,14 @@ private:
             cmark_node_get_list_type(from) == CMARK_ORDERED_LIST) {
             node.kind = NodeKind::numbers;
         }
-        const std::string text = textOf(cmark_node_get_literal(from));
+        const std::string text = maskedTextOf(cmark_node_get_literal(from));
         if (type == CMARK_NODE_HTML_BLOCK) {
             Node inner;
             inner.place = node.place;
-            inner.text = text;
+            inner.text = unmaskMath(text);
             node.children.push_back(std::move(inner));
+        } else if (type == CMARK_NODE_CODE) {
+            node.text = unmaskMath(text);
         } else {
             node.text = type == CMARK_NODE_SOFTBREAK ? " " : text;
         }
@@ -189,6 +225,10 @@ private:
         node.kind = NodeKind::listing;
         node.text = textOf(cmark_node_get_literal(from));
         const std::string name = textOf(cmark_node_get_fence_info(from));
+        if (name == "math") {
+            node = mathNode(node.text, true);
+            node.place = place(from);
+        }
         if (!isLessonFence(name)) return;
         faults_.add(node.place, text::message(nestedBlock, {{"name", name}}));
     }
@@ -233,6 +273,10 @@ private:
             url.empty() ? std::string::npos : source_.find(url, cursor_);
         if (found == std::string::npos) return otherwise;
         cursor_ = found + url.size();
+        return placeOfByte(found);
+    }
+
+    Place placeOfByte(std::size_t found) const {
         const auto after =
             std::upper_bound(lines_.begin(), lines_.end(), found);
         return placeOf(static_cast<std::size_t>(after - lines_.begin()),
@@ -284,7 +328,11 @@ std::vector<Block> readMarkdown(std::string_view markdown, int firstLine,
             block.kind = level == 1 ? Block::Kind::title : Block::Kind::page;
             block.text = plainText(reader.children(node, 1));
         } else {
-            block.prose = reader.convert(node, 0);
+            for (Node& prose : splitAtDisplayMath(reader.convert(node, 0))) {
+                blocks.push_back(block);
+                blocks.back().prose = std::move(prose);
+            }
+            continue;
         }
         blocks.push_back(std::move(block));
     }

@@ -21,6 +21,7 @@ enum class NodeKind {
     quote,
     listing,  // a fenced block that is none of ours, shown as it is
     rule,
+    displayMath,
     // Within a paragraph
     text,
     emphasis,
@@ -29,6 +30,7 @@ enum class NodeKind {
     link,
     image,
     lineBreak,
+    math,
 };
 
 // What a link does.
@@ -46,7 +48,8 @@ inline constexpr std::array<std::string_view, 6> linkSchemes{
 
 // A piece of a lesson's text: a small tree, safe to draw as it is. Raw HTML
 // is text, a link does one of the five things above and nothing else, and an
-// image is a file beside the lesson.
+// image is a file beside the lesson. A formula has its LaTeX source in `target`
+// and a plain version in `text`.
 struct Node {
     NodeKind kind = NodeKind::text;
     std::string text;  // of text, code, listing; an image's description
@@ -57,6 +60,10 @@ struct Node {
     // The contents of an image's file; null until loadImages has read it.
     std::shared_ptr<const std::string> image = {};
 };
+
+inline bool isMath(const Node& node) {
+    return node.kind == NodeKind::math || node.kind == NodeKind::displayMath;
+}
 
 // A web link's whole address. As for any link, `target` lacks the scheme.
 inline std::string webAddressOf(const std::string& target) {

@@ -46,7 +46,16 @@ std::uint32_t numberOf(std::string_view text) {
     return static_cast<std::uint32_t>(Digest().add(text).value());
 }
 
-std::uint32_t wordsOf(const std::vector<Node>& nodes) {
+// Saved answers depend on a formula's source, not on how it is typeset.
+void restoreMathSource(std::vector<Node>& nodes) {
+    for (Node& node : nodes) {
+        if (isMath(node)) node.text = '$' + node.target + '$';
+        restoreMathSource(node.children);
+    }
+}
+
+std::uint32_t wordsOf(std::vector<Node> nodes) {
+    restoreMathSource(nodes);
     return numberOf(plainWords(plainText(nodes)));
 }
 

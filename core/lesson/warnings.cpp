@@ -2,7 +2,6 @@
 #include "lesson/warnings.h"
 
 #include <algorithm>
-#include <cctype>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -10,7 +9,7 @@
 #include <vector>
 
 #include "base/message.h"
-#include "lesson/markdown.h"
+#include "lesson/math.h"
 #include "lesson/run.h"
 #include "script/player.h"
 #include "script/reader.h"
@@ -68,126 +67,37 @@ private:
     Step step_ = 0;
 };
 
-bool isWordCharacter(std::string_view line, std::size_t at) {
-    return at < line.size() &&
-           std::isalnum(static_cast<unsigned char>(line[at])) != 0;
-}
+struct MathChecker {
+    Faults& warnings;
 
-// Blanks out code spans and escaped dollar signs. `ticks` is the length of the
-// delimiter of a span that is still open from the line before.
-std::string withoutCode(std::string_view line, std::size_t& ticks) {
-    std::string prose(line);
-    for (std::size_t at = 0; at < line.size();) {
-        std::size_t length = 1;
-        bool isCode = ticks > 0;
-        if (line[at] == '`') {
-            length =
-                std::min(line.find_first_not_of('`', at), line.size()) - at;
-            if (ticks == 0 || ticks == length) ticks = length - ticks;
-        } else if (ticks == 0 && line.substr(at).starts_with("\\$")) {
-            length = 2;
-            isCode = true;
-        }
-        if (isCode) prose.replace(at, length, length, 'x');
-        at += length;
+    void operator()(const Play&) const {}
+    void operator()(const Prose& prose) const { check(prose.nodes); }
+    void operator()(const Notes& notes) const { check(notes.nodes); }
+    void operator()(const Goal& goal) const {
+        check(goal.text);
+        for (const auto& hint : goal.hints)
+            check(hint);
+        for (const Condition& condition : goal.conditions)
+            check(condition.text);
     }
-    return prose;
-}
-
-// Follows Pandoc's rule, which tells "$2f + 1$" from "$5 and $10".
-bool startsDollarMath(std::string_view line, std::size_t at) {
-    if (at > 0 && isWordCharacter(line, at - 1)) return false;
-    const std::size_t end = line.find('$', at + 1);
-    if (end == notFound || isWordCharacter(line, end + 1)) return false;
-    const std::string_view math = line.substr(at + 1, end - at - 1);
-    if (math.empty() || math.front() == ' ' || math.back() == ' ') return false;
-    const bool isPrice = math.front() >= '0' && math.front() <= '9' &&
-                         math.find(' ') != notFound &&
-                         math.find_first_of("=+-*/^_<>\\") == notFound;
-    return !isPrice;
-}
-
-// Authors also write \[ and \] just to get literal brackets.
-bool startsBracketMath(std::string_view rest) {
-    if (rest.starts_with("\\(")) return true;
-    if (!rest.starts_with("\\[")) return false;
-    const std::string_view math = rest.substr(2, rest.find("\\]") - 2);
-    return rest.size() == 2 || math.find_first_of("\\^=") != notFound;
-}
-
-// Reads the source, because Markdown drops the backslash of "\(" and splits
-// formulas at underscores and asterisks.
-class MathFinder {
-public:
-    explicit MathFinder(Faults& warnings) : warnings_(warnings) {}
-
-    void read(std::string_view line) {
-        ++number_;
-        const std::size_t indent = line.find_first_not_of(' ');
-        if (indent == notFound) {
-            ticks_ = 0;
-            mayIndentCode_ = true;
-        } else if (!readFence(line.substr(indent))) {
-            mayIndentCode_ = mayIndentCode_ && fence_.empty() && indent >= 4;
-            if (!isListing_ && !mayIndentCode_) readProse(line);
+    void operator()(const Ask& ask) const {
+        for (const auto* nodes :
+             {&ask.text, &ask.hint, &ask.otherwise, &ask.explain})
+            check(*nodes);
+        for (const Choice& choice : ask.choices) {
+            check(choice.text);
+            check(choice.feedback);
         }
     }
 
-private:
-    bool readFence(std::string_view line) {
-        if (!line.starts_with("```") && !line.starts_with("~~~")) return false;
-        ticks_ = 0;
-        if (!fence_.empty()) {
-            if (!line.starts_with(fence_)) return true;
-            fence_ = {};
-            isListing_ = false;
-            return true;
+    void check(const std::vector<Node>& nodes) const {
+        for (const Node& node : nodes) {
+            check(node.children);
+            if (!isMath(node)) continue;
+            const std::string warning = parseMath(node.target).warning;
+            warnings.require(warning.empty(), node.place, warning);
         }
-        fence_ = line.substr(0, line.find_first_not_of(line.front()));
-        std::string name(line.substr(fence_.size()));
-        std::erase(name, ' ');
-        isListing_ = !isLessonFence(name) || name == "do" || name == "lockstep";
-        if (name == "math") warn({number_, 1});
-        return true;
     }
-
-    void readProse(std::string_view line) {
-        const std::string prose = withoutCode(line, ticks_);
-        std::size_t first = notFound;
-        for (std::size_t at = prose.find_first_of("$\\"); at != notFound;
-             at = prose.find_first_of("$\\", at + 1)) {
-            const std::string_view rest = std::string_view(prose).substr(at);
-            if (rest.starts_with("$$")) {
-                readDisplayDelimiter({number_, script::columnOf(line, at++)});
-            } else if (first == notFound &&
-                       (rest.front() == '$' ? startsDollarMath(prose, at)
-                                            : startsBracketMath(rest))) {
-                first = at;
-            }
-        }
-        if (first != notFound) warn({number_, script::columnOf(line, first)});
-    }
-
-    void readDisplayDelimiter(Place place) {
-        isInDisplay_ = !isInDisplay_;
-        if (!isInDisplay_) warn(displayStart_);
-        displayStart_ = place;
-    }
-
-    void warn(Place place) {
-        warnings_.add(place,
-                      "LaTeX math is not rendered, so students see its source; "
-                      "write plain text or Unicode, such as n² or 2f + 1");
-    }
-
-    Faults& warnings_;
-    int number_ = 0;
-    std::string_view fence_;  // that opened the current block
-    bool isListing_ = false;
-    bool mayIndentCode_ = false;
-    std::size_t ticks_ = 0;
-    bool isInDisplay_ = false;
-    Place displayStart_;
 };
 
 }  // namespace
@@ -212,12 +122,11 @@ void warnAboutIdleActions(const Lesson& lesson, const Catalog& catalog,
     }
 }
 
-void warnAboutMath(std::string_view text, Faults& warnings) {
-    Fault ignored;
-    const std::string clean = script::cleanText(text, ignored).value_or("");
-    MathFinder finder(warnings);
-    for (const std::string_view line : script::linesOf(clean))
-        finder.read(line);
+void warnAboutMath(const Lesson& lesson, Faults& warnings) {
+    for (const Page& page : lesson.pages) {
+        for (const Piece& piece : page.pieces)
+            std::visit(MathChecker{warnings}, piece);
+    }
 }
 
 }  // namespace lockstep::lesson

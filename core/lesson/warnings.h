@@ -2,8 +2,6 @@
 // Things in a valid lesson that the author probably did not intend.
 #pragma once
 
-#include <string_view>
-
 #include "catalog/catalog.h"
 #include "lesson/faults.h"
 #include "lesson/lesson.h"
@@ -14,7 +12,7 @@ namespace lockstep::lesson {
 void warnAboutIdleActions(const Lesson& lesson, const Catalog& catalog,
                           Faults& warnings);
 
-// Reports LaTeX math outside code. `text` is the whole file.
-void warnAboutMath(std::string_view text, Faults& warnings);
+// Reports formulas that cannot be typeset as written.
+void warnAboutMath(const Lesson& lesson, Faults& warnings);
 
 }  // namespace lockstep::lesson

@@ -2,6 +2,7 @@
 lockstep_test(test_exporting
   QT
   exporting_test.cpp
+  pdf_test.cpp
   pptx_test.cpp
   samples.cpp
   series_test.cpp

@@ -217,6 +217,68 @@ TEST(PptxText, ACenteredPhraseRemainsTheTextOfItsShape) {
     EXPECT_EQ(edges.keys(), QStringList{u"ab ba"_s});
 }
 
+QMap<QString, QByteArray> deckOf(const drawing::Figure& figure, bool isFigure) {
+    exporting::SeriesOptions options;
+    options.isFigure = isFigure;
+    const auto series = exporting::makeSeries(Format::pptx, options);
+    EXPECT_TRUE(series->add({figure, "A title", ""}));
+    return unzipped(series->finish());
+}
+
+TEST(PptxPlaceholders, TextIsWholeParagraphsThatInheritEverything) {
+    using drawing::TextRole;
+    drawing::Figure figure;
+    figure.size = drawing::slideSize;
+    const auto add = [&](TextRole role, double top, const std::vector<std::string>& lines) {
+        drawing::Mark& mark = figure.marks.emplace_back();
+        mark.textBox = {role, {80, top, 1000, 60}};
+        for (const std::string& line : lines) {
+            drawing::Text run{line, {80, top += 30}, 28};
+            run.flow.isListMarker = line == "• ";
+            mark.add(line, run, drawing::filled(drawing::Ink::text));
+        }
+    };
+    add(TextRole::title, 40, {"Quorums"});
+    add(TextRole::body, 120, {"Any two ", "overlap."});
+    add(TextRole::body, 190, {"• ", "Always"});
+    add(TextRole::number, 650, {"1"});
+    const auto parts = deckOf(figure, false);
+    const QByteArray xml = parts.value(u"ppt/slides/slide1.xml"_s);
+    const Element slide = parsedXml(xml);
+    EXPECT_THAT(textsOf(slide),
+                ElementsAre(u"Quorums"_s, u"Any two overlap."_s, u"Always"_s, u"1"_s));
+    EXPECT_EQ(slide.all(u"a:buNone"_s).size(), 1U);
+    EXPECT_EQ(slide.all(u"a:fld"_s).size(), 1U);
+    for (const char* local : {"<a:br", "Geom", "Fill", "typeface", "US\" sz="})
+        EXPECT_FALSE(xml.contains(local)) << local;
+    EXPECT_TRUE(parts.value(u"ppt/slides/_rels/slide1.xml.rels"_s).contains("slideLayout2"));
+    const Element layout = parsedXml(parts.value(u"ppt/slideLayouts/slideLayout2.xml"_s));
+    ASSERT_EQ(slide.all(u"p:ph"_s).size(), 3U);
+    for (const Element* used : slide.all(u"p:ph"_s))
+        EXPECT_THAT(layout.all(u"p:ph"_s),
+                    Contains(::testing::Field(&Element::attributes, used->attributes)));
+}
+
+TEST(PptxFigure, IsOneGroupAtItsTrueSizeThatStaysLegibleInADarkTemplate) {
+    using drawing::Ink;
+    drawing::Figure figure;
+    figure.size = {192, 96};
+    figure.description = "Two boxes.";
+    for (const Ink fill : {Ink::ground, Ink::yes.soft()}) {
+        drawing::Mark& mark = figure.marks.emplace_back();
+        mark.place.x = fill == Ink::ground ? 0 : 96;
+        mark.add("box", drawing::Box{{0, 0, 96, 96}, 0}, drawing::filled(fill));
+        mark.label("name", "S1", {48, 48}, 20, drawing::Weight::regular, Ink::text);
+    }
+    const Element slide = parsedXml(deckOf(figure, true).value(u"ppt/slides/slide1.xml"_s));
+    EXPECT_EQ(slide.all(u"p:ph"_s).at(0)->attributes.value(u"type"_s), u"title"_s);
+    const Element& group = *slide.all(u"p:grpSp"_s).at(0);
+    EXPECT_EQ(group.first(u"p:cNvPr"_s)->attributes.value(u"descr"_s), u"Two boxes."_s);
+    EXPECT_EQ(group.first(u"a:ext"_s)->attributes.value(u"cx"_s).toInt(), 2 * 914400);
+    EXPECT_EQ(group.all(u"p:sp"_s).at(0)->first(u"a:srgbClr"_s), nullptr);
+    EXPECT_EQ(group.all(u"p:sp"_s).at(1)->first(u"a:schemeClr"_s), nullptr);
+}
+
 TEST_F(Pptx, AServersShapesAreGrouped) {
     const auto groups = tree(slides().front()).all(u"p:grpSp"_s);
     ASSERT_EQ(groups.size(), 1U);

@@ -119,9 +119,11 @@ std::vector<std::string> warningsAbout(const std::string& body) {
     return found;
 }
 
-TEST(LessonWarnings, MathIsReportedButPricesAndCodeAreNot) {
-    for (const std::string math : {"$x$", "$2f + 1$", "$$a_1 * b_1$$", "$$\nx\n$$", "\\(n^2\\)"})
-        EXPECT_THAT(warningsAbout("So " + math + ".\n"), ElementsAre(StartsWith("14:4: LaTeX")));
+TEST(LessonWarnings, OnlyMathThatCannotBeTypesetIsReported) {
+    EXPECT_THAT(
+        warningsAbout("So $x$ and\nthen $\\alpah$.\n"),
+        ElementsAre(
+            "15:7: unknown LaTeX command '\\alpah' is shown as typed; did you mean \\alpha?"));
     for (const std::string text : {"$5 and $10", "$5-$10", "5$, 10$", "`$x$`", "\\$x\\$", "\\[1\\]",
                                    "```sh\necho $a$ $$\n```", "A\n\n    $x$"})
         EXPECT_THAT(warningsAbout(text + '\n'), IsEmpty()) << text;
@@ -136,7 +138,7 @@ TEST(LessonWarnings, AnActionWithoutEffectIsReported) {
 
 TEST(LessonWarnings, DiagnosticsListErrorsBeforeWarnings) {
     const auto found = diagnoseLesson("unsaved/a.md", allTopics(),
-                                      lessonWith("$x$\n\n[a](x:1)\n\n[b](term:nonsense)\n"));
+                                      lessonWith("$x^$\n\n[a](x:1)\n\n[b](term:nonsense)\n"));
     std::vector<int> numbers;
     for (const Diagnostic& one : found)
         numbers.push_back(one.isWarning ? -one.place.line : one.place.line);

@@ -3,5 +3,6 @@ lockstep_test(test_slides
   diagram_check_test.cpp
   every_stop_test.cpp
   hidden_flaw_test.cpp
+  math_test.cpp
   layouts_test.cpp
   LIBS lockstep_slides lockstep_catalog)

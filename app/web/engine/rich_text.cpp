@@ -2,6 +2,7 @@
 #include "web/engine/rich_text.h"
 
 #include "svg/xml.h"
+#include "web/engine/mathml.h"
 
 namespace lockstep::web {
 
@@ -24,6 +25,8 @@ const char* kindName(lesson::NodeKind kind) {
         case link: return "link";
         case image: return "image";
         case lineBreak: return "lineBreak";
+        case math: return "math";
+        case displayMath: return "displayMath";
         case text: break;
     }
     return "text";
@@ -43,6 +46,7 @@ Json richText(const std::vector<lesson::Node>& nodes) {
             json["target"] = node.link == lesson::LinkKind::web ? lesson::webAddressOf(node.target)
                                                                 : node.target;
         }
+        if (isMath(node)) json["math"] = mathMl(lesson::parseMath(node.target).math);
         if (node.image) {
             const bool isPng = node.image->starts_with("\x89PNG");
             json["source"] = exporting::dataUrl(isPng ? "image/png" : "image/jpeg", *node.image);

@@ -16,7 +16,17 @@ export type NodeKind =
     | 'code'
     | 'link'
     | 'image'
-    | 'lineBreak';
+    | 'lineBreak'
+    | 'math'
+    | 'displayMath';
+
+/** A MathML element. The engine chooses its tag and the names of its attributes. */
+export interface MathNode {
+    tag: string;
+    text: string;
+    children: MathNode[];
+    attributes?: Record<string, string>;
+}
 
 export interface TextNode {
     kind: NodeKind;
@@ -25,6 +35,7 @@ export interface TextNode {
     scheme?: string;
     target?: string;
     source?: string;
+    math?: MathNode;
 }
 
 export interface Term {

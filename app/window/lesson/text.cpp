@@ -19,8 +19,9 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include "lesson/images.h"
+#include "exporting/exporting.h"
 #include "slides/html.h"
+#include "slides/math_layout.h"
 #include "svg/xml.h"
 #include "theme/bitmaps.h"
 #include "window/widgets/plain_text.h"
@@ -147,12 +148,36 @@ std::string embeddedImage(const Node& node, int width) {
                        std::ceil(bitmap->size.width / ratio), description);
 }
 
+// Qt's rich text cannot stack a fraction, so a displayed formula is an image.
+std::string formulaImage(const Node& node, const Look& look, double width) {
+    constexpr double formulaSize = 16;
+    drawing::Figure figure =
+        slides::drawFormula(node, look.pixels(formulaSize), {width, 2 * width});
+    figure.size = {std::ceil(figure.size.width), std::ceil(figure.size.height)};
+    exporting::ExportOptions options;
+    options.theme = look.theme().kind;
+    options.scale = qGuiApp->devicePixelRatio();
+    options.transparent = true;
+    return fmt::format(
+        R"(<img src="{}" width="{}" height="{}" alt="{}">)",
+        exporting::dataUrl("image/png", exporting::toPng(figure, options).toStdString()),
+        figure.size.width, figure.size.height, exporting::escaped(node.text));
+}
+
+bool hasPicture(const std::vector<Node>& nodes) {
+    return std::any_of(nodes.begin(), nodes.end(), [](const Node& node) {
+        return node.kind == NodeKind::image || node.kind == NodeKind::displayMath ||
+               hasPicture(node.children);
+    });
+}
+
 }  // namespace
 
 QString htmlOf(const std::vector<Node>& nodes, const Look& look, int imageWidth) {
     const int width = imageWidth > 0 ? imageWidth : look.pixels(cardImageWidth);
     slides::HtmlOptions options;
     options.image = [width](const Node& node) { return embeddedImage(node, width); };
+    options.formula = [&](const Node& node) { return formulaImage(node, look, width); };
     options.link = [&look](const Node&) {
         return exporting::attribute("style",
                                     "color:" + look.color(Ink::accent).name().toStdString());
@@ -245,7 +270,7 @@ void LessonText::resizeEvent(QResizeEvent* event) {
     QTextBrowser::resizeEvent(event);
     const bool isNewStep =
         imageWidthFor(event->size().width()) != imageWidthFor(event->oldSize().width());
-    if (isNewStep && !lesson::imagesIn(nodes_).empty()) render();
+    if (isNewStep && hasPicture(nodes_)) render();
 }
 
 // The page scrolls, not its paragraphs.
@@ -331,7 +356,7 @@ QLabel* lessonLabel(const std::vector<Node>& nodes, const Look& look, const Foll
     label->setTextFormat(Qt::RichText);
     label->setAccessibleName(plainOf(nodes));
     // A proportional line height would leave a gap under an image.
-    const int lineHeight = lesson::imagesIn(nodes).empty() ? labelLineHeightPercent : 100;
+    const int lineHeight = hasPicture(nodes) ? 100 : labelLineHeightPercent;
     const auto write = [label, nodes, lineHeight, &look] {
         label->setText(u"<div style=\"line-height:%1%\">"_s.arg(lineHeight) + htmlOf(nodes, look) +
                        u"</div>"_s);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lesson's text. It arrives as a tree and only ever becomes text nodes, so it cannot inject markup.
-import type { ComponentChildren } from 'preact';
+import { type ComponentChildren, h } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { TextNode } from '../protocol';
+import type { MathNode, TextNode } from '../protocol';
 import { useStore } from '../store';
 import { Dialog } from './dialog';
 
@@ -38,6 +38,10 @@ export function CodeDialog({ link, onClose }: { link: string; onClose: () => voi
     );
 }
 
+function toMathElement(node: MathNode): ComponentChildren {
+    return h(node.tag, node.attributes ?? null, node.text || node.children.map(toMathElement));
+}
+
 function toElement(node: TextNode, follow: (link: TextNode) => void): ComponentChildren {
     const children = node.children.map((child) => toElement(child, follow));
     switch (node.kind) {
@@ -51,6 +55,16 @@ function toElement(node: TextNode, follow: (link: TextNode) => void): ComponentC
             return <hr />;
         case 'lineBreak':
             return <br />;
+        case 'math':
+            return <math aria-label={node.text}>{node.math && toMathElement(node.math)}</math>;
+        case 'displayMath':
+            return (
+                <div class="formula" tabIndex={0}>
+                    <math display="block" aria-label={node.text}>
+                        {node.math && toMathElement(node.math)}
+                    </math>
+                </div>
+            );
         case 'image':
             return node.source ? <img src={node.source} alt={node.text} /> : node.text;
         case 'link': {

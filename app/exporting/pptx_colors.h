@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Inks as PowerPoint colors.
+#pragma once
+
+#include <string>
+
+#include "drawing/ink.h"
+#include "theme/theme.h"
+
+namespace lockstep::exporting {
+
+// "tx1" for text. Null for an ink that carries a meaning, which another template must not change.
+const char* themeColorName(drawing::Ink ink);
+
+// A theme color if there is one, unless `isFixed`.
+std::string colorXml(const theme::Theme& theme, const drawing::Paint& paint, double opacity = 1,
+                     bool isFixed = false);
+
+}  // namespace lockstep::exporting

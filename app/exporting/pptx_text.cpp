@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "exporting/pptx_text.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <cstdlib>
+#include <map>
+#include <utility>
+
+#include "exporting/pptx_colors.h"
+#include "exporting/pptx_geometry.h"
+#include "exporting/pptx_shapes.h"
+#include "svg/xml.h"
+
+namespace lockstep::exporting {
+namespace {
+
+using namespace drawing;
+
+// As multiples of the text size.
+constexpr double singleSpacing = 1.2;
+constexpr double bulletIndent = 0.9;
+constexpr double numberIndent = 1.3;
+
+double unscriptedSize(const Text& run) {
+    return run.flow.script == Flow::Script::none ? run.size : run.size / Flow::scriptScale;
+}
+
+const char* alignmentName(Anchor anchor) {
+    return anchor == Anchor::start ? "l" : anchor == Anchor::middle ? "ctr" : "r";
+}
+
+std::string spacingXml(const BoxStyle& style) {
+    const double line = style.lineStep > 0 ? style.lineStep : singleSpacing;
+    return fmt::format(R"(<a:lnSpc><a:spcPct val="{}"/></a:lnSpc>)"
+                       R"(<a:spcBef><a:spcPts val="{}"/></a:spcBef>)",
+                       std::lround(line / singleSpacing * 100) * 1000,
+                       centipoints(std::max(0.0, style.paragraphStep - line) * style.size));
+}
+
+std::string indentXml(double margin, double hanging) {
+    return attribute("marL", emu(margin)) + attribute("indent", emu(-hanging));
+}
+
+constexpr const char* bulletXml = R"(<a:buFont typeface="Arial"/><a:buChar char="•"/>)";
+
+class ParagraphWriter {
+public:
+    ParagraphWriter(const TextBox& box, const BoxStyle& inherited, const theme::Theme& theme,
+                    bool hasFixedColors)
+        : box_(box), inherited_(inherited), theme_(theme), hasFixedColors_(hasFixedColors) {}
+
+    void add(const Part& part) {
+        const Text& run = std::get<Text>(part.shape);
+        if (xml_.empty() || run.flow.start == Flow::Start::paragraph) {
+            endRun();
+            xml_ += xml_.empty() ? "<a:p>" : "</a:p><a:p>";
+            xml_ += paragraphProperties(run);
+        } else if (run.flow.start == Flow::Start::forcedLine) {
+            endRun();
+            xml_ += "<a:br>" + properties_ + "</a:br>";
+        }
+        if (run.flow.isListMarker) return;
+        std::string properties = runProperties(run, part.style);
+        if (properties != properties_) endRun();
+        properties_ = std::move(properties);
+        content_ += run.words;
+    }
+
+    std::string finish() {
+        endRun();
+        return xml_ + "</a:p>";
+    }
+
+private:
+    bool isPlain() const { return box_.role == TextRole::plain; }
+
+    void endRun() {
+        if (content_.empty()) return;
+        const bool isField = box_.role == TextRole::number;
+        xml_ +=
+            fmt::format("{}{}<a:t>{}</a:t>{}", isField ? slideNumberField : "<a:r>", properties_,
+                        escaped(std::exchange(content_, {})), isField ? "</a:fld>" : "</a:r>");
+    }
+
+    std::string paragraphProperties(const Text& first) {
+        constexpr int maxDepth = 9;
+        const int depth = std::min<int>(first.flow.listDepth, maxDepth);
+        const bool inheritsBullet = box_.role == TextRole::body;
+        const double indent = bulletIndent * first.size;
+        std::string attributes = depth > 1 ? attribute("lvl", std::to_string(depth - 1)) : "";
+        if (isPlain() || box_.alignment != inherited_.alignment)
+            attributes += attribute("algn", alignmentName(box_.alignment));
+        std::string content = isPlain() ? spacingXml(inherited_) : "";
+        const long number =
+            first.flow.isListMarker ? std::strtol(first.words.c_str(), nullptr, 10) : 0;
+        // PowerPoint counts on for as long as consecutive items have the same start.
+        listStarts_.erase(listStarts_.lower_bound(number > 1 ? depth + 1 : depth),
+                          listStarts_.end());
+        if (number > 0) {
+            const double hanging = numberIndent * first.size;
+            const long start = listStarts_.try_emplace(depth, number).first->second;
+            attributes += indentXml((depth - 1) * indent + hanging, hanging);
+            content += R"(<a:buFont typeface="+mj-lt"/><a:buAutoNum type="arabicPeriod")" +
+                       (start > 1 ? attribute("startAt", std::to_string(start)) : "") + "/>";
+        } else if (first.flow.isListMarker && !inheritsBullet) {
+            attributes += indentXml(depth * indent, indent);
+            content += bulletXml;
+        } else if (!first.flow.isListMarker && (inheritsBullet || depth > 0)) {
+            attributes += indentXml(depth * indent, 0);
+            content += "<a:buNone/>";
+        }
+        return "<a:pPr" + attributes + '>' + content + "</a:pPr>";
+    }
+
+    std::string runProperties(const Text& run, const Style& style) const {
+        std::string xml = R"(<a:rPr lang="en-US")";
+        const std::string size = centipoints(std::max(unscriptedSize(run), 1 / pointsPerPixel));
+        if (isPlain() || size != centipoints(inherited_.size)) xml += attribute("sz", size);
+        const bool isBold = run.weight >= Weight::semibold;
+        if (isPlain() || isBold != inherited_.isBold) xml += attribute("b", isBold ? "1" : "0");
+        if (run.flow.script != Flow::Script::none)
+            xml += attribute("baseline",
+                             run.flow.script == Flow::Script::superscript ? "30000" : "-25000");
+        xml += '>';
+        if (isPlain() || style.fill.ink != inherited_.ink)
+            xml += "<a:solidFill>" + colorXml(theme_, style.fill, style.opacity, hasFixedColors_) +
+                   "</a:solidFill>";
+        if (run.face == Face::code && !run.flow.isMath) xml += codeFont;
+        return xml + "</a:rPr>";
+    }
+
+    const TextBox& box_;
+    const BoxStyle& inherited_;
+    const theme::Theme& theme_;
+    bool hasFixedColors_;
+    std::map<int, long> listStarts_;  // by depth
+    std::string xml_;
+    std::string properties_;  // of the unfinished run
+    std::string content_;
+};
+
+}  // namespace
+
+std::string centipoints(double pixels) {
+    return std::to_string(std::lround(pixels * pointsPerPixel * 100));
+}
+
+bool isTextBox(const Mark& mark) {
+    return mark.textBox.role != TextRole::none && !mark.parts.empty() &&
+           std::all_of(mark.parts.begin(), mark.parts.end(),
+                       [](const Part& part) { return std::holds_alternative<Text>(part.shape); });
+}
+
+BoxStyle boxStyleOf(const Mark& mark) {
+    const Text& first = std::get<Text>(mark.parts.front().shape);
+    const Rect& area = mark.textBox.area;
+    BoxStyle style{moved(area, mark.place), unscriptedSize(first), first.weight >= Weight::semibold,
+                   mark.parts.front().style.fill.ink, mark.textBox.alignment};
+    double baseline = first.at.y;
+    for (const Part& part : mark.parts) {
+        const Text& run = std::get<Text>(part.shape);
+        if (run.flow.script != Flow::Script::none || run.at.y < baseline + run.size / 2) continue;
+        double& step =
+            run.flow.start == Flow::Start::paragraph ? style.paragraphStep : style.lineStep;
+        step = (run.at.y - std::exchange(baseline, run.at.y)) / run.size;
+    }
+    const bool hasSpaceAbove = first.at.y - area.y > singleSpacing * style.size;
+    const bool hasSpaceBelow = area.bottom() - baseline > 0.4 * style.size;
+    if (hasSpaceAbove) style.verticalAlignment = hasSpaceBelow ? Anchor::middle : Anchor::end;
+    return style;
+}
+
+std::string bodyPropertiesXml(const BoxStyle& style, bool shrinksToFit) {
+    const Anchor anchor = style.verticalAlignment;
+    return fmt::format(R"(<a:bodyPr wrap="square" lIns="0" tIns="0" rIns="0" bIns="0" )"
+                       R"(anchor="{}"><a:{}Autofit/></a:bodyPr>)",
+                       anchor == Anchor::start    ? "t"
+                       : anchor == Anchor::middle ? "ctr"
+                                                  : "b",
+                       shrinksToFit ? "norm" : "no");
+}
+
+std::string levelStyleXml(const BoxStyle& style, int level, bool hasBullet, const char* font) {
+    const double indent = hasBullet ? bulletIndent * style.size : 0;
+    const char* color = themeColorName(style.ink);
+    return fmt::format(
+        R"(<a:lvl{0}pPr{1} algn="{2}">{3}{4}<a:defRPr sz="{5}" b="{6:d}" kern="1200">)"
+        R"(<a:solidFill><a:schemeClr val="{7}"/></a:solidFill><a:latin typeface="{8}-lt"/>)"
+        R"(<a:ea typeface="{8}-ea"/><a:cs typeface="{8}-cs"/></a:defRPr></a:lvl{0}pPr>)",
+        level, indentXml(level * indent, indent), alignmentName(style.alignment), spacingXml(style),
+        hasBullet ? bulletXml : "<a:buNone/>", centipoints(style.size), style.isBold,
+        color ? color : "tx1", font);
+}
+
+std::string paragraphsXml(const Mark& mark, const BoxStyle& inherited, const theme::Theme& theme,
+                          bool hasFixedColors) {
+    ParagraphWriter writer(mark.textBox, inherited, theme, hasFixedColors);
+    for (const Part& part : mark.parts)
+        writer.add(part);
+    return writer.finish();
+}
+
+}  // namespace lockstep::exporting

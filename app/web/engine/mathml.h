@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A formula as a tree of MathML elements, which browsers typeset and screen readers can explore.
+#pragma once
+
+#include "lesson/math.h"
+#include "web/engine/rich_text.h"
+
+namespace lockstep::web {
+
+Json mathMl(const lesson::Math& math);
+
+}  // namespace lockstep::web
