@@ -18,6 +18,7 @@ SizePreset presetFor(slides::Use use);
 struct FrameItem {
     std::string item;
     std::size_t mark = 0;  // its index in the figure
+    drawing::ItemId id = {};
 };
 
 // Where a frame is in the figure, and its text as it would be edited. Hidden parts have no area.

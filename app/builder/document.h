@@ -24,6 +24,8 @@ struct Frame {
     // Replaces the caption while the frame is blank, since a caption usually gives the answer.
     std::string question = {};
     Step firstStep = 0;  // of the space-time diagram
+
+    bool operator==(const Frame&) const = default;
 };
 
 struct Document {
@@ -39,6 +41,8 @@ struct Document {
     bool isWorksheet = false;   // blanks the frames after the first, or a single frame
     slides::Use size = slides::Use::slide;
     theme::Kind theme = theme::Kind::light;
+
+    bool operator==(const Document&) const = default;
 };
 
 }  // namespace lockstep::builder

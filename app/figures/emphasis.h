@@ -11,6 +11,8 @@ namespace lockstep::figures {
 struct Callout {
     std::string item;  // empty for a note about the whole figure
     std::string text;
+
+    bool operator==(const Callout&) const = default;
 };
 
 // The mark with this id. The kind may be left out for a server, a link or a message: "S1".

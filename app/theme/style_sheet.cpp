@@ -21,6 +21,8 @@ QFrame[role="panel"], QWidget[role="panel"] { background: $panel; }
 QFrame[role="ground"], QWidget[role="ground"] { background: $ground; }
 QFrame[role="bar"], QWidget[role="bar"] { background: $panel; border-bottom: 1px solid $line; }
 QWidget[role="footer"] { background: $panel; border-top: 1px solid $line; }
+QWidget[role="side"] { background: $panel; border-left: 1px solid $line; }
+QWidget[role="desk"] { background: $groundSoft; }
 QFrame[role="card"] { background: $panel; border: 1px solid $line; border-radius: {8}; }
 QFrame[role="card"]:hover { border-color: $accent; }
 QFrame[role="popup"] { background: $panel; border: 1px solid $faint; }
@@ -99,6 +101,7 @@ QPushButton[role="segment"]:hover { color: $accent; }
 QPushButton[role="entry"]:hover, QPushButton[role="segment"]:checked { background: $accentSoft;
     color: $accent; }
 QPushButton[role="entry"]:focus, QPushButton[role="segment"]:focus { border-color: $accent; }
+QPushButton[isLarge="true"] { font-size: {14.5}; min-height: {30}; }
 QPushButton[hasChevron="true"] { padding-right: {25}; }
 QPushButton[hasChevron="true"]:focus { padding-right: {24}; }
 QToolButton[role="tool"] { padding: {5} {8}; min-width: {18}; }
@@ -245,6 +248,7 @@ QString withColors(const QString& sheet, const Theme& theme) {
         {u"$lit"_s, theme.color(Ink::lit)},
         {u"$panelSoft"_s, theme.color(Ink::panel.soft())},
         {u"$panel"_s, theme.color(Ink::panel)},
+        {u"$groundSoft"_s, theme.color(Ink::ground.soft())},
         {u"$ground"_s, theme.color(Ink::ground)},
         {u"$muted"_s, theme.color(Ink::muted)},
         {u"$text"_s, theme.color(Ink::text)},

@@ -40,7 +40,7 @@ add_library(lockstep_window STATIC
     widgets/grouped_grid.cpp widgets/menu_button.cpp widgets/picture_menu.cpp
     widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/topic_picker.cpp)
 target_link_libraries(lockstep_window
-    PUBLIC lockstep_publish lockstep_session lockstep_theme
+    PUBLIC lockstep_builder lockstep_publish lockstep_session lockstep_theme
            lockstep_stage lockstep_charts lockstep_figures lockstep_qt
     PRIVATE lockstep_desktop lockstep_script lockstep_lesson lockstep_exporting
             lockstep_resources lockstep_rows lockstep_platform lockstep_packs lockstep_practice
@@ -49,7 +49,7 @@ target_link_libraries(lockstep_window
 target_include_directories(lockstep_window SYSTEM PRIVATE "${LOCKSTEP_CMARK_INCLUDE}")
 
 # These libraries and the window use each other, which CMake allows for static libraries.
-foreach(part author hand_in program quiz)
+foreach(part author builder hand_in program quiz)
   add_subdirectory(${part})
   target_link_libraries(lockstep_window PRIVATE lockstep_window_${part})
 endforeach()

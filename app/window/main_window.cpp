@@ -13,6 +13,7 @@
 #include "theme/style_sheet.h"
 #include "window/author/author.h"
 #include "window/author/lesson_buttons.h"
+#include "window/builder/figure_screens.h"
 #include "window/course_actions.h"
 #include "window/learn/learn_page.h"
 #include "window/learn/words.h"
@@ -139,10 +140,11 @@ void MainWindow::build() {
     catchingUp->follow(lastRuns_->keeper().opening());
     auto* program = new ProgramActions(session_, look_, *workspace_, *this);
     connect(program, &ProgramActions::workspaceRequested, this, &MainWindow::enterWorkspace);
-    commands_ = std::make_unique<WindowCommands>(
-        WindowCommands::Parts{*this, session_, figures_, look_, settings_, sheets_, *banner_,
-                              *header_, *workspace_, *lessonPanel_, *asker_, comparison_, *files_,
-                              *rows_, *lastRuns_, *presenting_, *author_, *courses_, *program});
+    buildFigureScreens();
+    commands_ = std::make_unique<WindowCommands>(WindowCommands::Parts{
+        *this,      session_,     figures_,      look_,     settings_,   sheets_,        *banner_,
+        *header_,   *workspace_,  *lessonPanel_, *asker_,   comparison_, *files_,        *rows_,
+        *lastRuns_, *presenting_, *author_,      *courses_, *program,    *figureScreens_});
     connect(commands_.get(), &WindowCommands::navigationRequested, this, &MainWindow::navigate);
     connect(commands_.get(), &WindowCommands::paneRequested, this, &MainWindow::moveFocus);
     connect(pages_, &QStackedWidget::currentChanged, banner_, &Banner::dismissIfSeen);
@@ -152,6 +154,21 @@ void MainWindow::build() {
         if (const auto* topic = figures_.find(session_.topic().id)) session_.setUp().resume(*topic);
     });
     lastRuns_->setShortcut(commands_->keysOf(u"bringBack"_s));
+}
+
+void MainWindow::buildFigureScreens() {
+    figureScreens_ = std::make_unique<FigureScreens>(FigureScreens::Parts{
+        *pages_, session_, figures_, look_, settings_, *banner_, *header_, *workspace_, *files_});
+    FigureScreens* screens = figureScreens_.get();
+    connect(startPage_, &StartPage::figuresAsked, screens, &FigureScreens::showGallery);
+    connect(screens, &FigureScreens::pageRequested, this, &MainWindow::leaveRunFor);
+    connect(screens, &FigureScreens::workspaceRequested, this, &MainWindow::enterWorkspace);
+    connect(screens, &FigureScreens::newRunRequested, this, [this] {
+        chooseTopic(tr("Choose a topic for your figure"), [this](const TopicInterface& topic) {
+            startTopic(topic, false);
+            banner_->inform(tr("Set up or play what you want to show, then choose Make a figure."));
+        });
+    });
 }
 
 void MainWindow::connectParts() {
@@ -298,8 +315,8 @@ bool MainWindow::isOnStartPage() const { return pages_->currentWidget() == start
 
 bool MainWindow::isInWorkspace() const { return pages_->currentWidget() == workspace_; }
 
-void MainWindow::leaveRunFor(QWidget* page) {
-    if (session_.isSettingUp()) session_.setUp().cancel();
+void MainWindow::leaveRunFor(QWidget* page, bool keepsSetUp) {
+    if (session_.isSettingUp() && !keepsSetUp) session_.setUp().cancel();
     session_.playback().pause();
     lastRuns_->offer().hide();
     pages_->setCurrentWidget(page);
@@ -327,7 +344,8 @@ void MainWindow::enterWorkspace() {
 }
 
 void MainWindow::moveFocus(int by) {
-    std::vector<QWidget*> areas{header_};
+    std::vector<QWidget*> areas = figureScreens_->areas();
+    areas.insert(areas.begin(), header_);
     if (isInWorkspace()) {
         for (QWidget* area : workspace_->areas())
             areas.push_back(area);
@@ -380,21 +398,7 @@ void MainWindow::practiceCourse(const QString& key) {
 }
 
 void MainWindow::showBeliefs(const QString& first) {
-    const QString title = tr("Common misconceptions");
-    auto* page = new BeliefsPage(look_);
-    sheets_.open(title, {}, page, 820);
-    page->show(first);
-    connect(page, &BeliefsPage::runAsked, this, [this, title](const QString& script) {
-        sheets_.close();
-        OpenedRun run = openRun(script.toUtf8(), title, catalog_);
-        if (!run.timeline) return banner_->complain(run.fault);
-        session_.run().adopt(std::move(run.timeline), {});
-        enterWorkspace();
-        session_.run().goToStart();
-        // As long as its steps can be told apart, and nobody waits.
-        const Step steps = session_.timeline().stepCount();
-        session_.playback().playTo(steps, std::clamp(steps * 0.55, 2.0, 10.0));
-    });
+    openBeliefs(first, sheets_, look_, session_, *banner_, [this] { enterWorkspace(); });
 }
 
 void MainWindow::play() {
@@ -430,18 +434,7 @@ void MainWindow::takePace() {
 
 void MainWindow::chooseTopic(const QString& title,
                              const std::function<void(const TopicInterface&)>& then) {
-    if (catalog_.topics().empty()) return;
-    if (catalog_.topics().size() == 1) return then(*catalog_.topics().front());
-    auto* picker = new TopicPicker(catalog_, figures_, look_);
-    connect(
-        picker, &TopicPicker::chosen, this,
-        [this, then](const TopicInterface* topic) {
-            sheets_.close();
-            then(*topic);
-        },
-        Qt::QueuedConnection);
-    sheets_.open(title, {}, picker, TopicPicker::preferredWidth);
-    picker->focusFirst();
+    pickTopic(title, sheets_, catalog_, figures_, look_, then);
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event) {
@@ -450,6 +443,7 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
+    if (!figureScreens_->keep()) return event->ignore();
     session_.playback().pause();
     keepSettings();
     lastRuns_->keeper().keepNow();
@@ -465,7 +459,7 @@ void MainWindow::keepSettings() {
 }
 
 void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
-    if (event->mimeData()->hasUrls()) event->acceptProposedAction();
+    if (event->mimeData()->hasUrls() && !event->source()) event->acceptProposedAction();
 }
 
 void MainWindow::dropEvent(QDropEvent* event) {

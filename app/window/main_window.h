@@ -26,6 +26,7 @@ namespace lockstep::window {
 class Author;
 class Banner;
 class CourseActions;
+class FigureScreens;
 class HeaderBar;
 class LearnPage;
 class LessonPanel;
@@ -74,6 +75,7 @@ public:
     NextAsker& asker() { return *asker_; }
     ReviewBook& review() { return *review_; }
     Commands& commands() { return *commands_; }
+    FigureScreens& figureScreens() { return *figureScreens_; }
     Author& author() { return *author_; }
     CourseActions& courses() { return *courses_; }
 
@@ -107,6 +109,7 @@ protected:
 
 private:
     void build();
+    void buildFigureScreens();
     void connectParts();
     void connectLearning();
     void connectCourses();
@@ -114,7 +117,7 @@ private:
     void navigate(WindowCommands::Destination destination);
     void applyLook();
     void enableCommands();
-    void leaveRunFor(QWidget* page);
+    void leaveRunFor(QWidget* page, bool keepsSetUp = false);
     void openLesson(const QString& id);
     void takePace();
     void keepSettings();
@@ -147,6 +150,7 @@ private:
     std::unique_ptr<FocusKeys> focusKeys_;
     std::unique_ptr<Presenting> presenting_;
     std::unique_ptr<CourseActions> courses_;
+    std::unique_ptr<FigureScreens> figureScreens_;
     std::unique_ptr<Author> author_;  // last, because it uses the others until it is destroyed
 };
 

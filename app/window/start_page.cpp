@@ -27,7 +27,7 @@ constexpr double demoSpeed = 0.04;
 // After so much simulated time the small cluster begins again, with another seed.
 constexpr Duration demoLength = std::chrono::milliseconds(900);
 constexpr int mostRecent = 4;
-constexpr int doorHeight = 74;
+constexpr int doorHeight = 66;
 
 // Fills a list anew, each entry with what it is for.
 template <class Entries, class Add>
@@ -92,8 +92,8 @@ void StartPage::applyLook() {
     styleTitle();
     lead_->setStyleSheet(u"QLabel { font-size: %1px; }"_s.arg(look_.pixels(15)));
     layOut();
-    left_->layout()->setSpacing(look_.pixels(12));
-    for (Door* door : {learn_, play_, present_, teach_})
+    left_->layout()->setSpacing(look_.pixels(9));
+    for (Door* door : {learn_, play_, present_, figures_, teach_})
         door->setMaximumWidth(look_.pixels(560));
     narration_->setMinimumHeight(look_.pixels(64));
     if (isVisible()) setLiving(living_.value_or(!look_.reducedMotion()));
@@ -122,14 +122,17 @@ void StartPage::buildDoors(QVBoxLayout* column) {
                      tr("Crash servers, or set up your own homework problem."), this);
     present_ = new Door(look_, Door::Sign::screen, tr("Present"),
                         tr("Full-screen lectures and live demos for your class."), this);
+    figures_ = new Door(look_, Door::Sign::picture, tr("Figures"),
+                        tr("Ready-made diagrams and worksheets for your own slides."), this);
     teach_ = new Door(look_, Door::Sign::pencil, tr("Teach"),
                       tr("Write your own lectures and lessons, and export quizzes."), this);
-    for (Door* door : {learn_, play_, present_, teach_}) {
+    for (Door* door : {learn_, play_, present_, figures_, teach_}) {
         column->addWidget(door);
     }
     connect(learn_, &Door::clicked, this, &StartPage::learnAsked);
     connect(play_, &Door::clicked, this, &StartPage::playAsked);
     connect(present_, &Door::clicked, this, &StartPage::presentAsked);
+    connect(figures_, &Door::clicked, this, &StartPage::figuresAsked);
     connect(teach_, &Door::clicked, this, &StartPage::teachAsked);
     auto* row = rowIn(nullptr, {}, 4);
     continue_ = makeButton({}, "link", this);
@@ -320,6 +323,9 @@ void Door::paintSign(QPainter& painter, QRectF area) const {
                         Qt::RoundJoin));
     painter.setBrush(Qt::NoBrush);
     const QPointF middle = area.center();
+    const auto at = [&area](double x, double y) {
+        return area.topLeft() + QPointF(x * area.width(), y * area.height());
+    };
     switch (sign_) {
         case Sign::book:
             painter.drawLine(QPointF(middle.x(), area.top() + 2),
@@ -338,10 +344,12 @@ void Door::paintSign(QPainter& painter, QRectF area) const {
             painter.drawPath(triangle);
             break;
         }
+        case Sign::picture:
+            painter.drawRoundedRect(area, 3, 3);
+            painter.drawPolyline(
+                QPolygonF({at(0, 0.8), at(0.35, 0.42), at(0.6, 0.7), at(0.76, 0.55), at(1, 0.8)}));
+            break;
         case Sign::pencil: {
-            const auto at = [&area](double x, double y) {
-                return area.topLeft() + QPointF(x * area.width(), y * area.height());
-            };
             painter.drawPolygon(
                 QPolygonF({at(0, 1), at(0.06, 0.7), at(0.76, 0), at(1, 0.24), at(0.3, 0.94)}));
             painter.drawLine(at(0.6, 0.16), at(0.84, 0.4));

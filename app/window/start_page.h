@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where one comes in: four doors, what was open before, and a small cluster that lives.
+// The start page: five large buttons, recent work, and a live simulation.
 #pragma once
 
 #include <QAbstractButton>
@@ -26,7 +26,7 @@ class Door final : public QAbstractButton {
     Q_OBJECT
 
 public:
-    enum class Sign { book, hand, screen, pencil };
+    enum class Sign { book, hand, screen, picture, pencil };
 
     Door(const Look& look, Sign sign, const QString& word, const QString& sentence,
          QWidget* parent = nullptr);
@@ -60,6 +60,7 @@ public:
     Door* learnDoor() { return learn_; }
     Door* playDoor() { return play_; }
     Door* presentDoor() { return present_; }
+    Door* figuresDoor() { return figures_; }
     Door* teachDoor() { return teach_; }
     // What can be gone on with: the run that is open, and files.
     void setContinue(const QString& words);
@@ -79,6 +80,7 @@ Q_SIGNALS:
     void learnAsked();
     void playAsked();
     void presentAsked();
+    void figuresAsked();
     void teachAsked();
     void continueAsked();
     void openAsked();
@@ -113,6 +115,7 @@ private:
     Door* learn_ = nullptr;
     Door* play_ = nullptr;
     Door* present_ = nullptr;
+    Door* figures_ = nullptr;
     Door* teach_ = nullptr;
     QPushButton* continue_ = nullptr;
     QWidget* lastRuns_ = nullptr;

@@ -5,6 +5,7 @@
 
 #include "session/item_menu.h"
 #include "window/author/author.h"
+#include "window/builder/figure_screens.h"
 #include "window/comparison.h"
 #include "window/course_actions.h"
 #include "window/dialogs/export_dialog.h"
@@ -56,7 +57,7 @@ WindowCommands::WindowCommands(const Parts& parts)
     allowLessonKeys();
     workInSetUp({u"setUp"_s, u"undo"_s, u"redo"_s, u"rename"_s, u"world"_s, u"legend"_s, u"fit"_s,
                  u"zoomIn"_s, u"zoomOut"_s, u"save"_s, u"saveAs"_s, u"copyText"_s, u"export"_s,
-                 u"copyImage"_s});
+                 u"copyImage"_s, u"makeFigure"_s});
     parts_.header.menuButton()->setMenu(makeMenu([this] { return !workspace_.isHidden(); }));
     connect(&workspace_.actionBar(), &ActionBar::searchRequested, this,
             &WindowCommands::openSearch);
@@ -303,7 +304,12 @@ void WindowCommands::addFileCommands() {
     });
     add(u"copyImage"_s, tr("Copy as image"), {u"Ctrl+Shift+C"_s},
         [this] { copyPicture(workspace_.stage(), parts_.banner); });
+    QAction* figure = add(u"makeFigure"_s, tr("Make a figure"), {u"Ctrl+Shift+F"_s},
+                          [this] { parts_.figureScreens.makeFigure(); });
+    connect(parts_.header.figureButton(), &QPushButton::clicked, figure, &QAction::trigger);
     beginGroup(tr("File"), false);
+    add(u"gallery"_s, tr("Figure gallery"), {u"Ctrl+G"_s},
+        [this] { parts_.figureScreens.showGallery(); });
     add(u"handIn"_s, tr("Hand in…"), {}, [this] { parts_.courses.handIn(); });
     add(u"exportProgress"_s, tr("Export progress…"), {}, [&files] { files.exportProgress(); });
     add(u"importProgress"_s, tr("Import progress…"), {}, [&files] { files.importProgress(); });

@@ -15,6 +15,7 @@ class Author;
 class Banner;
 class Comparison;
 class CourseActions;
+class FigureScreens;
 class FileActions;
 class HeaderBar;
 class LastRuns;
@@ -51,6 +52,7 @@ public:
         Author& author;
         CourseActions& courses;
         ProgramActions& program;
+        FigureScreens& figureScreens;
     };
     enum class Destination { home, lessons, review, misconceptions, newRun, newLecture, workspace };
 

@@ -37,6 +37,7 @@
     <binary>lockstep</binary>
     <mediatype>text/x-lockstep</mediatype>
     <mediatype>text/x-lockstep-course</mediatype>
+    <mediatype>text/x-lockstep-figure</mediatype>
     <mediatype>application/x-lockstep-course+zip</mediatype>
   </provides>
   <content_rating type="oars-1.1"/>

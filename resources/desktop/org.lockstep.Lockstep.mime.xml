@@ -10,6 +10,11 @@
     <sub-class-of type="text/markdown"/>
     <glob pattern="course.md" weight="80"/>
   </mime-type>
+  <mime-type type="text/x-lockstep-figure">
+    <comment>Lockstep figure</comment>
+    <sub-class-of type="text/plain"/>
+    <glob pattern="*.lockstep-figure"/>
+  </mime-type>
   <!-- Other zip files stay with the archive manager. -->
   <mime-type type="application/x-lockstep-course+zip">
     <comment>Lockstep course pack</comment>

@@ -206,7 +206,7 @@ TEST(Walls, TheWindowsDependenciesPointDown) {
         "forms diagram_input columns hand_in manual quiz stage_menu stage_view side_by_side lesson "
         "start_page learn "
         "next runs panels dialogs workspace workspace_columns comparison presenting program review "
-        "focus_keys live_lesson author course_actions window_commands main_window run");
+        "focus_keys live_lesson builder author course_actions window_commands main_window run");
     const std::vector<std::string> layers(std::istream_iterator<std::string>(names), {});
     const auto layerOf = [&](const std::string& path) {
         const std::string rest = path.substr(path.find('/', path.find("window/")) + 1);

@@ -83,7 +83,7 @@ TEST_F(LessonFace, HasTheTextOnePictureAndTwoButtons) {
     enter();
     learn(u"raft/election"_s);
     EXPECT_EQ(workspace().face(), Face::lesson);
-    EXPECT_LE(controls(), 7) << "home, menu, back, step, play, sandbox";
+    EXPECT_LE(controls(), 7) << "home, figure, menu, back, step, play, sandbox";
     const double part = static_cast<double>(lessons().width()) / window->width();
     EXPECT_NEAR(part, 0.34, 0.02);
     for (QWidget* hidden :

@@ -4,6 +4,7 @@
 #include <QFileInfo>
 #include <QMenu>
 #include <QPainter>
+#include <QStyle>
 #include <algorithm>
 #include <utility>
 
@@ -28,6 +29,7 @@ HeaderBar::HeaderBar(Session& session, const Look& look, QWidget* parent)
       status_(new QWidget(this)),
       lights_(new InvariantLights(session, look, this)),
       present_(makeButton(tr("Present"), "quiet", this)),
+      figure_(new QPushButton(this)),
       export_(new QPushButton(tr("Export"), this)),
       menu_(new QToolButton(this)) {
     setRole(this, "panel");
@@ -53,11 +55,12 @@ HeaderBar::HeaderBar(Session& session, const Look& look, QWidget* parent)
     status_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     layout->addWidget(status_, 1);
     layout->addStretch(0);
-    addToBox(layout, {lights_, present_, export_, menu_});
+    addToBox(layout, {lights_, present_, figure_, export_, menu_});
     connect(&session_, &Session::runChanged, this, &HeaderBar::refresh);
     connect(&session_, &Session::lessonChanged, this, &HeaderBar::refresh);
     connect(&session_, &Session::setUpToggled, this, &HeaderBar::fit);
     connect(&look_, &Look::changed, this, &HeaderBar::applyLook);
+    setFigureWaiting(false);
     applyLook();
 }
 
@@ -85,11 +88,12 @@ void HeaderBar::fit() {
     const bool isSandbox = runShown_ && (!plain_ || session_.isSettingUp());
     status_->setVisible(isSandbox);
     const int statusWidth = isSandbox ? look_.pixels(220) : 0;
-    for (int level = 5; level >= 0; --level) {
-        subtitle_->setVisible(runShown_ && !isSandbox && !subtitle_->text().isEmpty() && level > 4);
+    for (int level = 6; level >= 0; --level) {
+        subtitle_->setVisible(runShown_ && !isSandbox && !subtitle_->text().isEmpty() && level > 5);
+        figure_->setVisible(runShown_ && !editing_ && (isFigureWaiting_ || level > 4));
         export_->setVisible(isSandbox && !editing_ && level > 3);
         present_->setVisible(isSandbox && !editing_ && level > 2);
-        crumbs_->setVisible(runShown_ && level > 0);
+        crumbs_->setVisible((runShown_ || !trail_.isEmpty()) && level > 0);
         if (modeSwitch_) modeSwitch_->setVisible(isSandbox && width() >= look_.pixels(720));
         lights_->setMode(!runShown_   ? Mode::hidden
                          : !isSandbox ? Mode::violations
@@ -126,6 +130,7 @@ void HeaderBar::setRunShown(bool shown) {
 
 void HeaderBar::setPlain(bool plain) {
     plain_ = plain;
+    setFigureWaiting(isFigureWaiting_);
     setRunShown(runShown_);
 }
 
@@ -134,7 +139,35 @@ void HeaderBar::setEditing(bool editing) {
     refresh();
 }
 
+void HeaderBar::setTrail(const QStringList& trail) {
+    if (std::exchange(trail_, trail) != trail) setRunShown(runShown_);
+}
+
+void HeaderBar::setFigureWaiting(bool isWaiting) {
+    isFigureWaiting_ = isWaiting;
+    figure_->setText(isWaiting ? tr("Back to figure") : tr("Make a figure"));
+    figure_->setToolTip(isWaiting ? tr("Return to the figure with this run (Ctrl+Shift+F)")
+                                  : tr("Make a figure for slides or a handout (Ctrl+Shift+F)"));
+    setRole(figure_, isWaiting ? "primary" : plain_ ? "link" : "");
+    figure_->style()->unpolish(figure_);
+    figure_->style()->polish(figure_);
+    fit();
+}
+
+void HeaderBar::showCrumbs(const QStringList& parentsHtml, const QString& page) {
+    crumbs_->setText(u"<span style='color:%1'>%2</span><b>%3</b>"_s.arg(
+        look_.color(Ink::muted).name(),
+        (parentsHtml + QStringList(QString())).join(u" &nbsp;›&nbsp; "_s), page.toHtmlEscaped()));
+    fit();
+}
+
 void HeaderBar::refresh() {
+    if (!trail_.isEmpty()) {
+        QStringList parents;
+        for (const QString& name : trail_.first(trail_.size() - 1))
+            parents << name.toHtmlEscaped();
+        return showCrumbs(parents, trail_.back());
+    }
     if (!session_.hasRun()) return;
     QString topic = QString::fromStdString(session_.lesson().topic().title).toHtmlEscaped();
     if (!plain_) {
@@ -149,9 +182,7 @@ void HeaderBar::refresh() {
     } else if (!session_.runName().isEmpty()) {
         where = QFileInfo(session_.runName()).completeBaseName();
     }
-    crumbs_->setText(u"<span style='color:%1'>%2 &nbsp;›&nbsp; </span><b>%3</b>"_s.arg(
-        look_.color(Ink::muted).name(), topic, where.toHtmlEscaped()));
-    fit();
+    showCrumbs({topic}, where);
 }
 
 void HeaderBar::paintEvent(QPaintEvent* event) {

@@ -85,6 +85,11 @@ public:
     // Shows this widget in the middle of the header while the sandbox is open.
     void setStatus(QWidget* status);
     void setModeSwitch(QWidget* modeSwitch);
+    // The breadcrumb of a page that shows no run.
+    void setTrail(const QStringList& trail);
+    // While a figure's run is being edited, the figure button leads back to it.
+    void setFigureWaiting(bool isWaiting);
+    QPushButton* figureButton() { return figure_; }
     InvariantLights* lights() { return lights_; }
     QToolButton* menuButton() { return menu_; }
     QPushButton* presentButton() { return present_; }
@@ -99,12 +104,15 @@ private:
     void refresh();
     void applyLook();
     void fit();
+    void showCrumbs(const QStringList& parentsHtml, const QString& page);
 
     Session& session_;
     const Look& look_;
     bool plain_ = false;
     bool editing_ = false;
     bool runShown_ = true;
+    bool isFigureWaiting_ = false;
+    QStringList trail_;
     QPushButton* home_;
     QLabel* crumbs_;
     QLabel* subtitle_;
@@ -112,6 +120,7 @@ private:
     QWidget* modeSwitch_ = nullptr;
     InvariantLights* lights_;
     QPushButton* present_;
+    QPushButton* figure_;
     QPushButton* export_;
     QToolButton* menu_;
 };

@@ -10,6 +10,7 @@
 #include <cmath>
 #include <utility>
 
+#include "builder/positions.h"
 #include "session/narration.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/plain_text.h"
@@ -210,30 +211,14 @@ void TimelineStrip::paintEvent(QPaintEvent*) {
     paintHandle(painter, bar);
 }
 
-const std::vector<std::string>* TimelineStrip::eraWords() const {
-    const std::string& name = session_.topic().eraName;
-    for (const DialInfo& dial : session_.topic().dials)
-        if (dial.name == name && !dial.choices.empty()) return &dial.choices;
-    const figures::TopicFigures* drawn = figures_.find(session_.topic().id);
-    if (!drawn) return nullptr;
-    for (const figures::ChartSpec& chart : drawn->charts)
-        if (chart.band == name && !chart.bandNames.empty()) return &chart.bandNames;
-    return nullptr;
-}
-
-QString TimelineStrip::eraLabel(std::uint32_t era) const { return eraLabel(era, eraWords()); }
-
-QString TimelineStrip::eraLabel(std::uint32_t era, const std::vector<std::string>* words) const {
-    const std::string& name = session_.topic().eraName;
-    if (words) return era < words->size() ? QString::fromStdString((*words)[era]) : QString();
-    if (era == 0 || name.empty()) return {};
-    return QString::fromStdString(name) + u' ' + QString::number(era);
+QString TimelineStrip::eraLabel(std::uint32_t era) const {
+    const TopicInfo& topic = session_.topic();
+    return QString::fromStdString(builder::eraLabel(topic, figures_.find(topic.id), era));
 }
 
 void TimelineStrip::paintEras(QPainter& painter, const QRectF& bar) {
     const double tip = placeOf(session_.timeline().stepCount());
     painter.setFont(look_.words(11, QFont::DemiBold));
-    const std::vector<std::string>* words = eraWords();
     double labelsEnd = 0;
     for (std::size_t i = 0; i < eras_.size(); ++i) {
         const double from = placeOf(eras_[i].step);
@@ -250,7 +235,7 @@ void TimelineStrip::paintEras(QPainter& painter, const QRectF& bar) {
             const double half = std::min(band.width() / 2, bar.height());
             painter.drawRect(QRectF(band.left(), band.top(), half, band.height()));
         }
-        const QString label = eraLabel(eras_[i].era, words);
+        const QString label = eraLabel(eras_[i].era);
         // The lines from the stop flags would cross the label.
         if (label.isEmpty() || (flags_ && !flags_->empty())) continue;
         const double room = painter.fontMetrics().horizontalAdvance(label);

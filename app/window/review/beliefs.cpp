@@ -4,10 +4,14 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QTimer>
+#include <algorithm>
 
 #include "lesson/misconceptions.h"
 #include "window/lesson/text.h"
+#include "window/runs/run_files.h"
+#include "window/widgets/banner.h"
 #include "window/widgets/roles.h"
+#include "window/widgets/sheet.h"
 
 namespace lockstep::window {
 
@@ -49,6 +53,26 @@ void BeliefsPage::show(const QString& id) {
         button->setFocus();
         if (area) static_cast<QScrollArea*>(area)->ensureWidgetVisible(entry, 0, 0);
     });
+}
+
+void openBeliefs(const QString& first, Sheets& sheets, const Look& look, Session& session,
+                 Banner& banner, const std::function<void()>& showRun) {
+    const QString title = BeliefsPage::tr("Common misconceptions");
+    auto* page = new BeliefsPage(look);
+    sheets.open(title, {}, page, 820);
+    page->show(first);
+    QObject::connect(page, &BeliefsPage::runAsked, &session,
+                     [&, title, showRun](const QString& script) {
+                         sheets.close();
+                         OpenedRun run = openRun(script.toUtf8(), title, session.catalog());
+                         if (!run.timeline) return banner.complain(run.fault);
+                         session.run().adopt(std::move(run.timeline), {});
+                         showRun();
+                         session.run().goToStart();
+                         // As long as its steps can be told apart, and nobody waits.
+                         const Step steps = session.timeline().stepCount();
+                         session.playback().playTo(steps, std::clamp(steps * 0.55, 2.0, 10.0));
+                     });
 }
 
 }  // namespace lockstep::window

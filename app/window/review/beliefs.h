@@ -3,10 +3,15 @@
 #pragma once
 
 #include <QWidget>
+#include <functional>
 
 #include "window/look.h"
 
 namespace lockstep::window {
+
+class Banner;
+class Session;
+class Sheets;
 
 class BeliefsPage final : public QWidget {
     Q_OBJECT
@@ -21,5 +26,9 @@ Q_SIGNALS:
     // A whole script.
     void runAsked(const QString& script);
 };
+
+// Opens the page as a sheet. A run that the user chooses there plays in the session.
+void openBeliefs(const QString& first, Sheets& sheets, const Look& look, Session& session,
+                 Banner& banner, const std::function<void()>& showRun);
 
 }  // namespace lockstep::window

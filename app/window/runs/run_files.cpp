@@ -12,6 +12,7 @@
 #include <QFileInfo>
 #include <algorithm>
 
+#include "builder/document_file.h"
 #include "exporting/exporting.h"
 #include "packs/install.h"
 #include "script/importing.h"
@@ -264,6 +265,10 @@ LineResult runLine(Session& session, const QString& line) {
 
 bool isLessonFile(const QString& name) { return name.endsWith(".md"_L1, Qt::CaseInsensitive); }
 
+bool isFigureFile(const QString& name) {
+    return name.endsWith(QLatin1String(builder::figureExtension), Qt::CaseInsensitive);
+}
+
 FileActions::FileActions(Session& session, Settings& settings, LessonPanel& lessons, Banner& banner,
                          QWidget* window)
     : session_(session),
@@ -279,6 +284,7 @@ FileActions::FileActions(Session& session, Settings& settings, LessonPanel& less
 FileActions::~FileActions() = default;
 
 bool FileActions::open(const QString& path) {
+    if (openFigure_ && isFigureFile(path)) return openFigure_(path);
     if (packs::isPackPath(path.toStdString())) return packs_.open(path);
     if (!isLessonFile(path)) {
         return opening_->openFile(path, [this, path](OpenedRun& run) {
@@ -305,7 +311,7 @@ bool FileActions::open(const QString& path) {
 bool FileActions::chooseAndOpen() {
     const QString path = QFileDialog::getOpenFileName(
         window_, tr("Open"), settings_.lastFolder(),
-        tr("Runs, lessons and course packs (*.lockstep *.md *.zip);;"
+        tr("Runs, lessons, figures and course packs (*.lockstep *.md *.lockstep-figure *.zip);;"
            "Logs, histories, traces, load tests (*.log *.txt *.edn *.json *.jsonl *.csv *.tsv);;"
            "All files (*)"));
     return !path.isEmpty() && open(path);

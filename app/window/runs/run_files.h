@@ -7,6 +7,7 @@
 #include <QObject>
 #include <QString>
 #include <atomic>
+#include <functional>
 #include <memory>
 
 #include "catalog/catalog.h"
@@ -32,7 +33,7 @@ public:
                 QWidget* window);
     ~FileActions() override;
 
-    // A script, recording, lesson or course pack. False if it could not be opened.
+    // A script, recording, lesson, figure or course pack. False if it could not be opened.
     bool open(const QString& path);
     bool saveAs(const QString& path);
     // The same, with a file that is asked for.
@@ -47,6 +48,9 @@ public:
     void importProgress();
     // The lesson that is open, by its id or its file; empty if there is none.
     QString openLesson() const;
+    void setFigureOpener(const std::function<bool(const QString&)>& opener) {
+        openFigure_ = opener;
+    }
     RunOpening& opening() { return *opening_; }
     PackFiles& packs() { return packs_; }
 
@@ -64,9 +68,11 @@ private:
     QWidget* window_;
     std::unique_ptr<RunOpening> opening_;
     PackFiles packs_;
+    std::function<bool(const QString&)> openFigure_;
 };
 
 bool isLessonFile(const QString& name);
+bool isFigureFile(const QString& name);
 
 // Reads a script or a log. Sets `error` if it is too large or is not a regular file.
 QByteArray readRunFile(const QString& path, QString& error);

@@ -24,6 +24,10 @@ ToggleSwitch::ToggleSwitch(const Look& look, const QString& text, bool framed, Q
     });
 }
 
+QFont ToggleSwitch::labelFont() const {
+    return isBold_ ? look_.words(14, QFont::DemiBold) : look_.words(12.5);
+}
+
 QRect ToggleSwitch::wordsRect(int width) const {
     const int side = framed_ ? look_.pixels(14) : 0;
     return {side, 0, std::max(20, width - 2 * side - look_.pixels(42)), 0};
@@ -34,7 +38,7 @@ int ToggleSwitch::heightForWidth(int width) const {
     if (known != heights_.constEnd()) return *known;
     const QRect room(0, 0, wordsRect(width).width(), 1000);
     const int words =
-        QFontMetrics(look_.words(12.5)).boundingRect(room, Qt::TextWordWrap, text()).height();
+        QFontMetrics(labelFont()).boundingRect(room, Qt::TextWordWrap, text()).height();
     const int height = std::max(words, look_.pixels(18)) + look_.pixels(framed_ ? 16 : 10);
     heights_.insert(width, height);
     return height;
@@ -67,7 +71,7 @@ void ToggleSwitch::paintEvent(QPaintEvent*) {
     }
 
     const QRect words = wordsRect(width());
-    painter.setFont(look_.words(12.5));
+    painter.setFont(labelFont());
     painter.setPen(look_.color(isEnabled() ? Ink::text : Ink::muted));
     painter.drawText(QRect(words.left(), 0, words.width(), height()),
                      Qt::TextWordWrap | Qt::AlignVCenter | Qt::AlignLeft, text());

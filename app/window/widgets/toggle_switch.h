@@ -16,6 +16,9 @@ public:
     // Framed: in a box of its own, as the flaws are; else a plain row.
     ToggleSwitch(const Look& look, const QString& text, bool framed, QWidget* parent = nullptr);
 
+    // For a switch that heads a section. Call it before the switch is laid out.
+    void setBold() { isBold_ = true; }
+
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
     bool hasHeightForWidth() const override { return true; }
@@ -25,10 +28,12 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    QFont labelFont() const;
     QRect wordsRect(int width) const;
 
     const Look& look_;
     bool framed_;
+    bool isBold_ = false;
     // By width: a layout asks many times over, and wrapping words takes time.
     mutable QHash<int, int> heights_;
 };

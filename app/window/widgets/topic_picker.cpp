@@ -7,6 +7,7 @@
 #include "window/widgets/entry_button.h"
 #include "window/widgets/grouped_grid.h"
 #include "window/widgets/roles.h"
+#include "window/widgets/sheet.h"
 
 namespace lockstep::window {
 
@@ -33,6 +34,23 @@ TopicPicker::TopicPicker(const Catalog& catalog, const figures::FigureCatalog& f
 
 void TopicPicker::focusFirst() {
     if (auto* first = findChild<EntryButton*>()) first->setFocus();
+}
+
+void pickTopic(const QString& title, Sheets& sheets, const Catalog& catalog,
+               const figures::FigureCatalog& figures, const Look& look,
+               const std::function<void(const TopicInterface&)>& then) {
+    if (catalog.topics().empty()) return;
+    if (catalog.topics().size() == 1) return then(*catalog.topics().front());
+    auto* picker = new TopicPicker(catalog, figures, look);
+    QObject::connect(
+        picker, &TopicPicker::chosen, &sheets,
+        [&sheets, then](const TopicInterface* topic) {
+            sheets.close();
+            then(*topic);
+        },
+        Qt::QueuedConnection);
+    sheets.open(title, {}, picker, TopicPicker::preferredWidth);
+    picker->focusFirst();
 }
 
 }  // namespace lockstep::window

@@ -25,4 +25,11 @@ Q_SIGNALS:
     void chosen(const lockstep::TopicInterface* topic);
 };
 
+class Sheets;
+
+// Opens the picker as a sheet, unless there is only one topic.
+void pickTopic(const QString& title, Sheets& sheets, const Catalog& catalog,
+               const figures::FigureCatalog& figures, const Look& look,
+               const std::function<void(const TopicInterface&)>& then);
+
 }  // namespace lockstep::window

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "builder/controller.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "builder/frame_text.h"
+#include "builder/positions.h"
+
+namespace lockstep::builder {
+
+BuilderController::BuilderController(Document document, const figures::TopicFigures& topic)
+    : topic_(topic), state_{std::move(document)} {
+    state_.labels = state_.document.run->setup().scenario.labels;
+    markSaved();
+}
+
+const Composition& BuilderController::composition() const {
+    if (!composition_) composition_ = compose(document(), topic_, {showsSolution_});
+    return *composition_;
+}
+
+const std::vector<PanelOption>& BuilderController::panels() const {
+    if (panels_.empty()) panels_ = panelOptions(document(), topic_);
+    return panels_;
+}
+
+bool BuilderController::showsSpaceTime() const {
+    return std::any_of(panels().begin(), panels().end(), [](const PanelOption& panel) {
+        return panel.isShown && panel.name == spaceTimePanelName;
+    });
+}
+
+void BuilderController::invalidate() {
+    showsSolution_ = showsSolution_ && document().isWorksheet;
+    composition_.reset();
+    panels_.clear();
+    changed.notify();
+    selectionChanged.notify();
+}
+
+bool BuilderController::edit(const std::function<void(Document&)>& change, Undo undo) {
+    constexpr std::size_t maxUndoSteps = 200;
+    State before = state_;
+    change(state_.document);
+    state_.labels = document().run->setup().scenario.labels;
+    state_.selected = std::min(selected(), document().frames.size() - 1);
+    if (state_.hasContentOf(before)) return false;
+    if (undo == Undo::newStep) undo_.push_back(std::move(before));
+    if (undo_.size() > maxUndoSteps) undo_.erase(undo_.begin());
+    redo_.clear();
+    invalidate();
+    return true;
+}
+
+void BuilderController::restore(std::vector<State>& from, std::vector<State>& to) {
+    if (from.empty()) return;
+    to.push_back(std::exchange(state_, std::move(from.back())));
+    from.pop_back();
+    Timeline& run = *document().run;
+    Labels labels = state_.labels;
+    for (const auto& entry : run.setup().scenario.labels)
+        labels.emplace(entry.first, "");
+    for (const auto& [name, label] : labels)
+        if (label != run.setup().label(name)) run.relabel(name, label);
+    invalidate();
+}
+
+void BuilderController::showPanel(const std::string& name, bool isShown) {
+    std::vector<std::string> shown;
+    for (const PanelOption& panel : panels())
+        if (panel.name == name ? isShown : panel.isShown) shown.push_back(panel.name);
+    if (shown.empty()) return tell("A figure needs at least one panel. Turn on another one first.");
+    edit([&](Document& next) { next.panels = shown; });
+}
+
+void BuilderController::replaceRun(std::shared_ptr<Timeline> run) {
+    std::vector<std::string> moved;
+    edit([&](Document& next) {
+        for (std::size_t i = 0; i < next.frames.size(); ++i) {
+            Frame& frame = next.frames[i];
+            const lesson::RunPosition at = matchingPosition(*next.run, frame.at, *run);
+            if (at.step != frame.at.step || at.branch != owningBranch(*next.run, frame.at))
+                moved.push_back(frameLabel(i));
+            frame.at = at;
+            frame.firstStep = std::min(frame.firstStep, at.step);
+        }
+        next.run = std::move(run);
+    });
+    if (moved.empty()) return;
+    tell(text::message(
+        "The steps have changed, so check {frames} {labels}. Undo restores the run.",
+        {{"frames", text::noun(moved.size(), "frame")}, {"labels", text::list(moved)}}));
+}
+
+void BuilderController::select(std::size_t frame) {
+    if (frame >= document().frames.size()) return;
+    state_.selected = frame;
+    selectionChanged.notify();
+}
+
+bool BuilderController::precedes(const Frame& a, const Frame& b) const {
+    const auto order = [&](lesson::RunPosition at) {
+        at.branch = owningBranch(*document().run, at);
+        return at;
+    };
+    return order(a.at) < order(b.at);
+}
+
+void BuilderController::insertInOrder(const Frame& frame) {
+    std::vector<Frame>& frames = state_.document.frames;
+    const auto next = std::find_if(frames.begin(), frames.end(),
+                                   [&](const Frame& other) { return precedes(frame, other); });
+    state_.selected = static_cast<std::size_t>(next - frames.begin());
+    frames.insert(next, frame);
+}
+
+bool BuilderController::addFrame(const lesson::RunPosition& at) {
+    if (document().frames.size() < maxFrames) return edit([&](Document&) { insertInOrder({at}); });
+    tell(text::message("A figure can have at most {count} frames.", {{"count", maxFrames}}));
+    return false;
+}
+
+bool BuilderController::moveFrame(const lesson::RunPosition& to, Undo undo) {
+    const auto move = [&](Document& next) {
+        const auto isInOrder = [&] {
+            return std::is_sorted(next.frames.begin(), next.frames.end(),
+                                  [&](const Frame& a, const Frame& b) { return precedes(a, b); });
+        };
+        const bool wasInOrder = isInOrder();
+        Frame frame = selectedFrame();
+        frame.at = to;
+        frame.firstStep = std::min(frame.firstStep, to.step);
+        next.frames[selected()] = frame;
+        if (!wasInOrder || isInOrder()) return;
+        next.frames.erase(next.frames.begin() + static_cast<std::ptrdiff_t>(selected()));
+        insertInOrder(frame);
+    };
+    return edit(move, undo);
+}
+
+bool BuilderController::setFirstStep(Step step, Undo undo) {
+    step = std::min(step, selectedFrame().at.step);
+    return edit([&](Document& next) { next.frames[selected()].firstStep = step; }, undo);
+}
+
+void BuilderController::removeFrame() {
+    if (document().frames.size() == 1) return tell("A figure needs at least one frame.");
+    const auto index = static_cast<std::ptrdiff_t>(selected());
+    edit([&](Document& next) { next.frames.erase(next.frames.begin() + index); });
+}
+
+void BuilderController::swapWithFrame(std::size_t other) {
+    if (other >= document().frames.size()) return;
+    edit([&](Document& next) {
+        std::swap(next.frames[selected()], next.frames[other]);
+        state_.selected = other;
+    });
+}
+
+void BuilderController::showSolution(bool isShown) {
+    if (std::exchange(showsSolution_, isShown) != isShown) invalidate();
+}
+
+}  // namespace lockstep::builder

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "builder/renaming.h"
+
+#include <algorithm>
+
+#include "figures/header_edits.h"
+#include "kernel/characters.h"
+#include "kernel/unicode.h"
+
+namespace lockstep::builder {
+namespace {
+
+bool startsWithLetter(std::string_view prose) {
+    return !prose.empty() && unicode::isWordCharacter(firstCharacter(prose).code);
+}
+
+// Replaces whole words in one pass, so that two names can be swapped. Returns false if it skipped
+// one that could be an article or a number instead.
+bool replaceNames(std::string& prose, const Labels& replacements) {
+    std::string result;
+    bool isComplete = true;
+    bool isInWord = false;
+    for (std::string_view rest = prose; !rest.empty();) {
+        std::size_t length = std::max<std::size_t>(1, firstCharacter(rest).length);
+        std::string_view piece = rest.substr(0, length);
+        // The map is sorted, so the longest match comes last.
+        for (const auto& [old, label] : replacements) {
+            if (isInWord || !rest.starts_with(old) || startsWithLetter(rest.substr(old.size())))
+                continue;
+            const bool startsSentence = result.empty() || result.ends_with(". ");
+            if (rest.starts_with(startsSentence ? "A " : "a ") ||
+                old.find_first_not_of("0123456789") == std::string::npos) {
+                isComplete = false;
+            } else {
+                length = old.size();
+                piece = label;
+            }
+        }
+        result += piece;
+        isInWord = startsWithLetter(rest);
+        rest.remove_prefix(length);
+    }
+    prose = result;
+    return isComplete;
+}
+
+bool replaceNames(Document& document, const Labels& replacements) {
+    std::vector<std::string*> texts{&document.altText};
+    for (Frame& frame : document.frames) {
+        if (frame.heading) texts.push_back(&*frame.heading);
+        if (frame.caption) texts.push_back(&*frame.caption);
+        texts.push_back(&frame.question);
+        for (figures::Callout& callout : frame.callouts)
+            texts.push_back(&callout.text);
+    }
+    bool isComplete = true;
+    for (std::string* prose : texts)
+        isComplete = replaceNames(*prose, replacements) && isComplete;
+    return isComplete;
+}
+
+void addUniqueName(std::vector<std::string>& names, const std::string& name) {
+    if (!name.empty() && std::find(names.begin(), names.end(), name) == names.end())
+        names.push_back(name);
+}
+
+std::vector<std::string> namesOfItems(const BuilderController& controller) {
+    std::vector<std::string> names;
+    Timeline& run = *controller.document().run;
+    const auto isUnused = run.topic().info().isUnused;
+    for (const Frame& frame : controller.document().frames) {
+        lesson::moveTo(run, frame.at);
+        for (std::size_t i = 0; i < run.world().serverCount(); ++i) {
+            const ServerId server{static_cast<std::uint16_t>(i)};
+            if (!isUnused || !isUnused(run.world(), server))
+                addUniqueName(names, run.setup().name(server));
+        }
+    }
+    for (const PlacedFrame& frame : controller.composition().frames)
+        for (const FrameItem& item : frame.items)
+            addUniqueName(names, editableName(item.id));
+    for (const auto& entry : run.setup().scenario.labels)
+        addUniqueName(names, entry.first);
+    return names;
+}
+
+}  // namespace
+
+std::string editableName(const drawing::ItemId& item) {
+    return std::string(item.kind() == "server" || item.kind() == "key" ? item.name() : "");
+}
+
+// Only some topics label their values, so a value is offered if a label would change the diagram.
+std::vector<std::string> editableNames(const BuilderController& controller) {
+    constexpr std::size_t maxValues = 16;
+    std::vector<std::string> names = namesOfItems(controller);
+    Document bare = controller.document();
+    bare.showsCaptions = bare.isWorksheet = false;
+    for (Frame& frame : bare.frames)
+        frame.callouts.clear();
+    const auto draw = [&] {
+        std::vector<drawing::Part> parts;
+        for (const drawing::Mark& mark : compose(bare, controller.topic()).figure.marks)
+            parts.insert(parts.end(), mark.parts.begin(), mark.parts.end());
+        return parts;
+    };
+    const std::vector<drawing::Part> original = draw();
+    const Symbols& symbols = bare.run->setup().symbols;
+    for (std::size_t i = 1; i < symbols.size() && i <= maxValues; ++i) {
+        const std::string value(symbols.text(static_cast<Symbol>(i)));
+        if (std::find(names.begin(), names.end(), value) != names.end()) continue;
+        bare.run->relabel(value, '?' + value);
+        if (draw() != original) names.push_back(value);
+        bare.run->relabel(value, {});
+    }
+    return names;
+}
+
+std::string applyLabels(BuilderController& controller, const Labels& labels) {
+    const Setup& setup = controller.document().run->setup();
+    Scenario renamed = setup.scenario;
+    renamed.labels = labels;
+    for (const std::string& name : namesOfItems(controller))
+        renamed.labels.emplace(name, setup.label(name));
+    Labels replacements;
+    for (const auto& [name, label] : labels) {
+        if (label == setup.label(name)) continue;
+        renamed.labels[name] = setup.label(name);
+        const std::string error = figures::renameForm(renamed, name).submit({label}, 0).error;
+        if (!error.empty()) return labels.size() == 1 ? error : name + ": " + error;
+        renamed.labels[name] = replacements[setup.label(name)] = label;
+    }
+    bool isComplete = true;
+    controller.edit([&](Document& next) {
+        isComplete = replaceNames(next, replacements);
+        for (const auto& [name, label] : labels)
+            next.run->relabel(name, label);
+    });
+    if (!isComplete) controller.tell("Check the captions and alt text for the old names.");
+    return {};
+}
+
+}  // namespace lockstep::builder

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "builder/targets.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "builder/frame_text.h"
+#include "builder/renaming.h"
+#include "drawing/bounds.h"
+
+namespace lockstep::builder {
+namespace {
+
+MenuEntry frameEditEntry(BuilderController& controller, const std::string& label,
+                         const std::function<void(Frame&)>& change) {
+    MenuEntry entry{label, [&controller, change, frame = controller.selected()] {
+                        controller.edit([&](Document& next) { change(next.frames[frame]); });
+                    }};
+    Frame changed = controller.selectedFrame();
+    change(changed);
+    entry.isEnabled = changed != controller.selectedFrame();
+    return entry;
+}
+
+void addCalloutEntries(std::vector<MenuEntry>& menu, BuilderController& controller,
+                       std::size_t callout) {
+    menu.push_back({"Edit callout…", {}, calloutForm(controller, callout)});
+    menu.push_back(frameEditEntry(controller, "Remove callout", [callout](Frame& frame) {
+        frame.callouts.erase(frame.callouts.begin() + static_cast<std::ptrdiff_t>(callout));
+    }));
+}
+
+std::vector<MenuEntry> diagramItemMenu(BuilderController& controller, const drawing::ItemId& id) {
+    // A figure file or a lesson may name the item without its kind.
+    drawing::Figure alone;
+    alone.marks.emplace_back().id = id;
+    const auto isItem = [alone](const std::string& name) {
+        return figures::findItem(alone, name) != nullptr;
+    };
+    const Frame& frame = controller.selectedFrame();
+    const bool isHighlighted =
+        std::any_of(frame.highlights.begin(), frame.highlights.end(), isItem);
+    std::vector<MenuEntry> menu{frameEditEntry(
+        controller, isHighlighted ? "Remove highlight" : "Highlight", [id, isItem](Frame& next) {
+            if (std::erase_if(next.highlights, isItem) == 0) next.highlights.push_back(id.key());
+        })};
+    for (std::size_t i = 0; i < frame.callouts.size(); ++i)
+        if (isItem(frame.callouts[i].item)) addCalloutEntries(menu, controller, i);
+    if (menu.size() == 1)
+        menu.push_back({"Add callout…", {}, newCalloutForm(controller, id.key())});
+    if (const std::string name = editableName(id); !name.empty())
+        menu.push_back({"Rename…", {}, namesForm(controller, name)});
+    return menu;
+}
+
+}  // namespace
+
+std::vector<Target> targetsOf(const BuilderController& controller) {
+    using Kind = Target::Kind;
+    const Composition& composition = controller.composition();
+    std::vector<Target> targets;
+    for (std::size_t frame = 0; frame < composition.frames.size(); ++frame) {
+        const PlacedFrame& placed = composition.frames[frame];
+        const auto add = [&](Kind kind, std::size_t index, const drawing::Rect& area,
+                             const std::string& description) {
+            targets.push_back({kind, frame, index, area, frameLabel(frame) + ' ' + description});
+        };
+        add(Kind::heading, 0, placed.headingArea, "Heading: " + placed.heading);
+        for (std::size_t i = 0; i < placed.items.size(); ++i) {
+            const drawing::Mark& mark = composition.figure.marks[placed.items[i].mark];
+            add(Kind::item, i, boundsOf(mark), mark.description.text);
+        }
+        const auto& callouts = controller.document().frames[frame].callouts;
+        for (std::size_t i = 0; i < callouts.size(); ++i)
+            add(Kind::callout, i, placed.calloutAreas[i], "Callout: " + callouts[i].text);
+        add(Kind::caption, 0, placed.captionArea,
+            (placed.isBlank ? "Question: " : "Caption: ") + withoutMarkup(placed.caption));
+        if (placed.caption.empty())
+            targets.back().placeholder = placed.isBlank ? "Add a question" : "Add a caption";
+    }
+    std::erase_if(targets, [](const Target& target) { return target.area.isEmpty(); });
+    return targets;
+}
+
+const Target* targetAt(const std::vector<Target>& targets, const Composition& composition,
+                       drawing::Point point) {
+    constexpr double slop = 4;
+    const auto rank = [&](const Target& target) {
+        return std::pair(!contains(target.area, point), target.area.width * target.area.height);
+    };
+    const Target* best = nullptr;
+    for (const Target& target : targets) {
+        if (!contains(grown(target.area, slop), point)) continue;
+        if (target.kind == Target::Kind::item) {
+            const FrameItem& item = composition.frames[target.frame].items[target.index];
+            // An empty cell is only an outline.
+            if (item.id.kind() != "cell" &&
+                distanceTo(composition.figure.marks[item.mark], point) > slop)
+                continue;
+        }
+        if (!best || rank(target) < rank(*best)) best = &target;
+    }
+    if (best) return best;
+    // A label stands for its item.
+    const drawing::Mark* mark = markAt(composition.figure, point, composition.figure.time, slop);
+    for (const Target& target : targets) {
+        if (target.kind != Target::Kind::item) continue;
+        const FrameItem& item = composition.frames[target.frame].items[target.index];
+        if (mark == &composition.figure.marks[item.mark]) return &target;
+    }
+    return nullptr;
+}
+
+const Target& neighborOf(const std::vector<Target>& targets, const Target& from,
+                         drawing::Point direction) {
+    const Target* best = &from;
+    double least = 0;
+    for (const Target& target : targets) {
+        const drawing::Point offset = target.area.center() - from.area.center();
+        const double ahead = offset.x * direction.x + offset.y * direction.y;
+        const double cost = ahead + 3 * std::abs(offset.x * direction.y - offset.y * direction.x);
+        if (ahead < 4 || (best != &from && cost >= least)) continue;
+        best = &target;
+        least = cost;
+    }
+    return *best;
+}
+
+std::vector<MenuEntry> targetMenu(BuilderController& controller, const Target& target) {
+    controller.select(target.frame);
+    const PlacedFrame& placed = controller.composition().frames[target.frame];
+    std::vector<MenuEntry> menu;
+    switch (target.kind) {
+        case Target::Kind::item: return diagramItemMenu(controller, placed.items[target.index].id);
+        case Target::Kind::callout: addCalloutEntries(menu, controller, target.index); break;
+        case Target::Kind::heading:
+            menu.push_back({"Edit heading…", {}, headingForm(controller)});
+            break;
+        case Target::Kind::caption:
+            menu.push_back(
+                {placed.isBlank ? "Edit question…" : "Edit caption…", {}, captionForm(controller)});
+            break;
+    }
+    return menu;
+}
+
+std::vector<MenuEntry> frameMenu(BuilderController& controller) {
+    const std::size_t index = controller.selected();
+    const std::size_t count = controller.document().frames.size();
+    const auto swapWith = [&controller](std::size_t other) {
+        return [&controller, other] { controller.swapWithFrame(other); };
+    };
+    const char* step = controller.showsSpaceTime() ? "Choose the steps…" : "Choose the step…";
+    return {{step, {}, stepForm(controller), true, true},
+            {"Swap with the previous frame", swapWith(index - 1), {}, index > 0},
+            {"Swap with the next frame", swapWith(index + 1), {}, index + 1 < count},
+            frameEditEntry(controller, "Reset heading and caption",
+                           [](Frame& frame) { frame.heading = frame.caption = std::nullopt; }),
+            frameEditEntry(controller, "Clear highlights and callouts",
+                           [](Frame& frame) {
+                               frame.highlights.clear();
+                               frame.callouts.clear();
+                           }),
+            {"Add a frame at the same step",
+             [&controller, at = controller.selectedFrame().at] { controller.addFrame(at); },
+             {},
+             count < maxFrames,
+             true},
+            {"Remove frame", [&controller] { controller.removeFrame(); }, {}, count > 1}};
+}
+
+}  // namespace lockstep::builder

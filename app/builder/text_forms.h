@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The builder's forms. Each refers to its controller, and is valid until the document changes.
+#pragma once
+
+#include "builder/controller.h"
+
+namespace lockstep::builder {
+
+struct TextForm {
+    struct Field {
+        std::string label;
+        std::string value;
+        bool isLong = false;
+        std::string placeholder = {};
+    };
+    using Values = std::vector<std::string>;  // one line for each field, without outer spaces
+
+    std::string title;
+    std::vector<Field> fields;
+    std::function<std::string(const Values&)> submit;  // returns an error, or nothing
+    std::string hint = {};
+};
+
+// These edit the selected frame. A blank frame's caption is its question.
+TextForm headingForm(BuilderController& controller);
+TextForm captionForm(BuilderController& controller);
+TextForm newCalloutForm(BuilderController& controller, const std::string& item);
+TextForm calloutForm(BuilderController& controller, std::size_t callout);
+TextForm stepForm(BuilderController& controller);
+
+TextForm altTextForm(BuilderController& controller);
+// For one name, or else for all that can be changed.
+TextForm namesForm(BuilderController& controller, const std::string& only = {});
+
+}  // namespace lockstep::builder

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/builder/builder_page.h"
+
+#include <QAction>
+#include <QDrag>
+#include <QUrl>
+#include <algorithm>
+
+#include "window/builder/figure_options.h"
+#include "window/builder/figure_preview.h"
+#include "window/builder/frames_panel.h"
+#include "window/call_later.h"
+#include "window/dialogs/picture_data.h"
+#include "window/settings.h"
+#include "window/widgets/announce.h"
+#include "window/widgets/picture_menu.h"
+#include "window/widgets/roles.h"
+
+namespace lockstep::window {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// A click leaves the keyboard on the timeline or the preview.
+QPushButton* buttonFor(QAction* command, const char* role, QWidget* parent) {
+    QPushButton* button = makeButton(command->text(), role, parent,
+                                     command->shortcut().toString(QKeySequence::NativeText));
+    button->setFocusPolicy(Qt::TabFocus);
+    QObject::connect(button, &QPushButton::clicked, command, &QAction::trigger);
+    return button;
+}
+
+}  // namespace
+
+BuilderPage::BuilderPage(builder::Document document, const figures::TopicFigures& topic,
+                         const QString& path, const Look& look, Settings& settings, Banner& banner)
+    : look_(look),
+      controller_(std::move(document), topic),
+      files_(controller_, path, settings, banner) {
+    constexpr int readingMilliseconds = 8000;
+    setAccessibleName(tr("Make a figure"));
+    setFocusPolicy(Qt::NoFocus);
+    setContextMenuPolicy(Qt::ActionsContextMenu);
+    setWidgetResizable(true);
+    auto* content = new QWidget(this);
+    QWidget* upper = buildPreview(content);
+    frames_ = new FramesPanel(controller_, look, content);
+    buildSide(content);
+    auto* left = columnIn(nullptr);
+    addToBox(left, {{upper, 1}, frames_});
+    addToBox(rowIn(content), {{left, 1}, side_});
+    setWidget(content);
+    QComboBox* formats = options_->formats();
+    formats->setCurrentIndex(
+        std::max(0, formats->findData(QFileInfo(settings.lastPicture()).suffix())));
+
+    setUpDelay(statusTimer_, readingMilliseconds, this, [this] { showStatus({}); });
+    controller_.changed.subscribe([this] { refresh(); });
+    controller_.message.subscribe(
+        [this](const std::string& message) { showStatus(QString::fromStdString(message)); });
+    connect(preview_, &FigurePreview::dragStarted, this, [this](const QPixmap& picture) {
+        auto* drag = new QDrag(this);
+        drag->setMimeData(dragData());
+        drag->setPixmap(picture.scaled(240, 240, Qt::KeepAspectRatio, Qt::SmoothTransformation));
+        drag->exec(Qt::CopyAction);
+    });
+    connect(&look, &Look::changed, this, &BuilderPage::applyLook);
+    applyLook();
+    refresh();
+}
+
+// The widgets use the controller, so they must be destroyed before it.
+BuilderPage::~BuilderPage() { delete takeWidget(); }
+
+std::vector<QWidget*> BuilderPage::areas() const { return {preview_, frames_, side_}; }
+
+QAction* BuilderPage::addCommand(const QString& name, const QStringList& keys,
+                                 const std::function<void()>& work) {
+    QAction* command = addAction(name);
+    command->setShortcuts(QKeySequence::listFromString(keys.join(u"; "_s)));
+    connect(command, &QAction::triggered, this, work);
+    return command;
+}
+
+QWidget* BuilderPage::buildPreview(QWidget* parent) {
+    auto* area = new QWidget(parent);
+    setRole(area, "desk");
+    status_ = makeLabel({}, "muted", area);
+    status_->setObjectName(u"figureStatus"_s);
+    status_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    status_->setContentsMargins(0, 0, 10, 0);
+    QLabel* heading = makeLabel(tr("PREVIEW"), "caps", area);
+    heading->setContentsMargins(0, 0, 12, 0);
+    QWidget* solution = buildSolutionSwitch(area);
+    undo_ = buttonFor(addCommand(tr("Undo"), {u"Ctrl+Z"_s}, [this] { controller_.undo(); }), "link",
+                      area);
+    redo_ = buttonFor(
+        addCommand(tr("Redo"), {u"Ctrl+Shift+Z"_s, u"Ctrl+Y"_s}, [this] { controller_.redo(); }),
+        "link", area);
+    QAction* save =
+        addCommand(tr("Save for editing"), {u"Ctrl+S"_s}, [this] { files_.saveEditable(); });
+    auto* row = rowIn(nullptr);
+    addToBox(row, {heading, solution, {status_, 1}, undo_, redo_, buttonFor(save, "link", area)});
+    preview_ = new FigurePreview(controller_, look_, area);
+    warning_ = plainLabel({}, "body", "warning", area);
+    warning_->setObjectName(u"figureWarning"_s);
+    warning_->setMargin(7);
+    warning_->setAlignment(Qt::AlignCenter);
+    addToBox(columnIn(area, {24, 8, 24, 14}, 6), {row, {preview_->scrollArea(), 1}, warning_});
+    return area;
+}
+
+QWidget* BuilderPage::buildSolutionSwitch(QWidget* parent) {
+    auto* segments = new QFrame(parent);
+    setRole(segments, "segments");
+    auto* row = rowIn(segments, {2, 2, 2, 2});
+    for (const bool isSolution : {false, true}) {
+        auto* button =
+            makeButton(isSolution ? tr("Solution") : tr("Worksheet"), "segment", segments);
+        button->setCheckable(true);
+        button->setFocusPolicy(Qt::TabFocus);
+        row->addWidget(button);
+        const auto show = [this, segments, button, isSolution] {
+            segments->setVisible(controller_.document().isWorksheet);
+            button->setChecked(controller_.showsSolution() == isSolution);
+        };
+        connect(button, &QPushButton::clicked, this, [this, show, isSolution] {
+            controller_.showSolution(isSolution);
+            show();
+        });
+        controller_.changed.subscribe(show);
+        show();
+    }
+    return segments;
+}
+
+void BuilderPage::buildSide(QWidget* parent) {
+    side_ = new QWidget(parent);
+    setRole(side_, "side");
+    options_ = new FigureOptions(controller_, look_);
+    QScrollArea* area = makeScrollArea(options_, side_);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    keepFocusInSight(area, 24);
+    auto* footer = new QWidget(side_);
+    setRole(footer, "footer");
+    QAction* copying = addCommand(tr("Copy"), {u"Ctrl+C"_s, u"Ctrl+Shift+C"_s}, [this] { copy(); });
+    QAction* saving = addCommand(tr("Save…"), {u"Ctrl+E"_s, u"Ctrl+Shift+S"_s}, [this] {
+        files_.chooseAndSave(options_->formats()->currentData().toString());
+    });
+    QAction* closing = addCommand(tr("Close"), {u"Ctrl+W"_s}, [this] { Q_EMIT closeRequested(); });
+    addToBox(rowIn(footer, {15, 13, 23, 13}, 8), {buttonFor(closing, "flat", footer),
+                                                  {buttonFor(saving, nullptr, footer), 1},
+                                                  {buttonFor(copying, "primary", footer), 1}});
+    for (QPushButton* button : footer->findChildren<QPushButton*>())
+        button->setProperty("isLarge", true);
+    addToBox(columnIn(side_, {1, 0, 0, 0}), {{area, 1}, footer});
+}
+
+void BuilderPage::applyLook() {
+    side_->setFixedWidth(look_.pixels(260) + 48);
+    widget()->setMinimumSize(look_.pixels(900), look_.pixels(480));
+}
+
+void BuilderPage::refresh() {
+    const QString warning = QString::fromStdString(controller_.composition().warning);
+    if (!warning.isEmpty() && warning != warning_->text()) announce(*warning_, warning);
+    warning_->setText(warning);
+    warning_->setVisible(!warning.isEmpty());
+    undo_->setEnabled(controller_.canUndo());
+    redo_->setEnabled(controller_.canRedo());
+    showStatus({});
+}
+
+void BuilderPage::showStatus(const QString& message) {
+    setState(status_, message.isEmpty() ? "" : "active");
+    status_->setText(message.isEmpty()
+                         ? tr("Click a caption or an item to edit it. Drag the figure into your "
+                              "slides.")
+                         : message);
+    if (message.isEmpty()) return;
+    statusTimer_.start();
+    announce(*this, message);
+}
+
+void BuilderPage::copy() {
+    copyPicture({controller_.composition().figure, controller_.document().theme});
+    showStatus(controller_.showsSolution()          ? tr("Solution copied to the clipboard.")
+               : controller_.document().isWorksheet ? tr("Worksheet copied to the clipboard.")
+                                                    : tr("Figure copied to the clipboard."));
+}
+
+QMimeData* BuilderPage::dragData() {
+    const drawing::Figure& figure = controller_.composition().figure;
+    exporting::ExportOptions file;
+    file.theme = controller_.document().theme;
+    QMimeData* dragged = pictureData(figure, file);
+    const QString name =
+        files_.baseName() + (controller_.showsSolution() ? u"-solution."_s : u"."_s);
+    file.format = exporting::formatOf(name + options_->formats()->currentData().toString())
+                      .value_or(exporting::Format::png);
+    if (file.format == exporting::Format::png)
+        file.scale = slides::roomFor(controller_.document().size).dots;
+    // Office programs ignore the fonts in an SVG file.
+    file.outlines = file.format == exporting::Format::svg;
+    if (!dragFolder_) dragFolder_.emplace();
+    file.path = dragFolder_->filePath(name + exporting::endingOf(file.format));
+    if (exporting::exportFigure(figure, file)) dragged->setUrls({QUrl::fromLocalFile(file.path)});
+    return dragged;
+}
+
+}  // namespace lockstep::window

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The "Make a figure" screen, for one figure.
+#pragma once
+
+#include <QLabel>
+#include <QScrollArea>
+#include <QTemporaryDir>
+
+#include "window/builder/figure_files.h"
+#include "window/look.h"
+
+class QMimeData;
+
+namespace lockstep::window {
+
+class FigureOptions;
+class FigurePreview;
+class FramesPanel;
+
+// It scrolls only in a window that is too small for it.
+class BuilderPage final : public QScrollArea {
+    Q_OBJECT
+
+public:
+    BuilderPage(builder::Document document, const figures::TopicFigures& topic, const QString& path,
+                const Look& look, Settings& settings, Banner& banner);
+    ~BuilderPage() override;
+
+    builder::BuilderController& controller() { return controller_; }
+    FigureFiles& files() { return files_; }
+    FigurePreview& preview() { return *preview_; }
+    FramesPanel& frames() { return *frames_; }
+    std::vector<QWidget*> areas() const;
+    // The picture, and a file in the chosen format. The caller owns the result.
+    QMimeData* dragData();
+
+Q_SIGNALS:
+    void closeRequested();
+
+private:
+    QAction* addCommand(const QString& name, const QStringList& keys,
+                        const std::function<void()>& work);
+    QWidget* buildPreview(QWidget* parent);
+    QWidget* buildSolutionSwitch(QWidget* parent);
+    void buildSide(QWidget* parent);
+    void applyLook();
+    void refresh();
+    void showStatus(const QString& message);
+    void copy();
+
+    const Look& look_;
+    builder::BuilderController controller_;
+    FigureFiles files_;
+    FigurePreview* preview_ = nullptr;
+    FramesPanel* frames_ = nullptr;
+    FigureOptions* options_ = nullptr;
+    QWidget* side_ = nullptr;
+    QLabel* status_ = nullptr;
+    QLabel* warning_ = nullptr;
+    QWidget* undo_ = nullptr;
+    QWidget* redo_ = nullptr;
+    QTimer statusTimer_;
+    std::optional<QTemporaryDir> dragFolder_;
+};
+
+}  // namespace lockstep::window

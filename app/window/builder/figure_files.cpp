@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/builder/figure_files.h"
+
+#include <QDir>
+#include <QFileDialog>
+#include <QMessageBox>
+#include <QRegularExpression>
+
+#include "builder/document_file.h"
+#include "builder/gallery.h"
+#include "publish/save_document.h"
+#include "window/call_later.h"
+#include "window/folder_lock.h"
+#include "window/runs/run_files.h"
+#include "window/widgets/banner.h"
+
+namespace lockstep::window {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QDir autosaveFolder() { return {Settings::dataFolder() + u"/figures"_s}; }
+
+QString titleForFile(const builder::Document& document) {
+    constexpr int maxLength = 70;
+    static const QRegularExpression unsafe(uR"([/\\:*?"<>|.\p{C}])"_s);
+    const QString title =
+        QString::fromStdString(document.title).replace(unsafe, u" "_s).simplified();
+    if (!title.isEmpty()) return title.left(maxLength);
+    return FigureFiles::tr("%1 figure")
+        .arg(QString::fromStdString(document.run->topic().info().title).remove(unsafe));
+}
+
+bool confirmLoss(QWidget* parent, const QString& question, QMessageBox::StandardButton agree) {
+    QMessageBox box(QMessageBox::Warning, FigureFiles::tr("Make a figure"), question,
+                    agree | QMessageBox::Cancel, parent);
+    box.setTextFormat(Qt::PlainText);
+    box.setDefaultButton(QMessageBox::Cancel);
+    return box.exec() == agree;
+}
+
+}  // namespace
+
+std::vector<FigureFormat> figureFormats() {
+    return {
+        {u"SVG"_s, u"svg"_s},
+        {u"PDF"_s, u"pdf"_s},
+        {u"PNG"_s, u"png"_s},
+        {u"PPTX"_s, u"pptx"_s},
+        {FigureFiles::tr("Editable figure"), QString::fromUtf8(builder::figureExtension).mid(1)}};
+}
+
+QFileInfoList autosavedFigures() {
+    return autosaveFolder().entryInfoList({u'*' + QString::fromUtf8(builder::figureExtension)},
+                                          QDir::Files, QDir::Time);
+}
+
+std::optional<builder::Document> loadFigure(const FigureSource& source, const Catalog& catalog,
+                                            QString& error) {
+    const builder::GalleryEntry* entry = builder::findFigure(source.id);
+    QString where = entry ? QString::fromStdString(source.id) : QFileInfo(source.path).fileName();
+    error.clear();
+    const std::string contents =
+        entry ? entry->text : readRunFile(source.path, error).toStdString();
+    if (error.isEmpty()) {
+        std::vector<Fault> errors;
+        if (auto document = builder::readDocument(contents, catalog, errors)) return document;
+        const Place place = errors.front().place;
+        if (place.line > 0) where += u":%1:%2"_s.arg(place.line).arg(place.column);
+        error = QString::fromStdString(errors.front().message);
+    }
+    error.prepend(where + u": "_s);
+    return std::nullopt;
+}
+
+FigureFiles::KnownFile FigureFiles::KnownFile::read(const QString& file) {
+    QString ignored;
+    return {QFileInfo(file).absoluteFilePath(), readRunFile(file, ignored)};
+}
+
+bool FigureFiles::KnownFile::isUnchanged() const {
+    return !bytes.isEmpty() && read(path).bytes == bytes;
+}
+
+FigureFiles::FigureFiles(builder::BuilderController& controller, const QString& path,
+                         Settings& settings, Banner& banner)
+    : controller_(controller), settings_(settings), banner_(banner) {
+    constexpr int autosaveMilliseconds = 1500;
+    isOnlyAutosaved_ = !path.isEmpty() && QFileInfo(path).dir() == autosaveFolder();
+    if (isOnlyAutosaved_) {
+        autosave_ = KnownFile::read(path);
+        autosaveTitle_ = titleForFile(controller.document());
+    } else if (!path.isEmpty()) {
+        settings_.addRecentFile(path);
+        file_ = KnownFile::read(path);
+        // Saving would drop the comments and conditions of a handwritten file.
+        if (file_.bytes.toStdString() != writeDocument(controller.document())) file_.bytes.clear();
+    }
+    setUpDelay(delay_, autosaveMilliseconds, this, [this] {
+        if (const QString error = autosave(); !error.isEmpty())
+            banner_.complain(tr("The figure was not autosaved: %1").arg(error));
+    });
+    controller.changed.subscribe(lifetime_, [this] {
+        needsAutosave_ = true;
+        delay_.start();
+    });
+}
+
+QString FigureFiles::baseName() const {
+    static const QRegularExpression separators(uR"([^\p{L}\p{M}\p{N}]+)"_s);
+    if (!file_.path.isEmpty()) return QFileInfo(file_.path).completeBaseName();
+    const QString title = titleForFile(controller_.document()).toLower().remove(u'\'');
+    const QString name = title.split(separators, Qt::SkipEmptyParts).join(u'-');
+    return name.isEmpty() ? u"figure"_s : name;
+}
+
+void FigureFiles::removeAutosave() {
+    if (autosave_.isUnchanged()) QFile::remove(autosave_.path);
+    autosave_ = {};
+}
+
+QString FigureFiles::autosave() {
+    delay_.stop();
+    if (!needsAutosave_) return {};
+    if (!controller_.isModified() && !isOnlyAutosaved_) {
+        removeAutosave();
+        return {};
+    }
+    const FolderLock lock(autosaveFolder().path());
+    const QString title = titleForFile(controller_.document());
+    QString path = autosave_.path;
+    if (title != autosaveTitle_ || !autosave_.isUnchanged()) {
+        const QString extension = QString::fromUtf8(builder::figureExtension);
+        path = autosaveFolder().filePath(title + extension);
+        for (int copy = 2; QFileInfo::exists(path); ++copy)
+            path = autosaveFolder().filePath(title + u" %1"_s.arg(copy) + extension);
+    }
+    const auto result = publish::saveDocument(controller_.document(), controller_.topic(), {path});
+    if (!result) return result.error;
+    if (path != autosave_.path) removeAutosave();
+    autosave_ = KnownFile::read(path);
+    autosaveTitle_ = title;
+    needsAutosave_ = false;
+    return {};
+}
+
+bool FigureFiles::keep() {
+    const QString error = autosave();
+    needsAutosave_ =
+        !error.isEmpty() &&
+        !confirmLoss(banner_.window(),
+                     tr("The figure was not autosaved: %1\n\nDiscard your changes? To keep them, "
+                        "cancel and save the figure somewhere else.")
+                         .arg(error),
+                     QMessageBox::Discard);
+    return !needsAutosave_;
+}
+
+bool FigureFiles::saveAs(const QString& path) {
+    const auto result = publish::saveDocument(controller_.document(), controller_.topic(), {path});
+    if (!result) {
+        banner_.complain(result.error);
+        return false;
+    }
+    const QString name = QFileInfo(path).fileName();
+    QString message = tr("Saved as %1.").arg(name);
+    if (isFigureFile(path)) {
+        file_ = KnownFile::read(path);
+        if (file_.path == autosave_.path) autosave_ = {};
+        removeAutosave();
+        isOnlyAutosaved_ = false;
+        controller_.markSaved();
+        settings_.addRecentFile(path);
+    } else {
+        settings_.setLastPicture(path);
+        if (controller_.document().isWorksheet)
+            message = tr("Saved as %1 and %2.").arg(name, publish::solutionPath(name));
+    }
+    banner_.hide();
+    controller_.tell(message.toStdString());
+    return true;
+}
+
+void FigureFiles::chooseAndSave(const QString& extension) {
+    const QString beside = file_.path.isEmpty() ? settings_.lastPicture() : file_.path;
+    QFileDialog dialog(banner_.window(), tr("Save figure"),
+                       beside.isEmpty() ? settings_.lastFolder() : QFileInfo(beside).path());
+    QStringList filters;
+    QStringList extensions;
+    for (const FigureFormat& format : figureFormats()) {
+        filters << u"%1 (*.%2)"_s.arg(format.name, format.extension);
+        extensions << format.extension;
+    }
+    dialog.setAcceptMode(QFileDialog::AcceptSave);
+    dialog.setNameFilters(filters);
+    dialog.selectNameFilter(filters.value(extensions.indexOf(extension)));
+    dialog.setDefaultSuffix(extension);
+    dialog.selectFile(baseName() + u'.' + extension);
+    connect(&dialog, &QFileDialog::filterSelected, this, [&](const QString& filter) {
+        dialog.setDefaultSuffix(extensions.value(filters.indexOf(filter)));
+    });
+    if (dialog.exec() != QDialog::Accepted || dialog.selectedFiles().isEmpty()) return;
+    const QString path = dialog.selectedFiles().front();
+    const QFileInfo solution(publish::solutionPath(path));
+    if (controller_.document().isWorksheet && !isFigureFile(path) && solution.exists() &&
+        !confirmLoss(
+            banner_.window(),
+            tr("%1 already exists. Replace it with the solution?").arg(solution.fileName()),
+            QMessageBox::Yes))
+        return;
+    saveAs(path);
+}
+
+void FigureFiles::saveEditable() {
+    if (file_.isUnchanged()) {
+        saveAs(QString(file_.path));
+        return;
+    }
+    if (QFileInfo::exists(file_.path)) {
+        banner_.inform(tr("%1 was edited outside this window. To keep those edits, choose another "
+                          "name.")
+                           .arg(QFileInfo(file_.path).fileName()));
+    }
+    chooseAndSave(figureFormats().back().extension);
+}
+
+}  // namespace lockstep::window

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Shows the builder's figure on a sheet of its preset size, and lets the user edit it there.
+#pragma once
+
+#include <QPixmap>
+#include <QScrollArea>
+
+#include "builder/targets.h"
+#include "window/look.h"
+
+namespace lockstep::window {
+
+class FigurePreview final : public QWidget {
+    Q_OBJECT
+
+public:
+    // Puts itself in a scroll area, because a column can be taller than the window.
+    FigurePreview(builder::BuilderController& controller, const Look& look, QWidget* parent);
+
+    QScrollArea* scrollArea() { return area_; }
+    QRect toWidget(const drawing::Rect& rect) const;
+
+Q_SIGNALS:
+    void dragStarted(const QPixmap& picture);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent*) override { fit(); }
+    void mousePressEvent(QMouseEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
+    void leaveEvent(QEvent*) override { setHovered(nullptr); }
+    void contextMenuEvent(QContextMenuEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+    void focusInEvent(QFocusEvent* event) override;
+
+private:
+    enum class Activation { click, quick, fullMenu };
+
+    void refresh();
+    void fit();
+    const builder::Target* targetUnder(QPoint point) const;
+    void setHovered(const builder::Target* target);
+    void focusTarget(const builder::Target& target);
+    void activate(const builder::Target& target, Activation how);
+
+    builder::BuilderController& controller_;
+    const Look& look_;
+    QScrollArea* area_;
+    std::vector<builder::Target> targets_;
+    const builder::Target* hovered_ = nullptr;
+    const builder::Target* focused_ = nullptr;  // only while the keyboard is in use
+    std::optional<QPoint> pressed_;
+    QRect paper_;
+    QPoint origin_;
+    double zoom_ = 1;
+    QPixmap picture_;  // drawn on the next paint if it is null
+    session::Lifetime lifetime_;
+};
+
+// The figure as an export draws it, for this widget's screen.
+QPixmap figurePixmap(const drawing::Figure& figure, theme::Kind kind, double zoom,
+                     const QWidget& widget);
+
+}  // namespace lockstep::window

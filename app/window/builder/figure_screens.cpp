@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/builder/figure_screens.h"
+
+#include <utility>
+
+#include "builder/document_file.h"
+#include "slides/lesson_view.h"
+#include "window/builder/builder_page.h"
+#include "window/builder/frames_panel.h"
+#include "window/builder/gallery_page.h"
+#include "window/builder/popups.h"
+#include "window/panels/header_bar.h"
+#include "window/runs/recorded_copy.h"
+#include "window/runs/run_files.h"
+#include "window/stage_view.h"
+#include "window/widgets/banner.h"
+#include "window/workspace.h"
+
+namespace lockstep::window {
+
+FigureScreens::FigureScreens(const Parts& parts) : parts_(parts) {
+    parts.files.setFigureOpener([this](const QString& path) { return open({{}, path}); });
+    connect(&parts.pages, &QStackedWidget::currentChanged, this, &FigureScreens::showTrail);
+    // New servers or settings restart a run, but it is still the figure's run.
+    parts.session.run().replacing.subscribe(
+        lifetime_, [this](const Timeline*, session::LeftRun::Why why) {
+            isRestarting_ = why == session::LeftRun::Why::restarted;
+        });
+    connect(&parts.session, &Session::runChanged, this, [this] {
+        if (!std::exchange(isRestarting_, false)) setLink(Link::none);
+    });
+}
+
+void FigureScreens::setLink(Link link) {
+    if (std::exchange(link_, link) != link) parts_.header.setFigureWaiting(link == Link::editing);
+}
+
+void FigureScreens::showTrail() {
+    QStringList trail;
+    const QWidget* page = parts_.pages.currentWidget();
+    if (page == gallery_) trail << tr("Figures");
+    if (builder_ && page == builder_) {
+        const TopicInfo& topic = builder_->controller().document().run->topic().info();
+        trail << QString::fromStdString(topic.title) << origin_ << tr("Make a figure");
+    }
+    parts_.header.setTrail(trail);
+}
+
+std::vector<QWidget*> FigureScreens::areas() const {
+    if (builder_ && builder_->isVisible()) return builder_->areas();
+    if (gallery_ && gallery_->isVisible()) return {gallery_};
+    return {};
+}
+
+bool FigureScreens::keep() {
+    if (!builder_ || builder_->files().keep()) return true;
+    showBuilder();
+    return false;
+}
+
+void FigureScreens::showGallery() {
+    if (!keep()) return;
+    if (!gallery_) {
+        gallery_ =
+            new GalleryPage(parts_.session.catalog(), parts_.figures, parts_.look, parts_.banner);
+        parts_.pages.addWidget(gallery_);
+        connect(gallery_, &GalleryPage::openRequested, this, &FigureScreens::open);
+        connect(gallery_, &GalleryPage::newFigureRequested, this, &FigureScreens::newRunRequested);
+        connect(gallery_, &GalleryPage::fileRequested, &parts_.files, &FileActions::chooseAndOpen);
+        connect(gallery_, &GalleryPage::figureDeleted, this, [this](const QString& path) {
+            if (builder_ && builder_->files().autosavePath() == path) dropBuilder();
+        });
+    }
+    Q_EMIT pageRequested(gallery_, false);
+    gallery_->search()->setFocus(Qt::ShortcutFocusReason);
+    gallery_->refresh();
+}
+
+bool FigureScreens::open(const FigureSource& source) {
+    // The source may be the autosave of the open figure, which must be up to date first.
+    if (!keep()) return false;
+    QString error;
+    auto document = loadFigure(source, parts_.session.catalog(), error);
+    if (!document) {
+        parts_.banner.complain(error);
+        return false;
+    }
+    return start(std::move(*document), source.path,
+                 source.path.isEmpty() ? tr("Figures") : QFileInfo(source.path).completeBaseName());
+}
+
+void FigureScreens::dropBuilder() {
+    setLink(Link::none);
+    if (BuilderPage* old = std::exchange(builder_, nullptr)) old->deleteLater();
+}
+
+bool FigureScreens::start(builder::Document document, const QString& path, const QString& origin) {
+    const figures::TopicFigures* topic = parts_.figures.find(document.run->topic().info().id);
+    if (!topic || !keep()) return false;
+    dropBuilder();
+    origin_ = origin;
+    builder_ = new BuilderPage(std::move(document), *topic, path, parts_.look, parts_.settings,
+                               parts_.banner);
+    parts_.pages.addWidget(builder_);
+    connect(builder_, &BuilderPage::closeRequested, this, &FigureScreens::closeBuilder);
+    connect(&builder_->frames(), &FramesPanel::editRunRequested, this, &FigureScreens::editRun);
+    showBuilder();
+    return true;
+}
+
+void FigureScreens::showBuilder() {
+    Q_EMIT pageRequested(builder_, parts_.workspace.isVisible());
+    builder_->frames().canvas()->clearFocus();
+    builder_->frames().canvas()->setFocus();
+}
+
+void FigureScreens::closeBuilder() {
+    if (!keep()) return;
+    link_ == Link::none ? showGallery() : Q_EMIT workspaceRequested();
+    if (!builder_->files().autosavePath().isEmpty())
+        parts_.banner.inform(
+            tr("Your figure is saved in the gallery, under Your figures (Ctrl+G)."));
+}
+
+void FigureScreens::makeFigure() {
+    parts_.session.playback().pause();
+    if (parts_.session.lesson().isAsking()) {
+        return parts_.banner.inform(
+            tr("A figure could reveal the answer, so answer the question first. To copy the "
+               "diagram as it is now, right-click it."));
+    }
+    if (link_ == Link::editing) return resumeWithRun();
+    if (link_ == Link::none || !builder_->controller().canUndo()) return startFromView();
+    QMenu* menu = makeTemporaryMenu(&parts_.header);
+    connect(menu->addAction(tr("Continue the last figure")), &QAction::triggered, this,
+            &FigureScreens::resumeWithRun);
+    connect(menu->addAction(tr("Start a new figure")), &QAction::triggered, this,
+            &FigureScreens::startFromView);
+    menu->popup(parts_.header.mapToGlobal(parts_.header.figureButton()->geometry().bottomLeft()));
+}
+
+std::optional<builder::Document> FigureScreens::copyRunOnScreen() {
+    std::shared_ptr<Timeline> run = parts_.session.shownTimeline();
+    if (hasProgramAttached(*run)) run = recordedCopyOf(*run);
+    auto document = builder::documentOf(*run, parts_.session.catalog());
+    if (!document) parts_.banner.complain(tr("Could not copy this run. Try a shorter one."));
+    return document;
+}
+
+void FigureScreens::startFromView() {
+    auto document = copyRunOnScreen();
+    if (!document) return;
+    const Session& session = parts_.session;
+    if (!session.isSettingUp()) {
+        figures::View view;
+        slides::applyLessonView(view, session.lesson().view(), session.topic());
+        document->frames.front().highlights = view.highlights;
+        document->frames.front().callouts = view.callouts;
+        const StageView& stage = parts_.workspace.stage();
+        if (parts_.workspace.isSpaceTimeShown()) {
+            document->panels.emplace_back(builder::spaceTimePanelName);
+        } else if (stage.hasChosenPanels() || session.lesson().showsLessonDiagram()) {
+            for (const PanelChoice::Entry& panel : stage.panels())
+                if (panel.isShown) document->panels.push_back(panel.name);
+        }
+    }
+    const QString origin = session.isSettingUp()         ? tr("Set up")
+                           : session.lesson().isOnPage() ? tr("Lesson")
+                                                         : tr("Sandbox");
+    if (start(std::move(*document), {}, origin)) setLink(Link::source);
+}
+
+void FigureScreens::resumeWithRun() {
+    const auto copy = copyRunOnScreen();
+    if (!copy || link_ == Link::none) return;
+    builder_->controller().replaceRun(copy->run);
+    setLink(Link::source);
+    showBuilder();
+}
+
+void FigureScreens::editRun() {
+    const builder::BuilderController& controller = builder_->controller();
+    const auto copy = builder::documentOf(*controller.document().run, parts_.session.catalog());
+    if (!copy) return parts_.banner.complain(tr("Could not copy this run."));
+    lesson::moveTo(*copy->run, controller.selectedFrame().at);
+    parts_.session.setUp().cancel();
+    parts_.session.run().adopt(copy->run, {});
+    setLink(Link::editing);
+    Q_EMIT workspaceRequested();
+    parts_.workspace.setLeftShown(false);
+    parts_.workspace.showPicture();
+}
+
+}  // namespace lockstep::window

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The ways into and out of the figure builder and the gallery. Both pages are created on first use.
+#pragma once
+
+#include <QObject>
+#include <QStackedWidget>
+#include <vector>
+
+#include "session/notifier.h"
+
+namespace lockstep::builder {
+struct Document;
+}
+namespace lockstep::figures {
+class FigureCatalog;
+}
+
+namespace lockstep::window {
+
+class Banner;
+class BuilderPage;
+class FileActions;
+class GalleryPage;
+class HeaderBar;
+class Look;
+class Session;
+class Settings;
+class Workspace;
+struct FigureSource;
+
+class FigureScreens final : public QObject {
+    Q_OBJECT
+
+public:
+    // All of these must outlive it.
+    struct Parts {
+        QStackedWidget& pages;
+        Session& session;
+        const figures::FigureCatalog& figures;
+        const Look& look;
+        Settings& settings;
+        Banner& banner;
+        HeaderBar& header;
+        Workspace& workspace;
+        FileActions& files;
+    };
+
+    explicit FigureScreens(const Parts& parts);
+
+    void showGallery();
+    // Starts a figure from the view on screen, or returns to the one whose run is being edited.
+    void makeFigure();
+    bool open(const FigureSource& source);
+    // Autosaves the figure. Returns false if that fails and the user wants to keep it open.
+    bool keep();
+
+    // Null until they are first shown.
+    BuilderPage* builderPage() { return builder_; }
+    GalleryPage* galleryPage() { return gallery_; }
+    // The panes on screen, for F6.
+    std::vector<QWidget*> areas() const;
+
+Q_SIGNALS:
+    void pageRequested(QWidget* page, bool keepsSetUp);
+    void workspaceRequested();
+    void newRunRequested();
+
+private:
+    // How the sandbox's run relates to the open figure.
+    enum class Link { none, source, editing };
+
+    std::optional<builder::Document> copyRunOnScreen();
+    void startFromView();
+    void resumeWithRun();
+    void editRun();
+    void closeBuilder();
+    bool start(builder::Document document, const QString& path, const QString& origin);
+    void dropBuilder();
+    void showBuilder();
+    void setLink(Link link);
+    void showTrail();
+
+    Parts parts_;
+    BuilderPage* builder_ = nullptr;
+    GalleryPage* gallery_ = nullptr;
+    QString origin_;  // for the breadcrumb
+    Link link_ = Link::none;
+    bool isRestarting_ = false;
+    session::Lifetime lifetime_;
+};
+
+}  // namespace lockstep::window

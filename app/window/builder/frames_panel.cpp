@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/builder/frames_panel.h"
+
+#include <QMouseEvent>
+#include <QScrollBar>
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+#include "builder/frame_text.h"
+#include "theme/figure_painter.h"
+#include "window/builder/popups.h"
+#include "window/widgets/announce.h"
+#include "window/widgets/menu_button.h"
+#include "window/widgets/roles.h"
+
+namespace lockstep::window {
+
+using namespace Qt::StringLiterals;
+
+FramesPanel::FramesPanel(builder::BuilderController& controller, const Look& look, QWidget* parent)
+    : QWidget(parent),
+      controller_(controller),
+      look_(look),
+      timeline_(controller),
+      hint_(makeLabel({}, "muted", this)),
+      canvas_(new QWidget),
+      area_(makeScrollArea(canvas_, this)),
+      zoomOut_(makeButton(u"−"_s, "step", this, tr("Zoom out of the timeline"))),
+      zoomIn_(makeButton(u"+"_s, "step", this, tr("Zoom in on the selected frame"))),
+      frame_(new MenuButton({}, look, this)) {
+    setRole(this, "footer");
+    area_->setFocusPolicy(Qt::NoFocus);
+    canvas_->setAccessibleName(tr("Timeline"));
+    canvas_->setFocusPolicy(Qt::StrongFocus);
+    canvas_->setMouseTracking(true);
+    auto* editRun =
+        makeButton(tr("Edit the run"), nullptr, this,
+                   tr("Change or continue this run in the sandbox, and keep the frames"));
+    connect(editRun, &QPushButton::clicked, this, &FramesPanel::editRunRequested);
+    for (QPushButton* button : {zoomOut_, zoomIn_}) {
+        button->setAccessibleName(button->toolTip());
+        button->setFocusPolicy(Qt::NoFocus);  // the timeline has keys for these
+        connect(button, &QPushButton::clicked, this, [this, button] {
+            timeline_.zoomAtSelection(button == zoomIn_ ? 3 : 1.0 / 3);
+            refresh();
+        });
+    }
+    connect(frame_->menu(), &QMenu::aboutToShow, this, [this] { fillMenu(*frame_->menu()); });
+    hint_->setContentsMargins(6, 0, 0, 0);
+    auto* row = rowIn(nullptr, {24, 10, 24, 0}, 6);
+    addToBox(
+        row,
+        {makeLabel(tr("Frames"), "heading", this), {hint_, 1}, zoomOut_, zoomIn_, frame_, editRun});
+    addToBox(columnIn(this), {row, area_});
+    controller.selectionChanged.subscribe(lifetime_, [this] { showSelection(); });
+    connect(&look, &Look::changed, this, &FramesPanel::refresh);
+    showSelection();
+    canvas_->installEventFilter(this);
+}
+
+void FramesPanel::refresh() {
+    constexpr double maxHeight = 208;  // three branches
+    builder::TimelineLayout& layout = timeline_.layout();
+    layout.setWidth(canvas_->width() / look_.scale());
+    canvas_->setMinimumHeight(look_.pixels(layout.size().height));
+    area_->setFixedHeight(look_.pixels(std::min(maxHeight, layout.size().height)));
+    zoomIn_->setEnabled(layout.canZoomIn());
+    zoomOut_->setEnabled(layout.canZoomOut());
+    showHint();
+    canvas_->update();
+}
+
+void FramesPanel::showHint() {
+    hint_->setText(
+        usesKeyboard_
+            ? tr("Arrow keys move the frame. Its letter selects it, Enter adds one, and Delete "
+                 "removes it.")
+            : tr("Click the timeline to add one. Drag a marker to move it, or drag it off to "
+                 "remove it."));
+}
+
+void FramesPanel::showSelection() {
+    const std::size_t frame = controller_.selected();
+    frame_->setText(tr("Frame %1").arg(QString::fromStdString(builder::frameLabel(frame))));
+    frame_->setAccessibleName(frame_->text());
+    canvas_->setAccessibleDescription(QString::fromStdString(timeline_.describeFrame(frame)));
+    refresh();
+}
+
+void FramesPanel::paintTimeline() {
+    QPainter painter(canvas_);
+    painter.setRenderHint(QPainter::Antialiasing);
+    if (usesKeyboard_) {
+        painter.setPen(QPen(look_.color(drawing::Ink::accent), 2));
+        painter.drawRoundedRect(canvas_->rect().adjusted(3, 3, -3, -2), 7, 7);
+    }
+    painter.scale(look_.scale(), look_.scale());
+    theme::FigurePainter(painter, look_.theme()).paint(timeline_.figure(), false);
+}
+
+drawing::Point FramesPanel::toTimeline(QPointF point) const {
+    return {point.x() / look_.scale(), point.y() / look_.scale()};
+}
+
+bool FramesPanel::eventFilter(QObject*, QEvent* event) {
+    bool isHandled = false;
+    switch (event->type()) {
+        case QEvent::Paint: paintTimeline(); return true;
+        case QEvent::ContextMenu: openMenu(*static_cast<QContextMenuEvent*>(event)); return true;
+        case QEvent::MouseButtonPress:
+        case QEvent::MouseButtonDblClick:
+        case QEvent::MouseButtonRelease:
+        case QEvent::MouseMove:
+            handleMouse(*static_cast<QMouseEvent*>(event));
+            isHandled = true;
+            break;
+        case QEvent::Wheel: isHandled = handleWheel(*static_cast<QWheelEvent*>(event)); break;
+        case QEvent::KeyPress: isHandled = handleKey(*static_cast<QKeyEvent*>(event)); break;
+        case QEvent::FocusIn: {
+            const Qt::FocusReason reason = static_cast<QFocusEvent*>(event)->reason();
+            usesKeyboard_ = reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason;
+            break;
+        }
+        case QEvent::FocusOut:
+            usesKeyboard_ = false;
+            showHint();
+            [[fallthrough]];
+        case QEvent::Leave:
+            if (!timeline_.isDragging()) timeline_.cancel();
+            canvas_->update();
+            return false;
+        case QEvent::Resize: break;
+        default: return false;
+    }
+    refresh();
+    if (isHandled) event->accept();
+    return isHandled;
+}
+
+void FramesPanel::handleMouse(const QMouseEvent& event) {
+    const drawing::Point point = toTimeline(event.position());
+    if (event.type() == QEvent::MouseMove) {
+        // Another window may have taken the release.
+        if (event.buttons() == Qt::NoButton) timeline_.cancel();
+        timeline_.move(point);
+    } else if (event.button() == Qt::LeftButton) {
+        usesKeyboard_ = false;
+        event.type() == QEvent::MouseButtonRelease ? timeline_.release() : timeline_.press(point);
+    }
+    canvas_->setCursor(timeline_.isDragging()     ? Qt::ClosedHandCursor
+                       : timeline_.frameAt(point) ? Qt::OpenHandCursor
+                                                  : Qt::ArrowCursor);
+}
+
+// The wheel scrolls through the branches if there are too many to show, and otherwise zooms.
+bool FramesPanel::handleWheel(const QWheelEvent& event) {
+    const QPoint turned = event.angleDelta();
+    const drawing::Point point = toTimeline(event.position());
+    if (std::abs(turned.x()) > std::abs(turned.y())) {
+        timeline_.layout().scroll(-turned.x());
+    } else if (area_->verticalScrollBar()->maximum() == 0 ||
+               event.modifiers().testFlag(Qt::ControlModifier)) {
+        timeline_.layout().zoom(std::pow(1.003, turned.y()), point.x);
+    } else {
+        return false;
+    }
+    timeline_.move(point);
+    return true;
+}
+
+bool FramesPanel::handleKey(const QKeyEvent& event) {
+    const int key = event.key();
+    const int direction =
+        key == Qt::Key_Left || key == Qt::Key_Up || key == Qt::Key_PageUp ? -1 : 1;
+    const std::size_t neighbor = controller_.selected() + static_cast<std::size_t>(direction);
+    if (timeline_.isDragging() && key != Qt::Key_Escape) return true;
+    switch (key) {
+        case Qt::Key_Left:
+        case Qt::Key_Right:
+            if (event.modifiers().testFlag(Qt::ShiftModifier)) {
+                controller_.swapWithFrame(neighbor);
+            } else if (event.modifiers().testFlag(Qt::ControlModifier)) {
+                timeline_.moveToMilestone(direction);
+            } else {
+                timeline_.moveToStep(std::int64_t{controller_.selectedFrame().at.step} + direction);
+            }
+            break;
+        case Qt::Key_Up:
+        case Qt::Key_Down: timeline_.moveToBranch(direction); break;
+        case Qt::Key_PageUp:
+        case Qt::Key_PageDown: controller_.select(neighbor); break;
+        case Qt::Key_Home: timeline_.moveToStep(0); break;
+        case Qt::Key_End: timeline_.moveToStep(std::numeric_limits<Step>::max()); break;
+        case Qt::Key_Return:
+        case Qt::Key_Enter: timeline_.addNextFrame(); break;
+        case Qt::Key_Backspace:
+        case Qt::Key_Delete: controller_.removeFrame(); break;
+        case Qt::Key_Equal:
+        case Qt::Key_Plus: zoomIn_->click(); break;
+        case Qt::Key_Minus: zoomOut_->click(); break;
+        case Qt::Key_Escape: timeline_.cancel(); return true;
+        default:
+            if (key < Qt::Key_A || key > Qt::Key_Z || event.modifiers() != Qt::NoModifier)
+                return false;
+            controller_.select(static_cast<std::size_t>(key - Qt::Key_A));
+    }
+    usesKeyboard_ = true;
+    area_->ensureVisible(0,
+                         look_.pixels(timeline_.layout().laneOf(controller_.selectedFrame().at).y));
+    announce(*this, canvas_->accessibleDescription());
+    return true;
+}
+
+void FramesPanel::fillMenu(QMenu& menu) {
+    menu.clear();
+    addBuilderEntries(menu, frameMenu(controller_), {frame_->mapToGlobal(QPoint()), QSize()}, look_,
+                      this);
+}
+
+void FramesPanel::openMenu(const QContextMenuEvent& event) {
+    timeline_.cancel();
+    if (event.reason() != QContextMenuEvent::Keyboard) {
+        const auto frame = timeline_.frameAt(toTimeline(event.pos()));
+        if (!frame) return;
+        controller_.select(*frame);
+    }
+    QMenu* menu = makeTemporaryMenu(this);
+    fillMenu(*menu);
+    menu->popup(event.globalPos());
+}
+
+}  // namespace lockstep::window

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/builder/gallery_page.h"
+
+#include <QAction>
+#include <QDateTime>
+#include <QLocale>
+#include <QMessageBox>
+#include <QPainter>
+#include <QScrollBar>
+#include <algorithm>
+
+#include "builder/gallery.h"
+#include "window/builder/figure_preview.h"
+#include "window/call_later.h"
+#include "window/widgets/announce.h"
+#include "window/widgets/banner.h"
+#include "window/widgets/button_frame.h"
+#include "window/widgets/grouped_grid.h"
+#include "window/widgets/roles.h"
+
+namespace lockstep::window {
+
+using namespace Qt::StringLiterals;
+
+// A click anywhere but on one of its buttons opens the figure.
+class GalleryPage::Card final : public QAbstractButton {
+public:
+    Card(GalleryPage& page, const FigureSource& from, const QString& title)
+        : source(from), page_(page), row_(rowIn(nullptr, {}, 4)) {
+        setObjectName(from.path + QString::fromStdString(from.id));
+        setAccessibleName(title);
+        setFocusPolicy(Qt::StrongFocus);
+        setCursor(Qt::PointingHandCursor);
+        setAttribute(Qt::WA_Hover);
+        row_->addWidget(plainLabel(title, "body", "active", this), 1);
+        addToBox(columnIn(this, {14, 0, 12, 12}), {flexibleSpace, row_});
+    }
+
+    QPushButton* addButton(const QString& label, const char* role) {
+        QPushButton* button = makeButton(label, role, this);
+        button->setAccessibleName(label + u": "_s + accessibleName());
+        row_->addWidget(button);
+        return button;
+    }
+    int heightForWidth(int width) const override {
+        return width / 2 + 10 + layout()->totalHeightForWidth(width);
+    }
+
+    const FigureSource source;
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter painter(this);
+        paintButtonFrame(painter, *this, page_.look_);
+        const auto found = page_.pictures_.find(objectName());
+        if (found == page_.pictures_.end()) return page_.drawTimer_.start();
+        Drawn& drawn = found->second;
+        const QRect paper(8, 8, width() - 16, width() / 2 - 8);
+        if (!drawn.error.isEmpty()) {
+            painter.setPen(page_.look_.color(drawing::Ink::muted));
+            return painter.drawText(paper, Qt::AlignCenter | Qt::TextWordWrap, drawn.error);
+        }
+        const Picture& picture = drawn.picture;
+        const QSize space = paper.size() - QSize(10, 10);
+        if (drawn.thumbnailSpace != space) {
+            const drawing::Size size = picture.figure.size;
+            const double zoom = std::min(space.width() / size.width, space.height() / size.height);
+            drawn.thumbnail = figurePixmap(picture.figure, picture.theme, zoom, *this);
+            drawn.thumbnailSpace = space;
+        }
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(theme::toQColor(theme::Palette{picture.theme}.rgba(drawing::Ink::ground)));
+        painter.drawRoundedRect(paper, 5, 5);
+        QRect target({}, drawn.thumbnail.deviceIndependentSize().toSize());
+        target.moveCenter(paper.center());
+        painter.drawPixmap(target.topLeft(), drawn.thumbnail);
+    }
+
+private:
+    GalleryPage& page_;
+    QHBoxLayout* row_;
+};
+
+GalleryPage::GalleryPage(const Catalog& catalog, const figures::FigureCatalog& figures,
+                         const Look& look, Banner& banner)
+    : catalog_(catalog),
+      figures_(figures),
+      look_(look),
+      banner_(banner),
+      search_(new QLineEdit(this)) {
+    setRole(this, "desk");
+    search_->setAccessibleName(tr("Search figures"));
+    search_->setPlaceholderText(tr("Search figures"));
+    search_->setClearButtonEnabled(true);
+    auto* open = makeButton(tr("Open…"), nullptr, this, tr("Open a figure that you saved"));
+    auto* create = makeButton(tr("New figure…"), "primary", this,
+                              tr("Set up a run in the sandbox, and then choose Make a figure"));
+    area_ = makeScrollArea(new QWidget, this);
+    area_->setFocusPolicy(Qt::NoFocus);
+    keepFocusInSight(area_, 24);
+    auto* row = rowIn(nullptr, {32, 16, 32, 12}, 8);
+    addToBox(row, {{search_, 1}, open, create});
+    addToBox(columnIn(this), {row, {area_, 1}});
+    connect(open, &QPushButton::clicked, this, &GalleryPage::fileRequested);
+    connect(create, &QPushButton::clicked, this, &GalleryPage::newFigureRequested);
+    connect(search_, &QLineEdit::textChanged, this, &GalleryPage::showCards);
+    connect(search_, &QLineEdit::returnPressed, this, [this] {
+        if (!cards_.empty()) cards_.front()->setFocus();
+    });
+    connect(addAction(tr("Search"), QKeySequence::Find), &QAction::triggered, this,
+            [this] { search_->setFocus(Qt::ShortcutFocusReason); });
+    setUpDelay(drawTimer_, 0, this, [this] { drawNextVisible(); });
+}
+
+void GalleryPage::refresh() {
+    for (const QFileInfo& file : autosaved_)
+        pictures_.erase(file.absoluteFilePath());
+    autosaved_ = autosavedFigures();
+    const int position = area_->verticalScrollBar()->value();
+    showCards();
+    callQueued(this, [this, position] { area_->verticalScrollBar()->setValue(position); });
+}
+
+void GalleryPage::showCards() {
+    const QString query = search_->text().simplified();
+    auto* content = new QWidget;
+    auto* grid = new GroupedGrid(look_, {300, 5, 14}, content);
+    cards_.clear();
+    addAutosaved(*grid, query);
+    QString group;
+    for (const builder::GalleryEntry* entry : builder::searchGallery(query.toStdString())) {
+        const TopicInterface* topic = catalog_.find(entry->topic);
+        if (!topic) continue;
+        const QString heading =
+            query.isEmpty() ? QString::fromStdString(topic->info().title) : tr("Standard figures");
+        if (heading != group) grid->beginGroup(group = heading);
+        addCard(*grid, {entry->id}, QString::fromStdString(entry->title))
+            ->setAccessibleDescription(QString::fromStdString(entry->altText));
+    }
+    const QString note =
+        cards_.empty()
+            ? tr("No results for “%1”. To make your own, choose New figure.").arg(query)
+            : tr("Copy a figure into your slides, or click it to change its frames, names and "
+                 "captions.");
+    if (cards_.empty()) announce(*this, note);
+    addToBox(columnIn(content, {32, 0, 32, 24}, 10),
+             {plainLabel(note, "muted", nullptr, content), grid, flexibleSpace});
+    // One of the old cards may still be handling its click.
+    QWidget* old = area_->takeWidget();
+    old->setParent(this);
+    old->deleteLater();
+    area_->setWidget(content);
+    content->setAutoFillBackground(false);
+}
+
+GalleryPage::Card* GalleryPage::addCard(GroupedGrid& grid, const FigureSource& source,
+                                        const QString& title) {
+    constexpr int confirmationMilliseconds = 2000;
+    Card* card = cards_.emplace_back(new Card(*this, source, title));
+    grid.addCard(card);
+    connect(card, &Card::clicked, this, [this, source] { Q_EMIT openRequested(source); });
+    if (!source.path.isEmpty()) {
+        connect(card->addButton(tr("Delete"), "link"), &QPushButton::clicked, this,
+                [this, source] { confirmDelete(QFileInfo(source.path)); });
+    }
+    QPushButton* copy = card->addButton(tr("Copy"), "quiet");
+    copy->setMinimumWidth(look_.pixels(74));
+    connect(copy, &QPushButton::clicked, this, [=, this] {
+        const Drawn& drawn = draw(*card);
+        if (!drawn.error.isEmpty()) return banner_.complain(drawn.error);
+        copyPicture(drawn.picture);
+        copy->setText(tr("Copied"));
+        announce(*this, tr("Figure copied to the clipboard."));
+        callAfter(confirmationMilliseconds, copy, [copy] { copy->setText(tr("Copy")); });
+    });
+    return card;
+}
+
+void GalleryPage::addAutosaved(GroupedGrid& grid, const QString& query) {
+    for (const QFileInfo& file : autosaved_) {
+        if (!file.completeBaseName().contains(query, Qt::CaseInsensitive)) continue;
+        if (cards_.empty()) grid.beginGroup(tr("Your figures"));
+        const QString when = QLocale().toString(file.lastModified(), QLocale::ShortFormat);
+        addCard(grid, {{}, file.absoluteFilePath()}, file.completeBaseName())
+            ->setToolTip(tr("Autosaved %1").arg(when));
+    }
+}
+
+void GalleryPage::confirmDelete(const QFileInfo& file) {
+    auto* box =
+        new QMessageBox(QMessageBox::Question, tr("Delete figure"),
+                        tr("Delete “%1”? This cannot be undone.").arg(file.completeBaseName()),
+                        QMessageBox::Cancel, this);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setTextFormat(Qt::PlainText);
+    box->setDefaultButton(QMessageBox::Cancel);
+    connect(box->addButton(tr("Delete"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
+            [this, file] {
+                QFile doomed(file.absoluteFilePath());
+                if (doomed.exists() && !doomed.remove())
+                    return banner_.complain(file.fileName() + u": "_s + doomed.errorString());
+                Q_EMIT figureDeleted(file.absoluteFilePath());
+                refresh();
+            });
+    box->open();
+}
+
+const GalleryPage::Drawn& GalleryPage::draw(const Card& card) {
+    const auto [found, isNew] = pictures_.try_emplace(card.objectName());
+    Drawn& drawn = found->second;
+    if (!isNew) return drawn;
+    if (const auto document = loadFigure(card.source, catalog_, drawn.error)) {
+        const figures::TopicFigures& topic = *figures_.find(document->run->topic().info().id);
+        drawn.picture = {compose(*document, topic).figure, document->theme};
+    }
+    return drawn;
+}
+
+// One at a time, so that scrolling and typing stay responsive.
+void GalleryPage::drawNextVisible() {
+    for (Card* card : cards_) {
+        if (pictures_.contains(card->objectName()) || card->visibleRegion().isEmpty()) continue;
+        draw(*card);
+        card->update();
+        return drawTimer_.start();
+    }
+}
+
+}  // namespace lockstep::window

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The figure builder and the gallery, through the real window.
+#include <QClipboard>
+#include <QMimeData>
+#include <QPlainTextEdit>
+#include <QUrl>
+
+#include "builder/gallery.h"
+#include "window/builder/builder_page.h"
+#include "window/builder/figure_preview.h"
+#include "window/builder/figure_screens.h"
+#include "window/builder/frames_panel.h"
+#include "window/builder/gallery_page.h"
+#include "window/opened_window.h"
+#include "window/panels/header_bar.h"
+#include "window/widgets/banner.h"
+
+namespace lockstep::testing {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+class MakingAFigure : public OpenedWindow {
+protected:
+    window::FigureScreens& screens() { return window->figureScreens(); }
+    window::BuilderPage& page() { return *screens().builderPage(); }
+    const builder::Document& document() { return page().controller().document(); }
+    void press(const QString& label) {
+        QPushButton* button = buttonIn(window.get(), label);
+        ASSERT_NE(button, nullptr) << label.toStdString();
+        click(button);
+        settle();
+    }
+    void startFigure() {
+        enter();
+        elect();
+        press(u"Make a figure"_s);
+    }
+    void typeCaption(const QString& caption, Qt::Key last = Qt::Key_Return) {
+        const drawing::Rect area = page().controller().composition().frames[0].captionArea;
+        QTest::mouseClick(&page().preview(), Qt::LeftButton, {},
+                          page().preview().toWidget(area).center());
+        ASSERT_NE(QApplication::activePopupWidget(), nullptr);
+        auto* field = QApplication::activePopupWidget()->findChild<QPlainTextEdit*>();
+        QTest::keyClicks(field, caption);
+        QTest::keyClick(field, last);
+        window->activateWindow();
+        settle();
+    }
+};
+
+TEST_F(MakingAFigure, TheGalleryCopiesInTwoClicksAndOpensTheBuilder) {
+    QApplication::clipboard()->clear();
+    click(window->startPage().figuresDoor());
+    settle();
+    press(u"Copy"_s);
+    EXPECT_FALSE(QApplication::clipboard()->image().isNull());
+    window::GalleryPage& gallery = *screens().galleryPage();
+    EXPECT_LT(gallery.drawnCount(), builder::gallery().size() / 2);
+    gallery.search()->setText(u"xylophone"_s);
+    EXPECT_EQ(buttonIn(&gallery, u"Copy"_s), nullptr);
+    gallery.search()->setText(u"raft figure 8"_s);
+    settle();
+    click(buttonIn(&gallery, u"Copy"_s)->parentWidget());
+    EXPECT_EQ(document().frames.size(), 5U);
+    press(u"Close"_s);
+    EXPECT_TRUE(gallery.isVisible());
+    EXPECT_TRUE(window::autosavedFigures().isEmpty());
+}
+
+TEST_F(MakingAFigure, FramesSurviveATripToTheSandbox) {
+    startFigure();
+    const Step elected = step();
+    const drawing::Point third = page().frames().timeline().layout().pointOf({0, 3, {}});
+    QWidget* canvas = page().frames().canvas();
+    QTest::mouseClick(canvas, Qt::LeftButton, {}, QPointF(third.x, third.y).toPoint());
+    QTest::keyClick(canvas, Qt::Key_Right);
+    QTest::keyClick(canvas, Qt::Key_Right);
+    key(Qt::Key_Z, Qt::ControlModifier);
+    EXPECT_EQ(step(), elected);
+    typeCaption(u"Kept"_s);
+    typeCaption(u"Canceled"_s, Qt::Key_Escape);
+    press(u"Edit the run"_s);
+    EXPECT_EQ(step(), 4U);
+    EXPECT_EQ(session().act(u"crash S2"_s), QString());
+    press(u"Back to figure"_s);
+    EXPECT_EQ(document().run->branches().size(), 2U);
+    EXPECT_EQ(document().frames.at(0).caption, "Kept");
+    EXPECT_EQ(document().frames.at(1).at.step, elected);
+}
+
+TEST_F(MakingAFigure, EditsSurviveQuittingAndCanBeSavedAndReopened) {
+    startFigure();
+    typeCaption(u"Mine: <b>"_s);
+    window->close();
+    ASSERT_EQ(window::autosavedFigures().size(), 1);
+    window.reset();
+    open();
+    screens().showGallery();
+    settle();
+    click(buttonIn(window.get(), u"Delete"_s)->parentWidget());
+    EXPECT_EQ(document().frames[0].caption, "Mine: <b>");
+    const QString path = home.filePath(u"mine.lockstep-figure"_s);
+    ASSERT_TRUE(page().files().saveAs(path));
+    EXPECT_TRUE(window::autosavedFigures().isEmpty());
+    const drawing::Figure saved = page().controller().composition().figure;
+    ASSERT_TRUE(window->files().open(path));
+    EXPECT_FALSE(window->files().open(home.filePath(u"missing.lockstep-figure"_s)));
+    EXPECT_TRUE(window->banner().isVisible());
+    EXPECT_TRUE(page().controller().composition().figure == saved);
+}
+
+TEST_F(MakingAFigure, AWorksheetComesWithItsSolution) {
+    ASSERT_TRUE(screens().open({"raft/figure-8"}));
+    page().controller().edit([](builder::Document& next) { next.isWorksheet = true; });
+    settle();
+    press(u"Copy"_s);
+    const QImage worksheet = QApplication::clipboard()->image();
+    press(u"Solution"_s);
+    press(u"Copy"_s);
+    EXPECT_EQ(QApplication::clipboard()->image().size(), worksheet.size());
+    EXPECT_FALSE(QApplication::clipboard()->image() == worksheet);
+    ASSERT_TRUE(page().files().saveAs(home.filePath(u"quiz.svg"_s)));
+    EXPECT_TRUE(QFileInfo::exists(home.filePath(u"quiz-solution.svg"_s)));
+    const std::unique_ptr<QMimeData> dragged(page().dragData());
+    EXPECT_TRUE(QFileInfo::exists(dragged->urls().value(0).toLocalFile()));
+}
+
+TEST_F(MakingAFigure, StartsFromSetUpOrALessonButNotFromAnOpenQuestion) {
+    enter();
+    window->commands().find(u"setUp"_s)->trigger();
+    press(u"Make a figure"_s);
+    press(u"Close"_s);
+    EXPECT_TRUE(session().isSettingUp());
+    session().setUp().cancel();
+
+    session().lesson().openPage("Lesson", session().run().sharedTimeline());
+    lesson::View view;
+    view.emphasis.highlights = {{"S2", {}}};
+    view.isAsking = true;
+    session().lesson().setView(view);
+    press(u"Make a figure"_s);
+    EXPECT_TRUE(window->isInWorkspace());
+    view.isAsking = false;
+    session().lesson().setView(view);
+    press(u"Make a figure"_s);
+    EXPECT_THAT(document().frames[0].highlights, ::testing::ElementsAre("S2"));
+}
+
+}  // namespace
+}  // namespace lockstep::testing
