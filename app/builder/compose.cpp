@@ -355,7 +355,7 @@ private:
         }
         for (drawing::Mark& mark : figure.marks) {
             if (items.contains(mark.id.key()))
-                placed.items.push_back({mark.id.key(), page.marks.size()});
+                placed.items.push_back({mark.id.key(), page.marks.size(), mark.id});
             mark.place = mark.place + placed.area.corner();
             mark.id = {"moment", index + 1, mark.id.key()};
             if (!mark.of.empty()) mark.of = {"moment", index + 1, mark.of.key()};

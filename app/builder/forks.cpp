@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "builder/positions.h"
 #include "figures/marks.h"
 
 namespace lockstep::builder {
@@ -11,23 +12,16 @@ namespace {
 using lesson::RunPosition;
 
 // Whether a run passes through `earlier` on its way to `later`.
-bool leadsTo(const std::vector<BranchInfo>& branches, RunPosition earlier, RunPosition later) {
-    const auto ownerOfStep = [&](int branch) {
-        for (;;) {
-            const BranchInfo& info = branches[static_cast<std::size_t>(branch)];
-            if (info.parent < 0 || info.fork < earlier.step) return branch;
-            branch = info.parent;
-        }
-    };
-    return earlier.step <= later.step && ownerOfStep(earlier.branch) == ownerOfStep(later.branch);
+bool leadsTo(const Timeline& run, const RunPosition& earlier, const RunPosition& later) {
+    return earlier.step <= later.step &&
+           owningBranch(run, earlier) == owningBranch(run, {later.branch, earlier.step});
 }
 
 }  // namespace
 
 std::vector<Fork> forksOf(const Document& document) {
-    const std::vector<BranchInfo> branches = document.run->branches();
     const auto precedes = [&](std::size_t a, std::size_t b) {
-        return leadsTo(branches, document.frames[a].at, document.frames[b].at);
+        return leadsTo(*document.run, document.frames[a].at, document.frames[b].at);
     };
     std::vector<Fork> forks(document.frames.size());
     for (std::size_t frame = 0; frame < forks.size(); ++frame) {

@@ -61,6 +61,9 @@ void FramePanels::listOptions() {
         state_.reserved.resize(std::max(state_.reserved.size(), sizes.size()));
         for (std::size_t i = 0; i < sizes.size(); ++i)
             state_.reserved[i] = std::max(state_.reserved[i], sizes[i]);
+    }
+    for (std::size_t frame = 0; frame < document_.frames.size(); ++frame) {
+        const Moment moment = momentOf(frame);
         for (const figures::Panel& panel : topic_.diagram(moment, state_).panels)
             add(panel.name, panel.kind == figures::PanelKind::essential);
     }

@@ -9,7 +9,7 @@
 namespace lockstep::builder {
 
 struct GalleryEntry {
-    std::string id;  // "raft/figure-8"; never the id of a lesson
+    std::string id;  // "raft/figure-8-logs"; never the id of a lesson
     std::string topic;
     std::string title;
     std::string altText;

@@ -43,7 +43,7 @@ std::vector<std::string> textsIn(const drawing::Figure& figure) {
     return texts;
 }
 
-Document figureEight() { return parse(findFigure("raft/figure-8")->text); }
+Document figureEight() { return parse(findFigure("raft/figure-8-logs")->text); }
 
 TEST(Compose, EveryGalleryFigureIsLegibleAtItsSizeAndHasAltText) {
     EXPECT_GE(gallery().size(), 30U);

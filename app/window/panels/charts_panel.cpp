@@ -2,8 +2,6 @@
 #include "window/panels/charts_panel.h"
 
 #include <QAction>
-#include <QApplication>
-#include <QClipboard>
 #include <QFileDialog>
 #include <QGridLayout>
 
@@ -111,10 +109,7 @@ void ChartsPanel::copy(std::size_t index) const {
     constexpr drawing::Size size{640, 320};
     const auto chart =
         figures::chartOf(session_.timeline(), specs_[index], static_cast<std::size_t>(size.width));
-    const theme::Theme theme = theme::makeTheme(theme::Kind::print);
-    QApplication::clipboard()->setMimeData(
-        pictureData(charts::toSvg(chart, theme, {size}),
-                    charts::toPng(chart, theme, {size, pictureResolution})));
+        copyPicture({figures::chartFigure(chart, size)});
 }
 
 void ChartsPanel::askAndSave(std::size_t index) {
