@@ -74,7 +74,11 @@ void highlightInFrame(Figure& figure, const std::string& item) {
     if (!target || target->id.kind() != "cell") return figures::addHighlight(figure, item);
     const drawing::ItemId id = target->id.child("highlight");
     if (findMark(figure, id.key())) return;
-    const drawing::Box box{grown(boundsOf(*target), 3), 4};
+    const drawing::Box box{grown(boundsOf(*target), 2), 5};
+    // The outline lies below every background, so it surrounds them all. It shows in grayscale.
+    figures::addMark(figure, id.child("outline"), drawing::Role::decoration,
+                     drawing::Layer::backdrop)
+        .add("outline", box, stroked(drawing::Ink::text, 2));
     figures::addMark(figure, id, drawing::Role::decoration, drawing::Layer::links)
         .add("glow", box, filled(drawing::Ink::lit));
 }

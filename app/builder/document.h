@@ -40,7 +40,7 @@ struct Document {
     bool showsBranches = true;  // either/or arrows between frames of different branches
     bool isWorksheet = false;   // blanks the frames after the first, or a single frame
     slides::Use size = slides::Use::slide;
-    theme::Kind theme = theme::Kind::light;
+    theme::Kind theme = theme::Kind::projector;  // has a white background, like most slides
 
     bool operator==(const Document&) const = default;
 };

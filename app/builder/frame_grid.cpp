@@ -129,7 +129,8 @@ private:
         if (maxWidth < minimum.width + side || maxHeight < minimum.height) return;
 
         // A long caption takes two or three lines rather than making its frame very wide.
-        const double text = std::clamp(280.0, needs_.textWidth / 2.5, needs_.textWidth);
+        const double text = std::clamp(std::max(280.0, 1.25 * preferred.width),
+                                       needs_.textWidth / 2.5, needs_.textWidth);
         const double width = std::min(maxWidth, std::max(preferred.width + side, text));
         const double heading = needs_.headingHeight(width, rows == 1);
         const double caption = needs_.captionHeight(width);
@@ -139,9 +140,10 @@ private:
         if (size.height < minimum.height) return;
         if (side > 0 && needs_.calloutHeight(side) > size.height) return;
 
-        // Uncrowded panels matter a little more than large text, and one row reads best.
+        // Large text is not worth crowded panels or more lines of text, and one row reads best.
         const double fit = std::min(size.width / preferred.width, size.height / preferred.height);
-        const double score = scale * std::pow(fit, 1.2) * (rows == 1 ? 1 : 0.9);
+        const double lines = std::pow(1 + (heading + caption + legend) / 60, -0.7);
+        const double score = scale * std::pow(fit, 1.2) * lines * (rows == 1 ? 1 : 0.9);
         if (score <= bestScore_) return;
         bestScore_ = score;
         const double left = needs_.gutter > 0 ? 0 : (width - side - size.width) / 2;
