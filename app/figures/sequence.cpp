@@ -52,7 +52,7 @@ std::size_t SequenceExtent::laneAt(double y) const {
                                     laneY.begin());
 }
 
-SequenceText blankText() { return {{}, Ink::text, 20, 56}; }
+SequenceText blankText() { return {{}, Ink::text, 20, 48}; }
 
 EventNumber eventsToList(double width) {
     return static_cast<EventNumber>(std::clamp(width / 8, 64.0, 240.0));

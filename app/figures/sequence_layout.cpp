@@ -101,12 +101,10 @@ public:
             addArrow(message, events);
         labelMessages();
         for (Node& node : layout_.nodes) {
-            if (node.event || !node.isLoss) placeNode(node);
-            // A message that is lost as it is sent ends before the next event.
+            if (!followsSender(node)) placeNode(node);
             for (const std::size_t arrow : node.outgoing) {
                 const auto end = layout_.arrows[arrow].to;
-                if (end && *end >= events.size() && layout_.nodes[*end].isLoss)
-                    placeNode(layout_.nodes[*end]);
+                if (end && followsSender(layout_.nodes[*end])) placeNode(layout_.nodes[*end]);
             }
         }
         layout_.overflow = occupied_.right() + 4 - layout_.right;
@@ -120,6 +118,12 @@ private:
 
     const SequenceMessage& messageOf(std::size_t arrow) const {
         return *layout_.arrows[arrow].message;
+    }
+
+    // A message ends before the next event if it is lost as it is sent, or frozen in flight.
+    bool followsSender(const Node& node) const {
+        if (node.event || !layout_.arrows[node.incoming[0]].from) return false;
+        return node.isLoss || (sequence_.still && sequence_.columns == 0);
     }
 
     std::size_t addNode(const SequenceEvent* event, std::size_t lane, bool isLoss) {
@@ -253,6 +257,8 @@ private:
         }
         // Nothing in the diagram causes a timeout or a crash, so it follows all earlier events.
         double x = node.incoming.empty() ? latest_ : barrier_;
+        if (sequence_.still && node.incoming.empty() && !node.isBox)
+            x = std::max(x, layout_.present);
         if (!node.event && !node.isLoss) x = std::max(latest_, layout_.present) + spacing_;
         // Arrows need room to pass between two boxes.
         const double gap = node.isBox && !node.incoming.empty() ? spacing_ : spacing_ / 8;
@@ -321,7 +327,7 @@ private:
         const bool isCentered = !label.message || !node.event;
         const double preferred = isCentered ? -w / 2 : label.isAtSender ? -10 : 6 - w;
         const std::size_t outward = node.center.y > layout_.size.height / 2 + 10 ? 1 : 0;
-        const double gap = node.size.height / 2 + 3;
+        const double gap = sequence_.still && node.isLoss ? 18 : node.size.height / 2 + 3;
         const double start = node.center.x;
         double lowest = std::numeric_limits<double>::max();
         for (const std::size_t side : {outward, 1 - outward}) {

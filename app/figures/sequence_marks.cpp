@@ -214,6 +214,33 @@ private:
                                    std::copysign(node.size.height / 2 - 1, delta.y)};
     }
 
+    // The bend at which the least of an arrow is hidden by other events and by labels.
+    ArrowCurve clearestCurve(ArrowCurve curve, const SequenceMessage& message) const {
+        constexpr int samples = 24;
+        double lowest = 1e9;
+        for (const double bulge : {0, -20, 20, -35, 35, -55, 55, -80, 80}) {
+            const ArrowCurve bent{curve.from, curve.to, {bulge, 0}};
+            double cost = std::abs(bulge) / 18;
+            for (int i = 1; i < samples && cost < lowest; ++i) {
+                const Point point = bent.at(static_cast<double>(i) / samples);
+                // An arrow must not seem to go back in time.
+                if (point.x < curve.from.x - 6 || point.x > curve.to.x + 6) cost += 1;
+                for (const Node& node : layout_.nodes) {
+                    const bool isOther = node.event && node.event->number != message.sentAt &&
+                                         node.event->number != message.endedAt;
+                    if (isOther &&
+                        contains(grown(around(node.center, node.size), node.isBox ? -1 : 3), point))
+                        cost += node.isBox ? 1 : 4;
+                    for (const SequenceLayout::Label& label : node.labels)
+                        if (contains(grown(label.rect, -2), point - node.center)) cost += 1;
+                }
+            }
+            if (cost < lowest) curve = bent;
+            lowest = std::min(lowest, cost);
+        }
+        return curve;
+    }
+
     ArrowCurve curveOf(const SequenceLayout::Arrow& arrow) const {
         const SequenceMessage& message = *arrow.message;
         const Node* sender = arrow.from ? &layout_.nodes[*arrow.from] : nullptr;
@@ -232,6 +259,7 @@ private:
         if (isUndecided) curve.to = layout_.undecidedEnd(arrow);
         if (message.status != Status::delivered && !isUndecided) return curve;
         if (message.from == message.to) return {curve.from, curve.to, {0, 16}};
+        if (sequence_.still) return clearestCurve(curve, message);
         // An arrow through an event would look like two messages.
         for (const double bulge : {0, -20, 20, -40, 40, -70, 70, -100, 100}) {
             const ArrowCurve bent{curve.from, curve.to, {bulge, 0}};
@@ -363,7 +391,7 @@ private:
         const Rect rect = around({}, {label.rect.width, label.rect.height});
         if (message && label.isFilled) {
             mark.add("plate", Box{rect, 5}, filled(message->ink));
-        } else {
+        } else if (!sequence_.still || sequence_.cut.empty()) {
             mark.add("plate", Box{grown(rect, -1), 0}, filled(Ink::ground)).style.opacity = 0.85;
         }
         const bool hasBadge = message && message->isRejection;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <memory>
 #include <set>
 
@@ -14,17 +15,23 @@ namespace {
 constexpr double stillHeadRadius = 14;
 
 void blankAnswers(Sequence& sequence) {
-    std::set<EventNumber> caused{0};  // a message from before the diagram may be a reply
+    // Where each event's message was sent. One from before the diagram may be a reply too.
+    std::map<EventNumber, EventNumber> causes{{0, 0}};
+    for (const SequenceEvent& event : sequence.events)
+        if (event.received > 0) causes[event.number] = 0;
     std::set<EventNumber> asked;
     for (const SequenceMessage& message : sequence.messages) {
         if (message.status != SequenceMessage::Status::delivered) continue;
-        caused.insert(message.endedAt);
+        causes[message.endedAt] = message.sentAt;
         if (!message.isReply) asked.insert(message.endedAt);
     }
     for (SequenceMessage& message : sequence.messages) {
         message.isBlank = !message.name.empty() &&
-                          (caused.contains(message.sentAt) || !message.name.spoilers.empty());
-        if (message.isBlank) message.name = "?";
+                          (causes.contains(message.sentAt) || !message.name.spoilers.empty());
+        // The name is not drawn, but makes the replies to one broadcast share a box.
+        const auto cause = causes.find(message.sentAt);
+        if (message.isBlank)
+            message.name = std::to_string(cause == causes.end() ? 0 : cause->second);
         if (message.isBlank || !message.contents.spoilers.empty()) message.contents = {};
         message.ink = Ink::follower;
         message.isRejection = false;
@@ -32,7 +39,8 @@ void blankAnswers(Sequence& sequence) {
     for (SequenceEvent& event : sequence.events) {
         if (event.isGiven) continue;
         // Every request gets a box, or the boxes would tell which requests had an effect.
-        if (!event.state.empty() || asked.contains(event.number)) event.state = {blankText()};
+        if (!event.state.empty() || (asked.contains(event.number) && event.request.empty()))
+            event.state = {blankText()};
         event.ink = Ink::follower;
     }
     for (SequenceLane& lane : sequence.lanes) {
@@ -86,8 +94,11 @@ StillShape measureStill(Sequence& sequence, bool isCompact) {
         lanes.bottom = std::max(lanes.bottom, stillHeadRadius + noteHeight);
     if (sequence.hasHeader()) lanes.top += SequenceLayout::headerHeight;
     const Size minimum = stillSize(sequence, lanes, pitch, spacing);
-    Size preferred = stillSize(sequence, lanes, std::max(pitch + 8, 52.0), hasColumns ? 46 : 38);
-    preferred.width = std::max(preferred.width, minimum.width);
+    // A small diagram spreads out, and a large one stays dense so that its text can be larger.
+    constexpr double roomyWidth = 600;
+    pitch = std::max(pitch + 8, sequence.rows.size() > 2 ? 52.0 : 76.0);
+    Size preferred = stillSize(sequence, lanes, pitch, 57);
+    preferred.width = std::max(1.1 * minimum.width, std::min(preferred.width, roomyWidth));
     return {lanes, {Dock::center, minimum, preferred}};
 }
 

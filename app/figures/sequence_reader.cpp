@@ -140,6 +140,9 @@ private:
             event.lane = action.a.index;
         } else if (!label && (sent || local != events.end())) {
             event.lane = sent ? sent->from : local->where.index;
+        } else if (isTopicVerb(action.verb) && action.a.index < servers_ && !events.empty() &&
+                   !events.front().fields.empty() && events.front().fields[0] == Field(action.a)) {
+            event.lane = action.a.index;  // the subject of both the action and its narration
         } else {
             event.kind = Kind::global;
             if (label) event.labels = {{label, Ink::muted}};

@@ -8,6 +8,18 @@
 namespace lockstep::figures {
 namespace {
 
+// Event numbers are spread out by this factor, to make room for events that are not steps.
+constexpr EventNumber storyStride = 4;
+
+void spreadNumbers(Sequence& story) {
+    for (SequenceEvent& event : story.events)
+        event.number *= storyStride;
+    for (SequenceMessage& message : story.messages) {
+        message.sentAt *= storyStride;
+        message.endedAt *= storyStride;
+    }
+}
+
 // A heartbeat matters if its arrival changes something, or leads to a message that matters.
 void dropIdleHeartbeats(Sequence& story) {
     std::set<EventNumber> matters;
@@ -60,16 +72,12 @@ void keepLatestEvents(Sequence& story) {
 
 // A step's request and response become events of a client, just before and after the step.
 void addClientLane(Sequence& story) {
-    constexpr EventNumber stride = 3;
     const std::size_t client = story.lanes.size();
-    for (SequenceMessage& message : story.messages) {
-        message.sentAt *= stride;
-        message.endedAt *= stride;
-    }
+
     std::vector<SequenceEvent> events;
     const auto addExchange = [&](const SequenceEvent& step, const Phrase& text, bool isReply) {
         if (text.empty()) return;
-        const ItemId id(isReply ? "response" : "request", step.number / stride);
+        const ItemId id(isReply ? "response" : "request", step.number / storyStride);
         SequenceEvent event{id.child("client"), isReply ? step.number + 1 : step.number - 1,
                             client};
         SequenceMessage message{id,           client,      step.lane,
@@ -87,7 +95,6 @@ void addClientLane(Sequence& story) {
         events.push_back(std::move(event));
     };
     for (SequenceEvent& event : story.events) {
-        event.number *= stride;
         addExchange(event, event.request, false);
         events.push_back(event);
         addExchange(event, event.response, true);
@@ -97,6 +104,37 @@ void addClientLane(Sequence& story) {
         story.rows.insert(story.rows.begin(), client);
     }
     story.events = std::move(events);
+}
+
+// The arrows of a broadcast that another one overtakes would cross the boxes in between. If its
+// sender does nothing meanwhile, drawing the delay at the sender shows an equivalent run.
+void postponeIfOvertaken(Sequence& story, std::size_t index) {
+    const SequenceEvent cause = story.events[index];
+    std::set<std::size_t> receivers;
+    std::set<EventNumber> arrivals;
+    std::set<EventNumber> senders;
+    for (const SequenceMessage& message : story.messages) {
+        senders.insert(message.sentAt);
+        if (message.sentAt != cause.number) continue;
+        receivers.insert(message.to);
+        if (message.endedAt > 0) arrivals.insert(message.endedAt);
+    }
+    if (receivers.size() < 2 || arrivals.empty()) return;
+    bool isOvertaken = false;
+    auto next = story.events.begin() + static_cast<std::ptrdiff_t>(index) + 1;
+    for (; next != story.events.end() && next->number < *arrivals.begin(); ++next) {
+        const bool acts = !next->state.empty() || senders.contains(next->number);
+        if (next->kind == SequenceEvent::Kind::global || (next->lane == cause.lane && acts)) return;
+        if (receivers.contains(next->lane) && !next->state.empty() && next->ink != cause.ink)
+            isOvertaken = true;
+    }
+    if (!isOvertaken) return;
+    SequenceEvent send = cause;
+    send.id = cause.id.child("send");
+    send.number = *arrivals.begin() - 2;
+    for (SequenceMessage& message : story.messages)
+        if (message.sentAt == cause.number) message.sentAt = send.number;
+    story.events.insert(next, std::move(send));
 }
 
 void dropIdleLanes(Sequence& story) {
@@ -125,7 +163,11 @@ Sequence readStory(const Moment& moment, Step first, SequenceStyle style) {
     dropIdleHeartbeats(story);
     dropIdleEvents(story, moment);
     keepLatestEvents(story);
+    spreadNumbers(story);
     addClientLane(story);
+    for (std::size_t i = 0; i < story.events.size(); ++i)
+        if (story.events[i].received > 0 && story.events[i].state.empty())
+            postponeIfOvertaken(story, i);
     dropIdleLanes(story);
     return story;
 }

@@ -55,13 +55,16 @@ public:
             return {rimOf(graph.nodes[a], graph.nodes[b].center),
                     rimOf(graph.nodes[b], graph.nodes[a].center)};
         };
-        if (state_.linksRows) {
-            graph.linkKind = [&](std::size_t a, std::size_t b) {
-                return graph.nodes[a].tier == graph.nodes[b].tier ? LinkKind::none
-                                                                  : LinkKind::plain;
-            };
-        }
-        drawGraph(figure, graph, state_.linksRows ? GraphTraffic() : traffic(), [&] {
+        GraphTraffic moving = state_.showsMessages && !isBlank_ ? traffic() : GraphTraffic();
+        // Links would crowd the arrows.
+        const bool showsLinks = moving.messages.empty() && graph.nodes.size() <= 7;
+        graph.linkKind = [&](std::size_t a, std::size_t b) {
+            const bool isLinked = state_.arePeers || graph.nodes[a].tier != graph.nodes[b].tier;
+            return (showsLinks && isLinked) || graph.isCut(a, b) || graph.isCut(b, a)
+                       ? LinkKind::plain
+                       : LinkKind::none;
+        };
+        drawGraph(figure, graph, std::move(moving), [&] {
             for (std::size_t i = 0; i < graph.nodes.size(); ++i) {
                 addName(figure, graph.nodes[i]);
                 addBox(figure, graph.nodes[i], state_.nodes[i]);
@@ -112,7 +115,7 @@ private:
     }
 
     Size boxSize(const StateGraph::Node& one) const {
-        if (isBlank_) return {56, 2 * linePitch + 6};
+        if (isBlank_) return {56, (state_.arePeers || one.node.tier == 0 ? 2 : 1) * linePitch + 6};
         Size size{40,
                   linePitch * static_cast<double>(std::max<std::size_t>(1, one.lines.size())) + 6};
         for (const std::string& line : one.lines)
@@ -168,7 +171,7 @@ private:
         moment_.after->visitMessages([&](const MessageView& view) {
             found = found || (view.from != view.to && isInRow(view.from) && isInRow(view.to));
         });
-        return found && !isBlank_;
+        return state_.arePeers || (found && state_.showsMessages && !isBlank_);
     }
 
     GraphTraffic traffic() const {
@@ -252,6 +255,7 @@ void addPanelOutline(Figure& figure, const Panel& panel, const Rect& area) {
 }  // namespace
 
 void StateGraph::splitIntoRows() {
+    arePeers = true;
     std::map<int, int> sizes;
     std::map<int, int> placed;
     for (const Node& one : nodes)

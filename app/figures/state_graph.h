@@ -17,7 +17,8 @@ struct StateGraph {
     std::vector<Node> nodes = {};
     std::string key = {};  // says what the boxes hold, and so what to write on a worksheet
     MessageStyle style = {};
-    bool linksRows = false;  // draws links from row to row instead of messages
+    bool showsMessages = true;
+    bool arePeers = false;  // otherwise, links run only from row to row
 
     template <class World>
     Node& add(const World& world, ServerId id) {

@@ -5,6 +5,7 @@
 
 #include "figures/raft_run.h"
 #include "figures/sequence_story.h"
+#include "figures/space_time_styles.h"
 #include "support/lab.h"
 
 namespace lockstep::figures {
@@ -67,6 +68,17 @@ TEST(Story, IdleHeartbeatsAddNothingAndTheClientGetsOneResponse) {
         std::count_if(late.messages.begin(), late.messages.end(),
                       [&](const SequenceMessage& one) { return one.to == late.rows.front(); }),
         1);
+}
+
+TEST(Story, AnOvertakenBroadcastLeavesAfterItsCauseAndBeforeItArrives) {
+    testing::Lab lab(
+        "topic paxos\nlatency 10 ms\npropose P1 x\nrun 15 ms\npropose P2 y\nrun 16 ms");
+    const Sequence story = readStory(lab.timeline().moment(), 0, storyStyle("paxos"));
+    EXPECT_EQ(story.events.size(), lab.timeline().step() + 1);
+    for (std::size_t i = 1; i < story.events.size(); ++i)
+        EXPECT_LT(story.events[i - 1].number, story.events[i].number);
+    for (const SequenceMessage& message : story.messages)
+        EXPECT_TRUE(message.endedAt == 0 || message.sentAt < message.endedAt);
 }
 
 TEST(Story, CountsTheEventsBeyondItsLimit) {

@@ -52,6 +52,8 @@ void styleStoryMessage(SequenceMessage& message, const MessageView& view, const 
     message.name = storyText("SERVER.kv.KEY", found && !world.history.at(found->asked).changes()
                                                   ? rowText(world, found->row, "=")
                                                   : labelOf(world, body, true));
+    if (!world.isServer(view.from))
+        message.ink = sequenceInk(view.from.index - world.servers.size());
     // What a client asks for is no answer.
     if (lookOf(body) == PacketLook::request) message.name.spoilers.clear();
     if (!read) return;

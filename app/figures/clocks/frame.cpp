@@ -27,9 +27,12 @@ void addFrameTimestamps(SequenceEvent& event, const World& world, const ShownClo
                             {isBlank ? "" : text, Ink::request, size::label, width});
     };
     if (clocks.hybrid) addLine(textOf(world, stamps.hybrid), 40);
+    std::vector<std::string> counts(world.processes.size(), "0");
+    for (std::size_t i = 0; i < std::min(counts.size(), stamps.vector.size()); ++i)
+        counts[i] = std::to_string(stamps.vector[i]);
     if (clocks.vector)
-        addLine(vectorText(world, stamps.vector),
-                10 + 12 * static_cast<double>(world.processes.size()));
+        addLine('[' + text::join(counts, ", ") + ']',
+                4 + 15.5 * static_cast<double>(world.processes.size()));
     if (clocks.lamport && !isBlank)
         event.state = {{std::to_string(stamps.lamport), Ink::text, size::label}};
     event.changesState = !(clocks.lamport && isBlank);
@@ -65,6 +68,10 @@ Panel eventsFrame(const std::string& name, const Moment& moment, const ViewState
     sequence.hidesCutVerdict = state.isBlank;
     for (SequenceEvent& event : sequence.events)
         addFrameTimestamps(event, world, clocks, state.isBlank);
+    // The legend explains a dotted arrow.
+    for (SequenceMessage& message : sequence.messages)
+        if (message.status == SequenceMessage::Status::inFlight && message.isLabeledAtEnd)
+            message.name = {};
     for (SequenceLane& lane : sequence.lanes) {
         lane.tip = {};
         if (!state.isBlank || lane.card.empty()) continue;

@@ -86,6 +86,7 @@ void makeFrame(Diagram& diagram, const Moment& moment, const ViewState& view) {
         const bool isMonitor = panel.name == "timeout" || panel.name == "phi";
         freezePanel(panel, isMonitor ? ViewState() : view);
         if (!isMonitor) continue;
+        panel.placements.front().preferred.width = 480;
         panel.frame.legend = {heartLegend("heartbeat received", filled(Ink::request))};
         if (!view.isBlank)
             panel.frame.legend.push_back(

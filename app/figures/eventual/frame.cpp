@@ -14,13 +14,13 @@
 namespace lockstep::figures::eventual {
 namespace {
 
-// "[2 0 1]", with an entry for each replica.
+// "[2, 0, 1]", with an entry for each replica.
 std::string countVector(const core::World& world, const core::State& state,
                         std::int64_t core::Count::*field) {
     std::vector<std::string> counts(world.cluster.size(), "0");
     for (const core::Count& count : state.counts)
         counts[count.server.index] = std::to_string(count.*field);
-    return '[' + text::join(counts, " ") + ']';
+    return '[' + text::join(counts, ", ") + ']';
 }
 
 // The value, and what a merge compares.

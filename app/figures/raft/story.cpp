@@ -26,7 +26,11 @@ void styleStoryMessage(SequenceMessage& message, const MessageView& view, const 
         message.isRejection = !isYes;
     };
     const bool answersHeartbeat = std::exchange(message.isHeartbeat, false);
-    message.ink = TermInks(world).of(std::visit([](const auto& one) { return one.term; }, body));
+    // Votes keep the color of their candidate, because rivals can have the same term.
+    if (!std::holds_alternative<protocol::RequestVote>(body) &&
+        !std::holds_alternative<protocol::VoteReply>(body))
+        message.ink =
+            TermInks(world).of(std::visit([](const auto& one) { return one.term; }, body));
     if (const auto* request = std::get_if<protocol::RequestVote>(&body)) {
         message.name = request->preVote ? "PreVote" : "RequestVote";
     } else if (const auto* vote = std::get_if<protocol::VoteReply>(&body)) {

@@ -45,6 +45,10 @@ void styleStoryMessage(SequenceMessage& message, const MessageView& view, const 
     if (std::holds_alternative<core::Abort>(body))
         setPhase(storyText("transaction", "abort"), Ink::no);
     if (std::holds_alternative<core::Done>(body)) message.name = "ack";
+    if (std::holds_alternative<core::Inquire>(body)) {
+        message.ink = Ink::candidate;
+        message.isLabeledAtEnd = true;
+    }
 }
 
 void styleStoryStep(SequenceEvent& event, const Moment& moment, const Action&) {

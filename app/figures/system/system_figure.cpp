@@ -49,7 +49,7 @@ Panel clusterFrame(const Scene& scene, const Moment& moment, const ViewState& vi
     const core::World& world = scene.world;
     const auto fact = [&](const std::string& name) { return factText(*moment.after, name); };
     StateGraph graph{.key = "Boxes count each server's requests and the clients' calls.",
-                     .linksRows = true};
+                     .showsMessages = false};
     for (std::size_t i = 0; i < world.pool.servers.size(); ++i) {
         const std::string name = quotedPart(world.setup->name(serverAt(i)));
         graph.add(world, serverAt(i)).lines = {fact("picks." + name) + " sent",
