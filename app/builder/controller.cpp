@@ -10,6 +10,22 @@
 #include "builder/positions.h"
 
 namespace lockstep::builder {
+namespace {
+
+// Otherwise, each space-time diagram would repeat those of the frames that lead to it.
+void startAfterEarlierFrames(Document& document) {
+    for (Frame& frame : document.frames) {
+        if (frame.firstStep > 0) continue;
+        for (const Frame& other : document.frames) {
+            if (other.at.step < frame.at.step &&
+                owningBranch(*document.run, other.at) ==
+                    owningBranch(*document.run, {frame.at.branch, other.at.step, {}}))
+                frame.firstStep = std::max(frame.firstStep, other.at.step + 1);
+        }
+    }
+}
+
+}  // namespace
 
 BuilderController::BuilderController(Document document, const figures::TopicFigures& topic)
     : topic_(topic), state_{std::move(document)} {
@@ -73,7 +89,10 @@ void BuilderController::showPanel(const std::string& name, bool isShown) {
     for (const PanelOption& panel : panels())
         if (panel.name == name ? isShown : panel.isShown) shown.push_back(panel.name);
     if (shown.empty()) return tell("A figure needs at least one panel. Turn on another one first.");
-    edit([&](Document& next) { next.panels = shown; });
+    edit([&](Document& next) {
+        next.panels = shown;
+        if (isShown && name == spaceTimePanelName) startAfterEarlierFrames(next);
+    });
 }
 
 void BuilderController::replaceRun(std::shared_ptr<Timeline> run) {

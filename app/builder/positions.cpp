@@ -21,7 +21,18 @@ int owningBranch(const Timeline& run, const lesson::RunPosition& at) {
     }
 }
 
+int continuationOf(const Timeline& run, int branch) {
+    const std::vector<BranchInfo> branches = run.branches();
+    for (std::size_t i = 1; i < branches.size(); ++i) {
+        const Step tip = branches[static_cast<std::size_t>(branch)].tip;
+        if (branches[i].parent == branch && branches[i].fork == tip && branches[i].tip > tip)
+            branch = static_cast<int>(i);
+    }
+    return branch;
+}
+
 lesson::RunPosition positionAt(const Timeline& run, int branch, Step step) {
+    branch = continuationOf(run, branch);
     const BranchInfo info = run.branches()[static_cast<std::size_t>(branch)];
     if (step >= info.tip) return {branch, info.tip, info.tipTime};
     return {branch, step, timeOnBranch(run, branch, step)};

@@ -10,7 +10,11 @@ namespace lockstep::builder {
 // The branch that recorded this step: the position's own, or one of its ancestors.
 int owningBranch(const Timeline& run, const lesson::RunPosition& at);
 
-// Stops at the branch's last step, where it includes any time that has passed since.
+// A branch that forks at the end of its parent continues it. Returns the last one of such a chain.
+int continuationOf(const Timeline& run, int branch);
+
+// Stops at the last step of the branch's continuation, where it includes any time that has passed
+// since.
 lesson::RunPosition positionAt(const Timeline& run, int branch, Step step);
 
 // The same step in a changed run, or else the last step up to the same time.

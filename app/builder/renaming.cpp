@@ -76,9 +76,14 @@ std::vector<std::string> namesOfItems(const BuilderController& controller) {
                 addUniqueName(names, run.setup().name(server));
         }
     }
-    for (const PlacedFrame& frame : controller.composition().frames)
+    // A blank frame has no items.
+    const Composition solution = compose(controller.document(), controller.topic(), {true});
+    for (const PlacedFrame& frame : solution.frames)
         for (const FrameItem& item : frame.items)
             addUniqueName(names, editableName(item.id));
+    std::stable_partition(names.begin(), names.end(), [&](const std::string& name) {
+        return run.setup().find(name).has_value();
+    });
     for (const auto& entry : run.setup().scenario.labels)
         addUniqueName(names, entry.first);
     return names;
@@ -87,7 +92,8 @@ std::vector<std::string> namesOfItems(const BuilderController& controller) {
 }  // namespace
 
 std::string editableName(const drawing::ItemId& item) {
-    return std::string(item.kind() == "server" || item.kind() == "key" ? item.name() : "");
+    const std::string_view kind = item.kind();
+    return std::string(kind == "server" || kind == "key" || kind == "event" ? item.name() : "");
 }
 
 // Only some topics label their values, so a value is offered if a label would change the diagram.

@@ -2,6 +2,7 @@
 #include "builder/text_forms.h"
 
 #include <charconv>
+#include <limits>
 
 #include "base/message.h"
 #include "base/text.h"
@@ -86,7 +87,8 @@ TextForm calloutForm(BuilderController& controller, std::size_t callout) {
 
 TextForm stepForm(BuilderController& controller) {
     const lesson::RunPosition at = controller.selectedFrame().at;
-    const Step tip = controller.document().run->branches()[static_cast<std::size_t>(at.branch)].tip;
+    const Step tip =
+        positionAt(*controller.document().run, at.branch, std::numeric_limits<Step>::max()).step;
     const std::string range = text::message("Enter a step from 0 to {last}.", {{"last", tip}});
     const auto submit = [&controller, at, tip, range](const TextForm::Values& values) {
         using Undo = BuilderController::Undo;

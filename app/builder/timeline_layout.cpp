@@ -22,9 +22,15 @@ void TimelineLayout::setRun(const std::shared_ptr<Timeline>& run) {
     run_ = run;
     lanes_.clear();
     length_ = 1;
-    int branch = -1;
-    for (const BranchInfo& info : run->branches()) {
-        if (++branch > 0 && info.tip == info.fork) continue;
+    const std::vector<BranchInfo> branches = run->branches();
+    for (std::size_t i = 0; i < branches.size(); ++i) {
+        if (i > 0 && branches[i].tip == branches[i].fork) continue;
+        const int branch = continuationOf(*run, static_cast<int>(i));
+        const auto hasBranch = [&](const Lane& lane) { return lane.branch == branch; };
+        if (std::any_of(lanes_.begin(), lanes_.end(), hasBranch)) continue;
+        BranchInfo info = branches[static_cast<std::size_t>(branch)];
+        info.parent = branches[i].parent;
+        info.fork = branches[i].fork;
         run->switchTo(branch, 0);
         const double y = firstLaneY + lanePitch * static_cast<double>(lanes_.size());
         lanes_.push_back({branch, info, y, run->eras()});
@@ -45,7 +51,7 @@ double TimelineLayout::left() const { return lanes_.size() > 1 ? branchNameWidth
 double TimelineLayout::right() const { return width_ - timelineMargin; }
 
 const TimelineLayout::Lane& TimelineLayout::laneOf(const lesson::RunPosition& at) const {
-    const int owner = owningBranch(*run_, at);
+    const int owner = continuationOf(*run_, owningBranch(*run_, at));
     return *std::find_if(lanes_.begin(), lanes_.end(),
                          [&](const Lane& lane) { return lane.branch == owner; });
 }

@@ -10,7 +10,8 @@ class TimelineLayout {
 public:
     static constexpr double markerRadius = 13.5;
 
-    // A branch that has steps of its own. Its eras and milestones include those before the fork.
+    // A branch that has steps of its own, together with its continuation. Its eras and milestones
+    // include those before the fork.
     struct Lane {
         int branch = 0;
         BranchInfo info;

@@ -148,6 +148,19 @@ TEST_F(FigureEditing, TheSpaceTimeDiagramStartsAtItsHandle) {
     EXPECT_THAT(document().panels, ElementsAre("space-time"));
 }
 
+TEST_F(FigureEditing, ABranchThatContinuesItsParentSharesItsLine) {
+    open("topic raft\nstep 10\nbranch one\nstep 10\ngo 10\nbranch two\ncrash S1\nstep 4\n");
+    EXPECT_EQ(timeline->layout().lanes().size(), 2U);
+    editor->addFrame({0, 10, {}});
+    timeline->moveToStep(12);
+    EXPECT_EQ(editor->selectedFrame().at.branch, 1);
+    click(0, 5);
+    EXPECT_THAT(steps(), ElementsAre(5, 12, 15));
+    editor->showPanel("space-time", true);
+    EXPECT_EQ(document().frames[1].firstStep, 6U);
+    EXPECT_EQ(document().frames[2].firstStep, 6U);
+}
+
 TEST_F(FigureEditing, ItemsGetHighlightsAndCallouts) {
     const drawing::Figure plain = editor->composition().figure;
     menuOfFirst(Target::Kind::item).at(0).run();

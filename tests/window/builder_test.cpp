@@ -111,7 +111,7 @@ TEST_F(MakingAFigure, EditsSurviveQuittingAndCanBeSavedAndReopened) {
 }
 
 TEST_F(MakingAFigure, AWorksheetComesWithItsSolution) {
-    ASSERT_TRUE(screens().open({"raft/figure-8"}));
+    ASSERT_TRUE(screens().open({"raft/figure-8-logs"}));
     page().controller().edit([](builder::Document& next) { next.isWorksheet = true; });
     settle();
     press(u"Copy"_s);
@@ -142,6 +142,11 @@ TEST_F(MakingAFigure, StartsFromSetUpOrALessonButNotFromAnOpenQuestion) {
     press(u"Make a figure"_s);
     EXPECT_TRUE(window->isInWorkspace());
     view.isAsking = false;
+    view.hidesResults = true;
+    session().lesson().setView(view);
+    press(u"Make a figure"_s);
+    EXPECT_TRUE(window->isInWorkspace());
+    view.hidesResults = false;
     session().lesson().setView(view);
     press(u"Make a figure"_s);
     EXPECT_THAT(document().frames[0].highlights, ::testing::ElementsAre("S2"));

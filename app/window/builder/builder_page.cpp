@@ -3,6 +3,7 @@
 
 #include <QAction>
 #include <QDrag>
+#include <QMimeData>
 #include <QUrl>
 #include <algorithm>
 
@@ -10,7 +11,6 @@
 #include "window/builder/figure_preview.h"
 #include "window/builder/frames_panel.h"
 #include "window/call_later.h"
-#include "window/dialogs/picture_data.h"
 #include "window/settings.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/picture_menu.h"
@@ -164,7 +164,9 @@ void BuilderPage::applyLook() {
 }
 
 void BuilderPage::refresh() {
-    const QString warning = QString::fromStdString(controller_.composition().warning);
+    QString warning = QString::fromStdString(controller_.composition().warning);
+    if (!warning.isEmpty() && controller_.showsSpaceTime())
+        warning += tr(" To show fewer steps, drag the triangle on the timeline.");
     if (!warning.isEmpty() && warning != warning_->text()) announce(*warning_, warning);
     warning_->setText(warning);
     warning_->setVisible(!warning.isEmpty());

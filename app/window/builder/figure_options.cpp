@@ -197,7 +197,7 @@ void FigureOptions::addText() {
         button->setFocusPolicy(Qt::TabFocus);
         connect(button, &QPushButton::clicked, this, [this, button, names] {
             openTextForm(button == names ? namesForm(controller_) : altTextForm(controller_),
-                         {button->mapToGlobal(QPoint(0, look_.pixels(70))), QSize()}, look_, this);
+                         {button->mapToGlobal(button->rect().bottomLeft()), QSize()}, look_, this);
         });
     }
     addHeading(tr("TEXT"), {names, alt});

@@ -126,7 +126,7 @@ void FigurePreview::activate(const Target& target, Activation how) {
     const bool isItem = target.kind == Target::Kind::item;
     QRect over = toWidget(target.area).translated(mapToGlobal(QPoint()));
     const QPoint corner = focused_ ? over.bottomLeft() : QCursor::pos() + QPoint(6, 6);
-    if (isItem) over = {corner + QPoint(0, look_.pixels(56)), QSize()};
+    if (isItem) over = {corner + QPoint(0, look_.pixels(12)), QSize()};
     const std::vector<builder::MenuEntry> entries = targetMenu(controller_, target);
     if (how != Activation::fullMenu && !isItem)
         return openTextForm(*entries.front().form, over, look_, this);

@@ -124,10 +124,12 @@ void FigureScreens::closeBuilder() {
 
 void FigureScreens::makeFigure() {
     parts_.session.playback().pause();
-    if (parts_.session.lesson().isAsking()) {
-        return parts_.banner.inform(
-            tr("A figure could reveal the answer, so answer the question first. To copy the "
-               "diagram as it is now, right-click it."));
+    // The steps that lead up to a question hide its answer too.
+    const lesson::View view = parts_.session.lesson().view();
+    if (view.isAsking || view.hidesResults || !view.hiddenFacts.empty()) {
+        return parts_.banner.inform(tr(
+            "A figure could reveal the answer, so answer this page's question first. To copy the "
+            "diagram as it is now, right-click it."));
     }
     if (link_ == Link::editing) return resumeWithRun();
     if (link_ == Link::none || !builder_->controller().canUndo()) return startFromView();

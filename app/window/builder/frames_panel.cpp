@@ -72,6 +72,8 @@ void FramesPanel::refresh() {
 }
 
 void FramesPanel::showHint() {
+    if (timeline_.layout().lanes().front().info.tip == 0)
+        return hint_->setText(tr("This run has no steps yet. To add some, choose Edit the run."));
     hint_->setText(
         usesKeyboard_
             ? tr("Arrow keys move the frame. Its letter selects it, Enter adds one, and Delete "

@@ -53,13 +53,14 @@ public:
     void openOver(const QRect& area, int minWidth) {
         setFixedWidth(std::clamp(area.width() + 24, minWidth, 2 * minWidth));
         adjustSize();
-        layout()->activate();
         const QRect bounds = popupBounds(*parentWidget()->window(), size());
-        const QPoint corner = area.topLeft() - layout()->itemAt(1)->geometry().topLeft();
+        const QPoint corner = area.topLeft() - QPoint(12, 0);
         move(std::max(bounds.left(), std::min(corner.x(), bounds.right() - width())),
              std::max(bounds.top(), std::min(corner.y(), bounds.bottom() - height())));
         show();
-        if (!editors_.empty()) editors_.front()->setFocus(Qt::TabFocusReason);
+        if (editors_.empty()) return;
+        editors_.front()->setFocus(Qt::TabFocusReason);
+        if (auto* box = qobject_cast<QPlainTextEdit*>(editors_.front())) box->selectAll();
     }
 
 protected:
@@ -114,7 +115,6 @@ private:
         box->setPlaceholderText(QString::fromStdString(field.placeholder));
         box->setTabChangesFocus(true);
         box->setFixedHeight(longHeight);
-        box->selectAll();
         return box;
     }
 

@@ -10,7 +10,7 @@
 
 namespace lockstep::window {
 
-// Enter or a click elsewhere submits it, and Esc cancels it. Its first field covers `over`.
+// Enter or a click elsewhere submits it, and Esc cancels it. It covers `over`.
 void openTextForm(const builder::TextForm& form, const QRect& over, const Look& look,
                   QWidget* parent);
 
