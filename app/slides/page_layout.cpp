@@ -142,16 +142,8 @@ std::vector<Figure> PageLayout::layOutBody(std::vector<Block> blocks, const draw
                                       [](const Block& block) { return !block.votes.empty(); });
     std::vector<Figure> pages = column_.layOut(blocks, area, {points});
     if (pages.size() == 1) return pages;
-    if (has(choice) || hasVotes) {
-        // The audience has to see all the choices at once, so a poll shrinks before it splits.
-        const std::vector<Block> poll = without(blocks, text);
-        for (const double share : {1.0, 0.875, minBodyPoints / bodyPoints}) {
-            pages = column_.layOut(poll, area, {points * share});
-            if (pages.size() == 1) break;
-        }
-        for (Figure& page : column_.layOut(blocksOfKind(blocks, text), area, {points}))
-            if (!page.marks.empty()) pages.push_back(std::move(page));
-    } else if (has(rightChoice) || has(answer)) {
+    const std::vector<Block> poll = without(blocks, text);
+    if (!hasVotes && (has(rightChoice) || has(answer))) {
         // The previous slide has shown the whole poll, so parts of it can yield to the explanation.
         for (const Block::Kind repeated : {wrongChoice, question}) {
             blocks = without(blocks, repeated);
@@ -159,6 +151,14 @@ std::vector<Figure> PageLayout::layOutBody(std::vector<Block> blocks, const draw
             if (shorter.size() < pages.size()) pages = std::move(shorter);
         }
     }
+    if (pages.size() == 1 || (!has(choice) && !findMark(pages[1], "slide-choice"))) return pages;
+    // The audience has to see all the choices at once, so a poll shrinks before it splits.
+    for (const double share : {1.0, 0.875, minBodyPoints / bodyPoints}) {
+        pages = column_.layOut(poll, area, {points * share});
+        if (pages.size() == 1) break;
+    }
+    for (Figure& page : column_.layOut(blocksOfKind(blocks, text), area, {points}))
+        if (!page.marks.empty()) pages.push_back(std::move(page));
     return pages;
 }
 
@@ -176,8 +176,9 @@ std::vector<Figure> PageLayout::layOutContent(const Slide& slide, const Placemen
     }
     std::vector<Figure> pages = layOutBody(parts.body, placement.text, points);
     const std::string continued = parts.title + " (continued)";
-    const bool continuedFits = textWidth(continued, titlePoints / drawing::pointsPerPixel,
-                                         drawing::Weight::bold) <= top.width;
+    const bool continuedFits =
+        !parts.title.empty() && textWidth(continued, titlePoints / drawing::pointsPerPixel,
+                                          drawing::Weight::bold) <= top.width;
     for (std::size_t i = 0; i < pages.size(); ++i) {
         std::vector<drawing::Mark>& marks = pages[i].marks;
         marks.insert(marks.begin(), question.begin(), question.end());

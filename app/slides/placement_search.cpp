@@ -64,7 +64,10 @@ std::vector<Placement> placementsForText(std::span<const Slide> slides, PageLayo
         const Placement wide = widePlacement(page, std::min(below, 3.5 * line));
         if (layout == lesson::SlideLayout::wide) return {wide};
         const Placement shortText = shortTextPlacement(page);
-        if (tallest(shortText.text.width) < 9.5 * line) allowed.push_back(shortText);
+        const double beside = tallest(shortText.text.width);
+        // A long paragraph gets the narrow column only if that enlarges the diagram's labels.
+        if (beside > 7.9 * line && beside < 9.9 * line) allowed.push_back(standard);
+        if (beside < 9.9 * line) allowed.push_back(shortText);
         if (layout == lesson::SlideLayout::automatic && below < 2.5 * line)
             allowed.insert(below < 1.5 * line ? allowed.begin() : allowed.end(), wide);
     }
@@ -104,7 +107,9 @@ Placement choosePlacement(std::span<const Slide> slides, PageLayout& pages,
     for (const double points : {18.0, 15.75, standardLabelPoints}) {
         for (Placement placement : allowed) {
             placement.labelPoints = points;
-            if (placement == allowed.back() || suitsAll(placement)) return placement;
+            const bool lacksPanels =
+                !references.empty() && references[0].panels.size() < slides[0].view.panels.size();
+            if ((placement == standard && !lacksPanels) || suitsAll(placement)) return placement;
         }
     }
     return allowed.back();

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "lesson/grader.h"
 #include "lesson/images.h"
+#include "lesson/math_spans.h"
 #include "lesson/results.h"
 #include "session/narration.h"
 #include "session/presentation_controller.h"
@@ -37,16 +38,20 @@ void addChoices(std::vector<Block>& blocks, const lesson::Ask& ask, const lesson
         return;
     }
     const bool isSorted = key && ask.kind == AskKind::order;
-    for (const std::size_t index : isSorted ? key->order : lesson::shownOrder(ask)) {
+    // Letters follow the order on the slide, since the author's order can be the answer.
+    const std::vector<std::size_t> shown = lesson::shownOrder(ask);
+    for (const std::size_t index : isSorted ? key->order : shown) {
+        const auto position = std::find(shown.begin(), shown.end(), index) - shown.begin();
         const auto kind = !key ? choice : isSorted || key->right[index] ? rightChoice : wrongChoice;
-        blocks.push_back({kind, ask.choices[index].text, index});
+        blocks.push_back({kind, ask.choices[index].text, static_cast<std::size_t>(position)});
     }
 }
 
 std::vector<Block> headingAndQuestion(const Stop& stop, const lesson::AnswerKey* key) {
     std::vector<Block> blocks;
     addPlain(blocks, Block::Kind::heading,
-             stop.kind == Stop::Kind::end ? "Key takeaways" : stop.title);
+             stop.kind == Stop::Kind::end ? "Key takeaways"
+                                          : lesson::plainText(lesson::splitMath(stop.title)));
     if (!stop.ask) return blocks;
     blocks.push_back({Block::Kind::question, stop.ask->text});
     addChoices(blocks, *stop.ask, key);

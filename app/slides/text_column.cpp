@@ -9,6 +9,7 @@
 #include "drawing/slide_page.h"
 #include "drawing/text_width.h"
 #include "lesson/images.h"
+#include "lesson/math_spans.h"
 #include "script/text.h"
 #include "slides/math_layout.h"
 
@@ -25,6 +26,7 @@ constexpr double voteTextSize = minBodyPoints / pointsPerPixel;
 constexpr double paragraphGap = 0.6;
 constexpr double cardGap = 0.4;
 constexpr double cardPadding = 0.4;
+constexpr double tightCardPadding = 0.22;
 constexpr double cardCorner = 0.5;
 constexpr double badgeRadius = 0.7;
 constexpr double choiceIndent = 2.3;
@@ -68,6 +70,21 @@ std::vector<lesson::Node> halvesOf(const lesson::Node& paragraph) {
     rest.erase(rest.begin(), rest.begin() + static_cast<std::ptrdiff_t>(bestChild));
     rest.front().text.erase(0, bestOffset);
     return halves;
+}
+
+// Makes each displayed formula in a question or paragraph a node of its own. Empty if there is
+// none.
+std::vector<lesson::Node> splitAtFormulas(const std::vector<lesson::Node>& nodes) {
+    const bool isParagraph = nodes.size() == 1 && nodes[0].kind == lesson::NodeKind::paragraph;
+    const std::vector<lesson::Node>& content = isParagraph ? nodes[0].children : nodes;
+    const auto isFormula = [](const lesson::Node& node) {
+        return node.kind == lesson::NodeKind::displayMath;
+    };
+    if (std::none_of(content.begin(), content.end(), isFormula)) return {};
+    lesson::Node paragraph;
+    paragraph.kind = lesson::NodeKind::paragraph;
+    paragraph.children = content;
+    return lesson::splitAtDisplayMath(std::move(paragraph));
 }
 
 // Places blocks from top to bottom, and starts a new page whenever one is full.
@@ -119,6 +136,10 @@ private:
             addCard(block);
         } else if (isOnly(lesson::NodeKind::displayMath)) {
             addFormula(block.nodes[0]);
+        } else if (const auto parts = splitAtFormulas(block.nodes); !parts.empty()) {
+            for (const lesson::Node& part : parts)
+                addBlock({block.kind, {part}});
+            return;
         } else {
             drawing::Text style = textStyle(block.kind);
             if (isOnly(lesson::NodeKind::listing))
@@ -174,7 +195,8 @@ private:
         const bool isRight = block.kind == Kind::rightChoice || block.kind == Kind::answer;
         const bool isWrong = block.kind == Kind::wrongChoice;
         const Ink ink = isRight ? Ink::yes : isWrong ? Ink::muted : Ink::accent;
-        const double padding = size_ * cardPadding;
+        const bool isTight = style_.points <= minBodyPoints && block.votes.empty();
+        const double padding = size_ * (isTight ? tightCardPadding : cardPadding);
         const double x = size_ * choiceIndent;
         std::string votes;
         for (const VoteBar& round : block.votes)
@@ -191,7 +213,7 @@ private:
         mark.add("card", drawing::Box{card, size_ * cardCorner},
                  drawing::outlined(isRight ? ink.soft() : Ink::panel, isRight ? ink : Ink::line,
                                    isRight ? 3 : 2));
-        addBadge(mark, block, {padding + size_ * badgeRadius, card.height / 2}, ink);
+        addBadge(mark, block, {size_ * (cardPadding + badgeRadius), card.height / 2}, ink);
         if (!votes.empty()) {
             drawing::Mark& tally = addMark("slide-votes");
             addBars(tally, block.votes,

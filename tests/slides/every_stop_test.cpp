@@ -92,6 +92,9 @@ TEST_P(EveryStop, IsLegibleAndComplete) {
             EXPECT_TRUE(!lesson.meta.isLecture || pages.size() == 1);
             if (lesson.meta.isLecture) expectEmphasizedItems(slides[i], pages.front());
             EXPECT_TRUE(stops[i].kind != lesson::Stop::Kind::question || pages.size() == 1);
+            std::size_t letter = 0;
+            for (const Block& choice : blocksOfKind(slides[i].blocks, Block::Kind::choice))
+                EXPECT_EQ(choice.choice, letter++) << "the letters give away the right order";
             const std::string shown = bodyText(pages, slides[i].placement->question);
             for (const Block& block : slides[i].blocks) {
                 // An answer need not repeat what its question's slide has shown.

@@ -42,8 +42,8 @@ protected:
         ASSERT_NE(window->presenting().audienceWindow(), nullptr);
         ASSERT_TRUE(QTest::qWaitForWindowActive(&wall()));
     }
-    void presentRun() {
-        enter();
+    void presentRun(const std::string& topic = "raft") {
+        enter(topic);
         key(Qt::Key_F5);
         ASSERT_NE(window->presenting().audienceWindow(), nullptr);
         ASSERT_TRUE(QTest::qWaitForWindowActive(&wall()));
@@ -195,9 +195,9 @@ TEST_F(Presenting, ASettingChangesOnlyTheWhatIf) {
 }
 
 TEST_F(Presenting, ToolsLeaveTheDiagramAloneAndTheSlideCanBeCopied) {
-    presentRun();
+    presentRun("balance");
     const QRect diagram = wall().view().geometry();
-    for (const Qt::Key key : {Qt::Key_Q, Qt::Key_Q, Qt::Key_G, Qt::Key_Escape, Qt::Key_1}) {
+    for (const Qt::Key key : {Qt::Key_Q, Qt::Key_Q, Qt::Key_G, Qt::Key_Escape, Qt::Key_W}) {
         press(key);
         settle();
         EXPECT_EQ(wall().view().geometry(), diagram);

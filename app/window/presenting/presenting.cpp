@@ -2,7 +2,6 @@
 #include "window/presenting/presenting.h"
 
 #include <QComboBox>
-#include <QFileInfo>
 #include <QGuiApplication>
 #include <QScreen>
 #include <set>
@@ -178,10 +177,7 @@ void Presenting::presentFile() {
 
 void Presenting::presentRun() {
     const auto& run = parts_.session.run().sharedTimeline();
-    const QString name = QFileInfo(parts_.session.runName()).completeBaseName();
-    session::Presentation talk{name.isEmpty() ? parts_.session.topic().title : name.toStdString(),
-                               lesson::stopsOf(run),
-                               {}};
+    session::Presentation talk{parts_.session.topic().title, lesson::stopsOf(run), {}};
     // A copy of it shows what comes next.
     if (!talk.stops.empty()) {
         const OpenedRun copy =

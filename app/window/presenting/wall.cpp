@@ -53,6 +53,7 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
     setWindowTitle(tr("Lockstep"));
     setRole(this, "ground");
     look_.setChoice(theme::Choice::projector);
+    panelLook_.setChoice(theme::Choice::projector);
     look_.setReducedMotion(windowLook.reducedMotion());
     player_ = new StopPlayer(session_, look_, std::move(talk), this);
     session_.setInputWindow(this);
@@ -75,6 +76,7 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
     setUpDelay(toldTimer_, toldMilliseconds, told_, &QWidget::hide);
     connect(&session_, &Session::setUpToggled, this, &PresentationWindow::applySetUp);
     session_.isSettingUp() ? applySetUp() : refresh();
+    connect(commands_->find(u"type"_s), &QAction::triggered, told_, &QWidget::hide);
     if (player_->hasStops()) explainKeys();
 }
 
@@ -106,9 +108,9 @@ void PresentationWindow::build(NextAsker& asker) {
     words_ = new PresentationText(*player_, session_, look_, figures_, content_);
     view_ = new StageView(session_, look_, figures_, forms_.get(), words_);
     spaceTime_ = new SpaceTimeView(session_, look_, *forms_, *view_->stage(), words_);
-    question_ = new NextCard(asker, session_, look_, 1, words_);
+    question_ = new NextCard(asker, session_, panelLook_, 1, words_);
     question_->setColumns(1);
-    settings_ = new SettingsPanel(session_, look_, words_);
+    settings_ = new SettingsPanel(session_, panelLook_, words_);
     settings_->hide();
     actionLine_ = new ActionLine(session_, look_, words_);
     words_->installEventFilter(this);
@@ -146,7 +148,9 @@ void PresentationWindow::applySize() {
     // The whole diagram is visible, unless the presenter has asked for larger text.
     view_->stage()->setTextSize(zoom_ > 1 ? scale : 1);
     constexpr double ofStyle = 13;  // the usual size of words in a window
-    setStyleSheet(theme::styleSheet(look_.theme(), scale * drawing::size::small / ofStyle));
+    const double styleScale = scale * drawing::size::small / ofStyle;
+    panelLook_.setTextSize(styleScale * panelLook_.textSize() / panelLook_.scale());
+    setStyleSheet(theme::styleSheet(look_.theme(), styleScale));
     refresh();
 }
 
@@ -173,7 +177,7 @@ void PresentationWindow::placeWidgets() {
 
 QRect PresentationWindow::menuArea() const {
     QRect area = words_->toWidget(slides::bodyArea(drawing::slideSize));
-    area.setLeft(view_->geometry().right());
+    if (words_->hasDiagram()) area.setLeft(view_->geometry().right());
     area.setRight(words_->width());
     return area.translated(words_->mapToGlobal(QPoint()));
 }
@@ -202,7 +206,7 @@ void PresentationWindow::applySetUp() {
 
 void PresentationWindow::refresh() {
     const bool needsColumn = !settings_->isHidden() || !question_->isHidden();
-    words_->refresh({zoom_, showsSpaceTime_ || chart_.has_value(), needsColumn, chart_});
+    words_->refresh({zoom_, showsSpaceTime_, needsColumn, chart_});
     placeWidgets();
     view_->setVisible(session_.isSettingUp() ||
                       (words_->hasDiagram() && !showsSpaceTime_ && !chart_));
@@ -315,9 +319,10 @@ void PresentationWindow::say(const QString& sentence) {
         QString::number(margin / 2)));
     told_->setText(sentence);
     // Messages take the footer's place.
-    const QRect footer = words_->toWidget(slides::footerArea(drawing::slideSize));
-    const int high = told_->heightForWidth(footer.width());
-    told_->setGeometry(footer.left(), height() - high - margin, footer.width(), high);
+    const int wide = static_cast<int>(slides::footerArea(drawing::slideSize).width * slideScale());
+    const int high = told_->heightForWidth(wide);
+    const int bottom = actionLine_->isVisible() ? actionLine_->y() : height() - margin;
+    told_->setGeometry((width() - wide) / 2, bottom - high, wide, high);
     told_->show();
     told_->raise();
     toldTimer_.start();

@@ -95,6 +95,7 @@ private:
     Session& session_;
     const figures::FigureCatalog& figures_;
     Look look_;
+    Look panelLook_;  // for the panels beside the diagram; its scale matches the style sheet
     std::unique_ptr<FormView> forms_;
     std::unique_ptr<Sheets> sheets_;
     StopPlayer* player_;

@@ -6,7 +6,9 @@
 #include <utility>
 
 #include "drawing/slide_page.h"
+#include "drawing/text_width.h"
 #include "figures/chart_panel.h"
+#include "figures/marks.h"
 #include "publish/save.h"
 #include "theme/figure_painter.h"
 
@@ -51,15 +53,18 @@ slides::Slide PresentationText::currentSlide() const {
 
 void PresentationText::refresh(const Options& options) {
     slide_ = currentSlide();
-    const bool lacksDiagram = !hasDiagram() && (options.needsDiagram || options.needsColumn);
+    const bool lacksDiagram =
+        !hasDiagram() && (options.chart || options.needsWidth || options.needsColumn);
     if (lacksDiagram) slide_.layout = lesson::SlideLayout::beside;
     const slides::Placement standard = slides::standardPlacement(drawing::slideSize);
     placement_ =
         lacksDiagram || options.needsColumn ? standard : slide_.placement.value_or(standard);
     if (options.zoom > 1 && hasDiagram() && !placement_.hasFullHeightColumn())
         placement_ = standard;
+    if (options.needsWidth && !options.needsColumn)
+        placement_ = slides::widePlacement(drawing::slideSize, 0);
     placement_.labelPoints *= options.zoom;
-    if (options.needsColumn)
+    if (options.needsColumn || options.needsWidth)
         slide_.blocks = blocksOfKind(slide_.blocks, slides::Block::Kind::heading);
     pages_ = renderer_.pages().layOut(slide_, placement_, options.zoom);
     chart_ = options.chart && *options.chart < charts().size() ? drawChart(charts()[*options.chart])
@@ -81,6 +86,7 @@ std::vector<figures::ChartSpec> PresentationText::charts() const {
 drawing::Figure PresentationText::drawChart(const figures::ChartSpec& spec) const {
     constexpr std::size_t columns = 300;
     constexpr double margin = 6;
+    constexpr double iconWidth = 18;
     const figures::Panel panel =
         figures::chartPanel(figures::chartOf(session_.timeline(), spec, columns), false);
     const drawing::Size least = panel.placements.front().minimum;
@@ -90,7 +96,17 @@ drawing::Figure PresentationText::drawChart(const figures::ChartSpec& spec) cons
     drawing::Figure figure;
     figure.size = {space.width * growth, space.height * growth};
     figure.title = spec.title;
-    panel.draw(figure, drawing::grown({0, 0, figure.size.width, figure.size.height}, -margin));
+    drawing::Rect area = drawing::grown({0, 0, figure.size.width, figure.size.height}, -margin);
+    drawing::Point at{area.x + iconWidth / 2, area.bottom() - margin};
+    for (const figures::LegendItem& item : panel.frame.legend) {
+        drawing::Mark& mark =
+            figures::addMark(figure, {"legend", item.text}, drawing::Role::decoration, at);
+        if (item.icon) item.icon(mark);
+        figures::addMuted(mark, "text", item.text, {iconWidth / 2 + 4, 0}, drawing::Anchor::start);
+        at.x += drawing::textWidth(item.text, drawing::size::small) + 2 * iconWidth;
+        area.height = at.y - 2 * margin - area.y;
+    }
+    panel.draw(figure, area);
     return figure;
 }
 

@@ -18,7 +18,7 @@ public:
     // What the presenter has changed about the slide.
     struct Options {
         double zoom = 1;
-        bool needsDiagram = false;              // even if the slide has none
+        bool needsWidth = false;                // for the space-time diagram
         bool needsColumn = false;               // for a panel that takes the text's place
         std::optional<std::size_t> chart = {};  // drawn in the diagram's place
     };
