@@ -23,10 +23,22 @@ struct StripFrame {
         moment = slide->run->moment();
     }
 
+    // A strip has the live diagram's main panel and tables, whatever a new figure starts with.
+    void adoptLiveKinds(figures::Diagram& frame) const {
+        const figures::ViewState state;
+        for (const figures::Panel& live : topic->diagram(moment, state).panels)
+            for (figures::Panel& panel : frame.panels)
+                if (panel.name == live.name && panel.draw &&
+                    (live.kind == figures::PanelKind::table || &panel == &frame.panels.front()))
+                    panel.kind = live.kind;
+    }
+
     // The `limit` most important panels, and those that the topic's frames cannot do without.
     figures::Diagram diagram(std::size_t limit) {
         visit();
+        view.state.framePanels.clear();
         figures::Diagram result = diagramFor(*topic, moment, view);
+        if (topic->framePanels.empty()) adoptLiveKinds(result);
         const auto has = [](const std::vector<std::string>& names, const std::string& name) {
             return std::find(names.begin(), names.end(), name) != names.end();
         };
@@ -90,9 +102,11 @@ std::vector<StripFrame> stripFrames(const std::vector<slides::Slide>& slides,
         frames.push_back(std::move(frame));
     }
     for (StripFrame& frame : frames) {
-        if (!frame.topic->measure) continue;
+        const figures::TopicFigures& topic = *frame.topic;
+        if (!topic.measure && !topic.measureFrame) continue;
         frame.visit();
-        const std::vector<double> sizes = frame.topic->measure(*frame.moment.after);
+        const std::vector<double> sizes = topic.measureFrame ? topic.measureFrame(frame.moment)
+                                                             : topic.measure(*frame.moment.after);
         for (StripFrame& other : frames) {
             if (other.slide->run != frame.slide->run) continue;
             std::vector<double>& reserved = other.view.state.reserved;
@@ -109,6 +123,7 @@ std::vector<StripFrame> stripFrames(const std::vector<slides::Slide>& slides,
 drawing::Figure stripOf(const std::vector<slides::Slide>& slides,
                         const figures::FigureCatalog& catalog, const StripOptions& options) {
     constexpr std::size_t maxPanels = 3;
+    constexpr double legibleShare = 0.93;  // allows for the margins
     std::vector<StripFrame> frames = stripFrames(slides, catalog, options.tables);
     if (frames.empty()) return {};
     const slides::Slide& first = *frames.front().slide;
@@ -118,11 +133,17 @@ drawing::Figure stripOf(const std::vector<slides::Slide>& slides,
                       .size = options.use};
     for (const StripFrame& frame : frames) {
         const slides::Slide& slide = *frame.slide;
-        document.frames.push_back({.at = first.at,
-                                   .caption = slide.caption.empty() ? slide.title : slide.caption,
-                                   .highlights = frame.view.highlights,
-                                   .callouts = frame.view.callouts});
+        // An answer makes no sense without its question.
+        const bool isAnswer = !slide.caption.empty() && slide.caption != slide.title;
+        document.frames.push_back(
+            {.at = first.at,
+             .caption = isAnswer ? slide.title + ' ' + slide.caption : slide.title,
+             .highlights = frame.view.highlights,
+             .callouts = frame.view.callouts});
     }
+    constexpr double marginShare = 0.015;
+    const double margin = marginShare * options.page.width;
+    const drawing::Size inside{options.page.width - 2 * margin, options.page.height - margin};
     Composition result;
     for (std::size_t limit = maxPanels; limit > 0; --limit) {
         std::size_t count = 1;
@@ -135,14 +156,14 @@ drawing::Figure stripOf(const std::vector<slides::Slide>& slides,
             return diagram;
         };
         result = compose(document, *frames.front().topic,
-                         {.size = options.page, .isNumbered = true, .diagramOf = diagramOf});
-        if (result.warning.empty()) break;
+                         {.size = inside, .isNumbered = true, .diagramOf = diagramOf});
+        if (result.smallestPoints >= legibleShare * presetFor(options.use).minPoints) break;
     }
     drawing::Figure& strip = result.figure;
     const double spare = std::max(0.0, strip.size.height - figures::cropped(strip).size.height);
     for (drawing::Mark& mark : strip.marks)
-        mark.place.y -= spare / 2;
-    strip.size.height -= spare;
+        mark.place = mark.place + drawing::Point{margin, (margin - spare) / 2};
+    strip.size = {options.page.width, options.page.height - spare};
     return std::move(strip);
 }
 

@@ -8,7 +8,6 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "catalog/catalog.h"
-#include "charts/chart_files.h"
 #include "cli/arguments.h"
 #include "cli/console.h"
 #include "cli/export_document.h"
@@ -21,6 +20,7 @@
 #include "cli/specs.h"
 #include "drawing/transform.h"
 #include "figures/catalog.h"
+#include "figures/chart_panel.h"
 #include "figures/space_time.h"
 #include "lesson/pack.h"
 #include "publish/summary_pdf.h"
@@ -30,14 +30,6 @@ namespace lockstep::cli {
 namespace {
 
 using exporting::Format;
-
-QByteArray bytesOf(const figures::Chart& chart, const exporting::ExportOptions& options,
-                   const charts::ChartFile& file) {
-    const theme::Theme theme = theme::makeTheme(options.theme);
-    if (options.format == Format::svg) return charts::toSvg(chart, theme, file);
-    if (options.format == Format::pdf) return charts::toPdf(chart, theme, file);
-    return charts::toPng(chart, theme, file);
-}
 
 int tell(const exporting::Result& result) {
     if (result) return succeeded;
@@ -67,15 +59,12 @@ int exportChart(const Timeline& timeline, const std::string& id, const publish::
     if (isCsv(order.file.path))
         return tell(exporting::writeFile(
             order.file.path, QByteArray::fromStdString(figures::csvOf(timeline, *spec))));
-    // Words on a wall are read from far away: the chart is laid out smaller and drawn larger.
-    const double larger = theme::makeTheme(order.file.theme).textScale();
     const drawing::Size size = order.size.value_or(slides::Layout().size);
-    const charts::ChartFile file{{size.width / larger, size.height / larger},
-                                 order.scale.value_or(1) * larger,
-                                 order.file.transparent};
-    const auto chart =
-        figures::chartOf(timeline, *spec, static_cast<std::size_t>(std::max(1.0, file.size.width)));
-    return tell(exporting::writeFile(order.file.path, bytesOf(chart, order.file, file)));
+    const auto chart = figures::chartOf(timeline, *spec, static_cast<std::size_t>(size.width));
+    exporting::ExportOptions file = order.file;
+    file.scale = order.scale.value_or(1);
+    file.larger = 1;
+    return tell(exporting::exportFigure(figures::chartFigure(chart, size), file));
 }
 
 // From the step of `first` to that of `last`, on a page that grows to hold them all. Without
@@ -279,7 +268,8 @@ int exportFigure(const Words& words) {
     int status = unreadable;
     const auto list = openSlides(*arguments, *order, catalog, status);
     if (!list) return status;
-    if (isDocument) return exportAsDocument(*arguments, *order, *list);
+    if (isDocument || (list->scenes.size() == 1 && needsFrame(*arguments, list->scenes.front())))
+        return exportAsDocument(*arguments, *order, *list);
     order->title = list->title;
     order->subtitle = list->subtitle;
     const HeadlessApplication application;

@@ -17,10 +17,10 @@ using figures::PanelKind;
 using PanelKinds = std::map<std::string, PanelKind>;
 
 void addPanelKinds(PanelKinds& kinds, const figures::TopicFigures& topic, Timeline& run,
-                   const lesson::RunPosition& at, bool isFrame) {
+                   const lesson::RunPosition& at) {
     lesson::moveTo(run, at);
     const Moment moment = run.moment();
-    const figures::ViewState state{.isFrame = isFrame};
+    const figures::ViewState state;
     for (const figures::Panel& panel : topic.diagram(moment, state).panels)
         kinds.try_emplace(panel.name, panel.kind);
     if (run.topic().info().network) kinds.emplace(builder::spaceTimePanelName, PanelKind::extra);
@@ -52,6 +52,25 @@ bool applyNoLogs(const Arguments& arguments, const PanelKinds& kinds, Words& nam
 
 }  // namespace
 
+bool needsFrame(const Arguments& arguments, const slides::Slide& slide) {
+    const auto list = arguments.value("--panels");
+    if (!list) return false;
+    const Words names = splitAtCommas(*list);
+    const figures::FigureCatalog catalog = figures::allFigures();
+    const figures::TopicFigures& topic = *catalog.find(slide.run->topic().info().id);
+    PanelKinds live;
+    addPanelKinds(live, topic, *slide.run, slide.at);
+    const Moment moment = slide.run->moment();
+    const figures::ViewState state{.isFrame = true};
+    std::size_t additions = 0;
+    for (const figures::Panel& panel : topic.diagram(moment, state).panels) {
+        if (std::find(names.begin(), names.end(), panel.name) == names.end()) continue;
+        if (!live.contains(panel.name)) return true;
+        if (!panel.draw) ++additions;
+    }
+    return additions == names.size();
+}
+
 bool choosePanels(const Arguments& arguments, std::vector<slides::Slide>& slides,
                   figures::FigureCatalog& catalog) {
     const auto list = arguments.value("--panels");
@@ -63,7 +82,7 @@ bool choosePanels(const Arguments& arguments, std::vector<slides::Slide>& slides
         slide.view.panels.clear();
         const auto* topic = slide.run ? catalog.find(slide.run->topic().info().id) : nullptr;
         if (topic && !std::all_of(names.begin(), names.end(), isKnown))
-            addPanelKinds(kinds, *topic, *slide.run, slide.at, false);
+            addPanelKinds(kinds, *topic, *slide.run, slide.at);
     }
     if (!checkPanelNames(names, kinds) || !applyNoLogs(arguments, kinds, names)) return false;
     figures::FigureCatalog chosen;
@@ -82,10 +101,11 @@ bool choosePanels(const Arguments& arguments, builder::Document& document,
         names.push_back(std::string(builder::chartPanelPrefix) + *chart);
     const bool isChosen = !names.empty();
     PanelKinds kinds;
+    PanelKinds live;  // a frame may promote a table to its main panel
     for (const builder::Frame& frame : document.frames)
-        addPanelKinds(kinds, topic, *document.run, frame.at, true);
+        addPanelKinds(live, topic, *document.run, frame.at);
     for (const builder::PanelOption& option : panelOptions(document, topic)) {
-        kinds.try_emplace(option.name, PanelKind::extra);
+        kinds[option.name] = live.try_emplace(option.name, PanelKind::extra).first->second;
         if (!isChosen && option.isShown) names.push_back(option.name);
     }
     if (!checkPanelNames(names, kinds) || !applyNoLogs(arguments, kinds, names)) return false;

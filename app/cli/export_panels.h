@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Applies `export --panels`. Both functions print an error and return false for an unknown name.
+// Applies `export --panels`.
 #pragma once
 
 #include "builder/document.h"
@@ -9,6 +9,10 @@
 
 namespace lockstep::cli {
 
+// Whether only the figure builder has one of the panels, or can draw them without another.
+bool needsFrame(const Arguments& arguments, const slides::Slide& slide);
+
+// These print an error and return false for an unknown name.
 bool choosePanels(const Arguments& arguments, std::vector<slides::Slide>& slides,
                   figures::FigureCatalog& catalog);
 // Here, --space-time and --chart name panels too.

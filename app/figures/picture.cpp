@@ -17,17 +17,37 @@ namespace {
 
 constexpr double pictureMargin = 8;
 
+bool isEditorCard(const drawing::Mark& mark) {
+    return mark.layer == drawing::Layer::backdrop && !mark.parts.empty() &&
+           mark.parts.front().key == "card";
+}
+
 void removeEditingMarks(drawing::Figure& figure, const Controls& controls) {
-    std::erase_if(figure.marks, [&](const drawing::Mark& mark) {
-        const auto control = controls.items.find(mark.id.key());
-        return control != controls.items.end() && control->second.isButton;
-    });
     for (drawing::Mark& mark : figure.marks) {
-        std::erase_if(mark.parts, [](const drawing::Part& part) {
-            return part.key == "chevron" || part.key == "underline" || part.key == "hint" ||
-                   part.key == "grip" || part.key == "grips";
-        });
+        const auto remove = [&](std::string_view key) {
+            return std::erase_if(mark.parts,
+                                 [&](const drawing::Part& part) { return part.key == key; }) > 0;
+        };
+        for (const char* key : {"underline", "hint", "grip", "grips"})
+            remove(key);
+        if (remove("chevron") && !mark.parts.empty()) {
+            auto* label = std::get_if<drawing::Text>(&mark.parts.back().shape);
+            if (label && label->anchor == drawing::Anchor::middle) label->at.x = 0;
+        }
+        // A card is mostly space for more rows, so its outline would defeat cropping.
+        if (isEditorCard(mark)) mark.parts.front().style.opacity = 0;
+        const auto control = controls.items.find(mark.id.key());
+        if (control == controls.items.end() || !control->second.isButton) continue;
+        // A plus sign that Tab visits stands in an empty cell of a table.
+        if (!control->second.tabForm) {
+            mark.parts.clear();
+        } else if (remove("sign")) {
+            mark.parts.front().style.opacity = 0.5;
+        }
     }
+    std::erase_if(figure.marks, [&](const drawing::Mark& mark) {
+        return mark.parts.empty() && controls.items.contains(mark.id.key());
+    });
 }
 
 // Centered lines below the mark's place.
@@ -96,6 +116,22 @@ TopicFigures setUpPicture(const TopicFigures& topic) {
         return result;
     };
     return {topic.topic, diagram};
+}
+
+drawing::Figure cardAt(drawing::Figure figure, drawing::Point point) {
+    std::vector<drawing::Rect> cards;
+    for (const drawing::Mark& mark : figure.marks)
+        if (isEditorCard(mark)) cards.push_back(drawing::boundsOf(mark));
+    const auto cardOf = [&](drawing::Point at) {
+        return std::find_if(cards.begin(), cards.end(),
+                            [&](const drawing::Rect& card) { return contains(card, at); });
+    };
+    const auto isElsewhere = [&](const drawing::Mark& mark) {
+        return mark.parts.empty() || cardOf(drawing::boundsOf(mark).center()) != cardOf(point);
+    };
+    if (!std::all_of(figure.marks.begin(), figure.marks.end(), isElsewhere))
+        std::erase_if(figure.marks, isElsewhere);
+    return figure;
 }
 
 TopicFigures fixedPicture(const std::string& topic, const drawing::Figure& picture) {

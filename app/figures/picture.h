@@ -11,6 +11,8 @@ namespace lockstep::figures {
 TopicFigures withPanels(TopicFigures topic, const std::vector<std::string>& names);
 // Set up's diagram without its buttons, handles and hints.
 TopicFigures setUpPicture(const TopicFigures& topic);
+// Of such a figure, only the card at this point, or else what is outside all cards.
+drawing::Figure cardAt(drawing::Figure figure, drawing::Point point);
 // A topic that draws this figure at every moment.
 TopicFigures fixedPicture(const std::string& topic, const drawing::Figure& picture);
 

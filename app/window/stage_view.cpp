@@ -277,8 +277,9 @@ std::pair<figures::TopicFigures, figures::View> StageView::picture() const {
 }
 
 drawing::Figure StageView::asShown(drawing::Figure figure) const {
-    // Unlike the step's own narration, a slide's title never answers an open question.
+    // The title becomes the caption, which must not say more than the screen does.
     figure.title = session_.isSettingUp() ? "The starting state" : slide().title;
+    if (session_.lesson().view().isAsking) figure.title.clear();
     if (!session_.isSettingUp())
         figure.time = std::max(figure.time, session_.run().shownTime().count());
     return scaled(drawing::at(figure, figure.time), figures::screenScale);
@@ -302,12 +303,16 @@ void StageView::openMenu(const QString& markId, std::optional<drawing::Point> at
     showStageMenu(*stage_, forms_, point, [&](QMenu& menu) {
         const auto [topic, view] = picture();
         const Moment moment = session_.shownTimeline()->moment();
-        const figures::PanelFigure panel = buildPanelAt(topic, moment, view, point);
+        figures::PanelFigure panel = buildPanelAt(topic, moment, view, point);
+        // Some editors draw several cards in one panel.
+        const bool isEditor = session_.isSettingUp() && topicFigures()->editor.diagram;
+        if (isEditor) panel.figure = figures::cardAt(std::move(panel.figure), point);
         const Picture taken{figures::cropped(asShown(panel.figure)), theme::Kind::print,
                             QString::fromStdString(session_.topic().id + '-' + panel.name)};
         const QString title = QString::fromStdString(figures::panelTitle(panel.name));
         addPictureActions(
-            menu, tr("%1 panel").arg(title), [taken] { return taken; }, this);
+            menu, isEditor ? tr("this panel") : tr("%1 panel").arg(title),
+            [taken] { return taken; }, this);
         Q_EMIT menuOpening(menu);
         if (!editorView_ && panels().size() > 1) addPanelActions(*menu.addMenu(tr("Panels")));
     });

@@ -29,6 +29,14 @@ protected:
         dialog->saveButton()->click();
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
+    void enterWithLog() {
+        enter();
+        ASSERT_EQ(session().act(u"request %1 x=7"_s.arg(leader())), QString());
+    }
+    static double clipboardArea() {
+        const QImage image = QApplication::clipboard()->image();
+        return 1.0 * image.width() / image.dotsPerMeterX() * image.height() / image.dotsPerMeterY();
+    }
     bool shows(const char* item) {
         const window::ScreenView view = workspace().stage().screenView();
         return findMark(view.figure, item) != nullptr;
@@ -36,7 +44,7 @@ protected:
 };
 
 TEST_F(Copying, AnyPanelButTheLastCanBeTurnedOffAndStaysOffInASlide) {
-    enter();
+    enterWithLog();
     EXPECT_TRUE(copied().contains("\"follower"));
     entry(menuOf(workspace().panelsButton()), u"Cluster"_s)->trigger();
     EXPECT_FALSE(entry(menuOf(workspace().panelsButton()), u"Logs"_s)->isEnabled());
@@ -47,16 +55,15 @@ TEST_F(Copying, AnyPanelButTheLastCanBeTurnedOffAndStaysOffInASlide) {
 }
 
 TEST_F(Copying, TheContextMenuCopiesOnePanelCropped) {
-    enter();
+    enterWithLog();
     copied();
-    const QSize whole = QApplication::clipboard()->image().size();
+    const double whole = clipboardArea();
     workspace().stage().stage()->requestMenu(u"log/header"_s);
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     ASSERT_TRUE(menu && entry(menu, u"Copy Logs panel"_s));
     entry(menu, u"Copy Logs panel"_s)->trigger();
     menu->close();
-    const QSize panel = QApplication::clipboard()->image().size();
-    EXPECT_LT(panel.width() * panel.height(), whole.width() * whole.height());
+    EXPECT_LT(clipboardArea(), whole / 2);
     EXPECT_TRUE(clipboardSvg().contains("\"S5\""));
     EXPECT_FALSE(clipboardSvg().contains("\"follower"));
 }
@@ -67,6 +74,7 @@ TEST_F(Copying, TheOpenSpaceTimeDiagramIsExportedWithItsFilter) {
     workspace().setSpaceTimeShown(true);
     settle();
     EXPECT_TRUE(shows("event/1"));
+    EXPECT_FALSE(shows("narration"));
     QMenu* filter = workspace().spaceTime().filter()->menu();
     Q_EMIT filter->aboutToShow();
     entry(filter, u"S5"_s)->trigger();

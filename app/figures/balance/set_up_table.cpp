@@ -89,8 +89,10 @@ void addTurnCell(SetUpCell& cell) {
     cell.widget.ink = isNext ? Ink::accent : Ink::muted;
     if (cell.world.settings.policy != core::Policy::weightedRoundRobin) {
         cell.widget.name = isNext ? "Next" : "Go next";
-        cell.widgets.button(cell.widget, {isNext ? Edit{} : turnEdit(cell.name(), "next")}).hint =
-            "The rotation continues at the server marked Next.";
+        Control& turn =
+            cell.widgets.button(cell.widget, {isNext ? Edit{} : turnEdit(cell.name(), "next")});
+        turn.hint = "The rotation continues at the server marked Next.";
+        turn.isButton = !isNext;
         return;
     }
     NumberInput turns{{}, 1, core::heaviest, [name = cell.name()](std::int64_t left) {

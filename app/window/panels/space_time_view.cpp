@@ -113,7 +113,7 @@ void SpaceTimeView::openMenu(const QString& markId) {
 
 void SpaceTimeView::openContextMenu(const QString& markId, std::optional<drawing::Point> at) {
     if (!stage_->figure()) return;
-    const Picture taken{figures::cropped(picture()), theme::Kind::print,
+    const Picture taken{picture(), theme::Kind::print,
                         QString::fromStdString(session_.topic().id + "-space-time")};
     openMenu(markId);
     showStageMenu(*stage_, &forms_, at.value_or(menuPointOf(*stage_, markId)), [&](QMenu& menu) {
@@ -123,7 +123,10 @@ void SpaceTimeView::openContextMenu(const QString& markId, std::optional<drawing
 }
 
 drawing::Figure SpaceTimeView::picture() const {
-    return scaled(drawing::at(*stage_->figure(), stage_->time()), figures::screenScale);
+    drawing::Figure figure = drawing::at(*stage_->figure(), stage_->time());
+    std::erase_if(figure.marks,
+                  [](const drawing::Mark& mark) { return mark.id.kind() == "narration"; });
+    return figures::cropped(scaled(std::move(figure), figures::screenScale));
 }
 
 void SpaceTimeView::replaceIfOpen(ScreenView& view) const {
@@ -131,7 +134,7 @@ void SpaceTimeView::replaceIfOpen(ScreenView& view) const {
     view.figure = picture();
     view.hasChosenPanels = false;
     // Another layout would show other events, so the picture is only scaled.
-    view.topic = figures::fixedPicture(session_.topic().id, figures::cropped(view.figure));
+    view.topic = figures::fixedPicture(session_.topic().id, view.figure);
 }
 
 void SpaceTimeView::rebuild(bool animate) {

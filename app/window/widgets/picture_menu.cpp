@@ -7,6 +7,7 @@
 #include <QMenu>
 #include <QMessageBox>
 #include <QMimeData>
+#include <algorithm>
 
 #include "window/settings.h"
 
@@ -16,13 +17,19 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+// A small picture is usually enlarged to fill a slide.
+double resolutionFor(const drawing::Figure& figure) {
+    return std::max(figure.size.width, figure.size.height) < 640 ? 2 * pictureResolution
+                                                                 : pictureResolution;
+}
+
 void writePicture(const Picture& picture, const QString& path, QWidget* parent) {
     using exporting::Format;
     const auto format = exporting::formatOf(path);
     QString error =
         QMenu::tr("Could not save %1. Use the file extension .png, .svg, .pdf or .pptx.").arg(path);
     if (format && (exporting::isPicture(*format) || format == Format::pptx)) {
-        const double scale = format == Format::png ? pictureResolution : 1;
+        const double scale = format == Format::png ? resolutionFor(picture.figure) : 1;
         error =
             exporting::exportFigure(picture.figure, {path, *format, picture.theme, scale}).error;
     }
@@ -36,21 +43,18 @@ void writePicture(const Picture& picture, const QString& path, QWidget* parent) 
 
 }  // namespace
 
-QMimeData* pictureData(const QByteArray& svg, const QByteArray& png) {
-    auto* data = new QMimeData;
-    data->setData(u"image/svg+xml"_s, svg);
-    // The PNG states its resolution, so that it is pasted at the size of the figure.
-    data->setData(u"image/png"_s, png);
-    data->setImageData(QImage::fromData(png));
-    return data;
-}
-
 QMimeData* pictureData(const drawing::Figure& figure, const exporting::ExportOptions& options) {
     exporting::ExportOptions shapes = options;
     shapes.outlines = true;  // office programs ignore embedded fonts
     exporting::ExportOptions bitmap = options;
-    bitmap.scale = pictureResolution;
-    return pictureData(exporting::toSvg(figure, shapes), exporting::toPng(figure, bitmap));
+    bitmap.scale = resolutionFor(figure);
+    // The PNG states its resolution, so that it is pasted at the size of the figure.
+    const QByteArray png = exporting::toPng(figure, bitmap);
+    auto* data = new QMimeData;
+    data->setData(u"image/svg+xml"_s, exporting::toSvg(figure, shapes));
+    data->setData(u"image/png"_s, png);
+    data->setImageData(QImage::fromData(png));
+    return data;
 }
 
 void copyPicture(const Picture& picture) {

@@ -24,7 +24,6 @@ struct Picture {
 inline constexpr double pictureResolution = 2;
 
 // For the clipboard or a drag, which takes ownership.
-QMimeData* pictureData(const QByteArray& svg, const QByteArray& png);
 QMimeData* pictureData(const drawing::Figure& figure, const exporting::ExportOptions& options);
 
 void copyPicture(const Picture& picture);
