@@ -41,11 +41,14 @@ QByteArray FigureTags::taggedObject(QByteArray object, int number) {
 
 QList<QByteArray> FigureTags::newObjects() const {
     if (altText_.isEmpty()) return {};
-    const QByteArray figure = pdfReference(root_ + 1);
+    const QByteArray document = pdfReference(root_ + 1);
+    const QByteArray figure = pdfReference(root_ + 2);
     return {
-        "<</Type /StructTreeRoot /K [" + figure + "] /ParentTree <</Nums [0 [" + figure + "]]>> >>",
-        "<</Type /StructElem /S /Figure /K 0 /P " + pdfReference(root_) + " /Pg " +
-            pdfReference(page_) + " /Alt " + altText_ + " >>"};
+        "<</Type /StructTreeRoot /K [" + document + "] /ParentTree <</Nums [0 [" + figure +
+            "]]>> >>",
+        "<</Type /StructElem /S /Document /K [" + figure + "] /P " + pdfReference(root_) + " >>",
+        "<</Type /StructElem /S /Figure /K [0] /P " + document + " /Pg " + pdfReference(page_) +
+            " /Alt " + altText_ + " >>"};
 }
 
 }  // namespace lockstep::exporting

@@ -7,6 +7,7 @@
 #include <cmath>
 #include <utility>
 
+#include "drawing/bounds.h"
 #include "exporting/pptx_geometry.h"
 #include "exporting/pptx_parts.h"
 
@@ -70,6 +71,19 @@ bool joinParagraph(Mark& box, const Mark& next) {
     return true;
 }
 
+// Extends a text box to whatever is below it, so that a wider font need not shrink to fit.
+void growDownward(Mark& box, const std::vector<Mark>& marks) {
+    const Rect own = moved(box.textBox.area, box.place);
+    double bottom = figureContentArea.bottom();
+    for (const Mark& other : marks) {
+        const Rect area =
+            isTextBox(other) ? moved(other.textBox.area, other.place) : boundsOf(other);
+        if (area.y > own.y && area.x < own.right() && area.right() > own.x)
+            bottom = std::min(bottom, area.y);
+    }
+    box.textBox.area.height = std::max(own.height, bottom - own.y);
+}
+
 // The style with the median value of a field, among those that have a value.
 BoxStyle medianStyle(std::vector<BoxStyle> styles, double BoxStyle::*field) {
     std::erase_if(styles, [&](const BoxStyle& style) { return style.*field <= 0; });
@@ -106,6 +120,8 @@ Placeholders Placeholders::takeFrom(std::vector<Mark>& marks) {
         if (joined.empty() || !joinParagraph(joined.back(), mark))
             joined.push_back(std::move(mark));
     }
+    for (Mark& mark : joined)
+        if (mark.textBox.role == TextRole::body) growDownward(mark, joined);
     const auto capacity = [&](TextRole role) -> std::size_t {
         if (role == TextRole::title) return isTitleSlide ? 0 : 1;
         if (role == TextRole::body) return isTitleSlide ? 0 : 2;
@@ -245,14 +261,12 @@ std::string SlideMaster::placeholdersXml(const Placeholders& slide, bool title) 
         const TextRole role = mark.textBox.role;
         if (title != (role == TextRole::title || role == TextRole::deckTitle)) continue;
         const BoxStyle& inherited = styles_.at(role);
-        BoxStyle own = boxStyleOf(mark);
+        const BoxStyle own = boxStyleOf(mark);
         const bool isBody = role == TextRole::body;
         // Text beside a diagram must stay there, wherever a template puts its own text.
         const bool isPinned = isBody && (slide.hasOtherShapes || slide.count(role) > 1);
         const bool inheritsArea = !isPinned && startsAlike(own.area, inherited.area) &&
                                   own.area.height < inherited.area.height + 1;
-        // Without some slack, a slightly taller font would be shrunk to fit.
-        if (isBody) own.area.height += own.size / 2;
         const bool isSecond = isBody && std::exchange(hasBody, true);
         xml +=
             placeholderXml(isSecond ? secondBodySlot : placeholderSlot(role),

@@ -128,7 +128,10 @@ private:
         if (isPlain() || style.fill.ink != inherited_.ink)
             xml += "<a:solidFill>" + colorXml(theme_, style.fill, style.opacity, hasFixedColors_) +
                    "</a:solidFill>";
-        if (run.face == Face::code && !run.flow.isMath) xml += codeFont;
+        if (run.face == Face::code && !run.flow.isMath)
+            xml += codeFont;
+        else if (isPlain())
+            xml += R"(<a:latin typeface="+mn-lt"/>)";
         return xml + "</a:rPr>";
     }
 

@@ -168,10 +168,10 @@ private:
     }
 
     MathBox setRoot(const MathBox& radicand, const MathBox& index) const {
-        const double top = -radicand.ascent - em(clearance);
+        const double top = -std::max(radicand.ascent, em(textAscent)) - em(clearance);
         const double hook = radicand.descent - em(0.5);
         const double left = std::max(em(clearance) / 2, index.width - em(0.25));
-        MathBox box{0, em(strokeWidth) - top};
+        MathBox box{left + em(1), em(strokeWidth) - top};
         box.place(index, {0, hook - em(clearance) - index.descent});
         box.place(radicand, {left + em(0.7), 0});
         drawing::Path sign;

@@ -78,14 +78,36 @@ private:
     std::set<std::string> taken_;
 };
 
+// Whether a run of a text box follows the previous one on its line, and differs only in weight.
+bool continuesLine(const Part& previous, const Part& part) {
+    const Text* left = std::get_if<Text>(&previous.shape);
+    const Text* right = std::get_if<Text>(&part.shape);
+    return left && right && previous.style == part.style && left->at.y == right->at.y &&
+           left->size == right->size && left->face == right->face;
+}
+
 std::string groupOf(const Mark& mark, const std::string& id, SvgParts& parts) {
     std::string group = "<g" + attribute("id", id);
     if (mark.place != Point{})
         group += attribute("transform", "translate(" + svgPoint(mark.place) + ')');
     group += ">";
     if (!mark.description.empty()) group += "<title>" + escaped(mark.description.text) + "</title>";
-    for (const Part& part : mark.parts)
-        group += parts.elementOf(part);
+    constexpr std::string_view textEnd = "</text>";
+    for (std::size_t i = 0; i < mark.parts.size(); ++i) {
+        const Part& part = mark.parts[i];
+        if (mark.textBox.role == TextRole::none || !group.ends_with(textEnd) ||
+            !continuesLine(mark.parts[i - 1], part)) {
+            group += parts.elementOf(part);
+            continue;
+        }
+        // Office programs substitute the font, so separately placed runs would collide.
+        const Text& run = std::get<Text>(part.shape);
+        parts.noteLetters(run.face, run.weight, run.words);
+        group.insert(group.size() - textEnd.size(),
+                     "<tspan" +
+                         attribute("font-weight", std::to_string(theme::weightNumber(run.weight))) +
+                         '>' + escaped(run.words) + "</tspan>");
+    }
     return group + "</g>\n";
 }
 

@@ -255,5 +255,19 @@ TEST(Exports, AreUnderstoodByOtherPrograms) {
     EXPECT_EQ(QImage(folder.filePath(u"out.png"_s)).size(), QSize(300, 200));
 }
 
+TEST(SvgText, ALineWithBoldWordsIsOneElement) {
+    using drawing::Ink;
+    using drawing::Weight;
+    drawing::Figure figure;
+    drawing::Mark& mark = figure.marks.emplace_back();
+    mark.textBox.role = drawing::TextRole::plain;
+    mark.write("1", "It is ", {0, 10}, 10, Weight::regular, Ink::text);
+    mark.write("2", "<not>", {20, 10}, 10, Weight::bold, Ink::text);
+    mark.write("3", "committed.", {0, 24}, 10, Weight::bold, Ink::text);
+    const QByteArray svg = exporting::toSvg(figure, {});
+    EXPECT_EQ(svg.count("<text "), 2);
+    EXPECT_TRUE(svg.contains(R"(It is <tspan font-weight="700">&lt;not&gt;</tspan></text>)"));
+}
+
 }  // namespace
 }  // namespace lockstep::exporting

@@ -36,6 +36,7 @@ function writeLesson(title: string): string {
         '## A vote',
         '',
         `A [gavel](term:gavel) falls. ${MARKUP}`,
+        'It takes $\\frac{n}{\\text{<b>}}$ votes.',
         '',
         '![A photo](photo.png)',
         '',
@@ -58,6 +59,7 @@ function writeLesson(title: string): string {
 async function playOwnLesson(page: Page) {
     await page.getByRole('link', { name: 'Start here' }).click();
     await expect(page.locator('.reading')).toContainText(`falls. ${MARKUP}`);
+    await expect(page.locator('.reading math mfrac > *')).toHaveText(['n', '<b>']);
     await expect(page.locator('.canvas text', { hasText: "<b>&'" }).first()).toBeVisible();
     expect(
         await page
