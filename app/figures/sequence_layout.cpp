@@ -258,10 +258,12 @@ private:
         // Nothing in the diagram causes a timeout or a crash, so it follows all earlier events.
         double x = node.incoming.empty() ? latest_ : barrier_;
         if (sequence_.still && node.incoming.empty() && !node.isBox)
-            x = std::max(x, layout_.present);
+            x = std::max(x, *std::max_element(laneEnds_.begin(), laneEnds_.end()));
         if (!node.event && !node.isLoss) x = std::max(latest_, layout_.present) + spacing_;
         // Arrows need room to pass between two boxes.
-        const double gap = node.isBox && !node.incoming.empty() ? spacing_ : spacing_ / 8;
+        double gap = node.isBox && !node.incoming.empty() ? spacing_ : spacing_ / 8;
+        if (sequence_.still && endsInBox_[node.lane] && !node.isBox && !node.incoming.empty())
+            gap = 1.4 * spacing_;
         x = std::max(x, laneEnds_[node.lane] + gap + node.size.width / 2);
         for (const std::size_t arrow : node.incoming) {
             const auto from = layout_.arrows[arrow].from;
@@ -308,6 +310,7 @@ private:
             labels_.add(moved(label.rect, node.center));
         }
         laneEnds_[node.lane] = node.center.x + node.size.width / 2;
+        endsInBox_[node.lane] = node.isBox;
         if (node.event) layout_.present = std::max(layout_.present, laneEnds_[node.lane]);
         if (node.event) latest_ = std::max(latest_, node.center.x);
         if (node.incoming.empty()) barrier_ = node.center.x;
@@ -361,6 +364,7 @@ private:
     double spacing_;
     Skyline occupied_{layout_.size.height, layout_.left};  // by events and labels
     std::vector<double> laneEnds_ = std::vector<double>(sequence_.lanes.size());
+    std::vector<bool> endsInBox_ = std::vector<bool>(sequence_.lanes.size());
     Skyline labels_ = occupied_;
     Skyline arrowEnds_ = occupied_;
     double latest_ = layout_.left + 14;  // the rightmost event

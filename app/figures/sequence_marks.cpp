@@ -226,8 +226,8 @@ private:
                 // An arrow must not seem to go back in time.
                 if (point.x < curve.from.x - 6 || point.x > curve.to.x + 6) cost += 1;
                 for (const Node& node : layout_.nodes) {
-                    const bool isOther = node.event && node.event->number != message.sentAt &&
-                                         node.event->number != message.endedAt;
+                    const bool isOther =
+                        node.event && node.lane != message.from && node.lane != message.to;
                     if (isOther &&
                         contains(grown(around(node.center, node.size), node.isBox ? -1 : 3), point))
                         cost += node.isBox ? 1 : 4;

@@ -176,8 +176,10 @@ private:
 
     GraphTraffic traffic() const {
         GraphTraffic traffic = trafficOf(moment_, state_.style);
-        // These stand for messages from and to clients that have no node here.
-        std::erase_if(traffic.messages, [](const GraphMessage& one) { return one.from == one.to; });
+        // A server's message to itself stands for one from or to a client that has no node here.
+        std::erase_if(traffic.messages, [](const GraphMessage& one) {
+            return one.from == one.to || one.state == GraphMessage::State::delivered;
+        });
         for (GraphMessage& message : traffic.messages) {
             message.from = indexOf(serverAt(message.from));
             message.to = indexOf(serverAt(message.to));

@@ -40,10 +40,16 @@ void styleStoryMessage(SequenceMessage& message, const MessageView& view, const 
     message.name = styled.label;
     message.isReply = styled.look != PacketLook::request;
     message.isRejection = styled.look == PacketLook::no;
-    // These carry what their sender has learned.
-    if (any.as<World>().isSwim() ||
-        std::holds_alternative<core::WriteRequest>(any.as<World>().cluster.find(view.id)->body))
-        message.name = storyText("SERVER.token", styled.label.text);
+    const auto& world = any.as<World>();
+    const core::Message& body = world.cluster.find(view.id)->body;
+    // A ping carries what its sender has learned.
+    if (world.isSwim()) message.name = storyText("SERVER.sees.SERVER", styled.label.text);
+    if (std::holds_alternative<core::LeaseRequest>(body)) message.name = "acquire";
+    if (std::holds_alternative<core::LeaseGrant>(body)) message.name = "grant";
+    if (const auto* write = std::get_if<core::WriteRequest>(&body)) {
+        message.name = "write";
+        message.contents = storyText("SERVER.token", fmt::format("token {}", write->token));
+    }
 }
 
 void styleStoryStep(SequenceEvent& event, const Moment& moment, const Action&) {
